@@ -1,4 +1,4 @@
-// The panel of "Make a course": defines the element `course-maker`. `src/web/lesson/guided/maker.rs` is the other end.
+// The panel of "Make a course": defines the element `course-maker`. `src/web/session/teach/maker.rs` is the other end.
 // It is a classic script without imports, so that a site built without Node has it too.
 //
 // | In or near the element | Means |

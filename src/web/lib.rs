@@ -35,71 +35,14 @@
 
 #![cfg(target_arch = "wasm32")]
 
-mod address;
-mod bug;
-mod code_field;
-mod context_menu;
-mod diagram;
-mod dial;
-mod dialogs;
-pub mod dom;
-mod drafts;
-mod draw;
-mod drawer;
-mod drops;
-pub mod el;
-mod entry;
-mod exercise;
-mod export;
-mod frames;
-mod gesture;
-mod hand_in;
-mod header;
-mod history;
-mod host;
-mod icons;
-mod inspector;
-pub mod keys;
-mod lab;
-mod language;
-mod learn;
-mod lesson;
-mod lms;
-mod locks;
-mod log_panel;
-mod logs;
-mod matrix;
-mod measures;
-pub mod memo;
-pub mod menu;
-mod menus;
-mod mirror;
-mod network;
-mod notices;
-pub mod page;
-pub mod painter;
-mod play;
-mod practice;
-pub mod prelude;
-mod puzzle;
-mod reading;
-mod root;
-mod sandbox;
-pub mod script;
+mod kit;
+mod screens;
 mod session;
-mod setup;
 mod shell;
-mod stage_switches;
-mod storage;
-mod strip;
-mod switches;
-mod table;
-mod texts;
-mod theme;
-mod transport;
-mod until;
-mod words;
-mod worker_client;
+
+pub use kit::{dom, el, keys, memo, menu, painter, prelude};
+pub use session::exports::script;
+pub use session::page;
 
 /// The texts of this package that are compiled in.
 #[doc(hidden)]
@@ -109,8 +52,8 @@ use lightcone_words::english as plain_text;
 /// Puts the page into the document's body, if the document is the page's own: one with an element `boot`. Where
 /// another page loads the module for its class, nothing is drawn. In a worker of the page it becomes that.
 pub fn start() {
-    if let Some(scope) = matrix::worker::scope() {
-        return matrix::worker::serve(&scope);
+    if let Some(scope) = session::lab::matrix::worker::scope() {
+        return session::lab::matrix::worker::serve(&scope);
     }
     // Node and the workers of other pages load the module for its class, and have no document.
     if prelude::document().is_undefined() {
@@ -118,10 +61,10 @@ pub fn start() {
     }
     if let Some(boot) = dom::by_id("boot") {
         lightcone_words::load(boot.get_attribute("data-words").unwrap_or_default());
-        bug::watch();
-        sandbox::interpreter::install();
+        shell::bug::watch();
+        kit::interpreter::install();
         // Enough for the largest scene, its former run and the states that are kept of both.
         lightcone_engine::base::reserve_heap(32 << 20);
-        wasm_bindgen_futures::spawn_local(root::mount());
+        wasm_bindgen_futures::spawn_local(session::root::mount());
     }
 }

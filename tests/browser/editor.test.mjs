@@ -10,7 +10,7 @@ import { button, eventually, fromCode } from "./words.mjs";
 /** @typedef {import("playwright-core").Page} Page */
 
 const SANDBOX = { guided: true, hash: "#sandbox" };
-const SKELETON = readFileSync(new URL("../../src/web/sandbox/skeleton.txt", import.meta.url), "utf8");
+const SKELETON = readFileSync(new URL("../../src/web/session/code/sandbox/skeleton.txt", import.meta.url), "utf8");
 const HELD = "No assertion failed in this run.";
 
 /** @param {Page} page @param {string | RegExp} words */

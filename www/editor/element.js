@@ -1,5 +1,5 @@
 /**
- * @file `code-editor`: CodeMirror in place of the `textarea` that the element holds. `src/web/code_field.rs` is the other side.
+ * @file `code-editor`: CodeMirror in place of the `textarea` that the element holds. `src/web/kit/code_field.rs` is the other side.
  *
  * The `textarea` keeps the text. The page sets its value and sends it `change`; an edit sets its value and sends it `input`.
  * Ctrl+Enter sends `run` to the element. Lines and columns count from 1.

@@ -44,13 +44,13 @@ pub const NO_PROSE: &[(&str, &str)] = &[
     ("src/app/sketch/stroke.rs", "wait {more}"),
     ("src/app/sketch/stroke.rs", "{} receives"),
     ("src/app/sketch/stroke.rs", " after {takes}"),
-    ("src/web/diagram/search.rs", "x -> y"),
+    ("src/web/session/pictures/diagram/search.rs", "x -> y"),
     ("src/analysis/lettered.rs", "event name"),
     ("src/analysis/lettered.rs", "last inside cut"),
     ("src/analysis/lettered.rs", "empty cut"),
-    ("src/web/dialogs/log.rs", "alice {"),
+    ("src/web/session/dialogs/log.rs", "alice {"),
     // A line of a lesson's file, and a diagnostic of one.
-    ("src/web/setup/names.rs", "scene: {}"),
+    ("src/web/session/lab/setup/names.rs", "scene: {}"),
     ("src/app/lesson/problem_file.rs", "ask: {ask}"),
     ("src/app/lesson/problem_file.rs", "# {title}"),
     ("src/app/lesson/file.rs", "{text}. Line {} of the"),
@@ -79,9 +79,9 @@ pub const NO_PROSE: &[(&str, &str)] = &[
     ("src/diagram/instruments/votes/read.rs", "name one or two kinds "),
     ("src/diagram/instruments/votes/read.rs", "{} has no row "),
     // Selectors.
-    ("src/web/dom/focus.rs", ":is(button, input"),
-    ("src/web/host/height.rs", ".playground, .sketch"),
-    ("src/web/host/height.rs", ".say, .program"),
+    ("src/web/kit/dom/focus.rs", ":is(button, input"),
+    ("src/web/shell/host_page/height.rs", ".playground, .sketch"),
+    ("src/web/shell/host_page/height.rs", ".say, .program"),
     // Read by tests alone.
     ("src/diagram/parts.rs", "; COVERED by"),
     // What a fault calls its effect.
@@ -131,14 +131,14 @@ pub const NO_PROSE: &[(&str, &str)] = &[
     // Fonts and selectors.
     ("src/diagram/svg.rs", "Inter,"),
     ("src/diagram/svg.rs", "'Iowan"),
-    ("src/web/network/targets.rs", "link cut"),
-    ("src/web/network/targets.rs", "node paused"),
-    ("src/web/network/targets.rs", "node crashed"),
-    ("src/web/network/targets.rs", "translate("),
+    ("src/web/session/pictures/network/targets.rs", "link cut"),
+    ("src/web/session/pictures/network/targets.rs", "node paused"),
+    ("src/web/session/pictures/network/targets.rs", "node crashed"),
+    ("src/web/session/pictures/network/targets.rs", "translate("),
     ("src/diagram/svg.rs", "ui-monospace,"),
-    ("src/web/lesson/guided.rs", "(height < "),
-    ("src/web/keys.rs", "textarea,"),
-    ("src/web/keys.rs", "button,"),
+    ("src/web/session/lesson/guided.rs", "(height < "),
+    ("src/web/kit/keys.rs", "textarea,"),
+    ("src/web/kit/keys.rs", "button,"),
 ];
 
 /// A phrase in the source is one that no translation reaches. A single word passes, since it looks like an id.
@@ -147,7 +147,7 @@ pub fn phrases(file: &File) -> Vec<String> {
     let is_shown = is_below || PAGE.iter().any(|it| file.path.starts_with(it));
     // The script class answers programmers, not learners.
     let is_shown = is_shown && !UNREAD.contains(&file.path.as_str());
-    if !is_shown || file.path.contains("/tests") || file.path.starts_with("src/web/script") {
+    if !is_shown || file.path.contains("/tests") || file.path.starts_with("src/web/session/exports/script") {
         return Vec::new();
     }
     // Where a test module stands in the same file, it is last.

@@ -195,7 +195,8 @@ impl<'a> Plan<'a> {
         let path: Vec<&str> = file.split('/').collect();
         let selected = BY_PATH.iter().filter(|(_, starts)| starts.iter().any(|it| file.starts_with(it)));
         self.steps.extend(selected.map(|(step, _)| *step));
-        if ["xtask/src/page/learn", "src/web/learn.rs"].iter().any(|it| file.starts_with(it)) {
+        if ["xtask/src/page/learn", "src/web/session/exports/learn.rs"].iter().any(|it| file.starts_with(it))
+        {
             self.browser_file("previews");
         }
         if file.starts_with(".github/") && file.contains("/pages.") {

@@ -13,7 +13,7 @@ use crate::shell::Scratch;
 use crate::tools::node;
 use crate::{Done, say, shell};
 
-/// How the names begin of what `src/web/learn.rs` exports for this step alone.
+/// How the names begin of what `src/web/session/exports/learn.rs` exports for this step alone.
 pub const EXPORTS: &str = "learn_";
 
 /// The files of the folder, from a site whose main module has the [`EXPORTS`]. Without Node the build warns, and there are none.

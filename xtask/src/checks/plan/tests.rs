@@ -71,7 +71,7 @@ fn the_command_line_needs_nothing_of_the_page() {
 #[test]
 fn the_page_gets_wasm_clippy_and_the_browser_tests_of_its_topic() {
     assert_eq!(
-        chosen("src/web/diagram/tip.rs"),
+        chosen("src/web/session/pictures/diagram/tip.rs"),
         "formatting; native clippy; wasm clippy; tests/system: tidy; \
          browser tests on the development page: page, pictures; lessons played on the development page: crossed-letters"
     );
@@ -85,7 +85,7 @@ fn the_page_gets_wasm_clippy_and_the_browser_tests_of_its_topic() {
 
 #[test]
 fn topics_are_limited_to_the_most_edited_and_never_need_a_release() {
-    let files = "src/web/write.rs src/web/write/a.rs src/web/logs.rs src/web/matrix.rs src/web/network.rs src/web/loading.rs";
+    let files = "src/web/write.rs src/web/write/a.rs src/web/session/lab/logs.rs src/web/session/lab/matrix.rs src/web/session/pictures/network.rs src/web/loading.rs";
     assert!(chosen(files).contains("development page: logs, matrix, page, write;"), "{}", chosen(files));
 }
 

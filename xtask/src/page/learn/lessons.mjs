@@ -1,4 +1,4 @@
-/*! Reads the built-in lessons with the page's own WebAssembly modules. `src/web/learn.rs` is the other end. */
+/*! Reads the built-in lessons with the page's own WebAssembly modules. `src/web/session/exports/learn.rs` is the other end. */
 
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";

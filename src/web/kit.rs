@@ -1,0 +1,23 @@
+//! The lowest floor: elements, the DOM, storage, texts and the clients of the workers. It knows no screen.
+
+pub mod code_field;
+pub mod context_menu;
+pub mod dom;
+pub mod drafts;
+pub mod el;
+pub mod entry;
+pub mod icons;
+pub mod interpreter;
+pub mod judge;
+pub mod keys;
+pub mod language;
+pub mod locks;
+pub mod memo;
+pub mod menu;
+pub mod painter;
+pub mod prelude;
+pub mod reading;
+pub mod storage;
+pub mod texts;
+pub mod words;
+pub mod worker_client;

@@ -1,0 +1,124 @@
+//! The page's side of the worker that judges: starts it and asks.
+//!
+//! It can be stopped at any time: if no answer comes in time, it is ended and another one started.
+
+use std::cell::{Cell, RefCell};
+use std::rc::Rc;
+use std::time::Duration;
+
+use js_sys::{Array, Function, Promise, Uint8Array};
+use lightcone_exercises::{Answer, Ask};
+use wasm_bindgen::JsValue;
+use wasm_bindgen_futures::JsFuture;
+
+use crate::kit::prelude::*;
+use crate::kit::words::say;
+use crate::kit::worker_client::WorkerClient;
+
+/// The script that starts the worker, beside the page.
+const SCRIPT: &str = "judge.js";
+
+/// How long an answer may take. Every text ends by its budget of steps long before.
+const MAX_ANSWER_TIME: Duration = Duration::from_secs(10);
+
+/// How long the worker may take to come over a slow line.
+const MAX_LOADING_TIME: Duration = Duration::from_secs(120);
+
+/// How often it is checked whether the worker is free.
+const POLL: Duration = Duration::from_millis(5);
+
+/// The worker, and the promise of what it says next.
+#[derive(Clone)]
+struct Judge {
+    worker: Rc<WorkerClient>,
+    ready: Promise,
+    has_language: Rc<Cell<bool>>,
+}
+
+thread_local! {
+    static JUDGE: RefCell<Option<Judge>> = const { RefCell::new(None) };
+    /// Counts the questions.
+    static ASKED: Cell<u32> = const { Cell::new(0) };
+    static IS_BUSY: Cell<bool> = const { Cell::new(false) };
+}
+
+fn start() -> Option<Judge> {
+    let worker = Rc::new(WorkerClient::start(SCRIPT, "")?);
+    let ready = next_message(&worker, say!("write.absent"), MAX_LOADING_TIME);
+    Some(Judge { worker, ready, has_language: Rc::default() })
+}
+
+/// The promise of what a worker says next; it fails with `why` if the worker does, or if nothing comes in time.
+fn next_message(worker: &WorkerClient, why: &'static str, limit: Duration) -> Promise {
+    let late = Promise::new(&mut |_, failed: Function| {
+        set_timeout(move || drop(failed.call1(&JsValue::NULL, &why.into())), limit);
+    });
+    Promise::race(&Array::of2(&worker.next_message(move |_| why), &late))
+}
+
+/// Asks the worker. What it is still at is out of date by then: it is ended, and another one answers.
+///
+/// # Errors
+/// When no answer comes: why, in a sentence without its end.
+pub async fn ask(asked: &Ask) -> Result<Answer, String> {
+    let answer = exchange(&serde_json::to_string(asked).unwrap_or_default().into()).await?;
+    serde_json::from_str(&answer.as_string().unwrap_or_default())
+        .map_err(|_| say!("write.stopped").to_owned())
+}
+
+/// Waits until the worker has answered. It stays free until the caller's next `await`.
+pub async fn when_free() {
+    while IS_BUSY.get() {
+        crate::kit::texts::rest(POLL).await;
+    }
+}
+
+/// Has the worker read the text of a sandbox program, once it is free. Returns the worker's compiled module.
+///
+/// # Errors
+/// As [`ask`].
+pub async fn read_program(text: &str) -> Result<JsValue, String> {
+    when_free().await;
+    exchange(&Uint8Array::from(text.as_bytes())).await.map_err(|why| match why {
+        _ if why == say!("write.absent") => say!("sandbox.absent").to_owned(),
+        _ if why == say!("write.stopped") => say!("sandbox.late").to_owned(),
+        _ => why,
+    })
+}
+
+async fn exchange(asked: &JsValue) -> Result<JsValue, String> {
+    let mine = ASKED.get().wrapping_add(1);
+    ASKED.set(mine);
+    if IS_BUSY.replace(true) {
+        stop();
+    }
+    let answer = ask_now(asked).await;
+    if ASKED.get() != mine {
+        return Err(say!("write.overtaken").to_owned());
+    }
+    IS_BUSY.set(false);
+    answer.map_err(|why| {
+        stop();
+        why.as_string().unwrap_or_else(|| say!("write.stopped").to_owned())
+    })
+}
+
+fn stop() {
+    if let Some(judge) = JUDGE.take() {
+        judge.worker.terminate();
+    }
+}
+
+async fn ask_now(asked: &JsValue) -> Result<JsValue, JsValue> {
+    let judge = JUDGE.with_borrow_mut(|judge| judge.take().or_else(start)).ok_or(JsValue::NULL)?;
+    JUDGE.set(Some(judge.clone()));
+    JsFuture::from(judge.ready).await?;
+    if !judge.has_language.replace(true)
+        && let Some(catalogues) = crate::kit::language::catalogues()
+    {
+        judge.worker.post(&catalogues)?;
+    }
+    let answer = next_message(&judge.worker, say!("write.stopped"), MAX_ANSWER_TIME);
+    judge.worker.post(asked)?;
+    JsFuture::from(answer).await
+}

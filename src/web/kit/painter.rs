@@ -1,0 +1,302 @@
+//! Puts a drawing on a canvas of the browser: its tones become the page's colours.
+//!
+//! The drawing says in which order; here each of its calls becomes one of the browser's. Must not know what the shapes
+//! stand for.
+
+use std::cell::RefCell;
+
+use js_sys::JsString;
+use lightcone_diagram::canvas::{self, Canvas, Texts};
+use lightcone_diagram::shape::{Anchor, Drawing, Font, Point};
+use lightcone_diagram::{Theme, Tone};
+use wasm_bindgen::prelude::wasm_bindgen;
+use wasm_bindgen::{JsCast, JsValue};
+use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
+
+use crate::kit::dom;
+use crate::kit::prelude::*;
+use crate::session::page::Page;
+
+/// How wide the halo around texts is, in pixels.
+const HALO: f64 = 6.0;
+
+#[wasm_bindgen]
+extern "C" {
+    /// The same context, taking texts that lie on the other side already: a text that is handed over is copied, and
+    /// what is left of thousands of copies makes a frame late now and then.
+    type Context;
+    type Gradient;
+
+    #[wasm_bindgen(method, js_name = createRadialGradient)]
+    fn radial_gradient(this: &Context, x0: f64, y0: f64, r0: f64, x1: f64, y1: f64, r1: f64) -> Gradient;
+    #[wasm_bindgen(method, catch, js_name = addColorStop)]
+    fn add_stop(this: &Gradient, offset: f64, colour: &str) -> Result<(), JsValue>;
+    #[wasm_bindgen(method, setter, js_name = fillStyle)]
+    fn set_fill_gradient(this: &Context, style: &Gradient);
+    #[wasm_bindgen(method, setter, js_name = fillStyle)]
+    fn set_fill_style(this: &Context, style: &JsString);
+    #[wasm_bindgen(method, setter, js_name = strokeStyle)]
+    fn set_stroke_style(this: &Context, style: &JsString);
+    #[wasm_bindgen(method, setter)]
+    fn set_font(this: &Context, font: &JsString);
+    #[wasm_bindgen(method, js_name = strokeText)]
+    fn stroke_text(this: &Context, text: &JsString, x: f64, y: f64);
+    #[wasm_bindgen(method, js_name = fillText)]
+    fn fill_text(this: &Context, text: &JsString, x: f64, y: f64);
+}
+
+/// A painter, who remembers the page's colours until they change.
+#[derive(Debug, Default)]
+pub struct Painter {
+    /// The style of the canvas, and the colours and fonts that were read from it.
+    style: Option<web_sys::CssStyleDeclaration>,
+    colours: RefCell<Vec<(Tone, JsString)>>,
+    fonts: RefCell<Vec<(Font, JsString)>>,
+    read_at: Option<u32>,
+}
+
+/// Counts the times at which colours, or the size of a pixel, may have changed.
+pub fn colour_changes(page: Page) -> ReadSignal<u32> {
+    let (count, set_count) = signal(0_u32);
+    let change = move || {
+        // The theme is an attribute that another effect sets in this tick.
+        dom::when_settled(move || set_count.update(|count| *count = count.wrapping_add(1)));
+    };
+    Effect::new(move |_| {
+        page.theme.track();
+        change();
+    });
+    for query in ["(prefers-color-scheme: dark)", "(forced-colors: active)", "(prefers-contrast: more)"] {
+        dom::follow_media(query, move |_| change());
+    }
+    let ratio = StoredValue::new(window().device_pixel_ratio());
+    dom::listen::<web_sys::Event>(&window(), "resize", move |_| {
+        let now = window().device_pixel_ratio();
+        // The listener outlives the picture.
+        if ratio.try_get_value().is_some_and(|before| before != now) {
+            ratio.set_value(now);
+            change();
+        }
+    });
+    count
+}
+
+impl Painter {
+    /// Paints a drawing. `changes` is the present count of [`colour_changes`].
+    pub fn paint(&mut self, canvas: &HtmlCanvasElement, drawing: &Drawing, changes: u32) {
+        if self.read_at != Some(changes) {
+            self.read_style(canvas);
+            self.read_at = Some(changes);
+        }
+        let ratio = window().device_pixel_ratio() * dom::magnified(canvas);
+        // A shrunk picture is resampled once more, which small letters survive only with pixels to spare.
+        self.put(canvas, drawing, if ratio < 0.95 { 2.0 * ratio } else { ratio });
+    }
+
+    /// A drawing on a canvas of its own, on the ground that panels have, with up to two pixels for each of the drawing's.
+    /// For paper the ink is black and the ground white, whatever the theme.
+    pub fn poster(drawing: &Drawing, is_for_paper: bool) -> Option<HtmlCanvasElement> {
+        let canvas: HtmlCanvasElement = document().create_element("canvas").ok()?.dyn_into().ok()?;
+        let mut painter = Self::default();
+        painter.read_style(&document().document_element()?);
+        if is_for_paper {
+            cached(&painter.colours, Tone::Ink, || "#000000".into());
+            cached(&painter.colours, Tone::Panel, || "#ffffff".into());
+        }
+        // Safari paints no canvas of more than 16,777,216 pixels. The rest is room for rounding.
+        const MAX_AREA: f64 = 16_700_000.0;
+        let ratio = (MAX_AREA / (drawing.width * drawing.height)).sqrt().min(2.0);
+        let context = painter.put(&canvas, drawing, ratio)?;
+        // The ground goes below what is there.
+        context.set_global_composite_operation("destination-over").ok()?;
+        context.unchecked_ref::<Context>().set_fill_style(&painter.colour(Tone::Panel));
+        context.fill_rect(0.0, 0.0, drawing.width, drawing.height);
+        Some(canvas)
+    }
+
+    fn put(
+        &mut self,
+        canvas: &HtmlCanvasElement,
+        drawing: &Drawing,
+        ratio: f64,
+    ) -> Option<CanvasRenderingContext2d> {
+        let context: CanvasRenderingContext2d = canvas.get_context("2d").ok().flatten()?.dyn_into().ok()?;
+        let pixels = |length: f64| (length * ratio).round() as u32;
+        let (width, height) = (pixels(drawing.width), pixels(drawing.height));
+        // Setting the size clears the canvas, and takes time even if it stays the same.
+        if (canvas.width(), canvas.height()) != (width, height) {
+            canvas.set_width(width);
+            canvas.set_height(height);
+        }
+        let _ = context.set_transform(ratio, 0.0, 0.0, ratio, 0.0, 0.0);
+        context.clear_rect(0.0, 0.0, drawing.width, drawing.height);
+        context.set_line_join("round");
+        canvas::paint(
+            drawing,
+            &mut Brush { painter: self, context: context.clone(), line: None, font: None },
+        );
+        Some(context)
+    }
+
+    fn read_style(&mut self, of: &web_sys::Element) {
+        *self = Self { style: window().get_computed_style(of).ok().flatten(), ..Self::default() };
+    }
+
+    fn token(&self, token: &str) -> Option<String> {
+        let value = self.style.as_ref()?.get_property_value(token).ok()?;
+        Some(value.trim().to_owned()).filter(|value| !value.is_empty())
+    }
+
+    fn colour(&self, tone: Tone) -> JsString {
+        let read =
+            || self.token(tone.token()).map_or_else(|| Theme::Light.colour(tone).into(), JsString::from);
+        cached(&self.colours, tone, read)
+    }
+
+    fn font(&self, font: Font) -> JsString {
+        let read = || {
+            let (slant, token, other) = match font {
+                Font::Code | Font::Stamp => ("", "--mono", "monospace"),
+                Font::Aside => ("italic ", "--serif", "serif"),
+                _ => ("", "--sans", "sans-serif"),
+            };
+            let family = self.token(token).unwrap_or_else(|| other.to_owned());
+            JsString::from(format!("{slant}{} {}px {family}", font.weight(), font.size()))
+        };
+        cached(&self.fonts, font, read)
+    }
+}
+
+/// How lines are drawn but for their colour: width, dashes, and whether ends are round.
+type Line = (f64, &'static [f64], bool);
+
+/// Looks a key up in a short list, or reads its value and adds it.
+fn cached<K: PartialEq>(
+    cache: &RefCell<Vec<(K, JsString)>>,
+    key: K,
+    read: impl FnOnce() -> JsString,
+) -> JsString {
+    if let Some((_, value)) = cache.borrow().iter().find(|(known, _)| *known == key) {
+        return value.clone();
+    }
+    let value = read();
+    cache.borrow_mut().push((key, value.clone()));
+    value
+}
+
+/// A canvas of the browser with the painter's colours. It remembers what it set last: to set it again takes time.
+struct Brush<'a> {
+    painter: &'a Painter,
+    context: CanvasRenderingContext2d,
+    line: Option<Line>,
+    font: Option<Font>,
+}
+
+impl Brush<'_> {
+    fn context(&self) -> &Context {
+        self.context.unchecked_ref()
+    }
+}
+
+impl Canvas for Brush<'_> {
+    fn set_fill(&mut self, tone: Tone) {
+        self.context().set_fill_style(&self.painter.colour(tone));
+    }
+
+    fn set_stroke(&mut self, tone: Tone, width: f64, dash: &'static [f64], is_round: bool) {
+        if self.line != Some((width, dash, is_round)) {
+            if self.line.is_none_or(|(_, before, _)| before != dash) {
+                let dash: js_sys::Array = dash.iter().map(|length| JsValue::from_f64(*length)).collect();
+                let _ = self.context.set_line_dash(&dash);
+            }
+            self.context.set_line_width(width);
+            self.context.set_line_cap(if is_round { "round" } else { "butt" });
+            self.line = Some((width, dash, is_round));
+        }
+        self.context().set_stroke_style(&self.painter.colour(tone));
+    }
+
+    fn set_opacity(&mut self, opacity: f64) {
+        self.context.set_global_alpha(opacity);
+    }
+
+    fn set_font(&mut self, font: Font, anchor: Anchor) {
+        if self.font != Some(font) {
+            self.context().set_font(&self.painter.font(font));
+            self.font = Some(font);
+        }
+        self.context.set_text_align(match anchor {
+            Anchor::Start => "left",
+            Anchor::Middle => "center",
+            Anchor::End => "right",
+        });
+    }
+
+    fn begin_path(&mut self) {
+        self.context.begin_path();
+    }
+
+    fn move_to(&mut self, at: Point) {
+        self.context.move_to(at.x, at.y);
+    }
+
+    fn line_to(&mut self, at: Point) {
+        self.context.line_to(at.x, at.y);
+    }
+
+    fn close_path(&mut self) {
+        self.context.close_path();
+    }
+
+    fn circle(&mut self, at: Point, radius: f64) {
+        self.context.move_to(at.x + radius, at.y);
+        let _ = self.context.arc(at.x, at.y, radius, 0.0, std::f64::consts::TAU);
+    }
+
+    fn rect(&mut self, at: Point, width: f64, height: f64, round: f64) {
+        if round > 0.0 {
+            let most = width.min(height) / 2.0;
+            let _ = self.context.round_rect_with_f64(at.x, at.y, width, height, round.min(most));
+        } else {
+            self.context.rect(at.x, at.y, width, height);
+        }
+    }
+
+    fn fill(&mut self) {
+        self.context.fill();
+    }
+
+    fn stroke(&mut self) {
+        self.context.stroke();
+    }
+
+    fn glow(&mut self, tone: Tone, opacity: f64, at: Point, radius: f64) {
+        // Fills are the same in both themes, and written as `#rrggbb`.
+        let colour = Theme::Light.colour(tone);
+        let gradient = self.context().radial_gradient(at.x, at.y, 0.0, at.x, at.y, radius.max(1.0));
+        let _ = gradient.add_stop(0.0, colour).and(gradient.add_stop(1.0, &format!("{colour}15")));
+        self.context().set_fill_gradient(&gradient);
+        self.set_opacity(opacity);
+        self.context.fill();
+    }
+
+    fn texts(&mut self, texts: &[Texts<'_>]) {
+        // Each text is handed over once: it is copied on its way, and copies are litter.
+        let hand_over = |alike: &Texts<'_>| alike.all.iter().map(|(_, text)| JsString::from(*text)).collect();
+        let handed: Vec<Vec<JsString>> = texts.iter().map(hand_over).collect();
+        self.set_stroke(Tone::Panel, HALO, &[], false);
+        for (alike, handed) in texts.iter().zip(&handed).filter(|(alike, _)| alike.font.has_halo()) {
+            self.set_font(alike.font, alike.anchor);
+            for (text, (at, _)) in handed.iter().zip(&alike.all) {
+                self.context().stroke_text(text, at.x, at.y);
+            }
+        }
+        for (alike, handed) in texts.iter().zip(&handed) {
+            self.set_font(alike.font, alike.anchor);
+            self.set_fill(alike.tone);
+            for (text, (at, _)) in handed.iter().zip(&alike.all) {
+                self.context().fill_text(text, at.x, at.y);
+            }
+        }
+    }
+}

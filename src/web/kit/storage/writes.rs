@@ -1,0 +1,134 @@
+//! Every write to the browser's storage. One that fails sets [`is_full`], from which the page shows its notice.
+//!
+//! A refused setting stays in memory, with a copy in the tab's storage for a reload, and is written once there is room.
+
+use std::cell::RefCell;
+use std::collections::{BTreeMap, BTreeSet};
+
+use web_sys::Storage;
+
+use super::{checksum, local, own};
+use crate::kit::prelude::*;
+
+/// How the keys of those copies begin.
+const COPY: &str = "refused-";
+
+/// The storage that all tabs share, or that of this tab.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Area {
+    Shared,
+    Tab,
+}
+
+thread_local! {
+    /// The keys whose last write has failed.
+    static FAILED: RefCell<BTreeSet<String>> = RefCell::default();
+    static IS_FULL: ArcRwSignal<bool> = ArcRwSignal::new(false);
+    /// Each refused value, behind the [`Area::version`] that it was to replace.
+    static REFUSED: RefCell<BTreeMap<(Area, String), String>> = RefCell::default();
+}
+
+/// Whether something could not be stored. The calling effect runs again when that changes.
+pub fn is_full() -> bool {
+    IS_FULL.with(Get::get)
+}
+
+fn report(key: &str, is_stored: bool) {
+    let is_full = FAILED.with_borrow_mut(|failed| {
+        let _ = if is_stored { failed.remove(key) } else { failed.insert(key.to_owned()) };
+        !failed.is_empty()
+    });
+    IS_FULL.with(|signal| {
+        if signal.get_untracked() != is_full {
+            signal.set(is_full);
+        }
+    });
+}
+
+/// Writes a value, and returns whether it is stored.
+pub(super) fn write(storage: &Storage, key: &str, value: &str) -> bool {
+    let is_stored = storage.set_item(key, value).is_ok();
+    report(key, is_stored);
+    is_stored
+}
+
+/// Takes over the settings that were refused before a reload.
+pub(super) fn resume() {
+    let Some(own) = own() else { return };
+    for name in (0..own.length().unwrap_or(0)).filter_map(|place| own.key(place).ok().flatten()) {
+        if let Some((key, copy)) = name.strip_prefix(COPY).zip(own.get_item(&name).ok().flatten()) {
+            REFUSED.with_borrow_mut(|all| all.insert((Area::Shared, key.to_owned()), copy));
+        }
+    }
+    retry();
+}
+
+/// Tries the refused settings again.
+pub(super) fn retry() {
+    for (area, key) in REFUSED.with_borrow(|all| Vec::from_iter(all.keys().cloned())) {
+        match area.refused(&key) {
+            Some(value) => area.set(&key, &value),
+            None => area.forget_refused(&key),
+        }
+    }
+}
+
+/// The keys of the refused settings that all tabs should share.
+pub(super) fn refused_keys() -> Vec<String> {
+    REFUSED.with_borrow(|all| all.keys().filter(|it| it.0 == Area::Shared).map(|it| it.1.clone()).collect())
+}
+
+impl Area {
+    fn storage(self) -> Option<Storage> {
+        if self == Self::Shared { local() } else { own() }
+    }
+
+    fn stored(self, key: &str) -> Option<String> {
+        self.storage().map_or_else(|| crate::kit::entry::item(key), |it| it.get_item(key).ok().flatten())
+    }
+
+    /// A line that changes with the stored value.
+    fn version(self, key: &str) -> String {
+        format!("{:x}\n", checksum(&self.stored(key).unwrap_or_default()))
+    }
+
+    /// The refused value, unless another tab has stored one since.
+    fn refused(self, key: &str) -> Option<String> {
+        let refused = REFUSED.with_borrow(|all| all.get(&(self, key.to_owned())).cloned())?;
+        refused.strip_prefix(&self.version(key)).map(str::to_owned)
+    }
+
+    fn forget_refused(self, key: &str) {
+        report(key, true);
+        if REFUSED.with_borrow_mut(|all| all.remove(&(self, key.to_owned()))).is_some()
+            && let Some(own) = own()
+        {
+            let _ = own.remove_item(&[COPY, key].concat());
+        }
+    }
+
+    pub(super) fn get(self, key: &str) -> Option<String> {
+        self.refused(key).or_else(|| self.stored(key))
+    }
+
+    pub(super) fn set(self, key: &str, value: &str) {
+        let Some(storage) = self.storage() else { return crate::kit::entry::set_item(key, value) };
+        if write(&storage, key, value) {
+            return self.forget_refused(key);
+        }
+        let refused = self.version(key) + value;
+        if let Some(own) = own().filter(|_| self == Self::Shared) {
+            // The failure is reported already.
+            let _ = own.set_item(&[COPY, key].concat(), &refused);
+        }
+        REFUSED.with_borrow_mut(|all| all.insert((self, key.to_owned()), refused));
+    }
+
+    pub(super) fn forget(self, key: &str) {
+        self.forget_refused(key);
+        match self.storage() {
+            Some(storage) => drop(storage.remove_item(key)),
+            None => crate::kit::entry::set_item(key, ""),
+        }
+    }
+}

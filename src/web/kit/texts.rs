@@ -1,0 +1,125 @@
+//! The long texts: Markdown and plain files beside the page, asked for when they are shown, and kept.
+
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use lightcone_course::lesson::sanitize;
+use pulldown_cmark::{Event, HeadingLevel, Options, Tag, TagEnd, html};
+use wasm_bindgen::{JsCast, JsValue};
+use wasm_bindgen_futures::JsFuture;
+use web_sys::Response;
+
+use crate::kit::prelude::*;
+use crate::kit::words::say;
+
+/// How long to wait before a text is asked for again that did not come.
+const RETRY_AFTER: Duration = Duration::from_secs(1);
+
+thread_local! {
+    static KEPT: RefCell<BTreeMap<String, String>> = RefCell::default();
+}
+
+/// A text, by its place beside the page, or its translation. If it does not come it is asked for once more.
+///
+/// # Errors
+/// One sentence without its end, when it does not come the second time either.
+pub async fn fetch(place: &str) -> Result<String, String> {
+    if let Some(text) = KEPT.with_borrow(|kept| kept.get(place).cloned()) {
+        return Ok(text);
+    }
+    let first = match translation_of(place).await {
+        Some(text) => Ok(text),
+        None => load(place).await,
+    };
+    let text = match first {
+        Ok(text) => text,
+        Err(_) => {
+            rest(RETRY_AFTER).await;
+            load(place).await.map_err(|why| say!("load.failed", place, why))?
+        }
+    };
+    KEPT.with_borrow_mut(|kept| kept.insert(place.to_owned(), text.clone()));
+    Ok(text)
+}
+
+/// A text that need not exist. Some servers answer with the page for any file that they lack.
+pub async fn if_there(place: &str) -> Option<String> {
+    if let Some(text) = KEPT.with_borrow(|kept| kept.get(place).cloned()) {
+        return Some(text);
+    }
+    let text = match translation_of(place).await {
+        Some(text) => text,
+        None => load_if_there(place).await?,
+    };
+    KEPT.with_borrow_mut(|kept| kept.insert(place.to_owned(), text.clone()));
+    Some(text)
+}
+
+/// Asks for these texts one by one, so that they are there when the network is gone. It stops at the first that does not come.
+pub async fn prefetch(places: impl Iterator<Item = String>) {
+    for place in places {
+        if fetch(&place).await.is_err() {
+            return;
+        }
+    }
+}
+
+async fn translation_of(place: &str) -> Option<String> {
+    load_if_there(&(crate::kit::language::folder()? + place)).await
+}
+
+async fn load_if_there(place: &str) -> Option<String> {
+    load(place).await.ok().filter(|text| !text.trim_start().starts_with('<'))
+}
+
+async fn load(place: &str) -> Result<String, String> {
+    let asked = request(&format!("{place}{}", build())).map_err(|_| say!("load.no-answer"))?;
+    let answer: Response = JsFuture::from(asked).await.map_err(|_| say!("load.no-answer"))?.unchecked_into();
+    if !answer.ok() {
+        return Err(say!("load.status", status = answer.status()));
+    }
+    let buffer = JsFuture::from(answer.array_buffer().map_err(|_| say!("load.no-text"))?).await;
+    let bytes = js_sys::Uint8Array::new(&buffer.map_err(|_| say!("load.cut-off"))?).to_vec();
+    Ok(lightcone_course::lesson::decode(&bytes))
+}
+
+/// Teachers edit texts without a new build, so a cached copy is checked with the server.
+fn request(address: &str) -> Result<js_sys::Promise, JsValue> {
+    let fetch: js_sys::Function = js_sys::Reflect::get(&window(), &"fetch".into())?.unchecked_into();
+    let options = js_sys::JSON::parse(r#"{"cache":"no-cache"}"#)?;
+    fetch.call2(&window(), &address.into(), &options).map(JsCast::unchecked_into)
+}
+
+/// Waits for so long.
+pub async fn rest(time: Duration) {
+    let promise = js_sys::Promise::new(&mut |done, _| {
+        set_timeout(move || drop(done.call0(&JsValue::NULL)), time);
+    });
+    let _ = JsFuture::from(promise).await;
+}
+
+/// What tells the browser's cache one build's files from another's, where their names never change.
+pub fn build() -> String {
+    let name = document().query_selector("meta[name=lightcone-build]").ok().flatten();
+    name.and_then(|name| name.get_attribute("content")).map_or_else(String::new, |name| format!("?{name}"))
+}
+
+/// Markdown as HTML for a dialog: without its title, which the dialog has, and with headings below the dialog's own.
+/// It may come from a translator, so it is sanitised as a lesson is.
+pub fn html(markdown: &str) -> String {
+    let (first, rest) = markdown.split_once('\n').unwrap_or((markdown, ""));
+    let is_titled = first.starts_with("# ") && !rest.contains("\n# ");
+    let events = sanitize::marked_with(if is_titled { rest } else { markdown }, Options::ENABLE_TABLES)
+        .into_iter()
+        .map(|(event, _)| match event {
+            Event::Start(Tag::Heading { id, classes, attrs, .. }) => {
+                Event::Start(Tag::Heading { level: HeadingLevel::H3, id, classes, attrs })
+            }
+            Event::End(TagEnd::Heading(_)) => Event::End(TagEnd::Heading(HeadingLevel::H3)),
+            other => other,
+        });
+    let mut out = String::new();
+    html::push_html(&mut out, events);
+    out
+}

@@ -1,0 +1,150 @@
+//! The screen Draw: the editor of figures, with its source, storage and exports.
+
+pub mod editor;
+mod export;
+mod figures;
+mod problem;
+mod source;
+pub mod surface;
+
+use js_sys::Uint8Array;
+use lightcone_app::editor::{Editor, Stamps, View};
+use lightcone_app::shell::Screen;
+use lightcone_app::{Dialog, Model, Msg};
+use lightcone_formats::notation::source::Naming;
+use lightcone_formats::worker_protocol::{Answer, Ask};
+use wasm_bindgen_futures::spawn_local;
+
+use self::export::Notice;
+use self::surface::Surface;
+use crate::kit::el::{El, button, el, follow};
+use crate::kit::menu::{Item, menu_button};
+use crate::kit::prelude::*;
+use crate::kit::words::say;
+use crate::kit::{dom, reading};
+use crate::session::page::Page;
+
+/// The screen's state, which outlasts a visit to another screen. Copies are the same.
+#[derive(Clone, Copy)]
+pub struct Drawing {
+    page: Page,
+    editor: editor::State,
+    shows_source: RwSignal<bool>,
+    makes_problem: RwSignal<bool>,
+    notice: RwSignal<Option<Notice>>,
+    /// Whether the log reader is at work on a source.
+    is_reading: StoredValue<bool>,
+}
+
+impl Drawing {
+    /// An empty one. The stored source is read at the first visit.
+    pub fn new(page: Page) -> Self {
+        Self {
+            page,
+            editor: RwSignal::new_local(Editor::new("", Stamps::Lamport)),
+            shows_source: RwSignal::new(false),
+            makes_problem: RwSignal::new(false),
+            notice: RwSignal::new(None),
+            is_reading: StoredValue::new(false),
+        }
+    }
+
+    fn source(self) -> String {
+        self.editor.with_untracked(|editor| editor.source().to_owned())
+    }
+}
+
+/// Shows Draw, with the source of a link if there is one.
+pub fn open(page: Page, linked: Option<String>) {
+    if page.read(Model::is_moving) {
+        page.send(Msg::Pause);
+    }
+    page.show(untrack(|| page.screen()).draw(linked));
+}
+
+/// Leaves Draw, if it is shown, for the screen that it was opened from.
+pub fn close(page: Page) {
+    if let Screen::Draw { behind, .. } = untrack(|| page.screen()) {
+        page.show(*behind);
+    }
+}
+
+/// The screen below its header.
+pub fn view(drawing: Drawing) -> El {
+    let Drawing { editor, shows_source, notice, .. } = drawing;
+    drawing.follow_source(read_foreign);
+    follow(move || {
+        editor.track();
+        notice.set(None);
+    });
+    let title = el("h1").attrs(&[("id", "figure-title"), ("tabindex", "-1")]).text(say!("figure.title"));
+    let notice = el("div")
+        .class("draw-notice")
+        .attr("aria-live", "polite")
+        .shows(move || Vec::from_iter(notice.get().map(Notice::view)));
+    let stage = editor::stage(editor, Box::new(|_| {}), &|surface| controls(drawing, surface)).child(notice);
+    let screen = el("main").class("draw").attr("aria-labelledby", "figure-title").children([
+        title.clone(),
+        stage,
+        problem::dialog(drawing),
+    ]);
+    dom::start_at(title.raw());
+    screen.shows_if(move || shows_source.get(), move || vec![source::panel(editor)])
+}
+
+/// Has the log reader try a source that may be a tool's output: one with mistakes, or with times in front of its lines.
+fn read_foreign(drawing: Drawing) {
+    let source = drawing.source();
+    let has_times =
+        source.lines().any(|line| line.trim_start().starts_with(|letter: char| letter.is_ascii_digit()));
+    if drawing.is_reading.get_value() || !has_times && untrack(|| drawing.has_figure()) {
+        return;
+    }
+    drawing.is_reading.set_value(true);
+    spawn_local(async move {
+        let answer = reading::read(&Ask::Figure, Uint8Array::from(source.as_bytes())).await;
+        drawing.is_reading.set_value(false);
+        if drawing.source() != source {
+            read_foreign(drawing);
+        } else if let Ok(Answer::Figure(Ok(figure))) = answer {
+            drawing.editor.update(|editor| editor.show_foreign(*figure));
+        } else if let Err(why) = answer {
+            drawing.notice.set(Some(Notice::Failure(why)));
+        }
+    });
+}
+
+/// What the screen adds to the editor's bar.
+fn controls(drawing: Drawing, surface: Surface) -> Vec<El> {
+    let Drawing { page, editor, shows_source, .. } = drawing;
+    let menu =
+        |title: &str, items| menu_button(el("button").attr("type", "button").text(title), title, items);
+    let choice = |(stamps, name): (Stamps, &str)| Item::Choose {
+        name: name.to_owned(),
+        is_chosen: Box::new(move || editor.with(Editor::view).stamps == stamps),
+        then: Box::new(move || editor.update(|editor| editor.set_view(View { stamps, ..editor.view() }))),
+    };
+    let names = [say!("figure.no-stamps"), say!("figure.lamport"), say!("figure.vector")];
+    let name_all = |naming: Naming| move || editor.update(|editor| editor.name_all(naming));
+    let more = vec![
+        Item::new(say!("figure.name-by-letter"), name_all(Naming::Letters)),
+        Item::new(say!("figure.name-by-lane"), name_all(Naming::ByLane)),
+        Item::new(say!("make-problem.title"), move || drawing.makes_problem.set(true)),
+        Item::while_true(move || drawing.has_figure(), say!("figure.as-run"), move || drawing.open_as_run()),
+        Item::new(say!("log.title"), move || page.open(Dialog::Log)),
+        Item::new(say!("figure.leave"), move || close(page)),
+    ];
+    let source = button("", move || shows_source.update(|is_shown| *is_shown = !*is_shown));
+    let mut controls = vec![button("", move || drawing.begin(Editor::clear)).text(say!("figure.empty"))];
+    if !page.is_embedded {
+        controls.extend(drawing.figures());
+    }
+    controls.push(el("span").class("draw-gap"));
+    controls.extend(menu(say!("figure.stamps"), Stamps::ALL.into_iter().zip(names).map(choice).collect()));
+    controls.push(source.flag_by("aria-pressed", move || shows_source.get()).text(say!("figure.source")));
+    controls.push(el("a").attr("href", "#practice").text(say!("figure.practice")));
+    controls.extend(menu(say!("figure.export"), drawing.exports(surface)));
+    controls.extend(menu(say!("figure.other"), more));
+    controls.push(button("primary draw-wide", move || drawing.share()).text(say!("figure.share")));
+    controls
+}

@@ -1,0 +1,134 @@
+//! The figure as a file, as a link, and as a run in the Lab.
+
+use lightcone_app::editor::{Editor, Stamps, View};
+use lightcone_app::{Axis, LogFile, Msg, ViewMsg, sketch};
+use lightcone_diagram::{Theme, Tone, svg};
+use lightcone_formats::Execution;
+use lightcone_formats::notation::Figure;
+use wasm_bindgen_futures::spawn_local;
+
+use super::Drawing;
+use super::surface::Surface;
+use crate::kit::dom;
+use crate::kit::el::{El, el};
+use crate::kit::menu::Item;
+use crate::kit::painter::Painter;
+use crate::kit::prelude::*;
+use crate::kit::words::say;
+use crate::session::lab::logs;
+use crate::session::pictures::export;
+use crate::shell::address;
+
+/// The longest side of a PNG that all browsers can paint, in the drawing's pixels.
+const MAX_PNG: f64 = 8_000.0;
+
+/// What came of an export.
+#[derive(Clone)]
+pub enum Notice {
+    Says(&'static str),
+    /// Why the log reader gave no answer.
+    Failure(String),
+    /// A link that the page may not copy.
+    Link(String),
+}
+
+impl Notice {
+    pub fn view(self) -> El {
+        match self {
+            Self::Says(sentence) => el("p").text(sentence),
+            Self::Failure(why) => el("p").text(&format!("{why}.")),
+            Self::Link(link) => el("label")
+                .text(say!("write.not-copied"))
+                .child(el("input").attrs(&[("readonly", ""), ("value", &link)])),
+        }
+    }
+}
+
+impl Drawing {
+    pub(super) fn has_figure(self) -> bool {
+        self.editor.with(|editor| editor.figure().is_some())
+    }
+
+    fn is_monochrome(self) -> bool {
+        self.editor.with(Editor::view).is_monochrome
+    }
+
+    pub(super) fn exports(self, surface: Surface) -> Vec<Item> {
+        let colours = |name: &str, is_monochrome: bool| Item::Choose {
+            name: name.to_owned(),
+            is_chosen: Box::new(move || self.is_monochrome() == is_monochrome),
+            then: Box::new(move || {
+                self.editor.update(|editor| editor.set_view(View { is_monochrome, ..editor.view() }));
+            }),
+        };
+        vec![
+            Item::while_true(
+                move || self.has_figure(),
+                say!("figure.download"),
+                move || untrack(|| self.save_svg(surface)),
+            ),
+            Item::while_true(
+                move || self.has_figure(),
+                say!("figure.download-png"),
+                move || untrack(|| self.save_png(surface)),
+            ),
+            Item::new(say!("figure.copy-link"), move || self.share()),
+            Item::new(say!("embed.title"), move || {
+                self.page.embed(say!("figure.title"), sketch::link(&self.source()));
+            }),
+            Item::Line,
+            colours(say!("figure.colour"), false),
+            colours(say!("figure.monochrome"), true),
+        ]
+    }
+
+    fn as_on(self, surface: Surface) -> Option<lightcone_diagram::Drawing> {
+        surface.layout().map(|layout| self.editor.with(|editor| editor.drawing(layout.room)))
+    }
+
+    fn save_svg(self, surface: Surface) {
+        let Some(drawing) = self.as_on(surface) else { return };
+        let file = match self.is_monochrome() {
+            true => svg::write(&drawing, Theme::Light).replace(Theme::Light.colour(Tone::Ink), "#000000"),
+            false => svg::write(&drawing, export::theme(self.page)),
+        };
+        dom::download("figure.svg", "image/svg+xml", &file);
+    }
+
+    fn save_png(self, surface: Surface) {
+        let Some(drawing) = self.as_on(surface) else { return };
+        let fits = drawing.width.max(drawing.height) <= MAX_PNG;
+        let canvas = fits.then(|| Painter::poster(&drawing, self.is_monochrome())).flatten();
+        let failed = move || _ = self.notice.try_set(Some(Notice::Says(say!("figure.too-long"))));
+        export::download_png("figure.png".to_owned(), canvas, failed);
+    }
+
+    pub(super) fn share(self) {
+        let link = address::whole(&self.editor.with_untracked(|editor| sketch::link(editor.source())));
+        spawn_local(async move {
+            let notice =
+                if dom::copy(&link).await { Notice::Says(say!("write.copied")) } else { Notice::Link(link) };
+            let _ = self.notice.try_set(Some(notice));
+        });
+    }
+
+    /// Opens the figure in the Lab, with the stamps that it shows here.
+    pub(super) fn open_as_run(self) {
+        let (figure, view) = self.editor.with_untracked(|editor| (editor.figure().cloned(), editor.view()));
+        let Some(Figure { title, trace }) = figure else { return };
+        let title = if title.is_empty() { say!("figure.untitled").to_owned() } else { title };
+        let file = LogFile {
+            title,
+            format: logs::figure_format().to_owned(),
+            executions: vec![Execution::drawn(trace)],
+        };
+        let mut messages = vec![Msg::Axis(Axis::TrueTime)];
+        if view.stamps != Stamps::None {
+            messages.extend([
+                Msg::Clock(view.stamps.id().to_owned()),
+                Msg::Look(ViewMsg::Overlay("stamps", true)),
+            ]);
+        }
+        logs::show(self.page, file, messages);
+    }
+}

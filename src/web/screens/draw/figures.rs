@@ -1,0 +1,91 @@
+//! The user's figures among the [`drafts`]: which one Draw opens, when an edit is stored, and their menu.
+
+use lightcone_app::editor::{Editor, Stamps};
+use lightcone_app::shell::Screen;
+use lightcone_formats::notation::source::to_run;
+
+use super::Drawing;
+use crate::kit::drafts::{self, DRAW, Draft};
+use crate::kit::el::{El, follow};
+use crate::kit::memo::Memo;
+use crate::kit::prelude::*;
+use crate::kit::words::say;
+use crate::kit::{menu, storage};
+
+/// The figure of a first visit.
+const EXAMPLE: &str = include_str!("example.txt");
+
+/// The setting in which releases up to 0.5 stored their one figure.
+const RELEASED: &str = "figure";
+
+/// How many characters of a figure's name the menu shows.
+const MAX_NAME: usize = 40;
+
+impl Drawing {
+    /// Opens the last figure or a link's, and stores each edit from then on. Calls `changed` with each new source.
+    pub(super) fn follow_source(self, changed: fn(Self)) {
+        if self.editor.with_untracked(|editor| editor.source().is_empty() && !editor.history().0) {
+            adopt_released();
+            let last = drafts::last(DRAW).filter(|source| !source.is_empty());
+            self.editor.set(Editor::new(last.as_deref().unwrap_or(EXAMPLE), Stamps::Lamport));
+        }
+        drafts::open(DRAW, &self.source());
+        follow(move || {
+            if let Screen::Draw { linked: Some(source), .. } = self.page.screen() {
+                self.editor.update(|editor| editor.replace(&source));
+                drafts::open(DRAW, &source);
+            }
+        });
+        let source = Memo::new(move || self.editor.with(|editor| editor.source().to_owned()));
+        follow(move || {
+            source.with(|_| ());
+            let source = self.source();
+            if drafts::last(DRAW).as_ref() != Some(&source) {
+                drafts::keep(DRAW, &source);
+                self.leave_link();
+            }
+            changed(self);
+        });
+    }
+
+    /// Takes a linked figure out of the address, so that a reload shows what has followed it.
+    fn leave_link(self) {
+        if matches!(untrack(|| self.page.screen()), Screen::Draw { .. }) {
+            untrack(|| super::open(self.page, None));
+        }
+    }
+
+    /// Goes on with another figure. The present one stays in the menu, and Undo brings it back.
+    pub(super) fn begin(self, change: impl FnOnce(&mut Editor)) {
+        self.editor.update(change);
+        drafts::open(DRAW, &self.source());
+        self.leave_link();
+    }
+
+    /// The menu of all figures that were drawn in this browser.
+    pub(super) fn figures(self) -> [El; 2] {
+        let open = move |source: String| self.begin(|editor| editor.replace(&source));
+        let items = move || drafts::items(DRAW, name, open);
+        menu::list_button("", say!("figure.earlier"), say!("figure.none"), Box::new(items))
+    }
+}
+
+fn adopt_released() {
+    let Some(source) = storage::setting(RELEASED).filter(|source| !source.is_empty()) else { return };
+    drafts::adopt(DRAW, js_sys::Date::now() as u64, &source);
+    if !untrack(storage::is_full) {
+        storage::forget_setting(RELEASED);
+    }
+}
+
+/// A figure's title, or else its lanes and size, or else its first statement.
+fn name(Draft { text, .. }: &Draft) -> String {
+    let mut lines = text.lines().map(str::trim).filter(|line| !line.is_empty() && !line.starts_with('#'));
+    let title = lines.clone().find_map(|line| line.strip_prefix("title")?.strip_prefix([' ', ':']));
+    let short = |name: &str| name.trim().chars().take(MAX_NAME).collect::<String>();
+    match (title, to_run(text)) {
+        (Some(title), _) => short(title),
+        (None, Ok(run)) => say!("figure.size", lanes = short(&run.lanes.join(", ")), n = run.events.len()),
+        (None, Err(_)) => short(lines.next().unwrap_or(say!("figure.untitled"))),
+    }
+}

@@ -1,0 +1,150 @@
+//! The playground's playback controls, its menu and its keys.
+
+use lightcone_app::Dialog;
+use lightcone_app::play::{PlayMsg, Playground, SPEEDS, labels};
+use lightcone_engine::base::{Duration, TrueTime};
+use web_sys::{Event, KeyboardEvent};
+
+use super::{Play, stage};
+use crate::kit::dom;
+use crate::kit::el::{El, button, el, follow};
+use crate::kit::icons::{BACK, STEP, icon_button};
+use crate::kit::keys::{self, Command, Place};
+use crate::kit::menu::{Item, menu_button};
+use crate::kit::prelude::*;
+use crate::kit::words::say;
+use crate::shell::address;
+
+/// The id of the button that plays and pauses.
+pub(super) const TOGGLE: &str = "play-toggle";
+/// A step of the timeline.
+const NOTCH: Duration = Duration::millis(200);
+/// How long the note on a copied link stays.
+const NOTE: std::time::Duration = std::time::Duration::from_secs(3);
+
+pub(super) fn bar(play: Play) -> El {
+    let is_playing = play.part(Playground::is_playing);
+    let send = |msg: PlayMsg| move || play.send(msg);
+    let toggle = button("primary", send(PlayMsg::Toggle)).attr("id", TOGGLE).text_by(move || {
+        if is_playing.get() { say!("transport.pause") } else { say!("playground.play") }.to_owned()
+    });
+    let is_copied = RwSignal::new(false);
+    let note = el("p").class("play-note").attr("aria-live", "polite");
+    el("div")
+        .class("play-bar")
+        .attrs(&[("role", "group"), ("aria-label", say!("run.playback"))])
+        .children([
+            toggle,
+            icon_button(
+                "icon",
+                say!("run.back"),
+                say!("transport.step-back-key"),
+                BACK,
+                send(PlayMsg::StepBack),
+            ),
+            icon_button("icon", say!("run.step"), say!("transport.step-key"), STEP, send(PlayMsg::Step)),
+            timeline(play),
+            speed(play),
+            button("is-wide", send(PlayMsg::Reset)).text(say!("playground.reset")),
+            button("is-wide", move || share(play, is_copied)).text(say!("share.copy-link")),
+            button("is-widest", move || to_lab(play)).text(say!("playground.lab")),
+            button("is-short", move || to_lab(play))
+                .attr("title", say!("playground.lab"))
+                .text(say!("top.lab")),
+        ])
+        .shows(move || menu(play, is_copied).to_vec())
+        .child(note.text_by(move || if is_copied.get() { say!("write.copied") } else { "" }.to_owned()))
+}
+
+fn timeline(play: Play) -> El {
+    let notches = play.part(|state| [state.round().now(), state.round().furthest()].map(|at| at.0 / NOTCH.0));
+    let slider = el("input").attrs(&[("type", "range"), ("aria-label", say!("transport.timeline"))]);
+    let track = slider.clone();
+    follow(move || {
+        let [now, furthest] = notches.get();
+        // The maximum goes first, since the browser clamps the value to it.
+        let time = labels::seconds(Duration(now * NOTCH.0));
+        let track = track.clone().attrs(&[("max", &furthest.to_string()), ("aria-valuetext", &time)]);
+        let _ = js_sys::Reflect::set(track.raw(), &"value".into(), &now.to_string().into());
+        dom::set_style(track.raw(), "--v", &(now as f64 / furthest.max(1) as f64).to_string());
+    });
+    slider.on("input", move |event: Event| {
+        if let Ok(notch) = event_target_value(&event).parse::<u32>() {
+            play.send(PlayMsg::Seek(TrueTime(u64::from(notch) * NOTCH.0)));
+        }
+    })
+}
+
+fn speed(play: Play) -> El {
+    let option = |speed: u64| {
+        el("option").attr("value", &speed.to_string()).text(&format!("{}×", speed as f64 / 100.0))
+    };
+    el("select")
+        .attr("aria-label", say!("transport.speed"))
+        .children(SPEEDS.map(option))
+        .prop_by("value", move || play.read(Playground::speed).to_string())
+        .on("change", move |event: Event| {
+            if let Ok(speed) = event_target_value(&event).parse() {
+                play.send(PlayMsg::Speed(speed));
+            }
+        })
+}
+
+fn menu(play: Play, is_copied: RwSignal<bool>) -> [El; 2] {
+    let is_lecture = play.is_lecture();
+    let lecture = if is_lecture { say!("lecture.leave") } else { say!("top.lecture") };
+    let items = vec![
+        Item::new(say!("playground.lab"), move || to_lab(play)),
+        Item::new(say!("share.copy-link"), move || share(play, is_copied)),
+        Item::new(say!("embed.title"), move || {
+            play.page.embed(say!("front.title").trim_end_matches('.'), play.fragment());
+        }),
+        Item::new(lecture, move || play.set_lecture(!is_lecture)),
+        Item::new(say!("playground.reset"), move || play.send(PlayMsg::Reset)),
+    ];
+    let opener = button("icon", || {}).attr("aria-label", say!("playground.menu")).text("⋯");
+    menu_button(opener, say!("playground.menu"), items)
+}
+
+fn to_lab(play: Play) {
+    let fragment = play.read(Playground::link).write();
+    if play.page.is_embedded {
+        let _ = window().open_with_url(&(address::base() + &fragment));
+    } else {
+        address::go(&fragment);
+    }
+}
+
+fn share(play: Play, is_copied: RwSignal<bool>) {
+    let link = address::whole(&play.fragment());
+    wasm_bindgen_futures::spawn_local(async move {
+        if dom::copy(&link).await {
+            is_copied.try_set(true);
+            set_timeout(move || _ = is_copied.try_set(false), NOTE);
+        } else {
+            let _ = window().prompt_with_message_and_default(say!("write.not-copied"), &link);
+        }
+    });
+}
+
+pub(super) fn on_key(play: Play, event: &KeyboardEvent) {
+    let exists = |selector| document().query_selector(selector).is_ok_and(|found| found.is_some());
+    if !play.is_shown() || exists("dialog[open], :popover-open") {
+        return;
+    }
+    let is_lecture = untrack(|| play.is_lecture());
+    let command = |place| keys::command(place, event, play.page.has_single_keys.get_untracked());
+    let of_lecture = || command(Place::Lecture).filter(|_| is_lecture && !exists(":is(input, select):focus"));
+    match command(Place::Anywhere).or_else(of_lecture) {
+        Some(Command::Step) => play.send(PlayMsg::Step),
+        Some(Command::StepBack | Command::PreviousStep) => play.send(PlayMsg::StepBack),
+        Some(Command::RunOrPause | Command::Advance) => play.send(PlayMsg::Toggle),
+        Some(Command::Reset) => play.send(PlayMsg::Seek(TrueTime::ZERO)),
+        Some(Command::ToEnd) => play.send(PlayMsg::Seek(play.read(|state| state.round().furthest()))),
+        Some(Command::Help) => play.page.open(Dialog::Help),
+        Some(Command::Close) if play.read(|state| state.open_order().is_some()) => stage::close(play),
+        Some(Command::Close) if is_lecture => play.set_lecture(false),
+        _ => return,
+    }
+    event.prevent_default();
+}

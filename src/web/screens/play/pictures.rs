@@ -1,0 +1,134 @@
+//! The playground's two canvases: the world, and the lanes of one order.
+
+use lightcone_app::play::{PlayMsg, Playground};
+use lightcone_diagram::exchange::{Diagram, Viewport};
+use lightcone_diagram::shape::{Drawing, Point};
+use lightcone_engine::base::EventId;
+use web_sys::{HtmlCanvasElement, MouseEvent};
+
+use super::Play;
+use crate::kit::dom;
+use crate::kit::el::{El, button, el, follow};
+use crate::kit::memo::Memo;
+use crate::kit::painter::Painter;
+use crate::kit::prelude::*;
+use crate::kit::words::say;
+
+/// A tap loses the nearest message within so many pixels. Messages move fast, so it is generous.
+const REACH: f64 = 110.0;
+/// Below this width an order's time runs down, in pixels.
+const NARROW: f64 = 480.0;
+
+/// A canvas, and the function that paints on it.
+fn canvas(play: Play) -> (El, impl FnMut(&Drawing)) {
+    let canvas = el("canvas").attr("aria-hidden", "true");
+    let (raw, mut painter) = (canvas.cast::<HtmlCanvasElement>(), Painter::default());
+    let paint =
+        move |drawing: &Drawing| raw.iter().for_each(|raw| painter.paint(raw, drawing, play.colours.get()));
+    (canvas, paint)
+}
+
+pub(super) fn world(play: Play) -> El {
+    let frame =
+        el("div").class("play-world").attrs(&[("role", "img"), ("aria-label", say!("playground.world"))]);
+    let size = dom::size_of(&frame);
+    let (canvas, mut paint) = canvas(play);
+    follow(move || {
+        play.changes.track();
+        if size.get().1 > 0.0 {
+            paint(&play.read(|state| state.world(size.get())).drawing);
+        }
+    });
+    let surface = frame.clone();
+    // The message is chosen at the press and lost at the release: a swipe that scrolls the page ends in `pointercancel`.
+    let pressed = StoredValue::new(None);
+    frame
+        .child(canvas)
+        .on("pointerdown", move |event: MouseEvent| {
+            let (x, y) = dom::point_in(surface.raw(), &event);
+            let messages = play.read(|state| state.world(size.get_untracked())).messages;
+            let distances =
+                messages.into_iter().map(|(message, at)| (message, at.distance(Point::new(x, y))));
+            let nearest = distances.min_by(|one, other| one.1.total_cmp(&other.1));
+            let nearest = nearest.filter(|(_, distance)| *distance <= REACH && event.button() == 0);
+            pressed.set_value(nearest.map(|(message, _)| message));
+        })
+        // It also follows `pointercancel`.
+        .on("pointerleave", move |_: MouseEvent| pressed.set_value(None))
+        .on("pointerup", move |_: MouseEvent| {
+            if let Some(message) = pressed.try_update_value(Option::take).flatten() {
+                play.send(PlayMsg::Lose(message));
+            }
+        })
+}
+
+pub(super) fn lanes(play: Play, is_open: Memo<bool>) -> El {
+    let frame = el("div").class("play-lanes-viewport");
+    let size = dom::size_of(&frame);
+    let exchange = play.part(move |state| (size.get().1 > 0.0).then(|| state.lanes()).flatten());
+    let is_vertical = move || is_open.get() && size.get().0 < NARROW.min(1.5 * size.get().1);
+    let diagram = Memo::new(move || {
+        let viewport = Viewport { size: size.get(), can_scroll: is_open.get(), is_vertical: is_vertical() };
+        exchange
+            .with(|exchange| exchange.as_ref().map(|exchange| exchange.diagram(viewport)).unwrap_or_default())
+    });
+    let (canvas, mut paint) = canvas(play);
+    let sized = canvas.clone();
+    follow(move || {
+        diagram.with(|Diagram { drawing, .. }| {
+            dom::set_style(sized.raw(), "width", &format!("{}px", drawing.width));
+            dom::set_style(sized.raw(), "height", &format!("{}px", drawing.height));
+            paint(drawing);
+        });
+    });
+    let selected = Memo::new(move || exchange.with(|exchange| exchange.as_ref()?.selected));
+    let targets =
+        move || if is_open.get() { diagram.with(|diagram| diagram.targets.clone()) } else { Vec::new() };
+    let is_long =
+        move || diagram.with(|diagram| (diagram.drawing.width, diagram.drawing.height) != size.get());
+    let hint = move || {
+        let order = diagram.with(|diagram| diagram.drawing.title.clone());
+        match (is_open.get(), selected.get()) {
+            (false, _) if order.is_empty() => String::new(),
+            (false, _) if play.read(Playground::is_day) => order,
+            (false, _) => say!("playground.lanes", order),
+            (true, None) if is_long() => say!("playground.scroll").to_owned(),
+            (true, None) => say!("playground.tap-event").to_owned(),
+            (true, Some(_)) => say!("playground.cones").to_owned(),
+        }
+    };
+    let frame = frame.child(canvas).each(targets, |target| target.0, move |dot| target(play, dot, selected));
+    let names = Memo::new(move || diagram.with(|diagram| diagram.names.clone()));
+    let names = el("div")
+        .class("play-names")
+        .attr("aria-hidden", "true")
+        .class_by("is-vertical", is_vertical)
+        .shows(move || names.with(|names| names.iter().map(lane_name).collect()));
+    el("div").class("play-lanes").child(el("p").text_by(hint)).child(el("div").children([frame, names]))
+}
+
+fn lane_name((name, at): &(String, Point)) -> El {
+    let name = el("b").text(name);
+    put(&name, *at);
+    name
+}
+
+fn put(overlay: &El, Point { x, y }: Point) {
+    dom::set_style(overlay.raw(), "left", &format!("{x}px"));
+    dom::set_style(overlay.raw(), "top", &format!("{y}px"));
+}
+
+/// The button on an event's dot.
+fn target(play: Play, dot: RwSignal<(EventId, Point, String)>, selected: Memo<Option<EventId>>) -> El {
+    let event = dot.get_untracked().0;
+    let target = button("play-event", move || play.send(PlayMsg::Select(event)))
+        .attr_by("aria-label", move || Some(dot.get().2))
+        .flag_by("aria-pressed", move || selected.get() == Some(event));
+    let placed = target.clone();
+    follow(move || put(&placed, dot.get().1));
+    // A long order scrolls along with its replay.
+    if play.read(Playground::is_playing) {
+        dom::reveal(target.raw().clone());
+    }
+    target
+}

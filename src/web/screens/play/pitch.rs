@@ -1,0 +1,61 @@
+//! What Lightcone is, and the ways from the playground into the rest of it.
+
+use lightcone_app::route::{Form, PlayRoute, Route};
+use lightcone_app::{CLUSTER, puzzle};
+use lightcone_course::lesson::syllabus;
+
+use super::link_to;
+use crate::kit::dom;
+use crate::kit::el::{El, el};
+use crate::kit::prelude::*;
+use crate::kit::words::say;
+use crate::session::page::Page;
+
+/// The line above the stage. A teacher's course begins on its map.
+pub(super) fn pitch(page: Page) -> El {
+    let is_listed = page.part(|model| model.course().is_listed);
+    let way_in = move || match syllabus::core_path().next().filter(|_| !is_listed.get()) {
+        Some(first) => link_to(page, &format!("#{}", first.id)).text(say!("front.first-lesson")),
+        None => link_to(page, &Route::Course(None).to_fragment()).text(say!("front.learn")),
+    };
+    el("div")
+        .class("play-pitch")
+        .child(el("h1").text(say!("front.title")))
+        .child(el("p").text(say!("front.pitch")))
+        .child(things_to_do(page))
+        .shows(move || vec![way_in()])
+}
+
+fn things_to_do(page: Page) -> El {
+    let link = |to: Route, name| link_to(page, &to.to_fragment()).text(name);
+    // The shop is already here, so its link leads to the first switch.
+    let to_switch = |event: web_sys::Event| {
+        if let Ok(Some(switch)) = document().query_selector(".play-faults .switch") {
+            event.prevent_default();
+            dom::focus(&switch);
+        }
+    };
+    el("div").class("play-ways").children([
+        link(Route::Play(PlayRoute::default()), say!("front.do-play")).on("click", to_switch),
+        link(Route::Step(puzzle::Address::default()), say!("front.do-step")),
+        link(Route::Draw(None), say!("front.do-draw")),
+    ])
+}
+
+/// What stands in the place of the defences until something is broken.
+pub(super) fn invitation(page: Page) -> El {
+    let step = |name, says| el("li").child(el("b").text(name)).text(says);
+    let ways = el("nav").attr("aria-label", say!("front.ways")).children([
+        link_to(page, &format!("#{CLUSTER}")).text(say!("front.cluster")),
+        link_to(page, &Route::Sandbox(Form::Guided).to_fragment()).text(say!("front.sandbox")),
+    ]);
+    el("div")
+        .class("play-invitation")
+        .child(el("ol").children([
+            step(say!("front.break"), say!("front.break-says")),
+            step(say!("front.defend"), say!("front.defend-says")),
+            step(say!("front.explain"), say!("front.explain-says")),
+        ]))
+        .child(el("small").text(say!("front.tries")))
+        .child(ways)
+}

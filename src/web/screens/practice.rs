@@ -1,0 +1,112 @@
+//! The screen Practice: one generated problem beside its rule, or the choice of a kind.
+
+mod chooser;
+pub(crate) mod exam;
+pub(crate) mod problem;
+mod sheet;
+pub(crate) mod solved;
+mod stamps;
+mod unfinished;
+
+use lightcone_analysis::lettered::Cut;
+use lightcone_analysis::practice::{Answer, Kind, Property, Size, Task};
+use lightcone_app::practice::{Address, Attempt};
+use lightcone_app::route::Route;
+use lightcone_formats::notation::source::from_run;
+
+use self::solved::Solved;
+use crate::kit::dom;
+use crate::kit::el::{El, button, el};
+use crate::kit::prelude::*;
+use crate::kit::words::say;
+use crate::screens::draw;
+use crate::session::page::Page;
+
+/// The screen below its header.
+pub fn view(page: Page, address: Option<Address>) -> El {
+    let title = el("h1").attr("tabindex", "-1");
+    dom::start_at(title.raw());
+    match address {
+        Some(address) => with_problem(page, address, title),
+        None => chooser::view(title),
+    }
+}
+
+pub fn link(address: Option<Address>) -> El {
+    el("a").attr("href", &Route::Practice(address).to_fragment())
+}
+
+fn with_problem(page: Page, address: Address, title: El) -> El {
+    let attempt = unfinished::resume(address.problem(), &address.path());
+    let solved = RwSignal::new(Solved::of(address.kind));
+    page.solved_problem.set(solved.with_untracked(|solved| solved.has(address)).then_some(address));
+    let on_checked = solved::watch(address, attempt, move || {
+        solved.set(Solved::of(address.kind));
+        page.solved_problem.set(Some(address));
+    });
+    let (heading, rule) =
+        attempt.with_untracked(|attempt| (attempt.problem.heading(), attempt.problem.rule()));
+    let place = say!("practise.place", kind = address.kind.title(), seed = address.seed);
+    let head = el("div").class("practice-head").children([
+        el("p")
+            .class("practice-place")
+            .child(link(None).text(say!("practise.title")))
+            .text(" · ")
+            .text(&place),
+        title.text(&heading),
+        el("p").class("practice-rule").text(rule),
+    ]);
+    let embed = move || page.embed(address.kind.title(), Route::Practice(Some(address)).to_fragment());
+    let more = el("div")
+        .class("practice-more")
+        .shows(move || solved.with(|solved| vec![variants(address, solved), solved.view()]))
+        .maybe(address.kind.has_figure().then(|| {
+            button("link", move || draw::open(page, Some(attempt.with_untracked(source))))
+                .text(say!("practise.in-draw"))
+        }))
+        .maybe((!page.is_embedded).then(|| button("link", embed).text(say!("embed.title"))));
+    let onward = onward(address).class_by("primary", move || attempt.with(Attempt::verdict) == Some(true));
+    el("main").class("practice").children([
+        head,
+        problem::board(attempt, true, Some(on_checked), Some(onward)),
+        more,
+    ])
+}
+
+/// The button to another problem, or up the ladder.
+fn onward(address: Address) -> El {
+    let (seed, name) = match address.kind {
+        Kind::Construct => {
+            (solved::rungs().find(|rung| *rung > solved::rung(address.seed)), say!("practise.next"))
+        }
+        _ => (Some(solved::random_seed(address.seed)), say!("practise.another")),
+    };
+    let fragment = Route::Practice(seed.map(|seed| Address { seed, ..address })).to_fragment();
+    button("", move || crate::shell::address::go(&fragment)).text(name)
+}
+
+/// The three sizes, or the rungs of the ladder.
+fn variants(address: Address, solved: &Solved) -> El {
+    let variant = |to: Address, is_current: bool| {
+        link(Some(to)).attr("aria-current", if is_current { "true" } else { "false" })
+    };
+    let list = el("nav").class("practice-variants");
+    if address.kind != Kind::Construct {
+        let size = |size: Size| variant(Address { size, ..address }, size == address.size).text(size.title());
+        return list.attr("aria-label", say!("practise.size")).children(Size::ALL.map(size));
+    }
+    list.attr("aria-label", say!("practise.ladder")).children(solved::rungs().map(|seed| {
+        variant(Address { seed, ..address }, seed == solved::rung(address.seed))
+            .attr("title", Property::of_seed(seed).title())
+            .text(&format!("{seed}{}", if solved.has_rung(seed) { " ✓" } else { "" }))
+    }))
+}
+
+/// The problem's figure, or the learner's own, in the notation.
+fn source(attempt: &Attempt) -> String {
+    let mut run = if let Answer::Run(run) = attempt.shown() { run } else { attempt.problem.run.clone() };
+    if let Task::Cut(counts) = &attempt.problem.task {
+        run.cuts.push(Cut { name: "C".to_owned(), counts: counts.clone() });
+    }
+    from_run(&run)
+}

@@ -1,0 +1,35 @@
+//! The choice of a kind, each with a picture of a solved problem.
+
+use lightcone_analysis::practice::{Kind, Problem, Size};
+use lightcone_app::practice::{paper, ways};
+use lightcone_diagram::{Theme, svg};
+
+use super::{Solved, exam, link, solved};
+use crate::kit::el::{El, el};
+use crate::kit::words::say;
+
+/// The width at which the pictures are laid out before they are scaled down, in pixels.
+const WIDTH: f64 = 520.0;
+const SEED: u64 = 4;
+
+pub fn view(title: El) -> El {
+    el("main").class("practice-chooser").children([
+        title.text(say!("practise.title")),
+        el("p").class("practice-rule").text(say!("practise.about")),
+        exam::link("")
+            .class("to-exam")
+            .children([el("b").text(say!("exam.title")), el("span").text(say!("exam.pitch"))]),
+        solved::legend(),
+        el("div").class("practice-kinds").children(ways::kinds().map(|(kind, _)| tile(kind))),
+    ])
+}
+
+fn tile(kind: Kind) -> El {
+    let solved = Solved::of(kind);
+    let picture = svg::write(&paper(&Problem::generate(kind, Size::Small, SEED), true, WIDTH), Theme::Page);
+    link(Some(solved.offer())).children([
+        el("div").attr("aria-hidden", "true").html(&picture),
+        el("h2").text(kind.title()),
+        solved.view(),
+    ])
+}

@@ -1,0 +1,201 @@
+//! The mock exam: its problems one at a time, and the answers in the browser's storage, which all tabs share.
+
+mod paper;
+mod result;
+mod setup;
+
+use lightcone_analysis::practice::Problem;
+use lightcone_app::practice::Address;
+use lightcone_app::practice::exam::{Exam, Mark, Sitting};
+use lightcone_app::route::Route;
+
+use super::{problem, solved};
+use crate::kit::el::{El, button, el, follow};
+use crate::kit::memo::Memo;
+use crate::kit::prelude::*;
+use crate::kit::words::say;
+use crate::kit::{dom, storage};
+use crate::session::page::Page;
+
+/// The setting with the path of the exam that was answered last. A sitting's name is this, a dash and its path.
+const LATEST: &str = "exam";
+
+thread_local! {
+    /// Changes when another tab writes to the storage.
+    static WRITTEN: ArcRwSignal<()> = {
+        dom::listen(&window(), "storage", |_: web_sys::Event| WRITTEN.with(|written| written.set(())));
+        ArcRwSignal::new(())
+    };
+}
+
+/// The state of the screen. Copies are the same.
+#[derive(Clone, Copy)]
+struct Desk {
+    exam: StoredValue<Exam>,
+    problems: StoredValue<Vec<Problem>>,
+    sitting: RwSignal<Sitting>,
+    /// The place of the problem on show. The page that ends the exam follows the last.
+    at: RwSignal<usize>,
+}
+
+/// A link to the exam of this path, or with an empty one to the choice of kinds and size.
+pub fn link(path: &str) -> El {
+    el("a").attr("href", &Route::Exam(path.to_owned()).to_fragment())
+}
+
+/// The screen below its header, and the sheets that a print shows in its place.
+pub fn view(page: Page, path: &str) -> Vec<El> {
+    let exam = match Exam::parse(path) {
+        Ok(exam) => exam,
+        Err(why) => return vec![setup::view(Some(why).filter(|_| !path.is_empty()))],
+    };
+    let at = storage::of_tab(&setting(&exam)).and_then(|at| at.parse().ok()).unwrap_or(0);
+    let desk = Desk {
+        problems: StoredValue::new(exam.addresses().map(Address::problem).collect()),
+        sitting: RwSignal::new(stored(&exam)),
+        at: RwSignal::new(exam.kinds.len().min(at)),
+        exam: StoredValue::new(exam),
+    };
+    let (replaced, is_marked) = (RwSignal::new(()), Memo::new(move || desk.sitting.with(|it| it.is_marked)));
+    follow(move || {
+        WRITTEN.with(Track::track);
+        let sitting = desk.exam.with_value(stored);
+        if desk.sitting.with_untracked(|known| *known != sitting) {
+            desk.sitting.set(sitting);
+            replaced.set(());
+        }
+    });
+    let main = el("main").class("exam").shows(move || {
+        replaced.track();
+        let at = (!is_marked.get()).then(|| desk.at.get());
+        vec![untrack(|| at.map_or_else(|| result::view(page, desk), |at| desk.open(at)))]
+    });
+    vec![main, paper::view(desk)]
+}
+
+fn setting(exam: &Exam) -> String {
+    [LATEST, &exam.path()].join("-")
+}
+
+fn stored(exam: &Exam) -> Sitting {
+    Sitting::read(&storage::setting(&setting(exam)).unwrap_or_default(), exam)
+}
+
+/// Such as "Mock exam 7".
+fn name(exam: &Exam) -> String {
+    say!("exam.name", seed = exam.seed)
+}
+
+fn title() -> El {
+    let title = el("h1").attr("tabindex", "-1");
+    dom::start_at(title.raw());
+    title
+}
+
+fn print() -> El {
+    button("link", || drop(window().print())).text(say!("exam.print"))
+}
+
+impl Desk {
+    /// Changes the sitting as it is stored, since another tab may have changed it too.
+    fn change(self, change: impl FnOnce(&mut Sitting)) {
+        let exam = self.exam.get_value();
+        let mut sitting = stored(&exam);
+        change(&mut sitting);
+        storage::set_setting(&setting(&exam), &sitting.write());
+        storage::set_setting(LATEST, &exam.path());
+        self.sitting.set(sitting);
+    }
+
+    fn go(self, to: usize) {
+        storage::set_of_tab(&self.exam.with_value(setting), &to.to_string());
+        self.at.set(to);
+    }
+
+    /// Such as "2. Vector clocks".
+    fn label(self, place: usize) -> String {
+        format!("{}. {}", place + 1, self.exam.with_value(|exam| exam.kinds[place].title()))
+    }
+
+    /// The way back to Practice, and the exam's name.
+    fn place(self) -> El {
+        let practice = super::link(None).text(say!("practise.title"));
+        el("p").class("practice-place").child(practice).text(" · ").text(&self.exam.with_value(name))
+    }
+
+    /// A problem, or behind the last one the page that ends the exam.
+    fn open(self, at: usize) -> El {
+        let head = el("div").class("practice-head").child(self.place()).child(self.tabs(at));
+        let (head, board) = match self.problems.with_value(|all| all.get(at).cloned()) {
+            Some(problem) => (
+                head.child(el("p").class("exam-kind").text(&self.label(at)))
+                    .child(title().text(&problem.heading()))
+                    .child(el("p").class("practice-rule").text(problem.rule())),
+                self.board(at, &problem),
+            ),
+            None => (head.child(title().text(say!("exam.finish"))), self.end(at)),
+        };
+        el("div").class("practice").children([head, board])
+    }
+
+    fn tabs(self, at: usize) -> El {
+        let tab = |place: usize| {
+            button("", move || self.go(place))
+                .attr("aria-current", if place == at { "true" } else { "false" })
+        };
+        let to_problem = |place: usize| {
+            let has_answer = move || self.sitting.with(|sitting| sitting.has_answer(place));
+            let says = move || {
+                let problem = self.label(place);
+                Some(if has_answer() { say!("exam.answered", problem) } else { problem })
+            };
+            let tab = tab(place).text(&(place + 1).to_string()).class_by("is-answered", has_answer);
+            tab.attr_by("aria-label", says).attr_by("title", says)
+        };
+        let all = self.problems.with_value(Vec::len);
+        el("nav")
+            .class("exam-tabs")
+            .attr("aria-label", say!("exam.problems"))
+            .children((0..all).map(to_problem))
+            .child(tab(all).text(say!("exam.finish")))
+    }
+
+    fn board(self, place: usize, problem: &Problem) -> El {
+        let attempt = self.sitting.with_untracked(|sitting| sitting.attempt(place, problem));
+        let (mut known, attempt) = (attempt.answer.clone(), RwSignal::new(attempt));
+        follow(move || {
+            attempt.with(|attempt| {
+                if attempt.answer != known {
+                    known = attempt.answer.clone();
+                    self.change(|sitting| sitting.keep(place, attempt));
+                }
+            });
+        });
+        let next = button("primary", move || self.go(place + 1)).text(say!("practise.next"));
+        problem::board(attempt, false, None, Some(next))
+    }
+
+    /// The problems without an answer, the button that marks all, and the one that prints the key.
+    fn end(self, all: usize) -> El {
+        let sitting = self.sitting.get_untracked();
+        let to_problem = |place| button("", move || self.go(place)).text(&self.label(place));
+        let blanks = Vec::from_iter((0..all).filter(|&place| !sitting.has_answer(place)).map(to_problem));
+        let says = if blanks.is_empty() { say!("exam.no-blanks") } else { say!("exam.blanks") };
+        el("div").class("problem exam-end").children([
+            el("h2").text(says),
+            el("div").class("row").children(blanks),
+            el("p").text(say!("exam.is-final")),
+            el("div")
+                .class("exam-ways")
+                .children([button("primary", move || self.mark()).text(say!("exam.mark")), print()]),
+        ])
+    }
+
+    fn mark(self) {
+        self.change(|sitting| sitting.is_marked = true);
+        let (exam, sitting) = (self.exam.get_value(), self.sitting.get_untracked());
+        for (place, (address, problem)) in exam.addresses().zip(self.problems.get_value()).enumerate() {
+            solved::record(address, sitting.mark(place, &problem).0 == Mark::Right);
+        }
+    }
+}

@@ -1,0 +1,99 @@
+//! A marked exam: its score, the kinds to repeat, each missed problem on a board on which it can be corrected, and the right ones folded.
+
+use lightcone_app::practice::exam::{Mark, Sitting};
+use lightcone_app::practice::{Address, Attempt, Feedback, ways};
+use lightcone_app::{Model, titles};
+use lightcone_course::lesson::FIRST_STEP;
+
+use super::{Desk, print, setup, title};
+use crate::kit::el::{El, button, el};
+use crate::kit::prelude::*;
+use crate::kit::words::say;
+use crate::screens::practice::{problem, solved};
+use crate::session::lesson::ways::to_kind;
+use crate::session::page::Page;
+
+/// A mark in words.
+pub fn says(mark: Mark) -> &'static str {
+    match mark {
+        Mark::Right => say!("exam.right"),
+        Mark::Wrong => say!("exam.wrong"),
+        Mark::Unfinished => say!("exam.unfinished"),
+        Mark::Blank => say!("exam.blank"),
+    }
+}
+
+pub fn view(page: Page, desk: Desk) -> El {
+    let (exam, sitting) = (desk.exam.get_value(), desk.sitting.get_untracked());
+    let [mut marks, mut repeat, mut boards, mut right] = [const { Vec::new() }; 4];
+    for (place, (address, problem)) in exam.addresses().zip(desk.problems.get_value()).enumerate() {
+        let (mark, attempt) = sitting.mark(place, &problem);
+        let line = |tag| {
+            let verdict = el("b").class(if mark == Mark::Right { "is-right" } else { "is-wrong" });
+            el(tag).text(&desk.label(place)).text(" ").child(verdict.text(says(mark)))
+        };
+        marks.push(line("li"));
+        if mark == Mark::Right {
+            right.push(folded(page, address, line("summary").class("exam-kind"), attempt));
+        } else {
+            repeat.push(to_kind(address.kind).text(address.kind.title()));
+            boards.push(marked(page, address, Some(line("p").class("exam-kind")), mark, attempt));
+        }
+    }
+    let all = marks.len();
+    let advice = match repeat.is_empty() {
+        true => el("p").class("practice-rule").text(say!("exam.all-right")),
+        false => el("p").class("exam-repeat").child(el("span").text(say!("exam.repeat"))).children(repeat),
+    };
+    let anew = move || {
+        desk.go(0);
+        desk.change(|sitting| *sitting = desk.exam.with_value(|exam| Sitting::read("", exam)));
+    };
+    let ways = [
+        button("", move || setup::begin(exam.clone())).text(say!("exam.another")),
+        button("link", anew).text(say!("exam.anew")),
+        print(),
+    ];
+    let score = el("div").class("practice-chooser exam-score").children([
+        desk.place(),
+        title().text(&say!("exam.score", n = right.len(), all)),
+        advice,
+        el("ol").children(marks),
+        el("div").class("row").children(ways),
+    ]);
+    let below = (!boards.is_empty()).then(|| el("p").class("practice-rule").text(say!("exam.below")));
+    el("div").class("exam-result").child(score.maybe(below)).children(boards).children(right)
+}
+
+/// A right answer, whose board is made when it is first unfolded.
+fn folded(page: Page, address: Address, summary: El, attempt: Attempt) -> El {
+    let was_opened = RwSignal::new(false);
+    el("details")
+        .class("exam-right")
+        .on("toggle", move |_: web_sys::Event| was_opened.set(true))
+        .child(summary)
+        .shows_if(
+            move || was_opened.get(),
+            move || vec![marked(page, address, None, Mark::Right, attempt.clone())],
+        )
+}
+
+/// A problem as it was marked, or with its key if it has no answer. A correction leaves the mark as it is.
+fn marked(page: Page, address: Address, kind: Option<El>, mark: Mark, mut attempt: Attempt) -> El {
+    if mark == Mark::Blank {
+        attempt.toggle(Feedback::Key);
+    }
+    let head = el("div").class("practice-head").maybe(kind).children([
+        el("h2").text(&attempt.problem.heading()),
+        el("p").class("practice-rule").text(attempt.problem.rule()),
+    ]);
+    let lesson = ways::kinds().find(|(kind, _)| *kind == address.kind && !page.is_embedded);
+    let lesson = lesson.and_then(|(_, drill)| page.read(Model::course).find(drill.lessons.first()?));
+    let lesson = lesson.map(|topic| {
+        let link = el("a").attr("href", &format!("#{}/{FIRST_STEP}", topic.id));
+        link.text(&say!("exam.lesson", lesson = titles::term(topic)))
+    });
+    let attempt = RwSignal::new(attempt);
+    let board = problem::board(attempt, true, Some(solved::watch(address, attempt, || ())), None);
+    el("section").class("practice").children([head, board, el("div").class("practice-more").maybe(lesson)])
+}

@@ -1,0 +1,240 @@
+//! The board on which a problem is solved: caption, picture and buttons. The screen and the lessons share it.
+
+use std::rc::Rc;
+
+use lightcone_analysis::practice::{Answer, Kind, Problem, Property, Task};
+use lightcone_app::editor::{Editor, Stamps};
+use lightcone_app::practice::{Attempt, Feedback};
+use lightcone_diagram::lettered::{Lettered, Target};
+use lightcone_formats::notation::source::{from_run, to_run};
+
+use super::{sheet, stamps, unfinished};
+use crate::kit::dom;
+use crate::kit::el::{El, button, el, follow};
+use crate::kit::memo::Memo;
+use crate::kit::prelude::*;
+use crate::kit::words::say;
+use crate::screens::draw::editor;
+use crate::screens::draw::surface::{Behaviour, Surface, put};
+use crate::session::page::Page;
+
+/// Called with each answer that is marked, and whether it is right. An incomplete one is not reported.
+pub(crate) type OnChecked = Rc<dyn Fn(&Answer, bool)>;
+
+/// A problem in a lesson's step.
+pub(crate) struct Embedded {
+    pub problem: Problem,
+    /// A stored answer, which is shown marked.
+    pub answer: Option<Answer>,
+    /// The name under which an unfinished answer is stored, if it is.
+    pub name: Option<String>,
+    pub offers_key: bool,
+    pub on_checked: OnChecked,
+}
+
+/// The board for a lesson's step.
+pub(crate) fn view(_: Page, embedded: Embedded) -> El {
+    let Embedded { problem, answer, name, offers_key, on_checked } = embedded;
+    let attempt = match (answer, name) {
+        (None, Some(name)) => unfinished::resume(problem, &name),
+        (answer, _) => {
+            let mut attempt = Attempt::new(problem);
+            if let Some(answer) = answer {
+                attempt.set_answer(answer);
+                attempt.check();
+            }
+            RwSignal::new(attempt)
+        }
+    };
+    board(attempt, offers_key, Some(on_checked), None)
+}
+
+/// A problem with its key, which can only be looked at.
+pub(crate) fn solved(problem: Problem, caption: &str) -> El {
+    let says = match problem.key() {
+        Answer::Stamps(_) => String::new(),
+        Answer::Run(_) => problem.instruction(),
+        _ => [problem.instruction(), say!("problem-step.key", key = problem.key_text())].join(" "),
+    };
+    let mut attempt = Attempt::new(problem);
+    attempt.toggle(Feedback::Key);
+    let attempt = RwSignal::new(attempt);
+    let caption = el("p").class("problem-caption").attr("role", "status").child(el("b").text(caption));
+    let check: Rc<dyn Fn()> = Rc::new(|| ());
+    el("div").class("problem is-sibling").child(caption.text(" ").text(&says)).child(picture(attempt, &check))
+}
+
+/// `onward` is the last button of the bar. Without `on_checked`, as in an exam, the board marks nothing and gives no hint.
+pub(super) fn board(
+    attempt: RwSignal<Attempt>,
+    offers_key: bool,
+    on_checked: Option<OnChecked>,
+    onward: Option<El>,
+) -> El {
+    let is_marking = on_checked.is_some();
+    let check: Rc<dyn Fn()> = Rc::new(move || {
+        let Some(on_checked) = &on_checked else { return };
+        attempt.update(Attempt::check);
+        let marked = attempt.get_untracked();
+        if let Some(is_right) = marked.verdict() {
+            on_checked(&marked.answer, is_right);
+        }
+    });
+    let Attempt { problem, answer, .. } = attempt.get_untracked();
+    let verdict = move || attempt.with(Attempt::verdict);
+    let caption = el("p")
+        .class("problem-caption")
+        .attr("role", "status")
+        .text_by(move || attempt.with(Attempt::caption));
+    let board = el("div")
+        .class("problem")
+        .class_by("is-right", move || verdict() == Some(true))
+        .class_by("is-wrong", move || verdict() == Some(false))
+        .child(caption);
+    let source = RwSignal::new(String::new());
+    let board = match (&problem.task, &answer) {
+        (Task::Construct(property), Answer::Run(run)) => {
+            source.set(from_run(run));
+            let (shows_key, check) =
+                (move || attempt.with(|attempt| attempt.feedback == Feedback::Key), check.clone());
+            board
+                .child(drawing(attempt, source, *property, is_marking).has_by("hidden", shows_key))
+                .shows_if(shows_key, move || vec![picture(attempt, &check)])
+        }
+        _ => board.child(picture(attempt, &check)),
+    };
+    let (kind, hint) = (problem.kind(), Feedback::Note(problem.hint().to_owned()));
+    let clear = move || {
+        attempt.set(Attempt::new(problem.clone()));
+        source.set(from_run(&problem.run));
+    };
+    // A phone has room for one of the two. Stamps are retyped, and the editor has its own Undo.
+    let take_back = if matches!(answer, Answer::Stamps(_) | Answer::Run(_)) {
+        button("", clear).text(say!("practice.clear"))
+    } else {
+        button("", move || attempt.update(Attempt::undo))
+            .has_by("disabled", move || !attempt.with(Attempt::can_undo))
+            .text(say!("practice.undo"))
+    };
+    let actions = el("div")
+        .class("problem-actions")
+        .maybe(is_marking.then(|| {
+            button("", move || check())
+                .class_by("primary", move || verdict() != Some(true))
+                .text(say!("practice.check"))
+        }))
+        .maybe(is_marking.then(|| toggle(attempt, hint).text(say!("practice.hint"))))
+        .maybe(offers_key.then(|| toggle(attempt, Feedback::Key).text(say!("practice.answer"))))
+        .child(take_back)
+        .maybe(onward);
+    board.child(el("div").class("problem-bar").maybe(questions(attempt, kind)).child(actions))
+}
+
+fn toggle(attempt: RwSignal<Attempt>, feedback: Feedback) -> El {
+    let own = feedback.clone();
+    button("", move || attempt.update(|attempt| attempt.toggle(own.clone())))
+        .flag_by("aria-pressed", move || attempt.with(|attempt| attempt.feedback == feedback))
+}
+
+/// The questions of yes or no, if the kind has any.
+fn questions(attempt: RwSignal<Attempt>, kind: Kind) -> Option<El> {
+    let choice = |question: usize, verdict: bool, name: &str| {
+        button("", move || attempt.update(|attempt| attempt.judge(question, verdict)))
+            .flag_by("aria-pressed", move || {
+                attempt.with(|attempt| attempt.judged(question) == Some(verdict))
+            })
+            .text(name)
+    };
+    let group = |name: &str| el("div").attrs(&[("role", "group"), ("aria-label", name)]);
+    let order = |(question, title): (usize, &str)| {
+        let choices =
+            [choice(question, true, say!("practice.yes")), choice(question, false, say!("practice.no"))];
+        group(title).child(el("b").text(title)).children(choices)
+    };
+    let groups = match kind {
+        Kind::Cut => {
+            let choices = [
+                choice(0, true, say!("practice.consistent")),
+                choice(0, false, say!("practice.inconsistent")),
+            ];
+            vec![
+                group(say!("practice.given-cut"))
+                    .child(el("b").text(say!("practice.given-cut")))
+                    .children(choices),
+            ]
+        }
+        _ => kind.questions()?.into_iter().enumerate().map(order).collect(),
+    };
+    Some(el("div").class("problem-questions").children(groups))
+}
+
+fn picture(attempt: RwSignal<Attempt>, check: &Rc<dyn Fn()>) -> El {
+    if !attempt.with_untracked(|attempt| attempt.problem.kind().has_figure()) {
+        return sheet::view(attempt);
+    }
+    let surface = Surface::new(Behaviour {
+        figure: Box::new(move || attempt.with(Attempt::figure)),
+        can_drag: Box::new(move |from| attempt.with_untracked(|attempt| attempt.can_drag(from))),
+        on_gesture: Box::new(move |gesture| attempt.update(|attempt| attempt.apply(gesture))),
+    });
+    let frame = surface.view([
+        stamps::fields(attempt, surface, check),
+        stamps::working(attempt, surface),
+        spot(attempt, surface),
+    ]);
+    // The frame is as tall as the figure, so that no event hides below its edge.
+    let (size, own) = (dom::size_of(&frame), frame.clone());
+    follow(move || {
+        let (width, _) = size.get();
+        if width > 0.0 {
+            let least = attempt.with_untracked(|attempt| attempt.least_height(width.floor()));
+            dom::set_style(own.raw(), "--least", &format!("{}px", least + 1.0));
+        }
+    });
+    frame
+}
+
+/// An invisible element that scrolls a new mistake into sight.
+fn spot(attempt: RwSignal<Attempt>, surface: Surface) -> El {
+    let spot = el("div").class("problem-spot");
+    let event = Memo::new(move || {
+        attempt.with(|attempt| {
+            attempt.mistake().and_then(|mistake| mistake.events.first().or(mistake.evidence.first()).copied())
+        })
+    });
+    let own = spot.clone();
+    follow(move || {
+        let layout = untrack(|| surface.layout());
+        let at = event.get().zip(layout).and_then(|(event, layout)| layout.anchor(Target::Event(event)));
+        put(&own, at.unwrap_or_default());
+        if at.is_some() {
+            dom::reveal(own.raw().clone());
+        }
+    });
+    spot
+}
+
+/// The editor, whose source is the answer. Its aids are stamps and cones.
+fn drawing(attempt: RwSignal<Attempt>, source: RwSignal<String>, property: Property, has_aids: bool) -> El {
+    // Reading the first source again would take the marking off a stored answer.
+    let mut known = source.get_untracked();
+    follow(move || {
+        let now = source.get();
+        if now != known
+            && let Ok(run) = to_run(&now)
+        {
+            attempt.update(|attempt| attempt.set_answer(Answer::Run(run)));
+        }
+        known = now;
+    });
+    let stamps = match property.topic() {
+        Kind::Lamport => Stamps::Lamport,
+        Kind::Vector => Stamps::Vector,
+        _ => Stamps::None,
+    };
+    let first = source.get_untracked();
+    let editor = if has_aids { Editor::new(&first, stamps) } else { Editor::unaided(&first) };
+    editor::embedded(source, editor, move |figure: &mut Lettered| {
+        attempt.with(|attempt| attempt.show_marking(figure));
+    })
+}

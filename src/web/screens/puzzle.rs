@@ -1,0 +1,198 @@
+//! The screen Step: the ladder of puzzles, and one of them on its board.
+//!
+//! The board is a component of its own. Make a [`Table`] for a game whose programs are admitted, and show it by
+//! [`game::view`], or without rules by [`stage::view`].
+
+mod bar;
+pub(crate) mod free;
+pub(crate) mod game;
+mod ladder;
+pub(crate) mod stage;
+mod table;
+
+use std::rc::Rc;
+
+use lightcone_app::puzzle::free::ID as FREE;
+use lightcone_app::puzzle::{Address, Game, GameMsg, Group, Puzzle, Trial};
+use lightcone_app::route::Route;
+use lightcone_app::shell::Screen;
+use lightcone_course::lesson::syllabus::puzzle_sets;
+use wasm_bindgen_futures::spawn_local;
+
+pub(crate) use self::table::{Host, Table, admit};
+use crate::kit::el::{El, button, el, follow};
+use crate::kit::prelude::*;
+use crate::kit::words::say;
+use crate::kit::{dom, interpreter};
+use crate::session::page::Page;
+use crate::shell::{address, library};
+
+/// What stands below the ladder.
+#[derive(Clone)]
+enum Content {
+    Loading,
+    Failed(String),
+    /// A puzzle, the game to go on with, and what was wrong with the address.
+    Open(Puzzle, String, String),
+    Free(free::Content),
+}
+
+#[derive(Clone, Copy)]
+struct Step {
+    page: Page,
+    groups: RwSignal<Vec<Group>>,
+    content: RwSignal<Content>,
+    /// The address that is shown or being loaded.
+    own: StoredValue<Option<Address>>,
+    /// Changes when a puzzle is solved or cured.
+    wins: RwSignal<u32>,
+}
+
+/// The screen below its header.
+pub fn view(page: Page) -> El {
+    let step = Step {
+        page,
+        groups: RwSignal::new(Vec::new()),
+        content: RwSignal::new(Content::Loading),
+        own: StoredValue::new(None),
+        wins: RwSignal::new(0),
+    };
+    follow(move || {
+        if let Screen::Step(address) = page.screen()
+            && step.own.with_value(|own| own.as_ref() != Some(&address))
+        {
+            step.open(address);
+        }
+    });
+    let ladder = move || {
+        let current = step.content.with(|it| match it {
+            Content::Open(puzzle, ..) => puzzle.id.clone(),
+            Content::Free(_) => FREE.to_owned(),
+            Content::Loading | Content::Failed(_) => String::new(),
+        });
+        step.wins.track();
+        step.groups
+            .with(|groups| Vec::from_iter((!groups.is_empty()).then(|| ladder::view(groups, &current))))
+    };
+    el("main").class("puzzles").shows(ladder).shows(move || {
+        let content = step.content.get();
+        vec![untrack(|| step.show(content))]
+    })
+}
+
+fn fragment(id: &str) -> String {
+    Route::Step(Address { puzzle: id.to_owned(), game: String::new() }).to_fragment()
+}
+
+impl Step {
+    fn open(self, address: Address) {
+        self.own.set_value(Some(address.clone()));
+        spawn_local(async move {
+            let content = self.load(&address).await.unwrap_or_else(Content::Failed);
+            // Another address may have been opened meanwhile, or another screen.
+            if self.own.try_get_value().flatten() == Some(address) {
+                self.content.set(content);
+            }
+        });
+    }
+
+    async fn load(self, address: &Address) -> Result<Content, String> {
+        let mut groups = self.groups.try_get_untracked().unwrap_or_default();
+        let mut problem = String::new();
+        if groups.len() < puzzle_sets::ALL.len() {
+            groups.clear();
+            for set in &puzzle_sets::ALL {
+                match library::load(set.id).await {
+                    Ok(lesson) => groups.push(Group::of(&lesson)),
+                    Err(why) => problem = say!("puzzles.not-loaded", why),
+                }
+            }
+            self.groups.try_set(groups.clone());
+        }
+        if address.puzzle == FREE {
+            return free::load(&address.game).await.map(Content::Free);
+        }
+        let all = || groups.iter().flat_map(|group| &group.puzzles);
+        let named = all().find(|puzzle| puzzle.id == address.puzzle);
+        if named.is_none() && !address.puzzle.is_empty() && problem.is_empty() {
+            problem = say!("puzzles.unknown", id = address.puzzle);
+        }
+        let unsolved = || all().find(|puzzle| ladder::best(&puzzle.id).is_none()).or(all().next());
+        let Some(puzzle) = named.or_else(unsolved) else { return Err(problem) };
+        admit(&puzzle.spec).await.map_err(|why| say!("puzzles.not-loaded", why))?;
+        Ok(Content::Open(puzzle.clone(), named.map(|_| address.game.clone()).unwrap_or_default(), problem))
+    }
+
+    fn show(self, content: Content) -> El {
+        let waiting = || el("div").class("puzzles-waiting").child(el("h1").text(say!("top.step")));
+        match content {
+            Content::Loading => waiting().child(el("p").attr("role", "status").text(say!("puzzles.loading"))),
+            Content::Failed(why) => {
+                let again = move || {
+                    interpreter::forget_failure();
+                    self.content.set(Content::Loading);
+                    self.open(self.own.get_value().unwrap_or_default());
+                };
+                let why = el("p").attr("role", "alert").text(&why);
+                waiting().child(why).child(button("primary", again).text(say!("puzzles.retry")))
+            }
+            Content::Free(content) => free::view(self, content),
+            Content::Open(puzzle, moves, problem) => self.play(&puzzle, &moves, problem),
+        }
+    }
+
+    fn play(self, puzzle: &Puzzle, moves: &str, problem: String) -> El {
+        let mut game = Game::new(&puzzle.spec);
+        let problem = game.resume(moves).err().unwrap_or(problem);
+        if let Some(stored) = ladder::best_moves(&puzzle.id).filter(|_| moves.is_empty()) {
+            // The puzzle may have changed since.
+            let mut won = Game::new(&puzzle.spec);
+            if won.resume(&stored).is_ok() && won.won().is_some() {
+                game = won;
+            }
+        }
+        if game.won().is_some() && ladder::best(&puzzle.id).is_some_and(|(is_helped, _)| is_helped) {
+            game.set_helped();
+        }
+        let id = puzzle.id.clone();
+        let on_win = move |moves: &[_], is_helped: bool| {
+            ladder::record(&id, is_helped, moves);
+            self.wins.update(|wins| *wins += 1);
+        };
+        let table = Table::new(game, Host { on_win: Some(Rc::new(on_win)), ..Host::default() });
+        if moves.is_empty() && ladder::best(&puzzle.id).is_none() {
+            table.send(GameMsg::Watch);
+        }
+        let (id, cures) = (puzzle.id.clone(), puzzle.spec.cures.len());
+        let is_cured =
+            table.part(move |game| (0..cures).any(|cure| matches!(game.trial(cure), Some(Trial::Holds(_)))));
+        follow(move || {
+            if is_cured.get() && ladder::record_cure(&id) {
+                self.wins.update(|wins| *wins += 1);
+            }
+        });
+        let (id, written) = (puzzle.id.clone(), table.part(Game::write));
+        follow(move || {
+            let address = Address { puzzle: id.clone(), game: written.get() };
+            self.own.set_value(Some(address.clone()));
+            self.page.show(Screen::Step(address));
+        });
+        let title = game::goal(el("h1").attr("tabindex", "-1"), table, puzzle.goal.clone());
+        dom::start_at(title.raw());
+        let problem =
+            (!problem.is_empty()).then(|| el("p").class("game-problem").attr("role", "alert").text(&problem));
+        let (place, next) = self.groups.with_untracked(|groups| ladder::place(groups, &puzzle.id));
+        let head = el("div")
+            .class("game-head")
+            .child(el("p").class("game-place").text(&place))
+            .child(title)
+            .maybe(problem);
+        let onward = match next {
+            Some(next) => button("", move || address::go(&fragment(&next))).text(say!("puzzles.next")),
+            None => {
+                button("", || address::go(&Route::Course(None).to_fragment())).text(say!("puzzles.to-course"))
+            }
+        };
+        game::view(self.page, table, head, &puzzle.text, Some(onward))
+    }
+}

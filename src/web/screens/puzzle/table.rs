@@ -1,0 +1,153 @@
+//! The page's handle on a [`Game`]. It also runs the game's clock, and its searches in slices.
+
+use std::rc::Rc;
+use std::time::Duration;
+
+use lightcone_app::puzzle::{Game, GameMsg, Phase, Shown};
+use lightcone_course::board::Move;
+use lightcone_course::lesson::puzzle::PuzzleSpec;
+
+use crate::kit::memo::Memo;
+use crate::kit::prelude::*;
+use crate::kit::{dom, interpreter};
+use crate::session::lesson::guided::CALM;
+use crate::shell::bug;
+
+/// The time between two moves of the healthy run, and of a replay.
+const HEALTHY_PACE: Duration = Duration::from_millis(1_300);
+const REPLAY_PACE: Duration = Duration::from_millis(700);
+/// How long a search may hold the page, in milliseconds, and after how many states it looks at the clock.
+const SLICE: f64 = 25.0;
+const STATES: usize = 8;
+
+/// Is told the moves that have broken the given program, and whether a hint has helped.
+pub type OnWin = Rc<dyn Fn(&[Move], bool)>;
+
+/// What the screen around a board wants to know.
+#[derive(Clone, Default)]
+pub struct Host {
+    /// Is called after a winning move.
+    pub on_win: Option<OnWin>,
+    /// Is called in place of giving a hint. It sends [`GameMsg::Hint`] if the hint is to be given.
+    pub on_hint: Option<Rc<dyn Fn(Table)>>,
+}
+
+/// A game on the page. Copies are the same game.
+#[derive(Clone, Copy)]
+pub struct Table {
+    game: StoredValue<Game, LocalStorage>,
+    host: StoredValue<Host, LocalStorage>,
+    changes: RwSignal<u32>,
+    has_timer: StoredValue<bool>,
+    has_slice: StoredValue<bool>,
+    pub(super) shown: Memo<Shown>,
+}
+
+/// Loads the interpreter for all programs of a puzzle. A [`Game`] needs that first.
+///
+/// # Errors
+/// Why one cannot run, in a sentence without its end.
+pub async fn admit(spec: &PuzzleSpec) -> Result<(), String> {
+    for version in spec.cures.iter().map(|cure| &cure.version).chain([&spec.given]) {
+        for text in version.noted.iter().chain([&version.text]) {
+            interpreter::admit(text).await?;
+        }
+    }
+    Ok(())
+}
+
+impl Table {
+    /// It lives as long as what it is made in.
+    pub fn new(game: Game, host: Host) -> Self {
+        let (game, changes) = (StoredValue::new_local(game), RwSignal::new(0));
+        let shown = Memo::new(move || {
+            changes.track();
+            game.with_value(Game::shown)
+        });
+        let (has_timer, has_slice) = (StoredValue::new(false), StoredValue::new(false));
+        let table = Self { game, host: StoredValue::new_local(host), changes, has_timer, has_slice, shown };
+        table.go_on();
+        table
+    }
+
+    /// Applies a message, and has the page follow.
+    pub fn send(self, msg: GameMsg) {
+        let won = self.game.try_update_value(|game| {
+            game.set_calm(dom::matches(CALM));
+            game.update(msg)
+        });
+        let Some(won) = won else { return };
+        self.changed();
+        if let Some((moves, on_win)) = won.zip(self.host.get_value().on_win) {
+            on_win(&moves, self.read(Game::is_helped));
+        }
+    }
+
+    /// Gives a hint, or leaves that to the host.
+    pub(super) fn ask_for_hint(self) {
+        match self.host.get_value().on_hint {
+            Some(on_hint) if self.read(Game::can_hint) => on_hint(self),
+            _ => self.send(GameMsg::Hint),
+        }
+    }
+
+    /// Reads the game once.
+    pub fn read<T>(self, of: impl FnOnce(&Game) -> T) -> T {
+        self.game.with_value(of)
+    }
+
+    /// Reads the game; the calling effect runs again with each change.
+    pub fn get<T>(self, of: impl FnOnce(&Game) -> T) -> T {
+        self.changes.track();
+        self.read(of)
+    }
+
+    /// A part of the game that is passed on only where it differs.
+    pub fn part<T: PartialEq>(self, of: impl Fn(&Game) -> T + 'static) -> Memo<T> {
+        Memo::new(move || self.get(&of))
+    }
+
+    fn changed(self) {
+        self.changes.update(|changes| *changes = changes.wrapping_add(1));
+        self.go_on();
+    }
+
+    fn go_on(self) {
+        if self.read(Game::is_running) {
+            let pace = match self.read(|game| (game.phase(), game.board().columns().len())) {
+                // There is the goal to read first.
+                (Phase::Healthy, 0) => 2 * HEALTHY_PACE,
+                (Phase::Healthy, _) => HEALTHY_PACE,
+                (Phase::Playing | Phase::Replay, _) => REPLAY_PACE,
+            };
+            self.later(self.has_timer, pace, |game| {
+                game.tick();
+                true
+            });
+        }
+        if self.read(Game::is_searching) {
+            self.later(self.has_slice, Duration::ZERO, |game| {
+                let end = dom::now_millis() + SLICE;
+                std::iter::from_fn(|| (dom::now_millis() < end).then(|| game.search(STATES)))
+                    .any(|has_ended| has_ended)
+            });
+        }
+    }
+
+    /// Does some work after a while, unless it is due already. It returns whether the page has to follow.
+    fn later(self, is_due: StoredValue<bool>, after: Duration, work: fn(&mut Game) -> bool) {
+        if is_due.get_value() {
+            return;
+        }
+        is_due.set_value(true);
+        let then = move || {
+            let Some(has_changed) = (!bug::is_dead()).then(|| self.game.try_update_value(work)).flatten()
+            else {
+                return;
+            };
+            is_due.set_value(false);
+            if has_changed { self.changed() } else { self.go_on() }
+        };
+        set_timeout(then, after);
+    }
+}

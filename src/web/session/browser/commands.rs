@@ -1,0 +1,150 @@
+//! The commands that a frame takes from its host page: `postMessage({ lightcone: { open } })`, `{ step }` and `{ set }`.
+//!
+//! They are carried out in order, each once the lesson's text has come. A refused one is answered with `{ error }`.
+
+use std::collections::VecDeque;
+use std::time::Duration;
+
+use js_sys::{Array, JSON, Object, Reflect};
+use lightcone_app::route::Route;
+use lightcone_app::subject::Subject;
+use lightcone_app::{LessonMsg, Model, Msg};
+use lightcone_course::lesson::read_setting;
+use lightcone_engine::sim::Settings;
+use wasm_bindgen::{JsCast, JsValue};
+use wasm_bindgen_futures::spawn_local;
+use web_sys::MessageEvent;
+
+use crate::kit::prelude::*;
+use crate::kit::words::say;
+use crate::kit::{dom, texts};
+use crate::session::page::Page;
+use crate::shell::address;
+
+/// How often it is checked whether a lesson's text has come.
+const POLL: Duration = Duration::from_millis(20);
+
+/// Takes commands from the parent window, and from no other.
+pub fn watch(page: Page) {
+    // A command stays at the front while it is carried out.
+    let queue = StoredValue::new_local(VecDeque::<JsValue>::new());
+    let work_off = move || async move {
+        while let Some(command) = queue.with_value(|queue| queue.front().cloned()) {
+            if let Err(why) = carry_out(page, &command).await {
+                let why = JSON::stringify(&why.into()).map(String::from).unwrap_or_default();
+                crate::shell::host_page::post(&format!(r#""error":{why}"#));
+            }
+            queue.update_value(|queue| drop(queue.pop_front()));
+        }
+    };
+    dom::listen(&window(), "message", move |event: MessageEvent| {
+        let parent = window().parent().ok().flatten();
+        let is_from_host = event.source().zip(parent).is_some_and(|(from, host)| Object::is(&from, &host));
+        let command = Reflect::get(&event.data(), &"lightcone".into()).unwrap_or_default();
+        // Other messages are not meant for this page.
+        if is_from_host && !command.is_undefined() {
+            queue.update_value(|queue| queue.push_back(command));
+            if queue.with_value(VecDeque::len) == 1 {
+                spawn_local(work_off());
+            }
+        }
+    });
+}
+
+async fn carry_out(page: Page, command: &JsValue) -> Result<(), String> {
+    match entries(command).as_slice() {
+        [(name, value)] if name == "open" => open(page, &text(value)).await,
+        [(name, value)] if name == "step" => {
+            loaded(page).await?;
+            let step = page.read(|model| place(model, &text(value)))?;
+            page.send(Msg::Guide(LessonMsg::Step(step)));
+            Ok(())
+        }
+        [(name, value)] if name == "set" => {
+            loaded(page).await?;
+            set(page, &entries(value))
+        }
+        _ => Err(say!("host.no-command", example = r#"{"lightcone":{"step":"+1"}}"#)),
+    }
+}
+
+/// The fields of an object; none for any other value.
+fn entries(value: &JsValue) -> Vec<(String, JsValue)> {
+    if !value.is_object() || Array::is_array(value) {
+        return Vec::new();
+    }
+    let pair = |pair: JsValue| {
+        let pair: Array = pair.unchecked_into();
+        (text(&pair.get(0)), pair.get(1))
+    };
+    Object::entries(value.unchecked_ref::<Object>()).iter().map(pair).collect()
+}
+
+/// A string as it is, and any other value as JSON.
+fn text(value: &JsValue) -> String {
+    value.as_string().or_else(|| JSON::stringify(value).ok()?.as_string()).unwrap_or_default()
+}
+
+/// Waits for the text of the lesson that is open.
+async fn loaded(page: Page) -> Result<(), String> {
+    loop {
+        if !untrack(|| page.screen().without_draw().is_session())
+            || !page.read(|model| Subject::of(model).can_run())
+        {
+            return Err(say!("host.not-open").to_owned());
+        }
+        if page.read(crate::shell::host_page::is_loaded) {
+            return Ok(());
+        }
+        // The failure of the lesson before is forgotten once this one is asked for.
+        texts::rest(POLL).await;
+        if let Some(why) = page.lesson_failed.get_untracked() {
+            return Err(say!("lesson.failed", why));
+        }
+    }
+}
+
+/// Opens a lesson's address.
+async fn open(page: Page, name: &str) -> Result<(), String> {
+    let route = address::resolve(&format!("#{}", name.trim_start_matches('#'))).await;
+    let step = match &route {
+        Route::Lesson(route) => route.step.clone(),
+        Route::Sandbox(_) => None,
+        _ => return Err(say!("host.no-lesson", name)),
+    };
+    address::open(page, route);
+    loaded(page).await?;
+    step.map_or(Ok(()), |step| page.read(|model| place(model, &step)).map(drop))
+}
+
+/// The place of the step that a host names.
+fn place(model: &Model, name: &str) -> Result<usize, String> {
+    let (ids, here) = (model.guide().ids(), model.guide().step);
+    let place = match name {
+        "+1" => Some(here + 1),
+        "-1" => here.checked_sub(1),
+        _ if name.parse::<usize>().is_ok() => ids.place(name),
+        _ => ids.nearest(name),
+    };
+    let place = place.filter(|place| *place < ids.all().len());
+    place.ok_or_else(|| say!("host.no-step", name, ids = ids.all().join(", ")))
+}
+
+/// Changes all of these settings, or none.
+fn set(page: Page, values: &[(String, JsValue)]) -> Result<(), String> {
+    if values.is_empty() {
+        return Err(say!("host.no-settings", example = r#"{"set":{"reliable":"broken"}}"#));
+    }
+    let (mut run, mut settings) = (page.read(Model::spec), Settings::default());
+    for (name, value) in values {
+        read_setting(&run, name, &text(value), &mut settings)?;
+    }
+    run.set(settings.clone()).map_err(|bad| bad.0)?;
+    for (name, value) in settings.dials {
+        page.send(Msg::Dial(name, value));
+    }
+    for (name, is_held) in settings.assume {
+        page.send(Msg::Assume(name, is_held));
+    }
+    Ok(())
+}

@@ -1,0 +1,73 @@
+//! Files that are dropped anywhere on the page, or chosen: each goes to the reader of its kind.
+
+use js_sys::Uint8Array;
+use lightcone_course::lesson;
+use lightcone_formats::Options;
+use wasm_bindgen::JsValue;
+use wasm_bindgen_futures::{JsFuture, spawn_local};
+use web_sys::{DragEvent, File};
+
+use crate::kit::prelude::*;
+use crate::kit::{dom, reading};
+use crate::session::lab::logs;
+use crate::session::page::Page;
+use crate::session::teach::hand_in;
+use crate::shell::library;
+
+/// The largest file that the page reads by itself, in bytes. Logs are read by a worker.
+const MAX_TEXT: f64 = 16e6;
+
+/// Takes files that are dropped anywhere, for as long as the page is there.
+pub fn watch(page: Page) {
+    let has_files = |event: &DragEvent| {
+        let types = event.data_transfer().map(|data| data.types());
+        types.is_some_and(|types| types.includes(&"Files".into(), 0))
+    };
+    let over = move |event: DragEvent| {
+        if has_files(&event) {
+            // Without this a browser would leave the page and show the file.
+            event.prevent_default();
+            reading::expect_log();
+        }
+    };
+    dom::listen(&document(), "dragover", over);
+    dom::listen(&document(), "drop", move |event: DragEvent| {
+        let files = event.data_transfer().and_then(|data| data.files());
+        let files = files.as_ref().map(logs::all).unwrap_or_default();
+        if !files.is_empty() {
+            event.prevent_default();
+            let folders = event.data_transfer().as_ref().map(hand_in::dropped_folders).unwrap_or_default();
+            open_with(page, files, folders);
+        }
+    });
+}
+
+/// Opens lessons, and grades hand-ins. What is of no other kind is a log.
+pub fn open(page: Page, files: Vec<File>) {
+    open_with(page, files, Vec::new());
+}
+
+/// The same with the folders of a drop, which are searched for hand-ins.
+fn open_with(page: Page, files: Vec<File>, folders: Vec<JsValue>) {
+    let is_lesson =
+        |file: &File| lesson::is_file_name(&file.name()) || library::made::is_file_name(&file.name());
+    let (own, files): (Vec<File>, Vec<File>) = files.into_iter().partition(is_lesson);
+    spawn_local(async move {
+        // First, since hand-ins may be about them.
+        if !own.is_empty() {
+            library::dropped::take(page, own).await;
+        }
+        if !hand_in::grade_if_any(page, &files, &folders).await && !files.is_empty() {
+            logs::open_files(page, files, Options::default());
+        }
+    });
+}
+
+/// The text of a file; `None` if it cannot be read or is too large.
+pub async fn text(file: &File) -> Option<String> {
+    if file.size() > MAX_TEXT {
+        return None;
+    }
+    let buffer = JsFuture::from(file.array_buffer()).await.ok()?;
+    Some(lesson::decode(&Uint8Array::new(&buffer).to_vec()))
+}

@@ -1,0 +1,218 @@
+//! Opens what an address names. It wins over whatever was open, and over the form that was used last.
+
+use lightcone_app as app;
+use lightcone_app::route::{Form, LessonRoute, Route};
+use lightcone_app::shell::{self, Screen};
+use lightcone_app::{Dialog, LessonMsg, Link, Model, Msg, PageMsg, Panel};
+use wasm_bindgen::JsCast;
+use web_sys::{Element, MouseEvent};
+
+use crate::kit::prelude::*;
+use crate::kit::{dom, entry, storage};
+use crate::screens::draw;
+use crate::session::code::sandbox;
+use crate::session::dialogs::notices::Remark;
+use crate::session::lesson::guided;
+use crate::session::page::{Page, saving};
+use crate::session::teach::hand_in::Grading;
+use crate::shell::address::{borrowed, fragment, go, parse, resolve};
+use crate::shell::{host_page, library};
+
+/// Opens a route.
+pub fn open(page: Page, route: Route) {
+    close_dialogs(page, &route);
+    match route {
+        Route::Start => draw::close(page),
+        Route::Front => page.show(Screen::Front),
+        Route::Play(route) => page.show(Screen::Play(route)),
+        Route::Course(recap) => page.show(recap.map_or(Screen::Course, Screen::Recap)),
+        Route::Practice(address) => page.show(Screen::Practice(address)),
+        Route::Exam(path) => page.show(Screen::Exam(path)),
+        Route::Step(address) => page.show(Screen::Step(address)),
+        Route::Challenges => page.show(Screen::Challenges),
+        Route::Teach(teaching) => page.show(Screen::Teach(teaching)),
+        Route::Lab => {
+            guided::show(page, page.is_embedded);
+            if page.read(|model| model.position().turn == 0) {
+                page.change(shell::fill_lab);
+            }
+        }
+        Route::Switches => {
+            guided::show(page, page.is_embedded);
+            page.change(shell::open_switches);
+        }
+        Route::Sandbox(form) => sandbox::open(page, form != Form::Lab || page.is_embedded),
+        Route::Draw(linked) => draw::open(page, linked),
+        Route::Exercise(id, text) => page.arrange(PageMsg::Exercise(Some((id, text)))),
+        Route::Lesson(route) => open_lesson(page, &route),
+        Route::Link(link) => follow(page, &link),
+    }
+}
+
+/// Closes all that would cover what a route names.
+fn close_dialogs(page: Page, route: &Route) {
+    crate::kit::menu::hide_open();
+    if page.read(|model| model.dialog.is_some()) {
+        page.grading.set(Grading::Idle);
+        page.send(Msg::Close);
+    }
+    if page.writing.with_untracked(Option::is_some) && !matches!(route, Route::Exercise(..)) {
+        page.arrange(PageMsg::Exercise(None));
+    }
+    if page.reports.with_untracked(|reports| !reports.is_empty()) {
+        page.reports.set(Vec::new());
+    }
+    page.arrange(PageMsg::About(None));
+    for panel in [Panel::Assumptions, Panel::Matrix, Panel::Palette, Panel::Presets] {
+        page.arrange(PageMsg::Close(panel));
+    }
+}
+
+fn open_lesson(page: Page, route: &LessonRoute) {
+    let is_guided = route.form != Form::Lab || page.is_embedded;
+    let is_of_link = page.opened_from.with_untracked(|link| !link.is_empty());
+    if is_guided && is_of_link {
+        // What was done in the link may not be stored yet.
+        saving::keep(page, false);
+        page.remarks.update(|remarks| remarks.retain(|remark| !remark.is_of_link()));
+    }
+    let play_from = || route.run.iter().for_each(|run| page.change(|model| model.play_from(run)));
+    if page.read(|model| model.guide().lesson(route.id).is_none()) {
+        ask_for(page, route);
+        guided::show(page, is_guided);
+        play_from();
+    } else {
+        // The Lab or a link may show another run than the step's.
+        let (at, is_other_run) = page.read(|model| {
+            (model.guide().step, is_guided && (is_of_link || !model.guide().is_shown) || route.run.is_some())
+        });
+        let step = route.step.as_ref().and_then(|name| page.read(|model| model.guide().ids().nearest(name)));
+        guided::show(page, is_guided);
+        if is_other_run || step.is_some_and(|step| step != at) {
+            play_from();
+            // A host page that opens a step expects it to ask.
+            let to = if is_other_run || host_page::is_framed() { LessonMsg::Step } else { LessonMsg::Visit };
+            page.send(Msg::Guide(to(step.unwrap_or(at))));
+        }
+    }
+    page.show(Screen::Session(route.form));
+}
+
+/// Goes to a lesson whose text has yet to come.
+fn ask_for(page: Page, route: &LessonRoute) {
+    page.step_wanted.set(route.step.clone());
+    page.change(|model| model.open_lesson(route.id));
+}
+
+/// Takes a stored session back to its lesson, if it was left in a step that runs another scene.
+pub fn resume(page: Page) {
+    let step = borrowed().filter(|(_, scene)| scene == page.read(|model| model.scene().id));
+    if let Some(Route::Lesson(route)) = step.map(|(fragment, _)| parse(&fragment)) {
+        ask_for(page, &route);
+    }
+}
+
+/// Opens a link. The session that it replaces can be brought back.
+pub fn follow(page: Page, fragment: &str) {
+    match sandbox::program_of(fragment) {
+        Some(text) => sandbox::follow_link(page, fragment.to_owned(), text, replace_session),
+        None => replace_session(page, fragment),
+    }
+}
+
+fn replace_session(page: Page, fragment: &str) {
+    // What was done in the link before this one may not be stored yet.
+    saving::keep(page, false);
+    let before = saving::text(page);
+    if !page.is_embedded && Link::parse(fragment).is_ok() {
+        // An exact state is shown whole.
+        page.show_session();
+        page.send(Msg::Guide(LessonMsg::Show(false)));
+    }
+    if page.is_embedded {
+        draw::close(page);
+    }
+    if let Some(model) = left(fragment) {
+        page.replace(model);
+        page.opened_from.set(fragment.to_owned());
+        page.remarks.update(|remarks| {
+            remarks.retain(|remark| !remark.is_of_link());
+            remarks.push(Remark::Left(fragment.to_owned()));
+        });
+        return;
+    }
+    page.send(Msg::Open(fragment.to_owned()));
+    if page.read(|model| !matches!(model.dialog, Some(Dialog::BadLink(_)))) {
+        page.opened_from.set(fragment.to_owned());
+        if let Some(before) = before {
+            page.remarks.update(|remarks| {
+                remarks.retain(|remark| !remark.is_of_link());
+                remarks.push(Remark::Replaced(before));
+            });
+        }
+    }
+}
+
+/// The stored session of a link that was opened before, if the learner changed its run or position.
+fn left(fragment: &str) -> Option<Model> {
+    let (model, link) = (app::restore(&storage::of_link(fragment)?).ok()?, Link::parse(fragment).ok()?);
+    let is_as_it_was = model.history().branches().len() == 1
+        && model.position() == link.position
+        && *model.spec().settings() == *link.spec.settings();
+    (!is_as_it_was).then_some(model)
+}
+
+/// Opens a link at its start, whatever was done in it before.
+pub fn begin(page: Page, fragment: &str) {
+    storage::forget_of_link(fragment);
+    page.remarks.update(|remarks| remarks.retain(|remark| !remark.is_of_link()));
+    page.send(Msg::Open(fragment.to_owned()));
+}
+
+/// Opens what is put into the address while the page is open.
+pub fn watch(page: Page) {
+    if host_page::is_framed() {
+        dom::listen(&window(), "click", |event: MouseEvent| follow_in_place(&event));
+    }
+    let latest = StoredValue::new(String::new());
+    dom::listen::<web_sys::Event>(&window(), "hashchange", move |_| {
+        let is_bare = window().location().hash().is_ok_and(|hash| hash.is_empty());
+        let asked = fragment();
+        if asked.is_empty() && !is_bare {
+            // An anchor within the page.
+            return;
+        }
+        if is_bare
+            && !page.is_embedded
+            && untrack(|| !page.screen().without_draw().is_session() || page.is_guided.get())
+        {
+            // Back has led to the bare address, at which the front page was shown.
+            page.show(Screen::Front);
+        }
+        latest.set_value(asked.clone());
+        let route = parse(&asked);
+        entry::carry_over();
+        let needs_text = matches!(&route, Route::Lesson(it) if it.run.is_some() || it.may_have_moved());
+        if !needs_text && Route::unknown_lesson(&asked, &library::known).is_none() {
+            return open(page, route);
+        }
+        wasm_bindgen_futures::spawn_local(async move {
+            let route = resolve(&asked).await;
+            // Another address may have been opened during the fetch.
+            if latest.get_value() == asked {
+                open(page, route);
+            }
+        });
+    });
+}
+
+/// Follows a link within the page through [`go`].
+fn follow_in_place(event: &MouseEvent) {
+    let is_plain = !(event.default_prevented() || event.ctrl_key() || event.meta_key() || event.shift_key());
+    let target = event.target().and_then(|target| target.dyn_into::<Element>().ok()).filter(|_| is_plain);
+    let link = target.and_then(|target| target.closest("a[href^='#']:not([target])").ok()?);
+    if let Some(fragment) = link.and_then(|link| link.get_attribute("href")) {
+        event.prevent_default();
+        go(&fragment);
+    }
+}

@@ -1,0 +1,433 @@
+//! Code of the learner's own: an exercise with its task, an editor, hints, and what the judge says.
+//!
+//! Whatever is typed is judged a moment after the last key, in a worker. The text is kept for each exercise. What a link
+//! brings stands beside it and never replaces it.
+
+mod answer;
+mod run;
+
+use std::time::Duration;
+
+use lightcone_app::{PageMsg, judged, titles};
+use lightcone_exercises::{Answer, Ask, Mistake, Report, Task, Verdict};
+use wasm_bindgen_futures::spawn_local;
+
+use crate::kit::code_field::CodeField;
+use crate::kit::el::{El, button, el};
+use crate::kit::prelude::*;
+use crate::kit::words::say;
+use crate::kit::{dom, judge, storage};
+use crate::session::dialogs::{head, notices};
+use crate::session::page::Page;
+use crate::shell::address;
+
+/// How long nothing must be typed before the text is judged.
+const PAUSE: Duration = Duration::from_millis(200);
+
+/// Which text is edited.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Which {
+    Mine,
+    /// The one that the link brought.
+    Linked,
+}
+
+/// How it stands with the text.
+#[derive(Clone, Debug, PartialEq)]
+enum State {
+    /// The exercise is being fetched.
+    Loading,
+    Judging,
+    Judged(Report),
+    /// No answer came: why, in a sentence without its end.
+    Failed(String),
+}
+
+impl State {
+    fn report(&self) -> Option<&Report> {
+        if let Self::Judged(report) = self { Some(report) } else { None }
+    }
+
+    fn verdict(&self) -> Option<&Verdict> {
+        self.report().map(|report| &report.verdict)
+    }
+}
+
+/// An exercise that is open. Copies are the same.
+#[derive(Clone, Copy)]
+struct Writing {
+    page: Page,
+    id: StoredValue<String>,
+    task: RwSignal<Option<Task>>,
+    text: RwSignal<String>,
+    which: RwSignal<Which>,
+    /// The text that is not on screen, of the two.
+    other: StoredValue<Option<String>>,
+    /// What *Start over* took away.
+    before: RwSignal<Option<String>>,
+    state: RwSignal<State>,
+    /// Whether something was typed since it was judged.
+    is_old: RwSignal<bool>,
+    /// How many hints are shown.
+    hints: RwSignal<usize>,
+    /// The link that was made last; empty once it is on the clipboard.
+    shared: RwSignal<Option<String>>,
+    /// Counts what was typed, so that an old answer is known.
+    version: StoredValue<u32>,
+}
+
+/// Opens an exercise over the page.
+pub fn open(page: Page, id: &str) {
+    page.arrange(PageMsg::Exercise(Some((id.to_owned(), None))));
+}
+
+/// The dialog: the exercise that is open, and the way to the others.
+pub fn sheet(page: Page) -> Vec<El> {
+    let one = |(id, title): (&'static str, &'static str)| {
+        let is_it = move || page.writing.with(|writing| writing.as_ref().is_some_and(|(open, _)| open == id));
+        button("chip", move || open(page, id))
+            .flag_by("aria-pressed", is_it)
+            .text_by(move || marked(page, id, title))
+    };
+    let choice = el("nav").class("row").attr("aria-label", say!("write.which"));
+    let body = el("div")
+        .class("sheet-body")
+        .shows(notices::unstored(page, false))
+        .child(choice.children(lightcone_exercises::TITLES.into_iter().map(one)));
+    let shown = move || match page.writing.get() {
+        Some((id, linked)) => untrack(|| vec![exercise(page, &id, linked)]),
+        None => Vec::new(),
+    };
+    vec![head("write", say!("write.title")), body.shows(shown)]
+}
+
+/// An exercise's title, with a mark if it is solved.
+pub fn marked(page: Page, id: &str, english: &'static str) -> String {
+    let title = titles::exercise(id, english);
+    let is_solved = page.solved.with(|solved| solved.contains(&id));
+    if is_solved { format!("✓ {title}") } else { title.to_owned() }
+}
+
+/// The exercises that were solved in this browser.
+pub fn solved() -> Vec<&'static str> {
+    let ids = lightcone_exercises::TITLES.into_iter().map(|(id, _)| id);
+    ids.filter(|id| storage::setting(&format!("solved-{id}")).is_some()).collect()
+}
+
+/// The exercise of this id, to be put anywhere. `linked` is the text of a link, if one was opened.
+pub fn exercise(page: Page, id: &str, linked: Option<String>) -> El {
+    let writing = Writing {
+        page,
+        id: StoredValue::new(id.to_owned()),
+        task: RwSignal::new(None),
+        text: RwSignal::new(String::new()),
+        which: RwSignal::new(if linked.is_some() { Which::Linked } else { Which::Mine }),
+        other: StoredValue::new(None),
+        before: RwSignal::new(None),
+        state: RwSignal::new(State::Loading),
+        is_old: RwSignal::new(false),
+        hints: RwSignal::new(0),
+        shared: RwSignal::new(None),
+        version: StoredValue::new(0),
+    };
+    let has_link = linked.is_some();
+    writing.open(linked);
+    let known = lightcone_exercises::TITLES.into_iter().find(|(known, _)| *known == id);
+    let name = known.map_or("", |(id, english)| titles::exercise(id, english));
+    let title = move || if writing.task.with(Option::is_some) { name.to_owned() } else { String::new() };
+    el("section")
+        .class("write")
+        .attr_by("aria-label", move || Some(title()))
+        .child(el("h3").text_by(title))
+        .child(writing.task().class("task"))
+        .child(el("p").class("muted small").children(in_words(say!("write.known"))))
+        .maybe(has_link.then(|| writing.choice()))
+        .child(
+            el("div")
+                .class("panes")
+                .child(el("div").class("text").child(writing.editor()))
+                .child(writing.answer())
+                .child(el("div").class("aids").child(writing.hints()).child(writing.buttons())),
+        )
+}
+
+impl Writing {
+    /// Fetches the exercise, and then the text that was left here last time.
+    fn open(self, linked: Option<String>) {
+        spawn_local(async move {
+            let asked = Ask { exercise: self.id.get_value(), text: None };
+            let answer = judge::ask(&asked).await;
+            if !self.is_there() {
+                return;
+            }
+            match answer {
+                Ok(Answer::Task(task)) => {
+                    let mine = storage::setting(&self.place()).unwrap_or_else(|| task.given.clone());
+                    self.before.set(storage::setting(&self.place_before()).filter(|text| !text.is_empty()));
+                    self.task.set(Some(task));
+                    match linked {
+                        Some(linked) => {
+                            self.other.set_value(Some(mine));
+                            self.text.set(linked);
+                        }
+                        None => self.text.set(mine),
+                    }
+                    self.judge(self.version.get_value());
+                }
+                Ok(Answer::Judged(_)) => {}
+                Ok(Answer::Unknown) => {
+                    let why = say!("write.unknown", id = self.id.get_value());
+                    self.state.set(State::Failed(why));
+                }
+                Err(why) => self.state.set(State::Failed(why)),
+            }
+        });
+    }
+
+    /// Whether the exercise is still on the page. What comes late must not touch what is gone.
+    fn is_there(self) -> bool {
+        self.version.try_get_value().is_some()
+    }
+
+    /// Where the text is kept.
+    fn place(self) -> String {
+        format!("write-{}", self.id.get_value())
+    }
+
+    /// Where the text is kept that *Start over* or a solution replaced.
+    fn place_before(self) -> String {
+        format!("{}-before", self.place())
+    }
+
+    /// Keeps the learner's own text, before another takes its place. What the page itself had put there is no loss.
+    fn keep(self, task: &Task) {
+        let now = self.text.get_untracked();
+        if now != task.given && now != task.solution {
+            storage::set_setting(&self.place_before(), &now);
+            self.before.set(Some(now));
+        }
+    }
+
+    /// Notes that this exercise is solved, by the learner and not by the page.
+    fn note_solved(self) {
+        let text = self.text.get_untracked();
+        let id = self.id.get_value();
+        // Who never looked at the solution may well have written the same.
+        let is_other = |task: &Option<Task>| task.as_ref().is_some_and(|task| task.solution != text);
+        let own = self.task.with_untracked(is_other) || storage::setting(&format!("shown-{id}")).is_none();
+        let known = lightcone_exercises::TITLES.into_iter().map(|(id, _)| id).find(|it| *it == id);
+        if let Some(id) = known.filter(|_| own && self.which.get_untracked() == Which::Mine) {
+            storage::set_setting(&format!("solved-{id}"), "yes");
+            // A hand-in needs this text even after the editor has another.
+            if storage::setting(&format!("shown-{id}")).is_none() {
+                storage::set_setting(&format!("passed-{id}"), &text);
+            }
+            self.page.solved.update(|solved| {
+                if !solved.contains(&id) {
+                    solved.push(id);
+                }
+            });
+        }
+    }
+
+    /// Takes a text from the editor or from a button.
+    fn set(self, text: String) {
+        if self.which.get_untracked() == Which::Mine {
+            storage::set_setting(&self.place(), &text);
+        }
+        self.text.set(text);
+        self.is_old.set(true);
+        self.version.update_value(|version| *version = version.wrapping_add(1));
+        let version = self.version.get_value();
+        set_timeout(move || self.judge(version), PAUSE);
+    }
+
+    /// Has the text judged, unless more was typed since.
+    fn judge(self, version: u32) {
+        if self.version.try_get_value() != Some(version) {
+            return;
+        }
+        let asked = Ask { exercise: self.id.get_value(), text: Some(self.text.get_untracked()) };
+        spawn_local(async move {
+            if !matches!(self.state.get_untracked(), State::Judged(_)) {
+                self.state.set(State::Judging);
+            }
+            let answer = judge::ask(&asked).await;
+            if self.version.try_get_value() != Some(version) {
+                return;
+            }
+            self.state.set(match answer {
+                Ok(Answer::Judged(report)) => State::Judged(report),
+                Ok(Answer::Task(_) | Answer::Unknown) => return,
+                Err(why) => State::Failed(why),
+            });
+            self.is_old.set(false);
+            if untrack(|| self.is_kept()) {
+                self.note_solved();
+            }
+        });
+    }
+
+    /// Which of the two texts is on screen.
+    fn choice(self) -> El {
+        let one = |which: Which, words: &str| {
+            let show = move || {
+                if self.which.get_untracked() != which {
+                    let now = self.text.get_untracked();
+                    let other = self.other.get_value().unwrap_or_default();
+                    self.other.set_value(Some(now));
+                    self.which.set(which);
+                    self.set(other);
+                }
+            };
+            button("chip", show).flag_by("aria-pressed", move || self.which.get() == which).text(words)
+        };
+        el("div")
+            .class("row")
+            .child(one(Which::Linked, say!("write.linked")))
+            .child(one(Which::Mine, say!("write.mine")))
+    }
+
+    fn is_kept(self) -> bool {
+        self.state.with(|state| matches!(state.verdict(), Some(Verdict::Kept { .. })))
+    }
+
+    /// What is to be written.
+    fn task(self) -> El {
+        el("p").shows(move || {
+            self.task.with(|task| task.as_ref().map_or_else(Vec::new, |task| in_words(&task.task)))
+        })
+    }
+
+    /// The place in the text that is wrong.
+    fn mistake(self) -> Option<Mistake> {
+        self.state.with(|state| match state.verdict() {
+            Some(Verdict::Refused(mistake) | Verdict::Unwritten(mistake)) => Some(mistake.clone()),
+            Some(Verdict::Broken(broken)) => broken.fault.clone(),
+            _ => None,
+        })
+    }
+
+    fn editor(self) -> El {
+        let now = move || {
+            self.version.update_value(|version| *version = version.wrapping_add(1));
+            self.judge(self.version.get_value());
+        };
+        CodeField {
+            text: self.text,
+            mistakes: Box::new(move || Vec::from_iter(self.mistake())),
+            marked: Box::new(Vec::new),
+            is_read_only: false,
+            typed: Box::new(move |text| self.set(text)),
+            now: Box::new(now),
+        }
+        .view()
+    }
+
+    /// The hints that were asked for.
+    fn hints(self) -> El {
+        let one = |(place, hint): (usize, &String)| {
+            el("p")
+                .child(el("b").text(&say!("write.hint-number", n = place + 1)))
+                .children(in_words(&format!(" {hint}")))
+        };
+        let shown = move || {
+            let hints =
+                self.task.with(|task| task.as_ref().map(|task| task.hints.clone())).unwrap_or_default();
+            hints.iter().take(self.hints.get()).enumerate().map(one).collect()
+        };
+        let is_at_stake = move || {
+            let is_next =
+                self.task.with(|task| task.as_ref().is_some_and(|task| self.hints.get() >= task.hints.len()));
+            let has = |kind: &str| storage::setting(&format!("{kind}-{}", self.id.get_value())).is_some();
+            self.page.solved.track();
+            is_next && !self.page.is_embedded && !has("passed") && !has("shown")
+        };
+        let warning = || vec![el("p").class("solution-costs").text(say!("write.solution-costs"))];
+        el("div").class("hints").attr("aria-live", "polite").shows(shown).shows_if(is_at_stake, warning)
+    }
+
+    /// Shows the next hint, and after the last one a solution. It stays one button, so that it keeps the focus.
+    fn hint_button(self) -> El {
+        let has_more = move || {
+            self.task.with(|task| task.as_ref().is_none_or(|task| self.hints.get() < task.hints.len()))
+        };
+        let show = move || match self.task.get_untracked() {
+            Some(_) if untrack(has_more) => self.hints.update(|hints| *hints += 1),
+            Some(task) => {
+                self.keep(&task);
+                storage::set_setting(&format!("shown-{}", self.id.get_value()), "yes");
+                self.hints.notify();
+                self.set(task.solution);
+            }
+            None => {}
+        };
+        let words = move || match (has_more(), self.hints.get()) {
+            (true, 0) => say!("write.hint"),
+            (true, _) => say!("write.another-hint"),
+            (false, _) => say!("write.solution"),
+        };
+        button("", show).text_by(move || words().to_owned())
+    }
+
+    fn buttons(self) -> El {
+        let start_over = move || {
+            if let Some(task) = self.task.get_untracked() {
+                self.keep(&task);
+                self.set(task.given);
+            }
+        };
+        let undo = move || {
+            if let Some(before) = self.before.get_untracked() {
+                self.before.set(None);
+                storage::set_setting(&self.place_before(), "");
+                self.set(before);
+            }
+        };
+        let share = move || {
+            let link = address::whole(&judged::link(&self.id.get_value(), &self.text.get_untracked()));
+            spawn_local(async move {
+                // Where the page may not copy, the link is shown to be copied by hand.
+                let link = if dom::copy(&link).await { String::new() } else { link };
+                if self.is_there() {
+                    self.shared.set(Some(link));
+                }
+            });
+        };
+        let shared = move || match self.shared.get() {
+            Some(link) if link.is_empty() => {
+                vec![el("span").attr("role", "status").text(say!("write.copied"))]
+            }
+            Some(link) => {
+                let field = el("input").attrs(&[
+                    ("readonly", ""),
+                    ("value", &link),
+                    ("aria-label", say!("write.not-copied")),
+                ]);
+                vec![el("span").text(say!("write.not-copied")), field]
+            }
+            None => Vec::new(),
+        };
+        let given = move || self.task.with(|task| task.as_ref().map(|task| task.given.clone()));
+        el("div")
+            .class("row")
+            .child(self.hint_button())
+            .child(
+                button("quiet", start_over)
+                    .has_by("disabled", move || self.text.with(|text| Some(text) == given().as_ref()))
+                    .text(say!("write.over")),
+            )
+            .shows_if(
+                move || self.before.with(Option::is_some),
+                move || vec![button("quiet", undo).text(say!("write.back"))],
+            )
+            .child(button("quiet", share).text(say!("write.share")))
+            .shows(shared)
+    }
+}
+
+/// A text in which code stands between backticks.
+pub fn in_words(text: &str) -> Vec<El> {
+    let part = |(place, part): (usize, &str)| el(if place % 2 == 1 { "code" } else { "span" }).text(part);
+    text.split('`').enumerate().map(part).collect()
+}

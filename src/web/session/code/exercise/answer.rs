@@ -1,0 +1,120 @@
+//! What the judge says of the text: the verdict, the learner's own tests, and a run.
+
+use lightcone_app::titles;
+use lightcone_exercises::{Mistake, Test, Verdict};
+
+use super::{State, Writing, in_words, open, run};
+use crate::kit::el::{El, button, el};
+use crate::kit::prelude::*;
+use crate::kit::words::say;
+
+impl Writing {
+    pub(super) fn answer(self) -> El {
+        // Shown where the task itself scrolls out of sight.
+        let reminder =
+            el("details").class("reminder").child(el("summary").text(say!("write.task"))).child(self.task());
+        el("div")
+            .class("answer")
+            .flag_by("aria-busy", move || self.is_old.get())
+            .child(el("div").class("bar").child(self.verdict()).child(reminder))
+            .shows(move || self.tests())
+            .shows(move || self.run())
+    }
+
+    /// One line that says how it stands.
+    fn verdict(self) -> El {
+        let class = move || {
+            let class = self.state.with(|state| match state.verdict() {
+                Some(Verdict::Kept { .. }) => "verdict kept",
+                Some(Verdict::Broken(_) | Verdict::Refused(_)) => "verdict broken",
+                _ => "verdict",
+            });
+            Some(class.to_owned())
+        };
+        let promised = move || {
+            self.task.with(|task| task.as_ref().map_or_else(String::new, |task| task.promised.clone()))
+        };
+        let says = move || match self.is_kept() && self.is_old.get() {
+            // What was typed since may be wrong.
+            true => line(&State::Judging, ""),
+            false => self.state.with(|state| line(state, &promised())),
+        };
+        let help = move || self.mistake().map(|mistake| mistake.help).unwrap_or_default();
+        let help_line = move || vec![el("p").class("help").shows(move || in_words(&help()))];
+        el("div")
+            .attr("role", "status")
+            .attr_by("class", class)
+            .child(el("p").shows(move || in_words(&says())))
+            .shows_if(move || !help().is_empty(), help_line)
+            .shows(move || self.next())
+    }
+
+    /// The way to the exercise after this one, once it is solved; or another try, if no answer came.
+    fn next(self) -> Vec<El> {
+        if self.state.with(|state| matches!(state, State::Failed(_))) {
+            let again = move || match self.task.with_untracked(Option::is_some) {
+                true => self.judge(self.version.get_value()),
+                false => self.open(self.page.writing.get_untracked().and_then(|(_, linked)| linked)),
+            };
+            return vec![button("", again).text(say!("write.again"))];
+        }
+        let id = self.id.get_value();
+        let next = lightcone_exercises::TITLES.into_iter().skip_while(|(it, _)| *it != id).nth(1);
+        let (Some((next, title)), true) = (next, self.is_kept() && !self.is_old.get()) else {
+            return Vec::new();
+        };
+        let (page, title) = (self.page, titles::exercise(next, title));
+        vec![button("primary", move || open(page, next)).text(&say!("write.next", title))]
+    }
+
+    /// The smallest run that breaks a promise, or else the example run.
+    fn run(self) -> Vec<El> {
+        let Some(report) = self.state.with(|state| state.report().cloned()) else { return Vec::new() };
+        let story = self.task.with(|task| task.as_ref().map(|task| task.story.clone())).unwrap_or_default();
+        let figure = el("figure").class("run");
+        vec![match (report.verdict, report.example) {
+            (Verdict::Broken(broken), _) => {
+                figure.children(run::view(&broken.run, format!("{} {}", broken.claim, broken.why)))
+            }
+            (Verdict::Kept { .. }, Some(example)) => {
+                figure.child(el("figcaption").text(&story)).children(run::view(&example, story))
+            }
+            (_, Some(example)) => figure.children(run::view(&example, say!("write.so-far").to_owned())),
+            (_, None) => return Vec::new(),
+        }]
+    }
+
+    /// How the learner's own tests went.
+    fn tests(self) -> Vec<El> {
+        let one = |test: &Test| {
+            let class = test.passed.map_or("", |passed| if passed { "passed" } else { "failed" });
+            el("li").class(class).children(in_words(&test.says)).maybe(run::printed(&test.printed))
+        };
+        let tests: Vec<El> = self
+            .state
+            .with(|state| state.report().iter().flat_map(|report| &report.tests).map(one).collect());
+        if tests.is_empty() { tests } else { vec![el("ul").class("tests").children(tests)] }
+    }
+}
+
+/// How it stands, in one line. `promised` is what was kept, if all was.
+fn line(state: &State, promised: &str) -> String {
+    let located = |mistake: Option<&Mistake>, what: &str| match mistake {
+        Some(mistake) if mistake.line > 0 => say!("write.line", n = mistake.line, what),
+        _ => what.to_owned(),
+    };
+    match state {
+        State::Loading => say!("write.loading").to_owned(),
+        State::Judging => say!("write.judging").to_owned(),
+        State::Failed(why) => format!("{why}."),
+        State::Judged(report) => match &report.verdict {
+            Verdict::Unwritten(_) => say!("write.unwritten").to_owned(),
+            Verdict::Refused(mistake) => located(Some(mistake), &mistake.what),
+            Verdict::Broken(broken) => located(broken.fault.as_ref(), &broken.why),
+            Verdict::Kept { runs, nodes } => {
+                let (runs, nodes) = (runs.to_string(), nodes.to_string());
+                say!("write.kept", runs, nodes, promised)
+            }
+        },
+    }
+}

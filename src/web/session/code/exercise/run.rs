@@ -1,0 +1,81 @@
+//! A run of the learner's code, as a picture that can be stepped and as a list with what was printed.
+
+use lightcone_app::judged;
+use lightcone_diagram::Theme;
+use lightcone_exercises::{Line, Run, Step};
+
+use crate::kit::el::{El, button, el, follow};
+use crate::kit::prelude::*;
+use crate::kit::words::say;
+
+/// How wide the picture of a run is, in pixels: at most so, and on a phone as wide as the sheet.
+const WIDTH: f64 = 640.0;
+const PHONE: f64 = 600.0;
+const MARGIN: f64 = 36.0;
+
+fn width() -> f64 {
+    let page = window().inner_width().ok().and_then(|width| width.as_f64()).unwrap_or(WIDTH);
+    if page < PHONE { page - MARGIN } else { WIDTH }
+}
+
+/// The picture and the list. If something was printed, the list is open and comes first.
+pub(super) fn view(run: &Run, title: String) -> Vec<El> {
+    let mut parts = if run.steps.is_empty() { Vec::new() } else { stepped(run, title) };
+    if run.has_printed() {
+        parts.insert(0, list(run, say!("write.printed")).attr("open", ""));
+    } else if !run.steps.is_empty() {
+        parts.push(list(run, say!("write.steps")));
+    }
+    parts
+}
+
+/// Lines that the learner's code printed.
+pub(super) fn printed(lines: &[String]) -> Option<El> {
+    (!lines.is_empty()).then(|| el("samp").text(&lines.join("\n")))
+}
+
+/// The picture of the run, which can be stepped back and forth, and what happens in each step.
+fn stepped(run: &Run, title: String) -> Vec<El> {
+    let all = run.steps.len();
+    let shown = RwSignal::new(all);
+    let picture = el("div").class("figure-picture");
+    let (own, drawn) = (picture.clone(), run.clone());
+    follow(move || {
+        let _ = own.clone().html(&judged::run_svg(&drawn, &title, shown.get(), (width(), Theme::Page)));
+    });
+    let step = |by: isize, end: usize, words: &'static str| {
+        let go = move || shown.update(|shown| *shown = shown.saturating_add_signed(by).min(all));
+        button("", go).has_by("disabled", move || shown.get() == end).text(words)
+    };
+    let (lines, steps) = (run.lines(), run.steps.clone());
+    let says = move || {
+        let now = shown.get();
+        let what = lines.get(now.wrapping_sub(1)).map_or_else(String::new, Line::to_string);
+        let output = steps.get(now.wrapping_sub(1)).and_then(|step| printed(&step.printed));
+        vec![el("span").text(&say!("write.at", n = now, all, what)).maybe(output)]
+    };
+    let row = el("div")
+        .class("row")
+        .child(step(-1, 0, say!("write.step-back")))
+        .child(step(1, all, say!("write.step")))
+        .child(el("span").attr("role", "status").shows(says));
+    // What the rings and colours of a chosen event mean.
+    let marked = run.steps.iter().filter(|step| step.is_marked).count();
+    let legend = move || {
+        let sentences = [say!("write.legend"), say!("write.legend-two")];
+        sentences[..if shown.get() < all { 1 } else { marked.min(2) }].join(" ")
+    };
+    vec![picture, row, el("p").class("muted small").text_by(legend)]
+}
+
+/// The run as a list, for those who do not see the picture, and for whoever wants to read it.
+fn list(run: &Run, summary: &str) -> El {
+    let row = |(line, step): (Line, &Step)| {
+        el("li")
+            .class(if line.is_marked { "marked" } else { "" })
+            .text(&line.to_string())
+            .maybe(printed(&step.printed))
+    };
+    let list = el("ol").children(run.lines().into_iter().zip(&run.steps).map(row));
+    el("details").child(el("summary").text(summary)).maybe(printed(&run.printed)).child(list)
+}

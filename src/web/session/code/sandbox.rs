@@ -1,0 +1,230 @@
+//! The sandbox at `#sandbox`, and the program beside a lesson's step: the editor with its buttons.
+
+pub mod debugger;
+mod divider;
+mod editor;
+mod judging;
+mod own_run;
+mod reference;
+mod submission;
+
+use std::cell::RefCell;
+
+use lightcone_app::debugger::{invitation, is_available, is_open};
+use lightcone_app::subject::Subject;
+use lightcone_app::{Dialog, Link, Model, Msg, PageMsg, Panel};
+use lightcone_course::lesson::Outline;
+use lightcone_course::scenes::sandbox;
+use wasm_bindgen_futures::spawn_local;
+
+use crate::kit::el::{El, button, el};
+use crate::kit::menu::{self, Item};
+use crate::kit::prelude::*;
+use crate::kit::words::say;
+use crate::kit::{dom, drafts, interpreter, texts};
+use crate::screens::puzzle::free;
+use crate::session::dialogs::notices::Remark;
+use crate::session::lesson::guided;
+use crate::session::page::Page;
+use crate::shell::address;
+pub use divider::divider;
+use editor::Editor;
+
+/// Its id, in place of a lesson's.
+pub const ID: &str = "sandbox";
+
+/// The files whose programs are the examples. An edition stands for a lesson whose present programs are cut to its pictures.
+const GALLERY: [&str; 6] = [
+    "editions/d223fa9d/gossip.md",
+    "editions/d223fa9d/crdts.md",
+    "lessons/ntp.md",
+    "editions/d223fa9d/chain.md",
+    "editions/d223fa9d/paxos.md",
+    "lessons/zab.md",
+];
+
+/// The text of *New*.
+const SKELETON: &str = include_str!("sandbox/skeleton.txt");
+
+thread_local! {
+    /// The link that was opened last, if its text could not run.
+    static UNRUN: RefCell<Option<String>> = const { RefCell::new(None) };
+}
+
+/// Shows the sandbox with its own text, in the guided form or in the Lab.
+pub fn open(page: Page, is_guided: bool) {
+    // A restored session does not say that its program was a lesson's.
+    let is_of_lesson = address::borrowed().is_some_and(|(_, scene)| scene == ID);
+    if is_of_lesson || page.read(|model| Subject::of(model).own_program().is_none()) {
+        own_run::lend();
+        if drafts::last(ID).is_none() {
+            drafts::open(ID, sandbox::DEFAULT);
+        }
+    }
+    guided::show(page, is_guided);
+    page.change(Model::open_sandbox);
+}
+
+/// The text in a link to a run of the sandbox.
+pub fn program_of(link: &str) -> Option<String> {
+    Link::parse(link).ok()?.spec.program().map(str::to_owned)
+}
+
+/// Calls `follow` once a link's text has passed the worker, or has failed to: the editor then says why.
+pub fn follow_link(page: Page, link: String, text: String, follow: fn(Page, &str)) {
+    let is_decided = interpreter::is_admitted(&text) || interpreter::failure(&text).is_some();
+    let show = move |text: &str| {
+        page.remarks.update(|remarks| remarks.retain(|remark| !remark.is_of_link()));
+        let is_guided =
+            page.is_guided.get_untracked() || page.read(|model| Subject::of(model).own_program().is_none());
+        if page.read(|model| model.program().is_some()) {
+            // A lesson on a program would stay around the link's run.
+            page.change(Model::open_sandbox);
+        }
+        follow(page, &link);
+        UNRUN.set(interpreter::failure(text).map(|_| link));
+        if !page.is_embedded {
+            // The text is the learner's from here on, so a reload must not bring the link's again.
+            drafts::open(ID, text);
+            address::forget();
+            page.opened_from.set(String::new());
+            guided::show(page, is_guided);
+        }
+    };
+    if is_decided {
+        return show(&text);
+    }
+    page.remarks.update(|remarks| remarks.push(Remark::Found(say!("sandbox.loading").to_owned())));
+    spawn_local(async move {
+        let _ = interpreter::admit(&text).await;
+        show(&text);
+    });
+}
+
+/// Opens the link of this text again, if that could not run before and can now. Returns whether it did.
+async fn follow_again(page: Page, text: &str) -> bool {
+    if interpreter::admit(text).await.is_ok()
+        && let Some(link) = UNRUN.take().filter(|link| program_of(link).as_deref() == Some(text))
+        && page.read(|model| Subject::of(model).own_program() == Some(text))
+    {
+        page.send(Msg::Open(link));
+        return true;
+    }
+    false
+}
+
+/// The sandbox's side of the page.
+pub fn panel(page: Page) -> El {
+    let editor = Editor::new(page);
+    let is_guided = page.is_guided.get_untracked();
+    let download = move || {
+        dom::download("protocol.rs", "text/plain", &editor.text.with_untracked(|it| sandbox::standalone(it)));
+    };
+    let tools = (!page.is_embedded).then(|| {
+        el("div")
+            .class("program-tools")
+            .child(button("quiet", move || editor.open(SKELETON.to_owned())).text(say!("sandbox.new")))
+            .children(examples(editor))
+            .children(earlier(editor))
+            .child(button("quiet", download).text(say!("sandbox.download")))
+            .maybe(
+                is_guided
+                    .then(|| button("quiet", move || page.open(Dialog::Share)).text(say!("sandbox.share"))),
+            )
+    });
+    let assumptions = button("link", move || page.arrange(PageMsg::Open(Panel::Assumptions)));
+    let assumptions = assumptions.attr("aria-haspopup", "dialog").text(say!("assume.open"));
+    // The Lab has its own switches and search.
+    let foot = (is_guided && !page.is_embedded).then(|| {
+        el("div").class("program-foot").children([guided::search(page), free::opener(page), assumptions])
+    });
+    el("section")
+        .class("say sandbox")
+        .attr("aria-label", say!("sandbox.title"))
+        .child(el("div").class("program-head").child(el("h1").text(say!("sandbox.title"))).maybe(tools))
+        .maybe(
+            (!page.is_embedded).then(|| el("div").class("program-tools").children(reference::opener("link"))),
+        )
+        .child(el("div").class("program").children(editor.view(RwSignal::new(false))))
+        .maybe(foot)
+}
+
+/// The editor beside a step that runs a program.
+pub fn of_step(page: Page) -> impl Fn() -> Vec<El> {
+    let place = page.part(move |model| model.has_step_program().then(|| editor::place(page, model)));
+    move || place.get().map(|place| untrack(|| beside_step(page, place.is_some()))).into_iter().collect()
+}
+
+fn beside_step(page: Page, is_edited: bool) -> El {
+    let editor = Editor::new(page);
+    let given = page.read(|model| model.text_to_mend().map(str::to_owned)).unwrap_or_default();
+    let own = given.clone();
+    let start_over = is_edited.then(|| {
+        button("link", move || editor.open(given.clone()))
+            .has_by("hidden", move || editor.text.with(|text| *text == own))
+            .text(say!("write.over"))
+    });
+    let take_along = move || {
+        drafts::open(ID, &editor.text.get_untracked());
+        page.send(Msg::Pause);
+        page.change(Model::open_sandbox);
+    };
+    // A challenge has no lines of its own to fold the text to.
+    let is_challenge = page.read(|model| model.workload().is_some());
+    let is_folded = RwSignal::new(!is_challenge);
+    let fold = button("link", move || is_folded.update(|it| *it = !*it))
+        .flag_by("aria-expanded", move || !is_folded.get())
+        .text(say!("sandbox.whole"));
+    let open =
+        button("link", take_along).has_by("hidden", move || is_folded.get()).text(say!("sandbox.open"));
+    // An edited program has this button below the stage.
+    let can_debug = page.part(|model| is_available(model) && invitation(model).is_none() && !is_open(model));
+    let debug = button("link", move || debugger::open(page))
+        .has_by("hidden", move || is_folded.get() || !can_debug.get())
+        .text(say!("debugger.open"));
+    let tools = el("div")
+        .class("program-tools")
+        .child(el("span").text(if is_edited { say!("sandbox.editable") } else { say!("sandbox.read-only") }))
+        .child(guided::best(page, editor.text, move |text| editor.open(text)))
+        .maybe(start_over)
+        .maybe((!is_challenge).then_some(fold))
+        .child(debug)
+        .children((is_edited && !page.is_embedded).then(|| reference::opener("link")).into_iter().flatten())
+        .maybe((!page.is_embedded).then_some(open));
+    el("div")
+        .class("program")
+        .class_by("is-folded", move || is_folded.get())
+        .child(tools)
+        .children(editor.view(is_folded))
+}
+
+/// The menu of the lessons' programs.
+fn examples(editor: Editor) -> [El; 2] {
+    let all = RwSignal::new(vec![(name_of(sandbox::DEFAULT, ID), sandbox::DEFAULT.to_owned())]);
+    spawn_local(async move {
+        for file in GALLERY {
+            let Outline { title, programs, .. } = Outline::of(&texts::fetch(file).await.unwrap_or_default());
+            all.try_update(|all| all.extend(programs.into_iter().map(|text| (name_of(&text, &title), text))));
+        }
+    });
+    let item = move |(name, text): (String, String)| Item::new(name, move || editor.open(text.clone()));
+    let items = move || all.get().into_iter().map(item).collect();
+    menu::list_button("quiet", say!("sandbox.examples"), say!("sandbox.none"), Box::new(items))
+}
+
+/// The menu of all that was typed in this browser.
+fn earlier(editor: Editor) -> [El; 2] {
+    let items = move || drafts::items(ID, |it| name_of(&it.text, &it.place), move |text| editor.open(text));
+    menu::list_button("quiet", say!("sandbox.earlier"), say!("sandbox.none"), Box::new(items))
+}
+
+/// A text's first comment, unless that sets up its run.
+fn name_of(text: &str, otherwise: &str) -> String {
+    let is_name = |line: &&str| {
+        line.split_whitespace()
+            .next()
+            .is_some_and(|word| !word.ends_with(':') || word.starts_with(char::is_uppercase))
+    };
+    let name = text.lines().map_while(|line| line.strip_prefix("//")).find(is_name);
+    name.unwrap_or(otherwise).trim().chars().take(60).collect()
+}

@@ -1,0 +1,78 @@
+//! The divider between the editor and the stage, which is dragged or moved by keys. The browser stores its place.
+
+use web_sys::{Event, KeyboardEvent, PointerEvent};
+
+use crate::kit::el::{El, el, follow};
+use crate::kit::prelude::*;
+use crate::kit::words::say;
+use crate::kit::{dom, storage};
+
+const SETTING: &str = "editor-width";
+
+/// The editor's width, in hundredths of the window's.
+const USUAL: f64 = 38.5;
+const LEAST: f64 = 25.0;
+const MOST: f64 = 70.0;
+/// What an arrow key adds or takes.
+const STEP: f64 = 2.0;
+
+/// The divider. It sets `--editor-width` of `form`.
+pub fn divider(form: &El) -> El {
+    let stored = storage::setting(SETTING).and_then(|it| it.parse::<u8>().ok());
+    let width = RwSignal::new(stored.map_or(USUAL, f64::from).clamp(LEAST, MOST));
+    let form = form.raw().clone();
+    follow(move || dom::set_style(&form, "--editor-width", &format!("{}vw", width.get())));
+    let set = move |to: f64| width.set(to.clamp(LEAST, MOST));
+    let store = move || {
+        let width = width.try_get_untracked().into_iter();
+        width.for_each(|width| storage::set_setting(SETTING, &(width as u8).to_string()));
+    };
+    // While it is dragged: the width less the pointer's place.
+    let offset = StoredValue::new(None);
+    let divider = el("div").class("program-divider").attrs(&[
+        ("role", "separator"),
+        ("tabindex", "0"),
+        ("aria-orientation", "vertical"),
+        ("aria-label", say!("sandbox.divider")),
+        ("aria-valuemin", &LEAST.to_string()),
+        ("aria-valuemax", &MOST.to_string()),
+    ]);
+    let own = divider.clone();
+    divider
+        .attr_by("aria-valuenow", move || Some((width.get() as u8).to_string()))
+        .on("pointerdown", move |event: PointerEvent| {
+            event.prevent_default();
+            let _ = own.raw().set_pointer_capture(event.pointer_id());
+            offset.set_value(Some(width.get_untracked() - place(&event)));
+        })
+        .on("pointermove", move |event: PointerEvent| {
+            if let Some(offset) = offset.get_value() {
+                set(offset + place(&event));
+            }
+        })
+        .on("lostpointercapture", move |_: Event| {
+            offset.try_set_value(None);
+            store();
+        })
+        .on("dblclick", move |_: Event| {
+            set(USUAL);
+            storage::forget_setting(SETTING);
+        })
+        .on("keydown", move |event: KeyboardEvent| {
+            set(match event.key().as_str() {
+                "ArrowLeft" => width.get_untracked() - STEP,
+                "ArrowRight" => width.get_untracked() + STEP,
+                "Home" => LEAST,
+                "End" => MOST,
+                _ => return,
+            });
+            event.prevent_default();
+            store();
+        })
+}
+
+/// The pointer's distance from the window's left edge, in hundredths of its width.
+fn place(event: &PointerEvent) -> f64 {
+    let window = window().inner_width().ok().and_then(|it| it.as_f64()).unwrap_or(0.0);
+    100.0 * f64::from(event.client_x()) / window.max(1.0)
+}

@@ -1,0 +1,61 @@
+//! *What can I write?*: the API, the header and the Rust subset. The build cuts this text from the manual.
+
+use wasm_bindgen_futures::spawn_local;
+use web_sys::{Event, HtmlElement, KeyboardEvent};
+
+use crate::kit::el::{El, button, el};
+use crate::kit::icons::{CLOSE, icon_button};
+use crate::kit::texts;
+use crate::kit::words::say;
+
+/// The text, beside the page.
+const FILE: &str = "reference.md";
+
+const ID: &str = "reference";
+
+/// Gives an editor the text, from whose tables it completes `net.`.
+pub fn complete_in(editor: &El) {
+    let editor = editor.clone();
+    spawn_local(async move {
+        if let Ok(text) = texts::fetch(FILE).await {
+            let _ = editor.attr("data-reference", &text);
+        }
+    });
+}
+
+/// The button and its panel. The panel lies over the stage, and stays while the learner types.
+pub fn opener(class: &str) -> [El; 2] {
+    let title = say!("sandbox.reference");
+    let prose = el("div").class("prose");
+    let shown = prose.clone();
+    let load = move |_: Event| {
+        let shown = shown.clone();
+        spawn_local(async move {
+            let _ = match texts::fetch(FILE).await {
+                Ok(text) => shown.html(&texts::html(&text)),
+                Err(why) => shown.html("").text(&format!("{why}.")),
+            };
+        });
+    };
+    let cross = icon_button("icon quiet", say!("dialogs.close"), say!("dialogs.close-key"), CLOSE, || {});
+    let panel = el("aside")
+        .class("reference")
+        .attrs(&[("id", ID), ("popover", "manual"), ("aria-label", title), ("tabindex", "0")])
+        .child(
+            el("div").class("sheet-head").child(el("h2").text(title)).child(cross.attr("popovertarget", ID)),
+        )
+        .child(prose);
+    let (own, opened) = (panel.clone(), panel.clone());
+    let panel = panel.on("toggle", move |_: Event| {
+        if opened.raw().matches(":popover-open") == Ok(true) {
+            opened.focus();
+        }
+    });
+    let close = move |event: KeyboardEvent| {
+        if let Some(panel) = own.cast::<HtmlElement>().filter(|_| event.key() == "Escape") {
+            event.prevent_default();
+            let _ = panel.hide_popover();
+        }
+    };
+    [button(class, || {}).attr("popovertarget", ID).on("click", load).text(title), panel.on("keydown", close)]
+}

@@ -1,0 +1,208 @@
+//! Handing in: the learner's name and file, and the results of hand-ins that were dropped or chosen.
+
+mod class;
+
+use lightcone_app::hand_in::courses::Scope;
+use lightcone_app::hand_in::{EXTENSION, Gradebook, HandIn, Outcome, Row, Task, problems};
+use lightcone_app::{Msg, PageMsg};
+use wasm_bindgen_futures::spawn_local;
+use web_sys::{Event, HtmlInputElement};
+
+use super::{close_button, head};
+use crate::kit::dom;
+use crate::kit::el::{El, button, el};
+use crate::kit::prelude::*;
+use crate::kit::words::say;
+use crate::session::lab::logs;
+use crate::session::lesson::guided;
+use crate::session::page::Page;
+use crate::session::teach::hand_in::{self, Grading, identity};
+
+/// How many characters of a course's title a hand-in's file name takes.
+const MAX_TITLE_IN_NAME: usize = 32;
+
+/// The dialog.
+pub fn sheet(page: Page) -> Vec<El> {
+    let state = move || {
+        page.grading.with(|grading| match grading {
+            Grading::Idle => untrack(|| own_work(page)),
+            Grading::Status(says) => vec![el("p").attr("role", "status").text(says)],
+            Grading::Done(book, other) => results(page, book, other.as_ref()),
+        })
+    };
+    let choosers = el("div")
+        .class("row choosers")
+        .child(chooser(page, say!("hand-in.files"), "multiple"))
+        .child(folder_chooser(page));
+    let body =
+        el("div").class("sheet-body").shows(state).child(el("h3").text(say!("hand-in.open"))).child(choosers);
+    let foot = el("div").class("sheet-foot").child(close_button("", say!("dialogs.close")));
+    vec![head("hand-in", say!("hand-in.title")), body, foot]
+}
+
+/// Grades the hand-ins in a folder that is chosen.
+pub fn folder_chooser(page: Page) -> El {
+    chooser(page, say!("hand-in.folder"), "webkitdirectory")
+}
+
+fn chooser(page: Page, label: &str, kind: &str) -> El {
+    let input = el("input").attrs(&[("type", "file"), (kind, "")]);
+    let chosen = input.cast::<HtmlInputElement>();
+    let input = input.on("change", move |_: Event| {
+        let Some(input) = &chosen else { return };
+        let files = input.files().as_ref().map(logs::all).unwrap_or_default();
+        input.set_value("");
+        if !files.is_empty() {
+            spawn_local(hand_in::grade(page, files));
+        }
+    });
+    field(label, input)
+}
+
+fn field(label: &str, input: El) -> El {
+    el("label").class("field stacked").child(el("span").text(label)).child(input)
+}
+
+fn own_work(page: Page) -> Vec<El> {
+    // How many problems give no point under the typed name, and to whom they were dealt.
+    let find = move || {
+        let mut work = hand_in::collect(page);
+        work.keep_only(page.read(lightcone_app::Model::course));
+        let n = problems::foreign(&work).len();
+        (n, if n > 0 { problems::others(&work) } else { Vec::new() })
+    };
+    let (foreign, returned) = (RwSignal::new(find()), RwSignal::new(false));
+    let update = move || {
+        let now = find();
+        if now != foreign.get_untracked() {
+            foreign.set(now);
+        }
+    };
+    let form = el("div").shows(move || {
+        let form = identity::form(say!("hand-in.save"), move || spawn_local(save(page)));
+        // The button that led back is gone, and with it the focus.
+        if returned.get()
+            && let Ok(Some(save)) = form.raw().query_selector("button")
+        {
+            dom::when_settled(move || dom::focus(&save));
+        }
+        vec![form.on("input", move |_: Event| update())]
+    });
+    let back = move || {
+        returned.set(true);
+        update();
+    };
+    let points = el("div").shows(move || {
+        let (n, others) = foreign.get();
+        let warning = || el("p").class("field-error").attr("role", "alert").text(&say!("hand-in.foreign", n));
+        let ways = others.into_iter().map(|other| el("p").child(identity::way_back(other, back)));
+        let points = untrack(|| guided::points_in_hand_in(page));
+        (n > 0).then(warning).into_iter().chain(ways).chain([points]).collect()
+    });
+    vec![el("p").text(say!("hand-in.about")), form, points]
+}
+
+async fn save(page: Page) {
+    let work = hand_in::of_course(page).await;
+    let is_separator = |sign: char| !sign.is_alphanumeric();
+    let mut stem = work.name.trim().replace(is_separator, "-");
+    let words =
+        page.read(lightcone_app::Model::course).title.split(is_separator).filter(|word| !word.is_empty());
+    stem.extend(words.flat_map(|word| "-".chars().chain(word.chars())).take(MAX_TITLE_IN_NAME));
+    dom::download(&(stem + EXTENSION), "text/plain;charset=utf-8", &work.write());
+}
+
+fn results(page: Page, book: &Gradebook, other: Option<&(Scope, String)>) -> Vec<El> {
+    let mut totals = book.rows().iter().filter(|row| row.hand_in.is_ok()).map(Row::max_points);
+    let total = totals.next().filter(|first| totals.all(|other| other == *first));
+    let points =
+        total.map_or_else(|| say!("hand-in.own-points").to_owned(), |all| say!("hand-in.points", all));
+    let titles = [say!("hand-in.learner"), &points]
+        .into_iter()
+        .chain(book.has_challenges().then(|| say!("ladder.title")))
+        .chain([say!("hand-in.programs"), say!("hand-in.unverified")]);
+    let titles = el("tr").children(titles.map(|title| el("th").attr("scope", "col").text(title)));
+    let rows = book.rows().iter().zip(book.remarks());
+    let rows = el("tbody").children(rows.map(|(own, remarks)| row(book, own, &remarks, total.is_none())));
+    let regrade = other.map(|(scope, label)| {
+        let (files, scope) = (book.ungraded(), *scope);
+        button("regrade", move || spawn_local(hand_in::grade_book(page, files.ungraded(), Some(scope))))
+            .text(label)
+    });
+    let csv = book.csv();
+    let save = move || dom::download("grades.csv", "text/csv;charset=utf-8", &csv);
+    let actions = el("div").class("row").child(button("primary", save).text(say!("hand-in.save-csv")));
+    let restored = RwSignal::new(None);
+    let restore = match book.rows() {
+        [Row { hand_in: Ok(work), .. }] => Some(restore_button(page, work.clone(), restored)),
+        _ => None,
+    };
+    let report = move || restored.get().map(|kept| restored_report(page, kept)).unwrap_or_default();
+    let skipped = (!book.skipped().is_empty()).then(|| {
+        let files = el("ul").children(book.skipped().iter().map(|file| el("li").text(file)));
+        let summary = el("summary").text(&say!("hand-in.skipped", n = book.skipped().len()));
+        el("details").class("skipped muted small").child(summary).child(files)
+    });
+    let results = [
+        actions.maybe(restore).maybe(regrade),
+        el("div").attr("role", "status").shows(report),
+        el("table").class("grades").child(el("thead").child(titles)).child(rows),
+    ];
+    class::first_answers(book).into_iter().chain(results).chain(skipped).collect()
+}
+
+fn row(book: &Gradebook, row: &Row, remarks: &[String], shows_total: bool) -> El {
+    let problem = Some(book.problem(row)).filter(|why| !why.is_empty());
+    let marks = el("ul").children(row.results_in_words(&|_| true).iter().map(|it| el("li").text(it)));
+    let file = match row.marks.is_empty() && row.submissions.is_empty() {
+        true => el("div").text(&row.file),
+        false => el("details").child(el("summary").text(&row.file)).child(marks),
+    };
+    let learner = el("td")
+        .child(el("b").text(&row.name()))
+        .text(&[" ", &row.student_number()].concat())
+        .child(el("div").class("small").text(&row.course_title()))
+        .child(file.class("muted small"))
+        .maybe(problem.map(|why| el("p").class("field-error").text(&why)))
+        .children(remarks.iter().map(|remark| el("p").class("small").text(remark)));
+    let (n, all) = (row.points(), row.max_points());
+    let points = if shows_total { say!("hand-in.points-of", n, all) } else { n.to_string() };
+    let challenges =
+        row.submissions.iter().filter(|submission| submission.outcome == Outcome::Passed).count();
+    let counts = book
+        .has_challenges()
+        .then_some(challenges)
+        .into_iter()
+        .chain([row.passed(Task::Program), row.with(Outcome::Unverified)]);
+    let cell = |text: &str| el("td").text(if row.hand_in.is_ok() { text } else { "–" });
+    el("tr").child(learner).child(cell(&points)).children(counts.map(|count| cell(&count.to_string())))
+}
+
+/// The exercises that kept this browser's text, each with the file's.
+type Kept = Vec<(String, String)>;
+
+fn restore_button(page: Page, work: HandIn, restored: RwSignal<Option<Kept>>) -> El {
+    let restore = move || {
+        hand_in::note_restored(&work);
+        let work = work.clone();
+        spawn_local(async move {
+            let kept = hand_in::restore(page, work).await;
+            // The dialog may be closed by now.
+            let _ = restored.try_set(Some(kept));
+        });
+    };
+    button("", restore).text(say!("hand-in.restore"))
+}
+
+fn restored_report(page: Page, kept: Kept) -> Vec<El> {
+    let offer = |(id, text): (String, String)| {
+        let says = el("span").text(&say!("hand-in.kept", id));
+        let open = move || {
+            page.grading.set(Grading::Idle);
+            page.send(Msg::Close);
+            page.arrange(PageMsg::Exercise(Some((id.clone(), Some(text.clone())))));
+        };
+        el("div").class("row").child(says).child(button("link", open).text(say!("hand-in.compare")))
+    };
+    std::iter::once(el("p").text(say!("hand-in.restored"))).chain(kept.into_iter().map(offer)).collect()
+}

@@ -1,0 +1,57 @@
+//! The help sheet: what the page is for, links to its guides, and the keys, from their one table.
+
+use lightcone_words::translate;
+
+use super::{close_button, head};
+use crate::kit::el::{El, el};
+use crate::kit::keys::{KEYS, Key, Place};
+use crate::kit::prelude::*;
+use crate::kit::storage;
+use crate::kit::words::say;
+use crate::session::lab::switches::switch;
+use crate::session::page::Page;
+
+/// The dialog.
+pub fn sheet(page: Page) -> Vec<El> {
+    let is_on = page.has_single_keys;
+    let flip = move || {
+        is_on.update(|on| *on = !*on);
+        storage::set_setting("single-keys", if is_on.get_untracked() { "on" } else { "off" });
+    };
+    let tables = Place::ALL.into_iter().map(|(place, caption)| table(place, caption));
+    let guides = [
+        ("play", say!("help.guide-play")),
+        ("lab", say!("help.guide-lab")),
+        ("draw", say!("help.guide-draw")),
+    ]
+    .map(|(name, title)| el("a").attr("href", &format!("#teach/guide/{name}")).text(title));
+    let body = el("div")
+        .class("sheet-body")
+        .child(el("p").text(say!("help.step-the-network-one")))
+        .maybe(
+            (!crate::shell::host_page::is_framed())
+                .then(|| el("p").class("row help-guides").children(guides)),
+        )
+        .child(switch(say!("help.keys-of-a-single"), move || is_on.get(), flip))
+        .child(el("div").class("keys-columns").children(tables));
+    vec![
+        head("help", say!("help.help")),
+        body,
+        el("div").class("sheet-foot").child(close_button("primary", say!("help.close"))),
+    ]
+}
+
+fn table(place: Place, caption: &'static str) -> El {
+    let keys: Vec<&Key> = KEYS.iter().filter(|key| key.place == place).collect();
+    let rows = keys.chunk_by(|a, b| a.says == b.says).map(|keys| {
+        let caps = keys.iter().fold(el("th").attr("scope", "row"), |cell, key| cap(cell, key));
+        el("tr").child(caps).child(el("td").text(translate(keys[0].says)))
+    });
+    el("table").class("keys").child(el("caption").text(translate(caption))).child(el("tbody").children(rows))
+}
+
+fn cap(cell: El, key: &Key) -> El {
+    let cell = if key.shift { cell.child(el("kbd").text(say!("help.shift"))).text(" + ") } else { cell };
+    let cell = if key.control { cell.child(el("kbd").text(say!("help.control"))).text(" + ") } else { cell };
+    cell.child(el("kbd").text(translate(key.cap()))).text(" ")
+}

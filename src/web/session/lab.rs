@@ -1,0 +1,139 @@
+//! The layout of the Lab: the stage with its transport, and beside it the claims, one tab at a time, and the inspector.
+
+mod bar;
+mod claims;
+pub mod dial;
+pub mod drawer;
+pub mod history;
+pub mod inspector;
+pub mod log_panel;
+pub mod logs;
+pub mod matrix;
+pub mod measures;
+pub mod setup;
+pub mod stage_switches;
+pub mod strip;
+pub mod switches;
+pub mod transport;
+pub mod until;
+
+use lightcone_app::{Msg, PageMsg, Panel, ViewAs, screen};
+use web_sys::KeyboardEvent;
+
+pub use self::bar::bar;
+use crate::kit::dom;
+use crate::kit::el::{El, button, el};
+use crate::kit::memo::Memo;
+use crate::kit::prelude::*;
+use crate::kit::words::say;
+use crate::session::lesson;
+use crate::session::page::{Page, Tab};
+use crate::session::pictures::diagram;
+use crate::session::pictures::menus::Menus;
+
+/// The tabs in their order, with the words in their ids.
+const TABS: [(Tab, &str); 3] = [(Tab::Switches, "switches"), (Tab::Setup, "setup"), (Tab::Lesson, "lesson")];
+
+/// The Lab, in the frame that holds the header.
+pub fn lab(page: Page, menus: Menus, frame: El) -> El {
+    queue_microtask(move || page.change(lightcone_app::lab::pacing::prefer_events));
+    let can_run = page.can_run();
+    // The table and the measures are left by their buttons, which are among the tools.
+    let has_tools = Memo::new(move || page.has_tools.get() || page.is_table.get() || page.is_measures.get());
+    let stage = el("div")
+        .class("lab-stage")
+        .shows(view_note(page))
+        .child(bar::points_of_view(page))
+        .child(diagram::diagram(page, menus))
+        .child(transport::transport(page, has_tools))
+        .shows(crate::session::code::sandbox::debugger::place(page));
+    let side = el("div")
+        .class("side")
+        .child(el("div").class("side-head").child(tab_bar(page, can_run)).child(inspect(page)))
+        .child(tab_panel(page, Tab::Switches, switches::switches(page)))
+        .child(tab_panel(page, Tab::Setup, setup::setup(page)))
+        .child(tab_panel(page, Tab::Lesson, lesson::lab::lesson(page)))
+        .child(drawer::drawer(page, menus));
+    frame
+        .class("app")
+        .class_by("has-tools", move || has_tools.get())
+        .class_by("is-log", move || !can_run.get())
+        .child(el("main").class("bench").child(stage).child(claims::claims(page)).child(side))
+        .child(until::popover(page))
+}
+
+/// Whose view is shown, while it is not the observer's.
+fn view_note(page: Page) -> impl Fn() -> Vec<El> {
+    let says =
+        page.slow_part(|model| (model.view.view_as != ViewAs::Outside).then(|| screen::whose_view(model)));
+    move || {
+        let Some(says) = says.get() else { return Vec::new() };
+        let (whose, rest) = says.split_once(':').unwrap_or((&says, ""));
+        let back = button("", move || page.send(Msg::ViewAs(ViewAs::Outside)))
+            .text(say!("root.back-to-the-outside"));
+        let words = el("p").child(el("b").text(&format!("{whose}:"))).text(rest);
+        vec![el("div").class("notice view-note").child(words).child(back)]
+    }
+}
+
+/// Opens and closes the inspector.
+fn inspect(page: Page) -> El {
+    button("quiet", move || page.arrange(PageMsg::Toggle(Panel::Inspector)))
+        .attr("title", say!("lab.inspector-key"))
+        .flag_by("aria-expanded", move || page.is_drawer_open.get())
+        .text(say!("drawer.inspector"))
+}
+
+fn tab_panel(page: Page, tab: Tab, part: El) -> El {
+    let word = TABS.iter().find(|(known, _)| *known == tab).map_or("", |(_, word)| *word);
+    el("div")
+        .class("slot")
+        .class_by("is-open", move || page.tab.get() == tab)
+        .attrs(&[
+            ("role", "tabpanel"),
+            ("id", &format!("slot-{word}")),
+            ("aria-labelledby", &format!("tab-{word}")),
+        ])
+        .child(part)
+}
+
+fn tab_bar(page: Page, can_run: Memo<bool>) -> El {
+    let one = |(tab, word): (Tab, &str)| {
+        let name = move || match tab {
+            Tab::Switches => say!("tab.switches"),
+            Tab::Setup => say!("tab.setup"),
+            Tab::Lesson if !can_run.get() => say!("root.log"),
+            Tab::Lesson => say!("tab.lesson"),
+        };
+        let is_open = move || page.tab.get() == tab;
+        button("", move || page.arrange(PageMsg::Tab(tab)))
+            .attrs(&[
+                ("role", "tab"),
+                ("id", &format!("tab-{word}")),
+                ("aria-controls", &format!("slot-{word}")),
+            ])
+            .flag_by("aria-selected", is_open)
+            .attr_by("tabindex", move || Some(if is_open() { "0" } else { "-1" }.to_owned()))
+            .text_by(move || name().to_owned())
+    };
+    let on_key = move |event: KeyboardEvent| {
+        let at = TABS.iter().position(|(tab, _)| *tab == page.tab.get_untracked()).unwrap_or(0);
+        let (tab, word) = TABS[match event.key().as_str() {
+            "ArrowRight" => (at + 1) % TABS.len(),
+            "ArrowLeft" => (at + TABS.len() - 1) % TABS.len(),
+            "Home" => 0,
+            "End" => TABS.len() - 1,
+            _ => return,
+        }];
+        event.prevent_default();
+        page.arrange(PageMsg::Tab(tab));
+        if let Some(tab) = dom::by_id(&format!("tab-{word}")) {
+            dom::focus(&tab);
+        }
+    };
+    el("div")
+        .class("tabs")
+        .attrs(&[("role", "tablist"), ("aria-label", say!("root.panels"))])
+        .on("keydown", on_key)
+        .children(TABS.map(one))
+}

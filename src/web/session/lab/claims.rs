@@ -1,0 +1,140 @@
+//! The scene's claims beside the stage, each kept, broken or open at the instant shown.
+
+use lightcone_analysis::history::Level;
+use lightcone_app::lab::claims::show_breach;
+use lightcone_app::screen::{self, ClaimRow};
+use lightcone_app::{Pace, PageMsg, Panel, Selection};
+use lightcone_course::scenes::sandbox::Review;
+use lightcone_course::scenes::{Scope, Verdict, harms};
+
+use crate::kit::dom;
+use crate::kit::el::{El, button, el};
+use crate::kit::memo::Memo;
+use crate::kit::prelude::*;
+use crate::kit::words::say;
+use crate::session::page::Page;
+
+/// The claims, each with whether the run checks it at all.
+type Rows = Memo<Vec<(ClaimRow, bool)>>;
+
+/// The panel.
+pub fn claims(page: Page) -> El {
+    let is_hurrying = move || page.read(|model| matches!(model.pace, Pace::Until(_) | Pace::Towards(_)));
+    let rows = page.slow_part_while(
+        move || !is_hurrying(),
+        |model| {
+            let review = Review::of(&model.spec());
+            let with_check = |row: ClaimRow| {
+                let is_checked = review.checks(row.id);
+                (row, is_checked)
+            };
+            screen::claims(model).into_iter().map(with_check).collect::<Vec<_>>()
+        },
+    );
+    let listed =
+        Memo::new(move || rows.with(|rows| rows.iter().map(|(row, _)| row.says).collect::<Vec<_>>()));
+    let panel = el("section");
+    panel
+        .clone()
+        .class("panel claims")
+        .attrs(&[("aria-labelledby", "claims-title"), ("tabindex", "0")])
+        .child(el("h2").attr("id", "claims-title").text(say!("claims.title")))
+        .shows(move || {
+            listed.with(|_| ());
+            panel.raw().scroll_to_with_x_and_y(0.0, 0.0);
+            untrack(|| lists(page, rows))
+        })
+}
+
+/// The promises, and behind a button the claims that only describe the run.
+fn lists(page: Page, rows: Rows) -> Vec<El> {
+    let scene = page.read(lightcone_app::Model::scene);
+    let (promises, others): (Vec<_>, Vec<_>) =
+        rows.get().into_iter().map(|(row, _)| row).partition(|row| harms::is_promise(scene, row.id));
+    let list = |claims: &[ClaimRow]| el("ul").children(claims.iter().map(|row| claim(page, row, rows)));
+    if promises.is_empty() {
+        return vec![list(&others)];
+    }
+    let mut lists = vec![list(&promises).class("promises")];
+    if !others.is_empty() {
+        let is_open = RwSignal::new(false);
+        let more = button("quiet claims-more", move || is_open.update(|is_open| *is_open = !*is_open))
+            .flag_by("aria-expanded", move || is_open.get())
+            .text(&say!("claims.more", n = others.len()));
+        lists.extend([more, list(&others).has_by("hidden", move || !is_open.get())]);
+    }
+    lists
+}
+
+/// A claim keeps its element while its verdict changes, so that the focus stays on its buttons.
+fn claim(page: Page, row: &ClaimRow, rows: Rows) -> El {
+    let ClaimRow { id, says, scope, .. } = *row;
+    let state = Memo::new(move || {
+        rows.with(|rows| {
+            rows.iter().find(|(row, _)| row.id == id).map(|(row, is_checked)| (row.verdict, *is_checked))
+        })
+    });
+    let is_promise = page.read(|model| harms::is_promise(model.scene(), id));
+    let words = move || match state.get() {
+        Some((Verdict::Holds, _)) => ("holds", say!("claims.is-kept")),
+        Some((Verdict::Broken(_), _)) => ("broken", say!("claims.is-broken")),
+        Some((Verdict::Undecided, false)) => ("open", say!("claims.is-unchecked")),
+        Some((Verdict::Undecided, true)) if is_promise => ("unbroken", say!("claims.is-unbroken")),
+        Some((Verdict::Undecided, true)) | None => ("open", say!("claims.is-open")),
+    };
+    let breach = move || {
+        let name = say!("lesson.show-me-where", claim = says);
+        vec![
+            button("link to-breach", move || go_to_breach(page, id))
+                .attr("aria-label", &name)
+                .text(say!("lesson.show-me")),
+        ]
+    };
+    // A consistency claim that holds can show the order that proves it.
+    let has_order = move || Level::named(id).is_some() && matches!(state.get(), Some((Verdict::Holds, _)));
+    let order = move || {
+        vec![
+            button("link", move || page.arrange(PageMsg::ToggleClaim(id)))
+                .attr("aria-label", &say!("lesson.show-order-of", claim = says))
+                .flag_by("aria-pressed", move || page.shown_claim.get() == Some(id))
+                .text(say!("lesson.show-order")),
+        ]
+    };
+    let head = el("div")
+        .class("claim-head")
+        .child(el("b").text_by(move || words().1.to_owned()))
+        .shows_if(move || matches!(state.get(), Some((Verdict::Broken(_), _))), breach)
+        .shows_if(has_order, order);
+    let last = match scope {
+        Scope::ThisRun => button("link to-odds", move || page.arrange(PageMsg::ToggleOdds(id)))
+            .attr("aria-label", &say!("odds.ask-of", what = says))
+            .flag_by("aria-pressed", move || page.odds.get() == Some(id))
+            .text(say!("odds.ask")),
+        Scope::EveryRun => el("span").class("muted small").text(say!("lesson.every-run")),
+        Scope::Rate(_) => el("span").class("muted small").text(say!("lesson.a-rate-over-many")),
+    };
+    el("li")
+        .attr_by("class", move || Some(words().0.to_owned()))
+        .child(head)
+        .child(el("p").text(says).text(" ").child(last))
+}
+
+fn go_to_breach(page: Page, id: &'static str) {
+    let had_inspector = page.is_drawer_open.get_untracked();
+    page.change(|model| show_breach(model, id));
+    request_animation_frame(move || {
+        // The selection has opened the inspector, which would cover the switches.
+        if !had_inspector {
+            page.arrange(PageMsg::Close(Panel::Inspector));
+        }
+        // The picture must first have its new window.
+        request_animation_frame(move || {
+            if let Selection::Event(event) = page.read(|model| model.view.selection) {
+                page.reveal(event);
+            }
+        });
+    });
+    if let Ok(Some(caption)) = document().query_selector(".lab-stage .stage-caption") {
+        dom::reveal(caption);
+    }
+}

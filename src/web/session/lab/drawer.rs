@@ -1,0 +1,83 @@
+//! The inspector's panel: what is selected, or the history.
+
+use lightcone_app::{PageMsg, Panel, Selection};
+use wasm_bindgen::JsCast;
+use web_sys::HtmlElement;
+
+use crate::kit::el::{El, el, follow};
+use crate::kit::icons::{CLOSE, icon_button};
+use crate::kit::prelude::*;
+use crate::kit::words::say;
+use crate::session::lab::{history, inspector};
+use crate::session::page::{Drawer, Page};
+use crate::session::pictures::menus::Menus;
+
+/// The two things that it shows, with their names.
+fn tabs() -> [(Drawer, &'static str); 2] {
+    [(Drawer::Details, say!("drawer.details")), (Drawer::History, say!("drawer.history"))]
+}
+
+/// The panel.
+pub fn drawer(page: Page, menus: Menus) -> El {
+    let shows = el("fieldset").class("segments").attr("aria-label", say!("drawer.inspector-shows"));
+    let head = el("div")
+        .class("inspector-head")
+        .child(shows.children(tabs().map(|(shows, name)| segment(page, shows, name))))
+        .child(icon_button(
+            "icon quiet",
+            say!("drawer.close-the-inspector"),
+            say!("drawer.close-key"),
+            CLOSE,
+            move || {
+                page.arrange(PageMsg::Close(Panel::Inspector));
+            },
+        ));
+    let panel = el("section")
+        .class("panel inspector")
+        .class_by("is-open", move || page.is_drawer_open.get())
+        .attrs(&[("aria-label", say!("drawer.inspector")), ("tabindex", "0")])
+        .child(head)
+        .shows(move || {
+            let is_history = page.drawer.get() == Drawer::History;
+            vec![if is_history { history::history(page) } else { inspector::inspector(page, menus) }]
+        });
+    give_focus_back(page, &panel);
+    open_for_selection(page);
+    panel
+}
+
+fn segment(page: Page, shows: Drawer, name: &str) -> El {
+    let input = el("input")
+        .attrs(&[("type", "radio"), ("name", "inspector")])
+        .prop_if("checked", move || page.drawer.get() == shows)
+        .on("change", move |_: web_sys::Event| page.arrange(PageMsg::DrawerPage(shows)));
+    el("label").child(input).text(name)
+}
+
+/// When the panel closes, the focus that was in it goes back to where it was when it opened.
+fn give_focus_back(page: Page, panel: &El) {
+    let panel = panel.clone();
+    let mut opener = None;
+    follow(move || {
+        let is_open = page.is_drawer_open.get();
+        let focused = document().active_element();
+        let is_inside = panel.raw().contains(focused.as_ref().map(AsRef::as_ref));
+        if is_open {
+            opener = focused.and_then(|element| element.dyn_into::<HtmlElement>().ok());
+        } else if is_inside && let Some(opener) = opener.take() {
+            crate::kit::dom::focus(&opener);
+        }
+    });
+}
+
+/// Opens the inspector when something is selected.
+fn open_for_selection(page: Page) {
+    let selection = page.part(|model| model.view.selection);
+    let mut before = selection.get_untracked();
+    follow(move || {
+        let now = selection.get();
+        if now != std::mem::replace(&mut before, now) && now != Selection::Nothing {
+            page.arrange(PageMsg::Drawer(Drawer::Details));
+        }
+    });
+}

@@ -1,0 +1,153 @@
+//! The search of a sandbox program on one worker for each core: both ends of its messages.
+//!
+//! The page keeps the schedule. It sends `["job", link, interpreter, word, …]`, with link and interpreter in a worker's first job
+//! only. The worker answers `["tried", first, turns, steps, fails, detail, …]` or `["shrunk", attempt, …]`.
+
+use std::cell::OnceCell;
+
+use js_sys::Array;
+use lightcone_app::{Link, screen};
+use lightcone_course::challenge::Detail;
+use lightcone_course::explore::searcher::jobs::{Done, Job, Small, Tried};
+use lightcone_course::explore::searcher::random_faults::{self, Attempts, TURNS};
+use lightcone_course::explore::searcher::schedule::Schedule;
+use lightcone_course::scenes::RunSpec;
+use wasm_bindgen::JsValue;
+
+use super::{pool, worker};
+use crate::kit::worker_client::WorkerClient;
+
+thread_local! {
+    /// A worker serves one search.
+    static ATTEMPTS: OnceCell<Attempts> = const { OnceCell::new() };
+}
+
+/// The worker's end: does a job. `None` if the message is none.
+pub(super) fn serve(asked: &Array) -> Option<Array> {
+    let job = match asked.get(3).as_string()?.as_str() {
+        "try" => Job::Try(number(asked, 4)?..number(asked, 5)?),
+        "shrink" => Job::Shrink(number(asked, 4)?),
+        _ => Job::Finish(number(asked, 4)?, Box::new(run(asked, 5)?)),
+    };
+    let done = ATTEMPTS.with(|attempts| {
+        if let Some(run) = run(asked, 1) {
+            attempts.get_or_init(|| Attempts::new(&run));
+        }
+        Some(attempts.get()?.work(job))
+    })?;
+    Some(match done {
+        Done::Tried(first, tried) => {
+            let costs =
+                tried.iter().flat_map(|run| [run.turns, run.steps, run.fails.into(), run.detail as u64]);
+            worker::said("tried", &[first].into_iter().chain(costs).map(value).collect::<Vec<_>>())
+        }
+        Done::Shrunk(attempt, None) => worker::said("shrunk", &[value(attempt)]),
+        Done::Shrunk(attempt, Some(Small { run, claim, faults, turns, is_least })) => {
+            let (link, faults) = (screen::run_link(*run).into(), value(faults as u64));
+            worker::said(
+                "shrunk",
+                &[value(attempt), link, claim.id.into(), faults, value(turns), is_least.into()],
+            )
+        }
+    })
+}
+
+/// The page's end. Dropping it ends its workers.
+pub(super) struct ParallelSearch {
+    pub(super) run: RunSpec,
+    pub(super) schedule: Schedule,
+    workers: Vec<Worker>,
+}
+
+struct Worker {
+    client: WorkerClient,
+    is_idle: bool,
+    /// Whether it has got the run and the interpreter.
+    has_run: bool,
+}
+
+impl ParallelSearch {
+    /// The search of a program's run, without workers.
+    pub(super) fn new(run: RunSpec) -> Self {
+        let schedule = random_faults::schedule(&run, TURNS);
+        Self::with_schedule(run, schedule)
+    }
+
+    /// The same with other jobs, such as those of a submission.
+    pub(super) fn with_schedule(run: RunSpec, schedule: Schedule) -> Self {
+        Self { run, schedule, workers: Vec::new() }
+    }
+
+    /// Starts the workers, and says whether there is one. `hear` gets a worker's number, and its message or `None` if it failed.
+    pub(super) fn start_workers(&mut self, hear: impl Fn(usize, Option<Array>) + Clone + 'static) -> bool {
+        let start = |place| {
+            let hear = hear.clone();
+            let client = pool::start_worker(Box::new(move |heard| hear(place, heard.ok())))?;
+            Some(Worker { client, is_idle: false, has_run: false })
+        };
+        self.workers = (0..pool::size()).map_while(start).collect();
+        self.has_workers()
+    }
+
+    pub(super) fn has_workers(&self) -> bool {
+        !self.workers.is_empty()
+    }
+
+    /// Ends the workers, and keeps the schedule.
+    pub(super) fn stop_workers(&mut self) {
+        self.workers.clear();
+    }
+
+    /// Takes a worker's message, and gives every idle worker a job. `None` if the search cannot go on.
+    pub(super) fn hear(&mut self, place: usize, message: &Array) -> Option<()> {
+        match message.get(0).as_string()?.as_str() {
+            "ready" => {}
+            "tried" => {
+                let tried = |at: u32| {
+                    let (turns, steps) = (number(message, at)?, number(message, at + 1)?);
+                    let detail = *Detail::ALL.get(number(message, at + 3)? as usize)?;
+                    Some(Tried { turns, steps, detail, fails: number(message, at + 2)? > 0 })
+                };
+                let tried = (2..message.length()).step_by(4).map(tried).collect::<Option<_>>()?;
+                self.schedule.record(Done::Tried(number(message, 1)?, tried));
+            }
+            "shrunk" => self.schedule.record(Done::Shrunk(number(message, 1)?, Some(small(message)?))),
+            _ => return None,
+        }
+        self.workers.get_mut(place)?.is_idle = true;
+        for worker in self.workers.iter_mut().filter(|worker| worker.is_idle) {
+            let Some(job) = self.schedule.next_job() else { break };
+            let setup = match std::mem::replace(&mut worker.has_run, true) {
+                true => [JsValue::NULL, JsValue::NULL],
+                false => [screen::run_link(self.run.clone()).into(), crate::kit::interpreter::module()],
+            };
+            let job = match job {
+                Job::Try(attempts) => ["try".into(), value(attempts.start), value(attempts.end)],
+                Job::Shrink(attempt) => ["shrink".into(), value(attempt), JsValue::NULL],
+                Job::Finish(attempt, run) => ["finish".into(), value(attempt), screen::run_link(*run).into()],
+            };
+            worker.is_idle = false;
+            worker.client.post(&worker::said("job", &[&setup[..], &job[..]].concat())).ok()?;
+        }
+        Some(())
+    }
+}
+
+fn small(message: &Array) -> Option<Small> {
+    let run = Box::new(run(message, 2)?);
+    let claim = run.scene.claim(&message.get(3).as_string()?)?;
+    let (faults, turns) = (number(message, 4)? as usize, number(message, 5)?);
+    Some(Small { run, claim, faults, turns, is_least: message.get(6).is_truthy() })
+}
+
+fn run(message: &Array, place: u32) -> Option<RunSpec> {
+    Some(Link::parse(&message.get(place).as_string()?).ok()?.spec)
+}
+
+fn number(message: &Array, place: u32) -> Option<u64> {
+    Some(message.get(place).as_f64()? as u64)
+}
+
+fn value(number: u64) -> JsValue {
+    JsValue::from(number as f64)
+}

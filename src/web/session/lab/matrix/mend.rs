@@ -1,0 +1,93 @@
+//! The search that judges mends, in a worker of its own: both ends of its messages.
+//!
+//! The page sends `["mend", link of the lesson's own mend, interpreter, whether to shrink, text…]`. The worker answers `judged`,
+//! and for each text the link of the run that refutes it, or an empty string. To `["survived", link, interpreter]` it answers
+//! `survived` and the sentence about the faults that this run's text has passed, or an empty string.
+
+use std::cell::Cell;
+use std::rc::Rc;
+
+use js_sys::{Array, Function, Promise};
+use lightcone_app::{Link, screen};
+use lightcone_course::explore::searcher::mend::{self, Failure, MendSearch};
+use lightcone_course::scenes::RunSpec;
+use wasm_bindgen::{JsCast, JsValue};
+use wasm_bindgen_futures::JsFuture;
+
+use super::{pool, worker};
+use crate::kit::worker_client::WorkerClient;
+
+/// The place of the first text in a task.
+const TEXTS: usize = 4;
+
+/// The worker's end.
+pub(super) fn serve(task: &Array) -> Result<Array, String> {
+    let link = Link::parse(&task.get(1).as_string().unwrap_or_default()).map_err(|bad| bad.to_string())?;
+    let (search, shrinks) = (MendSearch::new(&link.spec), task.get(3).is_truthy());
+    let link_of = |failure: Failure| screen::run_link(if shrinks { failure.shrunk() } else { failure.run });
+    let judge =
+        |text: JsValue| search.refute(&text.as_string().unwrap_or_default()).map(link_of).unwrap_or_default();
+    Ok(worker::said("judged", &task.iter().skip(TEXTS).map(|text| judge(text).into()).collect::<Vec<_>>()))
+}
+
+/// The worker's end of [`survived`].
+pub(super) fn serve_survived(link: &str) -> Array {
+    let says = Link::parse(link).ok().and_then(|link| mend::survived(&link.spec));
+    worker::said("survived", &[says.unwrap_or_default().into()])
+}
+
+/// Has a new worker count the faults that a run's text survives, and calls `then` with its sentence.
+pub fn survived(run: RunSpec, then: impl Fn(String) + 'static) -> Option<Rc<WorkerClient>> {
+    let task = worker::said("survived", &[screen::run_link(run).into(), crate::kit::interpreter::module()]);
+    ask(task, move |answer| then(answer.and_then(|it| it.get(1).as_string()).unwrap_or_default()), "survived")
+}
+
+/// Gives a task to a new worker, and calls `then` with its answer if that begins with `word`.
+fn ask(task: Array, then: impl Fn(Option<Array>) + 'static, word: &'static str) -> Option<Rc<WorkerClient>> {
+    let client = Rc::new(pool::start_worker(Box::new(drop))?);
+    let own = Rc::downgrade(&client);
+    client.listen(move |heard| match heard.map(JsCast::unchecked_into::<Array>) {
+        Ok(message) if message.get(0) == "ready" => _ = own.upgrade().map(|own| own.post(&task)),
+        message => then(message.ok().filter(|message| message.get(0) == word)),
+    });
+    Some(client)
+}
+
+/// For each text the run that refutes it, if any; `None` if the worker has failed.
+pub type Refutations = Option<Vec<Option<RunSpec>>>;
+
+/// The page's end: has a new worker search the texts, and calls `then` with the result. Dropping the worker ends the search.
+pub fn search(
+    solution: RunSpec,
+    texts: &[String],
+    shrinks: bool,
+    then: impl Fn(Refutations) + 'static,
+) -> Option<Rc<WorkerClient>> {
+    let head = [screen::run_link(solution).into(), crate::kit::interpreter::module(), shrinks.into()];
+    let task = worker::said("mend", &head).concat(&texts.iter().map(JsValue::from).collect());
+    ask(
+        task,
+        move |answer| then(answer.and_then(|it| it.iter().skip(1).map(|it| run_of(&it)).collect())),
+        "judged",
+    )
+}
+
+fn run_of(link: &JsValue) -> Option<Option<RunSpec>> {
+    let link = link.as_string()?;
+    if link.is_empty() { Some(None) } else { Link::parse(&link).ok().map(|link| Some(link.spec)) }
+}
+
+/// Whether each text passes the search; `None` if the worker fails.
+pub async fn passes(solution: &RunSpec, texts: &[String]) -> Option<Vec<bool>> {
+    let (result, mut worker) = (Rc::new(Cell::new(None)), None);
+    let answered = Promise::new(&mut |done: Function, _| {
+        let result = Rc::clone(&result);
+        worker = search(solution.clone(), texts, false, move |refutations| {
+            result.set(refutations);
+            let _ = done.call0(&JsValue::NULL);
+        });
+    });
+    let _worker = worker?;
+    JsFuture::from(answered).await.ok()?;
+    Some(result.take()?.iter().map(Option::is_none).collect())
+}

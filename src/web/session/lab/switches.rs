@@ -1,0 +1,225 @@
+//! The assumptions as switches, with the dials of those that are broken, and the dials of the scene.
+//!
+//! All of it is made from the catalogue of faults: only what works is there. Must not know any fault by name.
+
+use lightcone_app::screen::{self, Assumption, DialRow};
+use lightcone_app::{Msg, PageMsg, titles};
+use lightcone_engine::sim::{FaultEntry, FaultKind};
+use lightcone_faults as faults;
+
+use crate::kit::el::{El, button, el, follow};
+use crate::kit::memo::Memo;
+use crate::kit::prelude::*;
+use crate::kit::words::say;
+use crate::session::lab::dial::dial;
+use crate::session::page::Page;
+
+/// The Lab's panel: the eight fallacies, and the other hazards folded.
+pub fn switches(page: Page) -> El {
+    let rows = Rows::new(page);
+    let group = |kind: FaultKind| {
+        let of_kind = faults::ALL.iter().filter(|entry| entry.kind == kind);
+        el("div").class("assumptions").children(of_kind.map(|entry| assumption(page, entry, rows)))
+    };
+    let hazards = || faults::ALL.iter().filter(|entry| entry.kind == FaultKind::Hazard);
+    let is_touched =
+        Memo::new(move || hazards().any(|entry| !rows.is_held(entry) || rows.exception(entry).is_some()));
+    let folded = el("details")
+        .class("hazards")
+        .child(el("summary").text(&say!("switches.hazards", n = hazards().count())))
+        .child(group(FaultKind::Hazard));
+    // It unfolds for what does not hold, and only a hand folds it again.
+    let details = folded.raw().clone();
+    follow(move || {
+        if is_touched.get() {
+            let _ = details.set_attribute("open", "");
+        }
+    });
+    // Dials stand below all switches, so that no flip moves one.
+    let below = faults::ALL.iter().fold(el("div"), |below, entry| {
+        below.shows_if(move || rows.note(entry).is_some(), move || vec![titled_dials(page, entry, rows)])
+    });
+    let can_run = page.can_run();
+    let reset = button("", move || page.send(Msg::Reset))
+        .attr("title", say!("switches.reset-key"))
+        .text(say!("switches.reset"));
+    let all = el("fieldset")
+        .has_by("disabled", move || !can_run.get())
+        .child(el("h1").text(say!("switches.title")))
+        .child(group(FaultKind::Fallacy))
+        .child(folded)
+        .child(below)
+        .child(reset);
+    el("section")
+        .class("panel switches")
+        .attrs(&[("aria-label", say!("switches.assumptions")), ("tabindex", "0")])
+        .shows_if(move || !can_run.get(), || vec![el("p").class("lead").text(say!("switches.a-log-is-what"))])
+        .child(all)
+}
+
+/// The state of all assumptions.
+#[derive(Clone, Copy)]
+struct Rows {
+    all: Memo<Vec<Assumption>>,
+    exceptions: Memo<Vec<(&'static str, String)>>,
+}
+
+impl Rows {
+    fn new(page: Page) -> Self {
+        Self { all: page.slow_part(screen::assumptions), exceptions: page.slow_part(screen::exceptions) }
+    }
+
+    fn with<T>(self, entry: &FaultEntry, of: impl FnOnce(&Assumption) -> T) -> Option<T> {
+        self.all.with(|all| all.iter().find(|row| row.id == entry.id).map(of))
+    }
+
+    fn is_held(self, entry: &FaultEntry) -> bool {
+        self.with(entry, |row| row.is_held).unwrap_or(true)
+    }
+
+    fn exception(self, entry: &FaultEntry) -> Option<String> {
+        self.exceptions.with(|all| all.iter().find(|(id, _)| *id == entry.id).map(|(_, says)| says.clone()))
+    }
+
+    /// What happens without an assumption, or in spite of it.
+    fn note(self, entry: &FaultEntry) -> Option<String> {
+        if self.is_held(entry) { self.exception(entry) } else { Some(titles::fault_effect(entry).to_owned()) }
+    }
+
+    fn switch(self, page: Page, entry: &'static FaultEntry) -> El {
+        let flip = move || page.send(Msg::Assume(entry.id.to_owned(), !untrack(|| self.is_held(entry))));
+        switch(titles::fault(entry), move || self.is_held(entry), flip)
+            .class_by("is-contradicted", move || self.exception(entry).is_some())
+    }
+
+    /// An assumption's main dial, and the others folded, with `about` behind them.
+    fn dials(self, page: Page, entry: &'static FaultEntry, about: Option<El>) -> El {
+        let value =
+            move |nth: usize| move || self.with(entry, |row| Some(row.dials.get(nth)?.value)).flatten();
+        let rows = untrack(|| self.with(entry, |row| row.dials.clone())).unwrap_or_default();
+        let mut made = rows.iter().enumerate().filter_map(|(nth, row)| dial(page, row, value(nth)));
+        let main = made.next();
+        let more: Vec<El> = made.collect();
+        let more = match more.len() {
+            0 => about,
+            n => {
+                let says = if n == 1 {
+                    say!("switches.one-more-dial").to_owned()
+                } else {
+                    say!("assume.more-dials", n)
+                };
+                Some(el("details").child(el("summary").text(&says)).children(more).maybe(about))
+            }
+        };
+        let name = say!("switches.dials-of", assumption = titles::fault(entry));
+        el("div").class("dials").attrs(&[("role", "group"), ("aria-label", &name)]).maybe(main).maybe(more)
+    }
+}
+
+/// A switch: its name, whether it is on, and what flipping it does.
+pub fn switch(name: &str, is_on: impl Fn() -> bool + 'static, flip: impl Fn() + 'static) -> El {
+    button("switch", flip)
+        .attr("role", "switch")
+        .flag_by("aria-checked", is_on)
+        .child(el("span").class("switch-track").attr("aria-hidden", "true"))
+        .child(el("span").text(name))
+}
+
+/// An assumption in the Lab: its switch and its note.
+fn assumption(page: Page, entry: &'static FaultEntry, rows: Rows) -> El {
+    let says = Memo::new(move || rows.note(entry));
+    let id = format!("let-{}", entry.id);
+    let note = el("p")
+        .class("let-in")
+        .attr("id", &id)
+        .has_by("hidden", move || says.with(Option::is_none))
+        .text_by(move || says.get().unwrap_or_default());
+    el("div").class("assumption").child(rows.switch(page, entry).attr("aria-describedby", &id)).child(note)
+}
+
+/// The dials of an assumption that is off, and its note for windows in which the switch has no room for that.
+fn titled_dials(page: Page, entry: &'static FaultEntry, rows: Rows) -> El {
+    let dials = move || {
+        let about = button("link", move || page.arrange(PageMsg::About(Some(entry.id))))
+            .attr("aria-label", &say!("switches.more-about", assumption = titles::fault(entry)))
+            .text(say!("switches.show-more"));
+        vec![rows.dials(page, entry, Some(about))]
+    };
+    el("div")
+        .class("switch-dials")
+        .child(el("b").child(el("s").text(titles::fault(entry))))
+        .child(el("p").attr("aria-hidden", "true").text_by(move || rows.note(entry).unwrap_or_default()))
+        .shows_if(move || !rows.is_held(entry), dials)
+}
+
+/// An assumption beside a lesson: it says what it would let in while it is still held.
+pub fn brief(page: Page, entry: &'static FaultEntry) -> El {
+    let rows = Rows::new(page);
+    let effect = say!("switches.broken", effect = titles::fault_effect(entry));
+    let exception = move || rows.exception(entry).map(|says| el("p").class("let-in").text(&says));
+    el("div")
+        .class("assumption")
+        .child(rows.switch(page, entry))
+        .shows(move || exception().into_iter().collect())
+        .child(el("p").class("muted small effect").text(&effect))
+        .shows_if(move || !rows.is_held(entry), move || vec![rows.dials(page, entry, None)])
+}
+
+/// What a lesson lets one change beside its text, by its name: an assumption, or a dial.
+pub fn one(page: Page, name: &str) -> Option<El> {
+    if let Some(entry) = faults::find(name) {
+        return Some(brief(page, entry));
+    }
+    let rows = page.part(|model| {
+        let of_faults = screen::assumptions(model).into_iter().flat_map(|row| row.dials);
+        screen::scene_dials(model).into_iter().chain(of_faults).collect::<Vec<_>>()
+    });
+    let place = rows.with_untracked(|rows| rows.iter().position(|row| row.name == name))?;
+    let mut first = rows.with_untracked(|rows| rows.get(place).cloned())?;
+    // What one mixes oneself has dials of its own, for which a step has no room: the Lab has.
+    if let [usual @ .., own] = first.choices
+        && own.id == "mixed"
+    {
+        first.choices = usual;
+    }
+    let value = move || rows.with(|rows| rows.get(place).map(|row| row.value));
+    let is_in_lesson = page.read(|model| model.guide().is_shown && !model.guide().is_cluster());
+    match first.choices.len() {
+        2 | 3 if is_in_lesson => Some(crate::session::lab::dial::buttons(page, &first, value)),
+        _ => dial(page, &first, value),
+    }
+}
+
+/// The dials of the scene itself. Another scene has others.
+pub fn scene(page: Page) -> impl Fn() -> Vec<El> {
+    let id = page.slow_part(|model| model.scene().id);
+    let all = page.slow_part(screen::scene_dials);
+    let value = move |nth: usize| move || all.with(|all| all.get(nth).map(|dial| dial.value));
+    move || {
+        id.with(|_| ());
+        let rows = all.get_untracked();
+        let dials = dials(page, say!("switches.dials-of-the-scene"), &rows, value);
+        let part = dials.map(|dials| {
+            let one = el("div").class("assumptions").child(dials);
+            vec![el("h2").text(say!("switches.in-this-scene")), one]
+        });
+        part.unwrap_or_default()
+    }
+}
+
+fn dials<F>(page: Page, label: &str, rows: &[DialRow], value: impl Fn(usize) -> F) -> Option<El>
+where
+    F: Fn() -> Option<i64> + Copy + 'static,
+{
+    let overridden = page.slow_part(screen::overridden_dial);
+    let one = |(nth, row): (usize, &DialRow)| {
+        let name = row.name.clone();
+        Some(
+            dial(page, row, value(nth))?
+                .has_by("hidden", move || overridden.with(|it| it.as_ref() == Some(&name))),
+        )
+    };
+    let made: Vec<El> = rows.iter().enumerate().filter_map(one).collect();
+    let group = || el("div").class("dials").attrs(&[("role", "group"), ("aria-label", label)]);
+    (!made.is_empty()).then(|| group().children(made))
+}

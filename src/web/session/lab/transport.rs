@@ -1,0 +1,188 @@
+//! The bar at the bottom: stepping and running, the timeline, and the sentence that says what happened.
+
+mod length;
+
+use lightcone_app::lab::pacing;
+use lightcone_app::screen::{self, Transport};
+use lightcone_app::subject::Subject;
+use lightcone_app::{Dialog, Msg, Pace, PageMsg, Panel, Speed, Until};
+use wasm_bindgen::JsCast;
+use web_sys::HtmlInputElement;
+
+use crate::kit::dom;
+use crate::kit::el::{El, button, el, follow};
+use crate::kit::icons::{BACK, END, PAUSE, RUN, START, STEP, icon, icon_button};
+use crate::kit::memo::Memo;
+use crate::kit::prelude::*;
+use crate::kit::words::say;
+use crate::screens::puzzle::free;
+use crate::session::lab::stage_switches::stage_switches;
+use crate::session::lab::strip;
+use crate::session::page::Page;
+
+/// The speeds on offer, as multiples of the usual one.
+const TEMPOS: [(f64, &str); 6] =
+    [(0.25, "¼×"), (0.5, "½×"), (1.0, "1×"), (2.0, "2×"), (4.0, "4×"), (8.0, "8×")];
+
+/// The Lab's bar. `has_tools` says whether the tools are shown.
+pub fn transport(page: Page, has_tools: Memo<bool>) -> El {
+    let part = page.part(screen::transport);
+    let can_run = page.can_run();
+    let go = move |name: &str, hint: &str, path: &str, msg: Msg| {
+        icon_button("icon", name, hint, path, move || page.send(msg.clone()))
+    };
+    let buttons = el("fieldset")
+        .class("buttons")
+        .attr("aria-label", say!("transport.playback"))
+        .has_by("disabled", move || !can_run.get())
+        .attr_by("title", move || (!can_run.get()).then(|| say!("transport.a-log-is-what").to_owned()))
+        .child(go(say!("transport.to-start"), say!("transport.to-start"), START, Msg::Seek(0)))
+        .child(go(say!("transport.step-back"), say!("transport.step-back-key"), BACK, Msg::StepBack))
+        .child(run(page, part))
+        .child(go(say!("transport.step"), say!("transport.step-key"), STEP, Msg::Step))
+        .child(icon_button("icon", say!("transport.to-end"), say!("transport.to-end-key"), END, move || {
+            to_end(page);
+        }));
+    let toggle = move || match has_tools.get_untracked() {
+        true => [Panel::Tools, Panel::Table, Panel::Measures]
+            .into_iter()
+            .for_each(|it| page.arrange(PageMsg::Close(it))),
+        false => page.arrange(PageMsg::Open(Panel::Tools)),
+    };
+    let toggle = button("tools-toggle", toggle)
+        .attr("title", say!("transport.tools-hint"))
+        .flag_by("aria-expanded", move || has_tools.get())
+        .text(say!("transport.tools"));
+    el("footer")
+        .class("transport")
+        .attrs(&[("id", "transport"), ("tabindex", "-1")])
+        .child(buttons)
+        .child(timeline(page, part))
+        .child(speed(page))
+        .child(stage_switches(page))
+        .child(toggle)
+        .child(tools(page, part, can_run))
+        .child(el("div").class("transport-foot").children([status(page), free::opener(page)]))
+}
+
+/// The less usual ways to move through a run.
+fn tools(page: Page, part: Memo<Transport>, can_run: Memo<bool>) -> El {
+    let until = button("", move || page.open(Dialog::Until))
+        .attrs(&[("id", "run-until"), ("aria-haspopup", "dialog")])
+        .text(say!("transport.run-until-dialog"));
+    el("fieldset")
+        .class("run-tools")
+        .attr("aria-label", say!("transport.tools"))
+        .has_by("disabled", move || !can_run.get())
+        .children([until, pace(page, part)])
+}
+
+/// Run, which is Pause while the run moves. One button, so that the focus stays on it.
+pub fn run(page: Page, part: Memo<Transport>) -> El {
+    let is_moving = Memo::new(move || part.with(|part| part.is_moving));
+    let name = move || if is_moving.get() { say!("transport.pause") } else { say!("transport.run") };
+    button("icon primary", move || page.run_or_pause())
+        .attr_by("aria-label", move || Some(name().to_owned()))
+        .attr_by("title", move || Some(say!("transport.play-key", name = name())))
+        .shows(move || vec![icon(if is_moving.get() { PAUSE } else { RUN })])
+}
+
+/// Goes to the end of the timeline, which in the Lab is the end of the run.
+pub fn to_end(page: Page) {
+    page.send(Msg::ToEnd);
+    if page.read(|model| !model.is_guided() && model.pace == Pace::Still) {
+        page.send(Msg::Until(Until::End));
+    }
+}
+
+/// The choice of how fast runs play.
+pub fn speed(page: Page) -> El {
+    let choose = move |event: web_sys::Event| {
+        let chosen = event_target_value(&event);
+        page.tempo.set(TEMPOS.iter().find(|(_, name)| *name == chosen).map_or(1.0, |(tempo, _)| *tempo));
+    };
+    let name =
+        move || TEMPOS.iter().find(|(tempo, _)| *tempo >= page.tempo.get()).map_or("", |(_, name)| *name);
+    el("select")
+        .class("speed")
+        .attrs(&[("aria-label", say!("transport.speed")), ("title", say!("transport.speed"))])
+        .children(TEMPOS.map(|(_, name)| el("option").text(name)))
+        .prop_by("value", move || name().to_owned())
+        .on("change", choose)
+}
+
+/// Event by event, or so much simulated time a second.
+fn pace(page: Page, part: Memo<Transport>) -> El {
+    let option =
+        |(place, speed): (usize, &Speed)| el("option").attr("value", &place.to_string()).text(&speed.says());
+    let choose = move |event: web_sys::Event| {
+        let place = event_target_value(&event).parse::<usize>().ok();
+        if let Some(speed) = place.and_then(|place| Speed::ALL.get(place)) {
+            page.send(Msg::Speed(*speed));
+        } else {
+            page.change(pacing::by_events);
+        }
+    };
+    let is_by_events = page.part(pacing::is_by_events);
+    let select = el("select")
+        .child(el("option").attr("value", "").text(say!("transport.by-events")))
+        .children(Speed::ALL.iter().enumerate().map(option))
+        .prop_by("value", move || {
+            if is_by_events.get() { String::new() } else { part.with(|part| part.speed).to_string() }
+        })
+        .on("change", choose);
+    el("label").class("field").child(el("span").text(say!("transport.pace"))).child(select)
+}
+
+/// The slider over the run's turns, above a strip of what happened in those that are recorded.
+pub fn timeline(page: Page, part: Memo<Transport>) -> El {
+    let can_run = page.can_run();
+    let length = length::length(page);
+    let planned =
+        page.part(|model| if let Pace::Planned(playing) = &model.pace { playing.to().turn } else { 0 });
+    let seek = move |event: web_sys::Event| {
+        if let Ok(turn) = event_target_value(&event).parse::<u64>() {
+            // Only the attempt at one more turn ends the run, and decides the claims about its end.
+            page.send(Msg::Seek(turn + u64::from(length.get_untracked() == (turn, true))));
+        }
+    };
+    let slider = el("input")
+        .attrs(&[("type", "range"), ("aria-label", say!("transport.timeline")), ("min", "0")])
+        .has_by("disabled", move || !can_run.get())
+        .on("input", seek);
+    let timeline = el("div").class("timeline").child(strip::strip(page)).child(slider.clone());
+    let own = timeline.clone();
+    follow(move || {
+        let (turn, recorded, time) = part.with(|part| (part.turn, part.kept, part.time.clone()));
+        let kept = recorded.max(length.get().0).max(planned.get());
+        let text = say!("transport.turn-of", turn, kept, time);
+        dom::set_style(own.raw(), "--recorded", &(recorded as f64 / kept.max(1) as f64).to_string());
+        let Some(input) = slider.raw().dyn_ref::<HtmlInputElement>() else { return };
+        // In this order: a browser clamps the value to the range that it has at that moment.
+        input.set_max(&kept.to_string());
+        input.set_value(&turn.to_string());
+        let _ = input.set_attribute("aria-valuetext", &text);
+        dom::set_style(input, "--v", &(turn as f64 / kept.max(1) as f64).to_string());
+    });
+    timeline
+}
+
+/// What happened, in a sentence that is read aloud.
+pub fn status(page: Page) -> El {
+    let part = page.spoken_part(|model| {
+        let part = screen::transport(model);
+        let place = match Subject::of(model) {
+            Subject::Scene { .. } | Subject::Sandbox { .. } => {
+                say!("transport.turn", turn = part.turn, time = part.time)
+            }
+            Subject::Log { .. } => say!("transport.log").to_owned(),
+        };
+        (place, part.status)
+    });
+    el("p")
+        .class("status")
+        .attrs(&[("role", "status"), ("aria-label", say!("transport.what-happened"))])
+        .child(el("b").class("mono").text_by(move || part.with(|part| part.0.clone())))
+        .text(" ")
+        .child(el("span").text_by(move || part.with(|part| part.1.clone())))
+}

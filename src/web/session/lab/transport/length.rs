@@ -1,0 +1,80 @@
+//! The length of the Lab's run, counted ahead in slices so that the timeline spans all of it.
+
+use std::time::Duration;
+
+use lightcone_app::lab::forecast::Forecast;
+use lightcone_app::subject::Subject;
+
+use crate::kit::dom;
+use crate::kit::el::follow;
+use crate::kit::prelude::*;
+use crate::session::page::Page;
+use crate::shell::bug;
+
+/// How long a slice may work, in milliseconds.
+const SLICE: f64 = 6.0;
+/// How long all slices of one run may work, in milliseconds.
+const BUDGET: f64 = 2_000.0;
+
+#[derive(Clone, Copy)]
+struct Counter {
+    /// The count, and the milliseconds that it has taken.
+    forecast: StoredValue<Option<(Forecast, f64)>, LocalStorage>,
+    is_due: StoredValue<bool>,
+    length: RwSignal<(u64, bool)>,
+}
+
+/// The turns that the run has at least, and whether it ends there. Outside the Lab nothing is counted.
+pub fn length(page: Page) -> RwSignal<(u64, bool)> {
+    let counter = Counter {
+        forecast: StoredValue::new_local(None),
+        is_due: StoredValue::new(false),
+        length: RwSignal::new((0, false)),
+    };
+    follow(move || {
+        page.follow_beats();
+        page.read(|model| {
+            if model.is_guided() || !Subject::of(model).can_run() {
+                if counter.forecast.try_update_value(Option::take).flatten().is_some() {
+                    counter.length.set((0, false));
+                }
+            } else if !counter
+                .forecast
+                .with_value(|known| known.as_ref().is_some_and(|(run, _)| run.is_of(model)))
+            {
+                counter.forecast.set_value(Some((Forecast::of(model), 0.0)));
+                counter.length.update(|(_, is_exact)| *is_exact = false);
+                counter.go_on();
+            }
+        });
+    });
+    counter.length
+}
+
+impl Counter {
+    fn go_on(self) {
+        if !self.is_due.get_value() {
+            self.is_due.set_value(true);
+            set_timeout(move || self.slice(), Duration::ZERO);
+        }
+    }
+
+    fn slice(self) {
+        // The timeline may be gone by now.
+        if bug::is_dead() || self.is_due.try_update_value(std::mem::take).is_none() {
+            return;
+        }
+        self.forecast.update_value(|known| {
+            let Some((forecast, spent)) = known else { return };
+            let start = dom::now_millis();
+            while *spent < BUDGET && forecast.advance() {
+                let took = dom::now_millis() - start;
+                if took >= SLICE {
+                    *spent += took;
+                    return self.go_on();
+                }
+            }
+            self.length.set(forecast.turns());
+        });
+    }
+}

@@ -1,0 +1,292 @@
+//! The guided form of the page: one question, one picture, one next thing.
+//!
+//! It shows the same session as the Lab, through the same picture. Must not know what any lesson is about.
+
+mod assume;
+mod ballot;
+mod bar;
+mod beats;
+pub mod board;
+mod challenge;
+mod cluster;
+pub mod course;
+mod figure;
+mod hand;
+mod hints;
+mod ladder;
+mod onward;
+mod orders;
+mod points;
+mod problem;
+mod puzzle;
+mod recap;
+mod search_board;
+mod step;
+mod terms;
+
+pub use challenge::best;
+pub use course::{course, title as map_title};
+pub use hand::tap_node;
+pub use ladder::ladder;
+pub use onward::start_again;
+pub use orders::search;
+pub use points::in_hand_in as points_in_hand_in;
+pub use recap::recap;
+pub use step::score;
+
+use lightcone_app::beats::BeatMsg;
+use lightcone_app::subject::Subject;
+use lightcone_app::{LessonMsg, Model, Msg, Progress, puzzle_step, titles};
+use lightcone_course::lesson::syllabus;
+use lightcone_course::scenes;
+use wasm_bindgen_futures::spawn_local;
+
+use crate::kit::el::{El, el, follow};
+use crate::kit::memo::Memo;
+use crate::kit::prelude::*;
+use crate::kit::{dom, storage};
+use crate::session::code::sandbox;
+use crate::session::page::Page;
+use crate::session::pictures::menus::Menus;
+use crate::shell::{address, library};
+
+/// Reduced motion: skip animations.
+pub const CALM: &str = "(prefers-reduced-motion: reduce)";
+
+/// Where time runs down, and the drawer comes from below.
+const PHONE: &str = "(max-width: 700px)";
+
+/// Where the text and the stage share one column.
+const ONE_COLUMN: &str = "(max-width: 900px)";
+
+/// Where a frame has room for two columns, but not for the picture below the text.
+const LOW: &str = "(height < 560px) and (width >= 640px)";
+
+/// The form that was used last, as it is stored.
+const FORM: &str = "form";
+
+/// Whether a visitor without a session finds the guided form.
+pub fn is_wanted() -> bool {
+    storage::setting(FORM).as_deref() != Some("lab")
+}
+
+/// Whether no page with a guided form has stored anything here. A stored session is then one of the first release.
+pub fn is_unvisited() -> bool {
+    let has_steps = scenes::ALL.iter().any(|scene| {
+        [kept_as, kept_by_place_as].iter().any(|key| storage::setting(&key(scene.id)).is_some())
+    });
+    storage::setting(FORM).is_none() && !has_steps && !storage::has_record_in_history()
+}
+
+/// Stores the form that the next visit opens.
+pub fn store_form(is_guided: bool) {
+    storage::set_setting(FORM, if is_guided { "guided" } else { "lab" });
+}
+
+/// Shows the guided form, or the Lab, from now on.
+pub fn show(page: Page, is_guided: bool) {
+    if !page.is_embedded {
+        store_form(is_guided);
+    }
+    if is_guided {
+        page.opened_from.set(String::new());
+        // A log has no lesson.
+        if page.read(|model| !Subject::of(model).can_run()) {
+            page.send(Msg::CloseLog);
+        }
+    }
+    page.send(Msg::Guide(LessonMsg::Show(is_guided)));
+    page.show_session();
+}
+
+/// The progress of all lessons, as the browser has stored it.
+pub fn stored_progress() -> Progress {
+    let mut progress = Progress::default();
+    let stored = storage::names(&kept_as(""));
+    for id in &stored {
+        progress.restore(id, &storage::setting(&kept_as(id)).unwrap_or_default());
+    }
+    for scene in scenes::ALL.iter().filter(|scene| stored.iter().all(|id| id != scene.id)) {
+        if let Some(line) = storage::setting(&kept_by_place_as(scene.id)) {
+            progress.read(scene.id, &line);
+        }
+        if let Some(line) = storage::setting(&format!("lesson-{}", scene.id)) {
+            progress.read_first_release(scene.id, &line);
+        }
+    }
+    crate::session::teach::hand_in::load_evidence(&mut progress);
+    progress
+}
+
+/// Everything that both forms of a lesson rest on: its text, and what the learner has done.
+pub fn watch(page: Page) {
+    page.change(|model| model.remember(stored_progress()));
+    crate::session::teach::hand_in::watch(page);
+    page.send(Msg::Guide(LessonMsg::Beat(BeatMsg::Enable)));
+    dom::follow_media(CALM, move |is_calm| page.send(Msg::Guide(LessonMsg::Calm(is_calm))));
+    dom::follow_media(PHONE, move |is_phone| page.is_phone.set(is_phone));
+    dom::follow_media(ONE_COLUMN, move |is_one_column| page.is_one_column.set(is_one_column));
+    let is_framed = crate::shell::host_page::is_framed();
+    dom::follow_media(LOW, move |is_low| page.is_compact.set(page.is_embedded || is_framed && is_low));
+    crate::session::page::gesture::watch(page);
+    let way = page.part(|model| {
+        let id = model.lesson_id();
+        model.guide().progress.store(id).map(|line| (id, line))
+    });
+    follow(move || {
+        if let Some((scene, line)) = way.get()
+            && storage::setting(&kept_as(scene)).as_ref() != Some(&line)
+        {
+            storage::set_setting(&kept_as(scene), &line);
+        }
+    });
+    // The lesson that lacks its text. A log and the sandbox have none.
+    let lacking =
+        page.part(|model| (Subject::of(model).has_steps() && !model.has_lesson()).then(|| model.lesson_id()));
+    let is_needed = Memo::new(move || page.screen().without_draw().is_session());
+    follow(move || {
+        if let Some(scene) = lacking.get().filter(|_| is_needed.get()) {
+            fetch(page, scene);
+        }
+    });
+    // A text that did not come is asked for again when there is a network again.
+    dom::listen::<web_sys::Event>(&window(), "online", move |_| {
+        if let Some(scene) =
+            lacking.get_untracked().filter(|_| page.lesson_failed.with_untracked(Option::is_some))
+        {
+            fetch(page, scene);
+        }
+    });
+    address::keep(page);
+}
+
+/// The setting that holds a lesson's progress.
+pub fn kept_as(scene: &str) -> String {
+    format!("progress-{scene}")
+}
+
+/// Where progress was stored before steps had ids. It is read until the lesson is opened, and never changed.
+fn kept_by_place_as(scene: &str) -> String {
+    format!("steps-{scene}")
+}
+
+/// Asks for a lesson's text, and begins it when it has come.
+fn fetch(page: Page, id: &'static str) {
+    page.lesson_failed.set(None);
+    spawn_local(async move {
+        let lesson = library::load(id).await;
+        // Another one may have been opened meanwhile.
+        if page.read(|model| model.lesson_id() != id || model.has_lesson() || !Subject::of(model).can_run()) {
+            return;
+        }
+        match lesson {
+            Ok(lesson) => {
+                let step = page.step_wanted.get_untracked().and_then(|name| lesson.ids.nearest(&name));
+                page.step_wanted.set(None);
+                page.change(|model| model.begin_lesson(lesson, step));
+                terms::load(page).await;
+            }
+            Err(why) => page.lesson_failed.set(Some(why)),
+        }
+    });
+}
+
+/// Reads the present lesson again, after its file has changed.
+pub fn reload(page: Page) {
+    page.change(Model::reload_lesson);
+    if page.lesson_failed.with_untracked(Option::is_some) {
+        fetch(page, page.read(Model::lesson_id));
+    }
+}
+
+/// The guided form, in the frame that holds the header.
+pub fn guided(page: Page, menus: Menus, frame: El) -> Vec<El> {
+    // Until a lesson's file has come, the session may still be that of the lesson before.
+    let is_stale = page.part(|model| {
+        Subject::of(model).has_steps()
+            && !model.has_lesson()
+            && model.scene().lesson_id() != model.lesson_id()
+    });
+    let is_in_beats = page.part(|model| model.guide().is_in_beats());
+    let picture = super::picture::of_lesson(page, menus);
+    let stage = el("div")
+        .class("guided-stage")
+        .class_by("is-stale", move || is_stale.get())
+        .shows_if(move || is_in_beats.get(), move || vec![beats::sentence(page)])
+        .child(problem::stage(page))
+        .child(figure::figure(page))
+        .child(board::board(page))
+        .child(search_board::board(page))
+        .child(picture.shows_if(move || is_in_beats.get(), move || vec![beats::cover(page)]))
+        .child(hand::controls(page))
+        .child(bar::bar(page))
+        .shows(sandbox::debugger::place(page))
+        .shows_if(move || is_in_beats.get(), move || vec![beats::ways(page)]);
+    let is_cluster = page.part(|model| model.guide().is_cluster());
+    // A frame that shows a link has no step, until its host opens a lesson.
+    let is_link = Memo::new(move || page.is_embedded && page.opened_from.with(|link| !link.is_empty()));
+    let (is_sandbox, has_program) =
+        (page.subject(|subject| subject.own_program().is_some()), page.part(Model::has_step_program));
+    let has_puzzle = page.part(|model| Subject::of(model).has_steps() && puzzle_step::spec(model).is_some());
+    let is_puzzle = Memo::new(move || has_puzzle.get() && !is_link.get());
+    let is_split = Memo::new(move || {
+        let has_own_layout =
+            page.is_compact.get() || page.is_lecture() || is_in_beats.get() || is_puzzle.get();
+        page.is_one_column.get() && !has_own_layout && !is_sandbox.get() && !is_cluster.get()
+    });
+    let step = move || {
+        is_link.with(|_| ());
+        let beside = match (is_sandbox.get(), is_cluster.get()) {
+            _ if is_in_beats.get() => return Vec::new(),
+            _ if is_puzzle.get() => puzzle::step,
+            (true, _) => sandbox::panel,
+            (_, true) => cluster::beside,
+            _ if is_split.get() => step::above_stage,
+            _ => step::step,
+        };
+        vec![untrack(|| beside(page))]
+    };
+    let main = el("main").class("guided-main").class_by("has-puzzle", move || is_puzzle.get());
+    let resized = frame.clone();
+    let has_divider =
+        move || !page.is_compact.get() && !is_in_beats.get() && (is_sandbox.get() || has_program.get());
+    let main = main.shows(step).shows_if(has_divider, move || vec![sandbox::divider(&resized)]).child(stage);
+    let app = frame
+        .class("guided")
+        .class_by("is-embedded", move || page.is_compact.get())
+        .class_by("has-program", move || is_sandbox.get() || has_program.get())
+        .class_by("is-in-beats", move || is_in_beats.get())
+        .class_by("is-lecture", move || page.is_lecture())
+        .child(main.shows_if(move || is_split.get(), move || vec![step::below_stage(page)]));
+    vec![app, assume::drawer(page)]
+}
+
+/// The same step beside the Lab's pictures.
+pub fn beside_scene(page: Page) -> El {
+    el("div").child(step::step(page)).child(figure::figure(page)).child(problem::way_back(page))
+}
+
+/// The field's term for what the present lesson teaches, or the title of a teacher's own.
+pub fn term(model: &Model) -> &str {
+    if let Subject::Sandbox { .. } = Subject::of(model) {
+        return crate::kit::words::say!("sandbox.title");
+    }
+    let id = model.lesson_id();
+    let title = model.guide().lesson(id).map(|lesson| lesson.title.as_str());
+    // A file may replace a built-in lesson.
+    let is_own = |_: &&str| syllabus::find(id).is_none() || library::known(id).is_some();
+    let topic = model.course().find(id).or_else(|| syllabus::find(id));
+    // A translated file has its own title, which stands in for a term that the catalogue lacks.
+    let is_translated = |title: &&str| {
+        crate::kit::language::folder().is_some()
+            && syllabus::find(id).is_some_and(|it| it.title() != Some(title) && titles::term(it) == it.term)
+    };
+    title.filter(|it| is_own(it) || is_translated(it)).unwrap_or_else(|| topic.map_or(id, titles::term))
+}
+
+/// Goes to the beat or the step before, which then asks again.
+pub fn go_back(page: Page) {
+    let (beat, step) = page.read(|model| (lightcone_app::beats::previous(model), model.guide().step));
+    let to_step = LessonMsg::Step(step.saturating_sub(1));
+    page.send(Msg::Guide(beat.map_or(to_step, |place| LessonMsg::Beat(BeatMsg::Go(place)))));
+}

@@ -1,0 +1,32 @@
+//! A question's answers in lecture mode, where a step has no buttons for them. The styles letter them as they do the buttons.
+
+use lightcone_app::Phase;
+use lightcone_app::screen::StepView;
+
+use crate::kit::el::{El, el};
+use crate::kit::words::say;
+use crate::session::page::Page;
+
+/// The answers of an open question that is answered in the picture.
+pub fn picks(page: Page, step: &StepView) -> Option<El> {
+    (step.is_picked && step.phase != Phase::Answered).then(|| list(page, false))?
+}
+
+/// The answers with the right one marked, once the run has shown it.
+pub fn result(page: Page, step: &StepView) -> Option<El> {
+    (step.phase == Phase::Answered && step.choices.is_empty()).then(|| list(page, true))?
+}
+
+fn list(page: Page, is_decided: bool) -> Option<El> {
+    if !page.is_lecture() {
+        return None;
+    }
+    let choices = page.read(|model| Some(model.guide().present()?.choices.clone()))?;
+    let items = choices.iter().map(|choice| {
+        let item = el("li").child(el("span").html(&choice.text));
+        let tick = || el("i").attrs(&[("role", "img"), ("aria-label", say!("paper.right"))]).text("✓");
+        if is_decided && choice.is_right { item.class("is-right").child(tick()) } else { item }
+    });
+    let list = el("ol").class(if is_decided { "ballot is-decided" } else { "ballot" });
+    (!choices.is_empty()).then(|| list.attr("aria-label", say!("lecture.answers")).children(items))
+}

@@ -1,0 +1,71 @@
+//! The transport below the picture: back, run, on, the timeline, and the stage's switches.
+
+use lightcone_app::{LessonMsg, Model, Msg, screen};
+
+use crate::kit::el::{El, button, el};
+use crate::kit::icons::{BACK, CLOSE, STEP, icon_button};
+use crate::kit::memo::Memo;
+use crate::kit::words::say;
+use crate::session::lab::stage_switches::stage_switches;
+use crate::session::lab::transport;
+use crate::session::page::Page;
+use crate::shell::address;
+
+/// The transport.
+pub fn bar(page: Page) -> El {
+    let is_by_hand = page.part(Model::is_by_hand);
+    el("div")
+        .class("guided-bar")
+        .attrs(&[("id", "transport"), ("tabindex", "-1")])
+        .children(if page.is_embedded { embedded(page) } else { whole(page) })
+        .shows_if(move || is_by_hand.get(), move || vec![super::hand::instant(page)])
+        .shows_if(move || page.is_lecture(), move || lecture(page))
+        .child(transport::status(page))
+}
+
+/// What the keys of lecture mode do, for the pointer.
+pub(super) fn lecture(page: Page) -> Vec<El> {
+    let advance = button("primary advance", move || page.send(Msg::Guide(LessonMsg::Advance)));
+    let leave = move || page.show_session();
+    vec![
+        advance.attr("title", say!("lecture.next-key")).child(super::onward::next_label()),
+        icon_button("icon", say!("lecture.leave"), say!("lecture.leave-key"), CLOSE, leave),
+    ]
+}
+
+/// In a frame of another page: the steps, and the way to all of it.
+fn embedded(page: Page) -> Vec<El> {
+    let part = page.part(screen::transport);
+    // An act by hand may need an earlier instant.
+    let is_by_hand = page.part(Model::is_by_hand);
+    let between = el("div").class("spacer");
+    let between = between.shows_if(move || is_by_hand.get(), move || vec![transport::timeline(page, part)]);
+    vec![buttons(page, part), between, transport::speed(page), elsewhere(page)]
+}
+
+/// The link from a frame to the whole page.
+pub(super) fn elsewhere(page: Page) -> El {
+    let there = move || Some(address::elsewhere(page));
+    el("a").attrs(&[("target", "_blank"), ("rel", "noopener")]).attr_by("href", there).text(say!("top.open"))
+}
+
+fn whole(page: Page) -> Vec<El> {
+    let part = page.part(screen::transport);
+    vec![buttons(page, part), transport::timeline(page, part), transport::speed(page), stage_switches(page)]
+}
+
+fn buttons(page: Page, part: Memo<screen::Transport>) -> El {
+    let step = move |msg: Msg| move || page.send(msg.clone());
+    el("div")
+        .class("row")
+        .attrs(&[("role", "group"), ("aria-label", say!("run.playback"))])
+        .child(icon_button(
+            "icon",
+            say!("run.back"),
+            say!("transport.step-back-key"),
+            BACK,
+            step(Msg::StepBack),
+        ))
+        .child(transport::run(page, part))
+        .child(icon_button("icon", say!("run.step"), say!("transport.step-key"), STEP, step(Msg::Step)))
+}

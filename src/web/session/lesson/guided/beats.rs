@@ -1,0 +1,81 @@
+//! A beat on the stage: its sentence above the picture, and the way through the beats below it.
+
+use lightcone_app::beats::{self, BeatMsg};
+use lightcone_app::{LessonMsg, Msg};
+use lightcone_course::lesson::sanitize::with_units_joined;
+use lightcone_diagram::Theme;
+
+use super::{onward, step, terms};
+use crate::kit::dom;
+use crate::kit::el::{El, button, el, follow};
+use crate::kit::icons::{CLOSE, icon_button};
+use crate::kit::prelude::*;
+use crate::kit::words::say;
+use crate::session::page::Page;
+
+/// Sends a message. Where that takes away the button that has the focus, reading goes on at the heading.
+pub fn send(page: Page, msg: BeatMsg) {
+    let is_lost = || document().active_element().is_none_or(|focused| focused.local_name() == "body");
+    let had_focus = !is_lost();
+    page.send(Msg::Guide(LessonMsg::Beat(msg)));
+    dom::when_settled(move || {
+        if had_focus && is_lost() {
+            step::focus_heading();
+        }
+    });
+}
+
+/// The lesson's term and the sentence.
+pub fn sentence(page: Page) -> El {
+    let sentence = page.part(|model| beats::view(model).unwrap_or_default().sentence);
+    let heading = el("h1").attrs(&[
+        ("id", "step-heading"),
+        ("tabindex", "-1"),
+        ("aria-live", "polite"),
+        ("aria-atomic", "true"),
+    ]);
+    let own = heading.raw().clone();
+    follow(move || {
+        let sentence = sentence.get();
+        own.set_inner_html(&page.glossary.with(|all| all.mark(&with_units_joined(&sentence.html))));
+        for tone in sentence.tones {
+            if let Ok(Some(mark)) = own.query_selector("mark:not(.thing)") {
+                mark.set_class_name("thing");
+                dom::set_style(&mark, "--thing", Theme::Page.colour(tone));
+            }
+        }
+    });
+    let term = page.part(|model| super::term(model).to_owned());
+    terms::explained(el("div").class("beat")).child(el("p").text_by(move || term.get())).child(heading)
+}
+
+/// Covers the picture, so that a tap on it goes on.
+pub fn cover(page: Page) -> El {
+    el("div").class("beat-cover").on("click", move |_: web_sys::Event| send(page, BeatMsg::Next))
+}
+
+/// Back, a dot for each beat, Skip and Next.
+pub fn ways(page: Page) -> El {
+    let place = page.part(|model| beats::view(model).map_or((0, 0), |view| (view.place, view.count)));
+    let is_first = page.part(|model| model.guide().step == 0 && beats::previous(model).is_none());
+    let name = move || Some(place.with(|(place, count)| say!("lesson.place", n = place + 1, all = count)));
+    let dots =
+        el("div").class("beat-dots").attr("role", "img").attr_by("aria-label", name).shows(move || {
+            let (place, count) = place.get();
+            (0..count).map(|nth| el("i").class(if nth <= place { "is-shown" } else { "" })).collect()
+        });
+    let back = button("beat-back", move || send(page, BeatMsg::Back)).child(onward::back_label());
+    let leave = move || {
+        vec![icon_button("icon", say!("lecture.leave"), say!("lecture.leave-key"), CLOSE, move || {
+            page.show_session();
+        })]
+    };
+    el("nav")
+        .class("beat-ways")
+        .attr("aria-label", say!("beats.name"))
+        .child(back.flag_by("aria-disabled", move || is_first.get()))
+        .child(dots)
+        .child(button("link beat-skip", move || send(page, BeatMsg::Skip)).text(say!("beats.skip")))
+        .child(button("primary beat-next", move || send(page, BeatMsg::Next)).child(onward::next_label()))
+        .shows_if(move || page.is_lecture(), leave)
+}

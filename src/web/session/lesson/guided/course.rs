@@ -1,0 +1,317 @@
+//! The course map: the core path as tiles, the lessons in their parts with minutes and progress, a folded shelf, and a search.
+//! A listed course has a tile for each of its lessons, and nothing else.
+
+use lightcone_app::practice::ways::matching;
+use lightcone_app::route::Route;
+use lightcone_app::{LessonMsg, Model, Msg, Way, screen, titles};
+use lightcone_course::lesson::FIRST_STEP;
+use lightcone_course::lesson::syllabus::{self, Course, PARTS, Part, Recap, Topic};
+use lightcone_course::scenes::{self, RunSpec, Scene, sandbox};
+use lightcone_diagram::{Theme, emblem, icon, svg};
+use lightcone_engine::base::TrueTime;
+use lightcone_engine::sim::Icon;
+use lightcone_words::translate;
+
+use crate::kit::dom;
+use crate::kit::el::{El, button, el};
+use crate::kit::prelude::*;
+use crate::kit::words::say;
+use crate::session::code::exercise;
+use crate::session::lesson::ways;
+use crate::session::page::Page;
+use crate::shell::library::dropped;
+
+/// The size of a tile's picture, in pixels.
+const TILE: (f64, f64) = (128.0, 92.0);
+
+/// On a tile without an emblem: the side of a node's icon in pixels, and the most nodes.
+const ICON: f64 = 72.0;
+const MAX_ICONS: usize = 3;
+
+/// How many lessons of the core path make a first sitting.
+const FIRST_SITTING: usize = 3;
+
+/// The course map.
+pub fn course(page: Page) -> El {
+    let course = page.read(Model::course);
+    let query = RwSignal::new(String::new());
+    let is_whole = move || query.with(|query| query.trim().is_empty());
+    let search = el("input")
+        .attrs(&[
+            ("type", "search"),
+            ("aria-label", say!("map.search")),
+            ("placeholder", if course.is_listed { say!("map.search") } else { say!("map.search-hint") }),
+        ])
+        .on("input", move |event: web_sys::Event| query.set(event_target_value(&event)));
+    let title = el("h1").attr("tabindex", "-1").text(title(course));
+    let summary = el("p").attr("role", "status").text_by(move || query.with(|query| summary(page, query)));
+    let path = || {
+        let path = el("ol").class("core-path").attr("aria-label", say!("map.core"));
+        path.children((1..).zip(syllabus::core_path()).map(|(nth, topic)| core_tile(page, nth, topic)))
+    };
+    let parts = move || {
+        query.with(|query| {
+            let parts = course.parts.iter().enumerate().filter_map(|(nth, it)| match it.id {
+                Part::DROPPED if course.is_assignment() => None,
+                "" => listed_part(page, nth, it, query),
+                _ => part(page, nth, it, query),
+            });
+            parts.chain(shelf(page, course, query)).collect()
+        })
+    };
+    let main = el("main")
+        .class("course-main")
+        .child(el("div").class("course-head").child(title.clone()).child(summary).child(search))
+        .child(super::points::of_course(page))
+        .maybe((!course.is_listed).then(|| path().has_by("hidden", move || !is_whole())))
+        .maybe(
+            ways::of_map().filter(|_| !course.is_listed).map(|row| row.has_by("hidden", move || !is_whole())),
+        )
+        .shows(move || query.with(|query| practice(course, query).into_iter().collect()))
+        .child(el("div").class(if course.is_listed { "parts is-listed" } else { "parts" }).shows(parts))
+        .maybe((!course.is_listed).then(|| extras(page).has_by("hidden", move || !is_whole())));
+    dom::start_at(title.raw());
+    main
+}
+
+/// The map's title.
+pub fn title(course: Course) -> &'static str {
+    if course.title.is_empty() { say!("map.title") } else { course.title }
+}
+
+/// How long the course takes and how much of it is done, or what a search has found.
+fn summary(page: Page, query: &str) -> String {
+    let course = page.read(Model::course);
+    let all = course.topics().count();
+    if !query.trim().is_empty() {
+        let lessons = course.topics().filter(|topic| found(topic, query).is_some()).count();
+        let says = say!("map.found", n = lessons, all);
+        return match in_practice(course, query).len() {
+            0 if lessons == 0 => say!("map.none").to_owned(),
+            0 => says,
+            n => format!("{says} {}", say!("map.found-practice", n)),
+        };
+    }
+    let minutes = syllabus::minutes(syllabus::core_path());
+    let first = syllabus::minutes(syllabus::core_path().take(FIRST_SITTING));
+    let summary = if course.is_listed { length(course) } else { say!("map.summary", all, minutes, first) };
+    match course.topics().filter(|topic| way(page, topic).is_done()).count() {
+        // An assignment shows its points, which a lesson that is done may still lack.
+        done if done == 0 || course.is_assignment() => summary,
+        done => format!("{summary} {}", say!("map.progress", done)),
+    }
+}
+
+/// How many lessons a listed course has, and how long they take.
+pub fn length(course: Course) -> String {
+    length_of(&course.topics().collect::<Vec<_>>())
+}
+
+/// The same for any lessons.
+pub fn length_of(topics: &[&Topic]) -> String {
+    // The sum of the rounded minutes that the lessons show.
+    let minutes: usize = topics.iter().map(|topic| syllabus::minutes([*topic])).sum();
+    match topics.len() {
+        1 => say!("map.one-listed", minutes),
+        all => say!("map.listed", all, minutes),
+    }
+}
+
+fn way(page: Page, topic: &Topic) -> Way {
+    page.read(|model| model.guide().progress.credited_way(topic.id))
+}
+
+fn own_title(topic: &Topic) -> &'static str {
+    titles::lesson(topic).unwrap_or_default()
+}
+
+/// The second line of a lesson that has all words of the query: its own title, or else the terms that hold them.
+fn found(topic: &Topic, query: &str) -> Option<String> {
+    let titles = format!("{} {}", titles::term(topic), own_title(topic));
+    let terms = matching(query, &titles, &Vec::from_iter(topic.terms()))?;
+    Some(if terms.is_empty() { own_title(topic).to_owned() } else { terms.join(", ") })
+}
+
+/// What a query finds in Practice. A listed course has only its lessons.
+fn in_practice(course: Course, query: &str) -> Vec<El> {
+    if course.is_listed || query.trim().is_empty() { Vec::new() } else { ways::found(query) }
+}
+
+/// The same as a section, if it finds anything.
+fn practice(course: Course, query: &str) -> Option<El> {
+    let rows = in_practice(course, query);
+    let section = el("section").class("found-practice").child(el("h2").text(say!("practise.title")));
+    (!rows.is_empty()).then(|| section.child(el("ul").children(rows)))
+}
+
+/// A link to a lesson: to where it was left, or to its start if it is done.
+fn link(id: &str, class: &str, way: &Way) -> El {
+    let to = if way.is_done() { format!("#{id}/{FIRST_STEP}") } else { format!("#{id}") };
+    let link = el("a").class(class).attr("href", &to);
+    if way.is_passed() { link.attr("data-passed", "") } else { link }
+}
+
+/// Next goes on along the list for a lesson that was opened from there, and otherwise along the core path.
+fn choose_way(page: Page, listed: Option<&'static str>) -> impl Fn(web_sys::Event) {
+    move |_| page.send(Msg::Guide(LessonMsg::MainWay(listed)))
+}
+
+/// The lesson's minutes, or how far the learner is once it is begun.
+fn state(topic: &Topic, way: &Way) -> El {
+    let says = match (way.is_passed(), way.is_done()) {
+        (true, _) => format!("✓ {}", say!("map.done")),
+        (false, true) => say!("map.missed", n = way.missed.len()),
+        (false, false) if way.done.is_empty() => say!("map.minutes", n = syllabus::minutes([topic])),
+        (false, false) => say!("map.begun", done = way.done.len(), all = way.steps),
+    };
+    el("small").class("state").text(&says)
+}
+
+/// A lesson's number on the core path; empty for the others.
+fn number(topic: &Topic) -> El {
+    let number = syllabus::core_path().position(|core| core == topic).map(|place| (place + 1).to_string());
+    el("span").class("number").text(&number.unwrap_or_default())
+}
+
+fn core_tile(page: Page, nth: usize, topic: &Topic) -> El {
+    let part = PARTS.iter().position(|part| part.topics.contains(topic)).unwrap_or(0);
+    el("li").child(tile(page, nth, topic, None).attr("data-part", &part.to_string()))
+}
+
+/// A lesson's tile, with its number and perhaps a second line.
+fn tile(page: Page, nth: usize, topic: &Topic, second: Option<&str>) -> El {
+    let way = way(page, topic);
+    let picture = match topic.emblem() {
+        Some((icon, mut widget)) => {
+            if let lightcone_engine::sim::Widget::Keys(keys) = &mut widget {
+                keys.iter_mut().flatten().for_each(|key| key.text = translate(&key.text).to_owned());
+            }
+            svg::write(&emblem(icon, &widget, TILE), Theme::Page)
+        }
+        None => {
+            nodes(page, topic.id).into_iter().map(|it| svg::write(&icon(it, ICON), Theme::Page)).collect()
+        }
+    };
+    let tile = link(topic.id, "tile", &way).on("click", choose_way(page, None));
+    dom::set_style(tile.raw(), "--done", &(way.done.len() as f64 / way.steps.max(1) as f64).to_string());
+    tile.child(el("span").class("number").text(&nth.to_string()))
+        .child(el("span").class("emblem").attr("aria-hidden", "true").html(&picture))
+        .child(el("b").text(titles::term(topic)))
+        .maybe(second.map(|second| el("small").text(second)))
+        .child(state(topic, &way))
+}
+
+/// The icons of the first nodes in a lesson's scene. A program's nodes are servers.
+fn nodes(page: Page, id: &str) -> Vec<Icon> {
+    let named = page.read(Model::course).outline(id).and_then(|outline| scenes::find(&outline.scene));
+    match scenes::find(id).or(named).filter(|scene| scene.id != sandbox::SCENE.id) {
+        Some(scene) => {
+            RunSpec::of(scene).start().cards(TrueTime(0)).iter().take(MAX_ICONS).map(|it| it.icon).collect()
+        }
+        None => vec![Icon::Server; MAX_ICONS],
+    }
+}
+
+/// A part of a listed course, with a tile for each of its lessons that the query finds, if there are any.
+fn listed_part(page: Page, nth: usize, part: &Part, query: &str) -> Option<El> {
+    let course = page.read(Model::course);
+    let numbered = |topic: &Topic| {
+        let (second, place) = (found(topic, query)?, course.topics().position(|it| it.id == topic.id)?);
+        Some(el("li").child(tile(page, place + 1, topic, Some(&second))))
+    };
+    let tiles: Vec<El> = part.topics.iter().filter_map(numbered).collect();
+    let section = el("section").attr("data-part", &(nth % PARTS.len()).to_string());
+    let section = section.child(el("h2").text(titles::part(part)));
+    (!tiles.is_empty()).then(|| section.child(el("ol").class("core-path").children(tiles)))
+}
+
+/// A lesson's row, if the query finds it.
+fn row(page: Page, topic: &Topic, query: &str) -> Option<El> {
+    let (second, way) = (found(topic, query)?, way(page, topic));
+    let link = link(topic.id, if topic.is_core { "topic is-core" } else { "topic" }, &way)
+        .on("click", choose_way(page, Some(topic.id)))
+        .child(number(topic))
+        .child(el("b").text(titles::term(topic)))
+        .child(el("small").text(&second))
+        .child(state(topic, &way));
+    Some(el("li").child(link))
+}
+
+/// The shelf with those of its lessons that the query finds, if there are any. A query unfolds it.
+fn shelf(page: Page, course: Course, query: &str) -> Option<El> {
+    let shelved = course.topics().filter(|topic| topic.is_shelved());
+    let rows: Vec<El> = shelved.filter_map(|topic| row(page, topic, query)).collect();
+    let says = el("small").text(say!("map.shelf-says"));
+    let title = el("summary").child(el("b").text(say!("map.shelf"))).text(" ").child(says);
+    let shelf = el("details").class("shelf").child(title);
+    let shelf = if query.trim().is_empty() { shelf } else { shelf.attr("open", "") };
+    (!rows.is_empty()).then(|| shelf.child(el("ul").children(rows)))
+}
+
+/// A part with those of its lessons on the main way that the query finds, if there are any.
+fn part(page: Page, nth: usize, part: &Part, query: &str) -> Option<El> {
+    let with_remove = |topic: &Topic| {
+        let (row, id) = (row(page, topic, query)?, topic.id);
+        let remove = (part.id == Part::DROPPED).then(|| {
+            let remove = button("link", move || dropped::remove(page, id)).text(say!("own.remove"));
+            remove.attr("aria-label", &say!("own.remove-this", title = topic.term))
+        });
+        Some(row.maybe(remove))
+    };
+    let rows: Vec<El> =
+        part.topics.iter().filter(|topic| !topic.is_shelved()).filter_map(with_remove).collect();
+    // Only the built-in parts have a numeral and a recap.
+    let recap = Recap::all().find(|recap| recap.id() == part.id);
+    let numeral = recap.map(|_| el("i").text(&"I".repeat(nth + 1)));
+    let title = el("h2").maybe(numeral).text(" ").text(titles::part(part));
+    let section = el("section").attr("data-part", &(nth % PARTS.len()).to_string()).child(title);
+    let section = if part.id == Part::DROPPED { section.class("is-dropped") } else { section };
+    let recap = recap.filter(|_| query.trim().is_empty()).map(|recap| {
+        el("a")
+            .class("to-recap")
+            .attr("href", &Route::Course(Some(recap)).to_fragment())
+            .text(&super::recap::title(recap))
+    });
+    (!rows.is_empty()).then(|| section.child(el("ul").children(rows)).maybe(recap))
+}
+
+/// What one can do after the course, and the exercises in Rust.
+fn extras(page: Page) -> El {
+    let ability = |(says, scene, way): (&str, &'static Scene, Way)| {
+        let term = syllabus::find(scene.id).map_or("", titles::term);
+        let link = link(scene.id, "topic", &way).child(el("span").class("number")).child(el("b").text(says));
+        let done =
+            way.is_passed().then(|| el("small").class("state").text(&format!("✓ {}", say!("map.done"))));
+        el("li").child(link.child(el("small").text(term)).maybe(done))
+    };
+    let exercise = |(id, title): (&'static str, &'static str)| {
+        let open = move |event: web_sys::MouseEvent| {
+            if !event.ctrl_key() && !event.meta_key() && !event.shift_key() {
+                event.prevent_default();
+                exercise::open(page, id);
+            }
+        };
+        let link = el("a")
+            .class("topic")
+            .attr("href", &Route::Exercise(id.to_owned(), None).to_fragment())
+            .on("click", open);
+        let name = el("b").text_by(move || exercise::marked(page, id, title));
+        el("li").child(link.child(el("span").class("number")).child(name))
+    };
+    let section = |title: &str| el("section").child(el("h2").text(title));
+    let abilities: Vec<El> = page.read(screen::abilities).into_iter().map(ability).collect();
+    let abilities =
+        (!abilities.is_empty()).then(|| section(say!("map.abilities")).child(el("ul").children(abilities)));
+    let cluster = el("a")
+        .class("topic")
+        .attr("href", &format!("#{}", lightcone_app::CLUSTER))
+        .child(el("span").class("number"))
+        .child(el("b").text(say!("cluster.title")))
+        .child(el("small").text(say!("cluster.effect")));
+    let exercises = el("ul").children(lightcone_exercises::TITLES.into_iter().map(exercise));
+    el("div")
+        .class("course-extras")
+        .maybe(abilities)
+        .child(section(say!("map.free")).child(el("ul").child(el("li").child(cluster))))
+        .child(section(say!("write.open")).child(el("p").text(say!("map.exercises"))).child(exercises))
+}

@@ -1,0 +1,52 @@
+//! A goal's hints, one at a time on request, and after the last one a solution.
+
+use lightcone_app::hand_in::points::is_at_stake;
+use lightcone_app::{LessonMsg, Msg, Phase};
+
+use super::terms;
+use crate::kit::el::{El, button, el};
+use crate::kit::prelude::*;
+use crate::kit::words::say;
+use crate::session::page::Page;
+
+/// The hints of the present step, while it is unsolved. Made anew for each step.
+pub fn hints(page: Page) -> Option<El> {
+    let all = page.read(|model| {
+        let guide = model.guide();
+        Some(guide.staging()?.hints.clone()).filter(|hints| guide.kind().is_goal() && !hints.is_empty())
+    })?;
+    let (count, given) = (all.len(), RwSignal::new(0));
+    // A challenge need not have a solution.
+    let has_solution = page
+        .read(|model| model.guide().present().and_then(|it| it.moment.as_ref()?.solution.as_ref()).is_some());
+    let is_solved = page.part(|model| model.guide().phase != Phase::Asked);
+    let texts =
+        move || all.iter().take(given.get()).map(|hint| terms::prose(page, "hint", hint.clone())).collect();
+    let more = move || match given.get_untracked() {
+        nth if nth < count => given.set(nth + 1),
+        _ => page.send(Msg::Guide(LessonMsg::Advance)),
+    };
+    let label = move || match given.get() {
+        0 => say!("lesson.hint"),
+        nth if nth < count => say!("lesson.next-hint"),
+        _ => say!("lesson.show-solution"),
+    };
+    let hints = el("div").class("hints").has_by("hidden", move || is_solved.get());
+    let is_next = move || has_solution && given.get() == count;
+    let told = el("div").attr("aria-live", "polite").shows(texts);
+    let hints = hints.child(told.shows_if(is_next, move || vec![cost(page)]));
+    let more = button("link", more).has_by("hidden", move || !has_solution && given.get() == count);
+    Some(hints.child(more.text_by(move || label().to_owned())))
+}
+
+/// The warning that stands before *Show a solution* while that would cost the point. A frame has no hand-in.
+pub(super) fn cost(page: Page) -> El {
+    let is_at_stake = page.part(move |model| {
+        let guide = model.guide();
+        !page.is_embedded && is_at_stake(guide.progress.evidence(model.lesson_id(), guide.step_id()))
+    });
+    el("p")
+        .class("solution-costs")
+        .has_by("hidden", move || !is_at_stake.get())
+        .text(say!("points.solution-costs"))
+}

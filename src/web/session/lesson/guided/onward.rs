@@ -1,0 +1,171 @@
+//! The foot of a step's text: the drawer of assumptions, Back, a bar for each step, and Next.
+
+use lightcone_app::beats::{self, BeatMsg};
+use lightcone_app::screen::{self, Next, StepView};
+use lightcone_app::shell::Screen;
+use lightcone_app::{LessonMsg, Model, Msg, PageMsg, Panel, Phase};
+use wasm_bindgen::JsCast;
+use web_sys::{HtmlElement, KeyboardEvent};
+
+use crate::kit::dom;
+use crate::kit::el::{El, button, el};
+use crate::kit::prelude::*;
+use crate::kit::words::say;
+use crate::session::page::Page;
+
+const FALLACIES: usize = 8;
+
+/// So many bars are wide enough for a finger between Back and Next on a phone.
+const MAX_BETWEEN: usize = 6;
+
+/// The foot.
+pub fn onward(page: Page, step: &StepView) -> El {
+    let to = page.read(screen::next);
+    // A step that shows the eight switches itself needs no drawer for them.
+    let has_switches = page.read(|model| screen::flips(model).len() >= FALLACIES);
+    let has_drawer = page.is_guided.get_untracked() && !page.is_embedded && !has_switches;
+    let has_drawer = has_drawer
+        && page
+            .read(|model| model.guide().figure().is_none() && !lightcone_app::problem_step::hides_run(model));
+    let assumptions = has_drawer.then(|| {
+        let open = move || page.arrange(PageMsg::Open(Panel::Assumptions));
+        button("link to-assumptions", open).attr("aria-haspopup", "dialog").text(say!("assume.open"))
+    });
+    let can_restart = page.part(|model| model.is_step_resumed() || model.has_unfinished_moves());
+    let anew = move || vec![button("link", move || start_again(page)).text(say!("lesson.anew"))];
+    let has_beats = page.read(|model| model.guide().is_shown && !model.guide().beats().is_empty());
+    let to_beats = (has_beats && !page.is_compact.get_untracked())
+        .then(|| button("link", move || go(page, LessonMsg::Beat(BeatMsg::Go(0)))).text(say!("beats.again")));
+    let ahead = match &to {
+        Next::Step(..) => None,
+        _ if page.read(|model| model.guide().is_right_run_due()) => None,
+        Next::Lesson(_, term) => Some(say!("lesson.next-is", what = term)),
+        Next::Recap(recap) => Some(say!("lesson.next-is", what = super::recap::title(*recap))),
+        Next::All => Some(say!("lesson.next-is", what = say!("map.title"))),
+    };
+    let place = say!("lesson.place", n = step.step + 1, all = step.steps);
+    let ways = el("nav")
+        .class(if step.steps <= MAX_BETWEEN { "step-ways is-short" } else { "step-ways" })
+        .attr("aria-label", say!("lesson.steps"))
+        .child(steps(page, step))
+        .child(back(page, step.step))
+        .child(el("span").class("step-place").attr("aria-hidden", "true").text(&place))
+        .child(next(page, step, to));
+    el("div")
+        .class("onward")
+        .shows_if(move || can_restart.get(), anew)
+        .maybe(to_beats)
+        .maybe(assumptions)
+        .maybe(ahead.map(|ahead| el("p").class("ahead").text(&ahead)))
+        .child(ways)
+}
+
+/// "Next →", of which the arrow is not read aloud.
+pub fn next_label() -> El {
+    el("span").text(say!("lesson.next")).child(el("span").attr("aria-hidden", "true").text(" →"))
+}
+
+/// Shows the present step as it first asked.
+pub fn start_again(page: Page) {
+    go(page, LessonMsg::Step(page.read(|model| model.guide().step)));
+}
+
+fn go(page: Page, to: LessonMsg) {
+    page.send(Msg::Guide(to));
+    // A user of keys or of a screen reader goes on reading at the new question.
+    dom::when_settled(super::step::focus_heading);
+}
+
+fn back(page: Page, step: usize) -> El {
+    let is_first = page.part(move |model| step == 0 && beats::previous(model).is_none());
+    button("back", move || go(page, LessonMsg::Beat(BeatMsg::Back)))
+        .has_by("disabled", move || is_first.get())
+        .child(back_label())
+}
+
+/// "← Back", of which the arrow is not read aloud.
+pub fn back_label() -> El {
+    el("span").child(el("span").attr("aria-hidden", "true").text("← ")).text(say!("lesson.back"))
+}
+
+/// Next leads on, but never past a result that is still to be shown. After a wrong answer it records the right one.
+fn next(page: Page, step: &StepView, to: Next) -> El {
+    let press = move || {
+        let to = to.clone();
+        if let Some(skip) = page.read(|model| model.guide().skip_to_result()) {
+            page.send(skip);
+            dom::when_settled(super::step::focus_heading);
+        } else if page.read(|model| model.guide().is_refuted()) {
+            page.send(Msg::Guide(LessonMsg::Correct));
+            // Storage follows the present step, and a host page is told only once that has settled.
+            dom::when_settled(move || dom::when_settled(move || lead_on(page, &to)));
+        } else {
+            lead_on(page, &to);
+        }
+    };
+    let class = match step.next {
+        None => "skips",
+        // A goal that was solved before may be missed by the run on screen.
+        Some(_) if step.exercise.is_some() || step.phase != Phase::Answered => "next",
+        Some(_) => "primary next",
+    };
+    button(class, press).child(next_label())
+}
+
+fn lead_on(page: Page, to: &Next) {
+    let keep_way = move || {
+        let lesson = page.read(screen::next_on_main_way).map(|topic| topic.id);
+        page.send(Msg::Guide(LessonMsg::MainWay(lesson)));
+    };
+    match to {
+        Next::Step(step, _) => go(page, LessonMsg::Visit(*step)),
+        Next::Lesson(id, _) => {
+            keep_way();
+            page.change(|model| model.open_lesson(id));
+            dom::when_settled(super::step::focus_heading);
+        }
+        Next::Recap(recap) => {
+            keep_way();
+            page.show(Screen::Recap(*recap));
+        }
+        Next::All => page.show(Screen::Course),
+    }
+}
+
+/// A bar for each step, which leads to it. Together they are one tab stop.
+fn steps(page: Page, view: &StepView) -> El {
+    let place = |step: usize| say!("lesson.step", n = step + 1, all = view.steps);
+    let mark = |(step, (heading, is_done)): (usize, (String, &bool))| {
+        let (class, name) = match is_done {
+            true => ("is-done", say!("lesson.step-done", step = place(step), heading)),
+            false => ("", say!("lesson.step-open", step = place(step), heading)),
+        };
+        let mark = button(class, move || go(page, LessonMsg::Visit(step)))
+            .attrs(&[("aria-label", &name), ("title", &name)]);
+        if step == view.step { mark.attr("aria-current", "step") } else { mark.attr("tabindex", "-1") }
+    };
+    el("div")
+        .class("steps")
+        .attrs(&[("role", "toolbar"), ("aria-label", &place(view.step))])
+        .on("keydown", |event: KeyboardEvent| move_focus(&event))
+        .children(page.read(Model::step_headings).into_iter().zip(&view.done).enumerate().map(mark))
+}
+
+fn move_focus(event: &KeyboardEvent) {
+    // Alt and an arrow is the browser's Back or Forward.
+    let Some(at) = document().active_element().filter(|_| !event.alt_key() && !event.meta_key()) else {
+        return;
+    };
+    let to = match event.key().as_str() {
+        "ArrowLeft" => at.previous_element_sibling(),
+        "ArrowRight" => at.next_element_sibling(),
+        "Home" => at.parent_element().and_then(|bar| bar.first_element_child()),
+        "End" => at.parent_element().and_then(|bar| bar.last_element_child()),
+        _ => return,
+    };
+    event.prevent_default();
+    event.stop_propagation();
+    if let Some(to) = to.as_ref().and_then(JsCast::dyn_ref::<HtmlElement>) {
+        dom::focus(to);
+    }
+}

@@ -1,0 +1,197 @@
+//! The learner's points, a link to each task that has given none, and the way to hand in.
+
+use lightcone_app::hand_in::points::{Missing, Tasks};
+use lightcone_app::hand_in::{HandIn, Outcome, Task, problems};
+use lightcone_app::route::{Form, Route};
+use lightcone_app::{Dialog, LessonMsg, Model, Msg, Phase, Progress, titles};
+use lightcone_course::lesson::syllabus::{Course, challenges_after};
+use wasm_bindgen_futures::spawn_local;
+
+use crate::kit::dom;
+use crate::kit::el::{El, button, el};
+use crate::kit::prelude::*;
+use crate::kit::words::say;
+use crate::session::lesson::ways;
+use crate::session::page::Page;
+use crate::session::teach::hand_in::{self, tasks};
+use crate::session::teach::lms;
+
+/// The missing tasks are folded if they and the step's links onward are more, so that a lesson's last step has few controls.
+const MAX_UNFOLDED: usize = 4;
+
+/// The points of one or more lessons.
+#[derive(Clone, Default, PartialEq)]
+struct Points {
+    earned: usize,
+    of: usize,
+    /// How many lessons count in an earlier edition.
+    earlier: usize,
+    /// How many new lessons do not count yet.
+    added: usize,
+    /// The id and title of each lesson that lacks points, and its tasks without one.
+    missing: Vec<(&'static str, &'static str, Vec<Missing>)>,
+    /// The points of built-in lessons that are not begun, whose tasks are not listed.
+    not_begun: usize,
+}
+
+impl Points {
+    fn add(&mut self, tasks: &Tasks, title: &'static str, progress: &mut Progress) {
+        let counts_solved = !lms::attempt_scope().is_empty();
+        let earlier = tasks.earlier(progress, counts_solved);
+        let missing = tasks.missing(progress, counts_solved);
+        let present = (tasks.max_points() - missing.len(), tasks.max_points());
+        let (earned, of) = earlier.map_or(present, |earlier| (earlier.points, earlier.of));
+        self.earned += earned;
+        self.of += of;
+        self.earlier += usize::from(earlier.is_some());
+        if earned < of {
+            self.missing.push((tasks.lesson, title, missing));
+        }
+    }
+}
+
+/// The points of the course. The built-in course shows them once a step is done.
+pub fn of_course(page: Page) -> El {
+    let is_wanted = page.read(|model| {
+        let progress = &model.guide().progress;
+        model.course().is_listed || progress.lessons().any(|id| progress.has_work(id))
+    });
+    if is_wanted { counted(page, true) } else { el("div") }
+}
+
+/// The same in the dialog, which has its own button.
+pub fn in_hand_in(page: Page) -> El {
+    counted(page, false)
+}
+
+/// The points of a lesson in its last step, or of a listed course in its last lesson.
+pub fn at_end(page: Page) -> impl Fn() -> Vec<El> {
+    let points = page.part(move |model| {
+        let (guide, id) = (model.guide(), model.lesson_id());
+        guide.lesson(id).filter(|lesson| guide.step + 1 == lesson.steps.len())?;
+        let is_asking = guide.phase != Phase::Answered && Task::of(guide.present()?).is_some();
+        let is_uncounted = model.present_challenge().is_some() && model.course().find(id).is_none();
+        if is_asking || is_uncounted || page.is_embedded || !guide.is_shown {
+            return None;
+        }
+        // This runs for every frame, so it only notes what the points depend on.
+        let course = model.course();
+        let is_last = course.is_listed && course.topics().last().is_some_and(|last| last.id == id);
+        Some((id, is_last, guide.progress.store(id), guide.progress.evidence(id, guide.step_id()).to_owned()))
+    });
+    let foreign = hand_in::identity::foreign(page);
+    move || match points.get().inspect(|_| _ = foreign.get()) {
+        None => Vec::new(),
+        Some((_, true, ..)) => vec![untrack(|| counted(page, true))],
+        Some(_) => page.read(of_lesson).map(|it| fill(page, frame(), &it, true, true)).into_iter().collect(),
+    }
+}
+
+fn of_lesson(model: &Model) -> Option<Points> {
+    let (guide, id, mut points) = (model.guide(), model.lesson_id(), Points::default());
+    let mut work = HandIn::default();
+    (work.name, work.student_number) = hand_in::identity::get();
+    work.progress.clone_from(&guide.progress);
+    points.add(&Tasks::new(id, guide.lesson(id)?, guide.ids()), "", &mut problems::counted(&work));
+    (points.of > 0).then_some(points)
+}
+
+fn frame() -> El {
+    el("div").class("points")
+}
+
+/// A panel that is filled once the course's lessons are read.
+fn counted(page: Page, has_button: bool) -> El {
+    let points = RwSignal::new(None);
+    spawn_local(async move {
+        let counted = count(page, tasks::course(page).await).await;
+        // The panel may be gone by now.
+        let _ = points.try_set(Some(counted));
+    });
+    el("div").class("points-place").shows(move || {
+        vec![points.with(|points| match points {
+            None => frame().child(el("p").class("muted").text(say!("points.counting"))),
+            Some(Err(why)) => frame().child(el("p").text(&say!("points.failed", why))),
+            Some(Ok(points)) => fill(page, frame(), points, has_button, false),
+        })]
+    })
+}
+
+async fn count(page: Page, course: Course) -> Result<Points, String> {
+    let (mut progress, mut points) = (problems::counted(&hand_in::collect(page)), Points::default());
+    let uncounted = tasks::uncounted(course, &progress);
+    points.added = uncounted.len();
+    for topic in course.topics().filter(|topic| !uncounted.contains(&topic.id)) {
+        match tasks::untouched(course, &progress, topic.id) {
+            Some((of, _)) => (points.of, points.not_begun) = (points.of + of, points.not_begun + of),
+            None => points.add(&tasks::load(topic.id).await?, titles::term(topic), &mut progress),
+        }
+    }
+    Ok(points)
+}
+
+fn fill(page: Page, panel: El, points: &Points, has_button: bool, is_lesson: bool) -> El {
+    let (n, all) = (points.earned, points.of);
+    let says = if is_lesson { say!("points.of-lesson", n, all) } else { say!("points.of-course", n, all) };
+    let (bar, earned) = (el("span").class("share-bar"), el("i").class("is-right"));
+    dom::set_style(bar.raw(), "--of", &all.max(1).to_string());
+    dom::set_style(earned.raw(), "--count", &n.to_string());
+    let hand_in =
+        has_button.then(|| button("", move || page.open(Dialog::HandIn)).text(say!("hand-in.title")));
+    let panel = panel.child(el("p").child(el("b").text(&says)).child(bar.child(earned))).maybe(hand_in);
+    let changed = || {
+        if is_lesson {
+            say!("points.lesson-changed").to_owned()
+        } else {
+            say!("points.lessons-changed", n = points.earlier)
+        }
+    };
+    let panel = panel.maybe((points.earlier > 0).then(|| el("small").text(&changed())));
+    let added = || el("small").text(&say!("points.lessons-added", n = points.added));
+    let panel = panel.maybe((points.added > 0).then(added));
+    if n == all {
+        return panel;
+    }
+    let mut list = el("ul");
+    for (lesson, title, missing) in &points.missing {
+        // Only retired tasks are missing. The present edition counts once it is opened.
+        let open = missing.is_empty().then(|| {
+            el("li").child(el("a").attr("href", &["#", lesson].concat()).text(say!("points.open-changed")))
+        });
+        let tasks = el("ul").children(missing.iter().map(|task| link(page, lesson, task))).maybe(open);
+        list = list.child(el("li").maybe((!is_lesson).then(|| el("b").text(title))).child(tasks));
+    }
+    let rest = (points.not_begun > 0).then(|| el("p").text(&say!("points.not-begun", n = points.not_begun)));
+    let fold =
+        el("details").child(el("summary").text(&say!("points.missing", n = all - n))).child(list).maybe(rest);
+    let links = || ways::count_of_step(page) + challenges_after(page.read(Model::lesson_id)).len();
+    let others = if is_lesson { links() } else { 0 };
+    panel.child(if all - n + others <= MAX_UNFOLDED { fold.attr("open", "") } else { fold })
+}
+
+fn link(page: Page, lesson: &'static str, task: &Missing) -> El {
+    let is_personal = page.read(|it| problems::is_personal(it.guide().progress.evidence(lesson, &task.id)));
+    let why = match task.outcome {
+        Some(Outcome::Rejected) if is_personal => say!("points.foreign"),
+        None => say!("points.open"),
+        Some(Outcome::Failed) => say!("points.wrong"),
+        Some(Outcome::Shown) => say!("points.shown"),
+        Some(Outcome::Rejected) => say!("points.rejected"),
+        Some(_) => say!("points.unverified"),
+    };
+    let link =
+        el("a").attr("href", &Route::step(lesson, &task.id, Form::Guided).to_fragment()).text(&task.heading);
+    let (id, is_wrong) = (task.id.clone(), task.outcome == Some(Outcome::Failed));
+    let click = move |_: web_sys::Event| {
+        // The address may be the present one, and then nothing follows it.
+        if page.read(|model| model.dialog.is_some()) {
+            page.send(Msg::Close);
+        }
+        // A visit would show the wrong answer again.
+        let place = page.read(|model| model.guide().lesson(lesson).and(model.guide().ids().place(&id)));
+        if let Some(place) = place.filter(|_| is_wrong) {
+            page.send(Msg::Guide(LessonMsg::Step(place)));
+        }
+    };
+    el("li").child(link.on("click", click)).text(" ").child(el("small").text(why))
+}

@@ -1,0 +1,123 @@
+//! The recap of a part of the course, or the ending of the core path: its lessons' pictures with questions, and the way on.
+//!
+//! A lesson is fetched and run only when its card comes near the window, and only one at a time.
+
+use std::time::Duration;
+
+use lightcone_app::recap::{self, Ending, Section};
+use lightcone_app::route::Route;
+use lightcone_app::titles;
+use lightcone_course::lesson::FIRST_STEP;
+use lightcone_course::lesson::sanitize::with_units_joined;
+use lightcone_course::lesson::syllabus::{Recap, Topic};
+use wasm_bindgen_futures::spawn_local;
+
+use crate::kit::el::{El, el, follow};
+use crate::kit::prelude::*;
+use crate::kit::words::say;
+use crate::kit::{dom, texts};
+use crate::session::lesson::ways;
+use crate::session::page::Page;
+use crate::shell::library;
+
+/// How long the page rests before it looks for the next card to draw.
+const POLL: Duration = Duration::from_millis(60);
+
+/// A card whose lesson has yet to run.
+struct Waiting {
+    id: &'static str,
+    picture: El,
+    answer: El,
+}
+
+/// The page.
+pub fn recap(page: Page, recap: Recap) -> El {
+    let title = el("h1").attr("tabindex", "-1").text(&title(recap));
+    let text = el("div").text(say!("lesson.loading"));
+    spawn_local(fill(page, recap, text.clone(), Owner::current().unwrap_or_default(), RwSignal::new(())));
+    let (to, what) = match recap.following() {
+        Some(topic) => (format!("#{}", topic.id), titles::term(topic)),
+        None => (Route::Course(None).to_fragment(), say!("map.title")),
+    };
+    let onward = el("a").class("to-next").attr("href", &to).text(&say!("lesson.next-is", what));
+    let main = el("main")
+        .class("course-main recap")
+        .child(title.clone())
+        .child(text)
+        .children(ways::of_recap(page, &Vec::from_iter(recap.topics().iter().map(|topic| topic.id))))
+        .child(super::points::of_course(page))
+        .child(onward);
+    dom::start_at(title.raw());
+    main
+}
+
+/// Its title.
+pub fn title(recap: Recap) -> String {
+    recap
+        .part()
+        .map_or_else(|| say!("recap.ending").to_owned(), |part| say!("recap.of", part = titles::part(part)))
+}
+
+/// Puts in the recap's text, and draws its cards for as long as the page `is_there`.
+async fn fill(page: Page, recap: Recap, text: El, owner: Owner, is_there: RwSignal<()>) {
+    let markdown = match texts::fetch(&format!("recaps/{}.md", recap.id())).await {
+        Ok(markdown) => markdown,
+        Err(why) => return text.raw().set_text_content(Some(&say!("lesson.failed", why))),
+    };
+    let mut waiting = Vec::new();
+    let section = |section: Section| match section {
+        Section::Prose(prose) => el("div").class("prose").html(&texts::html(&prose).replace("h3>", "h2>")),
+        Section::Pictures(all) => el("ol")
+            .class("recap-cards")
+            .children(all.iter().map(|(topic, question)| card(topic, question, &mut waiting))),
+    };
+    text.raw().set_text_content(None);
+    let _ = text.children(recap::read(&markdown).into_iter().map(section));
+    while !waiting.is_empty() && !is_there.is_disposed() {
+        if let Some(place) = nearest(&waiting) {
+            let Waiting { id, picture, answer } = waiting.remove(place);
+            match library::load(id).await {
+                Ok(_) if is_there.is_disposed() => {}
+                Ok(lesson) => owner.with(|| draw(page, Ending::of(lesson), &picture, answer)),
+                Err(why) => picture.raw().set_text_content(Some(&say!("lesson.failed", why))),
+            }
+        }
+        texts::rest(POLL).await;
+    }
+}
+
+/// A lesson's question, the place for its picture, and its folded answer.
+fn card(topic: &'static Topic, question: &str, waiting: &mut Vec<Waiting>) -> El {
+    let link = el("a").attr("href", &format!("#{}/{FIRST_STEP}", topic.id)).text(question);
+    let (picture, answer) = (el("div").class("recap-picture").text(say!("recap.drawing")), el("div"));
+    waiting.push(Waiting { id: topic.id, picture: picture.clone(), answer: answer.clone() });
+    el("li")
+        .class("recap-card")
+        .child(el("small").text(titles::term(topic)))
+        .child(el("h2").child(link))
+        .child(picture)
+        .child(el("details").child(el("summary").text(say!("recap.answer"))).child(answer))
+}
+
+/// The first card in the window, or else the first within a window's height of it.
+fn nearest(waiting: &[Waiting]) -> Option<usize> {
+    let height = window().inner_height().ok()?.as_f64()?;
+    [0.0, height].into_iter().find_map(|margin| {
+        waiting.iter().position(|card| {
+            let place = card.picture.raw().get_bounding_client_rect();
+            place.bottom() > -margin && place.top() < height + margin
+        })
+    })
+}
+
+/// Fills a card, and draws its picture again for each new size.
+fn draw(page: Page, ending: Ending, picture: &El, answer: El) {
+    let _ = answer.html(&with_units_joined(ending.sentence()));
+    let (size, own) = (dom::size_of(picture), picture.raw().clone());
+    follow(move || {
+        let (width, height) = size.get();
+        if width >= 1.0 && height >= 1.0 {
+            own.set_inner_html(&ending.picture((width, height), page.is_phone.get()));
+        }
+    });
+}

@@ -1,0 +1,327 @@
+//! The text beside the picture: one question and its answers, and later what the run has shown.
+
+use lightcone_app::screen::{self, Outcome, StepView};
+use lightcone_app::{LessonMsg, Msg, Phase};
+use lightcone_course::lesson::sanitize::with_units_joined;
+use lightcone_course::lesson::{DRAWS, FOLD};
+use lightcone_diagram::{Theme, Tone};
+use wasm_bindgen_futures::spawn_local;
+
+use super::{ballot, challenge, hints, onward, orders, terms};
+use crate::kit::el::{El, button, el, follow};
+use crate::kit::memo::Memo;
+use crate::kit::prelude::*;
+use crate::kit::words::say;
+use crate::kit::{self, dom};
+use crate::session::code::{exercise, sandbox};
+use crate::session::lab::switches;
+use crate::session::page::Page;
+use crate::shell::address;
+
+/// The step.
+pub fn step(page: Page) -> El {
+    // In the Lab it stands in the panel of that name.
+    let around = match page.is_guided.get_untracked() {
+        true => el("section").class("say").attr("aria-label", say!("lesson.name")),
+        false => el("div").class("say"),
+    };
+    // A link to an exact state in a frame: what happened there is all that is said.
+    if page.is_embedded && !page.opened_from.get_untracked().is_empty() {
+        let status = page.spoken_part(|model| model.status.clone());
+        let title = page.read(|model| model.title().to_owned());
+        return around
+            .child(el("h1").text(&title))
+            .child(el("p").class("prose").text_by(move || status.get()));
+    }
+    let (views, around) = (Views::of(page), around.attr("data-cue", say!("lesson.below")));
+    with_foot(page, views, terms::explained(around), with_inputs(page, views, told(page, views)))
+}
+
+/// In one column, what stands above the stage: the question and its prose.
+pub fn above_stage(page: Page) -> El {
+    let around = el("section").class("say is-above").attr("aria-label", say!("lesson.name"));
+    terms::explained(around).child(told(page, Views::of(page)))
+}
+
+/// In one column, what stands below the stage: the answers and controls, and the way on.
+pub fn below_stage(page: Page) -> El {
+    let views = Views::of(page);
+    let inputs = with_inputs(page, views, el("div").class("step"));
+    let around = el("div").class("say is-below").attr("data-cue", say!("lesson.below"));
+    with_foot(page, views, terms::explained_as(around, "term-meaning-below"), inputs)
+}
+
+#[derive(Clone, Copy)]
+struct Views {
+    whole: Memo<Option<StepView>>,
+    /// Without the choice, so that what is typed or focused stays while only that changes.
+    shown: Memo<Option<StepView>>,
+}
+
+impl Views {
+    fn of(page: Page) -> Self {
+        let whole = page.part(screen::step);
+        let shown =
+            Memo::new(move || whole.with(|view| view.clone().map(|view| StepView { chosen: None, ..view })));
+        Self { whole, shown }
+    }
+}
+
+/// The question and its prose, or what the run has shown.
+fn told(page: Page, Views { shown, .. }: Views) -> El {
+    // A lecture and a frame of another page have no hand-in.
+    let uncounted =
+        page.part(move |model| model.why_uncounted().filter(|_| !page.is_embedded && !page.is_lecture()));
+    let step = el("div")
+        .class("step")
+        .shows(move || shown.get().map_or_else(|| waiting(page), |step| said(page, &step)))
+        .shows(move || uncounted.get().iter().map(|why| el("p").class("muted small").text(why)).collect());
+    scroll_to_what_is_new(page, &step);
+    // The answers are gone, and with them the focus of whoever goes by keys.
+    let answered = page.part(|model| model.guide().chosen.filter(|_| model.guide().phase == Phase::Answered));
+    follow(move || {
+        if answered.get().is_some() {
+            dom::when_settled(|| {
+                if document().active_element().is_none_or(|at| at.local_name() == "body") {
+                    focus_heading();
+                }
+            });
+        }
+    });
+    step
+}
+
+/// Appends what the learner can change, ask for and answer.
+fn with_inputs(page: Page, Views { whole: view, shown }: Views, step: El) -> El {
+    // What can be changed keeps its elements while the text follows the run: a hand may be on them.
+    let flips = page.part(|model| screen::flips(model).len());
+    let controls = Memo::new(move || {
+        view.with(|view| view.as_ref().map(|view| (view.step, flips.get(), view.controls.clone())))
+    });
+    let place = page.part(|model| (model.has_lesson(), model.lesson_id(), model.guide().step));
+    let hints = move || {
+        place.with(|_| ());
+        untrack(|| {
+            challenge::terms(page)
+                .into_iter()
+                .chain(hints::hints(page))
+                .chain(crate::session::lesson::ways::of_step(page))
+                .chain(challenge::offer(page))
+                .collect()
+        })
+    };
+    step.child(score(page))
+        .shows(move || controls.get().map(|(_, _, names)| changes(page, &names)).unwrap_or_default())
+        .shows(hints)
+        // In the Lab it stands below the claims.
+        .maybe(page.is_guided.get_untracked().then(|| orders::search(page)))
+        .maybe(page.is_guided.get_untracked().then(|| crate::session::lesson::quiz::quiz(page)))
+        .shows(move || shown.get().map(|step| offers(page, &step, view)).unwrap_or_default())
+        .shows(super::points::at_end(page))
+}
+
+/// Appends the step, its program and the way on.
+fn with_foot(page: Page, Views { shown, .. }: Views, around: El, step: El) -> El {
+    around
+        .child(step)
+        .shows(sandbox::of_step(page))
+        .shows(move || shown.get().iter().map(|step| onward::onward(page, step)).collect())
+}
+
+/// What is new is read from its beginning, however far one had scrolled.
+fn scroll_to_what_is_new(page: Page, step: &El) {
+    let place = page.part(|model| {
+        let guide = model.guide();
+        (model.lesson_id(), guide.step, guide.phase, guide.chosen.is_some())
+    });
+    let own = step.raw().clone();
+    let mut before = None;
+    follow(move || {
+        let (lesson, step, phase, is_chosen) = place.get();
+        let is_new = before.replace((lesson, step)) != Some((lesson, step));
+        let own = own.clone();
+        // Scrolling lays the page out, so it waits until all that changes has changed.
+        dom::when_settled(move || {
+            own.set_scroll_top(0);
+            // On a phone the window scrolls. It stays while a dial under the finger answers the step.
+            if page.is_guided.get_untracked() && (is_new || is_chosen || phase == Phase::Playing) {
+                let top = if phase == Phase::Playing && !is_new { scroll_for_stage() } else { None };
+                window().scroll_to_with_x_and_y(0.0, top.unwrap_or(0.0));
+            }
+        });
+    });
+}
+
+/// The scroll position at which the stage ends above Back and Next.
+fn scroll_for_stage() -> Option<f64> {
+    let bounds = |selector| Some(document().query_selector(selector).ok()??.get_bounding_client_rect());
+    let free = window().inner_height().ok()?.as_f64()? - bounds(".is-below .step-ways")?.height();
+    Some(window().scroll_y().ok()? + bounds(".guided-stage")?.bottom() - free)
+}
+
+pub(super) fn focus_heading() {
+    if let Some(heading) = dom::by_id("step-heading") {
+        dom::focus(&heading);
+    }
+}
+
+/// What a learner who plays the network has come to, and the way to show it to others.
+pub fn score(page: Page) -> El {
+    let score = page.slow_part(screen::score);
+    let copied = RwSignal::new(false);
+    let copy = move || {
+        let link = address::whole(&address::played(page));
+        spawn_local(async move { copied.set(dom::copy(&link).await) });
+    };
+    el("div").class("score").shows(move || {
+        let Some(score) = score.get() else { return Vec::new() };
+        copied.set(false);
+        let says = el("p").attr("role", "status").text(&score);
+        let copy = button("quiet", copy)
+            .text_by(move || if copied.get() { say!("write.copied") } else { say!("play.score") }.to_owned());
+        vec![says, copy]
+    })
+}
+
+/// What stands there until the text has come, or instead of it.
+fn waiting(page: Page) -> Vec<El> {
+    let heading = el("h1").text(&page.read(|model| super::term(model).to_owned()));
+    match page.lesson_failed.get() {
+        Some(why) => {
+            let lab = button("", move || super::show(page, false)).text(say!("lesson.to-lab"));
+            let again = move || {
+                kit::interpreter::forget_failure();
+                super::reload(page);
+            };
+            let ways = el("div").class("row").child(button("", again).text(say!("write.again"))).child(lab);
+            vec![heading, el("p").text(&say!("lesson.failed", why)), ways]
+        }
+        None => vec![heading, el("p").class("muted").text(say!("lesson.loading"))],
+    }
+}
+
+/// The question, or what the run has shown.
+fn said(page: Page, step: &StepView) -> Vec<El> {
+    let crumb = el("p").class("crumb").text(&page.read(|model| super::term(model).to_owned()));
+    let heading =
+        el("h1").attrs(&[("id", "step-heading"), ("tabindex", "-1")]).html(&with_units_joined(&step.heading));
+    let (text, fold) = parted(step);
+    let class = if fold.is_empty() { "prose" } else { "prose moral" };
+    let text = (!text.is_empty()).then(|| terms::prose(page, class, text.to_owned()));
+    let outcome = outcome(page, step).or_else(|| {
+        let is_goal = page.read(|model| model.guide().kind().is_goal());
+        (is_goal && step.phase == Phase::Answered || page.read(lightcone_app::Model::has_solved_search))
+            .then(|| el("p").class("reached").text(say!("lesson.reached")))
+    });
+    [Some(crumb), Some(heading), ballot::result(page, step), outcome, text].into_iter().flatten().collect()
+}
+
+/// A step's prose, and the folded card of an ending. In one column the stage stands between the two.
+fn parted(step: &StepView) -> (&str, &str) {
+    step.text.split_at(step.text.find(FOLD).unwrap_or(step.text.len()))
+}
+
+/// What was said and whether it went so, and after a wrong answer the right one.
+fn outcome(page: Page, step: &StepView) -> Option<El> {
+    // A lecture marks it in the list of answers.
+    let right = page.read(lightcone_app::right_answer).filter(|_| !page.is_lecture());
+    let right = right.map(|html| ["<span class=\"right-answer\">", &html, "</span>"].concat());
+    let Some(Outcome { said, is_right, reply, verdict }) = &step.outcome else {
+        return right.map(|html| terms::prose(page, "said is-right", html));
+    };
+    let said = said.strip_prefix(['"', '“']).and_then(|said| said.strip_suffix(['"', '”'])).unwrap_or(said);
+    let said = said.replace('“', "‘").replace('”', "’");
+    let said = say!("lesson.said", what = said.trim_end_matches('.'));
+    let html = format!("{said} <b>{verdict}</b> {reply} {}", right.unwrap_or_default());
+    Some(terms::prose(page, if *is_right { "said is-right" } else { "said" }, html))
+}
+
+/// The answers, the way to the step's exercise, and an ending's card.
+fn offers(page: Page, step: &StepView, view: Memo<Option<StepView>>) -> Vec<El> {
+    let exercise = step.exercise.clone().map(|id| {
+        let draws = id == DRAWS;
+        let open =
+            move || if draws { crate::screens::draw::open(page, None) } else { exercise::open(page, &id) };
+        let says = if draws { say!("figure.open") } else { say!("write.open") };
+        el("div").class("row").child(button("primary", open).text(says))
+    });
+    let (_, fold) = parted(step);
+    let fold = (!fold.is_empty()).then(|| terms::prose(page, "prose", fold.to_owned()));
+    std::iter::once(answers(page, step, view)).chain(exercise).chain(fold).collect()
+}
+
+/// The answers, each of which runs the step, or the button that runs a step without a question.
+fn answers(page: Page, step: &StepView, view: Memo<Option<StepView>>) -> El {
+    let commit = move || page.send(Msg::Guide(LessonMsg::Commit));
+    let choice = |(nth, html): (usize, &String)| {
+        let answer = move || {
+            page.send(Msg::Guide(LessonMsg::Choose(nth)));
+            commit();
+        };
+        button("answer", answer)
+            .class_by("is-chosen", move || {
+                view.with(|view| view.as_ref().and_then(|it| it.chosen)) == Some(nth)
+            })
+            .has_by("disabled", move || {
+                view.with(|view| view.as_ref().is_none_or(|view| view.phase == Phase::Playing))
+            })
+            .child(el("span").html(html))
+    };
+    let group = (!step.choices.is_empty()).then(|| {
+        let group = el("fieldset").attr("aria-labelledby", "step-heading");
+        group.children(step.choices.iter().enumerate().map(choice))
+    });
+    // Once the step is done, Next is the main button.
+    let class = if step.next.is_some() { "" } else { "primary" };
+    let run = step.button.as_ref().map(|name| el("div").class("row").child(button(class, commit).text(name)));
+    el("div").class("answers").maybe(group).maybe(ballot::picks(page, step)).maybe(run)
+}
+
+/// What the step lets one change: two things at most, or the switches that it is about.
+fn changes(page: Page, names: &[String]) -> Vec<El> {
+    let rows: Vec<El> = names.iter().filter_map(|name| switches::one(page, name)).collect();
+    let controls = (!rows.is_empty()).then(|| el("div").class("controls").children(rows));
+    let miss = page.part(screen::miss);
+    let says = move || miss.with(|miss| (!miss.is_empty()).then(|| el("p").html(miss)).into_iter().collect());
+    let says = el("div").class("miss").attr("aria-live", "polite").shows(says);
+    // The Lab says it in its status line, and a lesson's own words come first.
+    let caveat = page.part(|model| {
+        if model.caveat.is_empty() && screen::is_told_of_another_run(model) {
+            return say!("lesson.changed").to_owned();
+        }
+        let is_said = model.guide().is_shown && screen::miss(model).is_empty();
+        if is_said { model.caveat.clone() } else { String::new() }
+    });
+    let caveat = el("p").class("caveat").text_by(move || caveat.get());
+    controls.into_iter().chain(flips(page)).chain([says, caveat]).collect()
+}
+
+/// The switches that a step is about, and what the broken ones have let in.
+fn flips(page: Page) -> Option<El> {
+    let all = page.part(screen::flips);
+    let count = all.with_untracked(Vec::len);
+    let coloured = move |id: &str, part: El| {
+        let tone = page.read(|model| Tone::of_fault(&model.engine().setup().faults, id));
+        dom::set_style(part.raw(), "--lost", Theme::Page.colour(tone));
+        part
+    };
+    let one = |place: usize| {
+        let (id, name) = all.with_untracked(|all| (all[place].id, all[place].name));
+        let is_held = move || all.with(|all| all.get(place).is_none_or(|row| row.is_held));
+        let flip = move || page.send(Msg::Assume(id.to_owned(), !untrack(is_held)));
+        let says = Memo::new(move || all.with(|all| all.get(place).map(|row| row.says.clone())));
+        let says =
+            move || says.get().iter().filter(|it| !it.is_empty()).map(|it| el("div").html(it)).collect();
+        let told = el("div").class("let-in-told").attr("aria-live", "polite").shows(says);
+        let was_tried = std::cell::Cell::new(false);
+        let is_tried = move || {
+            was_tried.set(!is_held() || was_tried.get());
+            was_tried.get()
+        };
+        [
+            coloured(id, switches::switch(name, is_held, flip).class_by("is-tried", is_tried)),
+            coloured(id, told),
+        ]
+    };
+    (count > 0).then(|| el("div").class("flips").children((0..count).flat_map(one)))
+}

@@ -1,0 +1,79 @@
+//! The loop that moves a run that plays: once a frame, for at most 8 milliseconds, so that the page stays
+//! supple. It is owned by the root, and stands still while nothing moves or nobody looks.
+//!
+//! Must not know what is painted.
+
+use std::time::Duration as Wait;
+
+use lightcone_app::Model;
+use lightcone_engine::base::Duration;
+
+use crate::kit::dom;
+use crate::kit::prelude::*;
+use crate::session::page::{Page, gesture};
+use crate::shell::bug;
+
+/// How long a frame may work, in milliseconds.
+const BUDGET: f64 = 8.0;
+
+/// How many turns are asked for at once at most, between two looks at the clock. It begins with one: there are runs in
+/// which a turn takes longer than a frame.
+const TURNS: u32 = 64;
+
+/// The longest time between two frames that counts, in milliseconds: after a rest the run goes on from where it
+/// was and does not catch up.
+pub const GAP: f64 = 100.0;
+
+/// Starts the loop if something moves and it is not running.
+pub fn wake(page: Page) {
+    if page.read(Model::is_moving) && page.last_frame.get_value().is_none() {
+        page.last_frame.set_value(Some(dom::now_millis()));
+        next(page);
+    }
+}
+
+fn next(page: Page) {
+    request_animation_frame(move || {
+        if bug::is_dead() {
+            return;
+        }
+        if document().hidden() {
+            // No frames come while nobody looks; the loop is woken when somebody does.
+            page.last_frame.set_value(None);
+            return;
+        }
+        frame(page);
+        if page.read(Model::is_moving) {
+            next(page);
+        } else {
+            page.last_frame.set_value(None);
+        }
+    });
+}
+
+fn frame(page: Page) {
+    let start = dom::now_millis();
+    let passed = (start - page.last_frame.get_value().unwrap_or(start)).clamp(0.0, GAP);
+    page.last_frame.set_value(Some(start));
+    let tempo = if gesture::is_held(page) { 0.0 } else { page.tempo.get_untracked() };
+    let mut passed = Duration::nanos((passed * tempo * 1e6) as u64);
+    let (mut turns, mut looked) = (1, start);
+    while page.tick(passed, turns) && page.read(Model::is_moving) {
+        let now = dom::now_millis();
+        if now - start >= BUDGET {
+            break;
+        }
+        turns = if now - looked < 1.0 { (turns * 2).min(TURNS) } else { (turns / 2).max(1) };
+        (looked, passed) = (now, Duration::ZERO);
+    }
+    page.ticked();
+}
+
+/// Wakes the loop when the page is looked at again.
+pub fn watch(page: Page) {
+    dom::listen::<web_sys::Event>(&document(), "visibilitychange", move |_| {
+        if !document().hidden() {
+            set_timeout(move || wake(page), Wait::ZERO);
+        }
+    });
+}

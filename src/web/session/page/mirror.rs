@@ -1,0 +1,66 @@
+//! Signals that mirror values of the model.
+//!
+//! Unlike a [`crate::kit::memo::Memo`], a mirror is up to date as soon as a message was sent, so a listener can read it at once.
+//! The page only reads them. They are `RwSignal`s because the fields of [`crate::session::page::Page`] were released as such; a value that
+//! another program sets stays until the model's own changes.
+
+use std::cell::RefCell;
+
+use lightcone_app::{Model, PageMsg};
+
+use crate::kit::prelude::*;
+
+type Update = Box<dyn Fn(&Model)>;
+type Renew = Box<dyn Fn(&PageMsg)>;
+
+/// The writing ends of all mirrors.
+#[derive(Default)]
+pub struct Mirrors {
+    updates: Vec<Update>,
+    renewals: Vec<Renew>,
+}
+
+impl Mirrors {
+    /// A signal that notifies its readers when the value differs.
+    pub fn add<T: PartialEq + Send + Sync + 'static>(
+        &mut self,
+        model: &Model,
+        of: fn(&Model) -> T,
+    ) -> RwSignal<T> {
+        self.add_renewed(model, of, |_| false)
+    }
+
+    /// A signal that also notifies them after certain messages.
+    pub fn add_renewed<T: PartialEq + Send + Sync + 'static>(
+        &mut self,
+        model: &Model,
+        of: fn(&Model) -> T,
+        is_renewed_by: fn(&PageMsg) -> bool,
+    ) -> RwSignal<T> {
+        let signal = RwSignal::new(of(model));
+        let mirrored = RefCell::new(of(model));
+        self.updates.push(Box::new(move |model| {
+            let now = of(model);
+            if *mirrored.borrow() != now {
+                mirrored.replace(of(model));
+                signal.set(now);
+            }
+        }));
+        self.renewals.push(Box::new(move |msg| {
+            if is_renewed_by(msg) {
+                signal.notify();
+            }
+        }));
+        signal
+    }
+
+    /// Brings all signals up to date.
+    pub fn update(&self, model: &Model) {
+        self.updates.iter().for_each(|update| update(model));
+    }
+
+    /// Notifies the readers of the signals that a message renews.
+    pub fn renew(&self, msg: &PageMsg) {
+        self.renewals.iter().for_each(|renew| renew(msg));
+    }
+}

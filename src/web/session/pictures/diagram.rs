@@ -1,0 +1,311 @@
+//! The space-time diagram: its heads, its picture on a canvas, and the table that is its twin.
+//!
+//! The picture comes as plain data from the layer `diagram`; here it is painted when something has changed, moved by
+//! pointer and keys, and made to speak. Must not know how anything is laid out.
+
+mod aids;
+mod anchors;
+mod arrange;
+mod beside;
+mod cutting;
+mod grips;
+mod heads;
+mod instrument;
+mod keys;
+mod lanes;
+pub mod narration;
+mod odds;
+mod pointer;
+mod search;
+mod sight;
+mod speech;
+mod stage;
+mod targets;
+mod tip;
+
+use std::rc::Rc;
+use std::sync::Arc;
+
+pub(crate) use odds::odds;
+
+use crate::kit::dom;
+use crate::kit::el::{El, el, follow};
+use crate::kit::memo::Memo;
+use crate::kit::painter::{self, Painter};
+use crate::kit::prelude::*;
+use crate::kit::words::say;
+use crate::session::page::Page;
+use crate::session::pictures::menus::Menus;
+use crate::session::pictures::table;
+use web_sys::HtmlCanvasElement;
+
+use lightcone_analysis::history::Level;
+use lightcone_app::picture::PictureCache;
+use lightcone_app::{Model, Selection};
+use lightcone_diagram::{Half, Index, Picture, Stage, View, Window};
+use lightcone_engine::base::EventId;
+use lightcone_engine::sim::Trace;
+
+/// The diagram's own state: how it is looked at, and what was painted last. Copies are the same diagram.
+#[derive(Clone, Copy)]
+pub(crate) struct Diagram {
+    pub(crate) page: Page,
+    menus: Menus,
+    /// Whether it stands beside a lesson's step, which frames it.
+    is_guided: bool,
+    canvas: StoredValue<El, LocalStorage>,
+    /// The box above the canvas, which has the pointer and the focus.
+    pub(crate) stage: StoredValue<El, LocalStorage>,
+    size: ReadSignal<(f64, f64)>,
+    /// Has the size measured at once.
+    measure: StoredValue<Rc<dyn Fn()>, LocalStorage>,
+    /// Which stretch of the run is shown.
+    stretch: RwSignal<Stretch>,
+    /// How far the lanes are scrolled, in pixels.
+    scroll: RwSignal<f64>,
+    /// Whether the window moves with the present.
+    is_following: RwSignal<bool>,
+    /// The event that Tab leads to.
+    stop: RwSignal<Option<EventId>>,
+    /// Whether that event has the focus, and was reached by a key.
+    is_focused: RwSignal<bool>,
+    /// The event below the pointer.
+    hover: RwSignal<Option<EventId>>,
+    /// The same without the time that a tip lingers.
+    pointed: StoredValue<Option<EventId>>,
+    selected: Memo<Selection>,
+    /// Counts the paintings, so that what lies above the picture can follow it.
+    pub(crate) painted: RwSignal<u32>,
+    kept: StoredValue<Kept, LocalStorage>,
+    /// The pictures of the runs that this one is compared with.
+    beside: StoredValue<beside::AllBeside, LocalStorage>,
+    /// Counts what must be painted anew for a reason of the page's own.
+    nudges: RwSignal<u32>,
+}
+
+/// Which stretch of a run is shown.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+enum Stretch {
+    /// The whole run while that can be read, and later only as much of its end as can.
+    #[default]
+    Latest,
+    /// The whole run.
+    Whole,
+    /// What was chosen.
+    Chosen(Window),
+    /// The latest stretch as it was when a drag began.
+    Held(Window),
+}
+
+/// What is kept from one painting to the next.
+#[derive(Default)]
+struct Kept {
+    /// The picture while it is compared with others; else the stage has it.
+    picture: Option<Picture>,
+    stage: Option<Stage>,
+    cache: PictureCache,
+    cones: stage::Cones,
+    /// The same with what marks its differences, while it is compared.
+    half: Option<Half>,
+    painter: Painter,
+    /// The whole run of the scene of this id as its author made it: what the picture's scale goes by.
+    scale: Option<(&'static str, Box<(Trace, Index)>)>,
+}
+
+/// The diagram with its heads.
+pub fn diagram(page: Page, menus: Menus) -> El {
+    let (diagram, body) = Diagram::with_body(page, menus, false);
+    let body = body
+        .class("pane-body")
+        .child(odds(diagram))
+        .child(tip::tip(diagram))
+        .child(diagram.envelope())
+        .child(table::table(page, diagram.painted))
+        .shows_if(move || page.is_measures.get(), move || crate::session::lab::measures::measures(page));
+    el("section")
+        .class("pane space-time")
+        .attr("aria-label", say!("diagram.space-time-diagram"))
+        .child(diagram.head())
+        .child(diagram.second_head())
+        .child(diagram.staged(diagram.tiles(body)))
+        .child(lanes::popover(diagram))
+        .child(cutting::popover(diagram))
+        .child(search::popover(diagram))
+}
+
+impl Diagram {
+    /// A diagram, and the element with its backdrop, canvas and marks, which is to be put into the document.
+    pub(crate) fn with_body(page: Page, menus: Menus, is_guided: bool) -> (Self, El) {
+        let canvas = el("canvas").class("space-time-picture").attr("aria-hidden", "true");
+        let stage = el("div").class("space-time-picture");
+        let (size, measure) = dom::measured(&stage);
+        let diagram = Self {
+            page,
+            menus,
+            is_guided,
+            canvas: StoredValue::new_local(canvas.clone()),
+            stage: StoredValue::new_local(stage.clone()),
+            size,
+            measure: StoredValue::new_local(measure),
+            stretch: RwSignal::new(Stretch::default()),
+            scroll: RwSignal::new(0.0),
+            is_following: RwSignal::new(true),
+            stop: RwSignal::new(None),
+            is_focused: RwSignal::new(false),
+            hover: RwSignal::new(None),
+            pointed: StoredValue::new(None),
+            selected: page.part(|model| model.view.selection),
+            painted: RwSignal::new(0),
+            kept: StoredValue::new_local(Kept::default()),
+            beside: StoredValue::new_local(beside::AllBeside::default()),
+            nudges: RwSignal::new(0),
+        };
+        diagram.begin_anew();
+        diagram.follow_run();
+        page.on_screen.set_value(Some(anchors::on_screen(diagram)));
+        page.seen.set_value(Some(Rc::new(move || {
+            let events = |picture: &Picture| picture.dots.iter().map(|dot| dot.event).collect();
+            diagram.picture(events).unwrap_or_default()
+        })));
+        page.revealer.set_value(Some(Rc::new(move |event| diagram.reveal(event))));
+        let body = el("div").child(diagram.backdrop()).child(canvas).child(diagram.furnish(stage));
+        (diagram, body.shows(anchors::marks(diagram)))
+    }
+
+    /// Whether time runs down: as it was chosen, or since there is no room beside a lesson on a phone.
+    fn is_vertical(self) -> bool {
+        self.is_guided
+            && self.page.is_phone.get_untracked()
+            && self.page.read(|model| model.instrument().is_none() && !model.guide().is_time_rightwards())
+            || self.page.read(|model| model.view.look.is_vertical)
+    }
+
+    /// What has been looked at belongs to a scene along an axis; another one is looked at from the start. Other settings
+    /// of the same scene are seen where one looked before.
+    fn begin_anew(self) {
+        let what = self
+            .page
+            .part(|model| (model.scene().id, model.guide().step, model.view.axis, model.view.view_as));
+        let mut before = what.get_untracked();
+        follow(move || {
+            let now = what.get();
+            if before != now {
+                before = now;
+                self.stretch.set(Stretch::default());
+                self.scroll.set(0.0);
+                self.stop.set(None);
+                self.is_following.set(true);
+            }
+        });
+    }
+
+    /// Paints anew whenever something that can be seen has changed.
+    fn follow_run(self) {
+        let run = self.page.part(|model| {
+            let run = Arc::as_ptr(model.engine().setup()).addr();
+            let others = model.others().iter().map(|other| (other.position(), other.chosen()));
+            let others: Vec<_> = others.collect();
+            // What a lesson keeps to itself while it asks is shown as soon as it is answered.
+            let asked = (
+                model.open_question().is_some(),
+                model.is_asking(),
+                model.lesson_overlays(),
+                model.guide().step,
+                model.guide().frame,
+                lightcone_app::beats::view(model).map(|beat| beat.place),
+            );
+            let place = (model.trace().branch(), model.position(), model.shown_now());
+            (run, place, model.view.clone(), others, asked, model.instrument().is_some())
+        });
+        let is_moving = self.page.part(Model::is_moving);
+        let colours = painter::colour_changes(self.page);
+        let mut before = None;
+        follow(move || {
+            self.nudges.track();
+            self.page.is_phone.track();
+            self.page.is_true_scale.track();
+            self.page.has_heartbeats.track();
+            self.page.odds.track();
+            self.page.shown_claim.track();
+            // The rest of the page is another for another run, and the picture has another size when that is there.
+            let subject = run.with(|run| run.0);
+            if before.replace(subject).is_some_and(|before| before != subject) {
+                return dom::when_settled(move || {
+                    // The page may show its other form by then, which has a picture of its own.
+                    if self.measure.try_with_value(|measure| measure()).is_some() {
+                        self.nudge();
+                    }
+                });
+            }
+            let is_focused = self.is_focused.get().then(|| self.stop.get()).flatten();
+            let (width, height) = self.size.get();
+            let view = (self.stretch.get(), self.scroll.get(), self.is_following.get());
+            // The table lies over the picture then.
+            if !self.page.is_table.get() && !self.page.is_measures.get() && width >= 1.0 && height >= 1.0 {
+                self.paint((width, height), view, is_focused, !is_moving.get(), colours.get());
+                self.painted.update(|n| *n = n.wrapping_add(1));
+                // Only under a spotlight does pointing add a label.
+                if self.kept.with_value(|kept| kept.stage.is_some() && kept.cache.spotlight().is_some()) {
+                    self.page.pointed.track();
+                    self.hover.track();
+                }
+            }
+        });
+    }
+
+    fn paint(
+        self,
+        (width, height): (f64, f64),
+        (stretch, scroll, is_following): (Stretch, f64, bool),
+        focus: Option<EventId>,
+        speaks: bool,
+        changes: u32,
+    ) {
+        self.kept.update_value(|kept| {
+            self.page.read(|model| {
+                let view = match self.is_guided {
+                    true => model.lesson_view(
+                        (width, height),
+                        self.page.is_phone.get_untracked() || self.is_vertical(),
+                    ),
+                    false => model.lab_view((width, height)),
+                };
+                let mut view = View { scroll, focus, speaks, ..view };
+                kept.cache.follow(model, &view);
+                view.below = odds::room(self.page, model);
+                if !self.is_guided {
+                    let shown = self.page.shown_claim.get_untracked();
+                    view.level = shown.and_then(Level::named).unwrap_or(view.level);
+                    kept.follow_scale(model);
+                }
+                view.window = match stretch {
+                    Stretch::Latest if self.is_guided || view.window.is_some() => view.window,
+                    _ => kept.window(model, &view, stretch, is_following && !self.is_guided),
+                };
+                if !model.others().is_empty() && self.paint_worlds(kept, model, &view, changes) {
+                    return;
+                }
+                kept.half = None;
+                let cones_closed = self.open_cones(&mut kept.cones, model.view.selection);
+                kept.cache.point_at(self.page.pointed.get_untracked(), self.hover.get_untracked());
+                let stage = kept.cache.stage(model, &view, cones_closed);
+                if let Some(canvas) = self.canvas.with_value(El::cast::<HtmlCanvasElement>) {
+                    kept.painter.paint(&canvas, &stage.draw(), changes);
+                }
+                (kept.picture, kept.stage) = (None, Some(stage));
+            });
+        });
+    }
+
+    /// Has the picture painted anew.
+    fn nudge(self) {
+        self.nudges.update(|n| *n = n.wrapping_add(1));
+    }
+
+    /// Reads the picture that was painted last.
+    pub(crate) fn picture<T>(self, of: impl FnOnce(&Picture) -> T) -> Option<T> {
+        self.kept.with_value(|kept| {
+            kept.stage.as_ref().map(|stage| &stage.picture).or(kept.picture.as_ref()).map(of)
+        })
+    }
+}

@@ -1,0 +1,73 @@
+//! Elements that stay at a place of the picture, and the picture as it is exported.
+
+use std::rc::Rc;
+
+use lightcone_app::screen;
+use lightcone_diagram::Picture;
+use lightcone_diagram::shape::Point;
+use lightcone_engine::base::EventId;
+
+use super::Diagram;
+use crate::kit::dom;
+use crate::kit::el::{El, el, follow};
+use crate::kit::prelude::*;
+
+/// The letters of the events that a question of the quiz is about.
+pub(super) fn marks(diagram: Diagram) -> impl Fn() -> Vec<El> {
+    let marks = diagram.page.part(screen::quiz_marks);
+    move || {
+        let mark = |(event, letter): (EventId, &'static str)| {
+            let mark = el("span").class("mark").attr("aria-hidden", "true").text(letter);
+            diagram.keep_at(&mark, move || Some(event));
+            mark
+        };
+        marks.get().into_iter().map(mark).collect()
+    }
+}
+
+impl Diagram {
+    /// A ring around the envelope that is pointed at here or on the map, where it has come to on its way.
+    pub(crate) fn envelope(self) -> El {
+        let ring = el("div").class("envelope").attr("aria-hidden", "true");
+        let page = self.page;
+        self.keep_where(&ring, move |picture, _| {
+            let message = page.pointed.get();
+            let arrow = picture.arrows.iter().find(|arrow| Some(arrow.message) == message)?;
+            Some(picture.frame.turned(arrow.to))
+        });
+        ring
+    }
+
+    /// Keeps an element where an event stands.
+    pub(crate) fn keep_at(self, element: &El, event: impl Fn() -> Option<EventId> + 'static) {
+        self.keep_where(element, move |picture, _| {
+            let event = event();
+            let dot = picture.dots.iter().find(|dot| Some(dot.event) == event)?;
+            Some(picture.frame.turned(dot.at))
+        });
+    }
+
+    /// Keeps an element at a place of the picture, which may depend on where the present is on its axis.
+    pub(crate) fn keep_where(self, element: &El, place: impl Fn(&Picture, f64) -> Option<Point> + 'static) {
+        let element = element.clone();
+        follow(move || {
+            self.painted.track();
+            let now = self.page.read(|model| model.shown_now().0 as f64);
+            let at = self.picture(|picture| place(picture, now)).flatten();
+            let _ = element.raw().toggle_attribute_with_force("hidden", at.is_none());
+            if let Some(at) = at {
+                dom::set_style(element.raw(), "--x", &format!("{}px", at.x));
+                dom::set_style(element.raw(), "--y", &format!("{}px", at.y));
+            }
+        });
+    }
+}
+
+/// Returns a function that draws the current picture, for export.
+pub(super) fn on_screen(diagram: Diagram) -> crate::session::page::OnScreen {
+    Rc::new(move || {
+        diagram
+            .worlds_on_screen()
+            .or_else(|| diagram.kept.with_value(|kept| Some(kept.stage.as_ref()?.draw())))
+    })
+}

@@ -1,0 +1,272 @@
+//! An instrument above the lanes: its canvas, its handles and targets, and its text twin. Knows no particular instrument.
+
+use std::rc::Rc;
+
+use lightcone_app::instrument::{self, InstrumentMsg};
+use lightcone_app::picture::PictureCache;
+use lightcone_app::{HandMsg, Model, Msg, debugger};
+use lightcone_diagram::instruments::{Action, Direction, Effect, Handle, Instrument, Rect, Target, Twin};
+use wasm_bindgen::JsCast;
+use web_sys::{FocusEvent, HtmlCanvasElement, KeyboardEvent, MouseEvent, PointerEvent};
+
+use super::Diagram;
+use crate::kit::dom;
+use crate::kit::el::{El, el, follow};
+use crate::kit::memo::Memo;
+use crate::kit::painter::{self, Painter};
+use crate::kit::prelude::*;
+use crate::session::page::gesture;
+
+/// The box in which an instrument has its natural size, in pixels. In a larger one it is magnified.
+const NATURAL: (f64, f64) = (1_040.0, 440.0);
+const NATURAL_TWINS: (f64, f64) = (1_040.0, 680.0);
+const NATURAL_TWIN_LANES: (f64, f64) = (820.0, 520.0);
+const MAX_LARGER: f64 = 2.0;
+/// The least side of a handle or a target, in pixels.
+const SIDE: f64 = 24.0;
+/// How many key steps Page Up and Page Down take.
+const PAGE: i64 = 5;
+
+impl Diagram {
+    /// The instrument. It gives `lanes`, the box below it, the share of the height that it leaves.
+    pub(super) fn instrument(self, lanes: &El) -> El {
+        let page = self.page;
+        let canvas = el("canvas").attr("aria-hidden", "true");
+        let (room, paper) = (el("div").class("instrument"), el("div").class("instrument-paper"));
+        let size = dom::size_of(&room);
+        let natural = page.part(|model| match (lightcone_app::aids::twins(model), model.instrument()) {
+            (None, _) => NATURAL,
+            (Some(_), None) => NATURAL_TWIN_LANES,
+            (Some(_), Some(_)) => NATURAL_TWINS,
+        });
+        let larger = move || {
+            let natural = natural.get();
+            size.with(|(width, height)| (width / natural.0).min(height / natural.1).clamp(1.0, MAX_LARGER))
+        };
+        let cache = StoredValue::new_local(PictureCache::default());
+        let drawn = page.part(move |model| {
+            let ((width, height), larger) = (size.get(), larger());
+            page.has_heartbeats.track();
+            let size = ((width / larger).floor(), (height / larger).floor());
+            cache
+                .try_update_value(|cache| cache.instrument(model, size).filter(|_| size.0.min(size.1) >= 1.0))
+                .flatten()
+        });
+        let colours = painter::colour_changes(page);
+        let (own_canvas, own_paper, mut painter) = (canvas.clone(), paper.clone(), Painter::default());
+        follow(move || {
+            dom::set_style(own_paper.raw(), "--larger", &larger().to_string());
+            drawn.with(|drawn| {
+                if let (Some(Ok(shown)), Some(canvas)) = (drawn, own_canvas.cast::<HtmlCanvasElement>()) {
+                    painter.paint(&canvas, &shown.drawing, colours.get());
+                }
+            });
+        });
+        let strip =
+            Memo::new(move || drawn.with(|drawn| Some(drawn.as_ref()?.as_ref().map_or(0.9, |it| it.strip))));
+        let lanes = lanes.clone();
+        follow(move || {
+            if let Some(strip) = strip.get() {
+                dom::set_style(lanes.raw(), "--strip", &(strip / (1.0 - strip)).to_string());
+                dom::set_style(lanes.raw(), "--strip-display", if strip > 0.0 { "flex" } else { "none" });
+            }
+        });
+        page.instrument_on_screen.set_value(Some(Rc::new(move || {
+            let (instrument, strip) = untrack(|| part(drawn, |it| Some((it.drawing.clone(), it.strip))))?;
+            match page.on_screen.get_value().filter(|_| strip > 0.0).and_then(|lanes| lanes()) {
+                Some(lanes) => Some(lightcone_diagram::instruments::stacked(instrument, lanes)),
+                None => Some(instrument),
+            }
+        })));
+        on_cleanup(move || page.instrument_on_screen.set_value(None));
+        let is_moving = page.part(Model::is_moving);
+        // A screen reader gains nothing from a table that changes with every frame.
+        let text = Memo::new(move || {
+            (!is_moving.get()).then(|| part(drawn, |it| (it.drawing.description.clone(), it.twin.clone())))
+        });
+        let problem = Memo::new(move || drawn.with(|drawn| drawn.as_ref()?.as_ref().err().cloned()));
+        let paper = paper
+            .class_by("is-refused", move || problem.with(Option::is_some))
+            .child(canvas.on("click", move |event: MouseEvent| _ = gesture::tap_again(page, &event)))
+            .each(
+                move || part(drawn, |it| it.targets.clone()),
+                |it| it.action.clone(),
+                move |row| self.tap_target(row),
+            )
+            .each(
+                move || part(drawn, |it| it.handles.clone()),
+                |it| it.effect.clone(),
+                move |row| self.handle(row),
+            );
+        room.attr("role", "group")
+            .attr_by("aria-label", move || Some(part(drawn, |it| it.drawing.title.clone())))
+            .child(paper)
+            .shows(move || {
+                problem.get().map(|why| el("p").attr("role", "status").text(&why)).into_iter().collect()
+            })
+            .shows(move || text.get().map(|(says, table)| twin(&says, &table)).into_iter().collect())
+    }
+
+    pub(super) fn handle(self, row: RwSignal<Handle>) -> El {
+        let page = self.page;
+        let slider = el("div").class("instrument-handle").attrs(&[("role", "slider"), ("tabindex", "0")]);
+        let slider = match row.with_untracked(|it| it.effect.clone()) {
+            Effect::Dial(name) => slider.attr("data-dial", &name),
+            Effect::Delay(name) => slider.attr("data-arrival", &super::targets::id_of(name)),
+            Effect::View(_) => slider,
+        };
+        place(&slider, move || row.with(|it| it.area));
+        let own = slider.clone();
+        slider
+            .attr_by("aria-label", move || Some(row.with(|it| it.name.clone())))
+            .attr_by("aria-orientation", move || {
+                row.with(|it| it.direction == Direction::Vertical).then(|| "vertical".to_owned())
+            })
+            .attr_by("aria-valuemin", move || Some(row.with(|it| it.range().0.to_string())))
+            .attr_by("aria-valuemax", move || Some(row.with(|it| it.range().1.to_string())))
+            .attr_by("aria-valuenow", move || Some(row.with(|it| it.value.to_string())))
+            .attr_by("aria-valuetext", move || Some(row.with(|it| it.shown.clone())))
+            .on("pointerdown", move |event: PointerEvent| {
+                event.prevent_default();
+                let _ = own.raw().set_pointer_capture(event.pointer_id());
+                own.focus();
+                let handle = row.get_untracked();
+                let larger = own.raw().parent_element().map_or(1.0, |paper| dom::magnified(&paper));
+                let along = move |event: &PointerEvent, direction| match direction {
+                    Direction::Horizontal => f64::from(event.client_x()) / larger,
+                    Direction::Vertical => f64::from(event.client_y()) / larger,
+                };
+                let from = along(&event, handle.direction);
+                gesture::follow(page, &event, move |event| {
+                    let value = handle.dragged(along(event, handle.direction) - from);
+                    page.send_soon(instrument::message(&handle.effect, value));
+                });
+            })
+            .on("keydown", move |event: KeyboardEvent| {
+                let handle = row.get_untracked();
+                let value = match event.key().as_str() {
+                    "ArrowRight" | "ArrowDown" => handle.stepped(1),
+                    "ArrowLeft" | "ArrowUp" => handle.stepped(-1),
+                    "PageDown" => handle.stepped(PAGE),
+                    "PageUp" => handle.stepped(-PAGE),
+                    "Home" => handle.range().0,
+                    "End" => handle.range().1,
+                    _ => return,
+                };
+                event.prevent_default();
+                event.stop_propagation();
+                page.send(instrument::message(&handle.effect, value));
+            })
+    }
+
+    fn tap_target(self, row: RwSignal<Target>) -> El {
+        let page = self.page;
+        let action = row.with_untracked(|it| it.action.clone());
+        let button = el("button")
+            .class("instrument-target")
+            .attr("type", "button")
+            .attr_by("aria-label", move || Some(row.with(|it| it.name.clone())))
+            .on("keydown", move |event: KeyboardEvent| super::targets::keep_activation(&event));
+        place(&button, move || row.with(|it| it.area));
+        let own = button.clone();
+        match action {
+            Action::Node(node) => {
+                let is_chosen = page.part(move |model| match model.guide().is_cluster() {
+                    true => model.chosen_node().map(|chosen| chosen == node),
+                    false if lightcone_app::screen::has_node_buttons(model) => None,
+                    false => model.is_by_hand().then(|| lightcone_app::screen::acted_on(model) == Some(node)),
+                });
+                let id = page.part(move |model| model.trace().names().get(node.index()).cloned());
+                button
+                    .attr_by("data-node", move || id.get())
+                    .attr_by("aria-pressed", move || is_chosen.get().map(|it| it.to_string()))
+                    .on("click", move |_: MouseEvent| {
+                        if page.read(Model::is_by_hand) {
+                            return page.send(Msg::Hand(HandMsg::Tap(node)));
+                        }
+                        let place = own.raw().get_bounding_client_rect();
+                        self.open_card(node, (place.left() + SIDE, place.top() + place.height() / 2.0));
+                    })
+            }
+            Action::Lose(name) => {
+                button
+                    .class("instrument-target loses")
+                    .attr("data-message", &super::targets::id_of(name))
+                    // The focus stays on the message, whose fields this button may be part of.
+                    .on("mousedown", move |event: MouseEvent| event.prevent_default())
+                    .on("click", move |event: MouseEvent| gesture::tap(page, name, &event))
+                    .on("blur", move |event: FocusEvent| self.release_pointed(&event))
+            }
+            Action::Set(effect, value) => {
+                let button = match effect {
+                    Effect::Delay(name) => button.attr("data-delays", &super::targets::id_of(name)),
+                    _ => button,
+                };
+                button.on("click", move |_: MouseEvent| page.send(instrument::message(&effect, value)))
+            }
+            Action::Debug(event) => button
+                .on("click", move |_: MouseEvent| page.change(|model| debugger::go_to_event(model, event))),
+            Action::Point(hit) => {
+                let clicked = button.clone();
+                // Not at once: a browser tells of the lost focus while the element is being removed.
+                let point = move |hit| {
+                    dom::when_settled(move || page.send(Msg::Instrument(InstrumentMsg::Point(hit))));
+                };
+                button
+                    // Not `pointerenter`: a message that flies under a resting pointer must not stop time.
+                    .on("pointermove", move |_: PointerEvent| point(Some(hit)))
+                    .on("click", move |_: MouseEvent| {
+                        clicked.focus();
+                        point(Some(hit));
+                    })
+                    .on("focus", move |_: FocusEvent| point(Some(hit)))
+                    .on("blur", move |event: FocusEvent| self.release_pointed(&event))
+                    .on("pointerleave", move |event: PointerEvent| {
+                        // What was clicked stays open until it loses the focus.
+                        if event.pointer_type() != "touch" && !own.raw().matches(":focus").unwrap_or(false) {
+                            point(None);
+                        }
+                    })
+            }
+        }
+    }
+
+    /// Lets time pass again, unless the focus moves on to the button that loses a message.
+    fn release_pointed(self, event: &FocusEvent) {
+        let next = event.related_target().and_then(|it| it.dyn_into::<web_sys::Element>().ok());
+        if !next.is_some_and(|it| it.matches(".loses").unwrap_or(false)) {
+            self.page.send(Msg::Instrument(InstrumentMsg::Point(None)));
+        }
+    }
+}
+
+/// A part of the instrument that was drawn last, or the default while there is none.
+fn part<T: Default>(drawn: Memo<Option<Result<Instrument, String>>>, of: impl Fn(&Instrument) -> T) -> T {
+    drawn.with(|drawn| drawn.as_ref().and_then(|drawn| drawn.as_ref().ok()).map(&of).unwrap_or_default())
+}
+
+/// Keeps an element on an area of the drawing.
+fn place(element: &El, area: impl Fn() -> Rect + 'static) {
+    let element = element.clone();
+    follow(move || {
+        let area = area();
+        let Rect { x, y, width, height } =
+            Rect::around(area.middle(), (area.width.max(SIDE), area.height.max(SIDE)));
+        for (name, value) in [("--x", x), ("--y", y), ("--w", width), ("--h", height)] {
+            dom::set_style(element.raw(), name, &format!("{value}px"));
+        }
+    });
+}
+
+fn twin(description: &str, Twin { head, rows }: &Twin) -> El {
+    let heading = |scope, text: &String| el("th").attr("scope", scope).text(text);
+    let row = |cells: &Vec<String>| {
+        let rest = cells.iter().skip(1).map(|text| el("td").text(text));
+        el("tr").maybe(cells.first().map(|text| heading("row", text))).children(rest)
+    };
+    let table = el("table")
+        .child(el("caption").text(description))
+        .child(el("thead").child(el("tr").children(head.iter().map(|text| heading("col", text)))))
+        .child(el("tbody").children(rows.iter().map(row)));
+    el("div").class("instrument-twin visually-hidden").child(table)
+}

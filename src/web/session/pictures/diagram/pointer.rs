@@ -1,0 +1,417 @@
+//! The diagram under mouse, pen and fingers: drag to pan, wheel or pinch to zoom, click to select.
+//!
+//! All of it can be done by keys or buttons too. Must not know what a picture is made of; it asks what is hit.
+
+use lightcone_app::{Axis, NetworkMsg};
+use lightcone_app::{LessonMsg, Msg, Selection, ViewMsg};
+use lightcone_diagram::Arrow;
+use lightcone_diagram::Hit;
+use lightcone_diagram::PlacedCard;
+use lightcone_diagram::shape::Point;
+use lightcone_engine::base::Duration;
+use lightcone_engine::base::NodeId;
+use lightcone_engine::sim::InFlight;
+use lightcone_engine::sim::MessageRef;
+use web_sys::{Event, MouseEvent, PointerEvent, WheelEvent};
+
+use super::Diagram;
+use super::beside::Tile;
+use crate::kit::dom;
+use crate::kit::el::El;
+use crate::kit::prelude::*;
+use crate::session::page::gesture;
+use crate::session::pictures::menus::Target;
+
+/// How far a pointer may stray and still mean a click, in pixels.
+const CLICK: f64 = 4.0;
+
+/// How near to an arrow's head a drag takes hold of its arrival, in pixels.
+const ARRIVAL: f64 = 20.0;
+
+/// A pointer that is pressed.
+#[derive(Clone, Copy, Debug)]
+struct Finger {
+    id: i32,
+    at: Point,
+}
+
+/// The pointers that are pressed, and whether they have moved since.
+#[derive(Debug, Default)]
+pub(super) struct Fingers {
+    all: Vec<Finger>,
+    start: Point,
+    has_moved: bool,
+    /// The lane whose handle of the cut is dragged.
+    handle: Option<NodeId>,
+    /// The lane whose name is dragged.
+    name: Option<NodeId>,
+    /// The message whose arrival is dragged, and when it arrives without a delay, in nanoseconds.
+    arrival: Option<(MessageRef, f64)>,
+}
+
+/// The listeners of the box above the picture share these.
+#[derive(Clone, Copy)]
+pub(super) struct Pointers {
+    diagram: Diagram,
+    fingers: StoredValue<Fingers>,
+    /// The box whose listeners they are.
+    stage: StoredValue<El, LocalStorage>,
+    /// The picture of another run, if that is its box.
+    beside: Option<Tile>,
+}
+
+impl Pointers {
+    pub(super) fn new(diagram: Diagram) -> Self {
+        let fingers = StoredValue::new(Fingers::default());
+        Self { diagram, fingers, stage: diagram.stage, beside: None }
+    }
+
+    /// Those of the picture of another run, which is moved together with this one.
+    pub(super) fn beside(diagram: Diagram, stage: El, tile: Tile) -> Self {
+        Self { stage: StoredValue::new_local(stage), beside: Some(tile), ..Self::new(diagram) }
+    }
+
+    pub(super) fn down(self, event: &PointerEvent) {
+        if event.button() != 0 {
+            return;
+        }
+        let at = self.point(event);
+        let handle = if self.beside.is_some() { None } else { self.diagram.handle_at(at) };
+        let name = if self.beside.is_some() { None } else { self.diagram.name_at(at) };
+        let arrival = if self.beside.is_some() { None } else { self.diagram.arrival_at(at) };
+        self.diagram.is_focused.set(false);
+        self.fingers.update_value(|fingers| {
+            if fingers.all.is_empty() {
+                (fingers.start, fingers.has_moved, fingers.handle) = (at, false, handle);
+                (fingers.name, fingers.arrival) = (name, arrival);
+            } else {
+                fingers.has_moved = true;
+            }
+            fingers.all.retain(|finger| finger.id != event.pointer_id());
+            fingers.all.push(Finger { id: event.pointer_id(), at });
+        });
+    }
+
+    pub(super) fn moved(self, event: &PointerEvent) {
+        let at = self.point(event);
+        if self.fingers.with_value(|fingers| fingers.all.is_empty()) {
+            if self.beside.is_none() {
+                self.diagram.point_at(Some(at));
+            }
+            return;
+        }
+        let change =
+            self.fingers.try_update_value(|fingers| fingers.move_to(event.pointer_id(), at)).flatten();
+        let Some(change) = change else { return };
+        // Only now, so that a click stays a click for whatever lies below.
+        self.stage.with_value(|stage| stage.raw().set_pointer_capture(event.pointer_id()).ok());
+        self.diagram.point_at(None);
+        if let Some(node) = self.fingers.with_value(|fingers| fingers.handle) {
+            return self.diagram.drag_cut(node, at);
+        }
+        if let Some(node) = self.fingers.with_value(|fingers| fingers.name) {
+            return self.diagram.drag_lane(node, at);
+        }
+        if let Some((name, due)) = self.fingers.with_value(|fingers| fingers.arrival) {
+            self.diagram.hold(true);
+            return self.diagram.drag_arrival(name, due, at);
+        }
+        // A step frames its picture.
+        if self.diagram.is_guided {
+            return self.diagram.drag(0.0, self.diagram.on_axis(Point::new(change.x, change.y)).y);
+        }
+        if change.factor != 1.0 {
+            self.diagram.zoom_at(change.factor, self.diagram.on_axis(change.at).x);
+        }
+        let by = self.diagram.on_axis(Point::new(change.x, change.y));
+        self.diagram.drag(by.x, by.y);
+    }
+
+    pub(super) fn up(self, event: &PointerEvent) {
+        self.diagram.hold(false);
+        let is_click = self.fingers.try_update_value(|fingers| {
+            let was_pressed = fingers.all.iter().any(|finger| finger.id == event.pointer_id());
+            fingers.all.retain(|finger| finger.id != event.pointer_id());
+            was_pressed && fingers.all.is_empty() && !fingers.has_moved
+        });
+        match self.beside {
+            // A long press that has opened a menu is no tap.
+            _ if is_click != Some(true) || event.default_prevented() => {}
+            Some(tile) => tile.choose(self.point(event)),
+            None if self.tap(event) => {}
+            None => self.diagram.choose(self.point(event), event.shift_key()),
+        }
+    }
+
+    pub(super) fn cancelled(self, event: &PointerEvent) {
+        self.diagram.hold(false);
+        self.fingers.update_value(|fingers| fingers.all.retain(|finger| finger.id != event.pointer_id()));
+    }
+
+    /// Keeps a finger that has taken an arrival from scrolling the page. While the run plays, no grip does that.
+    pub(super) fn touch_moved(self, event: Event) {
+        if self.fingers.with_value(|fingers| fingers.arrival.is_some()) {
+            crate::shell::host_page::keep_drag(event);
+        }
+    }
+
+    pub(super) fn left(self) {
+        self.diagram.point_at(None);
+    }
+
+    /// The wheel zooms, or scrolls the lanes where they need it; sideways or with Shift it pans, with Ctrl, or
+    /// pinching on a touch pad, it always zooms.
+    pub(super) fn wheel(self, event: &WheelEvent) {
+        let Some(frame) = self.diagram.picture(|picture| picture.frame) else { return };
+        let scale = if event.delta_mode() == WheelEvent::DOM_DELTA_PIXEL { 1.0 } else { 24.0 };
+        let (x, y) = (event.delta_x() * scale, event.delta_y() * scale);
+        let has_more_lanes = frame.content_height > frame.height + 1.0;
+        if self.diagram.is_guided && !has_more_lanes {
+            return;
+        }
+        event.prevent_default();
+        if event.ctrl_key() || (x == 0.0 && !event.shift_key() && !has_more_lanes) {
+            // A notch of a wheel is about 100.
+            let factor = libm::pow(2.0, (y / 200.0).clamp(-2.0, 2.0));
+            self.diagram.zoom_at(factor, self.diagram.on_axis(self.point(event)).x);
+        } else if event.shift_key() && x == 0.0 {
+            self.diagram.drag(-y, 0.0);
+        } else {
+            let by = self.diagram.on_axis(Point::new(-x, -y));
+            self.diagram.drag(by.x, by.y);
+        }
+    }
+
+    /// The menu of what is below the pointer, if it has one.
+    pub(super) fn menu(self, event: &MouseEvent) {
+        if let Some(Hit::Node(node)) = self.diagram.hit(self.point(event)) {
+            self.open(Target::Lane(node), event);
+        } else {
+            self.packet(event);
+        }
+    }
+
+    /// Opens the menu of what was tapped. One that opened when the pointer went up would be dismissed by this click.
+    pub(super) fn clicked(self, event: &MouseEvent) {
+        if event.detail() == 0 || self.fingers.with_value(|fingers| fingers.has_moved) {
+            return;
+        }
+        if let Some(node) = self.diagram.card_at(self.point(event)) {
+            // A card's own button has opened its menu already.
+            let target =
+                event.target().and_then(|it| wasm_bindgen::JsCast::dyn_into::<web_sys::Element>(it).ok());
+            if target.is_none_or(|it| it.tag_name() != "BUTTON") {
+                self.diagram.open_card(node, (f64::from(event.client_x()), f64::from(event.client_y())));
+            }
+        } else if self.has_packet_menus() && !event.shift_key() {
+            self.packet(event);
+        }
+    }
+
+    /// Where the learner orders the messages, a tap offers more than losing one.
+    fn has_packet_menus(self) -> bool {
+        self.diagram.page.read(|model| model.beat().is_some())
+    }
+
+    /// A tap on a card or on a message; says whether it was one. With Shift a message is only selected.
+    fn tap(self, event: &MouseEvent) -> bool {
+        let (diagram, page, at) = (self.diagram, self.diagram.page, self.point(event));
+        if diagram.card_at(at).is_some() {
+            return true;
+        }
+        let Some(Hit::Message(message, copy)) = diagram.hit(at).filter(|_| !event.shift_key()) else {
+            // The Lab's picture can be moved, so there a spot never outranks what is drawn on it.
+            let is_free = !event.shift_key() && (diagram.is_guided || diagram.hit(at).is_none());
+            return is_free && gesture::tap_again(page, event);
+        };
+        if self.has_packet_menus() {
+            return self.flight_at(event).is_some();
+        }
+        let name = page.read(|model| {
+            (model.is_network() && model.others().is_empty())
+                .then(|| model.trace().message_ref(message, copy))
+        });
+        name.map(|name| gesture::tap(page, name, event)).is_some()
+    }
+
+    /// The message on its way that is below the pointer.
+    fn flight_at(self, event: &MouseEvent) -> Option<MessageRef> {
+        let Some(Hit::Message(message, copy)) = self.diagram.hit(self.point(event)) else { return None };
+        let flights = self.diagram.page.read(|model| model.engine().in_flight());
+        let is_it = |flight: &&InFlight| flight.message == message && flight.name.copy == copy;
+        flights.iter().find(is_it).map(|flight| flight.name)
+    }
+
+    /// Opens its menu, if there is one.
+    fn packet(self, event: &MouseEvent) {
+        if let Some(name) = self.flight_at(event) {
+            self.open(Target::Packet(name), event);
+        }
+    }
+
+    fn open(self, target: Target, event: &MouseEvent) {
+        event.prevent_default();
+        self.diagram.menus.open(target, f64::from(event.client_x()), f64::from(event.client_y()));
+    }
+
+    /// Where an event of the pointer is in the picture.
+    fn point(self, event: &MouseEvent) -> Point {
+        let (x, y) = self.stage.with_value(|stage| dom::point_in(stage.raw(), event));
+        Point::new(x, y)
+    }
+}
+
+/// What fingers have asked for by moving.
+#[derive(Clone, Copy, Debug)]
+struct Change {
+    x: f64,
+    y: f64,
+    factor: f64,
+    at: Point,
+}
+
+impl Fingers {
+    /// One finger drags; two drag by their middle and zoom by their distance.
+    fn move_to(&mut self, id: i32, at: Point) -> Option<Change> {
+        let place = self.all.iter().position(|finger| finger.id == id)?;
+        self.has_moved |= at.distance(self.start) > CLICK;
+        if !self.has_moved {
+            return None;
+        }
+        let before = self.all[place].at;
+        self.all[place].at = at;
+        let (mut x, mut y, mut factor) = (at.x - before.x, at.y - before.y, 1.0);
+        if let Some(other) = self.all.iter().find(|finger| finger.id != id) {
+            let apart = |from: Point| (from.x - other.at.x).abs().max(24.0);
+            (x, y, factor) = (x / 2.0, y / 2.0, apart(before) / apart(at));
+        }
+        Some(Change { x, y, factor, at })
+    }
+}
+
+impl Diagram {
+    /// A place or a way of the screen with what is along the axis first.
+    fn on_axis(self, at: Point) -> Point {
+        self.picture(|picture| picture.frame.turned(at)).unwrap_or(at)
+    }
+
+    fn card_at(self, at: Point) -> Option<NodeId> {
+        let is_at = |card: &&PlacedCard| {
+            let (width, height) = card.extent();
+            (0.0..=width).contains(&(at.x - card.at.x)) && (0.0..=height).contains(&(at.y - card.at.y))
+        };
+        self.kept.with_value(|kept| Some(kept.stage.as_ref()?.cards.iter().find(is_at)?.view.node))
+    }
+
+    /// The message that arrives at a point, if it can be delayed, and when it arrives without a delay.
+    fn arrival_at(self, at: Point) -> Option<(MessageRef, f64)> {
+        let arrow = self.picture(|picture| {
+            let at = picture.frame.turned(at);
+            let near =
+                picture.arrows.iter().filter(|it| it.received.is_some() && it.to.distance(at) <= ARRIVAL);
+            let away = |arrow: &Arrow| {
+                // Of arrows that end on one mark, the pointer means the one on whose side it is.
+                let head = arrow.to.toward(arrow.from, 1.0 / arrow.to.distance(arrow.from).max(1.0));
+                // A head ends short of its dot, so it can lie on the dot of an earlier arrival.
+                let dot = picture.dots.iter().find(|dot| Some(dot.event) == arrow.received);
+                dot.map_or(f64::MAX, |dot| dot.at.distance(at)).min(head.distance(at))
+            };
+            let arrow = near.min_by(|a, b| away(a).total_cmp(&away(b)))?;
+            (picture.frame.axis == Axis::TrueTime).then_some((arrow.message, arrow.copy, arrow.received?))
+        });
+        let (message, copy, received) = arrow.flatten()?;
+        self.page.read(|model| {
+            let name = model.trace().message_ref(message, copy);
+            let due = model.trace().at(received).0.saturating_sub(model.delay_of(name).0);
+            (model.is_network() && model.others().is_empty()).then_some((name, due as f64))
+        })
+    }
+
+    fn drag_arrival(self, name: MessageRef, due: f64, at: Point) {
+        // The camera ends at the present, so a hand may go on over the cards, up to the end of the step's frame.
+        let end = self.page.read(|model| model.guide().frame.filter(|_| self.is_guided));
+        let to = self.picture(|picture| {
+            let frame = &picture.frame;
+            let most = end.map_or(f64::MAX, |(_, to)| frame.window.to.max(to.0 as f64));
+            frame.value(frame.turned(at).x.min(frame.width)).min(most)
+        });
+        let nanos = to.map_or(0.0, |to| (to - due).max(0.0)) as u64;
+        // Three digits, so that the clock readings that follow stay short.
+        let unit = 10_u64.pow(nanos.max(1).ilog10().saturating_sub(2));
+        let delay = Duration(nanos / unit * unit);
+        self.page.send_soon(Msg::Network(NetworkMsg::Delay(name, delay)));
+    }
+
+    /// The lane whose name is at a point.
+    fn name_at(self, at: Point) -> Option<NodeId> {
+        match self.hit(at) {
+            Some(Hit::Node(node)) => Some(node),
+            _ => None,
+        }
+    }
+
+    /// The name of a lane is dragged to a point: the lane goes where the nearest one stands.
+    fn drag_lane(self, node: NodeId, at: Point) {
+        let onto = self.picture(|picture| {
+            let at = picture.frame.turned(at);
+            let away = |y: f64| (y - at.y).abs();
+            let nearest = picture.lanes.iter().min_by(|a, b| away(a.y).total_cmp(&away(b.y)));
+            nearest.map(|lane| lane.node)
+        });
+        if let Some(onto) = onto.flatten().filter(|onto| *onto != node) {
+            self.page.send(Msg::Look(ViewMsg::DragLane(node, onto)));
+        }
+    }
+
+    fn hit(self, at: Point) -> Option<Hit> {
+        self.picture(|picture| picture.hit(at)).flatten()
+    }
+
+    /// Selects what is at a point, or holds that event against the selected one. Events that stand too close are
+    /// shown apart instead.
+    fn choose(self, at: Point, is_second: bool) {
+        match self.hit(at) {
+            Some(Hit::Event(event)) if is_second => self.page.send(Msg::Look(ViewMsg::Second(Some(event)))),
+            Some(Hit::Event(event)) => {
+                self.stop.set(Some(event));
+                self.select(event);
+            }
+            Some(Hit::Message(message, _)) => {
+                // Where a step asks for a send, its message is as good an answer.
+                let sent = self.page.read(|model| {
+                    model.trace().sent(message).filter(|sent| model.picks().contains(&Some(*sent)))
+                });
+                self.page.send(match sent.filter(|_| self.is_guided) {
+                    Some(sent) => Msg::Guide(LessonMsg::Pick(sent)),
+                    None => Msg::Select(Selection::Message(message)),
+                });
+            }
+            Some(Hit::Node(node)) => self.page.send(Msg::Select(Selection::Node(node))),
+            // What happens at one instant no zoom takes apart; the others follow by key.
+            Some(Hit::Block(from, to)) if self.is_guided || self.place(from) == self.place(to) => {
+                self.stop.set(Some(from));
+                self.select(from);
+            }
+            Some(Hit::Block(from, to)) => self.show(from, to),
+            Some(Hit::Link(_)) | None => {}
+        }
+    }
+
+    /// The pointer is here, or nowhere.
+    fn point_at(self, at: Option<Point>) {
+        let hit = at.and_then(|at| self.hit(at));
+        let message = match hit {
+            Some(Hit::Message(message, _)) => Some(message),
+            Some(Hit::Event(event)) => self.page.read(|model| model.trace().message(event)),
+            Some(Hit::Block(..) | Hit::Node(_) | Hit::Link(_)) | None => None,
+        };
+        if self.page.pointed.get_untracked() != message {
+            self.page.pointed.set(message);
+        }
+        let event = match hit {
+            Some(Hit::Event(event)) => Some(event),
+            Some(Hit::Message(..) | Hit::Block(..) | Hit::Node(_) | Hit::Link(_)) | None => None,
+        };
+        self.hover_over(event);
+    }
+}

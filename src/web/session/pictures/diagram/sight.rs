@@ -1,0 +1,229 @@
+//! What is seen of the run: moving along it, seeing less of it larger or more of it smaller, following the present.
+//!
+//! Must not know which key or pointer asked.
+
+use lightcone_app::subject::Subject;
+use lightcone_app::{Axis, Model};
+use lightcone_course::scenes::RunSpec;
+use lightcone_diagram::{Frame, Index, View, Window, decimal_step};
+use lightcone_engine::base::EventId;
+use lightcone_engine::sim::Trace;
+
+use super::{Diagram, Kept, Stretch};
+use crate::kit::prelude::*;
+
+/// How far a key pans, as a share of what is seen.
+const STEP: f64 = 0.25;
+
+/// How much of the run can be seen at least, in the axis's unit. Events of one instant are one nanosecond apart at most.
+const MIN: f64 = 4.0;
+
+/// How much room an event of the busiest lane has at least while the latest stretch is shown, in pixels.
+const ROOM: f64 = 18.0;
+
+/// With more lanes than these, events need more room: the arrows of the others cross each lane.
+const FEW_LANES: f64 = 8.0;
+
+/// From so many events the scale is known.
+const MAX_SCALE: usize = 20_000;
+
+/// How much can be seen at most, as a multiple of the run.
+const MAX: f64 = 4.0;
+
+impl Diagram {
+    /// Shows `factor` times as much, around what one looks at: the selected place, the present, or the middle.
+    pub(super) fn zoom(self, factor: f64) {
+        let Some(frame) = self.picture(|picture| picture.frame) else { return };
+        let window = frame.window;
+        let focused = self.stop.get_untracked().filter(|_| self.is_focused.get_untracked());
+        let at = match focused.and_then(|event| self.place(event)) {
+            Some(at) => at,
+            None if self.is_following.get_untracked() => window.to,
+            None => (window.from + window.to) / 2.0,
+        };
+        self.set_window(frame.zoomed(factor, at));
+    }
+
+    /// The same around a point of the picture.
+    pub(super) fn zoom_at(self, factor: f64, x: f64) {
+        if let Some(frame) = self.picture(|picture| picture.frame) {
+            self.set_window(frame.zoomed(factor, frame.value(x)));
+        }
+    }
+
+    /// Moves what is seen by so many pixels, as if it were taken by the hand.
+    pub(super) fn drag(self, x: f64, y: f64) {
+        let Some(frame) = self.picture(|picture| picture.frame) else { return };
+        if x != 0.0 {
+            self.is_following.set(false);
+            self.set_window(frame.moved(-x));
+        }
+        if y != 0.0 {
+            self.scroll_to(&frame, self.scroll.get_untracked() - y);
+        }
+    }
+
+    /// Moves what is seen to earlier or later.
+    pub(super) fn pan(self, is_later: bool) {
+        let Some(frame) = self.picture(|picture| picture.frame) else { return };
+        let step = STEP * (frame.right - frame.left);
+        self.drag(if is_later { -step } else { step }, 0.0);
+    }
+
+    /// Shows the whole run.
+    pub(super) fn fit(self) {
+        self.stretch.set(Stretch::Whole);
+        self.scroll.set(0.0);
+        self.is_following.set(false);
+    }
+
+    /// Stays with the present, or stays where it is.
+    pub(super) fn flip_following(self) {
+        let is_following = !self.is_following.get_untracked();
+        self.is_following.set(is_following);
+        match (is_following, self.stretch.get_untracked()) {
+            (true, Stretch::Whole) => self.stretch.set(Stretch::Latest),
+            (false, Stretch::Latest) => {
+                if let Some(frame) = self.picture(|picture| picture.frame) {
+                    self.stretch.set(Stretch::Chosen(frame.window));
+                }
+            }
+            (true, Stretch::Latest)
+            | (false, Stretch::Whole)
+            | (_, Stretch::Chosen(_) | Stretch::Held(_)) => {}
+        }
+    }
+
+    /// Stops the camera while a hand drags something, or lets it go on.
+    pub(super) fn hold(self, is_held: bool) {
+        match (is_held, self.stretch.get_untracked(), self.picture(|picture| picture.frame.window)) {
+            (true, Stretch::Latest, Some(window)) => self.stretch.set(Stretch::Held(window)),
+            (false, Stretch::Held(_), _) => self.stretch.set(Stretch::Latest),
+            _ => {}
+        }
+    }
+
+    /// Shows a stretch of the run with a little room at its ends.
+    pub(super) fn show(self, from: EventId, to: EventId) {
+        if let (Some(from), Some(to)) = (self.place(from), self.place(to)) {
+            let room = ((to - from) * 0.2).max(MIN);
+            self.is_following.set(false);
+            self.set_window(Window::new(from - room, to + room));
+        }
+    }
+
+    /// Moves what is seen so that an event is in it.
+    pub(super) fn reveal(self, event: EventId) {
+        let (Some(frame), Some(at)) = (self.picture(|picture| picture.frame), self.place(event)) else {
+            return;
+        };
+        self.reveal_value(at);
+        let lanes = self.lanes();
+        let node = self.page.read(|model| model.trace().node(event));
+        if let Some(place) = lanes.iter().position(|lane| *lane == node) {
+            let y = frame.top + frame.gap * place as f64 - self.scroll.get_untracked();
+            if y < frame.top || y > frame.bottom {
+                let middle = (frame.top + frame.bottom) / 2.0;
+                self.scroll_to(&frame, self.scroll.get_untracked() + y - middle);
+            }
+        }
+    }
+
+    /// Moves what is seen so that a value of the axis is in it.
+    pub(super) fn reveal_value(self, at: f64) {
+        let Some(frame) = self.picture(|picture| picture.frame) else { return };
+        let x = frame.x(at);
+        if x < frame.left || x > frame.right {
+            self.is_following.set(false);
+            let length = frame.window.length();
+            self.set_window(Window::new(at - length / 2.0, at + length / 2.0));
+        }
+    }
+
+    /// Scrolls the lanes where they need more room than there is.
+    pub(super) fn scroll_to(self, frame: &Frame, to: f64) {
+        self.scroll.set(to.clamp(0.0, (frame.content_height - frame.height).max(0.0)));
+    }
+
+    /// Where an event stands on the axis.
+    pub(super) fn place(self, event: EventId) -> Option<f64> {
+        self.page.read(|model| {
+            let is_there = event.index() < model.trace().len();
+            is_there.then(|| self.kept.with_value(|kept| kept.cache.index().place(model.trace(), event)))
+        })
+    }
+
+    fn set_window(self, window: Window) {
+        let whole =
+            self.page.read(|model| self.kept.with_value(|kept| kept.cache.index().extent(model.trace())));
+        let most = (whole.length() * MAX).max(MIN);
+        let middle = (window.from + window.to) / 2.0;
+        let half = window.length().clamp(MIN, most) / 2.0;
+        // Never so far away that nothing of the run is left in sight.
+        let middle = middle.clamp(whole.from - half * 0.8, whole.to + half * 0.8);
+        self.stretch.set(Stretch::Chosen(Window::new(middle - half, middle + half)));
+    }
+}
+
+impl Kept {
+    /// The window in which a stretch is shown, or `None` for the whole run.
+    pub(super) fn window(
+        &self,
+        model: &Model,
+        view: &View,
+        stretch: Stretch,
+        is_following: bool,
+    ) -> Option<Window> {
+        let end = || match view.drawn_axis() {
+            Axis::TrueTime => view.present(model.trace().now()).0 as f64,
+            Axis::Causal | Axis::Lamport | Axis::Wall => self.cache.index().extent(model.trace()).to,
+        };
+        match stretch {
+            Stretch::Whole => None,
+            Stretch::Chosen(window) if is_following => Some(window.following(end())),
+            Stretch::Chosen(window) | Stretch::Held(window) => Some(window),
+            Stretch::Latest => {
+                let end = end();
+                let length = match &self.scale {
+                    Some((_, scale)) if view.drawn_axis() == Axis::TrueTime => Some(
+                        latest(&scale.0, &scale.1, view).unwrap_or_else(|| (scale.0.now().0 as f64).max(end)),
+                    ),
+                    _ => latest(model.trace(), self.cache.index(), view).filter(|length| *length < end),
+                };
+                // What has happened fills the width, until the window is as long as can be read and begins to move.
+                length
+                    .map(|length| Window::new((end - length).max(0.0), if end > 0.0 { end } else { length }))
+            }
+        }
+    }
+
+    /// Chooses a readable time scale by running the scene once with its default settings.
+    pub(super) fn follow_scale(&mut self, model: &Model) {
+        let scene = model.scene();
+        // The sandbox's own run says nothing about another program.
+        if !Subject::of(model).can_run() || model.program().is_some() {
+            self.scale = None;
+        } else if self.scale.as_ref().is_none_or(|(of, _)| *of != scene.id) {
+            let mut engine = RunSpec::of(scene).start();
+            while engine.trace().len() < MAX_SCALE && engine.step().is_ok() {}
+            let mut index = Index::new();
+            index.follow(engine.trace(), Axis::TrueTime);
+            self.scale = Some((scene.id, Box::new((engine.trace().clone(), index))));
+        }
+    }
+}
+
+/// How much of the end of a run can be read; `None` if all of it can. Its length is one of a few, so that it does not
+/// tremble while the run plays.
+fn latest(trace: &Trace, index: &Index, view: &View) -> Option<f64> {
+    let lanes = view.look.lanes(trace, index, &view.lanes);
+    let room = ROOM * (lanes.len() as f64 / FEW_LANES).clamp(1.0, 4.0);
+    let most = (if view.look.is_vertical { view.height } else { view.width } / room) as usize;
+    let starts = lanes.into_iter().filter_map(|node| {
+        let lane = index.lane(trace, node);
+        let first = lane.len().checked_sub(most)?;
+        Some(index.place(trace, EventId(*lane.get(first)?)))
+    });
+    let from = starts.reduce(f64::max)?;
+    Some(decimal_step((index.extent(trace).to - from).max(MIN)))
+}

@@ -1,0 +1,122 @@
+//! What surrounds the canvas: the caption, the sky, the backdrop, and the world view in the lanes' place.
+
+use lightcone_app::{Selection, screen};
+use lightcone_diagram::{Theme, svg};
+
+use super::Diagram;
+use crate::kit::dom;
+use crate::kit::el::{El, el, follow};
+use crate::kit::memo::Memo;
+use crate::kit::prelude::*;
+use crate::session::pictures::network;
+
+/// The room in which the picture has its natural size, in pixels, and the height that each lane asks for.
+const NATURAL: (f64, f64) = (860.0, 540.0);
+const LANE: f64 = 122.0;
+/// How much the picture grows with its room at most, and in lecture mode and beats.
+const MAX_LARGER: f64 = 1.3;
+const MAX_LECTURE: f64 = 2.0;
+
+/// How long a lesson's cones take to open, in milliseconds.
+const OPENING: f64 = 400.0;
+
+/// The selection whose cones are shown, and since when, in milliseconds.
+#[derive(Default)]
+pub(super) struct Cones(Option<(Selection, f64)>);
+
+impl Diagram {
+    /// The share by which the cones are still closed. Asks for another painting until they are open.
+    pub(super) fn open_cones(self, cones: &mut Cones, selection: Selection) -> f64 {
+        let now = dom::now_millis();
+        let since = cones.0.filter(|(shown, _)| *shown == selection).map_or(now, |(_, since)| since);
+        cones.0 = Some((selection, since));
+        let closed = 1.0 - (now - since) / OPENING;
+        let is_animated = self.is_guided && matches!(selection, Selection::Event(_));
+        if !is_animated || closed <= 0.0 || dom::matches(crate::session::lesson::guided::CALM) {
+            return 0.0;
+        }
+        // The diagram may be gone by then.
+        request_animation_frame(move || _ = self.nudges.try_update(|n| *n = n.wrapping_add(1)));
+        closed * closed
+    }
+
+    /// The sentence that says what the picture means.
+    pub(crate) fn caption(self) -> El {
+        let page = self.page;
+        let caption = page.part(move |model| {
+            page.has_heartbeats.track();
+            screen::caption(model)
+        });
+        el("p")
+            .class("stage-caption")
+            .class_by("is-failure", move || caption.with(|it| it.is_failure))
+            .text_by(move || caption.with(|it| it.text.clone()))
+    }
+
+    /// The caption above the lanes, or above the world view while that is chosen.
+    pub(crate) fn staged(self, lanes: El) -> El {
+        let (page, menus) = (self.page, self.menus);
+        let room = el("div").class("stage-room");
+        let has_instrument = page.part(move |model| {
+            // Panels change without a message to the model.
+            for panel in [page.is_world, page.is_table, page.is_measures] {
+                panel.track();
+            }
+            model.instrument().is_some() || lightcone_app::aids::twins(model).is_some()
+        });
+        let own = room.clone();
+        if self.is_guided {
+            self.magnify(&room, &lanes);
+        }
+        let room = room
+            .child(lanes)
+            .shows_if(move || page.is_world.get(), move || vec![network::world(page, menus)]);
+        let is_narrated = page.part(|model| !screen::sentences(model).is_empty());
+        el("div")
+            .class("stage-sky")
+            .class_by("is-world", move || page.is_world.get())
+            .class_by("is-narrated", move || is_narrated.get())
+            .class_by("has-instrument", move || has_instrument.get())
+            .child(self.caption())
+            .shows_if(move || is_narrated.get(), move || vec![super::narration::controls(page)])
+            .maybe(self.is_guided.then(|| self.outcomes()))
+            .shows_if(move || has_instrument.get(), move || vec![self.instrument(&own)])
+            .child(room)
+    }
+
+    fn magnify(self, room: &El, lanes: &El) {
+        let (size, lanes) = (dom::size_of(room), lanes.clone());
+        // A strip is not magnified.
+        let count = self.page.part(|model| model.instrument().is_none().then(|| model.lane_count()));
+        let is_in_beats = self.page.part(|model| model.guide().is_in_beats());
+        let fitting = Memo::new(move || {
+            let size = self.page.is_compact.get().then(|| size.get())?;
+            self.painted.track();
+            self.kept.with_value(|kept| Some(kept.stage.as_ref()?.scale_to_fit(size))).filter(|it| *it < 1.0)
+        });
+        follow(move || {
+            let ((width, height), is_large) = (size.get(), self.page.is_lecture() || is_in_beats.get());
+            let high = (count.get().map_or(f64::INFINITY, |count| LANE * count as f64 + 56.0))
+                .max(if is_large { 400.0 } else { NATURAL.1 });
+            let larger = (width / NATURAL.0)
+                .min(height / high)
+                .clamp(1.0, if is_large { MAX_LECTURE } else { MAX_LARGER });
+            dom::set_style(lanes.raw(), "--larger", &fitting.get().unwrap_or(larger).to_string());
+        });
+    }
+
+    /// Stars and the Earth. They are an element of their own, so that frames do not paint them and print leaves them out.
+    pub(super) fn backdrop(self) -> El {
+        let drawing = Memo::new(move || {
+            self.painted.track();
+            self.kept.with_value(|kept| kept.stage.as_ref()?.backdrop())
+        });
+        let backdrop = el("div").class("stage-backdrop").attr("aria-hidden", "true");
+        let own = backdrop.clone();
+        follow(move || {
+            let text = drawing.with(|drawing| drawing.as_ref().map(|it| svg::write(it, Theme::Page)));
+            own.raw().set_inner_html(&text.unwrap_or_default());
+        });
+        backdrop
+    }
+}

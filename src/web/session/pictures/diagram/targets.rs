@@ -1,0 +1,267 @@
+//! Buttons above the canvas, for fingers, keys and screen readers: the cards, the messages and their arrivals.
+
+use lightcone_app::subject::Subject;
+use lightcone_app::{Model, Msg, NetworkMsg, Selection};
+use lightcone_diagram::shape::Point;
+use lightcone_diagram::{ArrowKind, Axis, Hit, Stage, words};
+use lightcone_engine::base::{Duration, NodeId, Sort};
+use lightcone_engine::sim::MessageRef;
+use web_sys::{KeyboardEvent, MouseEvent};
+
+use super::Diagram;
+use crate::kit::dom;
+use crate::kit::el::{El, el, follow};
+use crate::kit::memo::Memo;
+use crate::kit::prelude::*;
+use crate::kit::words::say;
+use crate::session::pictures::menus::Target;
+
+/// With more cards or messages than this, none has a button; the canvas still takes taps.
+const MAX_CARDS: usize = 16;
+const MAX_MESSAGES: usize = 60;
+/// How many presses of a key delay a message by the whole window.
+const KEY_STEPS: f64 = 40.0;
+/// The least side of a target, in pixels.
+const SIDE: f64 = 24.0;
+/// The side of an arrival's grip. It covers the arrowhead too, or a finger's drag from there would scroll the page.
+const GRIP: f64 = 52.0;
+/// Where on an arrow without a chip its button may stand, the best place first.
+const ALONG: [f64; 5] = [0.5, 0.25, 0.75, 0.36, 0.64];
+
+/// What a target stands for.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Kind {
+    Card(NodeId),
+    Arrival(MessageRef),
+    Message(MessageRef),
+}
+
+#[derive(Clone, PartialEq)]
+struct Placed {
+    kind: Kind,
+    middle: Point,
+    size: (f64, f64),
+    name: String,
+}
+
+fn cards(stage: &Stage) -> impl Iterator<Item = Placed> {
+    stage.cards.iter().filter(|_| stage.cards.len() <= MAX_CARDS).map(|card| {
+        let size = card.extent();
+        let middle = Point::new(card.at.x + size.0 / 2.0, card.at.y + size.1 / 2.0);
+        Placed { kind: Kind::Card(card.view.node), middle, size, name: card.view.says() }
+    })
+}
+
+/// A button on each message's chip, or else on its arrow, and a grip at each arrival that can be delayed.
+fn messages(stage: &Stage, model: &Model) -> Vec<Placed> {
+    let (picture, trace) = (&stage.picture, model.trace());
+    if !model.is_network() || model.is_moving() || picture.arrows.len() > MAX_MESSAGES {
+        return Vec::new();
+    }
+    let mut all: Vec<Placed> = Vec::new();
+    let is_whole = |kind| {
+        !matches!(kind, ArrowKind::Stub | ArrowKind::Outside | ArrowKind::Through | ArrowKind::Injected)
+    };
+    let mut arrows: Vec<_> = picture
+        .arrows
+        .iter()
+        .filter(|it| is_whole(it.kind) && it.message.index() < trace.messages())
+        .collect();
+    // In the order of sending, which a loss does not change: a button that is moved in the document loses the focus.
+    arrows.order_by_key(|it| (it.message.index(), it.copy));
+    for arrow in arrows {
+        let name = trace.message_ref(arrow.message, arrow.copy);
+        if all.iter().any(|other| other.kind == Kind::Message(name)) {
+            continue;
+        }
+        if arrow.received.is_some() && picture.frame.axis == Axis::TrueTime {
+            // An arrival that shares a mark with others has no dot.
+            let dot = picture.dots.iter().find(|dot| Some(dot.event) == arrow.received);
+            all.push(Placed {
+                kind: Kind::Arrival(name),
+                middle: picture.frame.turned(dot.map_or(arrow.to, |dot| dot.at)),
+                size: (GRIP, GRIP),
+                name: String::new(),
+            });
+        }
+        let chip =
+            picture.labels.iter().find(|label| label.hit == Some(Hit::Message(arrow.message, arrow.copy)));
+        let (middle, width) = match chip {
+            Some(chip) => {
+                let at = picture.frame.turned(chip.at);
+                (Point::new(at.x, at.y - 4.5), chip.font.extent(&chip.text).0.max(SIDE))
+            }
+            None => {
+                // An arrow's middle may lie on a mark of a lane that it crosses.
+                let places = ALONG.map(|share| picture.frame.turned(arrow.from.toward(arrow.to, share)));
+                let hit = Some(Hit::Message(arrow.message, arrow.copy));
+                (places.into_iter().find(|at| picture.hit(*at) == hit).unwrap_or(places[0]), SIDE)
+            }
+        };
+        let (what, from, to) = (
+            words::carried(model.engine(), arrow.message),
+            model.shown_name(name.from),
+            model.shown_name(name.to),
+        );
+        let says = match (model.is_dropped(name), arrow.kind) {
+            (true, _) => say!("stage.bring-back", what, from, to),
+            (false, ArrowKind::Lost) => say!("stage.is-lost", what, from, to),
+            (false, _) => say!("stage.lose", what, from, to),
+        };
+        all.push(Placed { kind: Kind::Message(name), middle, size: (width, SIDE), name: says });
+    }
+    all
+}
+
+impl Diagram {
+    /// All targets. The messages share one tab stop, and arrow keys lead from one to the next.
+    pub(super) fn targets(self) -> El {
+        let all = Memo::new(move || {
+            self.painted.track();
+            let of = |stage: &Stage| {
+                self.page.read(|model| cards(stage).chain(messages(stage, model)).collect::<Vec<_>>())
+            };
+            self.kept.with_value(|kept| kept.stage.as_ref().map(of)).unwrap_or_default()
+        });
+        let chosen = RwSignal::new(None::<MessageRef>);
+        let names = Memo::new(move || {
+            let name = |it: &Placed| if let Kind::Message(name) = it.kind { Some(name) } else { None };
+            all.with(|all| all.iter().filter_map(name).collect::<Vec<_>>())
+        });
+        let hint =
+            el("p").class("visually-hidden").attr("id", "message-keys").text(say!("stage.message-keys"));
+        let targets =
+            el("div").each(move || all.get(), |it| it.kind, move |row| self.target(row, names, chosen));
+        el("div").class("stage-targets").child(hint).child(targets)
+    }
+
+    fn target(
+        self,
+        row: RwSignal<Placed>,
+        names: Memo<Vec<MessageRef>>,
+        chosen: RwSignal<Option<MessageRef>>,
+    ) -> El {
+        let button = || {
+            el("button")
+                .attr("type", "button")
+                .attr_by("aria-label", move || Some(row.with(|it| it.name.clone())))
+        };
+        let target = match row.with_untracked(|it| it.kind) {
+            Kind::Arrival(_) => {
+                el("span").class("of-arrival").on("touchmove", crate::shell::host_page::keep_drag)
+            }
+            Kind::Card(node) => {
+                let is_chosen = self.page.part(move |model| {
+                    model.is_by_hand().then(|| lightcone_app::screen::acted_on(model) == Some(node))
+                });
+                let card = button()
+                    .class("of-card")
+                    .attr_by("aria-haspopup", move || is_chosen.get().is_none().then(|| "menu".to_owned()))
+                    .attr_by("aria-pressed", move || is_chosen.get().map(|it| it.to_string()));
+                let own = card.clone();
+                card.on("keydown", move |event: KeyboardEvent| keep_activation(&event)).on(
+                    "click",
+                    move |_: MouseEvent| {
+                        let place = own.raw().get_bounding_client_rect();
+                        self.open_card(node, (place.left() + 24.0, place.top() + place.height() / 2.0));
+                    },
+                )
+            }
+            Kind::Message(name) => {
+                let is_stop = move || {
+                    names.with(|all| {
+                        chosen.get().filter(|it| all.contains(it)).or(all.first().copied()) == Some(name)
+                    })
+                };
+                button()
+                    .class("of-message")
+                    .on("touchmove", crate::shell::host_page::keep_drag)
+                    .attrs(&[("id", &id_of(name)), ("aria-describedby", "message-keys")])
+                    .attr_by("tabindex", move || Some(if is_stop() { "0" } else { "-1" }.to_owned()))
+                    .on("focus", move |_: web_sys::FocusEvent| {
+                        chosen.set(Some(name));
+                        self.page.pointed.set(self.page.read(|model| {
+                            let trace = model.trace();
+                            trace
+                                .message_ids()
+                                .rfind(|&message| trace.message_ref(message, name.copy) == name)
+                        }));
+                    })
+                    .on("blur", move |_: web_sys::FocusEvent| _ = self.page.pointed.try_set(None))
+                    .on("keydown", move |event: KeyboardEvent| {
+                        self.message_key(&event, name, &names.get_untracked());
+                    })
+                    .on("click", move |click: MouseEvent| {
+                        // The picture has taken the clicks of a pointer already.
+                        if click.detail() == 0 {
+                            self.page.send(Msg::Network(NetworkMsg::Toggle(name)));
+                        }
+                    })
+            }
+        };
+        let own = target.clone();
+        follow(move || {
+            let Placed { middle, size: (width, height), .. } = row.get();
+            for (name, value) in [
+                ("--x", middle.x - width / 2.0),
+                ("--y", middle.y - height / 2.0),
+                ("--w", width),
+                ("--h", height),
+            ] {
+                dom::set_style(own.raw(), name, &format!("{value}px"));
+            }
+        });
+        target
+    }
+
+    /// Opens a card's menu at a place of the window. The Lab's inspector shows the node as well. Beside hand
+    /// controls it only chooses the node.
+    pub(super) fn open_card(self, node: NodeId, (x, y): (f64, f64)) {
+        if self.page.read(Model::is_by_hand) {
+            return crate::session::lesson::guided::tap_node(self.page, node);
+        }
+        if !self.is_guided {
+            self.page.send(Msg::Select(Selection::Node(node)));
+        }
+        let target = if self.page.read(|model| Subject::of(model).can_run()) {
+            Target::Node(node)
+        } else {
+            Target::Lane(node)
+        };
+        self.menus.open(target, x, y);
+    }
+
+    /// An arrow key leads to another message, and with Shift moves this one's arrival.
+    fn message_key(self, event: &KeyboardEvent, name: MessageRef, all: &[MessageRef]) {
+        let way: i8 = match event.key().as_str() {
+            "ArrowRight" | "ArrowDown" => 1,
+            "ArrowLeft" | "ArrowUp" => -1,
+            _ => return keep_activation(event),
+        };
+        event.prevent_default();
+        event.stop_propagation();
+        if event.shift_key() {
+            let step = self.picture(|picture| picture.frame.window.length() / KEY_STEPS).unwrap_or(0.0);
+            let delay = self.page.read(|model| model.delay_of(name)).0 as f64 + f64::from(way) * step.round();
+            return self.page.send(Msg::Network(NetworkMsg::Delay(name, Duration(delay.max(0.0) as u64))));
+        }
+        let next = all
+            .iter()
+            .position(|other| *other == name)
+            .and_then(|place| all.get(place.checked_add_signed(way.into())?));
+        if let Some(next) = next.and_then(|next| dom::by_id(&id_of(*next))) {
+            dom::focus(&next);
+        }
+    }
+}
+
+/// Keeps Enter and Space for the button, which the picture would take to select an event.
+pub(super) fn keep_activation(event: &KeyboardEvent) {
+    if matches!(event.key().as_str(), "Enter" | " ") {
+        event.stop_propagation();
+    }
+}
+
+pub(super) fn id_of(name: MessageRef) -> String {
+    format!("message-{}-{}-{}-{}", name.from.0, name.to.0, name.nth, name.copy)
+}

@@ -1,0 +1,93 @@
+//! What can be taken away: the run as JSON or text, the diagram as a picture, and the page on paper.
+
+use lightcone_app::subject::Subject;
+use lightcone_app::{export, figure};
+use lightcone_diagram::shape::Drawing;
+use lightcone_diagram::{Theme, svg};
+use wasm_bindgen::JsCast;
+use wasm_bindgen::closure::Closure;
+
+use crate::kit::dom;
+use crate::kit::menu::Item;
+use crate::kit::painter::Painter;
+use crate::kit::prelude::*;
+use crate::kit::words::say;
+use crate::session::dialogs::notices::Remark;
+use crate::session::page::Page;
+
+/// The items of the export menu.
+pub fn items(page: Page) -> Vec<Item> {
+    vec![
+        Item::new(say!("export.diagram-as-svg"), move || picture(page)),
+        Item::new(say!("export.diagram-as-png"), move || {
+            let failed = move || _ = page.remarks.try_update(|remarks| remarks.push(Remark::NoPng));
+            download_png(named(page, "png"), Painter::poster(&drawing(page), false), failed);
+        }),
+        Item::Line,
+        Item::new(say!("export.run-as-json"), move || {
+            dom::download(&named(page, "json"), "application/json", &page.read(export::json));
+        }),
+        Item::new(say!("export.run-as-text"), move || {
+            let text = page.read(|model| figure::text(model.engine(), &model.view));
+            dom::download(&named(page, "txt"), "text/plain;charset=utf-8", &text);
+        }),
+        Item::new(say!("export.log-for-shiviz"), move || {
+            dom::download(&named(page, "log"), "text/plain;charset=utf-8", &page.read(export::shiviz));
+        }),
+        Item::new(say!("export.sequence-for-mermaid"), move || {
+            dom::download(&named(page, "mmd"), "text/plain;charset=utf-8", &page.read(export::mermaid));
+        }),
+        Item::Line,
+        Item::new(say!("export.print-dialog"), || {
+            let _ = window().print();
+        }),
+    ]
+}
+
+/// Hands the diagram to the person as it is on the screen.
+pub fn picture(page: Page) {
+    let text = svg::write(&drawing(page), theme(page));
+    dom::download(&named(page, "svg"), "image/svg+xml", &text);
+}
+
+/// A file's name: the scene's, and the turn that was shown; or that of the log without its ending.
+fn named(page: Page, extension: &str) -> String {
+    page.read(|model| {
+        if let Subject::Log { title, .. } = Subject::of(model) {
+            let stem = title.rsplit_once('.').map_or(title, |(stem, _)| stem);
+            return format!("{stem}.{extension}");
+        }
+        format!("{}-turn-{}.{extension}", model.scene().id, model.position().turn)
+    })
+}
+
+/// The diagram as it is on the screen; the whole run, where a table stands in its place.
+fn drawing(page: Page) -> Drawing {
+    let pictures = [page.world_on_screen, page.instrument_on_screen, page.on_screen];
+    let on_screen = || pictures.iter().find_map(GetValue::get_value).and_then(|drawn| drawn());
+    let shown = if page.is_table.get_untracked() { None } else { on_screen() };
+    shown.unwrap_or_else(|| {
+        page.read(|model| {
+            figure::drawing(model.title(), model.engine(), &model.view, &model.broken(), figure::WIDTH)
+        })
+    })
+}
+
+/// The colours that the page has now.
+pub fn theme(page: Page) -> Theme {
+    if page.theme.get_untracked().is_dark() { Theme::Dark } else { Theme::Light }
+}
+
+/// Offers a canvas as a file, or calls `failed`: a browser refuses a canvas that it finds too large.
+pub fn download_png(
+    name: String,
+    canvas: Option<web_sys::HtmlCanvasElement>,
+    failed: impl FnOnce() + 'static,
+) {
+    let Some(canvas) = canvas else { return failed() };
+    let then = Closure::once_into_js(move |blob: Option<web_sys::Blob>| match blob {
+        Some(blob) => dom::download_blob(&name, &blob),
+        None => failed(),
+    });
+    let _ = canvas.to_blob(then.unchecked_ref());
+}

@@ -1,0 +1,260 @@
+//! What stands in each menu, and whether it can be done now.
+//!
+//! The run itself is asked what can be done: the menus know no rule. Must not know how a menu is shown.
+
+use lightcone_app::subject::Subject;
+use lightcone_app::{Model, Msg, Selection, Sight, ViewAs, ViewMsg, screen};
+use lightcone_engine::base::{Duration, NodeId, Sort};
+use lightcone_engine::sim::{Act, MessageRef, NodeStatus, SpanKind};
+
+use super::{Ask, Menus, Target};
+use crate::kit::menu::Item;
+use crate::kit::words::say;
+
+/// What a menu is called and says of what it was opened for.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Words {
+    /// The menu's name in speech.
+    pub(super) name: String,
+    /// What it was opened for.
+    pub(super) title: String,
+    /// A line about it.
+    pub(super) what: String,
+}
+
+/// The words at the head of a menu.
+pub(super) fn words(menus: Menus, target: Target) -> Words {
+    menus.page.read(|model| match target {
+        Target::Packet(name) => {
+            let flight = screen::in_flight(model).into_iter().find(|flight| flight.name == name);
+            let (title, what) = flight.map_or_else(
+                || (name.to_string(), say!("menu.no-longer-in-flight").to_owned()),
+                |flight| (flight.title, flight.what),
+            );
+            let what = screen::refusal(model, &Act::Drop(name)).unwrap_or(what);
+            Words { name: say!("menu.packet").to_owned(), title, what }
+        }
+        Target::Node(node) => {
+            let title = model.shown_name(node).to_owned();
+            // How a node is, only the observer outside knows.
+            let status = match model.engine().status(node) {
+                _ if model.view.view_as != ViewAs::Outside => "",
+                NodeStatus::Up => say!("node.is-running"),
+                NodeStatus::Paused => say!("node.is-paused"),
+                NodeStatus::Down => say!("node.is-down"),
+            };
+            let refused = screen::refusal(model, &Act::SetSpeed(node, Duration::ZERO));
+            let what = refused.unwrap_or_else(|| status.to_owned());
+            Words { name: say!("menu.node", title), title, what }
+        }
+        Target::Lane(node) => {
+            let title = model.shown_name(node).to_owned();
+            Words { name: say!("menu.lane-of", title), title, what: say!("word.lane").to_owned() }
+        }
+        Target::LinksOf(node) => {
+            let title = say!("menu.links-of", node = model.shown_name(node));
+            Words { name: title.clone(), title, what: String::new() }
+        }
+        Target::Link(a, b) => {
+            let title = format!("{} – {}", model.shown_name(a), model.shown_name(b));
+            let refused = screen::refusal(model, &Act::Cut { from: a, to: b, one_way: false });
+            Words {
+                name: say!("menu.link", title),
+                title,
+                what: refused.unwrap_or_else(|| say!("word.link").to_owned()),
+            }
+        }
+    })
+}
+
+/// The items of a menu.
+pub(super) fn items(menus: Menus, target: Target) -> Vec<Item> {
+    match target {
+        Target::Packet(name) => of_packet(menus, name),
+        Target::Node(node) => of_node(menus, node),
+        Target::Lane(node) => of_lane(menus, node),
+        Target::LinksOf(node) => links_of(menus, node),
+        Target::Link(a, b) => of_link(menus, a, b),
+    }
+}
+
+/// An act, which is disabled while the run says that it cannot be done.
+fn act(menus: Menus, name: impl Into<String>, act: Act) -> Item {
+    let is_possible = menus.page.read(|model| model.engine().check(&act).is_ok());
+    Item::when(is_possible, name, move || menus.page.send(Msg::Act(act.clone())))
+}
+
+fn select(menus: Menus, selection: Selection) -> Item {
+    Item::new(say!("menu.inspect"), move || {
+        menus.page.send(Msg::Select(selection));
+        if menus.page.read(|model| model.is_guided() && lightcone_app::debugger::is_open(model)) {
+            return;
+        }
+        // The inspector is in the Lab.
+        if menus.page.read(Model::is_guided) && !menus.page.is_embedded {
+            crate::session::lesson::guided::show(menus.page, false);
+        }
+        menus.page.open_drawer(crate::session::page::Drawer::Details);
+    })
+}
+
+/// Everything that can be done to a lane; what can be done to its node is a menu further.
+fn of_lane(menus: Menus, node: NodeId) -> Vec<Item> {
+    let page = menus.page;
+    let look = move |name: String, is_possible: bool, change: ViewMsg| {
+        Item::when(is_possible, name, move || page.send(Msg::Look(change)))
+    };
+    let (lanes, is_filtered, has_group, name, can_run) = page.read(|model| {
+        let all: Vec<NodeId> = NodeId::first(model.trace().nodes()).collect();
+        let lanes = if model.view.lanes.is_empty() { all } else { model.view.lanes.clone() };
+        let groups = &model.view.look.groups;
+        let has_group = groups.iter().any(|group| group.contains(&node));
+        let is_filtered = model.view.look.talks_with.is_some();
+        (lanes, is_filtered, has_group, model.shown_name(node).to_owned(), Subject::of(model).can_run())
+    });
+    let place = lanes.iter().position(|lane| *lane == node);
+    let above = place.and_then(|place| lanes.get(place.checked_sub(1)?).copied());
+    let below = place.and_then(|place| lanes.get(place + 1).copied());
+    let other = |id: NodeId| page.read(|model| model.shown_name(id).to_owned());
+    let mut items = vec![
+        look(say!("menu.move-up").to_owned(), above.is_some(), ViewMsg::MoveLane(node, -1)),
+        look(say!("menu.move-down").to_owned(), below.is_some(), ViewMsg::MoveLane(node, 1)),
+        Item::when(lanes.len() > 1, say!("menu.hide-this-lane"), move || page.send(Msg::Lane(node, false))),
+        Item::new(say!("menu.show-all-lanes"), move || page.send(Msg::Lanes(Vec::new()))),
+        Item::Line,
+    ];
+    items.extend(
+        [above, below]
+            .into_iter()
+            .flatten()
+            .map(|to| look(say!("menu.one-band-with", to = other(to)), true, ViewMsg::Join(node, to))),
+    );
+    items.extend([
+        look(say!("menu.a-lane-by-itself").to_owned(), has_group, ViewMsg::Part(node)),
+        look(say!("menu.only-who-talks-with", name), !is_filtered, ViewMsg::TalksWith(Some(node))),
+        look(say!("menu.all-whoever-talks-with").to_owned(), is_filtered, ViewMsg::TalksWith(None)),
+        Item::Line,
+        select(menus, Selection::Node(node)),
+    ]);
+    if can_run {
+        let (x, y) = menus.place();
+        items.push(Item::new(say!("menu.do-something-to", name), move || {
+            menus.open(Target::Node(node), x, y);
+        }));
+    }
+    items
+}
+
+fn of_packet(menus: Menus, name: MessageRef) -> Vec<Item> {
+    let page = menus.page;
+    let deliver = Act::Deliver(name);
+    let is_there = page.read(|model| model.engine().check(&deliver).is_ok());
+    let message = page.read(|model| {
+        model.engine().in_flight().into_iter().find(|packet| packet.name == name).map(|packet| packet.message)
+    });
+    let passed = page.read(|model| model.engine().until_passed(name));
+    let let_pass = move || page.send(Msg::Act(Act::Delay(name, passed.unwrap_or_default())));
+    let mut items = vec![
+        Item::when(passed.is_some(), say!("packet.let-pass"), let_pass),
+        Item::when(is_there, say!("menu.deliver-now"), move || page.send(Msg::DeliverNow(name))),
+        act(menus, say!("menu.drop"), Act::Drop(name)),
+        act(menus, say!("menu.duplicate"), Act::Duplicate(name)),
+        Item::when(is_there, say!("menu.delay-dialog"), move || menus.ask(Ask::Delay(name))),
+    ];
+    if let Some(message) = message {
+        items.extend([Item::Line, select(menus, Selection::Message(message))]);
+    }
+    items
+}
+
+fn of_node(menus: Menus, node: NodeId) -> Vec<Item> {
+    let page = menus.page;
+    let name = page.read(|model| model.shown_name(node).to_owned());
+    let (x, y) = menus.place();
+    let mut items = vec![
+        Item::new(say!("menu.step-this-node"), move || page.send(Msg::StepNode(node))),
+        Item::Line,
+        act(menus, say!("menu.crash"), Act::Crash(node)),
+        act(menus, say!("menu.restart"), Act::Restart(node)),
+        act(menus, say!("menu.pause"), Act::Pause(node)),
+        act(menus, say!("menu.resume"), Act::Resume(node)),
+        act(menus, say!("menu.cut-off"), Act::Partition { group: vec![node], one_way: false }),
+        Item::new(say!("menu.set-clock-dialog"), move || menus.ask(Ask::Clock(node))),
+        Item::Line,
+        Item::new(say!("menu.links-dialog"), move || menus.open(Target::LinksOf(node), x, y)),
+        Item::new(say!("menu.partition-from-here-dialog"), move || menus.choose_group([node])),
+    ];
+    items.extend(
+        page.read(groups)
+            .into_iter()
+            .filter(|group| group.contains(&node))
+            .map(|group| act(menus, page.read(|model| join_name(model, &group)), Act::Join { group })),
+    );
+    items.extend([
+        Item::new(say!("menu.view-as", name), move || {
+            page.send(Msg::ViewAs(ViewAs::Node(node, Sight::Saw)));
+        }),
+        select(menus, Selection::Node(node)),
+    ]);
+    items
+}
+
+/// The groups that are parted from the others now.
+pub(crate) fn groups(model: &Model) -> Vec<Vec<NodeId>> {
+    let spans = model.trace().spans();
+    let open = spans.filter(|span| span.kind == SpanKind::Partition && span.to.is_none());
+    let mut groups: Vec<Vec<NodeId>> = open.map(|span| span.nodes).collect();
+    groups.order();
+    groups.dedup();
+    groups
+}
+
+/// What joining a group with the others is called.
+pub(crate) fn join_name(model: &Model, group: &[NodeId]) -> String {
+    match group {
+        [a, b, c, _, ..] => {
+            let names = [a, b, c].map(|node| model.shown_name(*node)).join(", ");
+            say!("menu.join-and-more", names, more = group.len() - 3)
+        }
+        _ => say!(
+            "menu.join",
+            node = group.iter().map(|node| model.shown_name(*node)).collect::<Vec<_>>().join(", ")
+        ),
+    }
+}
+
+fn links_of(menus: Menus, node: NodeId) -> Vec<Item> {
+    let (x, y) = menus.place();
+    let mut others: Vec<(NodeId, String)> = menus.page.read(|model| {
+        let topology = model.engine().topology();
+        let links = topology.links.iter().zip(&topology.contact).filter(|(_, is_in_contact)| **is_in_contact);
+        let ends = links.filter_map(|(link, _)| match (link.from == node, link.to == node) {
+            (true, _) => Some(link.to),
+            (_, true) => Some(link.from),
+            _ => None,
+        });
+        ends.map(|other| (other, say!("menu.to", other = model.shown_name(other)))).collect()
+    });
+    others.order();
+    others.dedup();
+    others
+        .into_iter()
+        .map(|(other, name)| Item::new(name, move || menus.open(Target::Link(node, other), x, y)))
+        .collect()
+}
+
+fn of_link(menus: Menus, a: NodeId, b: NodeId) -> Vec<Item> {
+    let way =
+        |from, to| menus.page.read(|model| format!("{} → {}", model.shown_name(from), model.shown_name(to)));
+    let cut = |from, to, one_way| Act::Cut { from, to, one_way };
+    // A cut is healed by the same ends in the same order.
+    let heal = |from, to| Act::Heal { from, to };
+    let is_from_b = menus.page.read(|model| model.engine().check(&heal(a, b)).is_err());
+    let heal = if is_from_b { heal(b, a) } else { heal(a, b) };
+    vec![
+        act(menus, say!("menu.cut"), cut(a, b, false)),
+        act(menus, say!("menu.cut-one-way", way = way(a, b)), cut(a, b, true)),
+        act(menus, say!("menu.cut-one-way", way = way(b, a)), cut(b, a, true)),
+        act(menus, say!("menu.heal"), heal),
+    ]
+}

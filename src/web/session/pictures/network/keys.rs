@@ -1,0 +1,108 @@
+//! The keys of the world view, which is one stop of Tab: arrows lead to the nearest thing that way.
+
+use lightcone_diagram::Hit;
+use lightcone_diagram::network::World;
+use lightcone_diagram::shape::Point;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, KeyboardEvent, SvgElement};
+
+use super::Network;
+use super::targets::{id_of, target_of};
+use crate::kit::dom;
+use crate::kit::el::follow;
+use crate::kit::keys::{self, Command, Place};
+use crate::kit::prelude::*;
+
+impl Network {
+    /// A key was pressed with the focus in the map.
+    pub(super) fn on_key(self, event: &KeyboardEvent) {
+        let is_choosing = self.menus.group.with_untracked(Option::is_some);
+        if is_choosing && event.key() == "Escape" {
+            self.menus.leave_group();
+            event.prevent_default();
+            return;
+        }
+        let command = keys::command(Place::Network, event, self.page.has_single_keys.get_untracked());
+        let (is_space, target) = (event.key() == " ", target_of(event));
+        match command.or(is_space.then_some(Command::Select)) {
+            Some(Command::Left) => self.walk(|x, y| (-x, y)),
+            Some(Command::Right) => self.walk(|x, y| (x, y)),
+            Some(Command::Up) => self.walk(|x, y| (-y, x)),
+            Some(Command::Down) => self.walk(|x, y| (y, x)),
+            Some(Command::Select) => target.into_iter().for_each(|(hit, at)| self.tap(hit, at.x, at.y, None)),
+            Some(Command::Menu) => target.into_iter().for_each(|(hit, at)| self.open(hit, at.x, at.y)),
+            Some(Command::Partition) => self.begin_partition(),
+            // All others belong elsewhere.
+            _ => return,
+        }
+        event.prevent_default();
+    }
+
+    /// Moves the focus to the nearest thing in a direction. `turn` gives how far ahead and how far aside a place is.
+    fn walk(self, turn: fn(f64, f64) -> (f64, f64)) {
+        let to = self.world.with_untracked(|world| {
+            let here = place_of(world, self.stop.get_untracked()?)?;
+            let cost = |(thing, at): (Hit, Point)| {
+                let (ahead, aside) = turn(at.x - here.x, at.y - here.y);
+                // What lies more to the side than ahead is reached by another key.
+                (ahead > 0.5 && aside.abs() <= ahead * 2.0).then_some((ahead + 2.0 * aside.abs(), thing))
+            };
+            things(world).filter_map(cost).min_by(|a, b| a.0.total_cmp(&b.0)).map(|(_, thing)| thing)
+        });
+        if let Some(to) = to {
+            self.stop.set(Some(to));
+            self.focus_stop();
+        }
+    }
+
+    /// Puts the focus where Tab would lead.
+    pub(super) fn focus_stop(self) {
+        let stop = self.stop.try_get_untracked().flatten();
+        let element = stop.and_then(|stop| document().get_element_by_id(&id_of(stop)));
+        if let Some(element) = element.and_then(|element| element.dyn_into::<SvgElement>().ok()) {
+            dom::focus(&element);
+        }
+    }
+
+    /// Tab always leads to something that is there. What had the focus and is gone hands it on, to what is nearest.
+    pub(super) fn keep_stop(self) {
+        // Before anything had its place, the first thing is as good as any.
+        let mut last = None::<Point>;
+        follow(move || {
+            let (found, nearest) = self.world.with(|world| {
+                let found = self.stop.get().and_then(|stop| place_of(world, stop));
+                let far = |at: Point| last.map_or(0.0, |last| at.distance(last));
+                let nearest = things(world).min_by(|a, b| far(a.1).total_cmp(&far(b.1)));
+                (found, nearest.map(|(thing, _)| thing))
+            });
+            if let Some(at) = found {
+                last = Some(at);
+                return;
+            }
+            let had_focus = self.stop.get_untracked().is_some_and(is_focus_lost);
+            self.stop.set(nearest);
+            if had_focus {
+                dom::when_settled(move || self.focus_stop());
+            }
+        });
+    }
+}
+
+/// Whether the focus is on a thing that is gone from the picture: its element may have been taken out of the
+/// document already, or is about to be.
+fn is_focus_lost(gone: Hit) -> bool {
+    let body = document().body();
+    let is_it = |active: Element| active.id() == id_of(gone) || body.is_some_and(|body| *body == active);
+    document().active_element().is_none_or(is_it)
+}
+
+/// All that can have the focus, and where it is.
+fn things(world: &World) -> impl Iterator<Item = (Hit, Point)> + '_ {
+    let nodes = world.picture.nodes.iter().map(|mark| (Hit::Node(mark.node), mark.at));
+    let packets = world.picture.packets.iter().map(|mark| (mark.hit, mark.at));
+    nodes.chain(packets).chain(world.losses().map(|(hit, at, _)| (hit, at)))
+}
+
+fn place_of(world: &World, thing: Hit) -> Option<Point> {
+    things(world).find(|(other, _)| *other == thing).map(|(_, at)| at)
+}

@@ -1,0 +1,247 @@
+//! The start of the page, and the keys that work anywhere.
+//!
+//! Must not know what the parts show.
+
+use lightcone_app::route::{Form, Route};
+use lightcone_app::shell::Screen;
+use lightcone_app::subject::Subject;
+use lightcone_app::{Dialog, LessonMsg, Model, Msg, PageMsg, Panel};
+use lightcone_course::lesson::syllabus;
+use lightcone_course::scenes;
+use wasm_bindgen::JsCast;
+use web_sys::{Event, HtmlElement, KeyboardEvent};
+
+use crate::kit::el::{self, El, el};
+use crate::kit::keys::{self, Command, Place};
+use crate::kit::prelude::*;
+use crate::kit::words::say;
+use crate::kit::{dom, interpreter, storage, texts};
+use crate::session::browser::drops;
+use crate::session::code::sandbox;
+use crate::session::dialogs::notices::Remark;
+use crate::session::lesson::guided;
+use crate::session::page::{Drawer, Page, frames, saving};
+use crate::session::pictures::menus::Menus;
+use crate::session::{dialogs, views};
+use crate::shell::{address, host_page, library, theme};
+
+/// The other lessons are fetched once the first click has had the line and the processor to itself.
+const PREFETCH_AFTER: std::time::Duration = std::time::Duration::from_secs(10);
+
+/// Finds what was left last time, and puts the page into the document.
+pub async fn mount() {
+    let untranslated = crate::kit::language::load().await;
+    let link = address::fragment();
+    let route = address::resolve(&link).await;
+    let lesson = route.lesson_id();
+    if let Some((step, _)) = address::borrowed().filter(|_| lesson.is_none()) {
+        address::resolve(&step).await;
+    }
+    let found = storage::find(!link.is_empty() && route.form().is_none()).await;
+    let is_unvisited = guided::is_unvisited();
+    // The first picture stands until the programs of link and session can run. If they cannot, the editor says why.
+    if let Some(text) = sandbox::program_of(&link) {
+        let _ = interpreter::admit(&text).await;
+    }
+    let restore = || saving::of_record(found.record.as_ref(), found.bug, is_unvisited);
+    let (model, remark) = interpreter::admitting(restore).await.unwrap_or_else(|_| restore());
+    if is_unvisited {
+        // The first release had only the Lab. The guided form would replace the run of its session by a step's.
+        guided::store_form(model.is_none() || lesson.is_some());
+    }
+    let is_new = link.is_empty() && model.is_none() && guided::is_wanted() && !host_page::is_embedded();
+    let mut model = model.unwrap_or_else(|| Model::new(scenes::OPENING));
+    model.update(Msg::Guide(LessonMsg::Calm(dom::matches(guided::CALM))));
+    if matches!(route, Route::Course(_)) {
+        model.set_course(library::course().await);
+    }
+    // A reload brings back the session and not the start of the link that it was opened from.
+    let opened_from = found.record.map(|record| record.link).unwrap_or_default();
+    // The first picture stands until the program's own can take its place, which needs the lesson's text.
+    let is_sandbox = lesson.unwrap_or_else(|| model.lesson_id()) == sandbox::ID;
+    if !is_new && !route.is_away() && !is_sandbox {
+        let _ = library::text(lesson.unwrap_or_else(|| model.lesson_id())).await;
+    }
+    let later = address::changed_since(&link).await;
+    let _ = any_spawner::Executor::init_wasm_bindgen();
+    // Owns all signals and effects that are made in here.
+    let owner = Owner::new();
+    owner.with(move || {
+        let page = Page::new(model);
+        page.opened_from.set(opened_from.clone());
+        let old = dom::is_old_browser().then_some(Remark::OldBrowser);
+        page.remarks.set([untranslated, remark, old].into_iter().flatten().collect());
+        // A page that this tab has just left holds its lock for a moment longer.
+        let look = move || wasm_bindgen_futures::spawn_local(look_elsewhere(page));
+        set_timeout(look, std::time::Duration::from_secs(1));
+        // A frame shows one lesson.
+        if !page.is_embedded {
+            let lessons = syllabus::topics()
+                .chain(syllabus::beside_course())
+                .map(|topic| format!("lessons/{}.md", topic.id));
+            let recaps = syllabus::Recap::all().map(|recap| format!("recaps/{}.md", recap.id()));
+            let lessons = lessons.chain(recaps);
+            let prefetch = move || wasm_bindgen_futures::spawn_local(texts::prefetch(lessons));
+            set_timeout(prefetch, PREFETCH_AFTER);
+        }
+        if lesson.is_none() && opened_from.is_empty() {
+            address::resume(page);
+        }
+        let is_wanted = route.form().map_or_else(guided::is_wanted, |form| form != Form::Lab);
+        if is_new {
+            page.show(Screen::Front);
+        } else if link != opened_from {
+            address::open(page, route);
+        }
+        // A link shows an exact state, which the Lab can show whole.
+        let is_exact = !page.opened_from.get_untracked().is_empty();
+        let is_guided = !is_exact && (page.is_embedded || is_wanted);
+        page.send(Msg::Guide(LessonMsg::Show(is_guided)));
+        if page.is_embedded {
+            page.arrange(PageMsg::Embed);
+        }
+        if let Some(route) = later {
+            address::open(page, route);
+        }
+        guided::watch(page);
+        library::update_course(page);
+        watch(page);
+        el::mount(&body(page));
+        host_page::watch(page);
+        crate::session::teach::lms::watch(page);
+        // A session that was left on the way to a far place goes on.
+        frames::wake(page);
+    });
+    // They live as long as the document.
+    std::mem::forget(owner);
+    // The program's picture is painted in the first frame, and seen in the second.
+    request_animation_frame(|| request_animation_frame(take_over));
+}
+
+/// Says so if another tab has the page open.
+async fn look_elsewhere(page: Page) {
+    if storage::is_elsewhere().await {
+        page.remarks.update(|remarks| remarks.push(Remark::Elsewhere));
+    }
+}
+
+/// Takes away what stood there before the program came. What was clicked or typed until now is done by the script that
+/// loaded it: see `www/start.js`.
+fn take_over() {
+    if let Some(boot) = dom::by_id("boot") {
+        boot.remove();
+    }
+    if let Ok(ready) = Event::new("lightcone:ready") {
+        let _ = document().dispatch_event(&ready);
+    }
+}
+
+/// Everything that follows the window and the document for as long as the page is there.
+fn watch(page: Page) {
+    address::watch(page);
+    saving::watch(page);
+    frames::watch(page);
+    theme::follow(page);
+    dom::listen(&document(), "keydown", move |event: KeyboardEvent| on_key(page, &event));
+    views::follow_title(page);
+}
+
+/// The screen, and what lies over it.
+fn body(page: Page) -> Vec<El> {
+    let menus = Menus::new(page);
+    drops::watch(page);
+    let skip = el("a")
+        .class("skip")
+        .attr("href", "#transport")
+        .text(say!("root.skip-to-the-step"))
+        .has_by("hidden", move || !page.screen().is_session())
+        .on("click", skip);
+    let screens = views::screens(page, menus);
+    let over = el("div").class("over").children(dialogs::dialogs(page)).children(menus.view());
+    vec![skip, screens, over]
+}
+
+/// The skip link moves the focus and leaves the address alone, which may hold a link.
+#[expect(clippy::needless_pass_by_value, reason = "listeners are given the event itself")]
+fn skip(event: Event) {
+    event.prevent_default();
+    if let Some(transport) = dom::by_id("transport") {
+        dom::focus(&transport);
+    }
+}
+
+/// The keys that work anywhere, unless something lies over the page.
+fn on_key(page: Page, event: &KeyboardEvent) {
+    let is_covered =
+        document().query_selector("dialog[open], :popover-open").is_ok_and(|found| found.is_some());
+    let is_lecture = untrack(|| page.is_lecture());
+    let command = |place| keys::command(place, event, page.has_single_keys.get_untracked());
+    // Arrow keys move the timeline while it has the focus.
+    let is_on_input = document().active_element().is_some_and(|at| at.local_name() == "input");
+    // Clickers send arrow keys too, and a single turn could give an open question's answer away.
+    let is_lesson = page.read(|model| Subject::of(model).has_steps() && !model.guide().is_cluster());
+    let of_lecture = || match command(Place::Lecture) {
+        _ if !is_lecture || is_on_input && event.key().starts_with("Arrow") => None,
+        Some(Command::Step) if is_lesson => Some(Command::Advance),
+        Some(Command::StepBack) if is_lesson => Some(Command::PreviousStep),
+        other => other,
+    };
+    let is_debugging = page.read(lightcone_app::debugger::is_open);
+    let of_debugger = command(Place::Debugger).filter(|_| is_debugging);
+    // There Escape only frees the Tab key.
+    let is_in_editor = document().active_element().is_some_and(|at| at.local_name() == "code-editor");
+    let command = of_debugger.or_else(|| command(Place::Anywhere)).or_else(of_lecture);
+    let Some(command) = command.filter(|_| !is_covered && untrack(|| page.screen().is_session())) else {
+        return;
+    };
+    match command {
+        Command::Step => page.send(Msg::Step),
+        Command::StepBack => page.send(Msg::StepBack),
+        Command::RunOrPause => page.run_or_pause(),
+        Command::Reset => page.send(Msg::Reset),
+        Command::ToEnd => crate::session::lab::transport::to_end(page),
+        Command::RunUntil => page.open(Dialog::Until),
+        Command::Palette if !page.is_guided.get_untracked() => page.arrange(PageMsg::Open(Panel::Palette)),
+        Command::Help => page.open(Dialog::Help),
+        // Only the Lab has the measures.
+        Command::Measures if !page.is_guided.get_untracked() => {
+            page.arrange(PageMsg::Toggle(Panel::Measures));
+        }
+        Command::Table => page.arrange(PageMsg::Toggle(Panel::Table)),
+        Command::Inspector if page.is_drawer_open.get_untracked() => {
+            page.arrange(PageMsg::Close(Panel::Inspector));
+        }
+        Command::Inspector => {
+            page.open_drawer(Drawer::Details);
+            focus_inspector();
+        }
+        Command::Advance => page.send(Msg::Guide(LessonMsg::Advance)),
+        Command::PreviousStep => guided::go_back(page),
+        Command::DebuggerStep(step) => sandbox::debugger::step(page, step),
+        Command::Close
+            if page.is_table.get_untracked() && page.is_guided.get_untracked() && !is_in_editor =>
+        {
+            page.arrange(PageMsg::Close(Panel::Table));
+        }
+        Command::Close if is_debugging && !is_in_editor => {
+            sandbox::debugger::close(page);
+            page.arrange(PageMsg::Close(Panel::Inspector));
+        }
+        Command::Close if is_lecture => page.show_session(),
+        Command::Close => page.arrange(PageMsg::Close(Panel::Inspector)),
+        // All others belong to one part.
+        _ => return,
+    }
+    event.prevent_default();
+}
+
+/// Moves the focus into the inspector after a key has opened it.
+fn focus_inspector() {
+    queue_microtask(|| {
+        if let Ok(Some(inspector)) = document().query_selector(".inspector")
+            && let Ok(inspector) = inspector.dyn_into::<HtmlElement>()
+        {
+            dom::focus(&inspector);
+        }
+    });
+}

@@ -1,0 +1,169 @@
+//! The page for teachers: *Make a course* with the lessons by topic and chapter, the chooser for files, and pointers to the manual.
+
+pub mod hand_in;
+pub mod lms;
+mod maker;
+mod manual;
+mod paper;
+
+use lightcone_app::planning::{self, Row};
+use lightcone_app::route::{Form, Route, Teaching};
+use lightcone_app::{Model, titles};
+use lightcone_course::lesson::FIRST_STEP;
+use lightcone_course::lesson::syllabus::{self, Course, Topic};
+use wasm_bindgen_futures::spawn_local;
+use web_sys::HtmlInputElement;
+
+use crate::kit::el::{El, button, el};
+use crate::kit::words::say;
+use crate::kit::{dom, texts};
+use crate::session::browser::drops;
+use crate::session::lab::logs;
+use crate::session::page::Page;
+use crate::shell::library::dropped;
+
+/// A page's title, which a browser offers as the name of a PDF file.
+pub fn title(teaching: &Teaching) -> String {
+    match teaching {
+        Teaching::Plan => say!("teach.title").to_owned(),
+        Teaching::Guide(..) => say!("guide.list").to_owned(),
+        Teaching::Paper(id, print) => {
+            let lesson = syllabus::find(id).map_or(id.as_str(), |topic| titles::term(topic));
+            say!("paper.title", print = paper::name(*print), lesson)
+        }
+    }
+}
+
+/// The page below its header.
+pub fn shown(page: Page, teaching: Teaching) -> El {
+    let title = el("h1").attr("tabindex", "-1");
+    let main = match teaching {
+        Teaching::Plan => plan(page, title.clone()),
+        Teaching::Guide(name, section) => manual::guide(name, section, title.clone()),
+        Teaching::Paper(id, print) => paper::paper(page.read(Model::course), id, print, title.clone()),
+    };
+    dom::start_at(title.raw());
+    main
+}
+
+fn plan(page: Page, title: El) -> El {
+    let course = page.read(Model::course);
+    let (table, pointers) = (el("div").text(say!("lesson.loading")), el("div").class("teach-pointers"));
+    let own = maker::own_topics(course).into_iter().map(|topic| own_lesson(page, topic));
+    let lessons = el("div")
+        .class("maker-lessons")
+        .children(group(say!("teach.own"), own.collect()))
+        .child(el("h3").text(say!("teach.topics")))
+        .child(el("p").text(say!("teach.book")))
+        .child(table.clone())
+        .child(el("h3").text(say!("teach.problems")))
+        .child(el("p").text(say!("teach.problems-says")))
+        .child(
+            el("ul")
+                .class("problem-sets")
+                .children(syllabus::problem_sets::all().map(|topic| lesson(course, topic))),
+        )
+        .child(el("h3").text(say!("teach.puzzles")))
+        .child(el("p").text(say!("teach.puzzles-says")))
+        .child(el("ul").children(syllabus::puzzle_sets::ALL.iter().map(|topic| lesson(course, topic))))
+        .children(group(
+            say!("ladder.title"),
+            syllabus::challenges().map(|topic| lesson(course, topic)).collect(),
+        ));
+    let maker = el("section").class("maker").child(el("h2").text(say!("maker.heading"))).child(lessons);
+    let panel = maker::panel(page, file_input(page));
+    let (own_maker, own_pointers) = (maker.clone(), pointers.clone());
+    spawn_local(async move {
+        let topics = texts::fetch("topics.txt").await;
+        let table = table.html("");
+        let _ = match topics {
+            Ok(text) => table.child(topics_table(course, &text)),
+            Err(why) => table.text(&say!("lesson.failed", why)),
+        };
+        maker::start(course, panel, own_maker).await;
+        let _ = match texts::fetch("teach.md").await {
+            Ok(markdown) => own_pointers.html(&texts::html(&markdown).replace("h3>", "h2>")),
+            Err(why) => own_pointers.text(&say!("lesson.failed", why)),
+        };
+    });
+    let head = el("div").class("course-head").child(title.text(say!("teach.title")));
+    let aside = el("div").class("teach-aside").child(chooser(page)).child(manual::list()).child(pointers);
+    el("main")
+        .class("course-main teach")
+        .child(head.child(el("p").text(say!("teach.pitch"))))
+        .child(maker)
+        .child(aside)
+}
+
+/// A heading and its rows, if there are any.
+fn group(heading: &str, rows: Vec<El>) -> Vec<El> {
+    if rows.is_empty() { rows } else { vec![el("h3").text(heading), el("ul").children(rows)] }
+}
+
+/// A lesson that is not built in. One that was dropped can be removed.
+fn own_lesson(page: Page, topic: &'static Topic) -> El {
+    let remove = dropped::text(topic.id).map(|_| {
+        let remove = button("link", move || dropped::remove(page, topic.id)).text(say!("own.remove"));
+        remove.attr("aria-label", &say!("own.remove-this", title = topic.term))
+    });
+    lesson(page.read(Model::course), topic).maybe(remove)
+}
+
+fn topics_table(course: Course, text: &str) -> El {
+    let headings = [say!("teach.topic"), say!("teach.lessons")];
+    let head = el("tr").children(headings.map(|name| el("th").attr("scope", "col").text(name)));
+    let body = el("tbody").children(planning::rows(text).map(|topic| row(course, &topic)));
+    el("table").child(el("thead").child(head)).child(body)
+}
+
+fn row(course: Course, row: &Row<'_>) -> El {
+    let first = (!row.first_edition.is_empty()).then(|| say!("teach.first-edition", n = row.first_edition));
+    let minutes = say!("map.minutes", n = row.minutes());
+    let notes = [row.chapter, &first.unwrap_or_default(), &minutes].map(|note| el("small").text(note));
+    el("tr")
+        .child(el("th").attr("scope", "row").child(el("b").text(row.topic)).children(notes))
+        .child(el("td").child(el("ul").children(row.lessons.iter().map(|topic| lesson(course, topic)))))
+}
+
+/// A lesson's checkbox, with links to the lesson, lecture mode, the worksheet and the key.
+fn lesson(course: Course, topic: &Topic) -> El {
+    let (id, title) = (topic.id, titles::term(topic));
+    let minutes = say!("map.minutes", n = syllabus::minutes([topic]));
+    let start = |form| Route::step(id, FIRST_STEP, form).to_fragment();
+    let link = |what: &str, to: &str| {
+        el("a").attrs(&[("href", to), ("aria-label", &say!("teach.link", what, lesson = title))]).text(what)
+    };
+    let print =
+        |print| link(paper::name(print), &Route::Teach(Teaching::Paper(id.to_owned(), print)).to_fragment());
+    let tick = el("input").attrs(&[("type", "checkbox"), ("value", id), ("data-term", title)]);
+    let name = el("span").text(title).text(" ").child(el("small").text(&minutes));
+    el("li")
+        .class(if topic.is_core { "is-core" } else { "" })
+        .child(el("label").child(tick).child(name))
+        .child(link(say!("teach.open"), &start(Form::Guided)))
+        .child(link(say!("teach.lecture"), &start(Form::Lecture)))
+        .children(paper::prints(course, id).iter().copied().map(print))
+}
+
+fn chooser(page: Page) -> El {
+    el("section")
+        .child(el("h2").text(say!("teach.files")))
+        .child(el("p").text(say!("teach.files-says")))
+        .child(file_input(page).attr("aria-label", say!("teach.choose")))
+        .child(crate::session::dialogs::hand_in::folder_chooser(page))
+}
+
+/// A chooser whose files are taken like dropped ones.
+fn file_input(page: Page) -> El {
+    let input = el("input").attrs(&[("type", "file"), ("multiple", "")]);
+    let own = input.cast::<HtmlInputElement>();
+    input.on("change", move |_: web_sys::Event| {
+        let Some(own) = &own else { return };
+        let files = own.files().as_ref().map(logs::all).unwrap_or_default();
+        // The same file can be chosen again after an edit.
+        own.set_value("");
+        if !files.is_empty() {
+            drops::open(page, files);
+        }
+    })
+}

@@ -1,0 +1,269 @@
+//! The learner's work between the browser's storage and a hand-in: keeping evidence, collecting it all, and restoring.
+
+mod challenges;
+mod files;
+mod grading;
+pub mod identity;
+pub mod tasks;
+
+use lightcone_app::Progress;
+use lightcone_app::hand_in::{Best, HandIn, Program, forced};
+use lightcone_course::lesson::{StagedLesson, retired};
+
+pub use self::files::dropped_folders;
+pub use self::grading::{Grading, grade, grade_book, grade_if_any};
+use crate::kit::el::follow;
+use crate::kit::prelude::*;
+use crate::kit::storage;
+use crate::session::code::exercise;
+use crate::session::lesson::guided;
+use crate::session::page::Page;
+use crate::shell::library;
+
+/// The setting that holds the learner's name.
+pub const NAME: &str = "name";
+
+/// The setting that holds the student number.
+pub const NUMBER: &str = "student-number";
+
+/// How the settings of first answers begin. `LESSON/STEP` follows.
+const FIRST: &str = "first-";
+
+/// How the settings begin that list what was restored from a hand-in. The name on that hand-in follows.
+const RESTORED: &str = "restored-";
+
+/// The setting that says that the [`forced`] question was answered with all its answers on offer.
+const UNFORCED: &str = "unforced";
+
+/// The kinds of an exercise's settings: the editor's text, the text that passed, and two marks.
+const DRAFT: &str = "write";
+const PASSED: &str = "passed";
+const SOLVED: &str = "solved";
+const SHOWN: &str = "shown";
+
+/// Each step has a setting of its own, so that a tab with older progress cannot erase another's evidence.
+fn evidence_key(lesson: &str, step: &str) -> String {
+    format!("evidence-{lesson}/{step}")
+}
+
+/// Stores a step's evidence or first answer.
+fn store_result(key: &str, value: &str) {
+    if !value.is_empty() && key == evidence_key(forced::LESSON, forced::STEP) {
+        storage::set_setting(UNFORCED, "yes");
+    }
+    storage::set_setting(key, value);
+}
+
+/// Adds the stored first answers, which win over those of this tab.
+fn load_first_answers(progress: &mut Progress) {
+    for name in storage::names(FIRST) {
+        let first = storage::setting(&[FIRST, &name].concat()).filter(|it| !it.is_empty());
+        if let Some(((lesson, step), first)) = name.split_once('/').zip(first) {
+            progress.set_first_answer(lesson, step, &first);
+        }
+    }
+}
+
+/// Adds the stored evidence and first answers to progress that was read from the storage.
+pub fn load_evidence(progress: &mut Progress) {
+    load_first_answers(progress);
+    for lesson in progress.lessons().map(str::to_owned).collect::<Vec<_>>() {
+        for step in progress.stored_steps(&lesson) {
+            let stored = |(lesson, step): (&str, &str)| {
+                storage::setting(&evidence_key(lesson, step)).filter(|it| !it.is_empty())
+            };
+            let of_former = || stored(retired::former_address(&lesson, &step)?);
+            let evidence = stored((&lesson, &step)).or_else(of_former).unwrap_or_default();
+            progress.set_evidence(&lesson, &step, &evidence);
+        }
+    }
+    if storage::setting(UNFORCED).is_none() && forced::credit(progress) {
+        store_lesson(progress, forced::LESSON);
+    }
+}
+
+/// Stores the evidence of the present step whenever it changes, and its first answer once.
+pub fn watch(page: Page) {
+    let first = page.part(|model| {
+        let (lesson, step) = (model.lesson_id(), model.guide().step_id());
+        ([FIRST, lesson, "/", step].concat(), model.guide().progress.first_answer(lesson, step).to_owned())
+    });
+    follow(move || first.with(|(key, first)| set_if_absent(key, first)));
+    let present = page.part(|model| {
+        let (lesson, step) = (model.lesson_id(), model.guide().step_id());
+        (evidence_key(lesson, step), model.guide().progress.evidence(lesson, step).to_owned())
+    });
+    challenges::watch(page);
+    let mut last_key = String::new();
+    follow(move || {
+        let (key, evidence) = present.get();
+        // On entering a step, what another tab has stored since is the newer.
+        let is_new =
+            storage::setting(&key).is_none_or(|stored| key == last_key && !Best::beats(&stored, &evidence));
+        if !evidence.is_empty() && is_new {
+            store_result(&key, &evidence);
+        }
+        last_key = key;
+    });
+}
+
+/// Stores the result of a step that need not be the present one.
+pub fn store_step(page: Page, lesson: &str, step: &str) {
+    page.read(|model| {
+        let progress = &model.guide().progress;
+        if let Some(line) = progress.store(lesson) {
+            storage::set_setting(&guided::kept_as(lesson), &line);
+            storage::set_setting(&evidence_key(lesson, step), progress.evidence(lesson, step));
+        }
+    });
+    // A SCORM package reports all work when this signal fires.
+    page.solved.update(|_| ());
+}
+
+/// All work of this browser, that of other tabs included.
+pub fn collect(page: Page) -> HandIn {
+    let mut work = stored();
+    let of_tabs = std::mem::replace(&mut work.progress, page.read(|model| model.guide().progress.clone()));
+    work.progress.merge(&of_tabs);
+    load_first_answers(&mut work.progress);
+    work
+}
+
+/// The hand-in for the present course.
+pub async fn of_course(page: Page) -> HandIn {
+    let (course, mut work) = (tasks::course(page).await, collect(page));
+    work.course = Some(tasks::named(course, &work.progress).await);
+    work.keep_only(course);
+    let own = subjects(&work);
+    let is_used = |name: &String| {
+        storage::setting(&[RESTORED, name].concat())
+            .is_some_and(|ids| ids.split(' ').any(|id| own.contains(&id)))
+    };
+    work.restored_from = storage::names(RESTORED).into_iter().filter(is_used).collect();
+    work
+}
+
+/// Notes whose file is restored, for later hand-ins with the same lessons or exercises.
+pub fn note_restored(work: &HandIn) {
+    for name in work.restored_from.iter().chain([&work.name]).filter(|name| !name.is_empty()) {
+        let key = [RESTORED, name].concat();
+        let (known, mut ids) = (storage::setting(&key).unwrap_or_default(), subjects(work));
+        ids.retain(|id| known.split(' ').all(|known| known != *id));
+        ids.extend(known.split_whitespace());
+        storage::set_setting(&key, &ids.join(" "));
+    }
+}
+
+/// The ids of a hand-in's lessons and exercises.
+fn subjects(work: &HandIn) -> Vec<&str> {
+    let lessons = work.progress.lessons().chain(work.drafts.iter().map(|draft| draft.lesson.as_str()));
+    lessons.chain(work.programs.iter().map(|program| program.exercise.as_str())).collect()
+}
+
+/// The work in the browser's storage.
+pub fn stored() -> HandIn {
+    let mut work = HandIn::default();
+    (work.name, work.student_number) = identity::get();
+    work.progress = guided::stored_progress();
+    work.drafts = challenges::stored();
+    let programs = lightcone_exercises::TITLES.into_iter().map(|(id, _)| stored_program(id));
+    work.programs =
+        programs.filter(|it| it.is_solved || it.is_shown || !editor_text(it).is_empty()).collect();
+    work
+}
+
+/// Replaces all work of this browser by a hand-in. No lesson may be open yet.
+pub fn replace(page: Page, work: HandIn) {
+    for kind in ["progress", "evidence", "first", PASSED, SOLVED, SHOWN].map(|kind| format!("{kind}-")) {
+        storage::names(&kind).iter().for_each(|name| storage::forget_setting(&format!("{kind}{name}")));
+    }
+    for (id, _) in lightcone_exercises::TITLES {
+        storage::forget_setting(&format!("{DRAFT}-{id}"));
+    }
+    page.change(|model| model.remember(Progress::default()));
+    merge(page, work, &[]);
+}
+
+/// Puts a text into an exercise's editor. The editor offers to bring back the one that was there.
+pub fn set_draft(exercise: &str, text: &str) {
+    let name = format!("{DRAFT}-{exercise}");
+    storage::set_setting(&format!("{name}-before"), &storage::setting(&name).unwrap_or_default());
+    storage::set_setting(&name, text);
+}
+
+fn stored_program(id: &str) -> Program {
+    let stored = |kind: &str| storage::setting(&format!("{kind}-{id}"));
+    let mut program = Program::default();
+    id.clone_into(&mut program.exercise);
+    program.passed = stored(PASSED).unwrap_or_default();
+    program.draft = stored(DRAFT).filter(|draft| *draft != program.passed).unwrap_or_default();
+    (program.is_solved, program.is_shown) = (stored(SOLVED).is_some(), stored(SHOWN).is_some());
+    program
+}
+
+fn editor_text(program: &Program) -> &str {
+    if program.draft.is_empty() { &program.passed } else { &program.draft }
+}
+
+/// Adds a hand-in to the work of this browser. Returns the exercises whose text stays as it is here, with the file's text.
+pub async fn restore(page: Page, work: HandIn) -> Vec<(String, String)> {
+    // Progress from before a lesson changed names its steps differently, and only the lesson can pair them.
+    let own = collect(page).progress;
+    let differs = |id: &&str| own.way(id).steps > 0 && own.steps(id) != work.progress.steps(id);
+    let mut changed = Vec::new();
+    for id in work.progress.lessons().filter(differs) {
+        changed.extend(library::load(id).await);
+    }
+    merge(page, work, &changed)
+}
+
+/// The same, with the lessons at hand that pair the steps.
+fn merge(page: Page, work: HandIn, changed: &[StagedLesson]) -> Vec<(String, String)> {
+    let HandIn { name, student_number, progress, programs, drafts, .. } = work;
+    let restored: Vec<String> = progress.lessons().map(str::to_owned).collect();
+    page.change(|model| {
+        model.merge_progress(guided::stored_progress(), changed);
+        model.merge_progress(progress, changed);
+        restored.iter().for_each(|lesson| store_lesson(&model.guide().progress, lesson));
+    });
+    challenges::restore(page, &drafts);
+    set_if_absent(NAME, &name);
+    set_if_absent(NUMBER, &student_number);
+    let mut kept = Vec::new();
+    for program in &programs {
+        let (id, text) = (&program.exercise, editor_text(program));
+        let own = stored_program(id);
+        let is_same = editor_text(&own).split_whitespace().eq(text.split_whitespace());
+        if !is_same && !text.is_empty() && !editor_text(&own).is_empty() {
+            kept.push((id.clone(), text.to_owned()));
+        }
+        let mark = |is_set| if is_set { "yes" } else { "" };
+        let (is_solved, is_shown) = (mark(program.is_solved), mark(program.is_shown));
+        for (kind, value) in
+            [(DRAFT, text), (PASSED, &program.passed), (SOLVED, is_solved), (SHOWN, is_shown)]
+        {
+            set_if_absent(&format!("{kind}-{id}"), value);
+        }
+    }
+    page.solved.set(exercise::solved());
+    kept
+}
+
+fn store_lesson(progress: &Progress, lesson: &str) {
+    storage::set_setting(&guided::kept_as(lesson), &progress.store(lesson).unwrap_or_default());
+    for step in progress.stored_steps(lesson) {
+        let evidence = (evidence_key(lesson, &step), progress.evidence(lesson, &step));
+        let first = ([FIRST, lesson, "/", &step].concat(), progress.first_answer(lesson, &step));
+        for (key, value) in [evidence, first] {
+            if storage::setting(&key).unwrap_or_default() != value {
+                store_result(&key, value);
+            }
+        }
+    }
+}
+
+fn set_if_absent(name: &str, value: &str) {
+    if !value.is_empty() && storage::setting(name).is_none_or(|own| own.is_empty()) {
+        storage::set_setting(name, value);
+    }
+}

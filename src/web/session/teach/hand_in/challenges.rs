@@ -1,0 +1,64 @@
+//! Challenges in the page's hand-ins: the texts in their editors, and submitting a class's texts again in workers.
+
+use lightcone_app::hand_in::{Draft, Gradebook};
+use lightcone_course::lesson::StagedLesson;
+use lightcone_course::scenes::sandbox;
+
+use crate::kit::el::follow;
+use crate::kit::{drafts, interpreter, storage};
+use crate::session::lab::matrix::submit;
+use crate::session::lesson::guided;
+use crate::session::page::Page;
+
+/// How the settings begin that mark a step as a challenge, so that a hand-in finds its text without the lesson.
+const MARK: &str = "is-challenge-";
+
+fn present_place(model: &lightcone_app::Model) -> Option<String> {
+    model.present_challenge().map(|_| format!("{}/{}", model.lesson_id(), model.guide().step_id()))
+}
+
+fn mark(place: &str) {
+    storage::set_setting(&format!("{MARK}{place}"), "yes");
+}
+
+/// Marks each challenge that is opened.
+pub(super) fn watch(page: Page) {
+    let place = page.part(present_place);
+    follow(move || place.get().iter().for_each(|place| mark(place)));
+}
+
+/// The text that was typed last in each challenge.
+pub(super) fn stored() -> Vec<Draft> {
+    let draft = |place: &String| {
+        let (drafts::Draft { at, text, .. }, (lesson, step)) =
+            (drafts::newest(place)?, place.split_once('/')?);
+        Some(Draft { lesson: lesson.to_owned(), step: step.to_owned(), at: at as u64, text })
+    };
+    storage::names(MARK).iter().filter_map(draft).collect()
+}
+
+/// Adds the texts of a hand-in to those of this browser.
+pub(super) fn restore(page: Page, all: &[Draft]) {
+    for Draft { lesson, step, at, text } in all {
+        let place = format!("{lesson}/{step}");
+        mark(&place);
+        if drafts::adopt(&place, *at, text) && page.read(present_place) == Some(place) {
+            // The open editor has the older text.
+            guided::reload(page);
+        }
+    }
+}
+
+/// Submits all texts for a lesson's challenges.
+pub(super) async fn grade(book: &mut Gradebook, lesson: &StagedLesson) {
+    let mut verdicts = Vec::new();
+    for run in book.submissions(lesson) {
+        let text = run.program().unwrap_or_default().to_owned();
+        verdicts.push(match interpreter::admitting(|| sandbox::check(&text)).await {
+            Ok(Ok(())) => submit::verdict(run).await,
+            Ok(Err(_)) => Some(None),
+            Err(_) => None,
+        });
+    }
+    book.grade_challenges(lesson, &verdicts);
+}

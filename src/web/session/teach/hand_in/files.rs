@@ -1,0 +1,147 @@
+//! Reads hand-ins from the files, folders and zips that were dropped or chosen.
+
+use js_sys::{Array, Function, Promise, Reflect, Uint8Array};
+use lightcone_app::hand_in::found::{holds_hand_in, is_hidden, is_named};
+use lightcone_app::hand_in::{Gradebook, HEAD, MAX_BYTES};
+use lightcone_engine::base::Sort;
+use wasm_bindgen::{JsCast, JsValue};
+use wasm_bindgen_futures::JsFuture;
+use web_sys::{DataTransfer, File};
+
+use crate::kit::reading;
+use crate::kit::words::say;
+use crate::session::browser::drops;
+
+/// The most files and subfolders that are read of dropped folders.
+const MAX_ENTRIES: usize = 20_000;
+
+/// A file below a folder by its path, or the path of what the browser cannot read.
+type Found = (String, Option<File>);
+
+/// The folders of a drop, as entries of the browser's file system. They can be had only during the event.
+pub fn dropped_folders(data: &DataTransfer) -> Vec<JsValue> {
+    let entries = Array::from(&field(data, "items")).to_vec();
+    let entries =
+        entries.iter().map(|item| call(item, "webkitGetAsEntry", &Array::new()).unwrap_or_default());
+    entries.filter(|entry| field(entry, "isDirectory").is_truthy()).collect()
+}
+
+/// Whether one of the files is a hand-in. Mail and platforms rename files, so the text decides too.
+pub async fn is_among(files: &[File]) -> bool {
+    let is_text =
+        |file: &&File| [".txt", ".html"].iter().any(|end| file.name().to_ascii_lowercase().ends_with(end));
+    for file in files.iter().filter(is_text) {
+        if is_named(&file.name()) || read(file).await.is_some_and(|text| holds_hand_in(&text)) {
+            return true;
+        }
+    }
+    false
+}
+
+/// Whether a file's name is that of a zip.
+pub fn is_zip(name: &str) -> bool {
+    name.to_ascii_lowercase().ends_with(".zip")
+}
+
+/// A gradebook of the files, and of the hand-ins in the folders and zips.
+pub async fn gather(files: &[File], folders: &[JsValue]) -> Gradebook {
+    let (mut book, mut found) = (Gradebook::default(), Vec::new());
+    for file in files {
+        // A chooser of folders gives each file its path.
+        let (name, path) = (file.name(), text(file, "webkitRelativePath"));
+        if folders.iter().any(|folder| text(folder, "name") == name) {
+            continue;
+        } else if !path.is_empty() {
+            found.push((path, Some(file.clone())));
+        } else if is_zip(&name) {
+            add_zip(&mut book, name, file).await;
+        } else {
+            book.add(name, read(file).await.ok_or_else(|| say!("hand-in.unread").to_owned()));
+        }
+    }
+    for folder in folders {
+        if walk(folder, &mut found).await.is_none() {
+            book.add(text(folder, "name"), Err(say!("hand-in.folder-unread", most = MAX_ENTRIES)));
+        }
+    }
+    found.order_by(|one, other| one.0.split('/').cmp(other.0.split('/')));
+    for (path, file) in found.into_iter().filter(|(path, _)| !is_hidden_below(path)) {
+        match file {
+            Some(file) if is_zip(&path) => add_zip(&mut book, path, &file).await,
+            file => book.add_found(path, start(file).await.ok_or_else(|| say!("hand-in.unread").to_owned())),
+        }
+    }
+    book
+}
+
+/// The folder that was chosen may have any name.
+fn is_hidden_below(path: &str) -> bool {
+    path.split_once('/').is_some_and(|(_, below)| is_hidden(below))
+}
+
+async fn add_zip(book: &mut Gradebook, name: String, zip: &File) {
+    let entries = match reading::unzip(zip, HEAD, MAX_BYTES).await {
+        Ok(entries) => entries,
+        Err(why) => return book.add(name, Err(why)),
+    };
+    for place in (0..entries.length()).step_by(2) {
+        let (path, content) = (entries.get(place).as_string().unwrap_or_default(), entries.get(place + 1));
+        if !is_hidden(&path) {
+            let bytes = content.as_string().map_or_else(|| Ok(Uint8Array::new(&content).to_vec()), Err);
+            book.add_found([&name, "/", &path].concat(), bytes);
+        }
+    }
+}
+
+/// Adds the files below a folder; `None` if it cannot be listed whole.
+async fn walk(folder: &JsValue, found: &mut Vec<Found>) -> Option<()> {
+    let mut waiting = vec![folder.clone()];
+    for _ in 0..MAX_ENTRIES {
+        let Some(entry) = waiting.pop() else { return Some(()) };
+        let path = text(&entry, "fullPath").trim_start_matches('/').to_owned();
+        if !field(&entry, "isDirectory").is_truthy() {
+            found.push((path, ask(&entry, "file").await.map(JsCast::unchecked_into)));
+        } else if !is_hidden_below(&path) {
+            let reader = call(&entry, "createReader", &Array::new()).ok()?;
+            // A reader gives a hundred entries at a time, and then none.
+            while let Some(batch) =
+                Some(Array::from(&ask(&reader, "readEntries").await?)).filter(|it| it.length() > 0)
+            {
+                waiting.extend(batch.iter());
+            }
+        }
+    }
+    None
+}
+
+async fn read(file: &File) -> Option<String> {
+    if file.size() <= MAX_BYTES as f64 { drops::text(file).await } else { None }
+}
+
+/// As much of a file as shows that it is too large.
+async fn start(file: Option<File>) -> Option<Vec<u8>> {
+    let start = file?.slice_with_i32_and_i32(0, MAX_BYTES as i32 + 1).ok()?;
+    Some(Uint8Array::new(&JsFuture::from(start.array_buffer()).await.ok()?).to_vec())
+}
+
+fn field(of: &JsValue, name: &str) -> JsValue {
+    Reflect::get(of, &name.into()).unwrap_or_default()
+}
+
+fn text(of: &JsValue, name: &str) -> String {
+    field(of, name).as_string().unwrap_or_default()
+}
+
+fn call(of: &JsValue, method: &str, args: &Array) -> Result<JsValue, JsValue> {
+    field(of, method).dyn_into::<Function>()?.apply(of, args)
+}
+
+/// Calls a method that takes a callback for success and one for failure.
+async fn ask(of: &JsValue, method: &str) -> Option<JsValue> {
+    let promise = Promise::new(&mut |done, failed| {
+        if call(of, method, &Array::of2(&done, &failed)).is_err() {
+            let _ = failed.call0(&JsValue::NULL);
+        }
+    });
+    JsFuture::from(promise).await.ok()
+}

@@ -1,0 +1,166 @@
+//! Grades hand-ins that were dropped or chosen: goals between two frames, mends and programs in workers.
+
+use std::cell::Cell;
+use std::collections::BTreeMap;
+use std::time::Duration;
+
+use lightcone_app::Dialog;
+use lightcone_app::hand_in::courses::{GradedCourse, Scope, course_name};
+use lightcone_app::hand_in::found::is_named;
+use lightcone_app::hand_in::{Gradebook, Row, sets};
+use lightcone_course::lesson::{Moment, StagedLesson, syllabus};
+use lightcone_exercises::{Answer, Ask, Verdict};
+use wasm_bindgen::JsValue;
+use web_sys::File;
+
+use super::files::{self, is_zip};
+use crate::kit::prelude::*;
+use crate::kit::words::say;
+use crate::kit::{interpreter, judge, texts};
+use crate::session::lab::matrix::mend;
+use crate::session::page::Page;
+use crate::shell::library;
+
+/// How far the hand-ins are graded.
+#[derive(Clone)]
+pub enum Grading {
+    /// There are none.
+    Idle,
+    /// What is being checked, or why grading has stopped.
+    Status(String),
+    /// The results. If a file names another course than the teacher's: the other way to grade, with its label.
+    Done(Box<Gradebook>, Option<(Scope, String)>),
+}
+
+thread_local! {
+    /// Counts the drops, so that a later one ends the grading of the one before.
+    static DROPS: Cell<u32> = const { Cell::new(0) };
+}
+
+/// Grades what was dropped if there is a hand-in among it, and says whether there is. A zip that cannot be opened counts as one.
+pub async fn grade_if_any(page: Page, files: &[File], folders: &[JsValue]) -> bool {
+    let is_among = files::is_among(files).await;
+    if !is_among && folders.is_empty() && !files.iter().any(|file| is_zip(&file.name())) {
+        return false;
+    }
+    let book = files::gather(files, folders).await;
+    let is_one = |row: &Row| row.hand_in.is_ok() || is_named(&row.file) || is_zip(&row.file);
+    let is_any = is_among || book.rows().iter().any(is_one);
+    if is_any {
+        grade_book(page, book, None).await;
+    }
+    is_any
+}
+
+/// Grades the files that were chosen.
+pub async fn grade(page: Page, files: Vec<File>) {
+    page.grading.set(Grading::Status(say!("hand-in.reading").to_owned()));
+    grade_book(page, files::gather(&files, &[]).await, None).await;
+}
+
+/// Grades hand-ins, and shows the results. `scope` is the teacher's choice, if one was made.
+pub async fn grade_book(page: Page, book: Gradebook, scope: Option<Scope>) {
+    let mine = DROPS.get().wrapping_add(1);
+    DROPS.set(mine);
+    page.open(Dialog::HandIn);
+    page.grading.set(Grading::Status(String::new()));
+    // `None` once the dialog is closed or has other files.
+    let show = move |state: Grading| {
+        let is_wanted = DROPS.get() == mine && page.grading.with_untracked(|it| !matches!(it, Grading::Idle));
+        is_wanted.then(|| page.grading.set(state))
+    };
+    check(book, scope, &show).await;
+}
+
+async fn check(
+    mut book: Gradebook,
+    scope: Option<Scope>,
+    show: &dyn Fn(Grading) -> Option<()>,
+) -> Option<()> {
+    if book.rows().is_empty() {
+        return show(Grading::Status(say!("hand-in.none").to_owned()));
+    }
+    let (course, usual) = library::graded().await;
+    let scope = scope.unwrap_or(usual);
+    let title = if course.is_assignment() { course.title } else { "" };
+    let own =
+        GradedCourse { title: title.to_owned(), lessons: course.topics().map(|topic| topic.id).collect() };
+    let is_at_hand =
+        |id: &str| syllabus::find(id).is_some() || sets::origin(id).is_some() || library::known(id).is_some();
+    for id in book.assign(&own, scope, &is_at_hand) {
+        show(Grading::Status(say!("hand-in.checking", id)))?;
+        // Without the lesson every total would be wrong.
+        if let Err(why) = grade_in_all_editions(&mut book, id).await {
+            return show(Grading::Status(say!("hand-in.no-lesson", why)));
+        }
+        texts::rest(Duration::ZERO).await;
+    }
+    let differs = book.rows().iter().filter_map(Row::named_course).any(|named| named.differs_from(&own));
+    let may_be_built_in = scope == Scope::BuiltIn || scope == Scope::Unnamed && differs;
+    let uncounted = if may_be_built_in { book.begun_challenges() } else { Vec::new() };
+    for id in uncounted.into_iter().filter(|id| library::dropped::text(id).is_none()) {
+        show(Grading::Status(say!("hand-in.checking", id)))?;
+        match library::load(id).await {
+            Ok(lesson) => super::challenges::grade(&mut book, &lesson).await,
+            Err(why) => return show(Grading::Status(say!("hand-in.no-lesson", why))),
+        }
+    }
+    let mut verdicts = Vec::new();
+    for (exercise, text) in book.programs() {
+        show(Grading::Status(say!("hand-in.checking", id = exercise)))?;
+        verdicts.push(match judge::ask(&Ask { exercise, text: Some(text) }).await {
+            Ok(Answer::Judged(report)) => Some(matches!(report.verdict, Verdict::Kept { .. })),
+            _ => None,
+        });
+    }
+    book.grade_programs(&verdicts);
+    let other = match scope {
+        Scope::All => Some((Scope::Unnamed, say!("hand-in.against-named").to_owned())),
+        Scope::Unnamed => {
+            Some((Scope::All, say!("hand-in.against-own", course = course_name(title, own.lessons.len()))))
+        }
+        Scope::BuiltIn => None,
+    };
+    show(Grading::Done(Box::new(book), other.filter(|_| differs)))
+}
+
+async fn grade_in_all_editions(book: &mut Gradebook, id: &str) -> Result<(), String> {
+    let lesson = library::load(id).await?;
+    grade_lesson(book, &lesson).await;
+    for mut work in book.earlier_work(&lesson) {
+        if let Some(file) = work.file() {
+            grade_lesson(&mut work.book, &library::load_edition(&file).await?).await;
+        }
+        book.count_earlier(&lesson, work);
+    }
+    Ok(())
+}
+
+async fn grade_lesson(book: &mut Gradebook, lesson: &StagedLesson) {
+    // A fix that the worker cannot read in time is not run, and fails its goal.
+    for text in book.mended_texts(lesson) {
+        let _ = interpreter::admit(&text).await;
+    }
+    // A puzzle whose program cannot be read stays unverified.
+    for spec in lesson.staging.iter().flat_map(|staging| &staging.puzzle) {
+        let _ = interpreter::admit(&spec.given.text).await;
+    }
+    super::challenges::grade(book, lesson).await;
+    let passes = search_mends(lesson, book.mends(lesson)).await;
+    book.grade_lesson_with(lesson, &|place, text| passes.get(&(place, text.to_owned())).copied());
+}
+
+/// Whether each mend passes the search, by the place of its step and its text. A failed worker leaves its mends out.
+async fn search_mends(lesson: &StagedLesson, mends: Vec<(usize, String)>) -> BTreeMap<(usize, String), bool> {
+    let mut all = BTreeMap::new();
+    for (place, step) in lesson.lesson.steps.iter().enumerate() {
+        let Some(solution) = step.moment.as_ref().and_then(Moment::own_mend) else { continue };
+        let own = mends.iter().filter(|(at, text)| *at == place && interpreter::is_admitted(text));
+        let texts: Vec<String> = own.map(|(_, text)| text.clone()).collect();
+        if !texts.is_empty() {
+            let passes = mend::passes(solution, &texts).await.unwrap_or_default();
+            all.extend(texts.into_iter().map(|text| (place, text)).zip(passes));
+        }
+    }
+    all
+}

@@ -1,0 +1,67 @@
+//! The learner's name and student number, and the form for them.
+
+use lightcone_app::hand_in::identity::Identity;
+use lightcone_app::hand_in::{HandIn, MAX_NAME, problems};
+use web_sys::Event;
+
+use super::{NAME, NUMBER};
+use crate::kit::el::{El, button, el};
+use crate::kit::memo::Memo;
+use crate::kit::prelude::*;
+use crate::kit::storage;
+use crate::kit::words::say;
+use crate::session::page::Page;
+
+const SETTINGS: [&str; 2] = [NAME, NUMBER];
+
+fn value(place: usize) -> String {
+    storage::setting(SETTINGS[place]).unwrap_or_default()
+}
+
+/// The name and the number; either may be empty.
+pub fn get() -> (String, String) {
+    (value(0), value(1))
+}
+
+/// How many problems were solved under another name or number, as of the last closing of a dialog.
+pub fn foreign(page: Page) -> Memo<usize> {
+    let has_dialog = page.part(|model| model.dialog.is_some());
+    let count = move || {
+        let mut work = HandIn::default();
+        (work.name, work.student_number) = get();
+        work.progress = page.read(|model| model.guide().progress.clone());
+        problems::foreign(&work).len()
+    };
+    Memo::new_while(move || !has_dialog.get(), count)
+}
+
+/// A button that returns to an earlier name and number.
+pub fn way_back(earlier: Identity, then: impl Fn() + 'static) -> El {
+    let label = say!("problem-step.go-on-as", name = earlier.says());
+    let back = move || {
+        storage::set_setting(NAME, &earlier.name);
+        storage::set_setting(NUMBER, &earlier.number);
+        then();
+    };
+    button("link", back).text(&label)
+}
+
+/// The two fields, which keep what is typed, and a button.
+pub fn form(label: &str, then: impl Fn() + 'static) -> El {
+    let field = |place: usize, label: &str, attributes: &[(&str, &str)]| {
+        let keep = move |event: Event| storage::set_setting(SETTINGS[place], &event_target_value(&event));
+        let input = el("input").attrs(&[("maxlength", &MAX_NAME.to_string()), ("value", &value(place))]);
+        let input = input.attrs(attributes).on("input", keep);
+        el("label").class("field stacked").child(el("span").text(label)).child(input)
+    };
+    let name = [("required", ""), ("autocomplete", "name"), ("pattern", ".*[\\p{L}\\p{N}].*")];
+    el("form")
+        .class("row")
+        .on("submit", move |event: Event| {
+            event.prevent_default();
+            then();
+        })
+        .child(field(0, say!("hand-in.name"), &name))
+        .child(field(1, say!("hand-in.number"), &[]))
+        .child(el("button").class("primary").text(label))
+}

@@ -1,0 +1,71 @@
+//! The tasks of the course's lessons, read once and only where needed.
+
+use std::cell::RefCell;
+use std::time::Duration;
+
+use lightcone_app::hand_in::added;
+use lightcone_app::hand_in::courses::NamedCourse;
+use lightcone_app::hand_in::points::Tasks;
+use lightcone_app::{Model, Progress};
+use lightcone_course::lesson::retired;
+use lightcone_course::lesson::syllabus::Course;
+
+use crate::kit::texts;
+use crate::session::page::Page;
+use crate::shell::library;
+
+thread_local! {
+    /// The tasks of the lessons that were read, each with its text, since a dropped file may replace it.
+    static CACHE: RefCell<Vec<(String, Tasks)>> = const { RefCell::new(Vec::new()) };
+}
+
+/// The present course. The model has the built-in one until the site's list has come.
+pub async fn course(page: Page) -> Course {
+    let course = page.read(Model::course);
+    if course.is_listed { course } else { library::course().await }
+}
+
+/// The tasks of a lesson.
+///
+/// # Errors
+/// Why it did not load, in a sentence without its end.
+pub async fn load(id: &'static str) -> Result<Tasks, String> {
+    let text = library::text(id).await?;
+    let is_wanted = |(known, tasks): &&(String, Tasks)| tasks.lesson == id && *known == text;
+    if let Some(tasks) = CACHE.with_borrow(|all| all.iter().find(is_wanted).map(|(_, tasks)| tasks.clone())) {
+        return Ok(tasks);
+    }
+    texts::rest(Duration::ZERO).await;
+    let staged = library::load(id).await?;
+    let tasks = Tasks::new(id, &staged.lesson, &staged.ids);
+    CACHE.with_borrow_mut(|all| all.push((text, tasks.clone())));
+    Ok(tasks)
+}
+
+/// The points and the fingerprint of a lesson of the built-in course that has no work, and so need not be loaded.
+pub fn untouched(course: Course, progress: &Progress, id: &str) -> Option<(usize, &'static str)> {
+    let has_moved_work = retired::moves().any(|(from, to)| to.0 == id && progress.has_work(from.0));
+    let is_stock = !course.is_listed && library::known(id).is_none();
+    Tasks::built_in(id).filter(|_| is_stock && !progress.has_work(id) && !has_moved_work)
+}
+
+/// The lessons that do not count for a learner yet. In a teacher's list all count.
+pub fn uncounted(course: Course, progress: &Progress) -> Vec<&'static str> {
+    if course.is_listed { Vec::new() } else { added::uncounted(progress) }
+}
+
+/// The course as a hand-in names it. Saving must work offline, so after a lesson has failed to load no other is tried.
+pub(super) async fn named(course: Course, progress: &Progress) -> NamedCourse {
+    let (mut lessons, mut is_online) = (Vec::new(), true);
+    let uncounted = uncounted(course, progress);
+    for id in course.topics().map(|topic| topic.id).filter(|id| !uncounted.contains(id)) {
+        let fingerprint = match untouched(course, progress, id) {
+            Some((_, fingerprint)) => Some(fingerprint.to_owned()),
+            None if is_online => load(id).await.ok().map(|tasks| tasks.counted_fingerprint(progress)),
+            None => None,
+        };
+        is_online &= fingerprint.is_some();
+        lessons.push((id.to_owned(), fingerprint.unwrap_or_default()));
+    }
+    NamedCourse { title: if course.is_assignment() { course.title } else { "" }.to_owned(), lessons }
+}

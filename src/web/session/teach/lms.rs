@@ -1,0 +1,165 @@
+//! The page inside the SCORM package: resumes from the platform's record, and reports to the launch page.
+//!
+//! The launch page (`www/scorm/scorm.js`) has the same origin, and puts the object `lightconeLms` on this page's frame. Work is
+//! stored by learner and attempt. Each launch begins with the platform's record; what else the browser holds is only offered.
+
+mod unsent;
+
+use std::rc::Rc;
+use std::time::Duration;
+
+use js_sys::{Array, Function, Reflect};
+use lightcone_app::Progress;
+use lightcone_app::hand_in::{HandIn, Task, added, points, problems};
+use lightcone_course::lesson::syllabus::{Course, Part};
+use wasm_bindgen::{JsCast, JsValue};
+use wasm_bindgen_futures::spawn_local;
+
+use crate::kit::el::follow;
+use crate::kit::prelude::*;
+use crate::kit::{dom, texts};
+use crate::session::page::Page;
+use crate::session::teach::hand_in;
+use crate::shell::library;
+
+/// The tasks of each lesson, and their ids.
+type Tasks = Vec<(points::Tasks, Vec<String>)>;
+
+fn field(name: &str) -> Option<JsValue> {
+    let frame = window().frame_element().ok()??;
+    Reflect::get(&Reflect::get(&frame, &"lightconeLms".into()).ok()?, &name.into()).ok()
+}
+
+fn text(name: &str) -> Option<String> {
+    field(name)?.as_string()
+}
+
+/// Calls a function of the launch page.
+fn call(name: &str, args: &[JsValue]) {
+    if let Some(function) = field(name).and_then(|it| it.dyn_into::<Function>().ok()) {
+        let _ = function.apply(&JsValue::NULL, &args.iter().collect::<Array>());
+    }
+}
+
+/// Whether the page is part of a SCORM package.
+pub fn is_package() -> bool {
+    field("learner").is_some()
+}
+
+/// What precedes the names of stored settings, so that learners who share a browser do not share their work.
+pub fn learner_scope() -> String {
+    text("learner").map(|id| format!("lms/{id}/")).unwrap_or_default()
+}
+
+/// What follows that in the names of stored work, so that activities and attempts do not share it. Empty outside the package.
+pub fn attempt_scope() -> String {
+    text("attempt").map(|id| format!("{id}/")).unwrap_or_default()
+}
+
+/// Resumes from the platform's record, and reports every change, if this is the SCORM package.
+pub fn watch(page: Page) {
+    let Some(suspended) = text("suspended") else { return };
+    let read = HandIn::unpack(&suspended);
+    if read.is_none() && !suspended.is_empty() {
+        call("unreadable", &[]);
+    }
+    let (mut record, own) = (read.unwrap_or_default(), hand_in::stored());
+    // Personal problems follow from the name under which they were solved.
+    let recorded = record.clone();
+    record.name = text("name").unwrap_or_default();
+    if problems::foreign(&record).len() > problems::foreign(&recorded).len() {
+        record.name = recorded.name;
+    }
+    record.complete_from(&own);
+    hand_in::replace(page, record.clone());
+    let others = unsent::collect(&own, &record);
+
+    let tasks = RwSignal::new(None::<(Course, Tasks)>);
+    let send = Rc::new(move || {
+        let work = hand_in::collect(page);
+        unsent::register(&work);
+        let scores = tasks.with_untracked(|tasks| {
+            tasks
+                .as_ref()
+                .map(|(course, tasks)| scores(*course, tasks, &problems::counted(&work)))
+                .unwrap_or_default()
+        });
+        let room = field("room").and_then(|room| room.as_f64()).unwrap_or(0.0);
+        call("report", &[work.pack(room as usize).unwrap_or_default().into(), scores.into()]);
+    });
+    spawn_local(unsent::offer(page, others, send.clone()));
+    spawn_local(async move {
+        match count_tasks().await {
+            Some(all) => tasks.set(Some((library::course().await, all))),
+            None => call("unscored", &[]),
+        }
+    });
+    // What was typed in an exercise is reported when the learner turns away.
+    for (target, event) in [(window().into(), "blur"), (document().into(), "visibilitychange")] {
+        let (target, send): (web_sys::EventTarget, _) = (target, send.clone());
+        dom::listen(&target, event, move |_: web_sys::Event| send());
+    }
+    let state = page.part(|model| {
+        let (progress, lesson) = (&model.guide().progress, model.lesson_id());
+        let evidence = progress.evidence(lesson, model.guide().step_id()).to_owned();
+        let first = progress.first_answer(lesson, model.guide().step_id());
+        (progress.store(lesson), evidence + first, model.dialog.is_some())
+    });
+    follow(move || {
+        state.with(|_| ());
+        tasks.track();
+        page.screen();
+        page.writing.track();
+        page.solved.track();
+        let send = send.clone();
+        // The launch page reads the place from the address, which is written in the same round of effects.
+        dom::when_settled(move || send());
+    });
+}
+
+/// The ids of the package's lessons, without those that the learner dropped on the page.
+async fn lesson_ids() -> Vec<&'static str> {
+    let parts = library::course().await.parts.iter().filter(|part| part.id != Part::DROPPED);
+    parts.flat_map(|part| part.topics).map(|topic| topic.id).collect()
+}
+
+/// `None` if a lesson does not load, since leaving it out would raise the score.
+async fn count_tasks() -> Option<Tasks> {
+    let mut all = Tasks::new();
+    for id in lesson_ids().await {
+        texts::rest(Duration::from_millis(20)).await;
+        let staged = library::load(id).await.ok()?;
+        let steps = staged.lesson.steps.iter().zip(staged.ids.all());
+        all.push((
+            points::Tasks::new(id, &staged.lesson, &staged.ids),
+            steps.filter(|(step, _)| Task::of(step).is_some()).map(|(_, id)| id.clone()).collect(),
+        ));
+    }
+    Some(all)
+}
+
+/// A line for each lesson that counts: its id, points, possible points, tasks answered, steps done, wrong answers and steps.
+fn scores(course: Course, tasks: &Tasks, progress: &Progress) -> String {
+    let line = |(tasks, ids): &(points::Tasks, Vec<String>)| {
+        let lesson = tasks.lesson;
+        let (way, steps) = (progress.credited_way(lesson), progress.steps(lesson));
+        let points = ids.iter().filter(|id| progress.has_point(lesson, id)).count();
+        let is_task = |place: &&usize| steps.get(**place).is_some_and(|id| ids.contains(id));
+        let (answered, wrong) =
+            (way.done.iter().filter(is_task).count(), way.missed.iter().filter(is_task).count());
+        let (points, of) =
+            tasks.earlier(progress, true).map_or((points, ids.len()), |earlier| (earlier.points, earlier.of));
+        // A point may be for a retired step.
+        let answered = answered.max(points);
+        let line = format!("{lesson} {points} {of} {answered} {} {wrong} {}\n", way.done.len(), way.steps);
+        (lesson, points == of, line)
+    };
+    let mut lines: Vec<_> = tasks.iter().map(line).collect();
+    if !course.is_listed {
+        // A platform overwrites the score, so a new lesson that is half done would cost full marks.
+        let (added, uncounted) = (added::lessons(progress), added::uncounted(progress));
+        let had_full_marks = lines.iter().all(|(lesson, is_full, _)| *is_full || added.contains(lesson));
+        lines.retain(|(lesson, is_full, _)| !uncounted.contains(lesson) && (*is_full || !had_full_marks));
+    }
+    lines.into_iter().map(|(.., line)| line).collect()
+}

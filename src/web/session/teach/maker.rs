@@ -1,0 +1,131 @@
+//! The panel of *Make a course*: the element `course-maker`, which `www/maker.js` defines and which is loaded at first use.
+//!
+//! That script lists the attributes, children and events between the two. This end stores the draft and supplies the texts.
+
+use lightcone_app::Model;
+use lightcone_app::hand_in::points::Tasks;
+use lightcone_app::hand_in::sets;
+use lightcone_course::lesson::syllabus::{self, Course, Part, Topic};
+use wasm_bindgen_futures::spawn_local;
+use web_sys::Event;
+
+use crate::kit::el::{El, el};
+use crate::kit::prelude::*;
+use crate::kit::words::{self, say};
+use crate::kit::{dom, texts};
+use crate::session::page::Page;
+use crate::session::teach::hand_in::tasks;
+use crate::shell::library::{self, dropped, made};
+
+/// The panel's script, beside the page.
+const SCRIPT: &str = "maker.js";
+
+/// The texts that the script shows.
+const WORDS: [&str; 31] = [
+    "maker.title",
+    "maker.title-hint",
+    "maker.empty",
+    "maker.up",
+    "maker.down",
+    "maker.remove",
+    "maker.missing",
+    "maker.set",
+    "maker.set-of",
+    "maker.set-says",
+    "maker.link",
+    "maker.link-says",
+    "maker.link-own",
+    "maker.link-file",
+    "maker.link-open",
+    "maker.link-copied",
+    "maker.link-local",
+    "maker.html",
+    "maker.html-says",
+    "maker.html-absent",
+    "maker.scorm",
+    "maker.scorm-says",
+    "maker.zip",
+    "maker.zip-says",
+    "maker.packing",
+    "maker.saved",
+    "maker.failed",
+    "maker.no-file",
+    "maker.save-list",
+    "maker.clear",
+    "maker.clear-asks",
+];
+
+/// The built-in lesson of an id, or the problem set that it repeats.
+fn built_in(id: &str) -> Option<&'static Topic> {
+    syllabus::find(id).or_else(|| Some(sets::origin(id)?.0))
+}
+
+/// The lessons that are not built in or replace a built-in one: those of the site's list, then the dropped ones.
+pub fn own_topics(course: Course) -> Vec<&'static Topic> {
+    let is_own = |part: &Part, topic: &Topic| {
+        part.id == Part::DROPPED || built_in(topic.id).is_none() && dropped::text(topic.id).is_none()
+    };
+    course.parts.iter().flat_map(|part| part.topics.iter().filter(move |topic| is_own(part, topic))).collect()
+}
+
+/// The panel, with a chooser for own files. It takes effect once [`start`] has put it into the page.
+pub fn panel(page: Page, chooser: El) -> El {
+    let course = page.read(Model::course);
+    let (own, draft) = (own_topics(course), RwSignal::new(made::draft()));
+    let own_points = RwSignal::new(Vec::<(&str, usize)>::new());
+    for id in own.iter().map(|topic| topic.id) {
+        spawn_local(async move {
+            let points = tasks::load(id).await.map(|tasks| (id, tasks.max_points()));
+            // The panel may be gone by now.
+            let _ = own_points.try_update(|all| all.extend(points));
+        });
+    }
+    let summary = move || {
+        let find = |id| own.iter().copied().find(|topic| topic.id == id).or_else(|| built_in(id));
+        let topics: Vec<&Topic> =
+            draft.with(|list| list.entries.iter().filter_map(|it| find(it.id)).collect());
+        if topics.is_empty() {
+            return String::new();
+        }
+        let points = |topic: &&Topic| {
+            let own =
+                own_points.with(|all| all.iter().find(|(id, _)| *id == topic.id).map(|(_, points)| *points));
+            own.or_else(|| Tasks::built_in_points(topic.id))
+        };
+        let mut sentences = vec![crate::session::lesson::guided::course::length_of(&topics)];
+        sentences.extend(topics.iter().map(points).sum::<Option<usize>>().map(|n| say!("maker.points", n)));
+        sentences.extend((!course.is_assignment()).then(|| say!("maker.graded").to_owned()));
+        sentences.join(" ")
+    };
+    let panel = el("course-maker")
+        .attr("data-words", &WORDS.map(|name| [name, words::text(name)].join(": ")).join("\n"))
+        .attr("data-list", &made::draft().write());
+    let element = panel.raw().clone();
+    let store = move |_: Event| {
+        let text = element.get_attribute("data-list").unwrap_or_default();
+        made::store(&text);
+        draft.set(syllabus::List::parse(&text));
+    };
+    panel
+        .on("listed", store)
+        .child(el("label").class("maker-own").child(el("span").text(say!("maker.own"))).child(chooser))
+        .child(el("p").class("maker-length").text_by(summary))
+}
+
+/// Gives the panel the texts of the course's own lessons, and adds it to `section`, which holds the lessons' checkboxes.
+pub async fn start(course: Course, mut panel: El, section: El) {
+    for topic in own_topics(course) {
+        let text = library::text(topic.id).await.ok();
+        panel = panel
+            .maybe(text.map(|text| el("data").attrs(&[("value", topic.id), ("hidden", "")]).text(&text)));
+    }
+    if panel.raw().matches(":defined") != Ok(true) {
+        let script = el("script").attr("src", &format!("{SCRIPT}{}", texts::build()));
+        let element = panel.raw().clone();
+        dom::listen(script.raw(), "error", move |_: Event| {
+            element.set_text_content(Some(say!("maker.absent")));
+        });
+        panel = panel.child(script);
+    }
+    let _ = section.child(panel);
+}

@@ -1,0 +1,103 @@
+//! The manual in the page: its list on *Teach*, and one guide. The build writes their files, with ids and addresses.
+
+use lightcone_app::route::{Route, Teaching};
+use lightcone_course::lesson::sanitize;
+use pulldown_cmark::{Event, HeadingLevel, Options, Tag, TagEnd};
+use wasm_bindgen_futures::spawn_local;
+
+use crate::kit::el::{El, el};
+use crate::kit::prelude::*;
+use crate::kit::words::say;
+use crate::kit::{dom, texts};
+use crate::shell::address;
+
+/// The list of guides.
+pub fn list() -> El {
+    let links = el("div");
+    let own = links.clone();
+    spawn_local(async move {
+        let _ = match texts::fetch("guides/index.md").await {
+            Ok(markdown) => own.html(&texts::html(&markdown)),
+            Err(why) => own.text(&say!("lesson.failed", why)),
+        };
+    });
+    el("section").class("teach-guides").child(el("h2").text(say!("guide.list"))).child(links)
+}
+
+/// A guide, scrolled to one of its sections if that is not empty.
+pub fn guide(name: String, section: String, title: El) -> El {
+    let (text, contents) = (el("div").class("prose").text(say!("guide.loading")), el("ul"));
+    let back = el("a").attr("href", &Route::Teach(Teaching::Plan).to_fragment()).text(say!("front.teach"));
+    let nav = el("nav").attr("aria-label", say!("guide.contents")).child(back).child(contents.clone());
+    let main =
+        el("main").class("guide").child(nav).child(el("article").child(title.clone()).child(text.clone()));
+    spawn_local(async move {
+        let markdown = match texts::fetch(&format!("guides/{name}.md")).await {
+            Ok(markdown) => markdown,
+            Err(why) => {
+                let _ = (title.text(say!("guide.list")), text.html("").text(&say!("lesson.failed", why)));
+                return;
+            }
+        };
+        if !section.is_empty()
+            && !markdown.contains(&format!("{{#{section}}}"))
+            && let Some(moved) = moved_to(&name, &section).await
+            && text.raw().is_connected()
+        {
+            let _ = window().location().replace(&address::whole(&moved));
+            return;
+        }
+        let (first, rest) = markdown.split_once('\n').unwrap_or_default();
+        let heading = first.trim_start_matches("# ");
+        document().set_title(&format!("{heading} – Lightcone"));
+        let _ = (title.text(heading), text.html(&html(&name, rest, &contents)));
+        dom::when_settled(move || {
+            if let Some(heading) = dom::by_id(&id_of(&name, &section)) {
+                let _ = heading.set_attribute("tabindex", "-1");
+                dom::focus(&heading);
+                dom::scroll_to_top(&heading);
+            }
+        });
+    });
+    main
+}
+
+/// The present address of a section that has moved or been renamed.
+async fn moved_to(name: &str, section: &str) -> Option<String> {
+    let (moved, former) = (texts::if_there("guides/moved.txt").await?, format!("{name}/{section} "));
+    moved.lines().find_map(|line| line.strip_prefix(&former)).map(|place| format!("#teach/guide/{place}"))
+}
+
+/// A heading's id is its address, so that the browser scrolls there when the address stays the same.
+fn id_of(name: &str, section: &str) -> String {
+    format!("teach/guide/{name}/{section}")
+}
+
+/// A guide's text, whose sections are added to `contents`. It may come from a translator, so it is sanitised.
+fn html(name: &str, markdown: &str, contents: &El) -> String {
+    let mut pieces =
+        sanitize::marked_with(markdown, Options::ENABLE_TABLES | Options::ENABLE_HEADING_ATTRIBUTES);
+    let mut link = None;
+    for (event, _) in &mut pieces {
+        match event {
+            Event::Start(Tag::Heading { level, id, classes, attrs }) => {
+                classes.clear();
+                attrs.clear();
+                *id = id.as_ref().map(|section| id_of(name, section).into());
+                link = id
+                    .as_ref()
+                    .filter(|_| *level == HeadingLevel::H2)
+                    .map(|id| el("a").attr("href", &format!("#{id}")));
+            }
+            Event::Text(text) | Event::Code(text) => link = link.map(|link| link.text(text)),
+            Event::End(TagEnd::Heading(_)) => {
+                let _ = contents.clone().maybe(link.take().map(|link| el("li").child(link)));
+            }
+            _ => {}
+        }
+    }
+    // What scrolls sideways must be reachable by keys.
+    sanitize::render(&pieces)
+        .replace("<pre>", "<pre tabindex=\"0\">")
+        .replace("<table>", "<table tabindex=\"0\">")
+}

@@ -1,0 +1,91 @@
+//! The height that a frame needs to show all of its screen.
+//!
+//! A screen fills its frame, and its picture takes what is left. So the frame needs its present height, less the picture's, plus
+//! the picture's `--wanted` of `www/style/frame.css`. That sum does not depend on the frame, so a host can follow it.
+
+use web_sys::Element;
+
+use crate::kit::dom::{self, pixels};
+use crate::kit::prelude::*;
+
+/// What takes the room that is left. The first that is shown counts.
+const PICTURES: [&str; 3] =
+    [".playground, .sketch, .step-figure, .game-picture", ".guided-stage > .pic", ".board-place"];
+
+/// The screens whose layout is made for a frame.
+const FRAMED: &str = ".forms > :is(.is-embedded:not(.is-lecture), .is-framed)";
+
+/// The height of any other layout's picture with its header, in pixels.
+const PAGE: f64 = 720.0;
+
+/// What is allowed for the margins around a part of the text, in pixels.
+const MARGIN: f64 = 10.0;
+
+/// The height, in whole pixels.
+pub fn wanted() -> f64 {
+    let Some(root) = first_shown(FRAMED) else { return whole_page().ceil() };
+    let of_picture = PICTURES.into_iter().find_map(first_shown).map(|picture| with(&root, &picture));
+    let of_text = first_shown(".guided-main > .say").filter(is_beside_picture);
+    let of_text = of_text.map(|text| with(&root, &text));
+    // The tenth keeps a rounding error from adding a pixel.
+    (of_picture.unwrap_or(PAGE).max(of_text.unwrap_or(0.0)) - 0.1).ceil()
+}
+
+/// A page with its header is laid out by the window's height, so only its text is measured.
+fn whole_page() -> f64 {
+    match first_shown(".guided-main > .say").filter(is_beside_picture) {
+        Some(text) => PAGE.max(need(&text) + 10.0 * MARGIN),
+        None => PAGE + all(".say:is(.is-above, .is-below, .sandbox)").iter().map(need).sum::<f64>(),
+    }
+}
+
+/// The height of the screen if `part` had what it needs, and nothing around it scrolled.
+fn with(root: &Element, part: &Element) -> f64 {
+    let around = std::iter::successors(part.parent_element(), |it| it.parent_element());
+    let scrolling = around.filter(|it| dom::style(it, "overflow-y") == "auto");
+    let hidden: i32 = scrolling.map(|it| it.scroll_height() - it.client_height()).sum();
+    height(root) + f64::from(hidden) - height(part) + need(part)
+}
+
+/// The height that an element needs, however far it is stretched or squeezed.
+fn need(element: &Element) -> f64 {
+    let wanted = pixels(element, "--wanted");
+    let is = |selector| element.matches(selector) == Ok(true);
+    if dom::style(element, "display") == "none" {
+        0.0
+    } else if wanted > 0.0 {
+        wanted
+    } else if is(".say, .program") {
+        children(element).map(|child| need(&child)).filter(|need| *need > 0.0).map(|need| need + MARGIN).sum()
+    } else if is(".step, .board-place") {
+        let boxes = children(element).map(|child| child.get_bounding_client_rect());
+        let ends = boxes.filter(|it| it.height() > 0.0).map(|it| (it.top(), it.bottom()));
+        let ends = ends.reduce(|all, it| (all.0.min(it.0), all.1.max(it.1)));
+        ends.map_or(0.0, |(top, bottom)| bottom - top + 2.4 * MARGIN)
+    } else {
+        f64::from(element.scroll_height())
+    }
+}
+
+fn is_beside_picture(text: &Element) -> bool {
+    let picture = first_shown(".guided-stage");
+    picture.is_some_and(|it| text.get_bounding_client_rect().right() <= it.get_bounding_client_rect().left())
+}
+
+fn height(element: &Element) -> f64 {
+    element.get_bounding_client_rect().height()
+}
+
+fn children(element: &Element) -> impl Iterator<Item = Element> {
+    std::iter::successors(element.first_element_child(), Element::next_element_sibling)
+}
+
+fn all(selector: &str) -> Vec<Element> {
+    let Ok(found) = document().query_selector_all(selector) else { return Vec::new() };
+    (0..found.length()).filter_map(|nth| wasm_bindgen::JsCast::dyn_into(found.item(nth)?).ok()).collect()
+}
+
+/// A dialog can have a picture too.
+fn first_shown(selector: &str) -> Option<Element> {
+    all(selector).into_iter().find(|it| it.client_width() > 0 && matches!(it.closest("dialog"), Ok(None)))
+}

@@ -1,0 +1,199 @@
+//! Lessons by their ids, wherever their files are: dropped on the page, or in `lessons/` beside it. `course.txt` lists them.
+
+pub mod dropped;
+pub mod made;
+
+use std::cell::RefCell;
+use std::rc::Rc;
+
+use js_sys::Uint8Array;
+use lightcone_app::hand_in::courses::Scope;
+use lightcone_app::hand_in::sets;
+use lightcone_app::route::{Route, Teaching};
+use lightcone_app::{CLUSTER, CLUSTER_LESSON, lesson_file};
+use lightcone_course::lesson::syllabus::{self, Course, List};
+use lightcone_course::lesson::{Outline, StagedLesson, id_of};
+use lightcone_engine::sim::Trace;
+use lightcone_formats::worker_protocol::{Answer, Ask};
+use wasm_bindgen::JsValue;
+use wasm_bindgen_futures::{JsFuture, future_to_promise, spawn_local};
+
+use crate::kit::interpreter::admitting;
+use crate::kit::{reading, texts};
+use crate::session::page::Page;
+use crate::shell::address;
+
+thread_local! {
+    static LIST: RefCell<Option<Rc<List>>> = const { RefCell::new(None) };
+    /// The lessons beside the page that are not built in, as far as a list or an address has named them.
+    static BESIDE: RefCell<Vec<&'static str>> = RefCell::default();
+}
+
+/// The id of a lesson that is not built in, if it is known to exist.
+pub fn known(id: &str) -> Option<&'static str> {
+    BESIDE
+        .with_borrow(|all| all.iter().copied().find(|known| *known == id))
+        .or_else(|| dropped::ids().into_iter().find(|it| *it == id))
+}
+
+/// Looks beside the page for a lesson of this id. If there is one, it is [`known`] afterwards.
+pub async fn look_for(id: &'static str) {
+    list().await;
+    if known(id).is_none() && beside(id).await.is_ok() {
+        BESIDE.with_borrow_mut(|all| all.push(id));
+    }
+}
+
+/// The text of a lesson.
+///
+/// # Errors
+/// Why it did not come, in a sentence without its end.
+pub async fn text(id: &str) -> Result<String, String> {
+    if let Some(text) = dropped::text(id) {
+        return Ok(text);
+    }
+    if id == CLUSTER && !BESIDE.with_borrow(|all| all.contains(&id)) {
+        return Ok(CLUSTER_LESSON.to_owned());
+    }
+    if syllabus::find(id).is_some() {
+        return texts::fetch(&format!("lessons/{id}.md")).await;
+    }
+    match beside(id).await {
+        Ok(text) => Ok(text),
+        Err(place) => texts::fetch(&place).await,
+    }
+}
+
+/// The text of a lesson that is not built in, or else the place at which it should be.
+async fn beside(id: &str) -> Result<String, String> {
+    if let Some((first, n)) = sets::origin(id) {
+        let place = format!("lessons/{}.md", first.id);
+        return texts::fetch(&place).await.map(|text| sets::text(&text, n)).map_err(|_| place);
+    }
+    let listed = list().await.entries.iter().find(|entry| entry.id == id).map(|entry| entry.file.clone());
+    let place = |file: &str| format!("lessons/{}", String::from(js_sys::encode_uri_component(file)));
+    let own = place(&listed.unwrap_or_else(|| format!("{id}.md")));
+    // The id of `sandbox.md` is `sandbox-lesson`.
+    let reserved = id.rsplit_once('-').map(|(name, _)| name).filter(|name| id_of(name) == id);
+    let reserved = reserved.map(|name| place(&format!("{name}.md")));
+    // Notepad adds an ending that Windows does not show.
+    for place in [own.clone(), format!("{own}.txt")].into_iter().chain(reserved) {
+        if let Some(text) = texts::if_there(&place).await {
+            return Ok(text);
+        }
+    }
+    Err(own)
+}
+
+/// A lesson, ready to be shown.
+///
+/// # Errors
+/// Why its text did not come or is no lesson, in a sentence without its end.
+pub async fn load(id: &str) -> Result<StagedLesson, String> {
+    read(&format!("{id}.md"), &text(id).await?).await
+}
+
+/// An earlier edition of a lesson, by its place beside the page.
+///
+/// # Errors
+/// As [`load`].
+pub async fn load_edition(place: &str) -> Result<StagedLesson, String> {
+    read(place, &texts::fetch(place).await?).await
+}
+
+async fn read(name: &str, text: &str) -> Result<StagedLesson, String> {
+    let figures = figures(text).await;
+    admitting(|| StagedLesson::read(name, text, &figures)).await?.map_err(|bad| bad.to_string())
+}
+
+/// Has the worker read the figures of a lesson. Returns what looks them up by their texts.
+async fn figures(lesson: &str) -> impl Fn(&str) -> Result<Trace, (usize, String)> + use<> {
+    let mut all = Vec::new();
+    for text in Outline::of(lesson).figures {
+        let trace = match reading::read(&Ask::Figure, Uint8Array::from(text.as_bytes())).await {
+            Ok(Answer::Figure(read)) => lesson_file::trace_of(read.map(|figure| *figure)),
+            Ok(Answer::Log(_)) => continue,
+            Err(why) => Err((0, why)),
+        };
+        all.push((text, trace));
+    }
+    move |text| all.iter().find(|(known, _)| known == text).map_or(Err(Default::default()), |it| it.1.clone())
+}
+
+/// The list of lessons in the address, or else the site's. Without either it is empty.
+async fn list() -> Rc<List> {
+    if let Some(list) = LIST.with_borrow(Clone::clone) {
+        return list;
+    }
+    let list = Rc::new(match made::of_link() {
+        Some(list) => list,
+        None => List::parse(&texts::if_there(List::FILE).await.unwrap_or_default()),
+    });
+    let own = list.entries.iter().map(|entry| entry.id).filter(|id| syllabus::find(id).is_none());
+    BESIDE.with_borrow_mut(|all| all.extend(own));
+    LIST.set(Some(Rc::clone(&list)));
+    list
+}
+
+/// The course of the site's list and of the dropped lessons.
+pub async fn course() -> Course {
+    course_of(&*list().await, &dropped::ids()).await
+}
+
+/// The grader's course, and which hand-ins it applies to. On the page *Teach* it is the draft, unless this site is an assignment.
+pub async fn graded() -> (Course, Scope) {
+    let (course, draft) = (course().await, made::draft());
+    let is_made = is_on_teach() && !course.is_assignment() && !draft.entries.is_empty();
+    match (is_made, course.is_listed) {
+        // The draft may be next week's already.
+        (true, _) => (course_of(&draft, &[]).await, Scope::Unnamed),
+        (false, true) => (course, Scope::All),
+        (false, false) => (course, Scope::BuiltIn),
+    }
+}
+
+fn is_on_teach() -> bool {
+    address::parse(&address::fragment()) == Route::Teach(Teaching::Plan)
+}
+
+async fn course_of(list: &List, dropped: &[&'static str]) -> Course {
+    let ask = |id: &'static str| {
+        (
+            id,
+            JsFuture::from(future_to_promise(async move {
+                text(id).await.map(JsValue::from).map_err(JsValue::from)
+            })),
+        )
+    };
+    // All are asked for before the first is awaited.
+    let asked: Vec<_> =
+        list.entries.iter().map(|entry| entry.id).chain(dropped.iter().copied()).map(ask).collect();
+    if asked.is_empty() {
+        return Course::default();
+    }
+    let mut texts = Vec::new();
+    for (id, text) in asked {
+        texts.extend(text.await.ok().and_then(|text| Some((id, text.as_string()?))));
+    }
+    let outline = |id: &str| texts.iter().find(|(known, _)| *known == id).map(|(_, text)| Outline::of(text));
+    Course::new(list, dropped, &outline)
+}
+
+/// Gives the model the present course, and tells of the lines of the list that were left out.
+pub fn update_course(page: Page) {
+    spawn_local(async move {
+        let (course, list) = (course().await, list().await);
+        if course != page.read(lightcone_app::Model::course) || !list.problems.is_empty() {
+            page.change(|model| {
+                model.set_course(course);
+                for problem in &list.problems {
+                    // The list of a link has no lines.
+                    model.notice(match problem.line {
+                        0 => format!("{}.", problem.text),
+                        _ => format!("{}, {problem}.", List::FILE),
+                    });
+                }
+            });
+        }
+    });
+}

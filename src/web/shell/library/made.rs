@@ -1,0 +1,74 @@
+//! The lists that teachers make: the draft of *Make a course*, kept as the text of a `course.txt`, and the list in a link.
+
+use lightcone_app::hand_in::sets;
+use lightcone_course::lesson::Problem;
+use lightcone_course::lesson::syllabus::{self, List};
+use lightcone_words::controls::printable;
+
+use crate::kit::prelude::*;
+use crate::kit::storage;
+use crate::kit::words::say;
+
+/// The stored setting that holds the draft.
+const DRAFT: &str = "made-course";
+
+/// The title of a link that gives none.
+const UNTITLED: &str = "Lightcone";
+
+/// The draft.
+pub fn draft() -> List {
+    List::parse(&storage::setting(DRAFT).unwrap_or_default())
+}
+
+/// Replaces the draft by the text of a list.
+pub fn store(text: &str) {
+    storage::set_setting(DRAFT, text);
+}
+
+/// Adds a lesson at the draft's end, unless it is in it.
+pub fn add(id: &str) {
+    store(&List::parse(&(draft().write() + id)).write());
+}
+
+/// Takes a lesson out of the draft.
+pub fn remove(id: &str) {
+    let mut list = draft();
+    list.entries.retain(|entry| entry.id != id);
+    store(&list.write());
+}
+
+/// Whether a file of this name is a list. Notepad adds `.txt`, and a browser numbers a second download.
+pub fn is_file_name(name: &str) -> bool {
+    let name = name.to_ascii_lowercase();
+    let between = name.strip_prefix("course").and_then(|rest| rest.strip_suffix(".txt"));
+    between.is_some_and(|it| it == ".txt" || it.bytes().all(|byte| b" ()0123456789".contains(&byte)))
+}
+
+/// The list of an address such as `?title=Week+3&part=Time&lessons=ntp,ghost`, if it names a built-in lesson.
+pub fn of_link() -> Option<List> {
+    let mut text = String::new();
+    for pair in window().location().search().ok()?.split(['?', '&']) {
+        let Some((key, value)) = pair.split_once('=') else { continue };
+        let value = value.replace('+', " ");
+        let value = js_sys::decode_uri_component(&value).map_or(value, String::from);
+        let value = printable(&value);
+        match key {
+            "title" => text.extend(["title:", &value, "\n"]),
+            "part" => text.extend(["[", &value, "]\n"]),
+            "lessons" => text.extend([&value.replace(',', "\n"), "\n"]),
+            _ => {}
+        }
+    }
+    let mut list = List::parse(&text);
+    list.problems.clear();
+    list.entries.retain(|entry| {
+        let is_built_in = syllabus::find(entry.id).is_some() || sets::origin(entry.id).is_some();
+        list.problems
+            .extend((!is_built_in).then(|| Problem::error(0, say!("own.not-built-in", id = entry.id))));
+        is_built_in
+    });
+    if list.title.is_empty() {
+        UNTITLED.clone_into(&mut list.title);
+    }
+    (!list.entries.is_empty() || !list.problems.is_empty()).then_some(list)
+}
