@@ -8,7 +8,7 @@
 
   if (!location.hash && document.querySelector("meta[name=lightcone-course]")) history.replaceState(null, "", "#course");
 
-  // The front page is hidden until it is known to be what the program will show: see `mount` in `src/web/session/root.rs`.
+  // The front page is hidden until it is known to be what the program will show: see `restore` in `src/web/session/root.rs`.
   const hasSession = () => {
     try {
       return localStorage["lightcone-form"] === "lab" || Object.keys(localStorage).some((name) => name.startsWith("lightcone-session-"));

@@ -2,10 +2,12 @@
 
 pub mod code_field;
 pub mod context_menu;
+pub mod dialog;
 pub mod dom;
 pub mod drafts;
 pub mod el;
 pub mod entry;
+pub mod frame;
 pub mod icons;
 pub mod interpreter;
 pub mod judge;
@@ -15,8 +17,11 @@ pub mod locks;
 pub mod memo;
 pub mod menu;
 pub mod painter;
+pub mod panic;
 pub mod prelude;
+pub mod press;
 pub mod reading;
+pub mod scorm;
 pub mod storage;
 pub mod texts;
 pub mod words;

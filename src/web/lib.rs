@@ -1,37 +1,13 @@
 //! The page in the browser: components, storage, addresses and the class for scripts. It compiles for wasm only.
 //!
-//! A component is a function of the `page::Page`, which is `Copy`. It reads the model of `lightcone-app` through
-//! `page::Page::part`, changes it by `page::Page::send`, and opens or closes panels by `page::Page::arrange`. No input
-//! causes a panic.
+//! It has four floors, and each names only those below it. `start` puts them together. No input causes a panic.
 //!
-//! | module | job |
+//! | floor | holds |
 //! |---|---|
-//! | `page`, `memo`, `mirror` | messages to the model, and signals derived from it |
-//! | `root`, `shell`, `header` | the start, the present screen, and the header of all screens |
-//! | `play`, `lab`, `draw` | the playground, the Lab's layout, and the editor of figures |
-//! | `puzzle` | the screen Step, and its board |
-//! | `lesson` | lessons by their ids, the guided form, and a lesson in the Lab |
-//! | `frames`, `gesture` | the animation loop during playback, and what holds it for a tap or drag |
-//! | `switches`, `setup`, `dial`, `transport`, `stage_switches`, `strip`, `until` | the controls and texts around the pictures |
-//! | `drawer`, `inspector`, `history` | the inspector's panel and its pages |
-//! | `network`, `diagram`, `painter`, `table`, `measures` | the pictures, the table of events, and the charts |
-//! | `dialogs`, `menus`, `menu`, `notices` | what lies over the page |
-//! | `drops` | dropped files by their kind |
-//! | `logs`, `log_panel`, `reading` | imported logs, and the worker that reads them |
-//! | `matrix` | the fault matrix and its pool of workers |
-//! | `code_field` | the field for Rust code, which `www/editor` turns into CodeMirror |
-//! | `exercise` | the editor for exercises, and the worker that judges them |
-//! | `sandbox` | the editor of a run's program, and the interpreter on this thread |
-//! | `drafts` | the stored programs and figures |
-//! | `worker_client` | the page's end of all these workers |
-//! | `storage`, `locks`, `session`, `address`, `entry` | stored sessions and settings, links, and the browser's history |
-//! | `host` | messages to and from a page that embeds this one |
-//! | `hand_in`, `lms` | saving, restoring and grading hand-ins; reports to the SCORM launch page |
-//! | `script` | the class for scripts |
-//! | `learn` | what the build shows on the pages below `learn/` |
-//! | `words`, `texts`, `language` | short and long texts, which are loaded at run time, and their translation |
-//! | `bug` | the report after a panic |
-//! | `el`, `dom`, `prelude`, `keys`, `icons`, `theme`, `export` | elements, shortcuts, colours and downloads |
+//! | `kit` | elements, the DOM, keys, menus, dialogs, the painter, the code editor, storage, texts, and the clients of the workers |
+//! | `shell` | the address, the header, the theme, notices, *Share*, lessons' files, the host page, and the `Host` that screens call |
+//! | `screens` | the playground, Draw, Step and Practice, each with its own state |
+//! | `session` | all that shows or changes the model of `lightcone-app`: lessons, the map, the Lab, the sandbox and Teach |
 
 #![cfg(target_arch = "wasm32")]
 
@@ -39,10 +15,21 @@ mod kit;
 mod screens;
 mod session;
 mod shell;
+mod start;
 
-pub use kit::{dom, el, keys, memo, menu, painter, prelude};
+pub use kit::{dom, el, keys, memo, menu, prelude};
 pub use session::exports::script;
 pub use session::page;
+
+/// Puts a drawing on a canvas of the browser: its tones become the page's colours.
+pub mod painter {
+    pub use crate::kit::painter::*;
+
+    /// Counts the times at which colours, or the size of a pixel, may have changed.
+    pub fn colour_changes(page: crate::page::Page) -> crate::prelude::ReadSignal<u32> {
+        page.host.colour_changes()
+    }
+}
 
 /// The texts of this package that are compiled in.
 #[doc(hidden)]
@@ -65,6 +52,6 @@ pub fn start() {
         kit::interpreter::install();
         // Enough for the largest scene, its former run and the states that are kept of both.
         lightcone_engine::base::reserve_heap(32 << 20);
-        wasm_bindgen_futures::spawn_local(session::root::mount());
+        wasm_bindgen_futures::spawn_local(start::mount());
     }
 }

@@ -3,8 +3,13 @@
 pub mod address;
 pub mod bug;
 pub mod embed;
+pub mod form;
 pub mod header;
+pub mod host;
 pub mod host_page;
 pub mod library;
+pub mod navigation;
+pub mod notices;
 pub mod share;
+pub mod start;
 pub mod theme;

@@ -54,6 +54,9 @@ const ORDERS: &[(&str, &[&str])] = &[
     ("diagram", &["board", "instruments"]),
 ];
 
+/// The folders of `web`, lowest first. None names a later one, and only the last knows the model.
+const FLOORS: [&str; 4] = ["kit", "shell", "screens", "session"];
+
 fn file(path: &str, text: &str) -> File {
     File { path: path.into(), text: text.into() }
 }
@@ -93,6 +96,33 @@ fn modules_name_only_what_they_may() {
     assert_eq!(faults(&sources).len(), lightcone::faults::ALL.len());
     let offences = offences(&sources);
     assert!(offences.is_empty(), "\n{}\n", offences.join("\n"));
+}
+
+#[test]
+fn each_floor_of_the_page_names_only_those_below_it() {
+    let sources: Vec<&File> = files(&["rs"]).into_iter().filter(|it| package_of(&it.path) == "web").collect();
+    let found: BTreeSet<String> =
+        sources.iter().filter_map(|it| module_of(&it.path).into_iter().next()).collect();
+    // `start.rs` puts the floors together.
+    assert_eq!(found, FLOORS.into_iter().chain(["start"]).map(str::to_owned).collect());
+    let offences: Vec<String> = sources.into_iter().flat_map(floor_offences).collect();
+    assert!(offences.is_empty(), "\n{}\n", offences.join("\n"));
+}
+
+#[test]
+fn a_way_up_from_a_floor_is_found() {
+    let found = |path: &str, text| floor_offences(&file(&format!("src/web/{path}.rs"), text));
+    assert_eq!(
+        found("kit/a", "\nuse crate::{kit::el, shell::address};"),
+        ["src/web/kit/a.rs:2: `kit` names `shell`, which is no floor below it"]
+    );
+    assert_eq!(found("shell", "fn f() { super::screens::view() }").len(), 1);
+    assert_eq!(found("screens/a/b", "use crate::session::page::Page;").len(), 1);
+    // The package's root has the released paths.
+    assert_eq!(found("screens/a", "use crate::page::Page;").len(), 1);
+    assert_eq!(found("screens/a", "use lightcone_app::{Model, Msg};").len(), 1);
+    assert!(found("screens/a", "use super::b;\nuse crate::shell::host::Host; // No Model.").is_empty());
+    assert!(found("session/a", "use crate::screens::puzzle;\nuse lightcone_app::Model;").is_empty());
 }
 
 #[test]
@@ -216,6 +246,22 @@ fn offences(sources: &[&File]) -> Vec<String> {
         }
     }
     found
+}
+
+/// One sentence for each place at which a file of `web` reaches above its floor.
+fn floor_offences(file: &File) -> Vec<String> {
+    let module = module_of(&file.path);
+    let below_top = &FLOORS[..FLOORS.len() - 1];
+    let Some(floor) = below_top.iter().position(|it| module.first().is_some_and(|own| own == it)) else {
+        return Vec::new();
+    };
+    let (own, tokens) = (FLOORS[floor], tokens(&code_of(&file.text)));
+    let above = names(&tokens, "web", &module).into_iter().filter_map(|Name { line, path }| {
+        let named = path.into_iter().next().filter(|named| !FLOORS[..=floor].contains(&named.as_str()))?;
+        Some((line, format!("`{named}`, which is no floor below it")))
+    });
+    let models = tokens.iter().filter(|it| it.text == "Model").map(|it| (it.line, "`Model`".to_owned()));
+    above.chain(models).map(|(line, what)| format!("{}:{line}: `{own}` names {what}", file.path)).collect()
 }
 
 /// The modules of the simulator that name one another in a circle or stand on such a circle, and what they name. What is

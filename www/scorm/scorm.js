@@ -1,5 +1,5 @@
 // The SCORM 1.2 launch page: frames the course, and carries its progress to and from the platform's API.
-// `src/web/session/teach/lms.rs` is the other end.
+// `src/web/kit/scorm.rs` is the other end.
 
 /**
  * @typedef {object} Api

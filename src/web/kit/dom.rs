@@ -18,8 +18,15 @@ pub use self::focus::{
     start_at,
 };
 use crate::kit::el::El;
+use crate::kit::panic;
 use crate::kit::prelude::*;
-use crate::shell::bug;
+
+/// Reduced motion: skip animations.
+pub(crate) const CALM: &str = "(prefers-reduced-motion: reduce)";
+
+/// The longest time between two frames that counts, in milliseconds: after a rest the run goes on from where it
+/// was and does not catch up.
+pub(crate) const FRAME_GAP: f64 = 100.0;
 
 /// The element of this id.
 pub fn by_id(id: &str) -> Option<HtmlElement> {
@@ -44,7 +51,7 @@ fn listen_in_phase<E: FromWasmAbi + 'static>(
     then: impl Fn(E) + 'static,
 ) {
     let guarded = move |event: E| {
-        if !bug::is_dead() {
+        if !panic::is_dead() {
             then(event);
         }
     };
@@ -99,7 +106,7 @@ pub fn when_settled(then: impl FnOnce() + 'static) {
         for _ in 0..4 {
             any_spawner::Executor::tick().await;
         }
-        if !bug::is_dead() {
+        if !panic::is_dead() {
             then();
         }
     });
@@ -170,7 +177,7 @@ pub fn measured(of: &El) -> (Size, Rc<dyn Fn()>) {
     let measured = of.raw().clone();
     let now: Rc<dyn Fn()> = Rc::new(move || {
         let now = (f64::from(measured.client_width()), f64::from(measured.client_height()));
-        if !bug::is_dead() && size.try_get_untracked().is_some_and(|before| before != now) {
+        if !panic::is_dead() && size.try_get_untracked().is_some_and(|before| before != now) {
             set_size.try_set(now);
         }
     });

@@ -8,6 +8,9 @@ use lightcone_engine::base::Sort;
 use crate::kit::menu::Item;
 use crate::kit::storage;
 
+/// The place of the sandbox's programs.
+pub const SANDBOX: &str = "sandbox";
+
 /// The place of Draw's figures.
 pub const DRAW: &str = "draw";
 
@@ -112,10 +115,10 @@ pub fn adopt(place: &str, at: u64, text: &str) -> bool {
 
 /// The place as a draft names it. In the SCORM package, another attempt's mend must not solve a step by itself.
 fn of_attempt(place: &str) -> String {
-    if [crate::session::code::sandbox::ID, DRAW].contains(&place) {
+    if [SANDBOX, DRAW].contains(&place) {
         place.to_owned()
     } else {
-        crate::session::teach::lms::attempt_scope() + place
+        crate::kit::scorm::attempt_scope() + place
     }
 }
 

@@ -12,8 +12,8 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Element, Event, Node};
 
 use crate::kit::memo::Memo;
+use crate::kit::panic;
 use crate::kit::prelude::*;
-use crate::shell::bug;
 
 /// An element that is being put together, or is in the document already. Copies are the same element.
 #[derive(Clone, Debug)]
@@ -50,7 +50,7 @@ pub fn follow(then: impl FnMut() + 'static) {
 
 fn follow_boxed(mut then: Box<dyn FnMut()>) {
     let run = move |_: Option<()>| {
-        if !bug::is_dead() {
+        if !panic::is_dead() {
             then();
         }
     };
@@ -151,7 +151,7 @@ impl El {
 
     fn on_boxed(&self, event: &str, then: Box<dyn Fn(Event)>) {
         let guarded = move |event: Event| {
-            if !bug::is_dead() {
+            if !panic::is_dead() {
                 then(event);
             }
         };

@@ -5,7 +5,6 @@ use std::cell::OnceCell;
 use crate::kit::prelude::*;
 use crate::kit::texts;
 use crate::kit::words::say;
-use crate::session::dialogs::notices::Remark;
 
 /// The language of the source, for which nothing is loaded.
 const ENGLISH: &str = "en";
@@ -20,15 +19,15 @@ thread_local! {
     static LANGUAGE: OnceCell<Language> = const { OnceCell::new() };
 }
 
-/// Loads the language of `?lang=CODE`, or else of `<html lang>`. If that fails the page stays English, with this notice.
-pub async fn load() -> Option<Remark> {
+/// Loads the language of `?lang=CODE`, or else of `<html lang>`. If that fails the page stays English, and this returns the notice.
+pub async fn load() -> Option<String> {
     let root = document().document_element()?;
     let query = window().location().search().unwrap_or_default();
     let asked = query.split(['?', '&']).find_map(|pair| pair.strip_prefix("lang=")).map(str::to_owned);
     let code = asked.or_else(|| root.get_attribute("lang")).filter(|code| !code.is_empty())?;
     let loaded = if code == ENGLISH { Ok(()) } else { install(&code).await };
     let _ = root.set_attribute("lang", if loaded.is_ok() { &code } else { ENGLISH });
-    loaded.err().map(|why| Remark::Untranslated(say!("language.failed", why)))
+    loaded.err().map(|why| say!("language.failed", why))
 }
 
 async fn install(code: &str) -> Result<(), String> {

@@ -9,13 +9,13 @@ use js_sys::JsString;
 use lightcone_diagram::canvas::{self, Canvas, Texts};
 use lightcone_diagram::shape::{Anchor, Drawing, Font, Point};
 use lightcone_diagram::{Theme, Tone};
+use wasm_bindgen::closure::Closure;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
 
 use crate::kit::dom;
 use crate::kit::prelude::*;
-use crate::session::page::Page;
 
 /// How wide the halo around texts is, in pixels.
 const HALO: f64 = 6.0;
@@ -56,14 +56,14 @@ pub struct Painter {
 }
 
 /// Counts the times at which colours, or the size of a pixel, may have changed.
-pub fn colour_changes(page: Page) -> ReadSignal<u32> {
+pub(crate) fn count_colour_changes(track_theme: impl Fn() + 'static) -> ReadSignal<u32> {
     let (count, set_count) = signal(0_u32);
     let change = move || {
         // The theme is an attribute that another effect sets in this tick.
         dom::when_settled(move || set_count.update(|count| *count = count.wrapping_add(1)));
     };
     Effect::new(move |_| {
-        page.theme.track();
+        track_theme();
         change();
     });
     for query in ["(prefers-color-scheme: dark)", "(forced-colors: active)", "(prefers-contrast: more)"] {
@@ -82,7 +82,7 @@ pub fn colour_changes(page: Page) -> ReadSignal<u32> {
 }
 
 impl Painter {
-    /// Paints a drawing. `changes` is the present count of [`colour_changes`].
+    /// Paints a drawing. `changes` is the present count of `colour_changes`.
     pub fn paint(&mut self, canvas: &HtmlCanvasElement, drawing: &Drawing, changes: u32) {
         if self.read_at != Some(changes) {
             self.read_style(canvas);
@@ -299,4 +299,14 @@ impl Canvas for Brush<'_> {
             }
         }
     }
+}
+
+/// Offers a canvas as a file, or calls `failed`: a browser refuses a canvas that it finds too large.
+pub(crate) fn download_png(name: String, canvas: Option<HtmlCanvasElement>, failed: impl FnOnce() + 'static) {
+    let Some(canvas) = canvas else { return failed() };
+    let then = Closure::once_into_js(move |blob: Option<web_sys::Blob>| match blob {
+        Some(blob) => dom::download_blob(&name, &blob),
+        None => failed(),
+    });
+    let _ = canvas.to_blob(then.unchecked_ref());
 }

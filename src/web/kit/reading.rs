@@ -160,3 +160,8 @@ fn warm(room: Weak<RefCell<Vec<u8>>>) {
         set_timeout(move || warm(room), Duration::from_millis(4));
     }
 }
+
+/// The name of the format of figures from text.
+pub fn figure_format() -> &'static str {
+    say!("log.figure-format")
+}

@@ -18,7 +18,7 @@ use web_sys::Storage;
 pub use self::writes::is_full;
 use self::writes::{Area, write};
 use crate::kit::prelude::window;
-use crate::kit::{entry, locks};
+use crate::kit::{entry, frame, locks, scorm};
 
 /// The records, each behind the identity of its tab. The locks have the same names.
 const RECORD: &str = "lightcone-session-";
@@ -51,18 +51,18 @@ const OF_LEARNER: [&str; 10] = [
 thread_local! {
     static RECORD_NAME: RefCell<Option<String>> = const { RefCell::new(None) };
     /// How the keys of settings begin.
-    static SETTINGS: String = format!("lightcone-{}", crate::session::teach::lms::learner_scope());
+    static SETTINGS: String = format!("lightcone-{}", scorm::learner_scope());
     /// What follows that in the keys of a learner's work.
-    static ATTEMPT: RefCell<String> = RefCell::new(crate::session::teach::lms::attempt_scope());
+    static ATTEMPT: RefCell<String> = RefCell::new(scorm::attempt_scope());
     /// How the keys of a tab's texts end, so that the embedded frames of one page do not share them.
     static OF_EMBEDDED: String =
-        if crate::shell::host_page::is_embedded() && !crate::session::teach::lms::is_package() { tab_name() } else { String::new() };
+        if frame::is_embedded() && !scorm::is_package() { tab_name() } else { String::new() };
 }
 
 /// The name under which this tab's identity is kept. The frames of a page share one storage, so that each has its
 /// identity by what it was opened with.
 fn tab_name() -> String {
-    match crate::shell::host_page::is_framed() {
+    match frame::is_framed() {
         true => format!("{TAB}-{}", window().location().href().unwrap_or_default()),
         false => TAB.to_owned(),
     }
@@ -165,7 +165,7 @@ pub async fn is_elsewhere() -> bool {
         held.strip_prefix(RECORD).is_some_and(|name| !name.starts_with(OF_FRAME))
             && own.as_ref() != Some(held)
     };
-    !crate::shell::host_page::is_framed() && locks::held().await.iter().any(is_tab)
+    !frame::is_framed() && locks::held().await.iter().any(is_tab)
 }
 
 /// Whether this tab's record is in the browser's history, because the storage was full or refused.
@@ -385,6 +385,6 @@ fn fresh_name() -> String {
         Ok(()) => u64::from_le_bytes(bytes),
         Err(_) => (js_sys::Date::now() * 1_000.0) as u64,
     };
-    let of_frame = if crate::shell::host_page::is_framed() { OF_FRAME } else { "" };
+    let of_frame = if frame::is_framed() { OF_FRAME } else { "" };
     format!("{RECORD}{of_frame}{id:016x}")
 }

@@ -8,9 +8,8 @@ mod source;
 pub mod surface;
 
 use js_sys::Uint8Array;
+use lightcone_app::Dialog;
 use lightcone_app::editor::{Editor, Stamps, View};
-use lightcone_app::shell::Screen;
-use lightcone_app::{Dialog, Model, Msg};
 use lightcone_formats::notation::source::Naming;
 use lightcone_formats::worker_protocol::{Answer, Ask};
 use wasm_bindgen_futures::spawn_local;
@@ -22,12 +21,12 @@ use crate::kit::menu::{Item, menu_button};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::kit::{dom, reading};
-use crate::session::page::Page;
+use crate::shell::host::{Host, Request};
 
 /// The screen's state, which outlasts a visit to another screen. Copies are the same.
 #[derive(Clone, Copy)]
 pub struct Drawing {
-    page: Page,
+    host: Host,
     editor: editor::State,
     shows_source: RwSignal<bool>,
     makes_problem: RwSignal<bool>,
@@ -38,9 +37,9 @@ pub struct Drawing {
 
 impl Drawing {
     /// An empty one. The stored source is read at the first visit.
-    pub fn new(page: Page) -> Self {
+    pub fn new(host: Host) -> Self {
         Self {
-            page,
+            host,
             editor: RwSignal::new_local(Editor::new("", Stamps::Lamport)),
             shows_source: RwSignal::new(false),
             makes_problem: RwSignal::new(false),
@@ -51,21 +50,6 @@ impl Drawing {
 
     fn source(self) -> String {
         self.editor.with_untracked(|editor| editor.source().to_owned())
-    }
-}
-
-/// Shows Draw, with the source of a link if there is one.
-pub fn open(page: Page, linked: Option<String>) {
-    if page.read(Model::is_moving) {
-        page.send(Msg::Pause);
-    }
-    page.show(untrack(|| page.screen()).draw(linked));
-}
-
-/// Leaves Draw, if it is shown, for the screen that it was opened from.
-pub fn close(page: Page) {
-    if let Screen::Draw { behind, .. } = untrack(|| page.screen()) {
-        page.show(*behind);
     }
 }
 
@@ -116,7 +100,7 @@ fn read_foreign(drawing: Drawing) {
 
 /// What the screen adds to the editor's bar.
 fn controls(drawing: Drawing, surface: Surface) -> Vec<El> {
-    let Drawing { page, editor, shows_source, .. } = drawing;
+    let Drawing { host, editor, shows_source, .. } = drawing;
     let menu =
         |title: &str, items| menu_button(el("button").attr("type", "button").text(title), title, items);
     let choice = |(stamps, name): (Stamps, &str)| Item::Choose {
@@ -131,12 +115,12 @@ fn controls(drawing: Drawing, surface: Surface) -> Vec<El> {
         Item::new(say!("figure.name-by-lane"), name_all(Naming::ByLane)),
         Item::new(say!("make-problem.title"), move || drawing.makes_problem.set(true)),
         Item::while_true(move || drawing.has_figure(), say!("figure.as-run"), move || drawing.open_as_run()),
-        Item::new(say!("log.title"), move || page.open(Dialog::Log)),
-        Item::new(say!("figure.leave"), move || close(page)),
+        Item::new(say!("log.title"), move || host.request(Request::Dialog(Dialog::Log))),
+        Item::new(say!("figure.leave"), move || host.close_draw()),
     ];
     let source = button("", move || shows_source.update(|is_shown| *is_shown = !*is_shown));
     let mut controls = vec![button("", move || drawing.begin(Editor::clear)).text(say!("figure.empty"))];
-    if !page.is_embedded {
+    if !host.is_embedded {
         controls.extend(drawing.figures());
     }
     controls.push(el("span").class("draw-gap"));

@@ -14,20 +14,20 @@ mod switches;
 
 use std::cell::LazyCell;
 
+use lightcone_app::Link;
 use lightcone_app::play::{Dares, PlayMsg, Playground, day};
 use lightcone_app::route::{PlayRoute, Route};
 use lightcone_app::shell::Screen;
-use lightcone_app::{Link, Msg, Pace};
 use lightcone_engine::base::Duration;
 use web_sys::KeyboardEvent;
 
 use crate::kit::el::{El, el, follow};
 use crate::kit::memo::Memo;
 use crate::kit::prelude::*;
-use crate::kit::{dom, painter, storage};
-use crate::session::lesson::guided::CALM;
-use crate::session::page::{Page, frames};
-use crate::shell::{address, bug};
+use crate::kit::press::Press;
+use crate::kit::{dom, panic, storage};
+use crate::shell::address;
+use crate::shell::host::Host;
 
 /// The stored setting with the dares that were met, and the day's record.
 const DARES: &str = "dares";
@@ -35,30 +35,36 @@ const DARES: &str = "dares";
 /// The handle on the playground, whose run outlasts a visit to another screen. Copies are the same.
 #[derive(Clone, Copy)]
 pub struct Play {
-    page: Page,
+    host: Host,
     state: StoredValue<LazyCell<Playground>, LocalStorage>,
     changes: RwSignal<u32>,
     colours: ReadSignal<u32>,
     is_looping: StoredValue<bool>,
+    press: Press,
 }
 
 impl Play {
-    /// To be called once, by the root.
-    pub fn new(page: Page) -> Self {
+    /// To be called once.
+    pub fn new(host: Host) -> Self {
         let start: fn() -> Playground = || {
-            Playground::new(Dares::restore(&storage::setting(DARES).unwrap_or_default()), !dom::matches(CALM))
+            Playground::new(
+                Dares::restore(&storage::setting(DARES).unwrap_or_default()),
+                !dom::matches(dom::CALM),
+            )
         };
         let play = Self {
-            page,
+            host,
             state: StoredValue::new_local(LazyCell::new(start)),
             changes: RwSignal::new(0),
-            colours: painter::colour_changes(page),
+            colours: host.colour_changes(),
             is_looping: StoredValue::new(false),
+            press: Press::new(),
         };
+        play.press.watch(".play-world", || {});
         dom::listen::<web_sys::Event>(&document(), "visibilitychange", move |_| play.wake());
         dom::listen(&document(), "keydown", move |event: KeyboardEvent| bar::on_key(play, &event));
         follow(move || {
-            if let Screen::Play(PlayRoute { run: Some(run), .. }) = page.screen() {
+            if let Screen::Play(PlayRoute { run: Some(run), .. }) = host.screen() {
                 untrack(|| play.open_link(&run));
             }
         });
@@ -78,15 +84,15 @@ impl Play {
     }
 
     fn is_shown(self) -> bool {
-        untrack(|| self.page.screen().is_playground())
+        untrack(|| self.host.screen().is_playground())
     }
 
     fn is_lecture(self) -> bool {
-        matches!(self.page.screen(), Screen::Play(PlayRoute { is_lecture: true, .. }))
+        matches!(self.host.screen(), Screen::Play(PlayRoute { is_lecture: true, .. }))
     }
 
     fn set_lecture(self, is_lecture: bool) {
-        self.page.show(Screen::Play(PlayRoute { run: None, is_lecture }));
+        self.host.show(Screen::Play(PlayRoute { run: None, is_lecture }));
     }
 
     /// The fragment that opens the playground on the run shown, or on the day with the visitor's record.
@@ -125,7 +131,7 @@ impl Play {
     }
 
     fn is_moving(self) -> bool {
-        !bug::is_dead() && !document().hidden() && self.is_shown() && self.read(Playground::is_playing)
+        !panic::is_dead() && !document().hidden() && self.is_shown() && self.read(Playground::is_playing)
     }
 
     /// Asks for the next frame, while the run plays and is seen.
@@ -142,8 +148,8 @@ impl Play {
             self.is_looping.set_value(false);
             if self.is_moving() {
                 let now = dom::now_millis();
-                let passed = Duration::nanos(((now - since).clamp(0.0, frames::GAP) * 1e6) as u64);
-                if !crate::session::page::gesture::is_held(self.page) {
+                let passed = Duration::nanos(((now - since).clamp(0.0, dom::FRAME_GAP) * 1e6) as u64);
+                if !self.press.is_down() {
                     self.change(|state| state.update(PlayMsg::Tick(passed)));
                 }
                 self.request_frame(now);
@@ -155,8 +161,8 @@ impl Play {
 /// The screen, within the frame that holds the header.
 pub fn view(play: Play, frame: El) -> El {
     // A session that played on unseen would take the time of these frames.
-    if play.page.read(|model| matches!(model.pace, Pace::Playing(_))) {
-        dom::when_settled(move || play.page.send(Msg::Pause));
+    if play.host.is_session_playing() {
+        dom::when_settled(move || play.host.pause_session());
     }
     play.wake();
     let met = play.part(|state| state.dares().store());
@@ -170,12 +176,12 @@ pub fn view(play: Play, frame: El) -> El {
         .class_by("has-defences", move || has_defences.get())
         .class_by("is-day", move || is_day.get())
         .class_by("is-over", move || is_over.get())
-        .child(pitch::pitch(play.page))
+        .child(pitch::pitch(play.host))
         .children(switches::panels(play, has_defences))
         .child(stage::stage(play, is_open))
         .child(dare::card(play));
     frame
-        .class(if play.page.is_embedded { "playground is-framed" } else { "playground" })
+        .class(if play.host.is_embedded { "playground is-framed" } else { "playground" })
         .class_by("is-projected", move || play.is_lecture())
         .child(main)
 }
@@ -192,8 +198,8 @@ fn store_dares(met: &str) {
 }
 
 /// A link to another screen. A frame has no way back, so there it opens a tab.
-fn link_to(page: Page, fragment: &str) -> El {
-    match page.is_embedded {
+fn link_to(host: Host, fragment: &str) -> El {
+    match host.is_embedded {
         true => el("a").attrs(&[("href", &(address::base() + fragment)), ("target", "_blank")]),
         false => el("a").attr("href", fragment),
     }

@@ -4,7 +4,7 @@ mod chooser;
 pub(crate) mod exam;
 pub(crate) mod problem;
 mod sheet;
-pub(crate) mod solved;
+mod solved;
 mod stamps;
 mod unfinished;
 
@@ -19,30 +19,35 @@ use crate::kit::dom;
 use crate::kit::el::{El, button, el};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
-use crate::screens::draw;
-use crate::session::page::Page;
+use crate::shell::host::Host;
 
 /// The screen below its header.
-pub fn view(page: Page, address: Option<Address>) -> El {
+pub fn view(host: Host, address: Option<Address>) -> El {
     let title = el("h1").attr("tabindex", "-1");
     dom::start_at(title.raw());
     match address {
-        Some(address) => with_problem(page, address, title),
+        Some(address) => with_problem(host, address, title),
         None => chooser::view(title),
     }
 }
 
+/// A link to a problem, or to the choice of a kind.
 pub fn link(address: Option<Address>) -> El {
     el("a").attr("href", &Route::Practice(address).to_fragment())
 }
 
-fn with_problem(page: Page, address: Address, title: El) -> El {
+/// A link to a new problem of a kind.
+pub fn to_kind(kind: Kind) -> El {
+    link(Some(Solved::of(kind).offer()))
+}
+
+fn with_problem(host: Host, address: Address, title: El) -> El {
     let attempt = unfinished::resume(address.problem(), &address.path());
     let solved = RwSignal::new(Solved::of(address.kind));
-    page.solved_problem.set(solved.with_untracked(|solved| solved.has(address)).then_some(address));
+    host.solved_problem.set(solved.with_untracked(|solved| solved.has(address)).then_some(address));
     let on_checked = solved::watch(address, attempt, move || {
         solved.set(Solved::of(address.kind));
-        page.solved_problem.set(Some(address));
+        host.solved_problem.set(Some(address));
     });
     let (heading, rule) =
         attempt.with_untracked(|attempt| (attempt.problem.heading(), attempt.problem.rule()));
@@ -56,15 +61,15 @@ fn with_problem(page: Page, address: Address, title: El) -> El {
         title.text(&heading),
         el("p").class("practice-rule").text(rule),
     ]);
-    let embed = move || page.embed(address.kind.title(), Route::Practice(Some(address)).to_fragment());
+    let embed = move || host.embed(address.kind.title(), Route::Practice(Some(address)).to_fragment());
     let more = el("div")
         .class("practice-more")
         .shows(move || solved.with(|solved| vec![variants(address, solved), solved.view()]))
         .maybe(address.kind.has_figure().then(|| {
-            button("link", move || draw::open(page, Some(attempt.with_untracked(source))))
+            button("link", move || host.open_draw(Some(attempt.with_untracked(source))))
                 .text(say!("practise.in-draw"))
         }))
-        .maybe((!page.is_embedded).then(|| button("link", embed).text(say!("embed.title"))));
+        .maybe((!host.is_embedded).then(|| button("link", embed).text(say!("embed.title"))));
     let onward = onward(address).class_by("primary", move || attempt.with(Attempt::verdict) == Some(true));
     el("main").class("practice").children([
         head,

@@ -19,12 +19,12 @@ use lightcone_app::shell::Screen;
 use lightcone_course::lesson::syllabus::puzzle_sets;
 use wasm_bindgen_futures::spawn_local;
 
-pub(crate) use self::table::{Host, Table, admit};
+pub(crate) use self::table::{Hooks, Table, admit};
 use crate::kit::el::{El, button, el, follow};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::kit::{dom, interpreter};
-use crate::session::page::Page;
+use crate::shell::host::Host;
 use crate::shell::{address, library};
 
 /// What stands below the ladder.
@@ -39,7 +39,7 @@ enum Content {
 
 #[derive(Clone, Copy)]
 struct Step {
-    page: Page,
+    host: Host,
     groups: RwSignal<Vec<Group>>,
     content: RwSignal<Content>,
     /// The address that is shown or being loaded.
@@ -49,16 +49,16 @@ struct Step {
 }
 
 /// The screen below its header.
-pub fn view(page: Page) -> El {
+pub fn view(host: Host) -> El {
     let step = Step {
-        page,
+        host,
         groups: RwSignal::new(Vec::new()),
         content: RwSignal::new(Content::Loading),
         own: StoredValue::new(None),
         wins: RwSignal::new(0),
     };
     follow(move || {
-        if let Screen::Step(address) = page.screen()
+        if let Screen::Step(address) = host.screen()
             && step.own.with_value(|own| own.as_ref() != Some(&address))
         {
             step.open(address);
@@ -159,7 +159,7 @@ impl Step {
             ladder::record(&id, is_helped, moves);
             self.wins.update(|wins| *wins += 1);
         };
-        let table = Table::new(game, Host { on_win: Some(Rc::new(on_win)), ..Host::default() });
+        let table = Table::new(game, Hooks { on_win: Some(Rc::new(on_win)), ..Hooks::default() });
         if moves.is_empty() && ladder::best(&puzzle.id).is_none() {
             table.send(GameMsg::Watch);
         }
@@ -175,7 +175,7 @@ impl Step {
         follow(move || {
             let address = Address { puzzle: id.clone(), game: written.get() };
             self.own.set_value(Some(address.clone()));
-            self.page.show(Screen::Step(address));
+            self.host.show(Screen::Step(address));
         });
         let title = game::goal(el("h1").attr("tabindex", "-1"), table, puzzle.goal.clone());
         dom::start_at(title.raw());
@@ -193,6 +193,6 @@ impl Step {
                 button("", || address::go(&Route::Course(None).to_fragment())).text(say!("puzzles.to-course"))
             }
         };
-        game::view(self.page, table, head, &puzzle.text, Some(onward))
+        game::view(self.host, table, head, &puzzle.text, Some(onward))
     }
 }

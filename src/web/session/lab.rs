@@ -4,6 +4,7 @@ mod bar;
 mod claims;
 pub mod dial;
 pub mod drawer;
+pub mod free_play;
 pub mod history;
 pub mod inspector;
 pub mod log_panel;

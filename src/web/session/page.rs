@@ -1,6 +1,6 @@
 //! The page's handle on the model: messages go in, parts of the view-model come out.
 //!
-//! The page holds the [`Screen`]. What is open or chosen within a session is in the model;
+//! The shell holds the [`Screen`]. What is open or chosen within a session is in the model;
 //! signals of [`Page`] mirror it, and [`Page::arrange`] changes it.
 //! Only what belongs to the browser is kept here: media queries, hover, stored settings, requests and callbacks.
 //! The root owns all of it for the life of the page.
@@ -11,8 +11,6 @@ pub(crate) mod mirror;
 pub(crate) mod saving;
 
 use lightcone_app::beats::BeatMsg;
-use lightcone_app::practice::Address;
-use lightcone_app::route::Form;
 use lightcone_app::screen::Side;
 use lightcone_app::shell::Screen;
 use lightcone_app::subject::Subject;
@@ -24,12 +22,13 @@ use lightcone_engine::sim::{Act, Choice};
 
 use crate::kit::memo::Memo;
 use crate::kit::prelude::*;
-use crate::kit::{dom, storage};
+use crate::kit::press::Press;
+use crate::kit::{dom, panic, storage};
 use crate::session::dialogs::notices::Remark;
 use crate::session::lab::logs::Logs;
 use crate::session::page::mirror::Mirrors;
 use crate::shell::bug::{self, Asked};
-use crate::shell::embed::Embedding;
+use crate::shell::host::Host;
 use crate::shell::theme::Theme;
 
 /// The interval at which costly parts are recomputed during playback, in milliseconds.
@@ -40,16 +39,19 @@ const SPEECH_TICK: f64 = 1_000.0;
 /// The page, to be passed around. Copies are the same page.
 #[derive(Clone, Copy)]
 pub struct Page {
+    /// The shell around the session.
+    pub(crate) host: Host,
     model: StoredValue<Model, LocalStorage>,
     mirrors: StoredValue<Mirrors, LocalStorage>,
-    screen: RwSignal<Screen>,
     changes: RwSignal<u32>,
     slow_tick: RwSignal<u32>,
     speech_tick: RwSignal<u32>,
     last_slow_tick: StoredValue<f64>,
     last_speech_tick: StoredValue<f64>,
     waiting: StoredValue<Option<Msg>, LocalStorage>,
-    /// What the pointer is doing to the picture.
+    /// The pointer that is pressed on the picture.
+    pub(crate) press: Press,
+    /// The taps on the picture.
     pub(crate) gesture: StoredValue<gesture::Gesture, LocalStorage>,
     /// When the last frame was played, in milliseconds, while the animation loop runs.
     pub(crate) last_frame: StoredValue<Option<f64>>,
@@ -63,10 +65,6 @@ pub struct Page {
     pub is_guided: RwSignal<bool>,
     /// Whether it shows one step and its picture alone, as in a frame of another page.
     pub is_embedded: bool,
-    /// The screen whose frame a dialog offers.
-    pub(crate) embedding: RwSignal<Option<Embedding>>,
-    /// The problem that Practice shows, if it is solved.
-    pub(crate) solved_problem: RwSignal<Option<Address>>,
     /// Whether it is as narrow as a phone: time runs down in the guided form.
     pub is_phone: RwSignal<bool>,
     /// Whether a step's text and its stage share one column.
@@ -156,14 +154,21 @@ pub type Seen = std::rc::Rc<dyn Fn() -> Vec<EventId>>;
 pub type OnScreen = std::rc::Rc<dyn Fn() -> Option<Drawing>>;
 
 impl Page {
-    /// A page that shows a session. To be called once, by the root.
+    /// A page that shows a session. To be called once.
     pub fn new(model: Model) -> Self {
+        Self::within(Host::new(Screen::session(&model)), model)
+    }
+
+    /// The same as the session of a host.
+    pub(crate) fn within(host: Host, model: Model) -> Self {
         let mut mirrors = Mirrors::default();
+        mirrors.feed(host.course, &model, Model::course);
         // Opening these again builds them anew.
         let opens_drawer = |msg: &PageMsg| matches!(msg, PageMsg::Drawer(_));
         let opens_exercise = |msg: &PageMsg| matches!(msg, PageMsg::Exercise(_));
-        Self {
-            screen: RwSignal::new(Screen::session(&model)),
+        let page = Self {
+            host,
+            press: Press::new(),
             changes: RwSignal::new(0),
             slow_tick: RwSignal::new(0),
             speech_tick: RwSignal::new(0),
@@ -176,9 +181,7 @@ impl Page {
             tab: mirrors.add(&model, |model| model.page().tab()),
             has_tools: mirrors.add(&model, |model| model.page().is_open(Panel::Tools)),
             is_guided: mirrors.add(&model, Model::is_guided),
-            is_embedded: crate::shell::host_page::is_embedded(),
-            embedding: RwSignal::new(None),
-            solved_problem: RwSignal::new(None),
+            is_embedded: host.is_embedded,
             is_phone: RwSignal::new(false),
             is_one_column: RwSignal::new(false),
             is_compact: RwSignal::new(false),
@@ -205,9 +208,9 @@ impl Page {
             is_palette: mirrors.add(&model, |model| model.page().is_open(Panel::Palette)),
             writing: mirrors.add_renewed(&model, |model| model.page().exercise().cloned(), opens_exercise),
             solved: RwSignal::new(crate::session::code::exercise::solved()),
-            theme: RwSignal::new(Theme::stored()),
+            theme: host.theme,
             pointed: RwSignal::new(None),
-            has_single_keys: RwSignal::new(storage::setting("single-keys").as_deref() != Some("off")),
+            has_single_keys: host.has_single_keys,
             remarks: RwSignal::new(Vec::new()),
             opened_from: RwSignal::new(String::new()),
             reports: RwSignal::new(Vec::new()),
@@ -222,20 +225,19 @@ impl Page {
             show_difference: StoredValue::new_local(None),
             mirrors: StoredValue::new_local(mirrors),
             model: StoredValue::new_local(model),
-        }
+        };
+        host.attach(std::rc::Rc::new(page));
+        page
     }
 
     /// The present screen. The calling effect runs again when another is shown.
     pub(crate) fn screen(self) -> Screen {
-        self.screen.get()
+        self.host.screen()
     }
 
     /// Shows a screen. A session stays in the Lab or out of it: `guided::show` changes that.
     pub(crate) fn show(self, screen: Screen) {
-        let screen = self.read(|model| screen.corrected(model)).unwrap_or(screen);
-        if self.screen.with_untracked(|shown| *shown != screen || !shown.shares_view_with(&screen)) {
-            self.screen.set(screen);
-        }
+        self.host.show(screen);
     }
 
     /// Shows the session, outside lecture mode.
@@ -245,7 +247,7 @@ impl Page {
 
     /// Whether the session is shown in lecture mode.
     pub(crate) fn is_lecture(self) -> bool {
-        self.screen() == Screen::Session(Form::Lecture)
+        self.host.is_lecture()
     }
 
     /// A fact about what the session shows.
@@ -263,7 +265,7 @@ impl Page {
         if let Msg::Page(change) = msg {
             return self.arrange(change);
         }
-        if bug::is_dead() {
+        if panic::is_dead() {
             return;
         }
         // Pointing on the way to the next tap changes no run.
@@ -276,7 +278,7 @@ impl Page {
 
     /// Opens, closes or chooses a part of the page. Nothing is stored, and only readers of the changed signals run again.
     pub fn arrange(self, change: PageMsg) {
-        if bug::is_dead() {
+        if panic::is_dead() {
             return;
         }
         self.mirrors.with_value(|mirrors| mirrors.renew(&change));
@@ -286,16 +288,13 @@ impl Page {
 
     fn update_mirrors(self) {
         self.mirrors.with_value(|mirrors| self.read(|model| mirrors.update(model)));
-        if let Some(screen) = self.screen.with_untracked(|screen| self.read(|model| screen.corrected(model)))
-        {
-            self.screen.set(screen);
-        }
+        self.host.correct_screen();
     }
 
     /// Sends a message with the next frame, and only the last of several in a row: for dials that are being turned. Any
     /// other message sends it first.
     pub fn send_soon(self, msg: Msg) {
-        if bug::is_dead() {
+        if panic::is_dead() {
             return;
         }
         gesture::send_taps(self);
@@ -310,7 +309,7 @@ impl Page {
         self.waiting.set_value(Some(msg));
         if !is_asked {
             request_animation_frame(move || {
-                if !bug::is_dead() {
+                if !panic::is_dead() {
                     self.send_waiting();
                 }
             });
@@ -358,7 +357,7 @@ impl Page {
 
     /// Changes the session in a way for which there is no message, and has the page follow.
     pub fn change(self, change: impl FnOnce(&mut Model)) {
-        if bug::is_dead() {
+        if panic::is_dead() {
             return;
         }
         gesture::send_taps(self);
@@ -367,11 +366,6 @@ impl Page {
         bug::note_good(self.read(Model::link_unhashed));
         self.follow();
         frames::wake(self);
-    }
-
-    /// Offers a frame with a screen, for another page.
-    pub(crate) fn embed(self, title: &str, fragment: String) {
-        self.embedding.set(Some(Embedding { title: title.to_owned(), fragment }));
     }
 
     /// Moves the diagram so that an event is seen, if it is shown.

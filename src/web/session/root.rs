@@ -1,4 +1,4 @@
-//! The start of the page, and the keys that work anywhere.
+//! The start of the session, and the keys that work anywhere in it.
 //!
 //! Must not know what the parts show.
 
@@ -11,111 +11,138 @@ use lightcone_course::scenes;
 use wasm_bindgen::JsCast;
 use web_sys::{Event, HtmlElement, KeyboardEvent};
 
-use crate::kit::el::{self, El, el};
+use crate::kit::el::{El, el};
 use crate::kit::keys::{self, Command, Place};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
-use crate::kit::{dom, interpreter, storage, texts};
-use crate::session::browser::drops;
+use crate::kit::{dom, frame, interpreter, storage, texts};
+use crate::session::browser::{drops, routes};
 use crate::session::code::sandbox;
 use crate::session::dialogs::notices::Remark;
 use crate::session::lesson::guided;
 use crate::session::page::{Drawer, Page, frames, saving};
-use crate::session::pictures::menus::Menus;
-use crate::session::{dialogs, views};
-use crate::shell::{address, host_page, library, theme};
+use crate::session::teach::own_lessons;
+use crate::shell::host::Host;
+use crate::shell::start::Visit;
+use crate::shell::{address, form, library, navigation};
 
 /// The other lessons are fetched once the first click has had the line and the processor to itself.
 const PREFETCH_AFTER: std::time::Duration = std::time::Duration::from_secs(10);
 
-/// Finds what was left last time, and puts the page into the document.
-pub async fn mount() {
-    let untranslated = crate::kit::language::load().await;
-    let link = address::fragment();
-    let route = address::resolve(&link).await;
-    let lesson = route.lesson_id();
-    if let Some((step, _)) = address::borrowed().filter(|_| lesson.is_none()) {
-        address::resolve(&step).await;
+/// A session that is ready to be shown.
+pub struct Restored {
+    visit: Visit,
+    model: Model,
+    /// What must be said about the stored session.
+    remark: Option<Remark>,
+    /// Whether the visitor finds the front page.
+    is_new: bool,
+    /// What the address names, if it has changed meanwhile.
+    later: Option<Route>,
+}
+
+impl Restored {
+    /// The screen that shows it.
+    pub fn screen(&self) -> Screen {
+        Screen::session(&self.model)
     }
-    let found = storage::find(!link.is_empty() && route.form().is_none()).await;
+}
+
+/// Restores what was left last time, and loads what it and the address need.
+pub async fn restore(visit: Visit) -> Restored {
+    let Visit { link, route, found, .. } = &visit;
+    let lesson = route.lesson_id();
     let is_unvisited = guided::is_unvisited();
     // The first picture stands until the programs of link and session can run. If they cannot, the editor says why.
-    if let Some(text) = sandbox::program_of(&link) {
+    if let Some(text) = sandbox::program_of(link) {
         let _ = interpreter::admit(&text).await;
     }
     let restore = || saving::of_record(found.record.as_ref(), found.bug, is_unvisited);
     let (model, remark) = interpreter::admitting(restore).await.unwrap_or_else(|_| restore());
     if is_unvisited {
         // The first release had only the Lab. The guided form would replace the run of its session by a step's.
-        guided::store_form(model.is_none() || lesson.is_some());
+        form::store(model.is_none() || lesson.is_some());
     }
-    let is_new = link.is_empty() && model.is_none() && guided::is_wanted() && !host_page::is_embedded();
+    let is_new = link.is_empty() && model.is_none() && form::wants_guided() && !frame::is_embedded();
     let mut model = model.unwrap_or_else(|| Model::new(scenes::OPENING));
-    model.update(Msg::Guide(LessonMsg::Calm(dom::matches(guided::CALM))));
+    model.update(Msg::Guide(LessonMsg::Calm(dom::matches(dom::CALM))));
     if matches!(route, Route::Course(_)) {
         model.set_course(library::course().await);
     }
-    // A reload brings back the session and not the start of the link that it was opened from.
-    let opened_from = found.record.map(|record| record.link).unwrap_or_default();
     // The first picture stands until the program's own can take its place, which needs the lesson's text.
     let is_sandbox = lesson.unwrap_or_else(|| model.lesson_id()) == sandbox::ID;
     if !is_new && !route.is_away() && !is_sandbox {
         let _ = library::text(lesson.unwrap_or_else(|| model.lesson_id())).await;
     }
-    let later = address::changed_since(&link).await;
-    let _ = any_spawner::Executor::init_wasm_bindgen();
-    // Owns all signals and effects that are made in here.
-    let owner = Owner::new();
-    owner.with(move || {
-        let page = Page::new(model);
-        page.opened_from.set(opened_from.clone());
-        let old = dom::is_old_browser().then_some(Remark::OldBrowser);
-        page.remarks.set([untranslated, remark, old].into_iter().flatten().collect());
-        // A page that this tab has just left holds its lock for a moment longer.
-        let look = move || wasm_bindgen_futures::spawn_local(look_elsewhere(page));
-        set_timeout(look, std::time::Duration::from_secs(1));
-        // A frame shows one lesson.
-        if !page.is_embedded {
-            let lessons = syllabus::topics()
-                .chain(syllabus::beside_course())
-                .map(|topic| format!("lessons/{}.md", topic.id));
-            let recaps = syllabus::Recap::all().map(|recap| format!("recaps/{}.md", recap.id()));
-            let lessons = lessons.chain(recaps);
-            let prefetch = move || wasm_bindgen_futures::spawn_local(texts::prefetch(lessons));
-            set_timeout(prefetch, PREFETCH_AFTER);
-        }
-        if lesson.is_none() && opened_from.is_empty() {
-            address::resume(page);
-        }
-        let is_wanted = route.form().map_or_else(guided::is_wanted, |form| form != Form::Lab);
-        if is_new {
-            page.show(Screen::Front);
-        } else if link != opened_from {
-            address::open(page, route);
-        }
-        // A link shows an exact state, which the Lab can show whole.
-        let is_exact = !page.opened_from.get_untracked().is_empty();
-        let is_guided = !is_exact && (page.is_embedded || is_wanted);
-        page.send(Msg::Guide(LessonMsg::Show(is_guided)));
-        if page.is_embedded {
-            page.arrange(PageMsg::Embed);
-        }
-        if let Some(route) = later {
-            address::open(page, route);
-        }
-        guided::watch(page);
-        library::update_course(page);
-        watch(page);
-        el::mount(&body(page));
-        host_page::watch(page);
-        crate::session::teach::lms::watch(page);
-        // A session that was left on the way to a far place goes on.
-        frames::wake(page);
-    });
-    // They live as long as the document.
-    std::mem::forget(owner);
-    // The program's picture is painted in the first frame, and seen in the second.
-    request_animation_frame(|| request_animation_frame(take_over));
+    let later = address::changed_since(link).await;
+    Restored { visit, model, remark, is_new, later }
+}
+
+/// Makes it the host's session, opens the address, and follows the window and the document from then on.
+pub fn open(host: Host, Restored { visit, model, remark, is_new, later }: Restored) -> Page {
+    let Visit { untranslated, link, route, found } = visit;
+    // A reload brings back the session and not the start of the link that it was opened from.
+    let opened_from = found.record.map(|record| record.link).unwrap_or_default();
+    let page = Page::within(host, model);
+    page.opened_from.set(opened_from.clone());
+    let old = dom::is_old_browser().then_some(Remark::OldBrowser);
+    page.remarks.set([untranslated.map(Remark::Untranslated), remark, old].into_iter().flatten().collect());
+    // A page that this tab has just left holds its lock for a moment longer.
+    let look = move || wasm_bindgen_futures::spawn_local(look_elsewhere(page));
+    set_timeout(look, std::time::Duration::from_secs(1));
+    // A frame shows one lesson.
+    if !page.is_embedded {
+        let lessons = syllabus::topics()
+            .chain(syllabus::beside_course())
+            .map(|topic| format!("lessons/{}.md", topic.id));
+        let recaps = syllabus::Recap::all().map(|recap| format!("recaps/{}.md", recap.id()));
+        let lessons = lessons.chain(recaps);
+        let prefetch = move || wasm_bindgen_futures::spawn_local(texts::prefetch(lessons));
+        set_timeout(prefetch, PREFETCH_AFTER);
+    }
+    if route.lesson_id().is_none() && opened_from.is_empty() {
+        routes::resume(page);
+    }
+    let is_wanted = route.form().map_or_else(form::wants_guided, |form| form != Form::Lab);
+    if is_new {
+        page.show(Screen::Front);
+    } else if link != opened_from {
+        navigation::open(host, route);
+    }
+    // A link shows an exact state, which the Lab can show whole.
+    let is_exact = !page.opened_from.get_untracked().is_empty();
+    let is_guided = !is_exact && (page.is_embedded || is_wanted);
+    page.send(Msg::Guide(LessonMsg::Show(is_guided)));
+    if page.is_embedded {
+        page.arrange(PageMsg::Embed);
+    }
+    if let Some(route) = later {
+        navigation::open(host, route);
+    }
+    guided::watch(page);
+    own_lessons::update_course(page);
+    saving::watch(page);
+    frames::watch(page);
+    dom::listen(&document(), "keydown", move |event: KeyboardEvent| on_key(page, &event));
+    drops::watch(page);
+    page
+}
+
+/// Starts what needs the page to be in the document.
+pub fn run(page: Page) {
+    crate::session::teach::lms::watch(page);
+    // A session that was left on the way to a far place goes on.
+    frames::wake(page);
+}
+
+/// The link that skips to the step's controls.
+pub fn skip_link(page: Page) -> El {
+    el("a")
+        .class("skip")
+        .attr("href", "#transport")
+        .text(say!("root.skip-to-the-step"))
+        .has_by("hidden", move || !page.screen().is_session())
+        .on("click", skip)
 }
 
 /// Says so if another tab has the page open.
@@ -123,42 +150,6 @@ async fn look_elsewhere(page: Page) {
     if storage::is_elsewhere().await {
         page.remarks.update(|remarks| remarks.push(Remark::Elsewhere));
     }
-}
-
-/// Takes away what stood there before the program came. What was clicked or typed until now is done by the script that
-/// loaded it: see `www/start.js`.
-fn take_over() {
-    if let Some(boot) = dom::by_id("boot") {
-        boot.remove();
-    }
-    if let Ok(ready) = Event::new("lightcone:ready") {
-        let _ = document().dispatch_event(&ready);
-    }
-}
-
-/// Everything that follows the window and the document for as long as the page is there.
-fn watch(page: Page) {
-    address::watch(page);
-    saving::watch(page);
-    frames::watch(page);
-    theme::follow(page);
-    dom::listen(&document(), "keydown", move |event: KeyboardEvent| on_key(page, &event));
-    views::follow_title(page);
-}
-
-/// The screen, and what lies over it.
-fn body(page: Page) -> Vec<El> {
-    let menus = Menus::new(page);
-    drops::watch(page);
-    let skip = el("a")
-        .class("skip")
-        .attr("href", "#transport")
-        .text(say!("root.skip-to-the-step"))
-        .has_by("hidden", move || !page.screen().is_session())
-        .on("click", skip);
-    let screens = views::screens(page, menus);
-    let over = el("div").class("over").children(dialogs::dialogs(page)).children(menus.view());
-    vec![skip, screens, over]
 }
 
 /// The skip link moves the focus and leaves the address alone, which may hold a link.

@@ -4,6 +4,7 @@ pub mod hand_in;
 pub mod lms;
 mod maker;
 mod manual;
+pub mod own_lessons;
 mod paper;
 
 use lightcone_app::planning::{self, Row};
@@ -103,7 +104,7 @@ fn group(heading: &str, rows: Vec<El>) -> Vec<El> {
 /// A lesson that is not built in. One that was dropped can be removed.
 fn own_lesson(page: Page, topic: &'static Topic) -> El {
     let remove = dropped::text(topic.id).map(|_| {
-        let remove = button("link", move || dropped::remove(page, topic.id)).text(say!("own.remove"));
+        let remove = button("link", move || own_lessons::remove(page, topic.id)).text(say!("own.remove"));
         remove.attr("aria-label", &say!("own.remove-this", title = topic.term))
     });
     lesson(page.read(Model::course), topic).maybe(remove)

@@ -1,79 +1,83 @@
-//! Builds the present [`Screen`] below the header, and names it in the window's title.
-//!
-//! A screen's signals are made with its elements, and end with them. What has to outlast a visit is made once, in [`screens`].
+//! Builds the session's screens with their header, and names them.
 
-use lightcone_app::Model;
-use lightcone_app::route::Form;
+use lightcone_app::paper::Print;
+use lightcone_app::route::{Form, Route, Teaching};
 use lightcone_app::shell::Screen;
+use lightcone_app::subject::Subject;
+use lightcone_app::{Dialog, PageMsg, Panel, puzzle_step};
 
-use crate::kit::el::{El, el, follow};
+use crate::kit::el::{El, el};
+use crate::kit::menu::Item;
 use crate::kit::prelude::*;
 use crate::kit::words::say;
-use crate::screens::draw::{self, Drawing};
-use crate::screens::{play, practice, puzzle};
-use crate::session::dialogs::notices;
+use crate::session::dialogs::notices::notices;
 use crate::session::lesson::guided;
 use crate::session::page::Page;
 use crate::session::pictures::menus::Menus;
 use crate::session::teach::hand_in::identity;
 use crate::session::{lab, teach};
-use crate::shell::header;
+use crate::shell::address;
+use crate::shell::header::{OwnItems, header};
+use crate::shell::notices::unstored;
 
-/// The element that holds the present screen. To be called once, by the root.
-pub fn screens(page: Page, menus: Menus) -> El {
-    let (playground, drawing) = (play::Play::new(page), Drawing::new(page));
-    let build = move |screen: Screen| {
-        let mut frame = el("div").maybe(header_of(page, &screen)).shows(notices::unstored(page, true));
-        // The other notices are about the session, and one that came late would move Draw's lanes under the pointer.
-        if !matches!(screen, Screen::Draw { .. } | Screen::Practice(_) | Screen::Exam(_) | Screen::Step(_)) {
-            frame = frame.shows(notices::notices(page));
-        }
-        let class = if page.is_embedded { "guided is-framed" } else { "guided" };
-        match screen {
-            Screen::Front | Screen::Play(_) => vec![play::view(playground, frame)],
-            Screen::Course => course_page(page, frame, move || guided::course(page)),
-            Screen::Recap(recap) => course_page(page, frame, move || guided::recap(page, recap)),
-            Screen::Challenges => course_page(page, frame, move || guided::ladder(page)),
-            Screen::Practice(address) => vec![frame.class(class).child(practice::view(page, address))],
-            Screen::Exam(path) => vec![frame.class(class).children(practice::exam::view(page, &path))],
-            Screen::Step(_) => vec![frame.class(class).child(puzzle::view(page))],
-            Screen::Teach(teaching) => course_page(page, frame, move || teach::shown(page, teaching.clone())),
-            Screen::Draw { .. } => vec![frame.class(class).child(draw::view(drawing))],
-            Screen::Session(Form::Guided | Form::Lecture) => guided::guided(page, menus, frame),
-            Screen::Session(Form::Lab) => vec![lab::lab(page, menus, frame)],
-        }
-    };
-    let built = RwSignal::new(untrack(|| page.screen()));
-    follow(move || {
-        let screen = page.screen();
-        if !built.with_untracked(|built| built.shares_view_with(&screen)) {
-            built.set(screen);
-        }
+/// The elements of one of the session's screens.
+pub fn view(page: Page, menus: Menus, screen: Screen) -> Vec<El> {
+    let frame =
+        with_notices(page, el("div").maybe(header_of(page, &screen)).shows(unstored(page.host, true)));
+    match screen {
+        Screen::Course => course_page(page, frame, move || guided::course(page)),
+        Screen::Recap(recap) => course_page(page, frame, move || guided::recap(page, recap)),
+        Screen::Challenges => course_page(page, frame, move || guided::ladder(page)),
+        Screen::Teach(teaching) => course_page(page, frame, move || teach::shown(page, teaching.clone())),
+        Screen::Session(Form::Guided | Form::Lecture) => guided::guided(page, menus, frame),
+        Screen::Session(Form::Lab) => vec![lab::lab(page, menus, frame)],
+        _ => Vec::new(),
+    }
+}
+
+/// Adds the session's notices to a screen's element.
+pub fn with_notices(page: Page, frame: El) -> El {
+    frame.shows(notices(page))
+}
+
+/// An embedded step or log has no way to the rest of the site.
+fn header_of(page: Page, screen: &Screen) -> Option<El> {
+    let tools = (*screen == Screen::Session(Form::Lab)).then(|| lab::bar(page));
+    if page.is_embedded && screen.is_session() {
+        return tools.map(|tools| el("header").class("site-header").child(tools));
+    }
+    let current = page.slow_part(move |model| page.screen().section(model));
+    Some(header(page.host, current, tools, own_items(page)))
+}
+
+/// What a lesson adds to the header's menu.
+fn own_items(page: Page) -> OwnItems {
+    let has_lesson = page.part(move |model| {
+        matches!(page.screen(), Screen::Session(Form::Guided | Form::Lecture))
+            && Subject::of(model).has_steps()
     });
-    el("div").class("forms").shows(move || {
-        let screen = built.get();
-        untrack(|| build(screen))
+    // A puzzle starts again by its board's button.
+    let can_restart = page.part(|model| puzzle_step::spec(model).is_none());
+    Box::new(move || {
+        if !has_lesson.get() {
+            return Vec::new();
+        }
+        let anew = move || Item::new(say!("lesson.anew"), move || guided::start_again(page));
+        can_restart.get().then(anew).into_iter().chain(of_lesson(page)).collect()
     })
 }
 
-/// An embedded step, figure or log has no way to the rest of the site.
-fn header_of(page: Page, screen: &Screen) -> Option<El> {
-    match screen {
-        Screen::Session(Form::Lab) if page.is_embedded => {
-            Some(el("header").class("site-header").child(lab::bar(page)))
-        }
-        Screen::Session(Form::Lab) => Some(header::header(page, Some(lab::bar(page)))),
-        Screen::Session(Form::Guided | Form::Lecture)
-        | Screen::Draw { .. }
-        | Screen::Practice(_)
-        | Screen::Exam(_)
-        | Screen::Step(_)
-        | Screen::Front
-        | Screen::Play(_) => (!page.is_embedded).then(|| header::header(page, None)),
-        Screen::Course | Screen::Recap(_) | Screen::Challenges | Screen::Teach(_) => {
-            Some(header::header(page, None))
-        }
-    }
+fn of_lesson(page: Page) -> Vec<Item> {
+    vec![
+        Item::new(say!("assume.title"), move || page.arrange(PageMsg::Open(Panel::Assumptions))),
+        Item::new(say!("top.lecture"), move || page.show(Screen::Session(Form::Lecture))),
+        Item::new(say!("top.worksheet"), move || {
+            let id = page.read(|model| model.lesson_id().to_owned());
+            address::go(&Route::Teach(Teaching::Paper(id, Print::Worksheet)).to_fragment());
+        }),
+        Item::new(say!("top.share"), move || page.open(Dialog::Share)),
+        Item::Line,
+    ]
 }
 
 /// A page that is built again when the course changes, or a restored hand-in or a platform's record changes the progress,
@@ -92,29 +96,19 @@ fn course_page(page: Page, frame: El, main: impl Fn() -> El + 'static) -> Vec<El
     })]
 }
 
-/// Keeps the window's title up to date.
-pub fn follow_title(page: Page) {
-    let title = page.slow_part(move |model| title(&page.screen(), model));
-    follow(move || {
-        // A guide writes its own title, which must not outlast it.
-        page.screen();
-        document().set_title(&format!("{} – Lightcone", title.get()));
-    });
-}
-
-fn title(screen: &Screen, model: &Model) -> String {
-    match screen {
-        Screen::Front | Screen::Play(_) => say!("front.title").trim_end_matches('.'),
-        Screen::Course | Screen::Recap(_) => guided::map_title(model.course()),
-        Screen::Practice(address) => address.map_or(say!("practise.title"), |address| address.kind.title()),
-        Screen::Exam(_) => say!("exam.title"),
-        Screen::Step(_) => say!("top.step"),
-        Screen::Challenges => say!("ladder.title"),
-        Screen::Teach(teaching) => return teach::title(teaching),
-        Screen::Draw { .. } => say!("figure.title"),
-        // A lesson's own title may tell its answer.
-        Screen::Session(Form::Guided | Form::Lecture) => guided::term(model),
-        Screen::Session(Form::Lab) => model.title(),
-    }
-    .to_owned()
+/// The name of one of the session's screens. The calling effect runs again when it may have changed.
+pub fn title(page: Page, screen: &Screen) -> String {
+    page.follow_beats();
+    page.read(|model| {
+        match screen {
+            Screen::Course | Screen::Recap(_) => guided::map_title(model.course()),
+            Screen::Challenges => say!("ladder.title"),
+            Screen::Teach(teaching) => return teach::title(teaching),
+            // A lesson's own title may tell its answer.
+            Screen::Session(Form::Guided | Form::Lecture) => guided::term(model),
+            Screen::Session(Form::Lab) => model.title(),
+            _ => "",
+        }
+        .to_owned()
+    })
 }

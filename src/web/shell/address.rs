@@ -1,17 +1,11 @@
-//! The page's address in the browser. [`Route`] reads and writes fragments; `open` follows one, and `keep` writes where the
-//! learner is.
+//! The page's address in the browser. [`Route`] reads and writes fragments.
 
-use lightcone_app::route::{Form, LessonRoute, Route};
-use lightcone_app::subject::Subject;
+use lightcone_app::route::{LessonRoute, Route};
 use lightcone_course::lesson::StepKind;
 
 use crate::kit::prelude::*;
-use crate::kit::{dom, entry, storage};
-pub use crate::session::browser::routes::keep::keep;
-pub use crate::session::browser::routes::open::{begin, follow, open, resume, watch};
-use crate::session::lesson::guided;
-use crate::session::page::Page;
-use crate::shell::library;
+use crate::kit::{dom, entry, frame, storage};
+use crate::shell::{form, library};
 
 /// The stored setting that names the step whose run is the session's, while that is another scene than the lesson's.
 pub const BORROWED: &str = "step-of-scene";
@@ -43,7 +37,7 @@ pub async fn resolve(fragment: &str) -> Route {
     match route {
         // Only the Lab can show a run that its step has no use for.
         Route::Lesson(ref route @ LessonRoute { run: Some(ref run), .. })
-            if !guided::is_wanted() && !crate::shell::host_page::is_embedded() && !is_played(route).await =>
+            if !form::wants_guided() && !frame::is_embedded() && !is_played(route).await =>
         {
             Route::Link(format!("#{run}"))
         }
@@ -89,35 +83,21 @@ pub fn whole(fragment: &str) -> String {
     base() + &window().location().search().unwrap_or_default() + fragment
 }
 
-/// The address of what is shown here, for a tab of its own: the lesson's step in the guided form, or else the exact state.
-pub fn elsewhere(page: Page) -> String {
-    let step = page.part(|model| {
-        (model.guide().is_shown && Subject::of(model).has_steps())
-            .then(|| Route::of_model(model, Form::Guided))
-    });
-    base() + &step.get().map_or_else(|| page.read(|model| model.link().write()), |step| step.to_fragment())
-}
-
-/// The fragment of the run that is shown: see [`Route::of_run`].
-pub fn played(page: Page) -> String {
-    page.read(Route::of_run).to_fragment()
-}
-
 /// Goes to a fragment as a link does, but in a frame without a new entry of the history.
 pub fn go(fragment: &str) {
     let location = window().location();
-    let _ = if crate::shell::host_page::is_framed() {
-        location.replace(&whole(fragment))
-    } else {
-        location.set_hash(fragment)
-    };
+    let _ = if frame::is_framed() { location.replace(&whole(fragment)) } else { location.set_hash(fragment) };
 }
 
-/// Goes to a link in the Lab. [`go`] would show a program's run in the sandbox.
-pub fn go_to_lab(page: Page, link: &str) {
-    write(&Route::Link(link.to_owned()), false);
-    follow(page, link);
-    guided::show(page, false);
+/// Writes the address of a screen that has its own, in place of `now`.
+pub fn write_screen(now: &Route, wanted: &Route) {
+    if now != wanted && (now, wanted) != (&Route::Start, &Route::Front) {
+        // An edit takes a linked figure out of the address, so that a reload shows the edit.
+        // A puzzle's moves and the choice of the first puzzle get no entry of their own either.
+        let is_same_entry =
+            matches!((now, wanted), (Route::Draw(_), Route::Draw(_)) | (Route::Step(_), Route::Step(_)));
+        write(wanted, is_same_entry);
+    }
 }
 
 /// Takes the fragment out of the address without going anywhere.
@@ -135,7 +115,7 @@ pub fn borrowed() -> Option<(String, String)> {
 pub fn write(route: &Route, is_same_entry: bool) {
     let Ok(history) = window().history() else { return };
     let (state, address) = (entry::all(), whole(&route.to_fragment()));
-    let _ = match is_same_entry || crate::shell::host_page::is_framed() {
+    let _ = match is_same_entry || frame::is_framed() {
         true => history.replace_state_with_url(&state, "", Some(&address)),
         false => history.push_state_with_url(&state, "", Some(&address)),
     };

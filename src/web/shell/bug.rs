@@ -1,11 +1,11 @@
 //! What a bug leaves on screen: a card that says what happened, with a link that repeats it.
 //!
 //! A module that has panicked may be in any state, so it is never called again: every way in asks
-//! [`is_dead`] first, and the page's controls are replaced by a picture of themselves, which calls nothing. The
+//! [`panic::is_dead`] first, and the page's controls are replaced by a picture of themselves, which calls nothing. The
 //! card's own buttons call the browser and not the module. It is made of plain elements and of what was put by
 //! before. Must not know how the page is built.
 
-use std::cell::{Cell, RefCell};
+use std::cell::RefCell;
 
 use js_sys::{Function, Reflect};
 use lightcone_app::{Link, Selection, ViewAs};
@@ -15,11 +15,10 @@ use web_sys::{Element, ErrorEvent, HtmlDialogElement, HtmlTextAreaElement};
 
 use crate::kit::prelude::{document, window};
 use crate::kit::words::say;
-use crate::kit::{dom, storage};
+use crate::kit::{dom, panic, storage};
 use crate::shell::address;
 
 thread_local! {
-    static DEAD: Cell<bool> = const { Cell::new(false) };
     static LAST_GOOD: RefCell<Option<Link>> = const { RefCell::new(None) };
     static ASKED: RefCell<Option<Asked>> = const { RefCell::new(None) };
 }
@@ -37,11 +36,6 @@ pub enum Asked {
     ViewAs(ViewAs),
     /// To do something by hand.
     Act(Act),
-}
-
-/// Whether the module has stopped for good.
-pub fn is_dead() -> bool {
-    DEAD.get()
 }
 
 /// Has panics, and traps that are none, end in the card.
@@ -82,7 +76,7 @@ pub fn note_position(position: Position) {
 
 /// Stops for good and shows the card.
 fn stop(message: &str) {
-    if DEAD.replace(true) {
+    if panic::set_dead() {
         return;
     }
     let good = LAST_GOOD.try_with(|kept| kept.try_borrow().ok()?.clone()).ok().flatten();

@@ -1,10 +1,9 @@
 //! The HTML with which another page shows a screen in a frame, and follows its height.
 
+use crate::kit::dialog::{close_button, focused, head, sheet};
 use crate::kit::el::{El, el};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
-use crate::session::dialogs::{close_button, focused, head};
-use crate::session::page::Page;
 use crate::shell::address;
 
 /// Gives each frame of a page the height that it reports. The manual has the same lines.
@@ -19,12 +18,15 @@ pub struct Embedding {
     pub fragment: String,
 }
 
-/// The dialog of the screens that have no session to share.
-pub fn sheet(page: Page) -> Vec<El> {
-    let fields = page.embedding.get_untracked().map(|it| fields(say!("embed.frame"), &it));
-    let body = el("div").class("sheet-body").children(fields.into_iter().flatten());
-    let foot = el("div").class("sheet-foot").child(focused(close_button("", say!("share.close"))));
-    vec![head("embed", say!("embed.title")), body, foot]
+/// The dialog of the screens that have no session to share. It is open while there is an `embedding`.
+pub fn dialog(embedding: RwSignal<Option<Embedding>>) -> El {
+    let content = move || {
+        let fields = embedding.get_untracked().map(|it| fields(say!("embed.frame"), &it));
+        let body = el("div").class("sheet-body").children(fields.into_iter().flatten());
+        let foot = el("div").class("sheet-foot").child(focused(close_button("", say!("share.close"))));
+        vec![head("embed", say!("embed.title")), body, foot]
+    };
+    sheet("embed", move || embedding.with(Option::is_some), move || embedding.set(None), content)
 }
 
 /// The frame under a label, and the script.

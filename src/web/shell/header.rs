@@ -1,42 +1,39 @@
 //! The header of all screens: the name, an entry for each [`Section`] that has room, the theme, and a menu with all else.
 
-use lightcone_app::paper::Print;
-use lightcone_app::route::{Form, PlayRoute, Route, Teaching};
-use lightcone_app::shell::{self, Screen, Section};
-use lightcone_app::subject::Subject;
-use lightcone_app::{Dialog, PageMsg, Panel, puzzle_step};
+use lightcone_app::Dialog;
+use lightcone_app::route::{PlayRoute, Route, Teaching};
+use lightcone_app::shell::{Screen, Section};
 
-use crate::kit::dom;
 use crate::kit::el::{El, button, el, follow, svg};
 use crate::kit::icons::{THEME, icon_button};
 use crate::kit::memo::Memo;
 use crate::kit::menu::{self, Item, menu_button};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
-use crate::session::code::{exercise, sandbox};
-use crate::session::lesson::guided;
-use crate::session::page::Page;
-use crate::session::teach::lms;
+use crate::kit::{dom, scorm};
 use crate::shell::address;
+use crate::shell::host::{Host, Request};
 use crate::shell::theme::Theme;
 
 /// A phone shows so many entries at most.
 const MAX_ON_PHONE: usize = 4;
 const PHONE: &str = "(width < 600px)";
 
+/// A screen's own items in the header's menu. They are made again when a signal that they read changes.
+pub type OwnItems = Box<dyn Fn() -> Vec<Item>>;
+
 /// The header, with a screen's own tools behind the name.
-pub fn header(page: Page, tools: Option<El>) -> El {
-    let current = page.slow_part(move |model| page.screen().section(model));
+pub fn header(host: Host, current: Memo<Section>, tools: Option<El>, own_items: OwnItems) -> El {
     // Teach has the answer keys, so what is handed to a class does not point there.
-    let is_hosted = page.is_embedded || lms::is_package();
-    let has_teach = page.slow_part(move |model| !is_hosted && !model.course().is_listed);
+    let is_hosted = host.is_embedded || scorm::is_package();
+    let has_teach = Memo::new(move || !is_hosted && !host.course.get().is_listed);
     let is_offered = move |section: Section| section != Section::Teach || has_teach.get();
     // The sections before this place stand in the row, and the others in the menu.
     let fold = RwSignal::new(MAX_ON_PHONE);
     let (mut row, mut entries) =
         (el("nav").class("sections").attr("aria-label", say!("top.sections")), Vec::new());
     for (place, section) in Section::ALL.into_iter().enumerate().filter(|(_, it)| *it != Section::Lab) {
-        let (entry, menu) = entry(page, section);
+        let (entry, menu) = entry(host, section);
         let entry = marked(entry, move || current.get() == section)
             .has_by("hidden", move || !is_offered(section))
             .class_by("is-folded", move || place >= fold.get());
@@ -59,8 +56,8 @@ pub fn header(page: Page, tools: Option<El>) -> El {
         .child(el("a").class("to-front").attr("href", &Route::Front.to_fragment()).child(brand()))
         .maybe(tools)
         .child(row)
-        .children(theme(page))
-        .children(more(page, Memo::new(folded), current))
+        .children(theme(host.theme))
+        .children(more(host, Memo::new(folded), current, own_items))
 }
 
 /// How many of the first entries fit side by side into so many pixels. A folded entry keeps its width.
@@ -91,44 +88,29 @@ fn target(section: Section) -> (&'static str, Option<Route>) {
 }
 
 /// What leads to a section from the row, with its menu if it has one.
-fn entry(page: Page, section: Section) -> (El, Option<El>) {
+fn entry(host: Host, section: Section) -> (El, Option<El>) {
     let (name, route) = target(section);
     if let Some(route) = route {
         return (el("a").attr("href", &route.to_fragment()).text(name), None);
     }
-    let [opener, menu] = menu_button(button("", || {}).text(name), name, items(page, section));
+    let [opener, menu] = menu_button(button("", || {}).text(name), name, items(host, section));
     (opener, Some(menu))
 }
 
 /// What leads to a section from a menu.
-fn items(page: Page, section: Section) -> Vec<Item> {
+fn items(host: Host, section: Section) -> Vec<Item> {
     match target(section) {
         (name, Some(route)) => vec![Item::new(name, move || address::go(&route.to_fragment()))],
-        (name, None) if section == Section::Lab => vec![Item::new(name, move || to_lab(page))],
+        (name, None) if section == Section::Lab => vec![Item::new(name, move || host.request(Request::Lab))],
         (_, None) => vec![
-            Item::new(say!("sandbox.title"), move || sandbox::open(page, true)),
-            Item::new(say!("ladder.title"), move || page.show(Screen::Challenges)),
+            Item::new(say!("sandbox.title"), move || host.request(Request::Sandbox)),
+            Item::new(say!("ladder.title"), move || host.show(Screen::Challenges)),
         ],
     }
 }
 
-/// From a step the Lab shows that step's run. The other screens have none.
-pub(crate) fn to_lab(page: Page) {
-    let had_run = untrack(|| page.screen().is_session());
-    guided::show(page, false);
-    if !had_run {
-        page.change(shell::fill_lab);
-    }
-}
-
 /// The menu with the `folded` sections and all else, and its button, which is marked if one of them is current.
-fn more(page: Page, folded: Memo<Vec<Section>>, current: Memo<Section>) -> [El; 2] {
-    let has_lesson = page.part(move |model| {
-        matches!(page.screen(), Screen::Session(Form::Guided | Form::Lecture))
-            && Subject::of(model).has_steps()
-    });
-    // A puzzle starts again by its board's button.
-    let can_restart = page.part(|model| puzzle_step::spec(model).is_none());
+fn more(host: Host, folded: Memo<Vec<Section>>, current: Memo<Section>, own_items: OwnItems) -> [El; 2] {
     let opener = button("quiet icon", || {}).attr("aria-label", say!("top.more")).text("⋯");
     let opener = opener.class_by("has-current", move || folded.get().contains(&current.get()));
     let [opener, list] = menu_button(opener, say!("top.more"), Vec::new());
@@ -138,36 +120,19 @@ fn more(page: Page, folded: Memo<Vec<Section>>, current: Memo<Section>) -> [El; 
         for section in folded.get() {
             // Code has two items, and neither is the whole section.
             let is_current = move || current.get() == section && section != Section::Code;
-            rows.extend(items(page, section).into_iter().map(|it| marked(menu::item(&own, it), is_current)));
+            rows.extend(items(host, section).into_iter().map(|it| marked(menu::item(&own, it), is_current)));
         }
         let mut rest = vec![Item::Line];
-        if has_lesson.get() {
-            let anew = move || Item::new(say!("lesson.anew"), move || guided::start_again(page));
-            rest.extend(can_restart.get().then(anew).into_iter().chain(of_lesson(page)));
-        }
+        rest.extend(own_items());
         rest.extend([
-            Item::new(say!("write.open"), move || exercise::open(page, "lamport")),
-            Item::new(say!("hand-in.title"), move || page.open(Dialog::HandIn)),
-            Item::new(say!("top.help"), move || page.open(Dialog::Help)),
+            Item::new(say!("write.open"), move || host.request(Request::Exercise("lamport"))),
+            Item::new(say!("hand-in.title"), move || host.request(Request::Dialog(Dialog::HandIn))),
+            Item::new(say!("top.help"), move || host.request(Request::Dialog(Dialog::Help))),
         ]);
         rows.extend(rest.into_iter().map(|it| menu::item(&own, it)));
         rows
     };
     [opener, list.shows(rows)]
-}
-
-/// The menu's entries that need a lesson.
-fn of_lesson(page: Page) -> Vec<Item> {
-    vec![
-        Item::new(say!("assume.title"), move || page.arrange(PageMsg::Open(Panel::Assumptions))),
-        Item::new(say!("top.lecture"), move || page.show(Screen::Session(Form::Lecture))),
-        Item::new(say!("top.worksheet"), move || {
-            let id = page.read(|model| model.lesson_id().to_owned());
-            address::go(&Route::Teach(Teaching::Paper(id, Print::Worksheet)).to_fragment());
-        }),
-        Item::new(say!("top.share"), move || page.open(Dialog::Share)),
-        Item::Line,
-    ]
 }
 
 /// The mark and the name.
@@ -181,11 +146,11 @@ fn brand() -> El {
 }
 
 /// The button for light and dark, and its menu.
-fn theme(page: Page) -> [El; 2] {
+fn theme(chosen: RwSignal<Theme>) -> [El; 2] {
     let item = |(theme, name): (Theme, &'static str)| Item::Choose {
         name: name.to_owned(),
-        is_chosen: Box::new(move || page.theme.get() == theme),
-        then: Box::new(move || page.theme.set(theme)),
+        is_chosen: Box::new(move || chosen.get() == theme),
+        then: Box::new(move || chosen.set(theme)),
     };
     let opener = icon_button("icon", say!("header.theme"), say!("header.theme"), THEME, || {});
     menu_button(opener, say!("header.theme"), Theme::all().into_iter().map(item).collect())

@@ -7,21 +7,17 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use js_sys::Uint8Array;
-use lightcone_app::hand_in::courses::Scope;
 use lightcone_app::hand_in::sets;
-use lightcone_app::route::{Route, Teaching};
 use lightcone_app::{CLUSTER, CLUSTER_LESSON, lesson_file};
 use lightcone_course::lesson::syllabus::{self, Course, List};
 use lightcone_course::lesson::{Outline, StagedLesson, id_of};
 use lightcone_engine::sim::Trace;
 use lightcone_formats::worker_protocol::{Answer, Ask};
 use wasm_bindgen::JsValue;
-use wasm_bindgen_futures::{JsFuture, future_to_promise, spawn_local};
+use wasm_bindgen_futures::{JsFuture, future_to_promise};
 
 use crate::kit::interpreter::admitting;
 use crate::kit::{reading, texts};
-use crate::session::page::Page;
-use crate::shell::address;
 
 thread_local! {
     static LIST: RefCell<Option<Rc<List>>> = const { RefCell::new(None) };
@@ -107,7 +103,7 @@ async fn read(name: &str, text: &str) -> Result<StagedLesson, String> {
 }
 
 /// Has the worker read the figures of a lesson. Returns what looks them up by their texts.
-async fn figures(lesson: &str) -> impl Fn(&str) -> Result<Trace, (usize, String)> + use<> {
+pub async fn figures(lesson: &str) -> impl Fn(&str) -> Result<Trace, (usize, String)> + use<> {
     let mut all = Vec::new();
     for text in Outline::of(lesson).figures {
         let trace = match reading::read(&Ask::Figure, Uint8Array::from(text.as_bytes())).await {
@@ -121,7 +117,7 @@ async fn figures(lesson: &str) -> impl Fn(&str) -> Result<Trace, (usize, String)
 }
 
 /// The list of lessons in the address, or else the site's. Without either it is empty.
-async fn list() -> Rc<List> {
+pub async fn list() -> Rc<List> {
     if let Some(list) = LIST.with_borrow(Clone::clone) {
         return list;
     }
@@ -140,23 +136,8 @@ pub async fn course() -> Course {
     course_of(&*list().await, &dropped::ids()).await
 }
 
-/// The grader's course, and which hand-ins it applies to. On the page *Teach* it is the draft, unless this site is an assignment.
-pub async fn graded() -> (Course, Scope) {
-    let (course, draft) = (course().await, made::draft());
-    let is_made = is_on_teach() && !course.is_assignment() && !draft.entries.is_empty();
-    match (is_made, course.is_listed) {
-        // The draft may be next week's already.
-        (true, _) => (course_of(&draft, &[]).await, Scope::Unnamed),
-        (false, true) => (course, Scope::All),
-        (false, false) => (course, Scope::BuiltIn),
-    }
-}
-
-fn is_on_teach() -> bool {
-    address::parse(&address::fragment()) == Route::Teach(Teaching::Plan)
-}
-
-async fn course_of(list: &List, dropped: &[&'static str]) -> Course {
+/// The course of a list and of these dropped lessons.
+pub async fn course_of(list: &List, dropped: &[&'static str]) -> Course {
     let ask = |id: &'static str| {
         (
             id,
@@ -177,23 +158,4 @@ async fn course_of(list: &List, dropped: &[&'static str]) -> Course {
     }
     let outline = |id: &str| texts.iter().find(|(known, _)| *known == id).map(|(_, text)| Outline::of(text));
     Course::new(list, dropped, &outline)
-}
-
-/// Gives the model the present course, and tells of the lines of the list that were left out.
-pub fn update_course(page: Page) {
-    spawn_local(async move {
-        let (course, list) = (course().await, list().await);
-        if course != page.read(lightcone_app::Model::course) || !list.problems.is_empty() {
-            page.change(|model| {
-                model.set_course(course);
-                for problem in &list.problems {
-                    // The list of a link has no lines.
-                    model.notice(match problem.line {
-                        0 => format!("{}.", problem.text),
-                        _ => format!("{}, {problem}.", List::FILE),
-                    });
-                }
-            });
-        }
-    });
 }

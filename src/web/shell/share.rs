@@ -1,27 +1,22 @@
 //! The link to what is on screen, its length, and the hash that tells whether the other end sees the same.
 
-use lightcone_app::screen;
+use lightcone_app::screen::Share;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlTextAreaElement;
 
-use super::embed::{self, Embedding, field};
+use crate::kit::dialog::{close_button, focused, head};
 use crate::kit::dom;
 use crate::kit::el::{El, button, el};
 use crate::kit::words::say;
-use crate::session::dialogs::{close_button, focused, head, whole_lesson};
-use crate::session::page::Page;
-use crate::session::pictures::export;
 use crate::shell::address;
 
 /// From how many characters on some chats cut a link.
 const LONG: usize = 2_000;
 
-/// The dialog.
-pub fn sheet(page: Page) -> Vec<El> {
-    let share = page.read(screen::share);
-    let is_cluster = page.read(|model| model.guide().is_cluster() && model.is_by_hand());
-    let link = address::whole(&if is_cluster { address::played(page) } else { share.fragment.clone() });
+/// The content of the dialog `share`, with a screen's own fields at its end.
+pub fn sheet(share: &Share, own: Vec<El>) -> Vec<El> {
+    let link = address::whole(&share.fragment);
     let text = el("textarea").attrs(&[("readonly", ""), ("rows", "4")]).text(&link);
     let copied = el("span").class("muted").attr("role", "status");
     let fact = |name: &str, value: El| [el("dt").text(name), value];
@@ -39,7 +34,7 @@ pub fn sheet(page: Page) -> Vec<El> {
         )
         .children(address::is_file().then(|| el("p").class("muted").text(say!("share.from-a-file"))))
         .child(facts)
-        .children(elsewhere(page));
+        .children(own);
     let says = copied.clone();
     let copy = move || spawn_local(copy(link.clone(), text.clone(), says.clone()));
     let foot = el("div")
@@ -48,22 +43,6 @@ pub fn sheet(page: Page) -> Vec<El> {
         .child(close_button("", say!("share.close")))
         .child(copied);
     vec![head("share", say!("share.share-this-exact-state")), body, foot]
-}
-
-/// The link to the lesson's step, a frame for another page, and the picture as a file.
-fn elsewhere(page: Page) -> Vec<El> {
-    let there = address::elsewhere(page);
-    let fragment = there.find('#').map_or("", |at| &there[at..]).to_owned();
-    let framed = Embedding { title: page.read(|model| model.title().to_owned()), fragment };
-    let step = page
-        .read(|model| model.guide().is_shown && !model.guide().is_cluster())
-        .then(|| field(say!("share.step"), "1", &there));
-    let picture = button("", move || export::picture(page)).text(say!("share.download"));
-    step.into_iter()
-        .chain(whole_lesson::address(page).map(|address| field(say!("share.lesson"), "1", &address)))
-        .chain(embed::fields(say!("share.frame"), &framed))
-        .chain([el("div").class("row").child(picture)])
-        .collect()
 }
 
 /// Copies the link and says whether that worked.

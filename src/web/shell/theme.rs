@@ -3,7 +3,6 @@
 use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::kit::{dom, storage};
-use crate::session::page::Page;
 
 /// The learner's choice.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -55,15 +54,15 @@ impl Theme {
 }
 
 /// Has the document follow the choice, and the choice stored.
-pub fn follow(page: Page) {
+pub fn follow(theme: RwSignal<Theme>) {
     // Paper is white, and what is painted for a dark ground is not painted anew for it.
     dom::listen::<web_sys::Event>(&window(), "beforeprint", move |_| {
         if let Some(root) = document().document_element() {
-            let _ = root.toggle_attribute_with_force("data-inverts", page.theme.get_untracked().is_dark());
+            let _ = root.toggle_attribute_with_force("data-inverts", theme.get_untracked().is_dark());
         }
     });
     crate::kit::el::follow(move || {
-        let attribute = page.theme.get().attribute();
+        let attribute = theme.get().attribute();
         storage::set_setting("theme", attribute.unwrap_or("system"));
         let Some(root) = document().document_element() else { return };
         let _ = match attribute {

@@ -27,24 +27,29 @@ const INTERFACE: [&str; 5] = [ROOT, WORKERS, "lightcone-web", "lightcone-app", "
 const RELEASE_ONLY: [&str; 5] = ["compression", "loading", "previews", "publish", "smoke"];
 
 /// The browser test file for a word in a source's path, where the file's own name is not that word.
-const TOPICS: [(&str, &str); 19] = [
+const TOPICS: [(&str, &str); 24] = [
     ("api", "script"),
     ("comparing", "compare"),
     ("diagram", "pictures"),
     ("exercise", "write"),
     ("export", "exports"),
+    ("frame", "frames"),
     ("guide", "guided"),
     ("hand", "hand-in"),
     ("host", "frames"),
+    ("interpreter", "sandbox"),
     ("keys", "access"),
     ("lesson", "lessons"),
     ("link", "session"),
     ("lms", "scorm"),
     ("log", "logs"),
     ("menus", "hands"),
+    ("navigation", "address"),
     ("network", "pictures"),
     ("packer", "maker"),
     ("reader", "logs"),
+    ("routes", "address"),
+    ("saving", "session"),
     ("storage", "session"),
     ("tokens", "access"),
 ];
@@ -348,8 +353,10 @@ impl<'a> Plan<'a> {
     /// A changed source of the page: the basic browser tests, and those about a word in its path.
     fn page_source(&mut self, file: &str) {
         self.page_basics();
-        for word in file.split(['/', '.', '_']) {
-            let name = TOPICS.iter().find(|(topic, _)| *topic == word).map_or(word, |(_, name)| name);
+        // This folder holds most of the page, so its name is no topic.
+        let words = file.trim_start_matches("src/web/session/").split(['/', '.', '_']);
+        let names = words.map(|word| TOPICS.iter().find(|(topic, _)| *topic == word).map_or(word, |it| it.1));
+        for name in BTreeSet::from_iter(names) {
             if let Some(name) = self.workspace.browser.get(name).filter(|_| !RELEASE_ONLY.contains(&name)) {
                 *self.topics.entry(name).or_default() += 1;
             }

@@ -9,8 +9,8 @@ use web_sys::{
 };
 
 use super::{pixels, when_settled};
+use crate::kit::frame::is_framed;
 use crate::kit::prelude::*;
-use crate::shell::host_page::is_framed;
 
 /// The attribute of what has the focus when its dialog opens. Browsers refuse `autofocus` in a frame of another site.
 pub const FIRST_FOCUS: &str = "data-autofocus";

@@ -9,15 +9,14 @@ use wasm_bindgen_futures::spawn_local;
 
 use super::Drawing;
 use super::surface::Surface;
-use crate::kit::dom;
 use crate::kit::el::{El, el};
 use crate::kit::menu::Item;
-use crate::kit::painter::Painter;
+use crate::kit::painter::{self, Painter};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
-use crate::session::lab::logs;
-use crate::session::pictures::export;
+use crate::kit::{dom, reading};
 use crate::shell::address;
+use crate::shell::host::Request;
 
 /// The longest side of a PNG that all browsers can paint, in the drawing's pixels.
 const MAX_PNG: f64 = 8_000.0;
@@ -74,7 +73,7 @@ impl Drawing {
             ),
             Item::new(say!("figure.copy-link"), move || self.share()),
             Item::new(say!("embed.title"), move || {
-                self.page.embed(say!("figure.title"), sketch::link(&self.source()));
+                self.host.embed(say!("figure.title"), sketch::link(&self.source()));
             }),
             Item::Line,
             colours(say!("figure.colour"), false),
@@ -90,7 +89,7 @@ impl Drawing {
         let Some(drawing) = self.as_on(surface) else { return };
         let file = match self.is_monochrome() {
             true => svg::write(&drawing, Theme::Light).replace(Theme::Light.colour(Tone::Ink), "#000000"),
-            false => svg::write(&drawing, export::theme(self.page)),
+            false => svg::write(&drawing, self.host.colours()),
         };
         dom::download("figure.svg", "image/svg+xml", &file);
     }
@@ -100,7 +99,7 @@ impl Drawing {
         let fits = drawing.width.max(drawing.height) <= MAX_PNG;
         let canvas = fits.then(|| Painter::poster(&drawing, self.is_monochrome())).flatten();
         let failed = move || _ = self.notice.try_set(Some(Notice::Says(say!("figure.too-long"))));
-        export::download_png("figure.png".to_owned(), canvas, failed);
+        painter::download_png("figure.png".to_owned(), canvas, failed);
     }
 
     pub(super) fn share(self) {
@@ -119,7 +118,7 @@ impl Drawing {
         let title = if title.is_empty() { say!("figure.untitled").to_owned() } else { title };
         let file = LogFile {
             title,
-            format: logs::figure_format().to_owned(),
+            format: reading::figure_format().to_owned(),
             executions: vec![Execution::drawn(trace)],
         };
         let mut messages = vec![Msg::Axis(Axis::TrueTime)];
@@ -129,6 +128,6 @@ impl Drawing {
                 Msg::Look(ViewMsg::Overlay("stamps", true)),
             ]);
         }
-        logs::show(self.page, file, messages);
+        self.host.request(Request::Log(file, messages));
     }
 }

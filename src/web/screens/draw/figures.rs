@@ -31,7 +31,7 @@ impl Drawing {
         }
         drafts::open(DRAW, &self.source());
         follow(move || {
-            if let Screen::Draw { linked: Some(source), .. } = self.page.screen() {
+            if let Screen::Draw { linked: Some(source), .. } = self.host.screen() {
                 self.editor.update(|editor| editor.replace(&source));
                 drafts::open(DRAW, &source);
             }
@@ -50,8 +50,8 @@ impl Drawing {
 
     /// Takes a linked figure out of the address, so that a reload shows what has followed it.
     fn leave_link(self) {
-        if matches!(untrack(|| self.page.screen()), Screen::Draw { .. }) {
-            untrack(|| super::open(self.page, None));
+        if matches!(untrack(|| self.host.screen()), Screen::Draw { .. }) {
+            untrack(|| self.host.open_draw(None));
         }
     }
 

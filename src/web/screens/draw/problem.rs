@@ -11,13 +11,11 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::Event;
 
 use super::Drawing;
-use crate::kit::dom;
 use crate::kit::el::{El, button, el};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
+use crate::kit::{dialog, dom};
 use crate::screens::practice::problem::{Embedded, view};
-use crate::session::dialogs;
-use crate::session::page::Page;
 
 const ID: &str = "make-problem";
 
@@ -26,13 +24,13 @@ pub fn dialog(drawing: Drawing) -> El {
     let is_open = drawing.makes_problem;
     is_open.set(false);
     let content = move || {
-        let body = el("div").class("sheet-body").child(panel(drawing.page, &drawing.source()));
-        vec![dialogs::head(ID, say!("make-problem.title")), body]
+        let body = el("div").class("sheet-body").child(panel(&drawing.source()));
+        vec![dialog::head(ID, say!("make-problem.title")), body]
     };
-    dialogs::sheet(ID, move || is_open.get(), move || is_open.set(false), content).class("widest")
+    dialog::sheet(ID, move || is_open.get(), move || is_open.set(false), content).class("widest")
 }
 
-fn panel(page: Page, source: &str) -> El {
+fn panel(source: &str) -> El {
     let panel = el("div").class("make-problem");
     let Ok(run) = to_run(source) else { return panel.child(refusal(say!("make-problem.mistakes"))) };
     let (figure, chosen) = (Rc::new((source.to_owned(), run)), RwSignal::new(Kind::Lamport));
@@ -45,7 +43,7 @@ fn panel(page: Page, source: &str) -> El {
     panel.child(kinds.children(Kind::KNOWN.into_iter().filter(|kind| kind.has_figure()).map(tab))).shows(
         move || {
             let kind = chosen.get();
-            untrack(|| of_kind(page, kind, Rc::clone(&figure)))
+            untrack(|| of_kind(kind, Rc::clone(&figure)))
         },
     )
 }
@@ -54,7 +52,7 @@ fn refusal(why: &str) -> El {
     el("p").class("make-problem-refusal").attr("role", "status").text(why)
 }
 
-fn of_kind(page: Page, kind: Kind, figure: Rc<(String, Run)>) -> Vec<El> {
+fn of_kind(kind: Kind, figure: Rc<(String, Run)>) -> Vec<El> {
     let asks = problem_file::asks(kind, &figure.1);
     let ask = RwSignal::new(asks.first().map(|(value, _)| value.clone()).unwrap_or_default());
     let select = el("select")
@@ -75,7 +73,7 @@ fn of_kind(page: Page, kind: Kind, figure: Rc<(String, Run)>) -> Vec<El> {
                 };
                 let omitted = authored::omissions(kind, &figure.0, &ask);
                 let omitted = omitted.iter().map(|(_, why)| el("p").class("muted small").text(why));
-                omitted.chain([el("div").class("problem-place").child(view(page, embedded)), ways]).collect()
+                omitted.chain([el("div").class("problem-place").child(view(embedded)), ways]).collect()
             }
             Err((_, why)) => vec![refusal(&why)],
         })

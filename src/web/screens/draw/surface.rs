@@ -119,7 +119,7 @@ impl Surface {
         let mut viewport = Viewport::new(width.floor(), height.floor());
         viewport.scroll = Some(f64::from(if viewport.is_vertical { top } else { left }));
         viewport.axis = self.hold.get_value().map(|hold| hold.layout.axis.clone());
-        if viewport.axis.is_none() && crate::shell::host_page::is_framed() {
+        if viewport.axis.is_none() && crate::kit::frame::is_framed() {
             let (_, least) = figure.clone().lay_out(&Viewport::new(width.floor(), 0.0)).size();
             dom::set_style(self.frame.get_value().raw(), "--figure", &format!("{}px", least.ceil() + 1.0));
         }

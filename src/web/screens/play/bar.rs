@@ -14,6 +14,7 @@ use crate::kit::menu::{Item, menu_button};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::shell::address;
+use crate::shell::host::Request;
 
 /// The id of the button that plays and pauses.
 pub(super) const TOGGLE: &str = "play-toggle";
@@ -97,7 +98,7 @@ fn menu(play: Play, is_copied: RwSignal<bool>) -> [El; 2] {
         Item::new(say!("playground.lab"), move || to_lab(play)),
         Item::new(say!("share.copy-link"), move || share(play, is_copied)),
         Item::new(say!("embed.title"), move || {
-            play.page.embed(say!("front.title").trim_end_matches('.'), play.fragment());
+            play.host.embed(say!("front.title").trim_end_matches('.'), play.fragment());
         }),
         Item::new(lecture, move || play.set_lecture(!is_lecture)),
         Item::new(say!("playground.reset"), move || play.send(PlayMsg::Reset)),
@@ -108,7 +109,7 @@ fn menu(play: Play, is_copied: RwSignal<bool>) -> [El; 2] {
 
 fn to_lab(play: Play) {
     let fragment = play.read(Playground::link).write();
-    if play.page.is_embedded {
+    if play.host.is_embedded {
         let _ = window().open_with_url(&(address::base() + &fragment));
     } else {
         address::go(&fragment);
@@ -133,7 +134,7 @@ pub(super) fn on_key(play: Play, event: &KeyboardEvent) {
         return;
     }
     let is_lecture = untrack(|| play.is_lecture());
-    let command = |place| keys::command(place, event, play.page.has_single_keys.get_untracked());
+    let command = |place| keys::command(place, event, play.host.has_single_keys.get_untracked());
     let of_lecture = || command(Place::Lecture).filter(|_| is_lecture && !exists(":is(input, select):focus"));
     match command(Place::Anywhere).or_else(of_lecture) {
         Some(Command::Step) => play.send(PlayMsg::Step),
@@ -141,7 +142,7 @@ pub(super) fn on_key(play: Play, event: &KeyboardEvent) {
         Some(Command::RunOrPause | Command::Advance) => play.send(PlayMsg::Toggle),
         Some(Command::Reset) => play.send(PlayMsg::Seek(TrueTime::ZERO)),
         Some(Command::ToEnd) => play.send(PlayMsg::Seek(play.read(|state| state.round().furthest()))),
-        Some(Command::Help) => play.page.open(Dialog::Help),
+        Some(Command::Help) => play.host.request(Request::Dialog(Dialog::Help)),
         Some(Command::Close) if play.read(|state| state.open_order().is_some()) => stage::close(play),
         Some(Command::Close) if is_lecture => play.set_lecture(false),
         _ => return,

@@ -7,27 +7,28 @@ use lightcone_course::lesson::syllabus;
 use super::link_to;
 use crate::kit::dom;
 use crate::kit::el::{El, el};
+use crate::kit::memo::Memo;
 use crate::kit::prelude::*;
 use crate::kit::words::say;
-use crate::session::page::Page;
+use crate::shell::host::Host;
 
 /// The line above the stage. A teacher's course begins on its map.
-pub(super) fn pitch(page: Page) -> El {
-    let is_listed = page.part(|model| model.course().is_listed);
+pub(super) fn pitch(host: Host) -> El {
+    let is_listed = Memo::new(move || host.course.get().is_listed);
     let way_in = move || match syllabus::core_path().next().filter(|_| !is_listed.get()) {
-        Some(first) => link_to(page, &format!("#{}", first.id)).text(say!("front.first-lesson")),
-        None => link_to(page, &Route::Course(None).to_fragment()).text(say!("front.learn")),
+        Some(first) => link_to(host, &format!("#{}", first.id)).text(say!("front.first-lesson")),
+        None => link_to(host, &Route::Course(None).to_fragment()).text(say!("front.learn")),
     };
     el("div")
         .class("play-pitch")
         .child(el("h1").text(say!("front.title")))
         .child(el("p").text(say!("front.pitch")))
-        .child(things_to_do(page))
+        .child(things_to_do(host))
         .shows(move || vec![way_in()])
 }
 
-fn things_to_do(page: Page) -> El {
-    let link = |to: Route, name| link_to(page, &to.to_fragment()).text(name);
+fn things_to_do(host: Host) -> El {
+    let link = |to: Route, name| link_to(host, &to.to_fragment()).text(name);
     // The shop is already here, so its link leads to the first switch.
     let to_switch = |event: web_sys::Event| {
         if let Ok(Some(switch)) = document().query_selector(".play-faults .switch") {
@@ -43,11 +44,11 @@ fn things_to_do(page: Page) -> El {
 }
 
 /// What stands in the place of the defences until something is broken.
-pub(super) fn invitation(page: Page) -> El {
+pub(super) fn invitation(host: Host) -> El {
     let step = |name, says| el("li").child(el("b").text(name)).text(says);
     let ways = el("nav").attr("aria-label", say!("front.ways")).children([
-        link_to(page, &format!("#{CLUSTER}")).text(say!("front.cluster")),
-        link_to(page, &Route::Sandbox(Form::Guided).to_fragment()).text(say!("front.sandbox")),
+        link_to(host, &format!("#{CLUSTER}")).text(say!("front.cluster")),
+        link_to(host, &Route::Sandbox(Form::Guided).to_fragment()).text(say!("front.sandbox")),
     ]);
     el("div")
         .class("play-invitation")

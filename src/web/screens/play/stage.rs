@@ -86,7 +86,7 @@ fn actions(play: Play, caption: Memo<Caption>) -> El {
     let lesson = Memo::new(move || caption.with(|caption| caption.lesson));
     let to_lesson = move |id: &str| {
         let term = titles::term(syllabus::find(id)?);
-        Some(link_to(play.page, &format!("#{id}")).text(&say!("playground.lesson", term)))
+        Some(link_to(play.host, &format!("#{id}")).text(&say!("playground.lesson", term)))
     };
     el("div")
         .class("play-actions")

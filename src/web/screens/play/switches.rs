@@ -53,7 +53,7 @@ pub(super) fn panels(play: Play, has_defences: Memo<bool>) -> [El; 3] {
     let defences = el("section")
         .class("play-defences")
         .class_by("is-behind", move || !is_defending())
-        .shows_if(move || !has_defences.get(), move || vec![pitch::invitation(play.page)])
+        .shows_if(move || !has_defences.get(), move || vec![pitch::invitation(play.host)])
         .shows_if(
             move || has_defences.get(),
             move || {

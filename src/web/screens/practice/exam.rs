@@ -15,7 +15,7 @@ use crate::kit::memo::Memo;
 use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::kit::{dom, storage};
-use crate::session::page::Page;
+use crate::shell::host::Host;
 
 /// The setting with the path of the exam that was answered last. A sitting's name is this, a dash and its path.
 const LATEST: &str = "exam";
@@ -44,7 +44,7 @@ pub fn link(path: &str) -> El {
 }
 
 /// The screen below its header, and the sheets that a print shows in its place.
-pub fn view(page: Page, path: &str) -> Vec<El> {
+pub fn view(host: Host, path: &str) -> Vec<El> {
     let exam = match Exam::parse(path) {
         Ok(exam) => exam,
         Err(why) => return vec![setup::view(Some(why).filter(|_| !path.is_empty()))],
@@ -68,7 +68,7 @@ pub fn view(page: Page, path: &str) -> Vec<El> {
     let main = el("main").class("exam").shows(move || {
         replaced.track();
         let at = (!is_marked.get()).then(|| desk.at.get());
-        vec![untrack(|| at.map_or_else(|| result::view(page, desk), |at| desk.open(at)))]
+        vec![untrack(|| at.map_or_else(|| result::view(host, desk), |at| desk.open(at)))]
     });
     vec![main, paper::view(desk)]
 }

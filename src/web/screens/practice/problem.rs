@@ -16,7 +16,6 @@ use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::screens::draw::editor;
 use crate::screens::draw::surface::{Behaviour, Surface, put};
-use crate::session::page::Page;
 
 /// Called with each answer that is marked, and whether it is right. An incomplete one is not reported.
 pub(crate) type OnChecked = Rc<dyn Fn(&Answer, bool)>;
@@ -33,7 +32,7 @@ pub(crate) struct Embedded {
 }
 
 /// The board for a lesson's step.
-pub(crate) fn view(_: Page, embedded: Embedded) -> El {
+pub(crate) fn view(embedded: Embedded) -> El {
     let Embedded { problem, answer, name, offers_key, on_checked } = embedded;
     let attempt = match (answer, name) {
         (None, Some(name)) => unfinished::resume(problem, &name),

@@ -1,4 +1,4 @@
-//! Free play: the choice of a run, its game, and the button that leads there from the Lab and the sandbox.
+//! Free play: the choice of a run, and its game.
 
 use std::cell::RefCell;
 
@@ -6,21 +6,20 @@ use lightcone_app::puzzle::Address;
 use lightcone_app::puzzle::free::{self, FreePlay};
 use lightcone_app::route::{Form, Route};
 use lightcone_app::shell::Screen;
-use lightcone_app::subject::Subject;
 use lightcone_app::titles;
 use lightcone_course::scenes::{Question, RunSpec, Scene, sandbox};
 use lightcone_words::translate;
 
-use super::{Host, Step, Table, game};
+use super::{Hooks, Step, Table, game};
 use crate::kit::el::{El, button, el, follow};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::kit::{dom, drafts, interpreter};
-use crate::session::page::Page;
 use crate::shell::address;
+use crate::shell::host::Host;
 
 thread_local! {
-    /// The run that the button has opened last, as [`Address::game`], and the screen on which it was pressed.
+    /// The last run of [`open`], as [`Address::game`], and the screen that it was opened from.
     static ORIGIN: RefCell<Option<(String, Screen)>> = const { RefCell::new(None) };
 }
 
@@ -32,23 +31,10 @@ pub(super) enum Content {
     Game(FreePlay),
 }
 
-/// The button that opens the session's run on the board, or says why it cannot.
-pub(crate) fn opener(page: Page) -> El {
-    let refusal = page.part(|model| free::refusal(&model.spec(), model.engine().setup().nodes.len()));
-    let can_run = page.part(|model| Subject::of(model).can_run());
-    let open = move || match refusal.get() {
-        Some(why) => page.change(|model| model.status = why),
-        None => {
-            let address = page.read(|model| free::address(&model.spec()));
-            ORIGIN.set(Some((address.game.clone(), untrack(|| page.screen()))));
-            address::go(&Route::Step(address).to_fragment());
-        }
-    };
-    button("to-free-play", open)
-        .flag_by("aria-disabled", move || refusal.with(Option::is_some))
-        .attr_by("title", move || Some(refusal.get().unwrap_or_else(|| say!("free-play.about").to_owned())))
-        .has_by("hidden", move || !can_run.get())
-        .text(say!("free-play.title"))
+/// Opens a run on the board, with a way back to the present screen.
+pub(crate) fn open(host: Host, address: Address) {
+    ORIGIN.set(Some((address.game.clone(), untrack(|| host.screen()))));
+    address::go(&Route::Step(address).to_fragment());
 }
 
 /// # Errors
@@ -98,8 +84,7 @@ fn choice(problem: Option<&str>) -> El {
     };
     let group = |title: &str, entries: Vec<El>| [el("h2").text(title), el("ul").children(entries)];
     let plain = RunSpec::of(&sandbox::SCENE);
-    let own = drafts::last(crate::session::code::sandbox::ID)
-        .and_then(|text| plain.clone().with_program(&text).ok());
+    let own = drafts::last(drafts::SANDBOX).and_then(|text| plain.clone().with_program(&text).ok());
     let own = entry(&own.unwrap_or(plain), say!("free-play.program"), say!("free-play.program-says"));
     let scenes = free::scenes();
     let of_question = |question: Question| {
@@ -120,17 +105,17 @@ fn board(step: Step, play: FreePlay) -> El {
     let (game, problem) = play.game();
     let (scene, is_program) = (play.run.scene, play.run.program().is_some());
     let start = play.address(&game).game.split('/').next().unwrap_or_default().to_owned();
-    let table = Table::new(game, Host::default());
+    let table = Table::new(game, Hooks::default());
     let address = table.part(move |game| play.address(game));
     follow(move || {
         step.own.set_value(Some(address.get()));
-        step.page.show(Screen::Step(address.get()));
+        step.host.show(Screen::Step(address.get()));
     });
     let origin = ORIGIN.with_borrow(|origin| origin.clone().filter(|(run, _)| *run == start));
     let back = origin.map(|(_, screen)| {
         let is_lab = screen == Screen::Session(Form::Lab);
         let name = if is_lab { say!("free-play.to-lab") } else { say!("free-play.to-sandbox") };
-        button("link", move || step.page.show(screen.clone())).text(name)
+        button("link", move || step.host.show(screen.clone())).text(name)
     });
     let all = Route::Step(Address { puzzle: free::ID.to_owned(), game: String::new() }).to_fragment();
     let ways = el("p")
@@ -146,5 +131,5 @@ fn board(step: Step, play: FreePlay) -> El {
         .child(ways);
     let goal = is_program.then(|| el("p").text(say!("free-play.program-says")));
     let text = el("div").maybe(goal).child(el("p").text(say!("free-play.held")));
-    game::view(step.page, table, head, &text.raw().inner_html(), None)
+    game::view(step.host, table, head, &text.raw().inner_html(), None)
 }

@@ -10,8 +10,8 @@ use crate::kit::el::{El, button, el, follow};
 use crate::kit::memo::Memo;
 use crate::kit::prelude::*;
 use crate::kit::words::say;
-use crate::session::page::Page;
 use crate::shell::address;
+use crate::shell::host::{Host, Request};
 
 /// Where text and board stand in one column.
 const NARROW: &str = "(max-width: 900px)";
@@ -25,7 +25,7 @@ pub fn goal(heading: El, table: Table, given: String) -> El {
 /// The whole game below a heading. `text` is a lesson's HTML, and `onward` the button that leaves a solved puzzle.
 ///
 /// With that button the game is one of the ladder, where the bug's name is folded until a cure has had its verdict.
-pub fn view(page: Page, table: Table, head: El, text: &str, onward: Option<El>) -> El {
+pub fn view(host: Host, table: Table, head: El, text: &str, onward: Option<El>) -> El {
     let has_program = RwSignal::new(false);
     let is_won = table.part(|game| game.won().is_some());
     let is_begun = table.part(|game| game.phase() == Phase::Playing && !game.board().columns().is_empty());
@@ -48,12 +48,12 @@ pub fn view(page: Page, table: Table, head: El, text: &str, onward: Option<El>) 
     let text = with_cues(table, text, has_program);
     let stage = stage::view(table, onward);
     // A frame or a lecture has no page that could scroll.
-    let has_page = !page.is_embedded && !page.is_lecture() && !crate::shell::host_page::is_framed();
+    let has_page = !host.is_embedded && !host.is_lecture() && !crate::kit::frame::is_framed();
     let is_ending = table.part(move |game| {
         has_page && game.won().is_some() && (game.phase() == Phase::Replay || game.board().harm().is_some())
     });
     follow_ending(table, &stage, is_ending);
-    let side = el("div").class("game-side").children([head, text, more(page, table, has_program)]);
+    let side = el("div").class("game-side").children([head, text, more(host, table, has_program)]);
     el("div")
         .class("game")
         .class_by("has-program", move || has_program.get())
@@ -206,7 +206,7 @@ fn cures(table: Table) -> El {
 }
 
 /// The program, the healthy run, the Lab and the stamps.
-fn more(page: Page, table: Table, has_program: RwSignal<bool>) -> El {
+fn more(host: Host, table: Table, has_program: RwSignal<bool>) -> El {
     let program = button("link", move || has_program.update(|has| *has = !*has))
         .flag_by("aria-pressed", move || has_program.get())
         .text(say!("puzzles.program"));
@@ -220,10 +220,10 @@ fn more(page: Page, table: Table, has_program: RwSignal<bool>) -> El {
             .has_by("hidden", move || !is_cure() && !table.get(Game::has_healthy_run));
     let to_lab = move || {
         let fragment = table.read(Game::link).write();
-        if page.is_embedded {
+        if host.is_embedded {
             let _ = window().open_with_url(&(address::base() + &fragment));
         } else {
-            address::go_to_lab(page, &fragment);
+            host.request(Request::LinkInLab(fragment));
         }
     };
     el("div")

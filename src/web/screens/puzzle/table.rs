@@ -7,11 +7,10 @@ use lightcone_app::puzzle::{Game, GameMsg, Phase, Shown};
 use lightcone_course::board::Move;
 use lightcone_course::lesson::puzzle::PuzzleSpec;
 
+use crate::kit::dom::{self, CALM};
 use crate::kit::memo::Memo;
 use crate::kit::prelude::*;
-use crate::kit::{dom, interpreter};
-use crate::session::lesson::guided::CALM;
-use crate::shell::bug;
+use crate::kit::{interpreter, panic};
 
 /// The time between two moves of the healthy run, and of a replay.
 const HEALTHY_PACE: Duration = Duration::from_millis(1_300);
@@ -25,7 +24,7 @@ pub type OnWin = Rc<dyn Fn(&[Move], bool)>;
 
 /// What the screen around a board wants to know.
 #[derive(Clone, Default)]
-pub struct Host {
+pub struct Hooks {
     /// Is called after a winning move.
     pub on_win: Option<OnWin>,
     /// Is called in place of giving a hint. It sends [`GameMsg::Hint`] if the hint is to be given.
@@ -36,7 +35,7 @@ pub struct Host {
 #[derive(Clone, Copy)]
 pub struct Table {
     game: StoredValue<Game, LocalStorage>,
-    host: StoredValue<Host, LocalStorage>,
+    hooks: StoredValue<Hooks, LocalStorage>,
     changes: RwSignal<u32>,
     has_timer: StoredValue<bool>,
     has_slice: StoredValue<bool>,
@@ -58,14 +57,14 @@ pub async fn admit(spec: &PuzzleSpec) -> Result<(), String> {
 
 impl Table {
     /// It lives as long as what it is made in.
-    pub fn new(game: Game, host: Host) -> Self {
+    pub fn new(game: Game, hooks: Hooks) -> Self {
         let (game, changes) = (StoredValue::new_local(game), RwSignal::new(0));
         let shown = Memo::new(move || {
             changes.track();
             game.with_value(Game::shown)
         });
         let (has_timer, has_slice) = (StoredValue::new(false), StoredValue::new(false));
-        let table = Self { game, host: StoredValue::new_local(host), changes, has_timer, has_slice, shown };
+        let table = Self { game, hooks: StoredValue::new_local(hooks), changes, has_timer, has_slice, shown };
         table.go_on();
         table
     }
@@ -78,14 +77,14 @@ impl Table {
         });
         let Some(won) = won else { return };
         self.changed();
-        if let Some((moves, on_win)) = won.zip(self.host.get_value().on_win) {
+        if let Some((moves, on_win)) = won.zip(self.hooks.get_value().on_win) {
             on_win(&moves, self.read(Game::is_helped));
         }
     }
 
-    /// Gives a hint, or leaves that to the host.
+    /// Gives a hint, or leaves that to `on_hint`.
     pub(super) fn ask_for_hint(self) {
-        match self.host.get_value().on_hint {
+        match self.hooks.get_value().on_hint {
             Some(on_hint) if self.read(Game::can_hint) => on_hint(self),
             _ => self.send(GameMsg::Hint),
         }
@@ -141,7 +140,7 @@ impl Table {
         }
         is_due.set_value(true);
         let then = move || {
-            let Some(has_changed) = (!bug::is_dead()).then(|| self.game.try_update_value(work)).flatten()
+            let Some(has_changed) = (!panic::is_dead()).then(|| self.game.try_update_value(work)).flatten()
             else {
                 return;
             };

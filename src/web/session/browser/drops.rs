@@ -11,7 +11,7 @@ use crate::kit::prelude::*;
 use crate::kit::{dom, reading};
 use crate::session::lab::logs;
 use crate::session::page::Page;
-use crate::session::teach::hand_in;
+use crate::session::teach::{hand_in, own_lessons};
 use crate::shell::library;
 
 /// The largest file that the page reads by itself, in bytes. Logs are read by a worker.
@@ -55,7 +55,7 @@ fn open_with(page: Page, files: Vec<File>, folders: Vec<JsValue>) {
     spawn_local(async move {
         // First, since hand-ins may be about them.
         if !own.is_empty() {
-            library::dropped::take(page, own).await;
+            own_lessons::take(page, own).await;
         }
         if !hand_in::grade_if_any(page, &files, &folders).await && !files.is_empty() {
             logs::open_files(page, files, Options::default());

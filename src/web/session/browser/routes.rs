@@ -1,4 +1,34 @@
 //! The session's addresses: `open` follows one, and `keep` writes where the learner is.
 
-pub mod keep;
-pub mod open;
+mod keep;
+mod open;
+
+use lightcone_app::route::{Form, Route};
+use lightcone_app::subject::Subject;
+
+pub use self::keep::keep;
+pub use self::open::{begin, close_dialogs, follow, open, resume};
+use crate::session::lesson::guided;
+use crate::session::page::Page;
+use crate::shell::address::{base, write};
+
+/// The address of what is shown here, for a tab of its own: the lesson's step in the guided form, or else the exact state.
+pub fn elsewhere(page: Page) -> String {
+    let step = page.part(|model| {
+        (model.guide().is_shown && Subject::of(model).has_steps())
+            .then(|| Route::of_model(model, Form::Guided))
+    });
+    base() + &step.get().map_or_else(|| page.read(|model| model.link().write()), |step| step.to_fragment())
+}
+
+/// The fragment of the run that is shown: see [`Route::of_run`].
+pub fn played(page: Page) -> String {
+    page.read(Route::of_run).to_fragment()
+}
+
+/// Goes to a link in the Lab.
+pub fn go_to_lab(page: Page, link: &str) {
+    write(&Route::Link(link.to_owned()), false);
+    follow(page, link);
+    guided::show(page, false);
+}

@@ -13,13 +13,13 @@ use lightcone_exercises::{Answer, Ask, Mistake, Report, Task, Verdict};
 use wasm_bindgen_futures::spawn_local;
 
 use crate::kit::code_field::CodeField;
+use crate::kit::dialog::head;
 use crate::kit::el::{El, button, el};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::kit::{dom, judge, storage};
-use crate::session::dialogs::{head, notices};
 use crate::session::page::Page;
-use crate::shell::address;
+use crate::shell::{address, notices};
 
 /// How long nothing must be typed before the text is judged.
 const PAUSE: Duration = Duration::from_millis(200);
@@ -92,7 +92,7 @@ pub fn sheet(page: Page) -> Vec<El> {
     let choice = el("nav").class("row").attr("aria-label", say!("write.which"));
     let body = el("div")
         .class("sheet-body")
-        .shows(notices::unstored(page, false))
+        .shows(notices::unstored(page.host, false))
         .child(choice.children(lightcone_exercises::TITLES.into_iter().map(one)));
     let shown = move || match page.writing.get() {
         Some((id, linked)) => untrack(|| vec![exercise(page, &id, linked)]),

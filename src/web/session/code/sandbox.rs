@@ -22,8 +22,8 @@ use crate::kit::menu::{self, Item};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::kit::{dom, drafts, interpreter, texts};
-use crate::screens::puzzle::free;
 use crate::session::dialogs::notices::Remark;
+use crate::session::lab::free_play;
 use crate::session::lesson::guided;
 use crate::session::page::Page;
 use crate::shell::address;
@@ -31,7 +31,7 @@ pub use divider::divider;
 use editor::Editor;
 
 /// Its id, in place of a lesson's.
-pub const ID: &str = "sandbox";
+pub const ID: &str = drafts::SANDBOX;
 
 /// The files whose programs are the examples. An edition stands for a lesson whose present programs are cut to its pictures.
 const GALLERY: [&str; 6] = [
@@ -136,7 +136,7 @@ pub fn panel(page: Page) -> El {
     let assumptions = assumptions.attr("aria-haspopup", "dialog").text(say!("assume.open"));
     // The Lab has its own switches and search.
     let foot = (is_guided && !page.is_embedded).then(|| {
-        el("div").class("program-foot").children([guided::search(page), free::opener(page), assumptions])
+        el("div").class("program-foot").children([guided::search(page), free_play::opener(page), assumptions])
     });
     el("section")
         .class("say sandbox")

@@ -4,7 +4,7 @@ use lightcone_app::titles;
 use lightcone_faults as faults;
 use wasm_bindgen_futures::spawn_local;
 
-use super::{close_button, head};
+use crate::kit::dialog::{close_button, head};
 use crate::kit::el::{El, el};
 use crate::kit::prelude::*;
 use crate::kit::texts;

@@ -2,7 +2,7 @@
 
 use lightcone_app::Msg;
 
-use super::{close_button, focused, head};
+use crate::kit::dialog::{close_button, focused, head};
 use crate::kit::el::{El, button, el};
 use crate::kit::words::say;
 use crate::session::page::Page;

@@ -8,7 +8,7 @@ use lightcone_app::{Msg, PageMsg};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{Event, HtmlInputElement};
 
-use super::{close_button, head};
+use crate::kit::dialog::{close_button, head};
 use crate::kit::dom;
 use crate::kit::el::{El, button, el};
 use crate::kit::prelude::*;

@@ -2,7 +2,7 @@
 
 use lightcone_words::translate;
 
-use super::{close_button, head};
+use crate::kit::dialog::{close_button, head};
 use crate::kit::el::{El, el};
 use crate::kit::keys::{KEYS, Key, Place};
 use crate::kit::prelude::*;
@@ -28,10 +28,7 @@ pub fn sheet(page: Page) -> Vec<El> {
     let body = el("div")
         .class("sheet-body")
         .child(el("p").text(say!("help.step-the-network-one")))
-        .maybe(
-            (!crate::shell::host_page::is_framed())
-                .then(|| el("p").class("row help-guides").children(guides)),
-        )
+        .maybe((!crate::kit::frame::is_framed()).then(|| el("p").class("row help-guides").children(guides)))
         .child(switch(say!("help.keys-of-a-single"), move || is_on.get(), flip))
         .child(el("div").class("keys-columns").children(tables));
     vec![

@@ -2,12 +2,13 @@
 
 use lightcone_course::lesson::Problem;
 
-use super::{close_button, focused, head};
+use crate::kit::dialog::{close_button, focused, head};
 use crate::kit::el::{El, button, el};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::session::page::Page;
-use crate::shell::library::dropped::{self, Linted};
+use crate::session::teach::own_lessons;
+use crate::shell::library::dropped::Linted;
 
 /// The dialog.
 pub fn sheet(page: Page) -> Vec<El> {
@@ -24,7 +25,7 @@ fn report(page: Page, (report, id): &Linted) -> El {
     let open = id.map(|id| {
         let open = move || {
             page.reports.set(Vec::new());
-            dropped::open(page, id);
+            own_lessons::open(page, id);
         };
         button("link", open).text(say!("own.open"))
     });

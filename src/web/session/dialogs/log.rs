@@ -6,7 +6,7 @@ use lightcone_formats::{Fields, Options};
 use wasm_bindgen::JsCast;
 use web_sys::{Event, HtmlInputElement, HtmlTextAreaElement};
 
-use super::{close_button, head};
+use crate::kit::dialog::{close_button, head};
 use crate::kit::el::{El, button, el};
 use crate::kit::prelude::*;
 use crate::kit::reading;

@@ -1,16 +1,14 @@
-//! Notices: one sentence on what happened, and a way out. Those of the model, and those that only the page can
-//! know, about the browser it is in.
+//! The session's notices: those of the model, and those that only the page can know, about the browser it is in.
 
-use lightcone_app::shell::Screen;
-use lightcone_app::{Dialog, Msg};
+use lightcone_app::Msg;
 
-use crate::kit::el::{El, button, el};
-use crate::kit::memo::Memo;
+use crate::kit::dom;
+use crate::kit::el::{El, button};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
-use crate::kit::{dom, storage};
+use crate::session::browser::routes;
 use crate::session::page::{Page, saving};
-use crate::shell::address;
+use crate::shell::notices::notice;
 
 /// What the page itself has to tell.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -78,9 +76,7 @@ impl Remark {
             | Self::Dropped(_)
             | Self::OldBrowser
             | Self::NoPng => None,
-            Self::Left(link) => {
-                Some(button("", move || address::begin(page, &link)).text(say!("link.begin")))
-            }
+            Self::Left(link) => Some(button("", move || routes::begin(page, &link)).text(say!("link.begin"))),
             Self::Replaced(text) => {
                 Some(button("", move || saving::bring_back(page, &text)).text(say!("notices.bring-it-back")))
             }
@@ -111,46 +107,4 @@ pub fn notices(page: Page) -> impl Fn() -> Vec<El> {
         let remarks = remarks.into_iter().enumerate().map(remark);
         remarks.chain(of_model.get().into_iter().enumerate().map(note)).collect()
     }
-}
-
-/// The notice that work is not stored. Every screen has it, and so has the exercises' dialog, which covers the screen's.
-pub fn unstored(page: Page, has_ways_out: bool) -> impl Fn() -> Vec<El> {
-    // Many browsers block the storage of every frame from another site.
-    let is_blocked = storage::is_blocked() && !page.is_embedded;
-    let is_dismissed = RwSignal::new(false);
-    let is_shown = Memo::new(move || (is_blocked || storage::is_full()) && !is_dismissed.get());
-    move || {
-        if !is_shown.get() {
-            return Vec::new();
-        }
-        let screen = untrack(|| page.screen());
-        let is_drawing = matches!(screen, Screen::Draw { .. });
-        let has_ways = has_ways_out
-            && !page.is_embedded
-            && !is_drawing
-            && !matches!(screen, Screen::Practice(_) | Screen::Exam(_) | Screen::Step(_));
-        let says = match (is_blocked, has_ways) {
-            (true, _) => say!("notices.your-browser-does-not"),
-            (false, true) => say!("notices.your-browsers-storage-is"),
-            (false, false) => say!("notices.full"),
-        };
-        let says = [says, if is_drawing { say!("notices.export-figure") } else { "" }].join(" ");
-        let open = |dialog: Dialog, label| button("", move || page.open(dialog.clone())).text(label);
-        let ways = has_ways.then(|| {
-            let ways =
-                [open(Dialog::HandIn, say!("hand-in.title")), open(Dialog::Share, say!("notices.share"))];
-            el("div").class("row").children(ways)
-        });
-        let notice = notice(says.trim_end(), true, ways, move || is_dismissed.set(true));
-        vec![notice.class("notice warns is-unstored").attr("role", "alert")]
-    }
-}
-
-fn notice(says: &str, warns: bool, way_out: Option<El>, dismiss: impl Fn() + 'static) -> El {
-    el("div")
-        .class(if warns { "notice warns" } else { "notice" })
-        .attr("role", "status")
-        .child(el("p").text(says))
-        .maybe(way_out)
-        .child(button("quiet", dismiss).text(say!("notices.dismiss")))
 }

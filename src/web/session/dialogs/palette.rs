@@ -7,7 +7,7 @@ use lightcone_app::{Msg, Selection};
 use wasm_bindgen::JsCast;
 use web_sys::{Event, HtmlElement, KeyboardEvent};
 
-use super::{close_button, focused, head};
+use crate::kit::dialog::{close_button, focused, head};
 use crate::kit::el::{El, el};
 use crate::kit::prelude::*;
 use crate::kit::words::say;

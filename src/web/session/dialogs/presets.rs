@@ -3,7 +3,7 @@
 use lightcone_app::{Msg, titles};
 use lightcone_faults::presets::{self, Preset};
 
-use super::{close_button, head};
+use crate::kit::dialog::{close_button, head};
 use crate::kit::el::{El, el};
 use crate::kit::words::say;
 use crate::session::page::Page;

@@ -5,13 +5,13 @@ use lightcone_app::screen::{self, Choices, Header};
 use lightcone_app::subject::Subject;
 use lightcone_app::{Dialog, Msg, PageMsg, Panel, Tab, ViewAs};
 
-use crate::kit;
 use crate::kit::el::{El, button, el, follow};
 use crate::kit::icons::{OPEN, icon_button};
 use crate::kit::memo::Memo;
 use crate::kit::menu::{Item, menu_button};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
+use crate::kit::{interpreter, reading};
 use crate::session::code::sandbox;
 use crate::session::page::Page;
 use crate::session::pictures::export;
@@ -19,12 +19,12 @@ use crate::session::pictures::export;
 /// The bar.
 pub fn bar(page: Page) -> El {
     let is_long = page.subject(
-        |subject| matches!(subject, Subject::Log { format, .. } if format != crate::session::lab::logs::figure_format()),
+        |subject| matches!(subject, Subject::Log { format, .. } if format != reading::figure_format()),
     );
     // A figure's link is its source, which Draw shares.
     let share = move || match page.read(|model| Subject::of(model).can_run()) {
         true => page.open(Dialog::Share),
-        false => crate::screens::draw::open(page, None),
+        false => page.host.open_draw(None),
     };
     let share = button("", share)
         .has_by("disabled", move || is_long.get())
@@ -69,7 +69,7 @@ fn scenes(page: Page) -> El {
         if id == sandbox::ID {
             wasm_bindgen_futures::spawn_local(async move {
                 // Its run needs the interpreter. If that does not come, the editor says why.
-                let _ = kit::interpreter::admit(lightcone_course::scenes::sandbox::DEFAULT).await;
+                let _ = interpreter::admit(lightcone_course::scenes::sandbox::DEFAULT).await;
                 if event_target_value(&event) == id
                     && untrack(|| page.screen().is_session() && !page.is_guided.get())
                 {

@@ -6,11 +6,10 @@ use lightcone_analysis::history::{History, Level, Verdict};
 use lightcone_app::{Dialog, ErrorRow, LogView, Msg, Selection, log_counts, log_view, titles};
 use lightcone_formats::untimed;
 
-use crate::kit::dom;
 use crate::kit::el::{El, button, el};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
-use crate::session::lab::logs;
+use crate::kit::{dom, reading};
 use crate::session::page::Page;
 
 /// A longer history would hold up the page.
@@ -20,8 +19,8 @@ const MAX_JUDGED: usize = 60;
 pub fn panel(page: Page) -> Vec<El> {
     let Some(log) = page.read(log_view) else { return Vec::new() };
     let scene = page.read(|model| titles::scene(model.scene()));
-    let another = if log.format == logs::figure_format() {
-        button("", move || crate::screens::draw::open(page, None)).text(say!("log.change-text"))
+    let another = if log.format == reading::figure_format() {
+        button("", move || page.host.open_draw(None)).text(say!("log.change-text"))
     } else {
         button("", move || page.open(Dialog::Log)).text(say!("log.open-another"))
     };
@@ -40,7 +39,7 @@ pub fn panel(page: Page) -> Vec<El> {
     }
     parts.push(counts(page));
     parts.push(crate::session::lesson::quiz::quiz(page));
-    if log.format != logs::figure_format() {
+    if log.format != reading::figure_format() {
         parts.push(errors(page, &log));
     }
     parts.extend(gaps(&log));

@@ -28,11 +28,6 @@ pub enum Reading {
     Refused(String, String),
 }
 
-/// The name of the format of figures from text.
-pub fn figure_format() -> &'static str {
-    say!("log.figure-format")
-}
-
 /// The state of reading. Copies are the same.
 #[derive(Clone, Copy)]
 pub struct Logs {

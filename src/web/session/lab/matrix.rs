@@ -34,14 +34,14 @@ use lightcone_diagram::svg;
 use lightcone_faults as faults;
 use wasm_bindgen_futures::spawn_local;
 
+use crate::kit::dialog::{close_button, head};
 use crate::kit::el::{El, button, el};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::kit::{dom, texts};
+use crate::session::browser::routes;
 use crate::session::dialogs::notices::Remark;
-use crate::session::dialogs::{close_button, head};
 use crate::session::page::Page;
-use crate::shell::address;
 use count::Counting;
 use pool::{PoolWorker, Said};
 
@@ -338,7 +338,7 @@ impl Sheet {
             }),
             Said::Found(Some(found)) => {
                 self.close();
-                address::follow(self.page, &found.link);
+                routes::follow(self.page, &found.link);
                 self.page.remarks.update(|remarks| remarks.push(Remark::Found(found.says())));
             }
             Said::Found(None) => self.end(say!("matrix.all-runs-with-these")),

@@ -15,9 +15,8 @@ use crate::kit::icons::{BACK, END, PAUSE, RUN, START, STEP, icon, icon_button};
 use crate::kit::memo::Memo;
 use crate::kit::prelude::*;
 use crate::kit::words::say;
-use crate::screens::puzzle::free;
 use crate::session::lab::stage_switches::stage_switches;
-use crate::session::lab::strip;
+use crate::session::lab::{free_play, strip};
 use crate::session::page::Page;
 
 /// The speeds on offer, as multiples of the usual one.
@@ -62,7 +61,7 @@ pub fn transport(page: Page, has_tools: Memo<bool>) -> El {
         .child(stage_switches(page))
         .child(toggle)
         .child(tools(page, part, can_run))
-        .child(el("div").class("transport-foot").children([status(page), free::opener(page)]))
+        .child(el("div").class("transport-foot").children([status(page), free_play::opener(page)]))
 }
 
 /// The less usual ways to move through a run.

@@ -45,13 +45,11 @@ use crate::kit::el::{El, el, follow};
 use crate::kit::memo::Memo;
 use crate::kit::prelude::*;
 use crate::kit::{dom, storage};
+use crate::session::browser::routes;
 use crate::session::code::sandbox;
 use crate::session::page::Page;
 use crate::session::pictures::menus::Menus;
-use crate::shell::{address, library};
-
-/// Reduced motion: skip animations.
-pub const CALM: &str = "(prefers-reduced-motion: reduce)";
+use crate::shell::{form, library};
 
 /// Where time runs down, and the drawer comes from below.
 const PHONE: &str = "(max-width: 700px)";
@@ -62,31 +60,18 @@ const ONE_COLUMN: &str = "(max-width: 900px)";
 /// Where a frame has room for two columns, but not for the picture below the text.
 const LOW: &str = "(height < 560px) and (width >= 640px)";
 
-/// The form that was used last, as it is stored.
-const FORM: &str = "form";
-
-/// Whether a visitor without a session finds the guided form.
-pub fn is_wanted() -> bool {
-    storage::setting(FORM).as_deref() != Some("lab")
-}
-
 /// Whether no page with a guided form has stored anything here. A stored session is then one of the first release.
 pub fn is_unvisited() -> bool {
     let has_steps = scenes::ALL.iter().any(|scene| {
         [kept_as, kept_by_place_as].iter().any(|key| storage::setting(&key(scene.id)).is_some())
     });
-    storage::setting(FORM).is_none() && !has_steps && !storage::has_record_in_history()
-}
-
-/// Stores the form that the next visit opens.
-pub fn store_form(is_guided: bool) {
-    storage::set_setting(FORM, if is_guided { "guided" } else { "lab" });
+    !form::is_stored() && !has_steps && !storage::has_record_in_history()
 }
 
 /// Shows the guided form, or the Lab, from now on.
 pub fn show(page: Page, is_guided: bool) {
     if !page.is_embedded {
-        store_form(is_guided);
+        form::store(is_guided);
     }
     if is_guided {
         page.opened_from.set(String::new());
@@ -123,10 +108,10 @@ pub fn watch(page: Page) {
     page.change(|model| model.remember(stored_progress()));
     crate::session::teach::hand_in::watch(page);
     page.send(Msg::Guide(LessonMsg::Beat(BeatMsg::Enable)));
-    dom::follow_media(CALM, move |is_calm| page.send(Msg::Guide(LessonMsg::Calm(is_calm))));
+    dom::follow_media(dom::CALM, move |is_calm| page.send(Msg::Guide(LessonMsg::Calm(is_calm))));
     dom::follow_media(PHONE, move |is_phone| page.is_phone.set(is_phone));
     dom::follow_media(ONE_COLUMN, move |is_one_column| page.is_one_column.set(is_one_column));
-    let is_framed = crate::shell::host_page::is_framed();
+    let is_framed = crate::kit::frame::is_framed();
     dom::follow_media(LOW, move |is_low| page.is_compact.set(page.is_embedded || is_framed && is_low));
     crate::session::page::gesture::watch(page);
     let way = page.part(|model| {
@@ -157,7 +142,7 @@ pub fn watch(page: Page) {
             fetch(page, scene);
         }
     });
-    address::keep(page);
+    routes::keep(page);
 }
 
 /// The setting that holds a lesson's progress.

@@ -1,6 +1,5 @@
 //! The links into Practice and the puzzles, for the map, the recaps and a lesson's summary.
 
-use lightcone_analysis::practice::Kind;
 use lightcone_app::Model;
 use lightcone_app::practice::ways::{self, PUZZLES};
 use lightcone_app::puzzle::Address;
@@ -8,14 +7,8 @@ use lightcone_app::route::Route;
 
 use crate::kit::el::{El, el};
 use crate::kit::words::say;
-use crate::screens::practice::solved::Solved;
-use crate::screens::practice::{exam, link};
+use crate::screens::practice::{exam, link, to_kind};
 use crate::session::page::Page;
-
-/// A link to a new problem of a kind.
-pub fn to_kind(kind: Kind) -> El {
-    link(Some(Solved::of(kind).offer()))
-}
 
 fn to_exam() -> El {
     exam::link("").text(say!("exam.title"))

@@ -8,10 +8,9 @@ use std::time::Duration as Wait;
 use lightcone_app::Model;
 use lightcone_engine::base::Duration;
 
-use crate::kit::dom;
 use crate::kit::prelude::*;
+use crate::kit::{dom, panic};
 use crate::session::page::{Page, gesture};
-use crate::shell::bug;
 
 /// How long a frame may work, in milliseconds.
 const BUDGET: f64 = 8.0;
@@ -19,10 +18,6 @@ const BUDGET: f64 = 8.0;
 /// How many turns are asked for at once at most, between two looks at the clock. It begins with one: there are runs in
 /// which a turn takes longer than a frame.
 const TURNS: u32 = 64;
-
-/// The longest time between two frames that counts, in milliseconds: after a rest the run goes on from where it
-/// was and does not catch up.
-pub const GAP: f64 = 100.0;
 
 /// Starts the loop if something moves and it is not running.
 pub fn wake(page: Page) {
@@ -34,7 +29,7 @@ pub fn wake(page: Page) {
 
 fn next(page: Page) {
     request_animation_frame(move || {
-        if bug::is_dead() {
+        if panic::is_dead() {
             return;
         }
         if document().hidden() {
@@ -53,7 +48,7 @@ fn next(page: Page) {
 
 fn frame(page: Page) {
     let start = dom::now_millis();
-    let passed = (start - page.last_frame.get_value().unwrap_or(start)).clamp(0.0, GAP);
+    let passed = (start - page.last_frame.get_value().unwrap_or(start)).clamp(0.0, dom::FRAME_GAP);
     page.last_frame.set_value(Some(start));
     let tempo = if gesture::is_held(page) { 0.0 } else { page.tempo.get_untracked() };
     let mut passed = Duration::nanos((passed * tempo * 1e6) as u64);

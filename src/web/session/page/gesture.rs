@@ -3,7 +3,6 @@
 //! Playback stands while a pointer is pressed on the picture. A tap that would rewind the run is marked at once, and sent when
 //! the moment has passed without a further one.
 
-use std::rc::Rc;
 use std::time::Duration;
 
 use lightcone_app::{Msg, NetworkMsg, drag};
@@ -12,9 +11,9 @@ use lightcone_engine::sim::MessageRef;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, HtmlInputElement, MouseEvent, PointerEvent};
 
-use crate::kit::dom;
 use crate::kit::el::el;
 use crate::kit::prelude::*;
+use crate::kit::{dom, press};
 use crate::session::page::Page;
 
 /// How long the picture waits for a further tap.
@@ -24,17 +23,11 @@ const MOMENT: Duration = Duration::from_millis(900);
 const SPOT: f64 = 20.0;
 
 /// The boxes of the pictures.
-const PICTURES: &str = ".stage-sky, .play-world";
+const PICTURES: &str = ".stage-sky";
 
-type Follower = Rc<dyn Fn(&PointerEvent)>;
-
-/// What the pointer is doing to the picture.
+/// The taps on the picture.
 #[derive(Default)]
 pub(crate) struct Gesture {
-    /// The pointer that is pressed on it.
-    pressed: Option<i32>,
-    /// The drag of that pointer.
-    follower: Option<Follower>,
     /// The tapped messages that are not sent yet, with their marks.
     taps: Vec<(MessageRef, Element)>,
     /// Counts the moments, so that only the timer of the last one acts.
@@ -47,15 +40,7 @@ pub(crate) struct Gesture {
 
 /// Whether playback has to stand.
 pub(crate) fn is_held(page: Page) -> bool {
-    page.gesture.with_value(|gesture| gesture.pressed.is_some() || !gesture.taps.is_empty())
-}
-
-/// Passes on the moves of the pressed pointer until it is released, even if the element that it took is gone by then.
-pub(crate) fn follow(page: Page, event: &PointerEvent, follower: impl Fn(&PointerEvent) + 'static) {
-    page.gesture.update_value(|gesture| {
-        gesture.pressed = Some(event.pointer_id());
-        gesture.follower = Some(Rc::new(follower));
-    });
+    page.press.is_down() || has_taps(page)
 }
 
 /// Loses a message that was tapped, or brings it back.
@@ -114,7 +99,7 @@ fn begin_moment(page: Page) {
     page.gesture.update_value(|gesture| gesture.moment = gesture.moment.wrapping_add(1));
     let own = page.gesture.with_value(|gesture| gesture.moment);
     let end = move || {
-        if page.gesture.try_with_value(|it| it.moment == own && it.pressed.is_none()) == Some(true) {
+        if page.gesture.try_with_value(|it| it.moment == own) == Some(true) && !page.press.is_down() {
             send_taps(page);
         }
     };
@@ -125,50 +110,23 @@ fn step(page: Page) -> (&'static str, usize) {
     page.read(|model| (model.lesson_id(), model.guide().step))
 }
 
-fn picture_of(event: &Event) -> Option<Element> {
-    event.target()?.dyn_into::<Element>().ok()?.closest(PICTURES).ok()?
-}
-
 /// The picture's box and the pointer's place in it. A click by key has none.
 fn place(event: &MouseEvent) -> Option<(Element, Point)> {
-    let picture = picture_of(event).filter(|_| event.type_() != "click" || event.detail() != 0)?;
+    let picture =
+        press::picture_of(event, PICTURES).filter(|_| event.type_() != "click" || event.detail() != 0)?;
     let (x, y) = dom::point_in(&picture, event);
     Some((picture, Point::new(x, y)))
-}
-
-fn release(page: Page, event: &PointerEvent) {
-    if page.gesture.with_value(|gesture| gesture.pressed == Some(event.pointer_id())) {
-        page.gesture.update_value(|gesture| (gesture.pressed, gesture.follower) = (None, None));
-        if has_taps(page) {
-            begin_moment(page);
-        }
-    }
 }
 
 /// Follows the pointer for the life of the page.
 pub(crate) fn watch(page: Page) {
     hold_height_while_pressed();
     watch_drags(page);
-    dom::listen_first(&window(), "pointerdown", move |event: PointerEvent| {
-        if event.is_primary() && event.button() == 0 && picture_of(&event).is_some() {
-            let pressed = Some(event.pointer_id());
-            page.gesture.update_value(|gesture| (gesture.pressed, gesture.follower) = (pressed, None));
+    page.press.watch(PICTURES, move || {
+        if has_taps(page) {
+            begin_moment(page);
         }
     });
-    // Not first: in a frame, the moves of a swipe are held back.
-    dom::listen(&window(), "pointermove", move |event: PointerEvent| {
-        // A context menu may have swallowed the release.
-        if event.buttons() == 0 {
-            return release(page, &event);
-        }
-        let is_own = |gesture: &Gesture| gesture.pressed == Some(event.pointer_id());
-        if let Some(follower) = page.gesture.with_value(|it| it.follower.clone().filter(|_| is_own(it))) {
-            follower(&event);
-        }
-    });
-    for name in ["pointerup", "pointercancel"] {
-        dom::listen_first(&window(), name, move |event: PointerEvent| release(page, &event));
-    }
 }
 
 /// A drag that reaches a goal changes the text above the stage, which must not move the stage under the finger.

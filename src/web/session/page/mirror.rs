@@ -38,7 +38,24 @@ impl Mirrors {
         is_renewed_by: fn(&PageMsg) -> bool,
     ) -> RwSignal<T> {
         let signal = RwSignal::new(of(model));
+        self.feed(signal, model, of);
+        self.renewals.push(Box::new(move |msg| {
+            if is_renewed_by(msg) {
+                signal.notify();
+            }
+        }));
+        signal
+    }
+
+    /// Makes a mirror of a signal that exists already.
+    pub fn feed<T: PartialEq + Send + Sync + 'static>(
+        &mut self,
+        signal: RwSignal<T>,
+        model: &Model,
+        of: fn(&Model) -> T,
+    ) {
         let mirrored = RefCell::new(of(model));
+        signal.set(of(model));
         self.updates.push(Box::new(move |model| {
             let now = of(model);
             if *mirrored.borrow() != now {
@@ -46,12 +63,6 @@ impl Mirrors {
                 signal.set(now);
             }
         }));
-        self.renewals.push(Box::new(move |msg| {
-            if is_renewed_by(msg) {
-                signal.notify();
-            }
-        }));
-        signal
     }
 
     /// Brings all signals up to date.

@@ -8,13 +8,13 @@ use std::time::Duration;
 use lightcone_app as app;
 use lightcone_app::{Model, Msg};
 
-use crate::kit::dom;
 use crate::kit::el::follow;
 use crate::kit::prelude::*;
 use crate::kit::storage::{self, Record};
+use crate::kit::{dom, panic};
 use crate::session::dialogs::notices::Remark;
 use crate::session::page::Page;
-use crate::shell::{address, bug};
+use crate::shell::address;
 
 /// How long after a change the session is stored: changes in a row are stored once.
 const SOON: Duration = Duration::from_millis(500);
@@ -28,7 +28,7 @@ thread_local! {
 pub fn keep_soon(page: Page) {
     if !IS_DUE.replace(true) {
         let then = move || {
-            if !bug::is_dead() && IS_DUE.get() {
+            if !panic::is_dead() && IS_DUE.get() {
                 keep(page, false);
             }
         };

@@ -31,7 +31,7 @@ pub(crate) use odds::odds;
 use crate::kit::dom;
 use crate::kit::el::{El, el, follow};
 use crate::kit::memo::Memo;
-use crate::kit::painter::{self, Painter};
+use crate::kit::painter::Painter;
 use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::session::page::Page;
@@ -218,7 +218,7 @@ impl Diagram {
             (run, place, model.view.clone(), others, asked, model.instrument().is_some())
         });
         let is_moving = self.page.part(Model::is_moving);
-        let colours = painter::colour_changes(self.page);
+        let colours = self.page.host.colour_changes();
         let mut before = None;
         follow(move || {
             self.nudges.track();

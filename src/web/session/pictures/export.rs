@@ -3,13 +3,11 @@
 use lightcone_app::subject::Subject;
 use lightcone_app::{export, figure};
 use lightcone_diagram::shape::Drawing;
-use lightcone_diagram::{Theme, svg};
-use wasm_bindgen::JsCast;
-use wasm_bindgen::closure::Closure;
+use lightcone_diagram::svg;
 
 use crate::kit::dom;
 use crate::kit::menu::Item;
-use crate::kit::painter::Painter;
+use crate::kit::painter::{self, Painter};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::session::dialogs::notices::Remark;
@@ -21,7 +19,7 @@ pub fn items(page: Page) -> Vec<Item> {
         Item::new(say!("export.diagram-as-svg"), move || picture(page)),
         Item::new(say!("export.diagram-as-png"), move || {
             let failed = move || _ = page.remarks.try_update(|remarks| remarks.push(Remark::NoPng));
-            download_png(named(page, "png"), Painter::poster(&drawing(page), false), failed);
+            painter::download_png(named(page, "png"), Painter::poster(&drawing(page), false), failed);
         }),
         Item::Line,
         Item::new(say!("export.run-as-json"), move || {
@@ -46,7 +44,7 @@ pub fn items(page: Page) -> Vec<Item> {
 
 /// Hands the diagram to the person as it is on the screen.
 pub fn picture(page: Page) {
-    let text = svg::write(&drawing(page), theme(page));
+    let text = svg::write(&drawing(page), page.host.colours());
     dom::download(&named(page, "svg"), "image/svg+xml", &text);
 }
 
@@ -71,23 +69,4 @@ fn drawing(page: Page) -> Drawing {
             figure::drawing(model.title(), model.engine(), &model.view, &model.broken(), figure::WIDTH)
         })
     })
-}
-
-/// The colours that the page has now.
-pub fn theme(page: Page) -> Theme {
-    if page.theme.get_untracked().is_dark() { Theme::Dark } else { Theme::Light }
-}
-
-/// Offers a canvas as a file, or calls `failed`: a browser refuses a canvas that it finds too large.
-pub fn download_png(
-    name: String,
-    canvas: Option<web_sys::HtmlCanvasElement>,
-    failed: impl FnOnce() + 'static,
-) {
-    let Some(canvas) = canvas else { return failed() };
-    let then = Closure::once_into_js(move |blob: Option<web_sys::Blob>| match blob {
-        Some(blob) => dom::download_blob(&name, &blob),
-        None => failed(),
-    });
-    let _ = canvas.to_blob(then.unchecked_ref());
 }

@@ -17,7 +17,7 @@ use web_sys::HtmlCanvasElement;
 use crate::kit::dom;
 use crate::kit::el::{El, button, el, follow};
 use crate::kit::memo::Memo;
-use crate::kit::painter::{self, Painter};
+use crate::kit::painter::Painter;
 use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::session::page::Page;
@@ -68,7 +68,7 @@ impl Network {
 
     fn canvas(self) -> El {
         let canvas = el("canvas").attr("aria-hidden", "true");
-        let (own, colours) = (canvas.cast::<HtmlCanvasElement>(), painter::colour_changes(self.page));
+        let (own, colours) = (canvas.cast::<HtmlCanvasElement>(), self.page.host.colour_changes());
         let mut painter = Painter::default();
         follow(move || {
             let drawing = self.world.with(|world| {

@@ -1,22 +1,21 @@
 //! The page inside the SCORM package: resumes from the platform's record, and reports to the launch page.
 //!
-//! The launch page (`www/scorm/scorm.js`) has the same origin, and puts the object `lightconeLms` on this page's frame. Work is
-//! stored by learner and attempt. Each launch begins with the platform's record; what else the browser holds is only offered.
+//! Work is stored by learner and attempt. Each launch begins with the platform's record; what else the browser holds is only
+//! offered.
 
 mod unsent;
 
 use std::rc::Rc;
 use std::time::Duration;
 
-use js_sys::{Array, Function, Reflect};
 use lightcone_app::Progress;
 use lightcone_app::hand_in::{HandIn, Task, added, points, problems};
 use lightcone_course::lesson::syllabus::{Course, Part};
-use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::spawn_local;
 
 use crate::kit::el::follow;
 use crate::kit::prelude::*;
+use crate::kit::scorm::{call, field, text};
 use crate::kit::{dom, texts};
 use crate::session::page::Page;
 use crate::session::teach::hand_in;
@@ -24,37 +23,6 @@ use crate::shell::library;
 
 /// The tasks of each lesson, and their ids.
 type Tasks = Vec<(points::Tasks, Vec<String>)>;
-
-fn field(name: &str) -> Option<JsValue> {
-    let frame = window().frame_element().ok()??;
-    Reflect::get(&Reflect::get(&frame, &"lightconeLms".into()).ok()?, &name.into()).ok()
-}
-
-fn text(name: &str) -> Option<String> {
-    field(name)?.as_string()
-}
-
-/// Calls a function of the launch page.
-fn call(name: &str, args: &[JsValue]) {
-    if let Some(function) = field(name).and_then(|it| it.dyn_into::<Function>().ok()) {
-        let _ = function.apply(&JsValue::NULL, &args.iter().collect::<Array>());
-    }
-}
-
-/// Whether the page is part of a SCORM package.
-pub fn is_package() -> bool {
-    field("learner").is_some()
-}
-
-/// What precedes the names of stored settings, so that learners who share a browser do not share their work.
-pub fn learner_scope() -> String {
-    text("learner").map(|id| format!("lms/{id}/")).unwrap_or_default()
-}
-
-/// What follows that in the names of stored work, so that activities and attempts do not share it. Empty outside the package.
-pub fn attempt_scope() -> String {
-    text("attempt").map(|id| format!("{id}/")).unwrap_or_default()
-}
 
 /// Resumes from the platform's record, and reports every change, if this is the SCORM package.
 pub fn watch(page: Page) {

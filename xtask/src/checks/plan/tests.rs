@@ -90,6 +90,15 @@ fn topics_are_limited_to_the_most_edited_and_never_need_a_release() {
 }
 
 #[test]
+fn the_folder_of_the_session_is_no_topic() {
+    let mut workspace = workspace();
+    workspace.browser.insert("session".to_owned());
+    let browser = |file: &str| Plan::new(&workspace, &[file.to_owned()]).browser;
+    assert_eq!(browser("src/web/session/lab/matrix.rs"), set("matrix page"));
+    assert_eq!(browser("src/web/session/page/saving.rs"), set("page session"));
+}
+
+#[test]
 fn a_lesson_is_played_alone_and_a_deleted_one_is_not() {
     let native = "tests/released; tests/system: guided, lessons, tidy";
     assert_eq!(

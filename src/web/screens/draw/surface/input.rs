@@ -7,11 +7,10 @@ use lightcone_diagram::shape::Point;
 use web_sys::{Event, KeyboardEvent, PointerEvent};
 
 use super::{Hold, Surface};
-use crate::kit::dom;
 use crate::kit::el::El;
 use crate::kit::prelude::*;
 use crate::kit::words::say;
-use crate::shell::host_page;
+use crate::kit::{dom, frame};
 
 /// How far a pointer may move and still tap, in pixels.
 const MAX_TAP: f64 = 8.0;
@@ -49,11 +48,11 @@ impl Surface {
             // The mouse events that follow a touch would take the focus from a field that the tap has opened.
             .on("mousedown", |event: Event| event.prevent_default())
             // In a frame a touch may still become a swipe of the host page, until it has moved.
-            .on("touchstart", keep_from_scrolling(!host_page::is_framed()))
+            .on("touchstart", keep_from_scrolling(!frame::is_framed()))
             .on("touchmove", keep_from_scrolling(false))
             // A tap's click would hit the menu that it has opened.
             .on("touchend", |event: Event| {
-                if host_page::is_framed() && event.cancelable() {
+                if frame::is_framed() && event.cancelable() {
                     event.prevent_default();
                 }
             });

@@ -2,16 +2,15 @@
 
 use lightcone_app::practice::exam::{Mark, Sitting};
 use lightcone_app::practice::{Address, Attempt, Feedback, ways};
-use lightcone_app::{Model, titles};
+use lightcone_app::titles;
 use lightcone_course::lesson::FIRST_STEP;
 
 use super::{Desk, print, setup, title};
 use crate::kit::el::{El, button, el};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
-use crate::screens::practice::{problem, solved};
-use crate::session::lesson::ways::to_kind;
-use crate::session::page::Page;
+use crate::screens::practice::{problem, solved, to_kind};
+use crate::shell::host::Host;
 
 /// A mark in words.
 pub fn says(mark: Mark) -> &'static str {
@@ -23,7 +22,7 @@ pub fn says(mark: Mark) -> &'static str {
     }
 }
 
-pub fn view(page: Page, desk: Desk) -> El {
+pub fn view(host: Host, desk: Desk) -> El {
     let (exam, sitting) = (desk.exam.get_value(), desk.sitting.get_untracked());
     let [mut marks, mut repeat, mut boards, mut right] = [const { Vec::new() }; 4];
     for (place, (address, problem)) in exam.addresses().zip(desk.problems.get_value()).enumerate() {
@@ -34,10 +33,10 @@ pub fn view(page: Page, desk: Desk) -> El {
         };
         marks.push(line("li"));
         if mark == Mark::Right {
-            right.push(folded(page, address, line("summary").class("exam-kind"), attempt));
+            right.push(folded(host, address, line("summary").class("exam-kind"), attempt));
         } else {
             repeat.push(to_kind(address.kind).text(address.kind.title()));
-            boards.push(marked(page, address, Some(line("p").class("exam-kind")), mark, attempt));
+            boards.push(marked(host, address, Some(line("p").class("exam-kind")), mark, attempt));
         }
     }
     let all = marks.len();
@@ -66,7 +65,7 @@ pub fn view(page: Page, desk: Desk) -> El {
 }
 
 /// A right answer, whose board is made when it is first unfolded.
-fn folded(page: Page, address: Address, summary: El, attempt: Attempt) -> El {
+fn folded(host: Host, address: Address, summary: El, attempt: Attempt) -> El {
     let was_opened = RwSignal::new(false);
     el("details")
         .class("exam-right")
@@ -74,12 +73,12 @@ fn folded(page: Page, address: Address, summary: El, attempt: Attempt) -> El {
         .child(summary)
         .shows_if(
             move || was_opened.get(),
-            move || vec![marked(page, address, None, Mark::Right, attempt.clone())],
+            move || vec![marked(host, address, None, Mark::Right, attempt.clone())],
         )
 }
 
 /// A problem as it was marked, or with its key if it has no answer. A correction leaves the mark as it is.
-fn marked(page: Page, address: Address, kind: Option<El>, mark: Mark, mut attempt: Attempt) -> El {
+fn marked(host: Host, address: Address, kind: Option<El>, mark: Mark, mut attempt: Attempt) -> El {
     if mark == Mark::Blank {
         attempt.toggle(Feedback::Key);
     }
@@ -87,8 +86,8 @@ fn marked(page: Page, address: Address, kind: Option<El>, mark: Mark, mut attemp
         el("h2").text(&attempt.problem.heading()),
         el("p").class("practice-rule").text(attempt.problem.rule()),
     ]);
-    let lesson = ways::kinds().find(|(kind, _)| *kind == address.kind && !page.is_embedded);
-    let lesson = lesson.and_then(|(_, drill)| page.read(Model::course).find(drill.lessons.first()?));
+    let lesson = ways::kinds().find(|(kind, _)| *kind == address.kind && !host.is_embedded);
+    let lesson = lesson.and_then(|(_, drill)| host.course.get_untracked().find(drill.lessons.first()?));
     let lesson = lesson.map(|topic| {
         let link = el("a").attr("href", &format!("#{}/{FIRST_STEP}", topic.id));
         link.text(&say!("exam.lesson", lesson = titles::term(topic)))

@@ -11,7 +11,7 @@ use crate::kit::el::follow;
 use crate::kit::prelude::*;
 use crate::kit::storage;
 use crate::session::page::Page;
-use crate::shell::address::{BORROWED, fragment, parse, write};
+use crate::shell::address::{BORROWED, fragment, parse, write, write_screen};
 
 /// Keeps the address up to date for as long as the page is there.
 pub fn keep(page: Page) {
@@ -37,16 +37,7 @@ pub fn keep(page: Page) {
             now = behind;
         }
         if let Some(wanted) = page.screen().route() {
-            if now != wanted && (&now, &wanted) != (&Route::Start, &Route::Front) {
-                // An edit takes a linked figure out of the address, so that a reload shows the edit.
-                // A puzzle's moves and the choice of the first puzzle get no entry of their own either.
-                let is_same_entry = matches!(
-                    (&now, &wanted),
-                    (Route::Draw(_), Route::Draw(_)) | (Route::Step(_), Route::Step(_))
-                );
-                write(&wanted, is_same_entry);
-            }
-            return;
+            return write_screen(&now, &wanted);
         }
         moved.with(|_| ());
         let link = page.opened_from.get_untracked();

@@ -1,36 +1,22 @@
-//! Opens what an address names. It wins over whatever was open, and over the form that was used last.
+//! Opens the session's routes. They win over the form that was used last.
 
 use lightcone_app as app;
 use lightcone_app::route::{Form, LessonRoute, Route};
 use lightcone_app::shell::{self, Screen};
 use lightcone_app::{Dialog, LessonMsg, Link, Model, Msg, PageMsg, Panel};
-use wasm_bindgen::JsCast;
-use web_sys::{Element, MouseEvent};
 
 use crate::kit::prelude::*;
-use crate::kit::{dom, entry, storage};
-use crate::screens::draw;
+use crate::kit::{frame, storage};
 use crate::session::code::sandbox;
 use crate::session::dialogs::notices::Remark;
 use crate::session::lesson::guided;
 use crate::session::page::{Page, saving};
 use crate::session::teach::hand_in::Grading;
-use crate::shell::address::{borrowed, fragment, go, parse, resolve};
-use crate::shell::{host_page, library};
+use crate::shell::address::{borrowed, parse};
 
-/// Opens a route.
+/// Opens a route that the shell has handed on.
 pub fn open(page: Page, route: Route) {
-    close_dialogs(page, &route);
     match route {
-        Route::Start => draw::close(page),
-        Route::Front => page.show(Screen::Front),
-        Route::Play(route) => page.show(Screen::Play(route)),
-        Route::Course(recap) => page.show(recap.map_or(Screen::Course, Screen::Recap)),
-        Route::Practice(address) => page.show(Screen::Practice(address)),
-        Route::Exam(path) => page.show(Screen::Exam(path)),
-        Route::Step(address) => page.show(Screen::Step(address)),
-        Route::Challenges => page.show(Screen::Challenges),
-        Route::Teach(teaching) => page.show(Screen::Teach(teaching)),
         Route::Lab => {
             guided::show(page, page.is_embedded);
             if page.read(|model| model.position().turn == 0) {
@@ -42,16 +28,16 @@ pub fn open(page: Page, route: Route) {
             page.change(shell::open_switches);
         }
         Route::Sandbox(form) => sandbox::open(page, form != Form::Lab || page.is_embedded),
-        Route::Draw(linked) => draw::open(page, linked),
         Route::Exercise(id, text) => page.arrange(PageMsg::Exercise(Some((id, text)))),
         Route::Lesson(route) => open_lesson(page, &route),
         Route::Link(link) => follow(page, &link),
+        // The shell opens all others itself.
+        _ => {}
     }
 }
 
 /// Closes all that would cover what a route names.
-fn close_dialogs(page: Page, route: &Route) {
-    crate::kit::menu::hide_open();
+pub fn close_dialogs(page: Page, route: &Route) {
     if page.read(|model| model.dialog.is_some()) {
         page.grading.set(Grading::Idle);
         page.send(Msg::Close);
@@ -91,7 +77,7 @@ fn open_lesson(page: Page, route: &LessonRoute) {
         if is_other_run || step.is_some_and(|step| step != at) {
             play_from();
             // A host page that opens a step expects it to ask.
-            let to = if is_other_run || host_page::is_framed() { LessonMsg::Step } else { LessonMsg::Visit };
+            let to = if is_other_run || frame::is_framed() { LessonMsg::Step } else { LessonMsg::Visit };
             page.send(Msg::Guide(to(step.unwrap_or(at))));
         }
     }
@@ -130,7 +116,7 @@ fn replace_session(page: Page, fragment: &str) {
         page.send(Msg::Guide(LessonMsg::Show(false)));
     }
     if page.is_embedded {
-        draw::close(page);
+        page.host.close_draw();
     }
     if let Some(model) = left(fragment) {
         page.replace(model);
@@ -167,52 +153,4 @@ pub fn begin(page: Page, fragment: &str) {
     storage::forget_of_link(fragment);
     page.remarks.update(|remarks| remarks.retain(|remark| !remark.is_of_link()));
     page.send(Msg::Open(fragment.to_owned()));
-}
-
-/// Opens what is put into the address while the page is open.
-pub fn watch(page: Page) {
-    if host_page::is_framed() {
-        dom::listen(&window(), "click", |event: MouseEvent| follow_in_place(&event));
-    }
-    let latest = StoredValue::new(String::new());
-    dom::listen::<web_sys::Event>(&window(), "hashchange", move |_| {
-        let is_bare = window().location().hash().is_ok_and(|hash| hash.is_empty());
-        let asked = fragment();
-        if asked.is_empty() && !is_bare {
-            // An anchor within the page.
-            return;
-        }
-        if is_bare
-            && !page.is_embedded
-            && untrack(|| !page.screen().without_draw().is_session() || page.is_guided.get())
-        {
-            // Back has led to the bare address, at which the front page was shown.
-            page.show(Screen::Front);
-        }
-        latest.set_value(asked.clone());
-        let route = parse(&asked);
-        entry::carry_over();
-        let needs_text = matches!(&route, Route::Lesson(it) if it.run.is_some() || it.may_have_moved());
-        if !needs_text && Route::unknown_lesson(&asked, &library::known).is_none() {
-            return open(page, route);
-        }
-        wasm_bindgen_futures::spawn_local(async move {
-            let route = resolve(&asked).await;
-            // Another address may have been opened during the fetch.
-            if latest.get_value() == asked {
-                open(page, route);
-            }
-        });
-    });
-}
-
-/// Follows a link within the page through [`go`].
-fn follow_in_place(event: &MouseEvent) {
-    let is_plain = !(event.default_prevented() || event.ctrl_key() || event.meta_key() || event.shift_key());
-    let target = event.target().and_then(|target| target.dyn_into::<Element>().ok()).filter(|_| is_plain);
-    let link = target.and_then(|target| target.closest("a[href^='#']:not([target])").ok()?);
-    if let Some(fragment) = link.and_then(|link| link.get_attribute("href")) {
-        event.prevent_default();
-        go(&fragment);
-    }
 }

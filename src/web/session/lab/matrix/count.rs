@@ -10,9 +10,9 @@ use lightcone_course::explore::Matrix;
 use lightcone_engine::base::Duration;
 
 use super::pool::{self, PoolWorker, Said};
+use crate::kit::panic;
 use crate::kit::prelude::*;
 use crate::kit::words::say;
-use crate::shell::bug;
 
 /// How often what is shown follows what was counted, and how often it is looked after the workers.
 const SLOW_TICK: Wait = Wait::from_millis(200);
@@ -112,7 +112,7 @@ impl Counting {
 
     /// Whether a timer has anything to do. The table may have left the page since it was set.
     fn goes_on(self) -> bool {
-        !bug::is_dead() && self.is_running.try_get_untracked() == Some(true)
+        !panic::is_dead() && self.is_running.try_get_untracked() == Some(true)
     }
 
     fn begin(self) {

@@ -10,10 +10,9 @@ use lightcone_engine::base::Seed;
 use wasm_bindgen::JsCast;
 
 use super::worker;
-use crate::kit::dom;
 use crate::kit::prelude::*;
 use crate::kit::worker_client::{Loss, WorkerClient};
-use crate::shell::bug;
+use crate::kit::{dom, panic};
 
 /// The script that starts a worker, beside the page.
 const SCRIPT: &str = "crew.js";
@@ -75,7 +74,7 @@ impl PoolWorker {
 pub(super) fn start_worker(hear: Box<dyn Fn(Result<Array, Loss>)>) -> Option<WorkerClient> {
     let client = WorkerClient::start(SCRIPT, worker::NAME)?;
     client.listen(move |heard| {
-        if !bug::is_dead() {
+        if !panic::is_dead() {
             hear(heard.map(JsCast::unchecked_into));
         }
     });

@@ -5,11 +5,10 @@ use std::time::Duration;
 use lightcone_app::lab::forecast::Forecast;
 use lightcone_app::subject::Subject;
 
-use crate::kit::dom;
 use crate::kit::el::follow;
 use crate::kit::prelude::*;
+use crate::kit::{dom, panic};
 use crate::session::page::Page;
-use crate::shell::bug;
 
 /// How long a slice may work, in milliseconds.
 const SLICE: f64 = 6.0;
@@ -61,7 +60,7 @@ impl Counter {
 
     fn slice(self) {
         // The timeline may be gone by now.
-        if bug::is_dead() || self.is_due.try_update_value(std::mem::take).is_none() {
+        if panic::is_dead() || self.is_due.try_update_value(std::mem::take).is_none() {
             return;
         }
         self.forecast.update_value(|known| {

@@ -4,10 +4,10 @@ use lightcone_app::{Msg, PageMsg, Panel, screen, titles};
 use lightcone_faults as faults;
 use lightcone_faults::presets;
 
+use crate::kit::dialog;
 use crate::kit::el::{El, button, el};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
-use crate::session::dialogs;
 use crate::session::lab::switches;
 use crate::session::page::Page;
 
@@ -17,7 +17,7 @@ const INCIDENTS: usize = 2;
 /// The drawer, closed until it is asked for.
 pub fn drawer(page: Page) -> El {
     let close = move || page.arrange(PageMsg::Close(Panel::Assumptions));
-    dialogs::sheet("assume", move || page.is_assuming.get(), close, move || content(page))
+    dialog::sheet("assume", move || page.is_assuming.get(), close, move || content(page))
 }
 
 fn content(page: Page) -> Vec<El> {
@@ -59,5 +59,5 @@ fn content(page: Page) -> Vec<El> {
         .child(rows(&others));
     let caveat = page.part(|model| model.caveat.clone());
     let caveat = el("p").class("caveat").attr("role", "status").text_by(move || caveat.get());
-    vec![dialogs::head("assume", say!("assume.title")), body, caveat]
+    vec![dialog::head("assume", say!("assume.title")), body, caveat]
 }

@@ -6,10 +6,10 @@ use crate::kit::el::{El, button, el};
 use crate::kit::icons::{BACK, CLOSE, STEP, icon_button};
 use crate::kit::memo::Memo;
 use crate::kit::words::say;
+use crate::session::browser::routes;
 use crate::session::lab::stage_switches::stage_switches;
 use crate::session::lab::transport;
 use crate::session::page::Page;
-use crate::shell::address;
 
 /// The transport.
 pub fn bar(page: Page) -> El {
@@ -45,7 +45,7 @@ fn embedded(page: Page) -> Vec<El> {
 
 /// The link from a frame to the whole page.
 pub(super) fn elsewhere(page: Page) -> El {
-    let there = move || Some(address::elsewhere(page));
+    let there = move || Some(routes::elsewhere(page));
     el("a").attrs(&[("target", "_blank"), ("rel", "noopener")]).attr_by("href", there).text(say!("top.open"))
 }
 

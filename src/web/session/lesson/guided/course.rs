@@ -19,7 +19,7 @@ use crate::kit::words::say;
 use crate::session::code::exercise;
 use crate::session::lesson::ways;
 use crate::session::page::Page;
-use crate::shell::library::dropped;
+use crate::session::teach::own_lessons;
 
 /// The size of a tile's picture, in pixels.
 const TILE: (f64, f64) = (128.0, 92.0);
@@ -253,7 +253,7 @@ fn part(page: Page, nth: usize, part: &Part, query: &str) -> Option<El> {
     let with_remove = |topic: &Topic| {
         let (row, id) = (row(page, topic, query)?, topic.id);
         let remove = (part.id == Part::DROPPED).then(|| {
-            let remove = button("link", move || dropped::remove(page, id)).text(say!("own.remove"));
+            let remove = button("link", move || own_lessons::remove(page, id)).text(say!("own.remove"));
             remove.attr("aria-label", &say!("own.remove-this", title = topic.term))
         });
         Some(row.maybe(remove))

@@ -7,14 +7,13 @@ use lightcone_app::{Dialog, LessonMsg, Model, Msg, Phase, Progress, titles};
 use lightcone_course::lesson::syllabus::{Course, challenges_after};
 use wasm_bindgen_futures::spawn_local;
 
-use crate::kit::dom;
 use crate::kit::el::{El, button, el};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
+use crate::kit::{dom, scorm};
 use crate::session::lesson::ways;
 use crate::session::page::Page;
 use crate::session::teach::hand_in::{self, tasks};
-use crate::session::teach::lms;
 
 /// The missing tasks are folded if they and the step's links onward are more, so that a lesson's last step has few controls.
 const MAX_UNFOLDED: usize = 4;
@@ -36,7 +35,7 @@ struct Points {
 
 impl Points {
     fn add(&mut self, tasks: &Tasks, title: &'static str, progress: &mut Progress) {
-        let counts_solved = !lms::attempt_scope().is_empty();
+        let counts_solved = !scorm::attempt_scope().is_empty();
         let earlier = tasks.earlier(progress, counts_solved);
         let missing = tasks.missing(progress, counts_solved);
         let present = (tasks.max_points() - missing.len(), tasks.max_points());

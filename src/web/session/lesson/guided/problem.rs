@@ -140,9 +140,7 @@ fn board(page: Page, posed: Posed, sent: RwSignal<()>) -> Vec<El> {
         let answer = if shows_key.get() { Some(posed.problem.key()) } else { stored() };
         let (problem, on_checked) = (posed.problem.clone(), Rc::clone(&on_checked));
         let name = (!page.is_lecture()).then(|| name.clone());
-        vec![untrack(|| {
-            problem::view(page, Embedded { problem, answer, name, offers_key: false, on_checked })
-        })]
+        vec![untrack(|| problem::view(Embedded { problem, answer, name, offers_key: false, on_checked }))]
     };
     let show = move || match is_personal {
         true => shows_sibling.update(|is_shown| *is_shown = !*is_shown),

@@ -16,7 +16,7 @@ use crate::kit::el::{El, button, el, follow};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::kit::{dom, interpreter, storage};
-use crate::screens::puzzle::{self, Host, Table, game};
+use crate::screens::puzzle::{self, Hooks, Table, game};
 use crate::session::page::Page;
 
 /// The present step. It is made anew for each puzzle, and on entering or leaving a lecture.
@@ -101,7 +101,7 @@ fn play(page: Page, spec: &Arc<PuzzleSpec>) -> El {
             give_hint(page, table);
         }
     };
-    let table = Table::new(game, Host { on_hint: Some(Rc::new(on_hint)), ..Host::default() });
+    let table = Table::new(game, Hooks { on_hint: Some(Rc::new(on_hint)), ..Hooks::default() });
     if is_new {
         table.send(GameMsg::Watch);
     }
@@ -116,7 +116,7 @@ fn play(page: Page, spec: &Arc<PuzzleSpec>) -> El {
         is_warning.set(false);
     });
     follow_phase(page, table, own);
-    let view = game::view(page, table, head(page, Some(table)), &text.unwrap_or_default(), None);
+    let view = game::view(page.host, table, head(page, Some(table)), &text.unwrap_or_default(), None);
     let around = view.raw().clone();
     view.shows_if(move || is_warning.get(), move || vec![warning(page, table, is_warning, &around)])
         .child(foot(page))

@@ -12,7 +12,8 @@ use crate::kit::el::{El, button, el, follow};
 use crate::kit::memo::Memo;
 use crate::kit::prelude::*;
 use crate::kit::words::say;
-use crate::kit::{self, dom};
+use crate::kit::{dom, interpreter};
+use crate::session::browser::routes;
 use crate::session::code::{exercise, sandbox};
 use crate::session::lab::switches;
 use crate::session::page::Page;
@@ -170,7 +171,7 @@ pub fn score(page: Page) -> El {
     let score = page.slow_part(screen::score);
     let copied = RwSignal::new(false);
     let copy = move || {
-        let link = address::whole(&address::played(page));
+        let link = address::whole(&routes::played(page));
         spawn_local(async move { copied.set(dom::copy(&link).await) });
     };
     el("div").class("score").shows(move || {
@@ -190,7 +191,7 @@ fn waiting(page: Page) -> Vec<El> {
         Some(why) => {
             let lab = button("", move || super::show(page, false)).text(say!("lesson.to-lab"));
             let again = move || {
-                kit::interpreter::forget_failure();
+                interpreter::forget_failure();
                 super::reload(page);
             };
             let ways = el("div").class("row").child(button("", again).text(say!("write.again"))).child(lab);
@@ -240,8 +241,7 @@ fn outcome(page: Page, step: &StepView) -> Option<El> {
 fn offers(page: Page, step: &StepView, view: Memo<Option<StepView>>) -> Vec<El> {
     let exercise = step.exercise.clone().map(|id| {
         let draws = id == DRAWS;
-        let open =
-            move || if draws { crate::screens::draw::open(page, None) } else { exercise::open(page, &id) };
+        let open = move || if draws { page.host.open_draw(None) } else { exercise::open(page, &id) };
         let says = if draws { say!("figure.open") } else { say!("write.open") };
         el("div").class("row").child(button("primary", open).text(says))
     });

@@ -13,12 +13,11 @@ use lightcone_app::screen::{self, TrialRow};
 use lightcone_course::scenes::Scene;
 use lightcone_engine::base::EventId;
 
-use crate::kit::dom;
 use crate::kit::el::{El, button, el, follow};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
+use crate::kit::{dom, panic};
 use crate::session::page::Page;
-use crate::shell::bug;
 
 /// How long the run stands still before the pairs are counted.
 const REST: Duration = Duration::from_millis(300);
@@ -77,7 +76,7 @@ fn trial(page: Page) -> El {
         let Some(rest) = untrack(|| rest(page, &counted.read())).filter(|_| !is_moving) else { return };
         let asked = Rc::clone(&asked);
         let later = move || {
-            if asked.get() == nth && !bug::is_dead() && is_stale.try_get_untracked() == Some(true) {
+            if asked.get() == nth && !panic::is_dead() && is_stale.try_get_untracked() == Some(true) {
                 count();
             }
         };

@@ -13,7 +13,7 @@ use super::Diagram;
 use crate::kit::dom;
 use crate::kit::el::{El, el, follow};
 use crate::kit::memo::Memo;
-use crate::kit::painter::{self, Painter};
+use crate::kit::painter::Painter;
 use crate::kit::prelude::*;
 use crate::session::page::gesture;
 
@@ -52,7 +52,7 @@ impl Diagram {
                 .try_update_value(|cache| cache.instrument(model, size).filter(|_| size.0.min(size.1) >= 1.0))
                 .flatten()
         });
-        let colours = painter::colour_changes(page);
+        let colours = page.host.colour_changes();
         let (own_canvas, own_paper, mut painter) = (canvas.clone(), paper.clone(), Painter::default());
         follow(move || {
             dom::set_style(own_paper.raw(), "--larger", &larger().to_string());
@@ -137,7 +137,7 @@ impl Diagram {
                     Direction::Vertical => f64::from(event.client_y()) / larger,
                 };
                 let from = along(&event, handle.direction);
-                gesture::follow(page, &event, move |event| {
+                page.press.follow(&event, move |event| {
                     let value = handle.dragged(along(event, handle.direction) - from);
                     page.send_soon(instrument::message(&handle.effect, value));
                 });

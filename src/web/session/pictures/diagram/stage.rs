@@ -32,7 +32,7 @@ impl Diagram {
         cones.0 = Some((selection, since));
         let closed = 1.0 - (now - since) / OPENING;
         let is_animated = self.is_guided && matches!(selection, Selection::Event(_));
-        if !is_animated || closed <= 0.0 || dom::matches(crate::session::lesson::guided::CALM) {
+        if !is_animated || closed <= 0.0 || dom::matches(dom::CALM) {
             return 0.0;
         }
         // The diagram may be gone by then.

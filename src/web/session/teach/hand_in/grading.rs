@@ -19,6 +19,7 @@ use crate::kit::words::say;
 use crate::kit::{interpreter, judge, texts};
 use crate::session::lab::matrix::mend;
 use crate::session::page::Page;
+use crate::session::teach::own_lessons;
 use crate::shell::library;
 
 /// How far the hand-ins are graded.
@@ -80,7 +81,7 @@ async fn check(
     if book.rows().is_empty() {
         return show(Grading::Status(say!("hand-in.none").to_owned()));
     }
-    let (course, usual) = library::graded().await;
+    let (course, usual) = own_lessons::graded().await;
     let scope = scope.unwrap_or(usual);
     let title = if course.is_assignment() { course.title } else { "" };
     let own =

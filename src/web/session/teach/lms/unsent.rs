@@ -6,7 +6,8 @@ use lightcone_app::hand_in::HandIn;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen_futures::spawn_local;
 
-use super::{attempt_scope, call, lesson_ids, text};
+use super::lesson_ids;
+use crate::kit::scorm::{attempt_scope, call, text};
 use crate::kit::storage;
 use crate::session::page::Page;
 use crate::session::teach::hand_in;

@@ -19,7 +19,7 @@ use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::kit::{dom, texts};
 use crate::session::page::Page;
-use crate::shell::address;
+use crate::shell::{address, navigation};
 
 /// How often it is checked whether a lesson's text has come.
 const POLL: Duration = Duration::from_millis(20);
@@ -93,7 +93,7 @@ async fn loaded(page: Page) -> Result<(), String> {
         {
             return Err(say!("host.not-open").to_owned());
         }
-        if page.read(crate::shell::host_page::is_loaded) {
+        if page.read(super::is_loaded) {
             return Ok(());
         }
         // The failure of the lesson before is forgotten once this one is asked for.
@@ -112,7 +112,7 @@ async fn open(page: Page, name: &str) -> Result<(), String> {
         Route::Sandbox(_) => None,
         _ => return Err(say!("host.no-lesson", name)),
     };
-    address::open(page, route);
+    navigation::open(page.host, route);
     loaded(page).await?;
     step.map_or(Ok(()), |step| page.read(|model| place(model, &step)).map(drop))
 }

@@ -1,0 +1,24 @@
+//! The button that leads from the Lab and the sandbox to free play.
+
+use lightcone_app::puzzle::free;
+use lightcone_app::subject::Subject;
+
+use crate::kit::el::{El, button};
+use crate::kit::words::say;
+use crate::screens::puzzle;
+use crate::session::page::Page;
+
+/// The button that opens the session's run on the board, or says why it cannot.
+pub fn opener(page: Page) -> El {
+    let refusal = page.part(|model| free::refusal(&model.spec(), model.engine().setup().nodes.len()));
+    let can_run = page.part(|model| Subject::of(model).can_run());
+    let open = move || match refusal.get() {
+        Some(why) => page.change(|model| model.status = why),
+        None => puzzle::free::open(page.host, page.read(|model| free::address(&model.spec()))),
+    };
+    button("to-free-play", open)
+        .flag_by("aria-disabled", move || refusal.with(Option::is_some))
+        .attr_by("title", move || Some(refusal.get().unwrap_or_else(|| say!("free-play.about").to_owned())))
+        .has_by("hidden", move || !can_run.get())
+        .text(say!("free-play.title"))
+}

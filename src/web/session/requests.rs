@@ -1,0 +1,59 @@
+//! Carries out what the shell and the screens ask of the session.
+
+use lightcone_app::route::Route;
+use lightcone_app::shell::{self, Screen};
+use lightcone_app::{Model, Msg, Pace};
+
+use crate::kit::prelude::*;
+use crate::session::browser::routes;
+use crate::session::code::{exercise, sandbox};
+use crate::session::lab::logs;
+use crate::session::lesson::guided;
+use crate::session::page::Page;
+use crate::shell::host::{Request, Session};
+
+impl Session for Page {
+    fn carry_out(&self, request: Request) {
+        let page = *self;
+        match request {
+            Request::Route(route) => routes::open(page, route),
+            Request::Dialog(dialog) => page.open(dialog),
+            Request::Lab => to_lab(page),
+            Request::LinkInLab(link) => routes::go_to_lab(page, &link),
+            Request::Log(file, view) => logs::show(page, file, view),
+            Request::Sandbox => sandbox::open(page, true),
+            Request::Exercise(id) => exercise::open(page, id),
+        }
+    }
+
+    fn corrected(&self, screen: &Screen) -> Option<Screen> {
+        self.read(|model| screen.corrected(model))
+    }
+
+    fn is_guided(&self) -> bool {
+        self.is_guided.get_untracked()
+    }
+
+    fn is_playing(&self) -> bool {
+        self.read(|model| matches!(model.pace, Pace::Playing(_)))
+    }
+
+    fn pause(&self) {
+        if self.read(Model::is_moving) {
+            self.send(Msg::Pause);
+        }
+    }
+
+    fn close_dialogs(&self, route: &Route) {
+        routes::close_dialogs(*self, route);
+    }
+}
+
+/// From a step the Lab shows that step's run. The other screens have none.
+fn to_lab(page: Page) {
+    let had_run = untrack(|| page.screen().is_session());
+    guided::show(page, false);
+    if !had_run {
+        page.change(shell::fill_lab);
+    }
+}

@@ -1,0 +1,173 @@
+//! What a screen sees of the page around it: the present screen, the visitor's settings, and a way to the session.
+//!
+//! A [`Host`] is made before the session, and knows it only as a [`Session`]. So no code of the session is reachable from here.
+
+use std::rc::Rc;
+
+use lightcone_app::practice::Address;
+use lightcone_app::route::{Form, Route};
+use lightcone_app::shell::Screen;
+use lightcone_app::{Dialog, LogFile, Msg};
+use lightcone_course::lesson::syllabus::Course;
+
+use crate::kit::prelude::*;
+use crate::kit::{frame, painter, storage};
+use crate::shell::embed::Embedding;
+use crate::shell::theme::Theme;
+
+/// What only the session can show.
+pub enum Request {
+    /// A route to a lesson, a link, an exercise, the sandbox or the Lab.
+    Route(Route),
+    /// One of its dialogs.
+    Dialog(Dialog),
+    /// The Lab, with the run of the step that is shown, if one is.
+    Lab,
+    /// A link in the Lab. Its address alone would show a program's run in the sandbox.
+    LinkInLab(String),
+    /// A log in the Lab, and the messages that arrange its view.
+    Log(LogFile, Vec<Msg>),
+    /// The sandbox in the guided form.
+    Sandbox,
+    /// The exercise of this id.
+    Exercise(&'static str),
+}
+
+/// The session, as the shell sees it. Only [`Self::carry_out`] needs one: without a session there is nothing to correct, pause or close.
+pub trait Session {
+    /// Shows what is requested.
+    fn carry_out(&self, request: Request);
+    /// The screen that has to replace this one: see [`Screen::corrected`].
+    fn corrected(&self, screen: &Screen) -> Option<Screen>;
+    /// Whether it is in the guided form, also while another screen is shown.
+    fn is_guided(&self) -> bool;
+    /// Whether its run plays.
+    fn is_playing(&self) -> bool;
+    /// Stops its run, if that moves.
+    fn pause(&self);
+    /// Closes all that would cover what a route names.
+    fn close_dialogs(&self, route: &Route);
+}
+
+/// The page around a screen. Copies are the same.
+#[derive(Clone, Copy)]
+pub struct Host {
+    screen: RwSignal<Screen>,
+    session: StoredValue<Option<Rc<dyn Session>>, LocalStorage>,
+    /// Whether the page shows one screen and little else, as in a frame of another page.
+    pub is_embedded: bool,
+    /// Light, dark, or as the system has it.
+    pub theme: RwSignal<Theme>,
+    /// Whether keys of a single character work.
+    pub has_single_keys: RwSignal<bool>,
+    /// The site's course, with the dropped lessons. The session keeps it up to date.
+    pub course: RwSignal<Course>,
+    /// The screen whose frame a dialog offers.
+    pub embedding: RwSignal<Option<Embedding>>,
+    /// The problem that Practice shows, if it is solved.
+    pub solved_problem: RwSignal<Option<Address>>,
+}
+
+impl Host {
+    /// A host that shows a screen, and has no session yet. To be called once.
+    pub fn new(screen: Screen) -> Self {
+        Self {
+            screen: RwSignal::new(screen),
+            session: StoredValue::new_local(None),
+            is_embedded: frame::is_embedded(),
+            theme: RwSignal::new(Theme::stored()),
+            has_single_keys: RwSignal::new(storage::setting("single-keys").as_deref() != Some("off")),
+            course: RwSignal::new(Course::default()),
+            embedding: RwSignal::new(None),
+            solved_problem: RwSignal::new(None),
+        }
+    }
+
+    /// Gives it its session.
+    pub fn attach(self, session: Rc<dyn Session>) {
+        self.session.set_value(Some(session));
+    }
+
+    pub(super) fn session(self) -> Option<Rc<dyn Session>> {
+        self.session.get_value()
+    }
+
+    /// Has the session show something.
+    pub fn request(self, request: Request) {
+        if let Some(session) = self.session() {
+            session.carry_out(request);
+        }
+    }
+
+    /// Whether the session's run plays, seen or not.
+    pub fn is_session_playing(self) -> bool {
+        self.session().is_some_and(|session| session.is_playing())
+    }
+
+    /// Stops the session's run.
+    pub fn pause_session(self) {
+        if let Some(session) = self.session() {
+            session.pause();
+        }
+    }
+
+    /// The present screen. The calling effect runs again when another is shown.
+    pub fn screen(self) -> Screen {
+        self.screen.get()
+    }
+
+    /// Whether the session is shown in lecture mode.
+    pub fn is_lecture(self) -> bool {
+        self.screen() == Screen::Session(Form::Lecture)
+    }
+
+    /// Shows a screen. The session stays in the Lab or out of it.
+    pub fn show(self, screen: Screen) {
+        let screen = self.corrected(&screen).unwrap_or(screen);
+        if self.screen.with_untracked(|shown| *shown != screen || !shown.shares_view_with(&screen)) {
+            self.screen.set(screen);
+        }
+    }
+
+    /// Follows a session that has gone into the Lab or out of it.
+    pub fn correct_screen(self) {
+        if let Some(screen) = self.screen.with_untracked(|screen| self.corrected(screen)) {
+            self.screen.set(screen);
+        }
+    }
+
+    fn corrected(self, screen: &Screen) -> Option<Screen> {
+        self.session()?.corrected(screen)
+    }
+
+    /// Shows Draw, with the source of a link if there is one.
+    pub fn open_draw(self, linked: Option<String>) {
+        self.pause_session();
+        self.show(untrack(|| self.screen()).draw(linked));
+    }
+
+    /// Leaves Draw, if it is shown, for the screen that it was opened from.
+    pub fn close_draw(self) {
+        if let Screen::Draw { behind, .. } = untrack(|| self.screen()) {
+            self.show(*behind);
+        }
+    }
+
+    /// Offers a frame with a screen, for another page.
+    pub fn embed(self, title: &str, fragment: String) {
+        self.embedding.set(Some(Embedding { title: title.to_owned(), fragment }));
+    }
+
+    /// The colours that the page has now.
+    pub fn colours(self) -> lightcone_diagram::Theme {
+        match self.theme.get_untracked().is_dark() {
+            true => lightcone_diagram::Theme::Dark,
+            false => lightcone_diagram::Theme::Light,
+        }
+    }
+
+    /// Counts the times at which colours, or the size of a pixel, may have changed.
+    pub fn colour_changes(self) -> ReadSignal<u32> {
+        painter::count_colour_changes(move || self.theme.track())
+    }
+}

@@ -1,0 +1,87 @@
+//! Opens what an address names. It wins over whatever was open.
+
+use lightcone_app::route::Route;
+use lightcone_app::shell::Screen;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, MouseEvent};
+
+use crate::kit::prelude::*;
+use crate::kit::{dom, entry, frame, menu};
+use crate::shell::address::{fragment, go, parse, resolve};
+use crate::shell::host::{Host, Request};
+use crate::shell::library;
+
+/// Opens a route.
+pub fn open(host: Host, route: Route) {
+    menu::hide_open();
+    if let Some(session) = host.session() {
+        session.close_dialogs(&route);
+    }
+    match route {
+        Route::Start => host.close_draw(),
+        Route::Front => host.show(Screen::Front),
+        Route::Play(route) => host.show(Screen::Play(route)),
+        Route::Course(recap) => host.show(recap.map_or(Screen::Course, Screen::Recap)),
+        Route::Practice(address) => host.show(Screen::Practice(address)),
+        Route::Exam(path) => host.show(Screen::Exam(path)),
+        Route::Step(address) => host.show(Screen::Step(address)),
+        Route::Challenges => host.show(Screen::Challenges),
+        Route::Teach(teaching) => host.show(Screen::Teach(teaching)),
+        Route::Draw(linked) => host.open_draw(linked),
+        Route::Lab
+        | Route::Switches
+        | Route::Sandbox(_)
+        | Route::Exercise(..)
+        | Route::Lesson(_)
+        | Route::Link(_) => host.request(Request::Route(route)),
+    }
+}
+
+/// Opens what is put into the address while the page is open.
+pub fn watch(host: Host) {
+    if frame::is_framed() {
+        dom::listen(&window(), "click", |event: MouseEvent| follow_in_place(&event));
+    }
+    let is_guided = move || host.session().is_some_and(|session| session.is_guided());
+    let latest = StoredValue::new(String::new());
+    dom::listen::<web_sys::Event>(&window(), "hashchange", move |_| {
+        let is_bare = window().location().hash().is_ok_and(|hash| hash.is_empty());
+        let asked = fragment();
+        if asked.is_empty() && !is_bare {
+            // An anchor within the page.
+            return;
+        }
+        if is_bare
+            && !host.is_embedded
+            && untrack(|| !host.screen().without_draw().is_session() || is_guided())
+        {
+            // Back has led to the bare address, at which the front page was shown.
+            host.show(Screen::Front);
+        }
+        latest.set_value(asked.clone());
+        let route = parse(&asked);
+        entry::carry_over();
+        let needs_text = matches!(&route, Route::Lesson(it) if it.run.is_some() || it.may_have_moved());
+        if !needs_text && Route::unknown_lesson(&asked, &library::known).is_none() {
+            return open(host, route);
+        }
+        wasm_bindgen_futures::spawn_local(async move {
+            let route = resolve(&asked).await;
+            // Another address may have been opened during the fetch.
+            if latest.get_value() == asked {
+                open(host, route);
+            }
+        });
+    });
+}
+
+/// Follows a link within the page through [`go`].
+fn follow_in_place(event: &MouseEvent) {
+    let is_plain = !(event.default_prevented() || event.ctrl_key() || event.meta_key() || event.shift_key());
+    let target = event.target().and_then(|target| target.dyn_into::<Element>().ok()).filter(|_| is_plain);
+    let link = target.and_then(|target| target.closest("a[href^='#']:not([target])").ok()?);
+    if let Some(fragment) = link.and_then(|link| link.get_attribute("href")) {
+        event.prevent_default();
+        go(&fragment);
+    }
+}
