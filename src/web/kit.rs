@@ -21,6 +21,7 @@ pub mod panic;
 pub mod prelude;
 pub mod press;
 pub mod reading;
+pub mod restores;
 pub mod scorm;
 pub mod storage;
 pub mod texts;

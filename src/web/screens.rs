@@ -14,6 +14,7 @@ use self::play::Play;
 use crate::kit::el::{El, el, follow};
 use crate::kit::memo::Memo;
 use crate::kit::prelude::*;
+use crate::kit::restores;
 use crate::kit::words::say;
 use crate::shell::header::header;
 use crate::shell::host::Host;
@@ -53,6 +54,9 @@ pub fn view(
     });
     el("div").class("forms").shows(move || {
         let screen = built.get();
+        if matches!(screen, Screen::Practice(_) | Screen::Exam(_) | Screen::Step(_)) {
+            restores::track();
+        }
         untrack(|| build(screen))
     })
 }

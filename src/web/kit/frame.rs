@@ -10,10 +10,13 @@ const WHOLE: &str = "lightcone-whole";
 
 /// Whether the page shows one step with its picture and little else: asked for by `?embed`, or for want of room.
 pub fn is_embedded() -> bool {
-    let asked = window().location().search().unwrap_or_default();
-    let is_asked =
-        asked.trim_start_matches('?').split('&').any(|part| part == "embed" || part.starts_with("embed="));
-    is_asked || is_framed() && height() < LOW && window().name().ok().as_deref() != Some(WHOLE)
+    asks_to_embed() || is_framed() && height() < LOW && window().name().ok().as_deref() != Some(WHOLE)
+}
+
+/// Whether the address has `?embed`.
+pub fn asks_to_embed() -> bool {
+    let query = window().location().search().unwrap_or_default();
+    query.trim_start_matches('?').split('&').any(|part| part == "embed" || part.starts_with("embed="))
 }
 
 /// The height of the page's window, in pixels.

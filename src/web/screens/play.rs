@@ -25,7 +25,7 @@ use crate::kit::el::{El, el, follow};
 use crate::kit::memo::Memo;
 use crate::kit::prelude::*;
 use crate::kit::press::Press;
-use crate::kit::{dom, panic, storage};
+use crate::kit::{dom, panic, restores, storage};
 use crate::shell::address;
 use crate::shell::host::Host;
 
@@ -165,6 +165,10 @@ pub fn view(play: Play, frame: El) -> El {
         dom::when_settled(move || play.host.pause_session());
     }
     play.wake();
+    follow(move || {
+        restores::track();
+        untrack(|| play.change(|state| state.merge_dares(&storage::setting(DARES).unwrap_or_default())));
+    });
     let met = play.part(|state| state.dares().store());
     follow(move || met.with(|met| store_dares(met)));
     let is_open = play.part(|state| state.open_order().is_some());

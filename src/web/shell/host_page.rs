@@ -68,7 +68,11 @@ impl Reporter {
         }
         let now = (said, height::wanted());
         if self.last.with_value(|last| *last != now) {
-            post(&format!(r#""ready":true,"height":{},{}"#, now.1, now.0));
+            let (said, height) = &now;
+            post(
+                &format!(r#""ready":true,"height":{height},{said}"#),
+                frame::asks_to_embed().then_some(*height),
+            );
             self.last.set_value(now);
         }
     }
@@ -95,9 +99,11 @@ impl Reporter {
     }
 }
 
-/// Sends these fields, written as JSON, to the host page.
-pub fn post(fields: &str) {
-    let message = format!(r#"{{"lightcone":{{{fields}}}}}"#);
+/// Sends these fields, written as JSON, to the host page. With a height it also asks Canvas to resize the frame: in the same
+/// message, since host pages rely on `lightcone` being in each.
+pub fn post(fields: &str, height: Option<f64>) {
+    let resize = height.map(|height| format!(r#","subject":"lti.frameResize","height":{height}"#));
+    let message = format!(r#"{{"lightcone":{{{fields}}}{}}}"#, resize.unwrap_or_default());
     if let (Ok(Some(host)), Ok(message)) = (window().parent(), js_sys::JSON::parse(&message)) {
         let _ = host.post_message(&message, "*");
     }

@@ -10,7 +10,7 @@ use crate::kit::el::{El, follow};
 use crate::kit::memo::Memo;
 use crate::kit::prelude::*;
 use crate::kit::words::say;
-use crate::kit::{menu, storage};
+use crate::kit::{menu, restores, storage};
 
 /// The figure of a first visit.
 const EXAMPLE: &str = include_str!("example.txt");
@@ -30,6 +30,16 @@ impl Drawing {
             self.editor.set(Editor::new(last.as_deref().unwrap_or(EXAMPLE), Stamps::Lamport));
         }
         drafts::open(DRAW, &self.source());
+        follow(move || {
+            restores::track();
+            // A restored figure replaces only the untouched example.
+            let is_example = self.editor.with_untracked(|it| it.source() == EXAMPLE && !it.history().0);
+            let newest = is_example.then(|| drafts::newest(DRAW)).flatten();
+            if let Some(newest) = newest.filter(|newest| !newest.text.is_empty()) {
+                self.editor.update(|editor| editor.replace(&newest.text));
+                drafts::open(DRAW, &newest.text);
+            }
+        });
         follow(move || {
             if let Screen::Draw { linked: Some(source), .. } = self.host.screen() {
                 self.editor.update(|editor| editor.replace(&source));

@@ -5,11 +5,11 @@ use lightcone_app::{CLUSTER, puzzle};
 use lightcone_course::lesson::syllabus;
 
 use super::link_to;
-use crate::kit::dom;
 use crate::kit::el::{El, el};
 use crate::kit::memo::Memo;
 use crate::kit::prelude::*;
 use crate::kit::words::say;
+use crate::kit::{dom, language};
 use crate::shell::host::Host;
 
 /// The line above the stage. A teacher's course begins on its map.
@@ -50,6 +50,10 @@ pub(super) fn invitation(host: Host) -> El {
         link_to(host, &format!("#{CLUSTER}")).text(say!("front.cluster")),
         link_to(host, &Route::Sandbox(Form::Guided).to_fragment()).text(say!("front.sandbox")),
     ]);
+    // Only some sites have the list of lessons, and it is in English: see `src/pack/previews.rs`.
+    let list = document().query_selector("link[rel=index]").ok().flatten();
+    let list = list.and_then(|it| it.get_attribute("href")).filter(|_| language::folder().is_none());
+    let ways = ways.maybe(list.map(|to| el("a").attr("href", &to).text(say!("front.overview"))));
     el("div")
         .class("play-invitation")
         .child(el("ol").children([
