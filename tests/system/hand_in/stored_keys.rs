@@ -56,7 +56,11 @@ fn arguments(file: &File) -> Vec<String> {
 fn spelt(argument: &str, file: &File, all: &[&File]) -> Option<String> {
     let constant = |name: &str| {
         let head = format!("const {name}: &str = \"");
-        let (_, rest) = [&file].into_iter().chain(all).find_map(|file| file.text.split_once(&head))?;
+        // Several files may have a constant of this name: the nearest is meant.
+        let nearness =
+            |other: &File| other.path.bytes().zip(file.path.bytes()).take_while(|(a, b)| a == b).count();
+        let defined = all.iter().filter_map(|other| Some((nearness(other), other.text.split_once(&head)?.1)));
+        let (_, rest) = defined.max_by_key(|(nearness, _)| *nearness)?;
         rest.split('"').next().map(str::to_owned)
     };
     let first = argument.trim_start_matches('[');
@@ -131,5 +135,5 @@ fn a_new_key_is_found_however_it_is_written() {
     ] {
         assert_eq!(count("src/web/duel.rs", text), wanted, "{text}");
     }
-    assert_eq!(count("src/web/storage.rs", r#"const DUEL: &str = "lightcone-duel-";"#), 1);
+    assert_eq!(count("src/web/kit/storage.rs", r#"const DUEL: &str = "lightcone-duel-";"#), 1);
 }
