@@ -1,0 +1,89 @@
+//! What lies over the page: sharing, help, a link that was refused, the text of an assumption.
+//!
+//! Must not know what opens them.
+
+mod about;
+mod broken;
+pub mod hand_in;
+mod help;
+mod lint;
+mod log;
+pub mod notices;
+mod palette;
+mod presets;
+mod share;
+mod whole_lesson;
+
+use lightcone_app::{Dialog, Msg, PageMsg, Panel};
+
+use crate::kit::dialog::sheet;
+use crate::kit::el::{El, follow};
+use crate::kit::prelude::*;
+use crate::session::code::exercise;
+use crate::session::lab::matrix::Sheet as Matrix;
+use crate::session::page::Page;
+use crate::session::teach::hand_in::Grading;
+
+/// All dialogs, closed until they are asked for.
+pub fn dialogs(page: Page) -> Vec<El> {
+    let open = page.part(|model| model.dialog.clone());
+    let is_share = move || open.with(|open| open.as_ref() == Some(&Dialog::Share));
+    let is_help = move || open.with(|open| open.as_ref() == Some(&Dialog::Help));
+    let is_refused = move || open.with(|open| matches!(open, Some(Dialog::BadLink(_))));
+    let refused = move || match open.get_untracked() {
+        Some(Dialog::BadLink(why)) => why,
+        _ => String::new(),
+    };
+    let is_log = move || open.with(|open| open.as_ref() == Some(&Dialog::Log));
+    let is_hand_in = move || open.with(|open| open.as_ref() == Some(&Dialog::HandIn));
+    let close = move || page.send(Msg::Close);
+    let close_hand_in = move || {
+        page.grading.set(Grading::Idle);
+        close();
+    };
+    let matrix = Matrix::new(page);
+    // An address closes the matrix too.
+    follow(move || {
+        if !page.is_matrix.get() {
+            untrack(|| matrix.stop());
+        }
+    });
+    vec![
+        sheet("log", is_log, close, move || log::sheet(page)),
+        sheet(
+            "lint",
+            move || !page.reports.with(Vec::is_empty),
+            move || page.reports.set(Vec::new()),
+            move || lint::sheet(page),
+        ),
+        sheet("share", is_share, close, move || share::sheet(page)),
+        sheet("hand-in", is_hand_in, close_hand_in, move || hand_in::sheet(page)),
+        sheet("help", is_help, close, move || help::sheet(page)),
+        sheet("broken-link", is_refused, close, move || broken::sheet(page, &refused())),
+        sheet(
+            "about",
+            move || page.about.get().is_some(),
+            move || page.arrange(PageMsg::About(None)),
+            move || about::sheet(page),
+        ),
+        sheet(
+            "presets",
+            move || page.is_presets.get(),
+            move || page.arrange(PageMsg::Close(Panel::Presets)),
+            move || presets::sheet(page),
+        ),
+        sheet(
+            "write",
+            move || page.writing.with(Option::is_some),
+            move || page.arrange(PageMsg::Exercise(None)),
+            move || exercise::sheet(page),
+        ),
+        sheet(
+            "palette",
+            move || page.is_palette.get(),
+            move || page.arrange(PageMsg::Close(Panel::Palette)),
+            move || palette::sheet(page),
+        ),
+        sheet("matrix", move || page.is_matrix.get(), move || matrix.close(), move || matrix.content()),
+    ]
+}

@@ -1,0 +1,36 @@
+//! Connects a hand-in's backup to the browser's storage, and tells the screens when one was restored.
+
+use lightcone_app::hand_in::backup::{Backup, Store};
+
+use crate::kit::{restores, scorm, storage};
+
+struct Browser;
+
+impl Store for Browser {
+    fn names(&self, prefix: &str) -> Vec<String> {
+        storage::names(prefix)
+    }
+
+    fn get(&self, key: &str) -> Option<String> {
+        storage::setting(key)
+    }
+
+    fn set(&mut self, key: &str, value: &str) {
+        storage::set_setting(key, value);
+    }
+
+    fn attempt(&self) -> String {
+        scorm::attempt_scope()
+    }
+}
+
+pub(super) fn collect() -> Backup {
+    Backup::collect(&Browser)
+}
+
+pub(super) fn restore(backup: &Backup) {
+    if *backup != Backup::default() {
+        backup.restore(&mut Browser, js_sys::Date::now() as u64);
+        restores::notify();
+    }
+}

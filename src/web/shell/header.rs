@@ -1,0 +1,157 @@
+//! The header of all screens: the name, an entry for each [`Section`] that has room, the theme, and a menu with all else.
+
+use lightcone_app::Dialog;
+use lightcone_app::route::{PlayRoute, Route, Teaching};
+use lightcone_app::shell::{Screen, Section};
+
+use crate::kit::el::{El, button, el, follow, svg};
+use crate::kit::icons::{THEME, icon_button};
+use crate::kit::memo::Memo;
+use crate::kit::menu::{self, Item, menu_button};
+use crate::kit::prelude::*;
+use crate::kit::words::say;
+use crate::kit::{dom, scorm};
+use crate::shell::address;
+use crate::shell::host::{Host, Request};
+use crate::shell::theme::Theme;
+
+/// A phone shows so many entries at most.
+const MAX_ON_PHONE: usize = 4;
+const PHONE: &str = "(width < 600px)";
+
+/// A screen's own items in the header's menu. They are made again when a signal that they read changes.
+pub type OwnItems = Box<dyn Fn() -> Vec<Item>>;
+
+/// The header, with a screen's own tools behind the name.
+pub fn header(host: Host, current: Memo<Section>, tools: Option<El>, own_items: OwnItems) -> El {
+    // Teach has the answer keys, so what is handed to a class does not point there.
+    let is_hosted = host.is_embedded || scorm::is_package();
+    let has_teach = Memo::new(move || !is_hosted && !host.course.get().is_listed);
+    let is_offered = move |section: Section| section != Section::Teach || has_teach.get();
+    // The sections before this place stand in the row, and the others in the menu.
+    let fold = RwSignal::new(MAX_ON_PHONE);
+    let (mut row, mut entries) =
+        (el("nav").class("sections").attr("aria-label", say!("top.sections")), Vec::new());
+    for (place, section) in Section::ALL.into_iter().enumerate().filter(|(_, it)| *it != Section::Lab) {
+        let (entry, menu) = entry(host, section);
+        let entry = marked(entry, move || current.get() == section)
+            .has_by("hidden", move || !is_offered(section))
+            .class_by("is-folded", move || place >= fold.get());
+        entries.push(entry.clone());
+        row = row.child(entry).maybe(menu);
+    }
+    let room = dom::size_of(&row);
+    follow(move || {
+        // The current entry is bold, and so wider.
+        let _ = (current.get(), has_teach.get());
+        let fitting = fitting(&entries, room.get().0);
+        let count = if dom::matches(PHONE) { fitting.min(MAX_ON_PHONE) } else { fitting };
+        if count != fold.get_untracked() {
+            fold.set(count);
+        }
+    });
+    let folded = move || Section::ALL.into_iter().skip(fold.get()).filter(|it| is_offered(*it)).collect();
+    el("header")
+        .class("site-header")
+        .child(el("a").class("to-front").attr("href", &Route::Front.to_fragment()).child(brand()))
+        .maybe(tools)
+        .child(row)
+        .children(theme(host.theme))
+        .children(more(host, Memo::new(folded), current, own_items))
+}
+
+/// How many of the first entries fit side by side into so many pixels. A folded entry keeps its width.
+fn fitting(entries: &[El], mut room: f64) -> usize {
+    let fits = |entry: &&El| {
+        room -= f64::from(entry.raw().client_width());
+        room >= 0.0
+    };
+    entries.iter().take_while(fits).count()
+}
+
+fn marked(control: El, is_current: impl Fn() -> bool + 'static) -> El {
+    control.attr_by("aria-current", move || is_current().then(|| "page".to_owned()))
+}
+
+/// A section's name, and its address if it has one that needs no choice and no run.
+fn target(section: Section) -> (&'static str, Option<Route>) {
+    match section {
+        Section::Play => (say!("top.play"), Some(Route::Play(PlayRoute::default()))),
+        Section::Step => (say!("top.step"), Some(Route::Step(Default::default()))),
+        Section::Draw => (say!("top.draw"), Some(Route::Draw(None))),
+        Section::Course => (say!("top.course"), Some(Route::Course(None))),
+        Section::Practice => (say!("top.practice"), Some(Route::Practice(None))),
+        Section::Code => (say!("top.code"), None),
+        Section::Teach => (say!("front.teach"), Some(Route::Teach(Teaching::Plan))),
+        Section::Lab => (say!("top.lab"), None),
+    }
+}
+
+/// What leads to a section from the row, with its menu if it has one.
+fn entry(host: Host, section: Section) -> (El, Option<El>) {
+    let (name, route) = target(section);
+    if let Some(route) = route {
+        return (el("a").attr("href", &route.to_fragment()).text(name), None);
+    }
+    let [opener, menu] = menu_button(button("", || {}).text(name), name, items(host, section));
+    (opener, Some(menu))
+}
+
+/// What leads to a section from a menu.
+fn items(host: Host, section: Section) -> Vec<Item> {
+    match target(section) {
+        (name, Some(route)) => vec![Item::new(name, move || address::go(&route.to_fragment()))],
+        (name, None) if section == Section::Lab => vec![Item::new(name, move || host.request(Request::Lab))],
+        (_, None) => vec![
+            Item::new(say!("sandbox.title"), move || host.request(Request::Sandbox)),
+            Item::new(say!("ladder.title"), move || host.show(Screen::Challenges)),
+        ],
+    }
+}
+
+/// The menu with the `folded` sections and all else, and its button, which is marked if one of them is current.
+fn more(host: Host, folded: Memo<Vec<Section>>, current: Memo<Section>, own_items: OwnItems) -> [El; 2] {
+    let opener = button("quiet icon", || {}).attr("aria-label", say!("top.more")).text("⋯");
+    let opener = opener.class_by("has-current", move || folded.get().contains(&current.get()));
+    let [opener, list] = menu_button(opener, say!("top.more"), Vec::new());
+    let own = list.clone();
+    let rows = move || {
+        let mut rows = Vec::new();
+        for section in folded.get() {
+            // Code has two items, and neither is the whole section.
+            let is_current = move || current.get() == section && section != Section::Code;
+            rows.extend(items(host, section).into_iter().map(|it| marked(menu::item(&own, it), is_current)));
+        }
+        let mut rest = vec![Item::Line];
+        rest.extend(own_items());
+        rest.extend([
+            Item::new(say!("write.open"), move || host.request(Request::Exercise("lamport"))),
+            Item::new(say!("hand-in.title"), move || host.request(Request::Dialog(Dialog::HandIn))),
+            Item::new(say!("top.help"), move || host.request(Request::Dialog(Dialog::Help))),
+        ]);
+        rows.extend(rest.into_iter().map(|it| menu::item(&own, it)));
+        rows
+    };
+    [opener, list.shows(rows)]
+}
+
+/// The mark and the name.
+fn brand() -> El {
+    let cone = |class: &str, path: &str| svg("path").class(class).attr("d", path);
+    let picture = svg("svg")
+        .attrs(&[("viewBox", "0 0 24 24"), ("aria-hidden", "true")])
+        .child(cone("", "M23 2v20L12 12z"))
+        .child(cone("past", "M1 2v20l11-10z"));
+    el("div").class("brand").child(picture).child(el("span").class("brand-name").text("Lightcone"))
+}
+
+/// The button for light and dark, and its menu.
+fn theme(chosen: RwSignal<Theme>) -> [El; 2] {
+    let item = |(theme, name): (Theme, &'static str)| Item::Choose {
+        name: name.to_owned(),
+        is_chosen: Box::new(move || chosen.get() == theme),
+        then: Box::new(move || chosen.set(theme)),
+    };
+    let opener = icon_button("icon", say!("header.theme"), say!("header.theme"), THEME, || {});
+    menu_button(opener, say!("header.theme"), Theme::all().into_iter().map(item).collect())
+}

@@ -1,0 +1,67 @@
+//! Lessons that were dropped on the page. Each is kept in the browser's storage until it is removed.
+
+use std::cell::RefCell;
+
+use lightcone_course::lesson::{Report, id_of};
+
+use crate::kit::prelude::*;
+use crate::kit::storage;
+
+/// The stored settings that hold their texts, each behind its id.
+const STORED: &str = "own-lesson-";
+
+thread_local! {
+    /// Ids and texts, in the order of the ids.
+    static TEXTS: RefCell<Vec<(&'static str, String)>> = RefCell::new(stored());
+}
+
+/// A file's report, and the id of its lesson if that can be shown.
+pub type Linted = (Report, Option<&'static str>);
+
+fn stored() -> Vec<(&'static str, String)> {
+    let mut all = Vec::new();
+    for name in storage::names(STORED) {
+        let (id, old) = (id_of(&name), format!("{STORED}{name}"));
+        let Some(text) = storage::setting(&old) else { continue };
+        let new = format!("{STORED}{id}");
+        if old != new {
+            // The name has become reserved. The text moves to its new id, unless that is taken.
+            if storage::setting(&new).is_some() {
+                continue;
+            }
+            storage::set_setting(&new, &text);
+            if !untrack(storage::is_full) {
+                storage::forget_setting(&old);
+            }
+        }
+        put(&mut all, id, text);
+    }
+    all
+}
+
+fn put(all: &mut Vec<(&'static str, String)>, id: &'static str, text: String) {
+    all.retain(|(known, _)| *known != id);
+    all.insert(all.partition_point(|(known, _)| *known < id), (id, text));
+}
+
+/// Their ids, in order.
+pub fn ids() -> Vec<&'static str> {
+    TEXTS.with_borrow(|all| all.iter().map(|(id, _)| *id).collect())
+}
+
+/// The text of one.
+pub fn text(id: &str) -> Option<String> {
+    TEXTS.with_borrow(|all| all.iter().find(|(known, _)| *known == id).map(|(_, text)| text.clone()))
+}
+
+/// Stores a lesson's text.
+pub fn keep(id: &'static str, text: String) {
+    storage::set_setting(&format!("{STORED}{id}"), &text);
+    TEXTS.with_borrow_mut(|all| put(all, id, text));
+}
+
+/// Removes a lesson's text.
+pub fn forget(id: &str) {
+    storage::forget_setting(&format!("{STORED}{id}"));
+    TEXTS.with_borrow_mut(|all| all.retain(|(known, _)| *known != id));
+}
