@@ -138,7 +138,10 @@ const scrolling = ({ frame }) =>
 async function slide({ frame, touch }, from, [across, down], rest = 0) {
   // The times lie two seconds back, and the page would read any before its own start as 0.
   await frame.waitForFunction(() => performance.now() > 2500);
-  const [{ x, y, width, height }, start] = [await from.boundingBox(), Date.now() / 1000 - 2];
+  // An element that is just being drawn anew has no box.
+  let box;
+  await eventually.equal(async () => (box = await from.boundingBox()) !== null, true);
+  const [{ x, y, width, height }, start] = [box, Date.now() / 1000 - 2];
   const send = (type, after, share) =>
     touch.send("Input.dispatchTouchEvent", {
       type,
