@@ -66,6 +66,7 @@ pub fn next_after_a_wrong_answer_records_and_shows_what_the_right_one_does(visit
         let shown = (run.settings().clone(), run.tape, model.position(), guide.told.result.clone());
         (guide.progress.clone(), guide.chosen, guide.phase, shown)
     };
+    next_earns_the_point_while_the_run_still_plays(visit, wrong);
     let model = visit.chosen(wrong);
     guide(model, &[LessonMsg::Choose(right), LessonMsg::Commit]);
     let (by_answer, told) = (result(model), model.guide().told.clone());
@@ -88,12 +89,11 @@ pub fn next_after_a_wrong_answer_records_and_shows_what_the_right_one_does(visit
     }
     assert!(has_point(model), "Back keeps the point");
     assert_eq!(seen(model), before);
-    at.lesson.count();
 }
 
-pub fn next_earns_the_point_while_the_run_of_a_wrong_answer_still_plays(visit: &mut Visit<'_>) {
+/// Counts the steps whose wrong answer has a run to play.
+fn next_earns_the_point_while_the_run_still_plays(visit: &mut Visit<'_>, wrong: usize) {
     let at = visit.at;
-    let Some(wrong) = at.choice(false) else { return };
     let has_point = |model: &Model| model.guide().progress.has_point(model.lesson_id(), at.id());
     let shown = |model: &Model| {
         let view = screen::step(model).expect("a step");

@@ -72,7 +72,6 @@ fn laws() -> Vec<Law> {
         Law::moving(flow::a_step_that_is_visited_again_is_as_it_was_left).also_without_run().counting(|lessons| 2 * lessons),
         Law::moving(captions::a_steps_caption_follows_changes_and_steps_back).also_without_run(),
         Law::moving(flow::next_after_a_wrong_answer_records_and_shows_what_the_right_one_does).also_without_run().counting(|lessons| lessons),
-        Law::moving(flow::next_earns_the_point_while_the_run_of_a_wrong_answer_still_plays).counting(|lessons| lessons),
         Law::moving(flow::a_reveal_begins_at_the_question_and_its_axis_holds_still),
         Law::moving(flow::a_goal_by_hand_preselects_no_node_and_a_tap_acts),
         Law::moving(flow::a_tap_or_a_choice_plays_before_its_verdict_and_a_drag_does_not),
