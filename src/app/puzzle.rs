@@ -362,13 +362,15 @@ impl Game {
         self.trials.get(cure)?.as_ref().filter(|_| self.cure() != Some(cure) || !self.is_running())
     }
 
-    /// Why a cure holds or fails, as HTML, once that gives nothing away.
+    /// Why a cure holds or fails, as HTML, once that gives nothing away. `None` if its lesson claims the opposite.
     pub fn reason(&self, cure: usize) -> Option<&str> {
-        let is_settled = matches!(
-            self.trial(cure)?,
-            Trial::SameOrder | Trial::OtherOrder | Trial::LongRun | Trial::Holds(_)
-        );
-        is_settled.then_some(&self.spec.as_ref()?.cures[cure].why)
+        let holds = match self.trial(cure)? {
+            Trial::Holds(_) => true,
+            Trial::SameOrder | Trial::OtherOrder | Trial::LongRun => false,
+            Trial::Open | Trial::Unproven(_) => return None,
+        };
+        let cure = &self.spec.as_ref()?.cures[cure];
+        (cure.is_sound == holds).then_some(&cure.why)
     }
 
     /// Whether [`Self::tick`] has a move to make.

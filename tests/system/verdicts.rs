@@ -194,6 +194,7 @@ fn a_cure_that_only_ticks_is_a_warning_and_plays_its_lap() {
         (&*caption.lead, &*caption.text),
         ("The run never ends: its last move repeats for ever.", "The Lamp stays at 80.")
     );
+    assert_eq!(game.reason(0), None, "the lesson says why it holds");
     assert!(game.shown().view.columns[2].cause.contains("repeats from here"));
     let mut again = lamp_puzzle(LESSON);
     again.update(GameMsg::Start);

@@ -219,7 +219,7 @@ impl Games {
             Verb::Lose => drop(next.places.remove(place)),
             Verb::Copy => next.places.insert(place, next.places[place]),
             Verb::Restart if self.fails(&next, Check::Crashed(NodeId(place as u16))) => {
-                next.has_halted = true
+                next.has_halted = true;
             }
             Verb::Restart => {
                 self.give(place, Input::Crash, &mut next);

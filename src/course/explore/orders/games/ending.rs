@@ -143,7 +143,9 @@ impl Games {
                 let place = position.places[self.nodes()..].iter().position(|it| *it == message)?;
                 (Verb::Deliver, self.nodes() + place)
             }
-            timer => (Verb::Ring, position.timers.iter().position(|it| Item::of(*it) == timer)?),
+            timer @ Item::Timer(..) => {
+                (Verb::Ring, position.timers.iter().position(|it| Item::of(*it) == timer)?)
+            }
         })
     }
 
