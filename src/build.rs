@@ -1,7 +1,8 @@
 //! With the feature `page`, builds the page and lists its files for `main.rs` to include. `LIGHTCONE_PAGE` names the folder
 //! of a page that is already built.
 //!
-//! For WebAssembly, tells wasm-bindgen's test runner the browser that `CHROMIUM` names.
+//! For WebAssembly, tells wasm-bindgen's test runner the browser that `CHROMIUM` names. With the feature `split`, keeps the
+//! relocations that the splitter reads.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -17,6 +18,9 @@ const SOURCES: [&str; 6] = ["src", "www", "docs", "xtask", "Cargo.toml", "Cargo.
 fn main() {
     println!("cargo::rerun-if-changed=src/build.rs");
     let outcome = if variable("TARGET") == Path::new(WASM) {
+        if cfg!(feature = "split") {
+            println!("cargo::rustc-link-arg-bins=--emit-relocs");
+        }
         name_browser()
     } else if cfg!(feature = "page") {
         list_page()

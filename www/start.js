@@ -8,7 +8,7 @@
 
   if (!location.hash && document.querySelector("meta[name=lightcone-course]")) history.replaceState(null, "", "#course");
 
-  // The front page is hidden until it is known to be what the program will show: see `restore` in `src/web/session/root.rs`.
+  // The front page is hidden until it is known to be what the program will show: see `Visit::screen` in `src/web/shell/start.rs`.
   const hasSession = () => {
     try {
       return localStorage["lightcone-form"] === "lab" || Object.keys(localStorage).some((name) => name.startsWith("lightcone-session-"));
@@ -17,11 +17,12 @@
     }
   };
   const isEmbedded = new URLSearchParams(location.search).has("embed") || (parent !== self && innerHeight < 560 && window.name !== "lightcone-whole");
-  if (!isEmbedded && (["#home", "#play"].includes(location.hash) || !(location.hash || hasSession()))) document.getElementById("boot").classList.add("is-wanted");
+  const isFront = ["#home", "#play"].includes(location.hash) || !(location.hash || isEmbedded || hasSession());
+  if (isFront && !isEmbedded) document.getElementById("boot").classList.add("is-wanted");
 
   let kept = [];
   const keep = (event) => {
-    if (event.target === again || event.ctrlKey || event.metaKey || event.altKey || event.key === "Tab") return;
+    if (event.target === again || event.target.closest?.(".loading-card") || event.ctrlKey || event.metaKey || event.altKey || event.key === "Tab") return;
     event.preventDefault();
     const last = kept.at(-1);
     // Who clicks twice for want of an answer means one click.
@@ -65,6 +66,7 @@
     if (typeof WebAssembly !== "object") return "This browser has no WebAssembly, or it is switched off. The page needs it.";
   };
 
+  const { came } = lightconeLoader;
   let tries = 0;
   const load = async () => {
     delete says.dataset.failed;
@@ -83,11 +85,13 @@
       });
       const build = document.querySelector("meta[name=lightcone-build]").content;
       const words = came(`words/en.txt?${build}${name}`).then((answer) => answer.text());
-      const [{ default: start }, module, texts] = await Promise.all([script, came("./$MODULE" + name), words]);
+      const [program, module, texts] = await Promise.all([script, lightconeLoader.begin(isFront, isEmbedded), words]);
       document.getElementById("boot").dataset.words = texts;
-      await start({ module_or_path: module });
+      lightconeLoader.use(program);
+      await program.default({ module_or_path: module });
     } catch (why) {
       if (!document.getElementById("boot")) throw why;
+      lightconeLoader.dismiss();
       // What a policy forbids is told a moment later.
       await new Promise((done) => setTimeout(done));
       says.textContent = forbidden
@@ -96,15 +100,6 @@
       says.dataset.failed = "yes";
       again.hidden = false;
     }
-  };
-
-  // A file that came, or an error that says in a sentence why it did not.
-  const came = async (file) => {
-    const answer = await fetch(file).catch(() => {
-      throw new Error(navigator.onLine ? "The server does not answer, so that the program cannot be loaded." : "There is no network, so that the program cannot be loaded.");
-    });
-    if (answer.ok) return answer;
-    throw new Error(`The server has not got the program: it answers ${answer.status} for ${new URL(file, location.href).pathname}.`);
   };
 
   again.addEventListener("click", load);

@@ -346,8 +346,8 @@ impl LessonRoute {
 fn find_lesson(name: &str, own: OwnLessons<'_>) -> Option<&'static str> {
     let built_in = || syllabus::find(name).map(|topic| topic.id).or((name == CLUSTER).then_some(CLUSTER));
     // An unlisted `shop.md` had that address before the scene existed.
-    let scene = || scenes::find(name).filter(|scene| scene.id != scenes::shop::SCENE.id);
-    own(name).or_else(built_in).or_else(|| Some(scene()?.lesson_id()))
+    let scene = || scenes::heading(name).filter(|scene| scene.id != scenes::shop::SCENE.id);
+    own(name).or_else(built_in).or_else(|| Some(scene()?.lesson_id))
 }
 
 /// Undoes percent-encoding, by which browsers write letters beyond ASCII. What is no valid encoding stays as it is.

@@ -46,8 +46,8 @@ pub fn term(topic: &Topic) -> &'static str {
 pub fn lesson(topic: &Topic) -> Option<&'static str> {
     let built_in = syllabus::find(topic.id).filter(|it| it.term == topic.term)?;
     let title = built_in.title()?;
-    let own_scene = scenes::find(topic.id).filter(|it| it.title == title);
-    Some(own_scene.map_or_else(|| look_up(format_args!("title.{}", topic.id), title), scene))
+    let is_of_scene = scenes::heading(topic.id).is_some_and(|it| it.title == title);
+    Some(look_up(format_args!("{}.{}", if is_of_scene { "scene" } else { "title" }, topic.id), title))
 }
 
 /// `part.ID`: the title of a part of the course.

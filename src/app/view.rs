@@ -10,6 +10,17 @@ use crate::comparing::Beside;
 use lightcone_course::scenes::Scene;
 pub use lightcone_diagram::{Axis, Look, Selection, Sight, ViewAs};
 
+/// Each overlay's id, and whether it is on to begin with. A reference to their catalogue would put the code that draws them
+/// into the first chunk of the release page.
+pub(crate) static OVERLAYS: &[(&str, bool)] = &{
+    let (mut all, mut place) = ([("", false); overlays::ALL.len()], 0);
+    while place < all.len() {
+        all[place] = (overlays::ALL[place].id, overlays::ALL[place].is_usual);
+        place += 1;
+    }
+    all
+};
+
 /// How a run is looked at.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct View {
@@ -45,7 +56,7 @@ impl Default for View {
             lanes: Vec::new(),
             look: Look::default(),
             cut: None,
-            overlays: overlays::usual(),
+            overlays: OVERLAYS.iter().filter(|(_, is_usual)| *is_usual).map(|(id, _)| *id).collect(),
             second: None,
             beside: Beside::default(),
         }
@@ -85,7 +96,7 @@ impl View {
     /// Switches an overlay on or off.
     pub(crate) fn show_overlay(&mut self, id: &str, is_on: bool) {
         let is_shown = |other: &&str| if *other == id { is_on } else { self.overlays.contains(other) };
-        self.overlays = overlays::ALL.iter().map(|overlay| overlay.id).filter(is_shown).collect();
+        self.overlays = OVERLAYS.iter().map(|(id, _)| *id).filter(is_shown).collect();
     }
 
     /// The run has so many nodes now instead of `before`. Who has come along with a fault gets a lane; who is not

@@ -53,6 +53,8 @@ pub mod history;
 mod in_doubt;
 mod inquiry;
 mod last_write_wins;
+#[doc(hidden)]
+pub mod loaded;
 pub mod local_and_remote;
 mod logical_clocks;
 mod models;
@@ -162,6 +164,38 @@ pub static ALL: &[&Scene] = &{
     all
 };
 
+/// What names a scene. Unlike a [`Scene`] it refers to no code, so any chunk of the release page may read it.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug)]
+pub struct Heading {
+    /// The scene's id.
+    pub id: &'static str,
+    /// Its title.
+    pub title: &'static str,
+    /// See [`Scene::lesson_id`].
+    pub lesson_id: &'static str,
+}
+
+/// The headings of all scenes, in teaching order.
+#[doc(hidden)]
+pub static HEADINGS: &[Heading] = &{
+    let mut all = [Heading { id: "", title: "", lesson_id: "" }; CATALOGUE.len()];
+    let mut place = 0;
+    while place < all.len() {
+        let Entry { scene, lesson, .. } = CATALOGUE[place];
+        let lesson_id = if let Some(id) = lesson { id } else { scene.id };
+        all[place] = Heading { id: scene.id, title: scene.title, lesson_id };
+        place += 1;
+    }
+    all
+};
+
+/// The heading of the scene of this id.
+#[doc(hidden)]
+pub fn heading(id: &str) -> Option<&'static Heading> {
+    HEADINGS.iter().find(|heading| heading.id == id)
+}
+
 /// The scene that the page opens when the address names none.
 pub static OPENING: &Scene = &crossed_letters::SCENE;
 
@@ -181,7 +215,7 @@ pub fn with_lessons() -> impl Iterator<Item = &'static Scene> {
 
 /// The catalogue entry of the scene of this id.
 pub(crate) fn entry(id: &str) -> Option<&'static Entry> {
-    CATALOGUE.iter().copied().find(|entry| entry.scene.id == id)
+    loaded::entry(id)
 }
 
 /// The instruments that a scene declares.
@@ -208,7 +242,7 @@ impl Scene {
 
     /// The id of the lesson with which a run of this scene opens. It need not be the id of a scene.
     pub fn lesson_id(&self) -> &'static str {
-        entry(self.id).and_then(|entry| entry.lesson).unwrap_or(self.id)
+        heading(self.id).map_or(self.id, |heading| heading.lesson_id)
     }
 }
 
@@ -231,7 +265,7 @@ impl RunSpec {
     /// When there is no such scene, or a setting does not fit it; the message names place, value and way out.
     pub fn new(scene: &str, seed: Option<Seed>, settings: Settings, tape: Tape) -> Result<Self, BadSetting> {
         let found = find(scene).ok_or_else(|| {
-            let ids: Vec<&str> = ALL.iter().map(|scene| scene.id).collect();
+            let ids: Vec<&str> = HEADINGS.iter().map(|scene| scene.id).collect();
             BadSetting(say!("refused.no-scene", scene = format_args!("{scene:?}"), ids = ids.join(", ")))
         })?;
         let mut spec = Self::of(found);

@@ -1,6 +1,7 @@
 //! The page in the browser: components, storage, addresses and the class for scripts. It compiles for wasm only.
 //!
 //! It has four floors, and each names only those below it. `start` puts them together. No input causes a panic.
+//! The release page loads them by screen: see `kit/split.rs`.
 //!
 //! | floor | holds |
 //! |---|---|
@@ -40,7 +41,7 @@ use lightcone_words::english as plain_text;
 /// another page loads the module for its class, nothing is drawn. In a worker of the page it becomes that.
 pub fn start() {
     if let Some(scope) = session::lab::matrix::worker::scope() {
-        return session::lab::matrix::worker::serve(&scope);
+        return wasm_bindgen_futures::spawn_local(session::lab::matrix::worker::start(scope));
     }
     // Node and the workers of other pages load the module for its class, and have no document.
     if prelude::document().is_undefined() {

@@ -7,6 +7,9 @@ pub mod play;
 pub mod practice;
 pub mod puzzle;
 
+use std::cell::OnceCell;
+
+use lightcone_app::practice::Address;
 use lightcone_app::shell::{Screen, Section};
 
 use self::draw::Drawing;
@@ -15,34 +18,69 @@ use crate::kit::el::{El, el, follow};
 use crate::kit::memo::Memo;
 use crate::kit::prelude::*;
 use crate::kit::restores;
+use crate::kit::split::split;
 use crate::kit::words::say;
 use crate::shell::header::header;
 use crate::shell::host::Host;
 use crate::shell::notices;
 
+/// Fills the element of a screen, which has its header.
+type Fill = Box<dyn Fn(El) -> El>;
+
+split! { play:
+    fn playground(host: Host) -> Fill {
+        let play = Play::new(host);
+        Box::new(move |frame| play::view(play, frame))
+    }
+}
+
+split! { draw:
+    fn drawing(host: Host) -> Fill {
+        let drawing = Drawing::new(host);
+        Box::new(move |frame| frame.child(draw::view(drawing)))
+    }
+}
+
+split! { step:
+    fn step(host: Host) -> El {
+        puzzle::view(host)
+    }
+}
+
+split! { session:
+    fn problem(host: Host, address: Option<Address>) -> El {
+        practice::view(host, address)
+    }
+}
+
+split! { session:
+    fn exam(host: Host, path: &str) -> Vec<El> {
+        practice::exam::view(host, path)
+    }
+}
+
 /// The element that holds the present screen. To be called once.
-///
-/// `of_session` builds the session's screens, and `with_notices` adds the session's notices to the playground's frame. The
-/// other screens have none, since one that came late would move their lanes under the pointer.
-pub fn view(
-    host: Host,
-    of_session: impl Fn(Screen) -> Vec<El> + 'static,
-    with_notices: impl Fn(El) -> El + 'static,
-) -> El {
-    let (playground, drawing) = (Play::new(host), Drawing::new(host));
+pub fn view(host: Host) -> El {
+    // Made at a screen's first visit, when its chunks are there, and owned by the page.
+    let (owner, of_play, of_draw) = (Owner::current().unwrap_or_default(), OnceCell::new(), OnceCell::new());
     let framed = move |section| {
         frame(host, section).class(if host.is_embedded { "guided is-framed" } else { "guided" })
     };
     let build = move |screen: Screen| match screen {
         Screen::Front | Screen::Play(_) => {
-            vec![play::view(playground, with_notices(frame(host, Section::Play)))]
+            // The other screens have none of the session's notices: one that came late would move their lanes under the pointer.
+            let notices = move || host.views().map(|views| views.notices()).unwrap_or_default();
+            let fill = of_play.get_or_init(|| owner.with(|| playground(host)));
+            vec![fill(frame(host, Section::Play).shows(notices))]
         }
-        Screen::Draw { .. } => vec![framed(Section::Draw).child(draw::view(drawing))],
-        Screen::Step(_) => vec![framed(Section::Step).child(puzzle::view(host))],
-        Screen::Practice(address) => vec![framed(Section::Practice).child(practice::view(host, address))],
-        Screen::Exam(path) => vec![framed(Section::Practice).children(practice::exam::view(host, &path))],
+        Screen::Draw { .. } => {
+            vec![of_draw.get_or_init(|| owner.with(|| drawing(host)))(framed(Section::Draw))]
+        }
+        Screen::Step(_) => vec![framed(Section::Step).child(step(host))],
+        Screen::Practice(address) => vec![framed(Section::Practice).child(problem(host, address))],
+        Screen::Exam(path) => vec![framed(Section::Practice).children(exam(host, &path))],
         Screen::Session(_) | Screen::Course | Screen::Recap(_) | Screen::Challenges | Screen::Teach(_) => {
-            of_session(screen)
+            host.views().map(|views| views.screen(screen)).unwrap_or_default()
         }
     };
     let built = RwSignal::new(untrack(|| host.screen()));
@@ -68,8 +106,8 @@ fn frame(host: Host, section: Section) -> El {
     el("div").maybe(header).shows(notices::unstored(host, true))
 }
 
-/// Keeps the window's title up to date. `of_session` names the session's screens.
-pub fn follow_title(host: Host, of_session: impl Fn(&Screen) -> String + 'static) {
+/// Keeps the window's title up to date.
+pub fn follow_title(host: Host) {
     let title = Memo::new(move || {
         match host.screen() {
             Screen::Front | Screen::Play(_) => say!("front.title").trim_end_matches('.'),
@@ -83,7 +121,7 @@ pub fn follow_title(host: Host, of_session: impl Fn(&Screen) -> String + 'static
             | Screen::Course
             | Screen::Recap(_)
             | Screen::Challenges
-            | Screen::Teach(_)) => return of_session(&screen),
+            | Screen::Teach(_)) => return host.views().map(|views| views.title(&screen)).unwrap_or_default(),
         }
         .to_owned()
     });

@@ -2,6 +2,7 @@
 
 pub mod address;
 pub mod bug;
+pub mod drops;
 pub mod embed;
 pub mod form;
 pub mod header;

@@ -1,37 +1,83 @@
-//! Puts the page together from its floors. Only here do the shell and the screens get what the session shows.
+//! Puts the page together from its floors. Only here does the shell get a way to the session.
 
-use crate::kit::el::{self, el};
+use std::rc::Rc;
+
+use lightcone_app::shell::Screen;
+use wasm_bindgen_futures::spawn_local;
+
+use crate::kit::el::{self, El, el};
 use crate::kit::frame;
+use crate::kit::prelude::*;
+use crate::kit::split::{Later, SplitPoint, split};
 use crate::screens;
-use crate::session::browser::host_page::{commands, fields};
-use crate::session::pictures::menus::Menus;
-use crate::session::{dialogs, root, views};
-use crate::shell::host::Host;
+use crate::session::root::{self, Moment};
+use crate::session::views::SessionViews;
+use crate::shell::host::{Host, split_point};
 use crate::shell::start::{self, Visit};
-use crate::shell::{embed, host_page, navigation, theme};
+use crate::shell::{drops, embed, host_page, navigation, theme};
 
-/// Finds what was left last time, and puts the page into the document.
+/// Makes a restored session the host's.
+type Attach = Box<dyn FnOnce(Host)>;
+
+split! { session:
+    fn restore(visit: Visit, moment: Moment) -> Later<Attach> {
+        Box::pin(async move {
+            let restored = root::restore(visit, moment).await;
+            Box::new(|host: Host| host.set_views(Rc::new(SessionViews::new(root::open(host, restored))))) as Attach
+        })
+    }
+}
+
+/// Loads what the address needs, and puts the page into the document.
 pub async fn mount() {
-    let restored = root::restore(Visit::begin().await).await;
-    start::run(move || {
-        let host = Host::new(restored.screen());
-        let page = root::open(host, restored);
-        navigation::watch(host);
-        theme::follow(host.theme);
-        screens::follow_title(host, move |screen| views::title(page, screen));
-        let menus = Menus::new(page);
-        let skip = root::skip_link(page);
-        let screen = screens::view(
-            host,
-            move |screen| views::view(page, menus, screen),
-            move |frame| views::with_notices(page, frame),
-        );
-        let over = el("div").class("over").child(embed::dialog(host.embedding));
-        el::mount(&[skip, screen, over.children(dialogs::dialogs(page)).children(menus.view())]);
-        if frame::is_framed() {
-            commands::watch(page);
-            host_page::watch(host, fields(page));
+    let visit = Visit::begin().await;
+    let first = visit.screen();
+    if let Some(screen) = &first {
+        split_point(screen).load().await;
+    }
+    match first.filter(|_| !visit.needs_session()) {
+        Some(screen) => start::run(|owner| without_session(screen, visit, owner)),
+        None => {
+            SplitPoint::Session.load().await;
+            let attach = restore(visit, Moment::First).await;
+            start::run(|_| {
+                let host = Host::new(Screen::Course);
+                attach(host);
+                mount_session(host, build(host, None));
+            });
         }
-        root::run(page);
-    });
+    }
+}
+
+fn without_session(screen: Screen, visit: Visit, owner: Owner) {
+    let host = Host::new(screen);
+    let over = build(host, Some(&visit.link));
+    host.start_session_by(Box::pin(async move {
+        let attach = restore(visit, Moment::Later).await;
+        owner.with(|| {
+            attach(host);
+            mount_session(host, over);
+        });
+    }));
+    spawn_local(start::list_course(host));
+}
+
+/// Builds all but the session's part, and returns the element for what lies over the page.
+fn build(host: Host, opened: Option<&str>) -> El {
+    navigation::watch(host, opened);
+    drops::watch(host);
+    theme::follow(host.theme);
+    screens::follow_title(host);
+    let over = el("div").class("over").child(embed::dialog(host.embedding));
+    el::mount(&[screens::view(host), over.clone()]);
+    if frame::is_framed() {
+        host_page::watch(host);
+    }
+    over
+}
+
+fn mount_session(host: Host, over: El) {
+    if let Some(views) = untrack(|| host.views()) {
+        views.mount(over);
+    }
 }

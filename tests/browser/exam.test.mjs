@@ -83,8 +83,6 @@ pageTest("the map, its search, a recap and a summary lead to Practice, and an ex
   await page.locator('.say .to-drills a[href^="#practice/history/"]').waitFor();
   await link(page, "The profile photo").click();
   await page.waitForURL(/#step\/photo/);
-  // The puzzle writes its address when it has loaded, which could overwrite a new one before `hashchange`.
-  await button(page, "Your turn").waitFor();
   await go(page, "#course/time");
   await link(page, "Mock exam").waitFor();
   await page.locator(".to-drills").getByRole("link", { name: "Consistent cuts" }).click();

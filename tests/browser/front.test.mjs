@@ -70,8 +70,6 @@ pageTest("the front page leads to its three things to do, Raft and the sandbox, 
     await page.evaluate(() => (location.hash = "#home"));
     await link(page, name).click();
     await page.waitForURL(address);
-    // The puzzle writes its address when it has loaded, which could overwrite a new one before `hashchange`.
-    if (name === "Step the network") await page.locator(".game-caption").waitFor();
   }
   await page.evaluate(() => (location.hash = "#home/switches"));
   await eventually.equal(() => page.getByRole("combobox", { name: "Scene" }).inputValue(), "switches");

@@ -3,7 +3,8 @@
 //! | file | what it is |
 //! |---|---|
 //! | `index.html` | `www/index.html` with the names of the others, and in a release with hashes and the content policy |
-//! | `lightcone-HASH.js`, `lightcone-HASH_bg.wasm` | the program |
+//! | `lightcone-HASH.js`, `lightcone-HASH.wasm` | the program; in a release only its main module |
+//! | `chunk-POINTS-HASH.wasm` | in a release, the code that these split points need |
 //! | `style-HASH.css` | the style sheets in the order of `www/index.html` |
 //! | `lessons/`, `recaps/`, `faults/`, `course.txt`, `glossary.md`, `notation.md`, `matrix.txt`, `teach.md`, `topics.txt` | texts that the page fetches when it shows them |
 //! | `words/en.txt` | the page's own texts, without comments |
@@ -27,11 +28,13 @@ mod guides;
 pub mod html;
 mod kit;
 pub mod learn;
+mod loader;
 pub mod local_paths;
 pub mod module;
 mod module_cache;
 pub mod optimise;
 mod reference;
+pub mod split;
 pub mod texts;
 mod weight;
 
@@ -48,6 +51,7 @@ use files::Files;
 use local_paths::LocalPaths;
 use module::{Module, Program};
 use optimise::{Minifier, Optimiser};
+use split::Chunk;
 use texts::WORDS;
 
 /// Marks trunk's reload script: a placeholder that trunk fills in when it serves the page.
@@ -68,8 +72,7 @@ pub enum Form {
 struct Page {
     form: Form,
     files: Files,
-    /// The names of the files that every visitor loads.
-    loaded: Vec<String>,
+    loaded: weight::Loaded,
     is_optimised: bool,
 }
 
@@ -184,13 +187,16 @@ fn build(form: Form, base: Option<&BaseUrl>) -> Done<Page> {
         let script = files.put_by_content(stem, "js", small("script.js", script)?.into_bytes());
         Ok(Program { script, wasm })
     };
-    let [main, reader, judge, packer] = modules(form, is_bare, optimiser.as_ref());
-    let mut main = main?;
+    let ([mut main, reader, judge, packer], chunks) = modules(form, is_bare, optimiser.as_ref())?;
     let unoptimised = main.unoptimised.take();
     let types = main.types.clone();
     let main = put(main)?;
-    let workers = [("reader.js", put(reader?)?), ("judge.js", put(judge?)?), ("packer.js", put(packer?)?)];
-    files.put("lightcone.js", main.entry());
+    let workers = [("reader.js", put(reader)?), ("judge.js", put(judge)?), ("packer.js", put(packer)?)];
+    let [_, (_, judge), _] = &workers;
+    for chunk in chunks {
+        files.put_by_content(&chunk.stem(), "wasm", chunk.wasm);
+    }
+    files.put("lightcone.js", main.entry(&loader::chunks(&files, split::SESSION)));
     files.put("lightcone.d.ts", types);
     files.put("crew.js", main.crew());
     for (name, program) in &workers {
@@ -202,7 +208,7 @@ fn build(form: Form, base: Option<&BaseUrl>) -> Done<Page> {
 
     texts::put_all(&mut files)?;
 
-    let start = texts::source("start.js")?.replace("$SCRIPT", &main.script).replace("$MODULE", &main.wasm);
+    let start = loader::script(&files, &main, judge)?;
     let mut page = html::with_style(&texts::with_opening(&source)?, &style);
     page = html::with_start(&page, &small("start.js", start)?);
     let build = files.hash();
@@ -235,30 +241,56 @@ fn build(form: Form, base: Option<&BaseUrl>) -> Done<Page> {
     kit::put(&mut files, &main, &workers)?;
     // After the kit, whose copy of the page must hold in every download.
     previews::update(&mut files, base)?;
-    let loaded = ["index.html", &style, &main.script, &main.wasm, WORDS, "icon.svg"];
-    Ok(Page { form, files, loaded: loaded.map(str::to_owned).into(), is_optimised: optimiser.is_some() })
+    let by_all =
+        ["index.html", &style, &main.script, &main.wasm, WORDS, "icon.svg", "course.txt"].map(str::to_owned);
+    let loaded = weight::LIMITS
+        .map(|(address, _)| [by_all.to_vec(), loader::files_of(&files, address, judge)].concat());
+    Ok(Page { form, files, loaded, is_optimised: optimiser.is_some() })
 }
 
-/// The page's modules, made in parallel because the optimiser uses one core.
-fn modules(form: Form, is_bare: bool, optimiser: Option<&Optimiser>) -> [Done<Module>; 4] {
-    std::thread::scope(|scope| {
-        let make = |name| {
-            scope.spawn(move || {
-                let path = module::path(name, form);
-                let generate = || Module::of(name, &path, is_bare);
-                let mut module = match form {
-                    Form::Development => module_cache::module(name, &path, generate)?,
-                    Form::Release | Form::Optimised => generate()?,
-                };
-                if let Some(optimiser) = optimiser {
-                    let (wasm, script) =
-                        (optimiser.optimise(name, &module.wasm)?, learn::without_exports(&module.script));
-                    module.unoptimised =
-                        Some((replace(&mut module.wasm, wasm), replace(&mut module.script, script)));
-                }
-                Ok(module)
-            })
+/// The page's modules and chunks, made in parallel because the optimiser uses one core.
+fn modules(form: Form, is_bare: bool, optimiser: Option<&Optimiser>) -> Done<([Module; 4], Vec<Chunk>)> {
+    let optimise = |mut module: Module| {
+        if let Some(optimiser) = optimiser {
+            let (wasm, script) =
+                (optimiser.optimise(module.name, &module.wasm)?, learn::without_exports(&module.script));
+            module.unoptimised = Some((replace(&mut module.wasm, wasm), replace(&mut module.script, script)));
+        }
+        Done::Ok(module)
+    };
+    let optimise_chunks = |chunks: &mut [Chunk]| {
+        let Some(optimiser) = optimiser else { return Ok(()) };
+        chunks.iter_mut().try_for_each(|chunk| {
+            chunk.wasm = optimiser.optimise(&chunk.stem(), &chunk.wasm)?;
+            Done::Ok(())
+        })
+    };
+    let whole = |name| {
+        let path = module::path(name, form);
+        let generate = || Module::of(name, &path, is_bare, false);
+        if form == Form::Development { module_cache::module(name, &path, generate) } else { generate() }
+    };
+    let [name, workers @ ..] = module::PROGRAMS;
+    let mut chunks = Vec::new();
+    let modules = std::thread::scope(|scope| {
+        let workers = workers.map(|name| scope.spawn(move || optimise(whole(name)?)));
+        let mut main;
+        (main, chunks) = match form {
+            Form::Development => (whole(name)?, Vec::new()),
+            Form::Release | Form::Optimised => split::split(name, &module::path(name, form), is_bare)?,
         };
-        module::PROGRAMS.map(make).map(|made| made.join().expect("making a module does not panic"))
-    })
+        main.script = split::with_linker(&texts::source("linker.js")?, &main.script);
+        // The largest chunk takes as long as all the rest.
+        chunks.sort_by_key(|chunk| chunk.wasm.len());
+        let largest = chunks.len().saturating_sub(1);
+        let (rest, largest) = chunks.split_at_mut(largest);
+        let largest = scope.spawn(move || optimise_chunks(largest));
+        let main = optimise(main)?;
+        optimise_chunks(rest)?;
+        let no_panic = "making a module does not panic";
+        largest.join().expect(no_panic)?;
+        let [reader, judge, packer] = workers.map(|made| made.join().expect(no_panic));
+        Done::Ok([main, reader?, judge?, packer?])
+    })?;
+    Ok((modules, chunks))
 }

@@ -6,7 +6,7 @@
 
 use lightcone_analysis::Frontier;
 use lightcone_course::scenes::RunSpec;
-use lightcone_diagram::{Look, overlays};
+use lightcone_diagram::Look;
 use lightcone_engine::base::{EventId, NodeId};
 use lightcone_words::say;
 use serde::de::DeserializeOwned;
@@ -15,7 +15,7 @@ use serde::{Deserialize, Serialize};
 use super::dial_value::DialValue;
 use super::runs::Runs;
 use super::{BadLink, pack, unpack};
-use crate::view::View;
+use crate::view::{OVERLAYS, View};
 
 /// Idle stretches are folded.
 const FOLDS: u8 = 1;
@@ -81,17 +81,17 @@ struct Marks {
 
 impl Marks {
     fn of(view: &View) -> Self {
-        let unusual = |overlay: &overlays::Overlay| {
-            let is_on = view.overlays.contains(&overlay.id);
-            (is_on != overlay.is_usual).then(|| (overlay.id.to_owned(), is_on))
+        let unusual = |&(id, is_usual): &(&'static str, bool)| {
+            let is_on = view.overlays.contains(&id);
+            (is_on != is_usual).then(|| (id.to_owned(), is_on))
         };
-        let overlays = overlays::ALL.iter().filter_map(unusual).collect();
+        let overlays = OVERLAYS.iter().filter_map(unusual).collect();
         Self { overlays, second: view.second.map(|event| event.0) }
     }
 
     fn check(self, view: &mut View) -> Result<(), BadLink> {
         for (id, is_on) in self.overlays {
-            if overlays::named(&id).is_none() {
+            if OVERLAYS.iter().all(|(known, _)| *known != id) {
                 return Err(BadLink::Newer(say!("link.newer-marks", id)));
             }
             view.show_overlay(&id, is_on);

@@ -28,7 +28,7 @@ pub fn scenes() -> Vec<&'static Scene> {
     let fits = |scene: &&'static Scene| {
         scene.id != sandbox::SCENE.id && scene.first_stage().nodes.len() <= MAX_NODES
     };
-    scenes::ALL.iter().copied().filter(fits).collect()
+    scenes::loaded::scenes().filter(fits).collect()
 }
 
 /// The address of a run at its start, with its seed and settings.

@@ -13,13 +13,13 @@ use crate::scenes::{self, RunSpec, Scene};
 
 pub(super) fn named_scene(id: &str) -> Result<&'static Scene, String> {
     scenes::find(id).ok_or_else(|| {
-        let known = Vec::from_iter(scenes::ALL.iter().map(|it| (it.id.to_owned(), it.title.to_owned())));
+        let known = Vec::from_iter(scenes::HEADINGS.iter().map(|it| (it.id.to_owned(), it.title.to_owned())));
         format!("there is no scene {id:?}; {}", nearest::advice(id, &known))
     })
 }
 
 pub(super) fn scene_ids() -> String {
-    scenes::ALL.iter().map(|scene| scene.id).collect::<Vec<_>>().join(", ")
+    scenes::HEADINGS.iter().map(|scene| scene.id).collect::<Vec<_>>().join(", ")
 }
 
 // Here, because a board's settings are written like a step's `set` lines.

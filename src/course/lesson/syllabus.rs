@@ -218,7 +218,7 @@ impl Topic {
 
     /// The title of a built-in lesson, in English.
     pub fn title(&self) -> Option<&'static str> {
-        self.title.or_else(|| Some(scenes::find(self.id)?.title))
+        self.title.or_else(|| Some(scenes::heading(self.id)?.title))
     }
 
     /// Whether it stands on the map's shelf for more practice, which the main way passes over.

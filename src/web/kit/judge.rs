@@ -9,14 +9,18 @@ use std::time::Duration;
 use js_sys::{Array, Function, Promise, Uint8Array};
 use lightcone_exercises::{Answer, Ask};
 use wasm_bindgen::JsValue;
-use wasm_bindgen_futures::JsFuture;
+use wasm_bindgen_futures::{JsFuture, future_to_promise};
 
+use crate::kit::loader;
 use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::kit::worker_client::WorkerClient;
 
 /// The script that starts the worker, beside the page.
 const SCRIPT: &str = "judge.js";
+
+/// A worker with a name gets its module from the page, which may have fetched it already.
+const NAME: &str = "lightcone-judge";
 
 /// How long an answer may take. Every text ends by its budget of steps long before.
 const MAX_ANSWER_TIME: Duration = Duration::from_secs(10);
@@ -43,8 +47,15 @@ thread_local! {
 }
 
 fn start() -> Option<Judge> {
-    let worker = Rc::new(WorkerClient::start(SCRIPT, "")?);
-    let ready = next_message(&worker, say!("write.absent"), MAX_LOADING_TIME);
+    let worker = Rc::new(WorkerClient::start(SCRIPT, NAME)?);
+    let own = Rc::clone(&worker);
+    let given = future_to_promise(async move {
+        let module = JsFuture::from(loader::judge()).await;
+        module.and_then(|module| own.post(&module)).map_err(|_| say!("write.absent"))?;
+        Ok(JsValue::UNDEFINED)
+    });
+    let ready =
+        Promise::all(&Array::of2(&next_message(&worker, say!("write.absent"), MAX_LOADING_TIME), &given));
     Some(Judge { worker, ready, has_language: Rc::default() })
 }
 

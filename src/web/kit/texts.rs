@@ -10,6 +10,7 @@ use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::Response;
 
+use crate::kit::loader;
 use crate::kit::prelude::*;
 use crate::kit::words::say;
 
@@ -86,6 +87,9 @@ async fn load(place: &str) -> Result<String, String> {
 
 /// Teachers edit texts without a new build, so a cached copy is checked with the server.
 fn request(address: &str) -> Result<js_sys::Promise, JsValue> {
+    if let Some(answer) = loader::early(address) {
+        return Ok(answer);
+    }
     let fetch: js_sys::Function = js_sys::Reflect::get(&window(), &"fetch".into())?.unchecked_into();
     let options = js_sys::JSON::parse(r#"{"cache":"no-cache"}"#)?;
     fetch.call2(&window(), &address.into(), &options).map(JsCast::unchecked_into)

@@ -113,7 +113,7 @@ fn controls(drawing: Drawing, surface: Surface) -> Vec<El> {
     let more = vec![
         Item::new(say!("figure.name-by-letter"), name_all(Naming::Letters)),
         Item::new(say!("figure.name-by-lane"), name_all(Naming::ByLane)),
-        Item::new(say!("make-problem.title"), move || drawing.makes_problem.set(true)),
+        Item::new(say!("make-problem.title"), move || problem::open(drawing)),
         Item::while_true(move || drawing.has_figure(), say!("figure.as-run"), move || drawing.open_as_run()),
         Item::new(say!("log.title"), move || host.request(Request::Dialog(Dialog::Log))),
         Item::new(say!("figure.leave"), move || host.close_draw()),

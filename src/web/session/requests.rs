@@ -3,9 +3,12 @@
 use lightcone_app::route::Route;
 use lightcone_app::shell::{self, Screen};
 use lightcone_app::{Model, Msg, Pace};
+use wasm_bindgen::JsValue;
 
 use crate::kit::prelude::*;
-use crate::session::browser::routes;
+use crate::kit::split::Later;
+use crate::session::browser::host_page::commands;
+use crate::session::browser::{drops, routes};
 use crate::session::code::{exercise, sandbox};
 use crate::session::lab::logs;
 use crate::session::lesson::guided;
@@ -23,6 +26,7 @@ impl Session for Page {
             Request::Log(file, view) => logs::show(page, file, view),
             Request::Sandbox => sandbox::open(page, true),
             Request::Exercise(id) => exercise::open(page, id),
+            Request::Files(files, folders) => drops::open_with(page, files, folders),
         }
     }
 
@@ -46,6 +50,11 @@ impl Session for Page {
 
     fn close_dialogs(&self, route: &Route) {
         routes::close_dialogs(*self, route);
+    }
+
+    fn command(&self, command: JsValue) -> Later<Result<(), String>> {
+        let page = *self;
+        Box::pin(async move { commands::carry_out(page, &command).await })
     }
 }
 

@@ -6,7 +6,6 @@ use lightcone_app::route::{Form, Route};
 use lightcone_app::shell::Screen;
 use lightcone_app::subject::Subject;
 use lightcone_app::{Dialog, LessonMsg, Model, Msg, PageMsg, Panel};
-use lightcone_course::lesson::syllabus;
 use lightcone_course::scenes;
 use wasm_bindgen::JsCast;
 use web_sys::{Event, HtmlElement, KeyboardEvent};
@@ -14,9 +13,10 @@ use web_sys::{Event, HtmlElement, KeyboardEvent};
 use crate::kit::el::{El, el};
 use crate::kit::keys::{self, Command, Place};
 use crate::kit::prelude::*;
+use crate::kit::split::SplitPoint;
 use crate::kit::words::say;
-use crate::kit::{dom, frame, interpreter, storage, texts};
-use crate::session::browser::{drops, routes};
+use crate::kit::{dom, frame, interpreter, storage};
+use crate::session::browser::routes;
 use crate::session::code::sandbox;
 use crate::session::dialogs::notices::Remark;
 use crate::session::lesson::guided;
@@ -26,12 +26,19 @@ use crate::shell::host::Host;
 use crate::shell::start::Visit;
 use crate::shell::{address, form, library, navigation};
 
-/// The other lessons are fetched once the first click has had the line and the processor to itself.
-const PREFETCH_AFTER: std::time::Duration = std::time::Duration::from_secs(10);
+/// When the session starts.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Moment {
+    /// With the page, so that it opens the address.
+    First,
+    /// Behind a screen that is shown already.
+    Later,
+}
 
 /// A session that is ready to be shown.
 pub struct Restored {
     visit: Visit,
+    moment: Moment,
     model: Model,
     /// What must be said about the stored session.
     remark: Option<Remark>,
@@ -41,17 +48,13 @@ pub struct Restored {
     later: Option<Route>,
 }
 
-impl Restored {
-    /// The screen that shows it.
-    pub fn screen(&self) -> Screen {
-        Screen::session(&self.model)
-    }
-}
-
 /// Restores what was left last time, and loads what it and the address need.
-pub async fn restore(visit: Visit) -> Restored {
+pub async fn restore(visit: Visit, moment: Moment) -> Restored {
     let Visit { link, route, found, .. } = &visit;
     let lesson = route.lesson_id();
+    if let Some((step, _)) = address::borrowed().filter(|_| lesson.is_none()) {
+        address::resolve(&step).await;
+    }
     let is_unvisited = guided::is_unvisited();
     // The first picture stands until the programs of link and session can run. If they cannot, the editor says why.
     if let Some(text) = sandbox::program_of(link) {
@@ -64,50 +67,46 @@ pub async fn restore(visit: Visit) -> Restored {
         form::store(model.is_none() || lesson.is_some());
     }
     let is_new = link.is_empty() && model.is_none() && form::wants_guided() && !frame::is_embedded();
+    if is_new {
+        SplitPoint::Play.load().await;
+    }
     let mut model = model.unwrap_or_else(|| Model::new(scenes::OPENING));
     model.update(Msg::Guide(LessonMsg::Calm(dom::matches(dom::CALM))));
-    if matches!(route, Route::Course(_)) {
+    if moment == Moment::Later || matches!(route, Route::Course(_)) {
         model.set_course(library::course().await);
     }
     // The first picture stands until the program's own can take its place, which needs the lesson's text.
     let is_sandbox = lesson.unwrap_or_else(|| model.lesson_id()) == sandbox::ID;
-    if !is_new && !route.is_away() && !is_sandbox {
+    if moment == Moment::First && !is_new && !route.is_away() && !is_sandbox {
         let _ = library::text(lesson.unwrap_or_else(|| model.lesson_id())).await;
     }
-    let later = address::changed_since(link).await;
-    Restored { visit, model, remark, is_new, later }
+    let later = if moment == Moment::First { address::changed_since(link).await } else { None };
+    Restored { visit, moment, model, remark, is_new, later }
 }
 
 /// Makes it the host's session, opens the address, and follows the window and the document from then on.
-pub fn open(host: Host, Restored { visit, model, remark, is_new, later }: Restored) -> Page {
+pub fn open(host: Host, Restored { visit, moment, model, remark, is_new, later }: Restored) -> Page {
     let Visit { untranslated, link, route, found } = visit;
     // A reload brings back the session and not the start of the link that it was opened from.
     let opened_from = found.record.map(|record| record.link).unwrap_or_default();
     let page = Page::within(host, model);
+    if moment == Moment::First {
+        page.show_session();
+    }
     page.opened_from.set(opened_from.clone());
     let old = dom::is_old_browser().then_some(Remark::OldBrowser);
     page.remarks.set([untranslated.map(Remark::Untranslated), remark, old].into_iter().flatten().collect());
     // A page that this tab has just left holds its lock for a moment longer.
     let look = move || wasm_bindgen_futures::spawn_local(look_elsewhere(page));
     set_timeout(look, std::time::Duration::from_secs(1));
-    // A frame shows one lesson.
-    if !page.is_embedded {
-        let lessons = syllabus::topics()
-            .chain(syllabus::beside_course())
-            .map(|topic| format!("lessons/{}.md", topic.id));
-        let recaps = syllabus::Recap::all().map(|recap| format!("recaps/{}.md", recap.id()));
-        let lessons = lessons.chain(recaps);
-        let prefetch = move || wasm_bindgen_futures::spawn_local(texts::prefetch(lessons));
-        set_timeout(prefetch, PREFETCH_AFTER);
-    }
     if route.lesson_id().is_none() && opened_from.is_empty() {
         routes::resume(page);
     }
     let is_wanted = route.form().map_or_else(form::wants_guided, |form| form != Form::Lab);
-    if is_new {
-        page.show(Screen::Front);
-    } else if link != opened_from {
-        navigation::open(host, route);
+    match moment {
+        Moment::First if is_new => page.show(Screen::Front),
+        Moment::First if link != opened_from => navigation::open(host, route),
+        Moment::First | Moment::Later => {}
     }
     // A link shows an exact state, which the Lab can show whole.
     let is_exact = !page.opened_from.get_untracked().is_empty();
@@ -124,7 +123,6 @@ pub fn open(host: Host, Restored { visit, model, remark, is_new, later }: Restor
     saving::watch(page);
     frames::watch(page);
     dom::listen(&document(), "keydown", move |event: KeyboardEvent| on_key(page, &event));
-    drops::watch(page);
     page
 }
 

@@ -19,7 +19,6 @@ use crate::kit::el::{El, button, el};
 use crate::kit::words::say;
 use crate::kit::{dom, texts};
 use crate::session::browser::drops;
-use crate::session::lab::logs;
 use crate::session::page::Page;
 use crate::shell::library::dropped;
 
@@ -160,7 +159,7 @@ fn file_input(page: Page) -> El {
     let own = input.cast::<HtmlInputElement>();
     input.on("change", move |_: web_sys::Event| {
         let Some(own) = &own else { return };
-        let files = own.files().as_ref().map(logs::all).unwrap_or_default();
+        let files = own.files().as_ref().map(crate::shell::drops::files).unwrap_or_default();
         // The same file can be chosen again after an edit.
         own.set_value("");
         if !files.is_empty() {

@@ -7,23 +7,69 @@ use lightcone_app::subject::Subject;
 use lightcone_app::{Dialog, PageMsg, Panel, puzzle_step};
 
 use crate::kit::el::{El, el};
+use crate::kit::frame;
 use crate::kit::menu::Item;
 use crate::kit::prelude::*;
 use crate::kit::words::say;
+use crate::session::browser::host_page;
+use crate::session::dialogs::dialogs;
 use crate::session::dialogs::notices::notices;
 use crate::session::lesson::guided;
 use crate::session::page::Page;
 use crate::session::pictures::menus::Menus;
 use crate::session::teach::hand_in::identity;
-use crate::session::{lab, teach};
+use crate::session::{lab, root, teach};
 use crate::shell::address;
 use crate::shell::header::{OwnItems, header};
+use crate::shell::host::Views;
 use crate::shell::notices::unstored;
 
-/// The elements of one of the session's screens.
-pub fn view(page: Page, menus: Menus, screen: Screen) -> Vec<El> {
+/// The session's part of the page.
+pub struct SessionViews {
+    page: Page,
+    menus: Menus,
+    notices: Box<dyn Fn() -> Vec<El>>,
+    fields: Box<dyn Fn() -> Option<String>>,
+}
+
+impl SessionViews {
+    /// To be called once.
+    pub fn new(page: Page) -> Self {
+        let fields: Box<dyn Fn() -> _> =
+            if frame::is_framed() { Box::new(host_page::fields(page)) } else { Box::new(|| None) };
+        Self { page, menus: Menus::new(page), notices: Box::new(notices(page)), fields }
+    }
+}
+
+impl Views for SessionViews {
+    fn screen(&self, screen: Screen) -> Vec<El> {
+        view(self.page, self.menus, screen)
+    }
+
+    fn title(&self, screen: &Screen) -> String {
+        title(self.page, screen)
+    }
+
+    fn notices(&self) -> Vec<El> {
+        (self.notices)()
+    }
+
+    fn fields(&self) -> Option<String> {
+        (self.fields)()
+    }
+
+    fn mount(&self, over: El) {
+        if let Some(body) = document().body() {
+            let _ = body.prepend_with_node_1(root::skip_link(self.page).raw());
+        }
+        let _ = over.children(dialogs(self.page)).children(self.menus.view());
+        root::run(self.page);
+    }
+}
+
+fn view(page: Page, menus: Menus, screen: Screen) -> Vec<El> {
     let frame =
-        with_notices(page, el("div").maybe(header_of(page, &screen)).shows(unstored(page.host, true)));
+        el("div").maybe(header_of(page, &screen)).shows(unstored(page.host, true)).shows(notices(page));
     match screen {
         Screen::Course => course_page(page, frame, move || guided::course(page)),
         Screen::Recap(recap) => course_page(page, frame, move || guided::recap(page, recap)),
@@ -33,11 +79,6 @@ pub fn view(page: Page, menus: Menus, screen: Screen) -> Vec<El> {
         Screen::Session(Form::Lab) => vec![lab::lab(page, menus, frame)],
         _ => Vec::new(),
     }
-}
-
-/// Adds the session's notices to a screen's element.
-pub fn with_notices(page: Page, frame: El) -> El {
-    frame.shows(notices(page))
 }
 
 /// An embedded step or log has no way to the rest of the site.
@@ -97,7 +138,7 @@ fn course_page(page: Page, frame: El, main: impl Fn() -> El + 'static) -> Vec<El
 }
 
 /// The name of one of the session's screens. The calling effect runs again when it may have changed.
-pub fn title(page: Page, screen: &Screen) -> String {
+fn title(page: Page, screen: &Screen) -> String {
     page.follow_beats();
     page.read(|model| {
         match screen {

@@ -1,18 +1,35 @@
 //! The page's address in the browser. [`Route`] reads and writes fragments.
 
+use std::cell::RefCell;
+
 use lightcone_app::route::{LessonRoute, Route};
 use lightcone_course::lesson::StepKind;
 
 use crate::kit::prelude::*;
+use crate::kit::split::{Later, SplitPoint, split};
 use crate::kit::{dom, entry, frame, storage};
 use crate::shell::{form, library};
 
 /// The stored setting that names the step whose run is the session's, while that is another scene than the lesson's.
 pub const BORROWED: &str = "step-of-scene";
 
+thread_local! {
+    /// The fragment that the page opened or wrote last. While the address has another, that has yet to be opened.
+    static OPENED: RefCell<String> = const { RefCell::new(String::new()) };
+}
+
+fn hash() -> String {
+    window().location().hash().unwrap_or_default()
+}
+
+/// Notes that the page shows what the address names.
+pub fn note_opened() {
+    OPENED.set(hash());
+}
+
 /// What stands behind the address's `#`, with it; empty if there is nothing, or the name of a place in the page.
 pub fn fragment() -> String {
-    let fragment = window().location().hash().unwrap_or_default();
+    let fragment = hash();
     let is_anchor = || dom::by_id(&fragment[1..]).is_some() && matches!(parse(&fragment), Route::Link(_));
     if fragment.len() < 2 || is_anchor() { String::new() } else { fragment }
 }
@@ -27,21 +44,37 @@ pub async fn resolve(fragment: &str) -> Route {
     if let Some(id) = Route::unknown_lesson(fragment, &library::known) {
         library::look_for(id).await;
     }
-    let mut route = parse(fragment);
-    if let Route::Lesson(route) = &mut route
-        && route.may_have_moved()
-        && let Ok(lesson) = library::load(route.id).await
-    {
-        route.follow_move(&lesson.ids);
-    }
-    match route {
-        // Only the Lab can show a run that its step has no use for.
-        Route::Lesson(ref route @ LessonRoute { run: Some(ref run), .. })
-            if !form::wants_guided() && !frame::is_embedded() && !is_played(route).await =>
-        {
-            Route::Link(format!("#{run}"))
+    match parse(fragment) {
+        Route::Lesson(route) if depends_on_text(&route) => {
+            SplitPoint::Session.load().await;
+            by_text(route).await
         }
         route => route,
+    }
+}
+
+/// Whether only the lesson's text tells where this leads.
+pub fn depends_on_text(route: &LessonRoute) -> bool {
+    route.run.is_some() || route.may_have_moved()
+}
+
+split! { session:
+    fn by_text(route: LessonRoute) -> Later<Route> {
+        Box::pin(async move {
+            let mut route = route;
+            if route.may_have_moved()
+                && let Ok(lesson) = library::load(route.id).await
+            {
+                route.follow_move(&lesson.ids);
+            }
+            match &route.run {
+                // Only the Lab can show a run that its step has no use for.
+                Some(run) if !form::wants_guided() && !frame::is_embedded() && !is_played(&route).await => {
+                    Route::Link(format!("#{run}"))
+                }
+                _ => Route::Lesson(route),
+            }
+        })
     }
 }
 
@@ -89,9 +122,10 @@ pub fn go(fragment: &str) {
     let _ = if frame::is_framed() { location.replace(&whole(fragment)) } else { location.set_hash(fragment) };
 }
 
-/// Writes the address of a screen that has its own, in place of `now`.
+/// Writes the address of a screen that has its own, in place of `now`. An address that has yet to be opened stays.
 pub fn write_screen(now: &Route, wanted: &Route) {
-    if now != wanted && (now, wanted) != (&Route::Start, &Route::Front) {
+    let is_pending = OPENED.with_borrow(|opened| *opened != hash());
+    if !is_pending && now != wanted && (now, wanted) != (&Route::Start, &Route::Front) {
         // An edit takes a linked figure out of the address, so that a reload shows the edit.
         // A puzzle's moves and the choice of the first puzzle get no entry of their own either.
         let is_same_entry =
@@ -119,4 +153,5 @@ pub fn write(route: &Route, is_same_entry: bool) {
         true => history.replace_state_with_url(&state, "", Some(&address)),
         false => history.push_state_with_url(&state, "", Some(&address)),
     };
+    note_opened();
 }

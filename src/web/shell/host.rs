@@ -1,6 +1,9 @@
 //! What a screen sees of the page around it: the present screen, the visitor's settings, and a way to the session.
 //!
-//! A [`Host`] is made before the session, and knows it only as a [`Session`]. So no code of the session is reachable from here.
+//! A [`Host`] is made before the session, and knows it only as a [`Session`] and its [`Views`]. So no code of the session is
+//! reachable from here, and the session starts only when it is needed.
+
+mod waiting;
 
 use std::rc::Rc;
 
@@ -9,8 +12,14 @@ use lightcone_app::route::{Form, Route};
 use lightcone_app::shell::Screen;
 use lightcone_app::{Dialog, LogFile, Msg};
 use lightcone_course::lesson::syllabus::Course;
+use wasm_bindgen::JsValue;
+use web_sys::File;
 
+use self::waiting::Waiting;
+pub use self::waiting::split_point;
+use crate::kit::el::El;
 use crate::kit::prelude::*;
+use crate::kit::split::{Later, SplitPoint};
 use crate::kit::{frame, painter, storage};
 use crate::shell::embed::Embedding;
 use crate::shell::theme::Theme;
@@ -31,6 +40,8 @@ pub enum Request {
     Sandbox,
     /// The exercise of this id.
     Exercise(&'static str),
+    /// Dropped files, and the dropped folders as entries of the browser's file system.
+    Files(Vec<File>, Vec<JsValue>),
 }
 
 /// The session, as the shell sees it. Only [`Self::carry_out`] needs one: without a session there is nothing to correct, pause or close.
@@ -47,6 +58,22 @@ pub trait Session {
     fn pause(&self);
     /// Closes all that would cover what a route names.
     fn close_dialogs(&self, route: &Route);
+    /// Carries out a host page's command, or says why it cannot.
+    fn command(&self, command: JsValue) -> Later<Result<(), String>>;
+}
+
+/// What the session adds to the page. A calling effect runs again when a result may have changed.
+pub trait Views {
+    /// The elements of one of its screens.
+    fn screen(&self, screen: Screen) -> Vec<El>;
+    /// The name of one of its screens.
+    fn title(&self, screen: &Screen) -> String;
+    /// Its notices.
+    fn notices(&self) -> Vec<El>;
+    /// Its fields of a message to a host page, as JSON; none while there is nothing to tell of.
+    fn fields(&self) -> Option<String>;
+    /// Adds its dialogs and menus to `over`, which is in the document, and starts what needs the document.
+    fn mount(&self, over: El);
 }
 
 /// The page around a screen. Copies are the same.
@@ -54,13 +81,15 @@ pub trait Session {
 pub struct Host {
     screen: RwSignal<Screen>,
     session: StoredValue<Option<Rc<dyn Session>>, LocalStorage>,
+    views: RwSignal<Option<Rc<dyn Views>>, LocalStorage>,
+    waiting: StoredValue<Waiting, LocalStorage>,
     /// Whether the page shows one screen and little else, as in a frame of another page.
     pub is_embedded: bool,
     /// Light, dark, or as the system has it.
     pub theme: RwSignal<Theme>,
     /// Whether keys of a single character work.
     pub has_single_keys: RwSignal<bool>,
-    /// The site's course, with the dropped lessons. The session keeps it up to date.
+    /// The site's course, with the dropped lessons. Until the session starts, it lacks what only the lessons' texts say.
     pub course: RwSignal<Course>,
     /// The screen whose frame a dialog offers.
     pub embedding: RwSignal<Option<Embedding>>,
@@ -74,6 +103,8 @@ impl Host {
         Self {
             screen: RwSignal::new(screen),
             session: StoredValue::new_local(None),
+            views: RwSignal::new_local(None),
+            waiting: StoredValue::new_local(Waiting::default()),
             is_embedded: frame::is_embedded(),
             theme: RwSignal::new(Theme::stored()),
             has_single_keys: RwSignal::new(storage::setting("single-keys").as_deref() != Some("off")),
@@ -92,10 +123,21 @@ impl Host {
         self.session.get_value()
     }
 
-    /// Has the session show something.
+    /// Gives it the session's views.
+    pub fn set_views(self, views: Rc<dyn Views>) {
+        self.views.set(Some(views));
+    }
+
+    /// The session's views. The calling effect runs again when the session starts.
+    pub fn views(self) -> Option<Rc<dyn Views>> {
+        self.views.get()
+    }
+
+    /// Has the session show something, once it has started.
     pub fn request(self, request: Request) {
-        if let Some(session) = self.session() {
-            session.carry_out(request);
+        match self.session() {
+            Some(session) => session.carry_out(request),
+            None => self.after(SplitPoint::Session, Box::new(move || self.request(request))),
         }
     }
 
@@ -121,8 +163,12 @@ impl Host {
         self.screen() == Screen::Session(Form::Lecture)
     }
 
-    /// Shows a screen. The session stays in the Lab or out of it.
+    /// Shows a screen, once it is loaded; until then the present one stays. The session stays in the Lab or out of it.
     pub fn show(self, screen: Screen) {
+        let point = split_point(&screen);
+        if !self.is_ready(point) {
+            return self.after(point, Box::new(move || self.show(screen)));
+        }
         let screen = self.corrected(&screen).unwrap_or(screen);
         if self.screen.with_untracked(|shown| *shown != screen || !shown.shares_view_with(&screen)) {
             self.screen.set(screen);

@@ -2,6 +2,7 @@
 //!
 //! It tells it by `postMessage({ lightcone: … })`, with the fields that `docs/teaching.md` lists. Fields are only ever added.
 
+mod commands;
 mod height;
 mod swipes;
 
@@ -19,11 +20,11 @@ use crate::shell::host::Host;
 /// How often the height is measured. Any text, fold or font can change it, and none of them sends an event.
 const MEASURE_EVERY: Duration = Duration::from_millis(200);
 
-/// Tells the page around this one where the learner is, now and whenever that changes. `of_session` gives the fields of
-/// the session's screens.
-pub fn watch(host: Host, of_session: impl Fn() -> Option<String> + 'static) {
+/// Tells the page around this one where the learner is, now and whenever that changes, and takes its commands.
+pub fn watch(host: Host) {
+    commands::watch(host);
     swipes::watch();
-    let reporter = Reporter { said: fields(host, of_session), last: StoredValue::new((String::new(), 0.0)) };
+    let reporter = Reporter { said: fields(host), last: StoredValue::new((String::new(), 0.0)) };
     follow(move || {
         reporter.said.with(|_| ());
         // The text is there a moment later, and with it the height.
@@ -35,7 +36,7 @@ pub fn watch(host: Host, of_session: impl Fn() -> Option<String> + 'static) {
 }
 
 /// The fields beside `ready` and `height`, as JSON; none while there is nothing to tell of.
-fn fields(host: Host, of_session: impl Fn() -> Option<String> + 'static) -> Memo<Option<String>> {
+fn fields(host: Host) -> Memo<Option<String>> {
     Memo::new(move || match host.screen() {
         Screen::Front | Screen::Play(_) => Some(r#""screen":"play""#.to_owned()),
         Screen::Draw { .. } => Some(r#""screen":"draw""#.to_owned()),
@@ -46,7 +47,7 @@ fn fields(host: Host, of_session: impl Fn() -> Option<String> + 'static) -> Memo
             Some(format!(r#""screen":"practice","problem":"{}","done":{done}"#, address.path()))
         }
         Screen::Session(_) | Screen::Course | Screen::Recap(_) | Screen::Challenges | Screen::Teach(_) => {
-            of_session()
+            host.views()?.fields()
         }
     })
 }
@@ -101,7 +102,7 @@ impl Reporter {
 
 /// Sends these fields, written as JSON, to the host page. With a height it also asks Canvas to resize the frame: in the same
 /// message, since host pages rely on `lightcone` being in each.
-pub fn post(fields: &str, height: Option<f64>) {
+fn post(fields: &str, height: Option<f64>) {
     let resize = height.map(|height| format!(r#","subject":"lti.frameResize","height":{height}"#));
     let message = format!(r#"{{"lightcone":{{{fields}}}{}}}"#, resize.unwrap_or_default());
     if let (Ok(Some(host)), Ok(message)) = (window().parent(), js_sys::JSON::parse(&message)) {

@@ -17,6 +17,7 @@ use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::{JsFuture, future_to_promise};
 
 use crate::kit::interpreter::admitting;
+use crate::kit::split::SplitPoint;
 use crate::kit::{reading, texts};
 
 thread_local! {
@@ -99,7 +100,13 @@ pub async fn load_edition(place: &str) -> Result<StagedLesson, String> {
 
 async fn read(name: &str, text: &str) -> Result<StagedLesson, String> {
     let figures = figures(text).await;
-    admitting(|| StagedLesson::read(name, text, &figures)).await?.map_err(|bad| bad.to_string())
+    loop {
+        match admitting(|| StagedLesson::read(name, text, &figures)).await? {
+            // A teacher's puzzles may name a scene that only the session's chunks have.
+            Err(_) if !SplitPoint::Session.is_loaded() => SplitPoint::Session.load().await,
+            read => return read.map_err(|bad| bad.to_string()),
+        }
+    }
 }
 
 /// Has the worker read the figures of a lesson. Returns what looks them up by their texts.

@@ -5,15 +5,17 @@ use lightcone_app::shell::Screen;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, MouseEvent};
 
+use crate::kit::el::follow;
 use crate::kit::prelude::*;
 use crate::kit::{dom, entry, frame, menu};
-use crate::shell::address::{fragment, go, parse, resolve};
+use crate::shell::address::{self, fragment, go, parse, resolve};
 use crate::shell::host::{Host, Request};
-use crate::shell::library;
+use crate::shell::{form, library};
 
 /// Opens a route.
 pub fn open(host: Host, route: Route) {
     menu::hide_open();
+    host.stop_waiting();
     if let Some(session) = host.session() {
         session.close_dialogs(&route);
     }
@@ -35,43 +37,54 @@ pub fn open(host: Host, route: Route) {
         | Route::Lesson(_)
         | Route::Link(_) => host.request(Request::Route(route)),
     }
+    if !host.is_waiting() {
+        address::note_opened();
+    }
 }
 
-/// Opens what is put into the address while the page is open.
-pub fn watch(host: Host) {
+/// Opens what is put into the address while the page is open, and has the address follow the screen. `opened` is the
+/// fragment of what is shown; the address may have changed while the page was starting.
+pub fn watch(host: Host, opened: Option<&str>) {
     if frame::is_framed() {
         dom::listen(&window(), "click", |event: MouseEvent| follow_in_place(&event));
     }
-    let is_guided = move || host.session().is_some_and(|session| session.is_guided());
-    let latest = StoredValue::new(String::new());
-    dom::listen::<web_sys::Event>(&window(), "hashchange", move |_| {
-        let is_bare = window().location().hash().is_ok_and(|hash| hash.is_empty());
-        let asked = fragment();
-        if asked.is_empty() && !is_bare {
-            // An anchor within the page.
-            return;
+    dom::listen::<web_sys::Event>(&window(), "hashchange", move |_| open_address(host));
+    match opened.is_some_and(|opened| opened != fragment()) {
+        true => open_address(host),
+        false => address::note_opened(),
+    }
+    follow(move || {
+        // The session writes all addresses, since its dialogs have their own.
+        if let Some(wanted) = host.screen().route().filter(|_| host.session().is_none()) {
+            address::write_screen(&parse(&fragment()), &wanted);
         }
-        if is_bare
-            && !host.is_embedded
-            && untrack(|| !host.screen().without_draw().is_session() || is_guided())
-        {
-            // Back has led to the bare address, at which the front page was shown.
-            host.show(Screen::Front);
+    });
+}
+
+fn open_address(host: Host) {
+    let is_bare = window().location().hash().is_ok_and(|hash| hash.is_empty());
+    let asked = fragment();
+    if asked.is_empty() && !is_bare {
+        // An anchor within the page.
+        return address::note_opened();
+    }
+    entry::carry_over();
+    let is_guided = || host.session().map_or_else(form::wants_guided, |session| session.is_guided());
+    if is_bare && !host.is_embedded && untrack(|| !host.screen().without_draw().is_session() || is_guided()) {
+        // Back has led to the bare address, at which the front page was shown.
+        return open(host, Route::Front);
+    }
+    let route = parse(&asked);
+    let needs_text = matches!(&route, Route::Lesson(route) if address::depends_on_text(route));
+    if !needs_text && Route::unknown_lesson(&asked, &library::known).is_none() {
+        return open(host, route);
+    }
+    let wait = host.begin_wait();
+    wasm_bindgen_futures::spawn_local(async move {
+        let route = resolve(&asked).await;
+        if host.end_wait(wait) {
+            open(host, route);
         }
-        latest.set_value(asked.clone());
-        let route = parse(&asked);
-        entry::carry_over();
-        let needs_text = matches!(&route, Route::Lesson(it) if it.run.is_some() || it.may_have_moved());
-        if !needs_text && Route::unknown_lesson(&asked, &library::known).is_none() {
-            return open(host, route);
-        }
-        wasm_bindgen_futures::spawn_local(async move {
-            let route = resolve(&asked).await;
-            // Another address may have been opened during the fetch.
-            if latest.get_value() == asked {
-                open(host, route);
-            }
-        });
     });
 }
 

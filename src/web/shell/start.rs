@@ -1,12 +1,22 @@
 //! The parts of the start that every screen needs: language, address and storage, and the handover from the first picture.
 
-use lightcone_app::route::Route;
+use std::time::Duration;
+
+use lightcone_app::route::{Form, Route};
+use lightcone_app::shell::Screen;
+use lightcone_course::lesson::syllabus::{self, Course};
+use wasm_bindgen_futures::spawn_local;
 use web_sys::Event;
 
 use crate::kit::prelude::*;
 use crate::kit::storage::{self, Found};
-use crate::kit::{dom, language};
-use crate::shell::address;
+use crate::kit::{dom, frame, language, scorm, texts};
+use crate::shell::host::Host;
+use crate::shell::library::{self, dropped};
+use crate::shell::{address, form};
+
+/// The lessons are fetched once the first click has had the line and the processor to itself.
+const PREFETCH_AFTER: Duration = Duration::from_secs(10);
 
 /// What the page is opened with.
 pub struct Visit {
@@ -26,24 +36,63 @@ impl Visit {
         let untranslated = language::load().await;
         let link = address::fragment();
         let route = address::resolve(&link).await;
-        if let Some((step, _)) = address::borrowed().filter(|_| route.lesson_id().is_none()) {
-            address::resolve(&step).await;
-        }
         let found = storage::find(!link.is_empty() && route.form().is_none()).await;
         Self { untranslated, link, route, found }
+    }
+
+    /// The first screen, if it is one that owns its state.
+    pub fn screen(&self) -> Option<Screen> {
+        let is_guided = form::wants_guided();
+        match self.route.clone() {
+            Route::Start if self.found.record.is_none() && is_guided && !frame::is_embedded() => {
+                Some(Screen::Front)
+            }
+            Route::Front => Some(Screen::Front),
+            Route::Play(route) => Some(Screen::Play(route)),
+            Route::Step(address) => Some(Screen::Step(address)),
+            Route::Draw(linked) => {
+                Some(Screen::Session(if is_guided { Form::Guided } else { Form::Lab }).draw(linked))
+            }
+            _ => None,
+        }
+    }
+
+    /// Whether any screen needs the session: it shows these notices, resumes after a bug, and reports to a SCORM platform.
+    pub fn needs_session(&self) -> bool {
+        self.untranslated.is_some()
+            || dom::is_old_browser()
+            || self.found.bug.is_some()
+            || scorm::is_package()
+    }
+}
+
+/// Gives a host without a session the site's course. Mistakes in its list are the session's notices, so they start it.
+pub async fn list_course(host: Host) {
+    let list = library::list().await;
+    if !list.problems.is_empty() {
+        host.start_session().await;
+    } else if host.session().is_none() && !list.entries.is_empty() {
+        host.course.set(Course::new(&list, &dropped::ids(), &|_| None));
     }
 }
 
 /// Builds the page, and has it take the first picture's place.
-pub fn run(build: impl FnOnce()) {
+pub fn run(build: impl FnOnce(Owner)) {
     let _ = any_spawner::Executor::init_wasm_bindgen();
     // Owns all signals and effects that are made in here.
     let owner = Owner::new();
-    owner.with(build);
+    owner.with(|| build(owner.clone()));
     // They live as long as the document.
     std::mem::forget(owner);
     // The program's picture is painted in the first frame, and seen in the second.
     request_animation_frame(|| request_animation_frame(take_over));
+    // A frame shows one lesson.
+    if !frame::is_embedded() {
+        let lessons = syllabus::topics().chain(syllabus::beside_course());
+        let lessons = lessons.map(|topic| format!("lessons/{}.md", topic.id));
+        let recaps = syllabus::Recap::all().map(|recap| format!("recaps/{}.md", recap.id()));
+        set_timeout(move || spawn_local(texts::prefetch(lessons.chain(recaps))), PREFETCH_AFTER);
+    }
 }
 
 /// Takes away what stood there before the program came. What was clicked or typed until now is done by the script that

@@ -17,6 +17,9 @@ const ROOT: &str = "lightcone";
 /// The package of the page's workers.
 const WORKERS: &str = "lightcone-workers";
 
+/// The packages that build the product, and are no part of it.
+const TOOLS: [&str; 2] = ["xtask", "splitter"];
+
 /// A teacher's folder, which no check reads.
 const OWN_COURSE: &str = "www/my-course/";
 
@@ -24,7 +27,11 @@ const OWN_COURSE: &str = "www/my-course/";
 const INTERFACE: [&str; 5] = [ROOT, WORKERS, "lightcone-web", "lightcone-app", "lightcone-diagram"];
 
 /// Browser test files that assert what only a release has.
-const RELEASE_ONLY: [&str; 5] = ["compression", "loading", "previews", "publish", "smoke"];
+const RELEASE_ONLY: [&str; 6] = ["chunks", "compression", "loading", "previews", "publish", "smoke"];
+
+/// The beginnings of the paths whose code runs only in a split page.
+const SPLIT: [&str; 5] =
+    ["src/web/kit/split.rs", "www/linker.js", "www/loader.js", "xtask/splitter/", "xtask/src/page/split.rs"];
 
 /// The browser test file for a word in a source's path, where the file's own name is not that word.
 const TOPICS: [(&str, &str); 24] = [
@@ -183,7 +190,7 @@ impl<'a> Plan<'a> {
         let mut left: Vec<String> = steps.map(|(_, name)| (*name).to_owned()).collect();
         left.extend(["doc tests", "the ways to install"].map(str::to_owned));
         let packages =
-            self.workspace.packages().filter(|it| *it != "xtask" && !self.units.contains(*it)).count();
+            self.workspace.packages().filter(|it| !TOOLS.contains(it) && !self.units.contains(*it)).count();
         left.extend((packages > 0).then(|| format!("the unit tests of {packages} packages")));
         left.extend(self.workspace.binaries.keys().filter_map(|name| match self.binaries.get(name) {
             None => Some(format!("tests/{name}")),
@@ -204,6 +211,9 @@ impl<'a> Plan<'a> {
         {
             self.browser_file("previews");
         }
+        if SPLIT.iter().any(|it| file.starts_with(it)) {
+            self.browser_file("chunks");
+        }
         if file.starts_with(".github/") && file.contains("/pages.") {
             self.browser_file("publish");
         }
@@ -217,7 +227,10 @@ impl<'a> Plan<'a> {
         match path[..] {
             ["Cargo.toml" | "Cargo.lock" | ".clippy.toml"] | [".cargo", ..] => {
                 self.steps.insert(Step::XtaskTests);
-                self.workspace.packages().filter(|it| *it != "xtask").for_each(|it| self.package(it, file));
+                self.workspace
+                    .packages()
+                    .filter(|it| !TOOLS.contains(it))
+                    .for_each(|it| self.package(it, file));
             }
             [".rustfmt.toml"] => self.steps.extend([Step::Format]),
             [".github", ..] => self.steps.extend([Step::Workflows]),

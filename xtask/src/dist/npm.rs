@@ -4,6 +4,7 @@ use super::{hashed, licences, project_file};
 use crate::Done;
 use crate::page::files::Files;
 use crate::page::module::Program;
+use crate::page::split::{SESSION, is_needed_by};
 
 /// The class has a `[Symbol.dispose]`, which TypeScript's default libraries lack.
 const TYPES_HEAD: &str = "/// <reference lib=\"esnext.disposable\" />\n";
@@ -12,14 +13,27 @@ const TYPES_HEAD: &str = "/// <reference lib=\"esnext.disposable\" />\n";
 pub fn package(site: &Files) -> Done<Files> {
     let mut files = licences()?;
     let program = Program { script: "bindings.js".to_owned(), wasm: "./lightcone.wasm".to_owned() };
-    files.put("lightcone.js", program.entry());
+    files.put("lightcone.js", program.entry(&[]));
     files.put(&program.script, site.text(hashed(site, "lightcone", "js")?)?);
-    files.0.insert("lightcone.wasm".to_owned(), site.0[hashed(site, "lightcone", "wasm")?].clone());
+    // One file, which is all that bundlers' users copy.
+    let mut module = site.0[hashed(site, "lightcone", "wasm")?].clone();
+    for (_, chunk) in site.0.iter().filter(|(name, _)| is_needed_by(SESSION, name)) {
+        module.extend(chunk_section(chunk));
+    }
+    files.0.insert("lightcone.wasm".to_owned(), module);
     files.put("lightcone.d.ts", TYPES_HEAD.to_owned() + &site.text("lightcone.d.ts")?);
     files.put("node.js", include_str!("npm/node.js").to_owned());
     files.put("README.md", include_str!("npm/README.md").to_owned());
     files.put("package.json", manifest(&project_file("Cargo.toml")?)?);
     Ok(Files(files.0.into_iter().map(|(name, content)| (format!("package/{name}"), content)).collect()))
+}
+
+/// A chunk as the custom section in which `www/linker.js` looks for it.
+fn chunk_section(chunk: &[u8]) -> Vec<u8> {
+    let content = [b"\x05chunk", chunk].concat();
+    // A size in LEB128, padded to five bytes.
+    let size = (0..5).map(|place| ((content.len() >> (7 * place)) as u8 & 0x7f) | (u8::from(place < 4) << 7));
+    [0].into_iter().chain(size).chain(content.iter().copied()).collect()
 }
 
 fn manifest(cargo_toml: &str) -> Done<String> {
@@ -36,6 +50,12 @@ fn manifest(cargo_toml: &str) -> Done<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_chunks_section_has_its_size_and_name() {
+        let section = chunk_section(&[7; 200]);
+        assert_eq!(section[..13], *b"\0\xce\x81\x80\x80\0\x05chunk\x07");
+    }
 
     #[test]
     fn the_version_is_that_of_the_root_package() {

@@ -51,6 +51,9 @@ pub const SHARED_BUILD: [(&str, &str); 2] = [
 /// The development page's profile in `Cargo.toml`.
 pub const DEVELOPMENT: &str = "page-dev";
 
+/// Throws a worker's failure again outside the promise, so that the page gets the `error` event.
+const RETHROW: &str = "(why) => setTimeout(() => { throw why; })";
+
 /// Compiles the page's programs.
 ///
 /// # Errors
@@ -66,6 +69,7 @@ pub fn build(form: Form) -> Done {
         profile(form).0,
     ]);
     if form != Form::Development {
+        cargo.args(["--features", "lightcone/split"]);
         LocalPaths::find()?.remap(&mut cargo, "target_arch = \"wasm32\"", &[]);
     } else if std::env::var_os(AS_TESTS).is_some() {
         cargo.envs(SHARED_BUILD);
@@ -89,13 +93,14 @@ fn profile(form: Form) -> (&'static str, &'static str) {
 
 impl Module {
     /// Runs wasm-bindgen on a compiled program. `is_bare` drops the function names, which only the optimiser needs.
+    /// `has_chunks` keeps the exports that those import.
     ///
     /// # Errors
     /// When wasm-bindgen refuses it.
-    pub fn of(name: &'static str, path: &Path, is_bare: bool) -> Done<Self> {
+    pub fn of(name: &'static str, path: &Path, is_bare: bool, has_chunks: bool) -> Done<Self> {
         let refused = |why| format!("wasm-bindgen refuses {}: {why:#}", path.display());
         let mut bindgen = Bindgen::new();
-        bindgen.input_path(path).out_name(name).typescript(true);
+        bindgen.input_path(path).out_name(name).typescript(true).keep_lld_exports(has_chunks);
         bindgen.remove_name_section(is_bare).remove_producers_section(is_bare);
         let mut output = bindgen.web(true).and_then(Bindgen::generate_output).map_err(refused)?;
         let script = output.js().to_owned();
@@ -115,35 +120,43 @@ fn types_of_class(types: &str) -> String {
 }
 
 impl Program {
-    /// What a course page's own script imports.
-    pub fn entry(&self) -> String {
+    /// What a course page's own script imports. `chunks` are the files of the session's chunks.
+    pub fn entry(&self, chunks: &[String]) -> String {
         let Self { script, wasm } = self;
+        let read = |file: &String| format!("read(new URL(\"{file}\", import.meta.url))");
+        let files = Vec::from_iter([wasm].into_iter().chain(chunks).map(read)).join(", ");
         format!(
-            "import load, {{ Lightcone }} from \"./{script}\";\nexport * from \"./{script}\";\n\
+            "import load, {{ Lightcone, __startClass }} from \"./{script}\";\nexport * from \"./{script}\";\n\
              const {{ free }} = Lightcone.prototype;\n\
              const freed = new Proxy({{}}, {{ get() {{ throw new Error(\"this run was freed; open a new one\"); }} }});\n\
              Lightcone.prototype.free = function () {{ free.call(this); Object.setPrototypeOf(this, freed); }};\n\
-             export default () => load({{ module_or_path: new URL(\"{wasm}\", import.meta.url) }});\n"
+             async function read(address) {{\n    const answer = await fetch(address);\n    \
+             if (!answer.ok) throw new Error(`the server answers ${{answer.status}} for ${{address}}`);\n    \
+             return answer.arrayBuffer();\n}}\n\
+             export default () => __startClass(load, () => [{files}]);\n"
         )
     }
 
-    /// Starts the program in a worker.
+    /// Starts the program in a worker. One that has a name receives the compiled module from the page.
     pub fn worker(&self) -> String {
         let Self { script, wasm } = self;
         format!(
             "import load from \"./{script}\";\n\
-             load({{ module_or_path: new URL(\"{wasm}\", import.meta.url) }}).catch((why) => setTimeout(() => {{ throw why; }}));\n"
+             const start = (module) => load({{ module_or_path: module }}).catch({RETHROW});\n\
+             if (!self.name) start(new URL(\"{wasm}\", import.meta.url));\n\
+             else onmessage = ({{ data }}) => {{ onmessage = null; start(data); }};\n"
         )
     }
 
-    /// Starts the program in a worker that receives the compiled module from the page. A failure is rethrown outside
-    /// the promise, so that the page gets the worker's `error` event.
+    /// Starts the program in a worker that receives the compiled module and the session's chunks from the page.
     pub fn crew(&self) -> String {
         let Self { script, .. } = self;
         format!(
-            "import load from \"./{script}\";\n\
-             onmessage = ({{ data: module }}) => {{\n    onmessage = null;\n    \
-             load({{ module_or_path: module }}).catch((why) => setTimeout(() => {{ throw why; }}));\n}};\n"
+            "import load, {{ __link, initSync }} from \"./{script}\";\n\
+             onmessage = ({{ data: [module, chunks] }}) => {{\n    onmessage = null;\n    \
+             const link = (point) => new Promise((done) => __link(point, chunks, initSync()).then(done, {RETHROW}));\n    \
+             globalThis.lightconeLoader = {{ load: link }};\n    \
+             load({{ module_or_path: module }}).catch({RETHROW});\n}};\n"
         )
     }
 }
@@ -155,9 +168,11 @@ mod tests {
     #[test]
     fn the_entry_leads_to_what_the_page_loads() {
         let program = Program { script: "lightcone-1.js".to_owned(), wasm: "lightcone-2.wasm".to_owned() };
-        let entry = program.entry();
+        let entry = program.entry(&["chunk-3.wasm".to_owned()]);
         assert_eq!(entry.matches("./lightcone-1.js").count(), 2, "{entry}");
-        assert!(entry.contains("new URL(\"lightcone-2.wasm\", import.meta.url)"), "{entry}");
+        for file in ["lightcone-2.wasm", "chunk-3.wasm"] {
+            assert!(entry.contains(&format!("new URL(\"{file}\", import.meta.url)")), "{entry}");
+        }
     }
 
     #[test]

@@ -1,4 +1,4 @@
-//! The compressed copies of a release's files, and the limit on what every visitor loads.
+//! The compressed copies of a release's files, and the limits on what each screen loads.
 //!
 //! Node's zlib compresses: a brotli crate would have to be compiled before the first `serve`, which does not use it.
 
@@ -10,16 +10,19 @@ use lightcone_pack::previews;
 use super::files::Files;
 use crate::{Done, say, shell};
 
-/// The limit on what every visitor loads, in bytes after brotli. Files loaded at first use do not count.
-/// It guards against accidents: if a feature needs more, raise it and give the reason in the commit.
-const MAX_LOADED_BYTES: u64 = 2_600_000;
+/// The limits on what an address loads before its first click works, in KB after brotli. `#play` loads what the front page does,
+/// and `#thruster` is a lesson that needs no judge.
+pub const LIMITS: [(&str, u64); 4] = [("#play", 850), ("#draw", 650), ("#step", 1_900), ("#thruster", 3_000)];
 
-/// Writes `.br` and `.gz` beside `files` in `folder`, and checks the size of those named in `loaded`.
+/// The names of the files that each address of [`LIMITS`] loads.
+pub type Loaded = [Vec<String>; LIMITS.len()];
+
+/// Writes `.br` and `.gz` beside `files` in `folder`, and checks the sizes of those named in `loaded`.
 /// Without Node it only warns.
 ///
 /// # Errors
-/// When compression fails, or an optimised page is over the limit.
-pub fn compress_and_check(folder: &Path, files: &Files, loaded: &[String], is_optimised: bool) -> Done {
+/// When compression fails, or an optimised page is over a limit.
+pub fn compress_and_check(folder: &Path, files: &Files, loaded: &Loaded, is_optimised: bool) -> Done {
     if shell::find("node").is_none() {
         say::warning("no Node: the page works, but has no .br and .gz files, and its size is not checked.");
         return Ok(());
@@ -28,32 +31,32 @@ pub fn compress_and_check(folder: &Path, files: &Files, loaded: &[String], is_op
     // Few visitors load a lesson's page, and a PNG is compressed already.
     let names = files.0.keys().filter(|name| !name.starts_with(previews::FOLDER));
     shell::run(shell::command("node").arg(script).args(names).current_dir(folder))?;
-    let mut sizes = Vec::new();
-    for name in loaded {
+    let size = |name: &String| {
         let path = folder.join(format!("{name}.br"));
-        let file = fs::metadata(&path).map_err(|why| format!("cannot read {}: {why}", path.display()))?;
-        sizes.push((name.as_str(), file.len()));
-    }
-    check(&sizes, is_optimised)
+        Ok(fs::metadata(&path).map_err(|why| format!("cannot read {}: {why}", path.display()))?.len())
+    };
+    let sums = loaded.iter().map(|names| names.iter().map(size).sum()).collect::<Done<Vec<u64>>>()?;
+    check(&sums, is_optimised)
 }
 
-fn check(sizes: &[(&str, u64)], is_optimised: bool) -> Done {
-    let sum: u64 = sizes.iter().map(|(_, size)| size).sum();
-    say::line(&format!("    every visitor loads {sum} bytes after brotli, of at most {MAX_LOADED_BYTES}:"));
-    for (name, size) in sizes {
-        say::line(&format!("    {size:>9} {name}"));
+fn check(sums: &[u64], is_optimised: bool) -> Done {
+    let mut over = Vec::new();
+    for ((address, limit), sum) in LIMITS.into_iter().zip(sums) {
+        say::line(&format!("    {address} loads {sum} bytes after brotli, of at most {limit} KB"));
+        let excess = sum.saturating_sub(limit * 1_000);
+        over.extend((excess > 0).then(|| format!("{address} loads {excess} bytes over its limit")));
     }
-    if sum <= MAX_LOADED_BYTES {
+    if over.is_empty() {
         return Ok(());
     }
-    let sentence = format!("what every visitor loads is {} bytes over the limit", sum - MAX_LOADED_BYTES);
+    let sentence = over.join(", and ");
     if is_optimised {
         return Err(format!(
-            "{sentence}. Look for a new dependency, or for generic code that is instantiated often; what few visitors \
-             use can be loaded at first use. If the growth is intended, raise MAX_LOADED_BYTES."
+            "{sentence}. Look for a new reference from that screen or the shell to the session's code, to the catalogue \
+             of scenes or to a table of functions: see \"Split points\" in docs/architecture.md."
         ));
     }
-    say::warning(&format!("{sentence}: it is not optimised."));
+    say::warning(&format!("{sentence}: the page is not optimised."));
     Ok(())
 }
 
@@ -62,10 +65,17 @@ mod tests {
     use super::*;
 
     #[test]
-    fn one_byte_over_the_limit_fails_an_optimised_page() {
-        assert_eq!(check(&[("a", MAX_LOADED_BYTES - 1), ("b", 1)], true), Ok(()));
-        let over = [("a", MAX_LOADED_BYTES - 1), ("b", 2)];
-        assert!(check(&over, true).is_err_and(|why| why.contains("1 bytes over")));
-        assert_eq!(check(&over, false), Ok(()));
+    fn one_byte_over_any_limit_fails_an_optimised_page() {
+        let full = LIMITS.map(|(_, limit)| limit * 1_000);
+        assert_eq!(check(&full, true), Ok(()));
+        for (place, (address, _)) in LIMITS.into_iter().enumerate() {
+            let mut over = full;
+            over[place] += 1;
+            assert!(
+                check(&over, true)
+                    .is_err_and(|why| why.starts_with(&format!("{address} loads 1 bytes over")))
+            );
+            assert_eq!(check(&over, false), Ok(()));
+        }
     }
 }

@@ -13,18 +13,33 @@ use web_sys::Event;
 use super::Drawing;
 use crate::kit::el::{El, button, el};
 use crate::kit::prelude::*;
+use crate::kit::split::{SplitPoint, split};
 use crate::kit::words::say;
 use crate::kit::{dialog, dom};
 use crate::screens::practice::problem::{Embedded, view};
 
 const ID: &str = "make-problem";
 
+/// Opens the dialog, once the code of problems is loaded.
+pub fn open(drawing: Drawing) {
+    spawn_local(async move {
+        SplitPoint::Session.load().await;
+        drawing.makes_problem.set(true);
+    });
+}
+
+split! { session:
+    fn loaded_panel(source: &str) -> El {
+        panel(source)
+    }
+}
+
 /// The panel in a dialog, which is open while `makes_problem` is set.
 pub fn dialog(drawing: Drawing) -> El {
     let is_open = drawing.makes_problem;
     is_open.set(false);
     let content = move || {
-        let body = el("div").class("sheet-body").child(panel(&drawing.source()));
+        let body = el("div").class("sheet-body").child(loaded_panel(&drawing.source()));
         vec![dialog::head(ID, say!("make-problem.title")), body]
     };
     dialog::sheet(ID, move || is_open.get(), move || is_open.set(false), content).class("widest")

@@ -9,6 +9,7 @@ use crate::kit::code_field::{self, CodeField};
 use crate::kit::el::{El, button, el, follow};
 use crate::kit::memo::Memo;
 use crate::kit::prelude::*;
+use crate::kit::split::{SplitPoint, split};
 use crate::kit::texts;
 use crate::kit::words::say;
 
@@ -47,6 +48,12 @@ pub fn panel(editor: State) -> El {
     el("div").class("draw-source").children([field, list, guide()])
 }
 
+split! { session:
+    fn html(markdown: &str) -> String {
+        texts::html(markdown)
+    }
+}
+
 /// How a figure is written, which is asked for when it is opened.
 fn guide() -> El {
     let text = el("div").class("prose about");
@@ -57,8 +64,9 @@ fn guide() -> El {
             return;
         }
         spawn_local(async move {
+            SplitPoint::Session.load().await;
             match texts::fetch("notation.md").await {
-                Ok(text) => shown.html(&texts::html(&text)),
+                Ok(text) => shown.html(&html(&text)),
                 Err(why) => shown.text(&format!("{why}.")),
             };
         });

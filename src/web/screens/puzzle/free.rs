@@ -13,6 +13,7 @@ use lightcone_words::translate;
 use super::{Hooks, Step, Table, game};
 use crate::kit::el::{El, button, el, follow};
 use crate::kit::prelude::*;
+use crate::kit::split::SplitPoint;
 use crate::kit::words::say;
 use crate::kit::{dom, drafts, interpreter};
 use crate::shell::address;
@@ -40,6 +41,8 @@ pub(crate) fn open(host: Host, address: Address) {
 /// # Errors
 /// When the interpreter does not load.
 pub(super) async fn load(game: &str) -> Result<Content, String> {
+    // Only those chunks have all scenes.
+    SplitPoint::Session.load().await;
     if game.is_empty() {
         return Ok(Content::Choice(None));
     }

@@ -5,10 +5,8 @@ use lightcone_course::lesson;
 use lightcone_formats::Options;
 use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
-use web_sys::{DragEvent, File};
+use web_sys::File;
 
-use crate::kit::prelude::*;
-use crate::kit::{dom, reading};
 use crate::session::lab::logs;
 use crate::session::page::Page;
 use crate::session::teach::{hand_in, own_lessons};
@@ -17,38 +15,13 @@ use crate::shell::library;
 /// The largest file that the page reads by itself, in bytes. Logs are read by a worker.
 const MAX_TEXT: f64 = 16e6;
 
-/// Takes files that are dropped anywhere, for as long as the page is there.
-pub fn watch(page: Page) {
-    let has_files = |event: &DragEvent| {
-        let types = event.data_transfer().map(|data| data.types());
-        types.is_some_and(|types| types.includes(&"Files".into(), 0))
-    };
-    let over = move |event: DragEvent| {
-        if has_files(&event) {
-            // Without this a browser would leave the page and show the file.
-            event.prevent_default();
-            reading::expect_log();
-        }
-    };
-    dom::listen(&document(), "dragover", over);
-    dom::listen(&document(), "drop", move |event: DragEvent| {
-        let files = event.data_transfer().and_then(|data| data.files());
-        let files = files.as_ref().map(logs::all).unwrap_or_default();
-        if !files.is_empty() {
-            event.prevent_default();
-            let folders = event.data_transfer().as_ref().map(hand_in::dropped_folders).unwrap_or_default();
-            open_with(page, files, folders);
-        }
-    });
-}
-
 /// Opens lessons, and grades hand-ins. What is of no other kind is a log.
 pub fn open(page: Page, files: Vec<File>) {
     open_with(page, files, Vec::new());
 }
 
 /// The same with the folders of a drop, which are searched for hand-ins.
-fn open_with(page: Page, files: Vec<File>, folders: Vec<JsValue>) {
+pub fn open_with(page: Page, files: Vec<File>, folders: Vec<JsValue>) {
     let is_lesson =
         |file: &File| lesson::is_file_name(&file.name()) || library::made::is_file_name(&file.name());
     let (own, files): (Vec<File>, Vec<File>) = files.into_iter().partition(is_lesson);

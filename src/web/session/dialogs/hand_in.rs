@@ -13,7 +13,6 @@ use crate::kit::dom;
 use crate::kit::el::{El, button, el};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
-use crate::session::lab::logs;
 use crate::session::lesson::guided;
 use crate::session::page::Page;
 use crate::session::teach::hand_in::{self, Grading, identity};
@@ -50,7 +49,7 @@ fn chooser(page: Page, label: &str, kind: &str) -> El {
     let chosen = input.cast::<HtmlInputElement>();
     let input = input.on("change", move |_: Event| {
         let Some(input) = &chosen else { return };
-        let files = input.files().as_ref().map(logs::all).unwrap_or_default();
+        let files = input.files().as_ref().map(crate::shell::drops::files).unwrap_or_default();
         input.set_value("");
         if !files.is_empty() {
             spawn_local(hand_in::grade(page, files));

@@ -68,7 +68,7 @@ pub fn sheet(page: Page) -> Vec<El> {
         let options = options(&inputs);
         let pasted = pasted.cast::<HtmlTextAreaElement>().map(|text| text.value()).unwrap_or_default();
         let chosen = chosen.cast::<HtmlInputElement>().and_then(|input| input.files());
-        let chosen = chosen.as_ref().map(logs::all).unwrap_or_default();
+        let chosen = chosen.as_ref().map(crate::shell::drops::files).unwrap_or_default();
         let before = page.logs.files.get_value();
         if !chosen.is_empty() {
             logs::open_files(page, chosen, options);

@@ -1,7 +1,6 @@
 //! The texts and pictures of the pages below `learn/`, for `xtask/src/page/learn`, which runs this module in Node.
 //!
-//! The optimiser removes the exports `learn_…` from the release. It cannot remove what a future or a trait object refers to,
-//! so the work is done in plain calls.
+//! The optimiser removes the exports `learn_…` from the release.
 
 use js_sys::{Array, Function, Object, Reflect, Uint8Array};
 use lightcone_analysis::practice::{Kind, Problem, Size};
@@ -14,6 +13,7 @@ use lightcone_formats::worker_protocol::{self, Answer, Ask};
 use wasm_bindgen::prelude::*;
 
 use crate::kit::interpreter;
+use crate::kit::split::{provide_all_scenes, split};
 
 /// The size in which an emblem is laid out, in pixels.
 const EMBLEM: (f64, f64) = (192.0, 128.0);
@@ -42,6 +42,17 @@ pub fn learn_ids() -> Array {
 /// The first mistake in the lesson's text.
 #[wasm_bindgen(skip_typescript)]
 pub fn learn_lesson(id: &str, text: &str, sizes: &[f64], read: &Function) -> Result<Object, JsError> {
+    provide_all_scenes();
+    loaded_lesson(id, text, sizes, read)
+}
+
+split! { session:
+    fn loaded_lesson(id: &str, text: &str, sizes: &[f64], read: &Function) -> Result<Object, JsError> {
+        lesson(id, text, sizes, read)
+    }
+}
+
+fn lesson(id: &str, text: &str, sizes: &[f64], read: &Function) -> Result<Object, JsError> {
     let topic = syllabus::find(id).ok_or_else(|| JsError::new(id))?;
     let figure = |text: &str| {
         let ask = Uint8Array::from(worker_protocol::ask(&Ask::Figure).as_slice());

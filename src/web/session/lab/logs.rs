@@ -8,7 +8,7 @@ use lightcone_app::{Dialog, LogFile, Msg, PageMsg, Panel};
 use lightcone_formats::Options;
 use lightcone_formats::worker_protocol::{Answer, Ask};
 use wasm_bindgen_futures::spawn_local;
-use web_sys::{File, FileList};
+use web_sys::File;
 
 use crate::kit::dom;
 use crate::kit::prelude::*;
@@ -57,11 +57,6 @@ impl Logs {
         self.asked.update_value(|asked| *asked = asked.wrapping_add(1));
         self.reading.set(Reading::Nothing);
     }
-}
-
-/// The files of a list.
-pub fn all(files: &FileList) -> Vec<File> {
-    (0..files.length()).filter_map(|place| files.get(place)).collect()
 }
 
 /// Opens the files of one run.

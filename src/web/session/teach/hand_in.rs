@@ -11,7 +11,6 @@ use lightcone_app::Progress;
 use lightcone_app::hand_in::{Best, HandIn, Program, forced};
 use lightcone_course::lesson::{StagedLesson, retired};
 
-pub use self::files::dropped_folders;
 pub use self::grading::{Grading, grade, grade_book, grade_if_any};
 use crate::kit::el::follow;
 use crate::kit::prelude::*;

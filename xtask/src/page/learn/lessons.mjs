@@ -73,6 +73,9 @@ export async function readLessons(site, sizes) {
   // Before the reader: in a worker's scope the main module would become a worker.
   const program = await start(site, "lightcone");
   if (!program.learn_ids) throw new Error(`${site} holds an optimised page, which cannot make these pages; use a development page`);
+  const chunks = readdirSync(site).filter((name) => /^chunk-.*session-.*\.wasm$/.test(name));
+  const compiled = chunks.map((name) => [name, new WebAssembly.Module(readFileSync(join(site, name)))]);
+  await program.__link("session", Object.fromEntries(compiled), program.initSync());
   await program.learn_start(compile(site, "judge"));
   const ask = await startReader(site);
   const figures = new Map();

@@ -1,57 +1,29 @@
 //! The commands that a frame takes from its host page: `postMessage({ lightcone: { open } })`, `{ step }` and `{ set }`.
-//!
-//! They are carried out in order, each once the lesson's text has come. A refused one is answered with `{ error }`.
 
-use std::collections::VecDeque;
 use std::time::Duration;
 
-use js_sys::{Array, JSON, Object, Reflect};
+use js_sys::{Array, JSON, Object};
 use lightcone_app::route::Route;
 use lightcone_app::subject::Subject;
 use lightcone_app::{LessonMsg, Model, Msg};
 use lightcone_course::lesson::read_setting;
 use lightcone_engine::sim::Settings;
 use wasm_bindgen::{JsCast, JsValue};
-use wasm_bindgen_futures::spawn_local;
-use web_sys::MessageEvent;
 
 use crate::kit::prelude::*;
+use crate::kit::texts;
 use crate::kit::words::say;
-use crate::kit::{dom, texts};
 use crate::session::page::Page;
 use crate::shell::{address, navigation};
 
 /// How often it is checked whether a lesson's text has come.
 const POLL: Duration = Duration::from_millis(20);
 
-/// Takes commands from the parent window, and from no other.
-pub fn watch(page: Page) {
-    // A command stays at the front while it is carried out.
-    let queue = StoredValue::new_local(VecDeque::<JsValue>::new());
-    let work_off = move || async move {
-        while let Some(command) = queue.with_value(|queue| queue.front().cloned()) {
-            if let Err(why) = carry_out(page, &command).await {
-                let why = JSON::stringify(&why.into()).map(String::from).unwrap_or_default();
-                crate::shell::host_page::post(&format!(r#""error":{why}"#), None);
-            }
-            queue.update_value(|queue| drop(queue.pop_front()));
-        }
-    };
-    dom::listen(&window(), "message", move |event: MessageEvent| {
-        let parent = window().parent().ok().flatten();
-        let is_from_host = event.source().zip(parent).is_some_and(|(from, host)| Object::is(&from, &host));
-        let command = Reflect::get(&event.data(), &"lightcone".into()).unwrap_or_default();
-        // Other messages are not meant for this page.
-        if is_from_host && !command.is_undefined() {
-            queue.update_value(|queue| queue.push_back(command));
-            if queue.with_value(VecDeque::len) == 1 {
-                spawn_local(work_off());
-            }
-        }
-    });
-}
-
-async fn carry_out(page: Page, command: &JsValue) -> Result<(), String> {
+/// Carries out a command, once the lesson's text has come.
+///
+/// # Errors
+/// Why it is refused.
+pub async fn carry_out(page: Page, command: &JsValue) -> Result<(), String> {
     match entries(command).as_slice() {
         [(name, value)] if name == "open" => open(page, &text(value)).await,
         [(name, value)] if name == "step" => {

@@ -1,6 +1,6 @@
 //! The matrix's workers: starts them and sends them tasks.
 //!
-//! A worker first gets the page's compiled module. A task is an array of `count` or `find`, the row, the column, the first
+//! A worker first gets the page's compiled module and chunks. A task is an array of `count` or `find`, the row, the column, the first
 //! seed and the seed after the last. An answer is an array of a word and its values.
 
 use js_sys::Array;
@@ -11,8 +11,9 @@ use wasm_bindgen::JsCast;
 
 use super::worker;
 use crate::kit::prelude::*;
+use crate::kit::split::SplitPoint;
 use crate::kit::worker_client::{Loss, WorkerClient};
-use crate::kit::{dom, panic};
+use crate::kit::{dom, loader, panic};
 
 /// The script that starts a worker, beside the page.
 const SCRIPT: &str = "crew.js";
@@ -78,7 +79,7 @@ pub(super) fn start_worker(hear: Box<dyn Fn(Result<Array, Loss>)>) -> Option<Wor
             hear(heard.map(JsCast::unchecked_into));
         }
     });
-    client.post(&wasm_bindgen::module()).ok()?;
+    client.post(&Array::of2(&wasm_bindgen::module(), &loader::chunks(SplitPoint::Session.name()))).ok()?;
     Some(client)
 }
 

@@ -12,6 +12,8 @@ use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{DedicatedWorkerGlobalScope, MessageEvent};
 
+use crate::kit::split::{SplitPoint, split};
+
 /// The name by which the page's module knows that it is to be a worker of the page.
 pub const NAME: &str = "lightcone-crew";
 
@@ -25,9 +27,21 @@ pub fn scope() -> Option<DedicatedWorkerGlobalScope> {
     (scope.name() == NAME).then_some(scope)
 }
 
-/// Does every task that the page sends, and tells the page that it may begin.
-pub fn serve(scope: &DedicatedWorkerGlobalScope) {
+/// Links the chunks that the page has sent, and then serves it.
+pub async fn start(scope: DedicatedWorkerGlobalScope) {
     std::panic::set_hook(Box::new(console_error_panic_hook::hook));
+    SplitPoint::Session.load().await;
+    serve_loaded(&scope);
+}
+
+split! { session:
+    fn serve_loaded(scope: &DedicatedWorkerGlobalScope) {
+        serve(scope);
+    }
+}
+
+/// Does every task that the page sends, and tells the page that it may begin.
+fn serve(scope: &DedicatedWorkerGlobalScope) {
     let back = scope.clone();
     let answer = Closure::<dyn Fn(MessageEvent)>::new(move |event: MessageEvent| {
         let (back, asked): (_, Array) = (back.clone(), event.data().unchecked_into());

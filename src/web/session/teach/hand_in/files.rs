@@ -6,7 +6,7 @@ use lightcone_app::hand_in::{Gradebook, HEAD, MAX_BYTES};
 use lightcone_engine::base::Sort;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
-use web_sys::{DataTransfer, File};
+use web_sys::File;
 
 use crate::kit::reading;
 use crate::kit::words::say;
@@ -17,14 +17,6 @@ const MAX_ENTRIES: usize = 20_000;
 
 /// A file below a folder by its path, or the path of what the browser cannot read.
 type Found = (String, Option<File>);
-
-/// The folders of a drop, as entries of the browser's file system. They can be had only during the event.
-pub fn dropped_folders(data: &DataTransfer) -> Vec<JsValue> {
-    let entries = Array::from(&field(data, "items")).to_vec();
-    let entries =
-        entries.iter().map(|item| call(item, "webkitGetAsEntry", &Array::new()).unwrap_or_default());
-    entries.filter(|entry| field(entry, "isDirectory").is_truthy()).collect()
-}
 
 /// Whether one of the files is a hand-in. Mail and platforms rename files, so the text decides too.
 pub async fn is_among(files: &[File]) -> bool {

@@ -1,0 +1,36 @@
+//! The page's end of `www/loader.js`, which fetches and compiles modules, and shows long waits and failures.
+
+use js_sys::{Array, Function, Promise, Reflect};
+use wasm_bindgen::{JsCast, JsValue};
+
+/// Calls one of its functions. `None` in a document without it, as that of the WebAssembly tests.
+fn call(name: &str, arguments: &[&str]) -> Option<JsValue> {
+    let loader = Reflect::get(&js_sys::global(), &"lightconeLoader".into()).ok()?;
+    let function: Function = Reflect::get(&loader, &name.into()).ok()?.dyn_into().ok()?;
+    function.apply(&loader, &arguments.iter().copied().map(JsValue::from).collect::<Array>()).ok()
+}
+
+/// Loads the chunks of a split point. The promise is never rejected: after a failure the visitor is offered *Try again*.
+pub fn load(point: &str) -> Promise {
+    Promise::resolve(&call("load", &[point]).unwrap_or_default())
+}
+
+/// Takes the progress bar or the failure off the screen.
+pub fn dismiss() {
+    call("dismiss", &[]);
+}
+
+/// The compiled chunks of a split point that is loaded, for a worker.
+pub fn chunks(point: &str) -> JsValue {
+    call("chunks", &[point]).unwrap_or_default()
+}
+
+/// The promise of the judge's compiled module.
+pub fn judge() -> Promise {
+    Promise::resolve(&call("judge", &[]).unwrap_or_default())
+}
+
+/// The promise of a response, if this address was requested before the program ran. It is given once.
+pub fn early(address: &str) -> Option<Promise> {
+    call("early", &[address])?.dyn_into().ok()
+}

@@ -1,0 +1,244 @@
+//! What the methods of the class do.
+
+use std::sync::Arc;
+
+use lightcone_app::link::NO_HASH;
+use lightcone_app::{FORMAT, Link, View, figure};
+use lightcone_course::scenes::{self, RunSpec, Verdict};
+use lightcone_diagram::{Theme, svg};
+use lightcone_engine::sim::{Ended, Position, Recording, Settings, Tape};
+use lightcone_formats::trace_json;
+use serde::Serialize;
+use serde_wasm_bindgen::Serializer;
+use wasm_bindgen::prelude::*;
+
+use super::{acts, types};
+
+/// The methods of the class, which documents them. All that an export refers to is in the main module of the release page,
+/// so the exports call through this trait.
+pub trait Run {
+    fn step(&mut self, turns: Option<f64>) -> Result<u32, JsError>;
+    fn step_back(&mut self, turns: Option<f64>) -> Result<(), JsError>;
+    fn seek(&mut self, turn: f64) -> Result<(), JsError>;
+    fn svg(&self) -> String;
+    fn act(&mut self, act: types::Act) -> Result<(), JsError>;
+    fn turn(&self) -> f64;
+    fn true_ns(&self) -> f64;
+    fn ended(&self) -> Option<String>;
+    fn trace_hash(&self) -> String;
+    fn link(&self) -> String;
+    fn link_differs(&self) -> bool;
+    fn nodes(&self) -> Result<types::Nodes, JsError>;
+    fn events(&self, first: Option<u32>) -> Result<types::Events, JsError>;
+    fn messages(&self, first: Option<u32>) -> Result<types::Messages, JsError>;
+    fn in_flight(&self) -> Result<types::Refs, JsError>;
+    fn claims(&self) -> Result<types::Claims, JsError>;
+}
+
+/// The state behind an object of the class.
+pub struct Driven {
+    spec: RunSpec,
+    view: View,
+    run: Recording,
+    link_differs: bool,
+}
+
+impl Driven {
+    /// See [`super::Lightcone::new`].
+    pub fn open(
+        scene_or_link: &JsValue,
+        seed: Option<JsValue>,
+        dials: Option<JsValue>,
+    ) -> Result<Self, JsError> {
+        let Some(scene_or_link) = scene_or_link.as_string() else {
+            let says = "a run is opened by the id of a scene or by a link, both as strings; `Lightcone.scenes()` has the ids";
+            return Err(JsError::new(says));
+        };
+        // The address of a lesson's step names its scene.
+        let place = scene_or_link.rsplit_once('#').map(|(_, place)| place);
+        let lesson = place.and_then(|place| scenes::find(place.split('/').next().unwrap_or(place)));
+        if place.is_some() && lesson.is_none() {
+            return Self::of_link(&scene_or_link);
+        }
+        let scene = lesson.map_or(scene_or_link.as_str(), |scene| scene.id);
+        // A number is what a script writes first, and as good as its digits.
+        let digits = |seed: JsValue| seed.as_string().or_else(|| seed.as_f64().map(|seed| seed.to_string()));
+        let seed = seed.filter(|seed| !seed.is_null() && !seed.is_undefined());
+        let seed = seed.map(|seed| digits(seed).unwrap_or_default());
+        let seed = seed.map(|text| text.trim().parse().map(lightcone_engine::base::Seed).map_err(|_| text));
+        let seed = seed.transpose().map_err(|text| {
+            JsError::new(&format!("the seed {text:?} is no whole number; give one from 0 to {}", u64::MAX))
+        })?;
+        let dials: Option<_> = serde_wasm_bindgen::from_value(dials.unwrap_or_default()).map_err(|_| {
+            JsError::new("dials are whole numbers by their ids, as in { \"thruster.commands\": 1 }")
+        })?;
+        let settings = Settings { dials: dials.unwrap_or_default(), ..Settings::default() };
+        let spec = RunSpec::new(scene, seed, settings, Tape::default())?;
+        refuse_sandbox(&spec)?;
+        let view = View { clock: spec.scene.clock.to_owned(), ..View::default() };
+        Ok(Self { run: Recording::new(Arc::new(spec.setup())), spec, view, link_differs: false })
+    }
+
+    fn of_link(link: &str) -> Result<Self, JsError> {
+        let link = Link::parse(link)?;
+        refuse_sandbox(&link.spec)?;
+        let mut run = Recording::with_tape(Arc::new(link.spec.setup()), link.spec.tape.clone());
+        run.seek(link.position).map_err(refused)?;
+        let link_differs = link.hash != NO_HASH && link.hash != run.engine().trace().hash().short();
+        Ok(Self { run, spec: link.spec, view: link.view, link_differs })
+    }
+
+    fn go(&mut self, turn: u64) -> Result<(), JsError> {
+        let actions = self.run.engine().tape().actions();
+        let actions = actions.partition_point(|action| action.after_turn < turn);
+        let here = self.run.position();
+        let reached = self.run.seek(Position { turn, actions });
+        if reached.is_err() {
+            // What throws changes nothing.
+            let _ = self.run.seek(here);
+        }
+        reached.map_err(refused)
+    }
+}
+
+impl Run for Driven {
+    fn step(&mut self, turns: Option<f64>) -> Result<u32, JsError> {
+        let turns = whole(turns.unwrap_or(1.0))?;
+        Ok((0..turns).take_while(|_| self.run.step().is_ok()).count() as u32)
+    }
+
+    fn step_back(&mut self, turns: Option<f64>) -> Result<(), JsError> {
+        let turn = self.run.position().turn.saturating_sub(whole(turns.unwrap_or(1.0))?.into());
+        self.go(turn)
+    }
+
+    fn seek(&mut self, turn: f64) -> Result<(), JsError> {
+        self.go(whole(turn)?.into())
+    }
+
+    fn svg(&self) -> String {
+        let (scene, engine) = (self.spec.scene, self.run.engine());
+        let broken = figure::broken(scene, &self.spec.findings(engine, false), engine);
+        let drawing = figure::drawing(scene.title, engine, &self.view, &broken, figure::WIDTH);
+        svg::write(&drawing, Theme::Light)
+    }
+
+    fn act(&mut self, act: types::Act) -> Result<(), JsError> {
+        let act = acts::read(&act.into()).map_err(|why| JsError::new(&why))?;
+        self.run.act(&act).map_err(|why| JsError::new(&why))
+    }
+
+    fn turn(&self) -> f64 {
+        self.run.position().turn as f64
+    }
+
+    fn true_ns(&self) -> f64 {
+        self.run.engine().now().0 as f64
+    }
+
+    fn ended(&self) -> Option<String> {
+        self.run.engine().ended().map(ToString::to_string)
+    }
+
+    fn trace_hash(&self) -> String {
+        self.run.engine().trace().hash().to_string()
+    }
+
+    fn link(&self) -> String {
+        let mut spec = self.spec.clone();
+        spec.tape = self.run.engine().tape().clone();
+        let hash = self.run.engine().trace().hash().short();
+        Link { spec, position: self.run.position(), view: self.view.clone(), format: FORMAT, hash }.write()
+    }
+
+    fn link_differs(&self) -> bool {
+        self.link_differs
+    }
+
+    fn nodes(&self) -> Result<types::Nodes, JsError> {
+        plain(&trace_json::nodes(self.run.engine().trace()))
+    }
+
+    fn events(&self, first: Option<u32>) -> Result<types::Events, JsError> {
+        plain(&trace_json::events(self.run.engine().trace(), first.unwrap_or(0) as usize))
+    }
+
+    fn messages(&self, first: Option<u32>) -> Result<types::Messages, JsError> {
+        plain(&trace_json::messages(self.run.engine().trace(), first.unwrap_or(0) as usize))
+    }
+
+    fn in_flight(&self) -> Result<types::Refs, JsError> {
+        let packets = self.run.engine().in_flight();
+        plain(&packets.iter().map(|packet| packet.name).collect::<Vec<_>>())
+    }
+
+    fn claims(&self) -> Result<types::Claims, JsError> {
+        #[derive(Serialize)]
+        struct Row {
+            id: &'static str,
+            says: &'static str,
+            holds: Option<bool>,
+            event: Option<lightcone_engine::base::EventId>,
+        }
+        let is_over = self.run.engine().ended().is_some_and(Ended::is_over);
+        let findings = self.spec.findings(self.run.engine(), is_over).into_iter();
+        let rows = findings.map(|finding| {
+            let (holds, event) = match finding.verdict {
+                Verdict::Holds => (Some(true), None),
+                Verdict::Broken(event) => (Some(false), event),
+                Verdict::Undecided => (None, None),
+            };
+            Row { id: finding.claim.id, says: finding.claim.says, holds, event }
+        });
+        plain(&rows.collect::<Vec<_>>())
+    }
+}
+
+/// The rows of all scenes.
+pub fn scenes() -> Result<types::Scenes, JsError> {
+    #[derive(Serialize)]
+    struct Row {
+        id: &'static str,
+        number: &'static str,
+        title: &'static str,
+        effect: &'static str,
+    }
+    let row = |scene: &&'static scenes::Scene| Row {
+        id: scene.id,
+        number: scene.number,
+        title: scene.title,
+        effect: scene.effect,
+    };
+    plain(
+        &scenes::ALL
+            .iter()
+            .filter(|scene| scene.id != scenes::sandbox::SCENE.id)
+            .map(row)
+            .collect::<Vec<_>>(),
+    )
+}
+
+/// The interpreter is loaded by the page, and not by this class.
+fn refuse_sandbox(spec: &RunSpec) -> Result<(), JsError> {
+    let says = "a run of the sandbox needs the interpreter, which this class does not have; open the link in the page or in a frame, or give it to `lightcone run --link`";
+    spec.program().map_or(Ok(()), |_| Err(JsError::new(says)))
+}
+
+/// A value as a plain object: no maps, no big integers, `null` where there is nothing.
+fn plain<T: JsCast>(value: &impl Serialize) -> Result<T, JsError> {
+    let made = value.serialize(&Serializer::json_compatible())?;
+    Ok(made.unchecked_into())
+}
+
+/// A count that a script gave.
+fn whole(count: f64) -> Result<u32, JsError> {
+    if count.fract() == 0.0 && (0.0..=f64::from(u32::MAX)).contains(&count) {
+        return Ok(count as u32);
+    }
+    Err(JsError::new(&format!("{count} is no number of turns; give a whole number that is not below 0")))
+}
+
+#[expect(clippy::needless_pass_by_value, reason = "it is mapped over results")]
+fn refused(ended: Ended) -> JsError {
+    JsError::new(&ended.to_string())
+}

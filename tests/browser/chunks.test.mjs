@@ -1,0 +1,139 @@
+/*! The split release page: what each screen loads, and a chunk that is slow, missing, or of an older deployment. */
+
+import assert from "node:assert/strict";
+import { readFileSync, readdirSync } from "node:fs";
+import { join } from "node:path";
+import { BLANK, DIST, pageTest } from "./harness.mjs";
+import { grid, mouse } from "./sketch.mjs";
+import { button, eventually, section, started } from "./words.mjs";
+
+const VISITOR = { ...BLANK, guided: true };
+const FILES = readdirSync(DIST).filter((name) => name.endsWith(".wasm"));
+const MAIN = /\/lightcone-\w+\.wasm/;
+const ONLY_SESSION = /\/chunk-session-\w+\.wasm/;
+
+const chunksOf = (point) => FILES.filter((name) => name.startsWith("chunk-") && name.split("-").includes(point));
+const card = (page) => page.locator(".loading-card");
+const drawn = (page) => page.evaluate(() => localStorage["lightcone-figure"]);
+
+/** Keeps back the answers to a pattern until the result is called. */
+async function hold(context, pattern) {
+  let release;
+  const released = new Promise((done) => (release = done));
+  await context.route(pattern, (route) => released.then(() => route.fallback()).catch(() => {}));
+  return release;
+}
+
+/** Opens Draw, draws a message, and returns the page with the stored figure. */
+async function withDrawing(another) {
+  const page = await another({ hash: "#draw" });
+  const [before, at] = [await drawn(page), await grid(page)];
+  await mouse(page).drag(at(0, 7), at(1, 8));
+  await eventually.notEqual(() => drawn(page), before);
+  return [page, await drawn(page)];
+}
+
+pageTest("an address asks for all its modules before the main one has come, and for no other screen's", VISITOR, async ({ context, page, url }) => {
+  const judge = FILES.filter((name) => name.startsWith("judge-"));
+  for (const [hash, wanted, shown] of [
+    ["", chunksOf("play"), "main .play-world"],
+    ["#draw", chunksOf("draw"), ".sketch"],
+    ["#step", [...chunksOf("step"), ...judge, "puzzles-messages.md"], ".game-caption"],
+    ["#thruster", [...chunksOf("session"), "thruster.md"], ".answer"],
+  ]) {
+    assert.ok(wanted.length > 0, hash);
+    await page.goto(url);
+    const asked = [];
+    const note = (request) => asked.push(new URL(request.url()).pathname.split("/").at(-1));
+    page.on("request", note);
+    // The loader fetches the rest only when the browser is idle.
+    await page.addInitScript(() => (globalThis.requestIdleCallback = () => {}));
+    const release = await hold(context, MAIN);
+    await page.goto(new URL(`/course/week-3/lightcone/${hash}`, url).href, { waitUntil: "commit" });
+    await eventually.deepEqual(() => wanted.filter((name) => !asked.includes(name)), [], hash);
+    release();
+    await page.locator(shown).first().waitFor();
+    page.off("request", note);
+    await context.unroute(MAIN);
+    const counted = asked.filter((name) => wanted.includes(name) || /^(chunk|judge)-.*wasm$/.test(name));
+    assert.deepEqual(counted.sort(), wanted.sort(), `${hash} loads each once`);
+  }
+});
+
+pageTest("the rest comes when the page is idle, so that the other screens open without the server's modules", { guided: true }, async ({ context, page }) => {
+  const loaded = () => page.evaluate(() => performance.getEntriesByType("resource").map(({ name }) => name.split("/").at(-1)));
+  const rest = FILES.filter((name) => /^(chunk|judge)-/.test(name));
+  await eventually.deepEqual(async () => (await loaded().then((names) => rest.filter((name) => !names.includes(name)))), []);
+  await context.route(/\.wasm/, (route) => route.abort());
+  for (const [name, shown] of [["Step", ".game-caption"], ["Draw", ".sketch"], ["Course", ".course main"]]) {
+    await section(page, name).click();
+    await page.locator(shown).waitFor();
+  }
+});
+
+pageTest("a slow chunk gets a progress bar with its name, and another choice meanwhile wins", VISITOR, async ({ context, another, expectAccessible }) => {
+  const release = await hold(context, ONLY_SESSION);
+  const page = await another({});
+  await section(page, "Course").click();
+  await card(page).getByRole("progressbar", { name: "Loading the lessons and the Lab…" }).waitFor();
+  await expectAccessible({ page, include: ".loading-card" });
+  await section(page, "Draw").click();
+  await page.locator(".sketch").waitFor();
+  release();
+  await page.evaluate(() => globalThis.lightconeLoader.load("session"));
+  assert.deepEqual([new URL(page.url()).hash, await page.locator(".sketch").count(), await card(page).count()], ["#draw", 1, 0]);
+  await page.goBack();
+  await page.locator(".course main").waitFor();
+});
+
+pageTest("a chunk that fails is tried again, and nothing is lost", { ...VISITOR, expectProblems: true }, async ({ context, another }) => {
+  await context.route(ONLY_SESSION, (route) => route.fulfill({ status: 503, body: "no" }));
+  const [page, figure] = await withDrawing(another);
+  await section(page, "Course").click();
+  await eventually.match(() => card(page).innerText(), /^Could not load the lessons and the Lab\. .* 503 /);
+  await context.unroute(ONLY_SESSION);
+  // Some servers answer with the page for any file that they lack.
+  await context.route(ONLY_SESSION, (route) => route.fulfill({ contentType: "text/html", body: "<!doctype html>" }));
+  await button(page, "Try again").click();
+  await eventually.match(() => card(page).innerText(), /incomplete or damaged/);
+  await context.unroute(ONLY_SESSION);
+  await button(page, "Try again").click();
+  await page.locator(".course main").waitFor();
+  await page.goBack();
+  await page.locator(".sketch").waitFor();
+  assert.deepEqual([await drawn(page), await card(page).count()], [figure, 0]);
+});
+
+pageTest("a tab from before a deployment says so, and reloads to where it was going, with its work", { ...VISITOR, expectProblems: true }, async ({ context, another }) => {
+  await context.route(ONLY_SESSION, (route) => route.fulfill({ status: 404, body: "no" }));
+  const [page, figure] = await withDrawing(another);
+  const newer = readFileSync(join(DIST, "index.html"), "utf8").replace(/(lightcone-build" content=")\w+/, "$1new");
+  await context.route(/lightcone\/$/, (route) => route.fulfill({ contentType: "text/html", body: newer }));
+  await section(page, "Course").click();
+  await card(page).getByText("Lightcone has been updated").waitFor();
+  await context.unroute(ONLY_SESSION);
+  await page.locator(".course main").waitFor();
+  assert.equal(await page.locator("meta[name=lightcone-build]").getAttribute("content"), "new");
+  assert.equal(await drawn(page), figure);
+});
+
+pageTest("a host that sends no application/wasm runs Step and a lesson", VISITOR, async ({ context, another }) => {
+  await context.route(/\.wasm/, (route) => route.fulfill({ contentType: "application/octet-stream", path: join(DIST, route.request().url().split("/").at(-1)) }));
+  const page = await another({ hash: "#step" });
+  await button(page, "Your turn").waitFor();
+  await page.evaluate(() => (location.hash = "#thruster"));
+  await page.locator(".answer").first().waitFor();
+});
+
+pageTest("a puzzle that has just loaded does not overwrite the address of the next screen", VISITOR, async ({ context, another }) => {
+  const release = await hold(context, /\/judge-\w+\.wasm/);
+  const page = await another({ hash: "#step" });
+  await started(page);
+  const releaseDraw = await hold(context, /\/chunk-draw-\w+\.wasm/);
+  await section(page, "Draw").click();
+  release();
+  await page.locator(".game-caption").waitFor();
+  assert.equal(new URL(page.url()).hash, "#draw");
+  releaseDraw();
+  await page.locator(".sketch").waitFor();
+});

@@ -1,0 +1,91 @@
+//! Cuts the release page's module into a main module and chunks: see `src/web/kit/split.rs`.
+
+use std::collections::BTreeMap;
+use std::fs;
+use std::path::Path;
+
+use super::module::Module;
+use crate::shell::Scratch;
+use crate::{Done, shell};
+
+/// The split point whose chunks hold the script class.
+pub const SESSION: &str = "session";
+
+/// How the chunks' names begin. The split points that need a chunk follow, and its hash.
+const STEM: &str = "chunk";
+
+/// What the splitter has the main module import its loaders from.
+const LOADERS: &str = " from \"./__wasm_split.js\"";
+
+/// Code that the same split points need.
+pub struct Chunk {
+    /// Those points, in alphabetical order.
+    pub points: Vec<String>,
+    /// The module.
+    pub wasm: Vec<u8>,
+}
+
+impl Chunk {
+    /// Its name without hash and extension.
+    pub fn stem(&self) -> String {
+        format!("{STEM}-{}", self.points.join("-"))
+    }
+}
+
+/// Whether a file of the site is a chunk that a split point needs.
+pub fn is_needed_by(point: &str, file: &str) -> bool {
+    file.starts_with(STEM) && file.ends_with(".wasm") && file.split('-').any(|word| word == point)
+}
+
+/// The main module and the chunks of the program at `path`. The splitter is compiled at first use.
+///
+/// # Errors
+/// When the splitter or wasm-bindgen refuses it.
+pub fn split(name: &'static str, path: &Path, is_bare: bool) -> Done<(Module, Vec<Chunk>)> {
+    let folder = Scratch::new("split")?;
+    shell::run(
+        shell::cargo().args(["run", "--quiet", "--locked", "--package", "splitter"]).arg(path).arg(&folder.0),
+    )?;
+    let read = |file: &str| {
+        fs::read(folder.0.join(file)).map_err(|why| format!("the splitter left no {file}: {why}"))
+    };
+    let list = read("chunks.txt")?;
+    let list = String::from_utf8_lossy(&list);
+    let mut points = BTreeMap::<&str, Vec<String>>::new();
+    for (point, file) in list.lines().filter_map(|line| line.split_once(' ')) {
+        points.entry(file).or_default().push(point.to_owned());
+    }
+    let chunks = points.into_iter().map(|(file, points)| Ok(Chunk { points, wasm: read(file)? }));
+    Ok((Module::of(name, &folder.0.join("main.wasm"), is_bare, true)?, chunks.collect::<Done<_>>()?))
+}
+
+/// wasm-bindgen's script behind `www/linker.js`, whose loaders replace the splitter's. Those import the script by its name,
+/// which *Try again* changes, and their chunks have no hashes.
+pub fn with_linker(linker: &str, script: &str) -> String {
+    let line =
+        |line: &str| match line.trim().strip_prefix("import * as ").and_then(|it| it.split_once(LOADERS)) {
+            Some((name, _)) => format!("const {name} = __loaders;\n"),
+            None => format!("{line}\n"),
+        };
+    linker.to_owned() + &String::from_iter(script.lines().map(line))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_chunks_name_tells_who_needs_it() {
+        let chunk = Chunk { points: vec!["play".into(), SESSION.into()], wasm: Vec::new() };
+        let file = chunk.stem() + "-0f.wasm";
+        assert_eq!(["play", "step", SESSION].map(|point| is_needed_by(point, &file)), [true, false, true]);
+        assert!(!is_needed_by("play", &(file + ".br")) && !is_needed_by("play", "lessons/a-play-1.wasm"));
+    }
+
+    #[test]
+    fn only_the_splitters_imports_are_replaced() {
+        let script = format!("import * as import1{LOADERS}\nimport * as other from \"./a.js\"\n");
+        let linked = with_linker("L\n", &script);
+        assert_eq!(linked, "L\nconst import1 = __loaders;\nimport * as other from \"./a.js\"\n");
+    }
+}
