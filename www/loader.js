@@ -133,8 +133,9 @@
   function awaited(what, names) {
     const lacking = names.filter((name) => !compiled.has(name));
     const sum = (/** @type {(name: string) => number} */ of) => lacking.reduce((all, name) => all + of(name), 0);
-    const bar = el("progress", { max: sum((name) => sizes[name]) || 1 });
-    const card = el("div", { role: "status" }, el("label", {}, `Loading ${NAMES[what]}…`, bar));
+    const says = `Loading ${NAMES[what]}…`;
+    const bar = el("progress", { max: sum((name) => sizes[name]) || 1, ariaLabel: says });
+    const card = el("div", { role: "status" }, el("p", {}, says), bar);
     const end = lacking.length > 0 ? show(LONG_WAIT, card, () => (bar.value = sum((name) => received.get(name) ?? 0))) : undefined;
     return Promise.all(names.map(moduleOf)).finally(end);
   }

@@ -14,7 +14,7 @@ const ONLY_SESSION = /\/chunk-session-\w+\.wasm/;
 
 const chunksOf = (point) => FILES.filter((name) => name.startsWith("chunk-") && name.split("-").includes(point));
 const card = (page) => page.locator(".loading-card");
-const drawn = (page) => page.evaluate(() => localStorage["lightcone-figure"]);
+const drawn = (page) => page.locator(".sketch :is(.event, .arrow) title").allTextContents();
 
 /** Keeps back the answers to a pattern until the result is called. */
 async function hold(context, pattern) {
@@ -24,12 +24,14 @@ async function hold(context, pattern) {
   return release;
 }
 
-/** Opens Draw, draws a message, and returns the page with the stored figure. */
+/** Opens Draw, draws a message, and returns the page with the names of what is drawn. */
 async function withDrawing(another) {
   const page = await another({ hash: "#draw" });
-  const [before, at] = [await drawn(page), await grid(page)];
-  await mouse(page).drag(at(0, 7), at(1, 8));
-  await eventually.notEqual(() => drawn(page), before);
+  await button(page, "Clear").click();
+  await eventually.deepEqual(() => drawn(page), []);
+  const at = await grid(page);
+  await mouse(page).drag(at(0, 1), at(1, 5));
+  await eventually.equal(async () => (await drawn(page)).length, 3);
   return [page, await drawn(page)];
 }
 
@@ -63,7 +65,7 @@ pageTest("an address asks for all its modules before the main one has come, and 
 pageTest("the rest comes when the page is idle, so that the other screens open without the server's modules", { guided: true }, async ({ context, page }) => {
   const loaded = () => page.evaluate(() => performance.getEntriesByType("resource").map(({ name }) => name.split("/").at(-1)));
   const rest = FILES.filter((name) => /^(chunk|judge)-/.test(name));
-  await eventually.deepEqual(async () => (await loaded().then((names) => rest.filter((name) => !names.includes(name)))), []);
+  await eventually.deepEqual(() => loaded().then((names) => rest.filter((name) => !names.includes(name))), []);
   await context.route(/\.wasm/, (route) => route.abort());
   for (const [name, shown] of [["Step", ".game-caption"], ["Draw", ".sketch"], ["Course", ".course main"]]) {
     await section(page, name).click();
@@ -75,7 +77,7 @@ pageTest("a slow chunk gets a progress bar with its name, and another choice mea
   const release = await hold(context, ONLY_SESSION);
   const page = await another({});
   await section(page, "Course").click();
-  await card(page).getByRole("progressbar", { name: "Loading the lessons and the Lab…" }).waitFor();
+  await card(page).filter({ hasText: "Loading the lessons and the Lab…" }).getByRole("progressbar").waitFor();
   await expectAccessible({ page, include: ".loading-card" });
   await section(page, "Draw").click();
   await page.locator(".sketch").waitFor();
@@ -114,13 +116,14 @@ pageTest("a tab from before a deployment says so, and reloads to where it was go
   await context.unroute(ONLY_SESSION);
   await page.locator(".course main").waitFor();
   assert.equal(await page.locator("meta[name=lightcone-build]").getAttribute("content"), "new");
-  assert.equal(await drawn(page), figure);
+  await section(page, "Draw").click();
+  await eventually.deepEqual(() => drawn(page), figure);
 });
 
 pageTest("a host that sends no application/wasm runs Step and a lesson", VISITOR, async ({ context, another }) => {
   await context.route(/\.wasm/, (route) => route.fulfill({ contentType: "application/octet-stream", path: join(DIST, route.request().url().split("/").at(-1)) }));
   const page = await another({ hash: "#step" });
-  await button(page, "Your turn").waitFor();
+  await page.locator(".game-caption").waitFor();
   await page.evaluate(() => (location.hash = "#thruster"));
   await page.locator(".answer").first().waitFor();
 });
