@@ -232,7 +232,7 @@ impl<D: DialValue> Fields<D> {
         let mut spec = RunSpec::new(scene, Some(Seed(self.seed)), settings, tape)
             .map_err(|bad| impossible(format!("{bad}.")))?;
         if let Some(program) = program {
-            spec = spec.with_program(program).map_err(|mistake| impossible(mistake.what + "."))?;
+            spec = spec.with_linked_program(program).map_err(|mistake| impossible(mistake.what + "."))?;
         }
         let nodes = spec.setup().nodes_most();
         let node = |id: u16| match usize::from(id) < nodes {

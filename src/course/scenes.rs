@@ -259,6 +259,19 @@ impl RunSpec {
         entry(self.scene.id).map_or_else(Vec::new, |entry| (entry.liars)(self.dials()))
     }
 
+    /// As [`Self::with_program`], for a run of the sandbox. The call goes through the catalogue, so that a chunk of the release
+    /// page can read links without the sandbox's code.
+    ///
+    /// # Errors
+    /// As that.
+    #[doc(hidden)]
+    pub fn with_linked_program(self, text: &str) -> Result<Self, lightcone_exercises::Mistake> {
+        match entry(self.scene.id).and_then(|entry| entry.with_program) {
+            Some(with_program) => with_program(self, text),
+            None => Ok(self),
+        }
+    }
+
     /// A run of the scene of this id.
     ///
     /// # Errors

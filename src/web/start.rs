@@ -43,7 +43,7 @@ pub async fn mount() {
             start::run(|_| {
                 let host = Host::new(Screen::Course);
                 attach(host);
-                mount_session(host, build(host, None));
+                mount_session(host, build(host));
             });
         }
     }
@@ -51,7 +51,7 @@ pub async fn mount() {
 
 fn without_session(screen: Screen, visit: Visit, owner: Owner) {
     let host = Host::new(screen);
-    let over = build(host, Some(&visit.link));
+    let over = build(host);
     host.start_session_by(Box::pin(async move {
         let attach = restore(visit, Moment::Later).await;
         owner.with(|| {
@@ -63,8 +63,8 @@ fn without_session(screen: Screen, visit: Visit, owner: Owner) {
 }
 
 /// Builds all but the session's part, and returns the element for what lies over the page.
-fn build(host: Host, opened: Option<&str>) -> El {
-    navigation::watch(host, opened);
+fn build(host: Host) -> El {
+    navigation::watch(host);
     drops::watch(host);
     theme::follow(host.theme);
     screens::follow_title(host);

@@ -9,11 +9,13 @@ use lightcone_analysis::plots::Plot;
 use lightcone_engine::base::{EventId, NodeId};
 use lightcone_engine::sim::{Engine, Trace};
 
-use super::{Dials, Evidence, Scene};
+use super::{Dials, Evidence, RunSpec, Scene};
 use board::Board;
 use conversations::ConversationPlan;
 use every_order::EveryOrder;
 use measured::Measured;
+
+type WithProgram = fn(RunSpec, &str) -> Result<RunSpec, lightcone_exercises::Mistake>;
 
 /// A scene and its extras: `Entry { score: Some(score), ..Entry::of(&SCENE) }`.
 ///
@@ -55,6 +57,8 @@ pub struct Entry {
     pub(crate) liars: fn(Dials<'_>) -> Vec<NodeId>,
     /// The id of a dial that the others override at these settings.
     pub(crate) overridden: fn(Dials<'_>) -> Option<&'static str>,
+    /// Gives a run of the scene a learner's program.
+    pub(crate) with_program: Option<WithProgram>,
     /// Starts measuring the plots of many runs.
     pub(crate) measured: Option<fn() -> Box<dyn Measured>>,
 }
@@ -80,6 +84,7 @@ impl Entry {
             score: None,
             liars: |_| Vec::new(),
             overridden: |_| None,
+            with_program: None,
             measured: None,
         }
     }

@@ -134,6 +134,7 @@ pub(super) static WITH_WORKLOAD: Scene = Scene {
 };
 
 pub(super) static ENTRY: Entry = Entry {
+    with_program: Some(RunSpec::with_program),
     cast: &[Member::new("Client", "Client"), Member::new("Server", "Server")],
     lesson: Some("paxos"),
     narration: story::lines,

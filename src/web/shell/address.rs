@@ -14,17 +14,23 @@ use crate::shell::{form, library};
 pub const BORROWED: &str = "step-of-scene";
 
 thread_local! {
-    /// The fragment that the page opened or wrote last. While the address has another, that has yet to be opened.
-    static OPENED: RefCell<String> = const { RefCell::new(String::new()) };
+    /// The fragment that the page read or wrote last.
+    static SEEN: RefCell<String> = const { RefCell::new(String::new()) };
 }
 
 fn hash() -> String {
     window().location().hash().unwrap_or_default()
 }
 
-/// Notes that the page shows what the address names.
-pub fn note_opened() {
-    OPENED.set(hash());
+/// The [`fragment`], for whoever opens it.
+pub fn take() -> String {
+    SEEN.set(hash());
+    fragment()
+}
+
+/// Whether the address has a fragment that has yet to be taken. `hashchange` comes only some time after the change.
+pub fn has_changed() -> bool {
+    SEEN.with_borrow(|seen| *seen != hash())
 }
 
 /// What stands behind the address's `#`, with it; empty if there is nothing, or the name of a place in the page.
@@ -82,7 +88,7 @@ split! { session:
 pub async fn changed_since(first: &str) -> Option<Route> {
     let (mut seen, mut route) = (first.to_owned(), None);
     while fragment() != seen {
-        seen = fragment();
+        seen = take();
         route = Some(resolve(&seen).await);
     }
     route
@@ -124,8 +130,7 @@ pub fn go(fragment: &str) {
 
 /// Writes the address of a screen that has its own, in place of `now`. An address that has yet to be opened stays.
 pub fn write_screen(now: &Route, wanted: &Route) {
-    let is_pending = OPENED.with_borrow(|opened| *opened != hash());
-    if !is_pending && now != wanted && (now, wanted) != (&Route::Start, &Route::Front) {
+    if !has_changed() && now != wanted && (now, wanted) != (&Route::Start, &Route::Front) {
         // An edit takes a linked figure out of the address, so that a reload shows the edit.
         // A puzzle's moves and the choice of the first puzzle get no entry of their own either.
         let is_same_entry =
@@ -153,5 +158,5 @@ pub fn write(route: &Route, is_same_entry: bool) {
         true => history.replace_state_with_url(&state, "", Some(&address)),
         false => history.push_state_with_url(&state, "", Some(&address)),
     };
-    note_opened();
+    SEEN.set(hash());
 }

@@ -37,25 +37,22 @@ pub fn open(host: Host, route: Route) {
         | Route::Lesson(_)
         | Route::Link(_) => host.request(Request::Route(route)),
     }
-    if !host.is_waiting() {
-        address::note_opened();
-    }
 }
 
-/// Opens what is put into the address while the page is open, and has the address follow the screen. `opened` is the
-/// fragment of what is shown; the address may have changed while the page was starting.
-pub fn watch(host: Host, opened: Option<&str>) {
+/// Opens what is put into the address while the page is open, and has the address follow the screen.
+pub fn watch(host: Host) {
     if frame::is_framed() {
         dom::listen(&window(), "click", |event: MouseEvent| follow_in_place(&event));
     }
     dom::listen::<web_sys::Event>(&window(), "hashchange", move |_| open_address(host));
-    match opened.is_some_and(|opened| opened != fragment()) {
-        true => open_address(host),
-        false => address::note_opened(),
+    // It may have changed while the page was starting.
+    if address::has_changed() {
+        open_address(host);
     }
     follow(move || {
         // The session writes all addresses, since its dialogs have their own.
-        if let Some(wanted) = host.screen().route().filter(|_| host.session().is_none()) {
+        if let Some(wanted) = host.screen().route().filter(|_| host.session().is_none() && !host.is_waiting())
+        {
             address::write_screen(&parse(&fragment()), &wanted);
         }
     });
@@ -63,10 +60,10 @@ pub fn watch(host: Host, opened: Option<&str>) {
 
 fn open_address(host: Host) {
     let is_bare = window().location().hash().is_ok_and(|hash| hash.is_empty());
-    let asked = fragment();
+    let asked = address::take();
     if asked.is_empty() && !is_bare {
         // An anchor within the page.
-        return address::note_opened();
+        return;
     }
     entry::carry_over();
     let is_guided = || host.session().map_or_else(form::wants_guided, |session| session.is_guided());

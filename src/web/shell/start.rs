@@ -34,7 +34,7 @@ impl Visit {
     /// Loads the language, reads the address, and gives this tab its identity.
     pub async fn begin() -> Self {
         let untranslated = language::load().await;
-        let link = address::fragment();
+        let link = address::take();
         let route = address::resolve(&link).await;
         let found = storage::find(!link.is_empty() && route.form().is_none()).await;
         Self { untranslated, link, route, found }

@@ -15,7 +15,7 @@ pub const SESSION: &str = "session";
 const STEM: &str = "chunk";
 
 /// What the splitter has the main module import its loaders from.
-const LOADERS: &str = " from \"./__wasm_split.js\"";
+const LOADERS: &str = "\"./__wasm_split.js\"";
 
 /// Code that the same split points need.
 pub struct Chunk {
@@ -62,12 +62,14 @@ pub fn split(name: &'static str, path: &Path, is_bare: bool) -> Done<(Module, Ve
 /// wasm-bindgen's script behind `www/linker.js`, whose loaders replace the splitter's. Those import the script by its name,
 /// which *Try again* changes, and their chunks have no hashes.
 pub fn with_linker(linker: &str, script: &str) -> String {
-    let line =
-        |line: &str| match line.trim().strip_prefix("import * as ").and_then(|it| it.split_once(LOADERS)) {
-            Some((name, _)) => format!("const {name} = __loaders;\n"),
-            None => format!("{line}\n"),
-        };
-    linker.to_owned() + &String::from_iter(script.lines().map(line))
+    // wasm-bindgen repeats the import and its entry for each split point.
+    let mut entry = Some(format!("{LOADERS}: __loaders,\n"));
+    let line = |line: &str| match line.trim() {
+        it if it.starts_with("import ") && it.contains(LOADERS) => None,
+        it if it.starts_with(LOADERS) => entry.take(),
+        _ => Some(format!("{line}\n")),
+    };
+    linker.to_owned() + &String::from_iter(script.lines().filter_map(line))
 }
 
 #[cfg(test)]
@@ -84,8 +86,9 @@ mod tests {
 
     #[test]
     fn only_the_splitters_imports_are_replaced() {
-        let script = format!("import * as import1{LOADERS}\nimport * as other from \"./a.js\"\n");
-        let linked = with_linker("L\n", &script);
-        assert_eq!(linked, "L\nconst import1 = __loaders;\nimport * as other from \"./a.js\"\n");
+        let other = "import * as other from \"./a.js\"\n";
+        let script =
+            format!("import * as a from {LOADERS}\n{other}{{\n  {LOADERS}: a,\n  {LOADERS}: b,\n}}\n");
+        assert_eq!(with_linker("L\n", &script), format!("L\n{other}{{\n{LOADERS}: __loaders,\n}}\n"));
     }
 }

@@ -75,7 +75,6 @@ impl Host {
                 _ => point.load().await,
             }
             if self.end_wait(wait) && self.is_ready(point) && !panic::is_dead() {
-                address::note_opened();
                 then();
             }
         });
@@ -92,10 +91,11 @@ impl Host {
     pub(in crate::shell) fn end_wait(self, wait: u32) -> bool {
         let is_wanted = self.waiting.with_value(|waiting| waiting.is_waiting && waiting.count == wait);
         self.waiting.update_value(|waiting| waiting.is_waiting &= !is_wanted);
-        is_wanted
+        is_wanted && !address::has_changed()
     }
 
-    pub(in crate::shell) fn is_waiting(self) -> bool {
+    /// Whether something is on its way. The address may name it already, and must stay.
+    pub fn is_waiting(self) -> bool {
         self.waiting.with_value(|waiting| waiting.is_waiting)
     }
 

@@ -36,10 +36,15 @@ pub fn keep(page: Page) {
             write(&behind, true);
             now = behind;
         }
-        if let Some(wanted) = page.screen().route() {
-            return write_screen(&now, &wanted);
+        let is_leaving = page.host.is_waiting();
+        match page.screen().route() {
+            Some(_) if is_leaving => return,
+            Some(wanted) => return write_screen(&now, &wanted),
+            None => moved.with(|_| ()),
         }
-        moved.with(|_| ());
+        if is_leaving {
+            return;
+        }
         let link = page.opened_from.get_untracked();
         if now.is_away() && !(link.is_empty() && page.read(|model| Subject::of(model).can_run())) {
             // A shared run gets its link back, and a log has no address.
