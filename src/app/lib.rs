@@ -24,6 +24,7 @@
 //! |---|---|
 //! | [`link`], `saved` | a run as a link, and a session as stored text |
 //! | `route`, `shell` | the page's addresses, and its screens |
+//! | `next` | the next thing to do, from the stored progress |
 //! | `play` | the playground, which has a run of its own |
 //! | `subject` | what a session shows: a scene, the sandbox or a log |
 //! | `lab` | the Lab's menu, claims and pace |
@@ -67,6 +68,8 @@ mod looks;
 pub mod matrix;
 mod model;
 mod network;
+#[doc(hidden)]
+pub mod next;
 mod page_state;
 #[doc(hidden)]
 pub mod picture;

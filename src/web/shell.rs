@@ -9,6 +9,7 @@ pub mod host;
 pub mod host_page;
 pub mod library;
 pub mod navigation;
+pub mod next;
 pub mod notices;
 pub mod share;
 pub mod start;

@@ -72,6 +72,9 @@ const LEFT_OUT: &[&str] = &[
     "link-*",
     "set-aside-*",
     "step-of-scene",
+    "last-lesson",
+    "followed",
+    "in-lab",
     "tab",
     "bug",
     // What a SCORM package has yet to offer to its platform.

@@ -1,0 +1,143 @@
+//! The next thing to do, as this browser's storage and the site's list of lessons give it, and the button that leads there.
+//!
+//! It needs no session.
+
+use lightcone_app::next::{LAST_LESSON, Learner, Thing};
+use lightcone_app::practice::ways::PUZZLES;
+use lightcone_app::route::Route;
+use lightcone_app::titles;
+use lightcone_course::lesson::syllabus;
+
+use crate::kit::el::{self, El, el};
+use crate::kit::prelude::*;
+use crate::kit::words::say;
+use crate::kit::{frame, storage};
+use crate::shell::host::Host;
+use crate::shell::{address, form, library};
+
+/// The tab's text that holds the address to which the button has led last.
+const FOLLOWED: &str = "followed";
+
+/// The tab's text that is not empty while it shows the Lab. `www/start.js` reads it too.
+const IN_LAB: &str = "in-lab";
+
+thread_local! {
+    /// The lessons of a teacher's course, once its list has come.
+    static LISTED: ArcRwSignal<Vec<&'static str>> = {
+        let listed = ArcRwSignal::new(Vec::new());
+        let own = listed.clone();
+        wasm_bindgen_futures::spawn_local(async move {
+            let list = library::list().await;
+            if !list.entries.is_empty() {
+                own.set(list.entries.iter().map(|entry| entry.id).collect());
+            }
+        });
+        listed
+    };
+}
+
+/// A thing to do, ready to be shown.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Next {
+    /// What it is.
+    pub thing: Thing,
+    /// Its name, with the step of a lesson that is under way.
+    pub title: String,
+    /// Its address, with the `#`.
+    pub fragment: String,
+}
+
+fn with_learner<T>(host: Host, read: impl FnOnce(Learner<'_>) -> T) -> T {
+    let course = host.course.get();
+    let mut listed = LISTED.with(ArcRwSignal::clone).get();
+    if listed.is_empty() && course.is_listed {
+        listed.extend(course.topics().map(|topic| topic.id));
+    }
+    read(Learner { stored: &storage::setting, listed: &listed, own: &library::known })
+}
+
+/// The next thing: after one that has just `ended`, or else for a learner who comes back.
+///
+/// The calling effect runs again when the course changes, but not when the storage does.
+pub fn after(host: Host, ended: Option<Thing>) -> Next {
+    with_learner(host, |learner| {
+        let thing = learner.next(ended);
+        let title = match thing {
+            Thing::Dare(dare) => dare.text(),
+            Thing::Puzzle(id) => {
+                let title = PUZZLES.iter().find(|drill| drill.id == id).map_or(id, |drill| drill.says());
+                say!("next.puzzle", title)
+            }
+            Thing::Problem(kind) => say!("next.problem", title = kind.title()),
+            Thing::Lesson(id) => {
+                let title =
+                    host.course.get().find(id).or_else(|| syllabus::find(id)).map_or(id, titles::term);
+                let under_way = |(n, all): (usize, usize)| say!("next.step", title, n, all);
+                learner.place_in(id).map_or_else(|| title.to_owned(), under_way)
+            }
+            Thing::Ending => say!("recap.ending").to_owned(),
+            Thing::Map => say!("map.title").to_owned(),
+        };
+        Next { thing, title, fragment: thing.route().to_fragment() }
+    })
+}
+
+/// Whether the path has this thing.
+pub fn is_on_path(host: Host, thing: Thing) -> bool {
+    with_learner(host, |learner| learner.path().contains(&thing))
+}
+
+/// Whether the path has led this tab to a thing. Otherwise the learner came for its screen, and goes on there.
+pub fn has_led_to(thing: Thing) -> bool {
+    storage::of_tab(FOLLOWED) == Some(thing.route().to_fragment())
+}
+
+/// Whether the visitor has work to go on with. Ask once, when a screen is built: the first dare makes it true.
+pub fn is_later_visit(host: Host) -> bool {
+    !host.is_embedded && (!form::wants_guided() || with_learner(host, |learner| learner.has_begun()))
+}
+
+/// A link to the stored session, if that was left in the Lab. A lesson's is the next thing itself.
+pub fn to_lab() -> Option<El> {
+    (!form::wants_guided()).then(|| el("a").attr("href", &Route::Lab.to_fragment()).text(say!("next.to-lab")))
+}
+
+/// Whether an address opens the front page and not the stored session. `www/start.js` has the same rule.
+///
+/// A frame, such as a SCORM launch, resumes its session. So does the first visit after a release that noted no last lesson.
+pub fn opens_front(link: &str, has_session: bool) -> bool {
+    let resumes = match storage::setting(LAST_LESSON).filter(|_| !frame::is_framed()) {
+        Some(_) => storage::of_tab(IN_LAB).is_some_and(|flag| !flag.is_empty()),
+        None => has_session || !form::wants_guided(),
+    };
+    link.is_empty() && !resumes && !frame::is_embedded()
+}
+
+impl Next {
+    /// Goes there; from an embedded page, in a new tab.
+    pub fn go(&self, host: Host) {
+        storage::set_of_tab(FOLLOWED, &self.fragment);
+        if host.is_embedded {
+            let _ = window().open_with_url(&(address::base() + &self.fragment));
+        } else {
+            address::go(&self.fragment);
+        }
+    }
+
+    /// The primary button at an ending: "Up next: TITLE →".
+    pub fn button(&self, host: Host) -> El {
+        self.labelled(host, &say!("lesson.next-is", what = self.title))
+    }
+
+    /// The primary button beside a heading that has the title: "Continue →".
+    pub fn continue_button(&self, host: Host) -> El {
+        self.labelled(host, say!("next.continue"))
+    }
+
+    fn labelled(&self, host: Host, label: &str) -> El {
+        let next = self.clone();
+        el::button("primary to-next", move || next.go(host))
+            .text(label)
+            .child(el("span").attr("aria-hidden", "true").text(" →"))
+    }
+}
