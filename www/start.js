@@ -8,16 +8,17 @@
 
   if (!location.hash && document.querySelector("meta[name=lightcone-course]")) history.replaceState(null, "", "#course");
 
-  // The front page is hidden until it is known to be what the program will show: see `restore` in `src/web/session/root.rs`.
-  const hasSession = () => {
+  // The front page is hidden until it is known to be what the program will show: see `opens_front` in `src/web/shell/next.rs`.
+  const resumes = () => {
     try {
+      if (parent === self && "lightcone-last-lesson" in localStorage) return Boolean(sessionStorage["lightcone-in-lab"]);
       return localStorage["lightcone-form"] === "lab" || Object.keys(localStorage).some((name) => name.startsWith("lightcone-session-"));
     } catch {
       return false;
     }
   };
   const isEmbedded = new URLSearchParams(location.search).has("embed") || (parent !== self && innerHeight < 560 && window.name !== "lightcone-whole");
-  if (!isEmbedded && (["#home", "#play"].includes(location.hash) || !(location.hash || hasSession()))) document.getElementById("boot").classList.add("is-wanted");
+  if (!isEmbedded && (["#home", "#play"].includes(location.hash) || !(location.hash || resumes()))) document.getElementById("boot").classList.add("is-wanted");
 
   let kept = [];
   const keep = (event) => {

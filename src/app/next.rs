@@ -12,6 +12,8 @@ use crate::{Progress, practice, puzzle};
 /// The setting that holds the id of the lesson that was shown last. It is empty if the session has shown no lesson yet.
 pub const LAST_LESSON: &str = "last-lesson";
 
+const PATH: &str = include_str!("next.txt");
+
 /// An entry of the path, or its end.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Thing {
@@ -42,7 +44,8 @@ pub struct Learner<'a> {
 
 impl Thing {
     fn parse(line: &'static str) -> Option<Self> {
-        match line.split_once(' ')? {
+        let mut words = line.split(' ');
+        match (words.next()?, words.next()?) {
             ("dare", id) => Dare::ALL.into_iter().find(|dare| dare.id() == id).map(Self::Dare),
             ("puzzle", id) => Some(Self::Puzzle(id)),
             ("problem", id) => Kind::named(id).map(Self::Problem),
@@ -71,9 +74,15 @@ impl Learner<'_> {
     /// The path, in order.
     pub fn path(&self) -> Vec<Thing> {
         match self.listed {
-            [] => include_str!("next.txt").lines().filter_map(Thing::parse).collect(),
+            [] => PATH.lines().filter_map(Thing::parse).collect(),
             listed => listed.iter().copied().map(Thing::Lesson).collect(),
         }
+    }
+
+    /// How many things of the path are done, and how many it has.
+    pub fn how_far(&self) -> (usize, usize) {
+        let path = self.path();
+        (path.iter().filter(|thing| self.is_done(**thing)).count(), path.len())
     }
 
     /// The next thing: after one that has just `ended`, or else for a learner who comes back.
@@ -85,7 +94,10 @@ impl Learner<'_> {
             return under_way;
         }
         let place = |thing: Option<Thing>| path.iter().position(|it| Some(*it) == thing);
-        let furthest = || path.iter().rposition(|it| matches!(it, Thing::Lesson(_)) && self.is_done(*it));
+        // A teacher's course may list a lesson that was done elsewhere.
+        let is_passed =
+            |it: &Thing| self.listed.is_empty() && matches!(it, Thing::Lesson(_)) && self.is_done(*it);
+        let furthest = || path.iter().rposition(is_passed);
         let from = place(ended).or_else(|| place(last)).or_else(furthest).unwrap_or(0);
         if ended.is_some() && ended == path.last().copied() && self.listed.is_empty() {
             return Thing::Ending;
@@ -94,9 +106,37 @@ impl Learner<'_> {
         ahead.copied().find(|it| Some(*it) != ended && !self.is_done(*it)).unwrap_or(Thing::Map)
     }
 
+    /// Where this learner takes up a thing.
+    pub fn route(&self, thing: Thing) -> Route {
+        match thing {
+            Thing::Lesson(id)
+                if let Some(step) = self.entry(id)
+                    && !self.progress(id).has_work(id) =>
+            {
+                Route::step(id, step, Form::Guided)
+            }
+            _ => thing.route(),
+        }
+    }
+
+    /// How many of a lesson's first steps the dares have taught this learner.
+    pub fn covered(&self, lesson: &str) -> usize {
+        let place = |entry| self.progress(lesson).stored_steps(lesson).iter().position(|step| step == entry);
+        self.entry(lesson).and_then(place).unwrap_or(0)
+    }
+
+    /// The step at which a lesson begins once the dares are met.
+    fn entry(&self, lesson: &str) -> Option<&'static str> {
+        let entry = PATH
+            .lines()
+            .find_map(|it| it.strip_prefix("lesson ")?.strip_prefix(lesson)?.strip_prefix(' '))?;
+        let mut dares = self.path().into_iter().filter(|thing| matches!(thing, Thing::Dare(_)));
+        (self.listed.is_empty() && dares.all(|dare| self.is_done(dare))).then_some(entry)
+    }
+
     /// Whether anything on the path is done, or a lesson was opened.
     pub fn has_begun(&self) -> bool {
-        self.last_lesson().is_some() || self.path().into_iter().any(|thing| self.is_done(thing))
+        self.last_lesson().is_some() || self.how_far().0 > 0
     }
 
     /// The step at which a lesson was left, from 1, and its number of steps; `None` at its start.

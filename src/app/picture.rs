@@ -2,6 +2,7 @@
 //!
 //! A picture of a bare run or trace gets its [`Source`] here too.
 
+pub(crate) mod cast;
 pub mod figure;
 mod instrument;
 pub mod judged;

@@ -69,6 +69,8 @@ pub use second::{SecondView, second};
 pub use sight::{Eyes, is_visible, listed_count, listed_events, visible_count, visible_events};
 pub(crate) use stamps::how_lamport;
 pub use stamps::{StampRow, TrialRow, stamp, trial};
+#[doc(hidden)]
+pub use words::cast;
 pub use words::{
     clock_time, done, event_in_full, event_name, event_sentence, last_turn, message_name, reading, selected,
     whose_view,

@@ -87,6 +87,9 @@ pub struct Staging<'a> {
     /// Whether links are drawn before any is cut, so that the picture keeps its measures when one is.
     #[doc(hidden)]
     pub has_wires: bool,
+    /// The nodes on which a failed check of all nodes stands, the last with its words; empty for all.
+    #[doc(hidden)]
+    pub victims: Vec<NodeId>,
 }
 
 impl<'a> Staging<'a> {
@@ -119,6 +122,12 @@ impl<'a> Staging<'a> {
             }
         }
         self.absent = absent.to_vec();
+    }
+
+    /// Whether a failed check of all nodes stands on this one.
+    #[doc(hidden)]
+    pub fn is_victim(&self, node: NodeId) -> bool {
+        self.victims.is_empty() || self.victims.contains(&node)
     }
 
     /// Cards with icon and name alone, for a log or a figure.

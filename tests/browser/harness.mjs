@@ -220,6 +220,7 @@ function countFrames() {
 function openLab() {
   try {
     localStorage["lightcone-form"] ??= "lab";
+    sessionStorage["lightcone-in-lab"] ??= "yes";
   } catch {
     // Storage is refused in this page, and the test is about that.
   }

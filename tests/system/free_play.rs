@@ -219,3 +219,20 @@ fn a_bad_address_says_what_is_wrong() {
     let (game, problem) = FreePlay::read("thruster/s-d1.0.7").expect("a scene").game();
     assert!(game.board().columns().len() == 1 && problem.is_some_and(|why| why.contains("Move 2")));
 }
+
+#[test]
+fn free_play_goes_on_from_the_run_in_the_lab_unless_that_is_over() {
+    let mut lab = Model::new(scenes::find("crossed-letters").expect("a scene"));
+    let arrived =
+        |trace: &lightcone::sim::Trace| trace.message_ids().flat_map(|it| trace.arrivals(it)).count();
+    let board = |lab: &Model| open(free::address_after(&lab.spec(), lab.trace())).1.board().clone();
+    while arrived(lab.trace()) == 0 {
+        lab.update(Msg::Step);
+    }
+    assert_eq!(
+        (arrived(board(&lab).engine().trace()), board(&lab).waiting().len()),
+        (1, lab.engine().in_flight().len())
+    );
+    (0..50).for_each(|_| lab.update(Msg::Step));
+    assert!(board(&lab).columns().is_empty());
+}

@@ -37,6 +37,7 @@ mod measures;
 mod memo;
 mod names;
 mod network;
+mod next;
 mod notices;
 mod own_lessons;
 mod pictures;

@@ -1,10 +1,16 @@
 //! Boards and puzzles: the search against the engine, the laws of the built-in puzzles, and the linter's refusals.
 
-use lightcone::app::{Link, Model, lesson_file};
+use std::sync::Arc;
+
+use lightcone::app::{Link, Model, lesson_file, screen};
 use lightcone::base::{Cause, Chance, NodeId, Seed};
 use lightcone::explore::solver::{Solver, Verdict};
 use lightcone::scenes::lesson::puzzle::PuzzleSpec;
 use lightcone::scenes::{RunSpec, sandbox};
+use lightcone::sim::Icon;
+use lightcone_app::picture::PictureCache;
+use lightcone_app::puzzle::Game;
+use lightcone_app::puzzle::free::{self, FreePlay};
 use lightcone_course::board::{Board, Budget, Move, Verb};
 use lightcone_course::puzzle::{self, Examined};
 
@@ -251,5 +257,48 @@ fn the_linter_checks_what_a_puzzle_claims() {
                 && changed.lines().nth(problem.line - 1).is_some_and(|it| it.contains(line))
         };
         assert!(report.problems.iter().any(is_it), "{new}: {report}");
+    }
+}
+
+/// The Lab, opened from a puzzle that the shortest order has won.
+fn lab_after_win(spec: PuzzleSpec) -> (Game, Model) {
+    let won = Examined::of(spec.board(None)).expect("a search").shortest().expect("a win");
+    let mut game = Game::new(&Arc::new(spec));
+    game.resume(&Move::write(&won.moves())).expect("its moves");
+    let lab = Model::open(Link::parse(&game.link().write()).expect("a link"));
+    (game, lab)
+}
+
+#[test]
+fn the_lab_keeps_a_puzzles_cast_harm_and_cause_and_free_play_goes_on_from_there() {
+    for (id, spec) in group("messages").into_iter().chain(group("data")) {
+        let (game, lab) = lab_after_win(spec);
+        let (board, harm) = (game.shown().view, game.board().harm().expect("a harm").what);
+        assert!(lab.notices.is_empty(), "{id}");
+        assert_eq!(screen::caption(&lab).text.trim_end_matches('.'), harm.trim_end_matches('.'), "{id}");
+        assert!(!screen::last_turn(&lab).contains("line "), "{id}");
+
+        let mut cache = PictureCache::default();
+        let stage = cache.stage(&lab, &lightcone_diagram::View::new(1000.0, 600.0), 0.0);
+        for (own, card) in board.cards.iter().zip(&stage.cards) {
+            assert_eq!(own.rows.len(), card.view.rows.len(), "{id}: {}", own.name);
+            assert_eq!(own.emblem == "woman", card.view.icon == Icon::Woman, "{id}: {}", own.name);
+        }
+        if id == "cache" {
+            let harmed = stage.cards.iter().filter(|card| card.view.is_broken);
+            assert_eq!(Vec::from_iter(harmed.map(|card| card.view.name.as_str())), ["Cache", "Store"]);
+        }
+        let light = cache.spotlight().expect("a spotlight");
+        assert_eq!(light.messages.len(), game.board().engine().trace().messages(), "{id}");
+        for column in board.columns.iter().filter(|column| !column.cause.is_empty()) {
+            assert!(light.tags.values().any(|tag| column.cause.contains(tag)), "{id}: {}", column.cause);
+        }
+
+        let address = free::address_after(&lab.spec(), lab.trace());
+        let (again, _) = FreePlay::read(&address.game).expect("free play").game();
+        assert_eq!(again.board().harm().map(|it| it.what), Some(harm), "{id}");
+        let emblems =
+            |cards: &[lightcone_diagram::board::Card]| Vec::from_iter(cards.iter().map(|it| it.emblem));
+        assert_eq!(emblems(&again.shown().view.cards), emblems(&board.cards), "{id}");
     }
 }

@@ -45,6 +45,12 @@ pub(super) fn of(
     broken: &[Broken],
     timers: &mut TimerCache,
 ) -> Option<Spotlight> {
+    if super::cast::is_in_lab(model)
+        && selected(model.trace(), view).is_none()
+        && view.view_as == ViewAs::Outside
+    {
+        return super::cast::light(model.engine());
+    }
     let told = screen::story(model);
     if !told.is_empty() && selected(model.trace(), view).is_none() {
         let sentences: Vec<_> = told.iter().map(|(_, sentence)| sentence).collect();

@@ -6,6 +6,7 @@ use lightcone_diagram::{CardView, Folds, Staging, View, Window, stretched};
 use lightcone_engine::base::{NodeId, Seed, TrueTime};
 use lightcone_engine::sim::{Engine, Settings, Trace, Widget};
 
+use super::cast;
 use crate::subject::Subject;
 use crate::{Axis, Model, Panel, Phase};
 
@@ -39,7 +40,10 @@ impl Model {
 
 /// The cards of a run with the rows that the step picks, and without what is absent.
 pub(crate) fn picking<'a>(model: &Model, engine: &'a Engine, at: TrueTime) -> Staging<'a> {
-    let mut staging = Staging::picking(engine, at, model.picked_rows());
+    let cards = cast::of(model);
+    let own = cast::rows(&cards, engine.trace());
+    let mut staging = Staging::picking(engine, at, if cards.is_empty() { model.picked_rows() } else { &own });
+    cast::dress(&mut staging, &cards, engine);
     staging.leave_out(model.guide().absent());
     staging.seats = crate::lesson::seats(model);
     staging.is_in_seconds = model.guide().is_in_seconds();

@@ -170,6 +170,7 @@ impl Model {
 /// Whether a failure is told without its line: a step shows only an excerpt of a program, unless the learner edits it.
 pub(crate) fn hides_line_numbers(model: &Model) -> bool {
     model.guide().is_shown && Subject::of(model).has_steps() && model.text_to_mend().is_none()
+        || super::cast::is_in_lab(model)
 }
 
 /// The events of the step's `harm` lines that have happened.

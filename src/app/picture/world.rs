@@ -79,8 +79,10 @@ impl Model {
         }) {
             let (node, is_of_all) =
                 (self.trace().node(broken.event), self.trace().is_of_all_nodes(broken.event));
-            for (place, card) in staging.cards.iter_mut().enumerate() {
-                card.is_broken |= is_of_all || place == node.index();
+            for place in 0..staging.cards.len() {
+                let own = staging.cards[place].node;
+                staging.cards[place].is_broken |=
+                    if is_of_all { staging.is_victim(own) } else { own == node };
             }
         }
         let mut world = network::world(&state.source(self.engine()), view, &staging);

@@ -1,8 +1,9 @@
 //! Free play: a scene or a program on a bare board, at `#step/free/RUN/MOVES`. `RUN` is a scene's id or a link without its `#`.
 
-use lightcone_course::board::{Board, Budget, MAX_MOVES, Verb};
+use lightcone_course::board::{Board, Budget, MAX_MOVES, Move, Verb};
 use lightcone_course::scenes::{self, Finding, RunSpec, Scene, Verdict, sandbox};
-use lightcone_engine::sim::{Position, Settings};
+use lightcone_engine::base::{MessageId, Sort};
+use lightcone_engine::sim::{EventKind, Outcome, Position, Settings, Trace};
 use lightcone_words::{say, translate};
 
 use super::{Address, Caption, Game, Mood};
@@ -47,6 +48,62 @@ pub fn address(run: &RunSpec) -> Address {
         link.write().trim_start_matches('#').to_owned()
     };
     Address { puzzle: ID.to_owned(), game }
+}
+
+/// The address of a run after the moves that repeat `trace`. It is that of its start if the board cannot repeat them, or if
+/// the run has ended without harm.
+pub fn address_after(run: &RunSpec, trace: &Trace) -> Address {
+    let mut start = address(run);
+    let board = repeated(run, trace).filter(|board| !board.is_quiet() || board.harm().is_some());
+    if let Some(moves) = board.map(|board| board.moves()).filter(|moves| !moves.is_empty()) {
+        start.game = [start.game, Move::write(&moves)].join("/");
+    }
+    start
+}
+
+/// The board after the arrivals, timers, restarts and losses of a trace. The script goes on where a move has to wait for it.
+fn repeated(run: &RunSpec, trace: &Trace) -> Option<Board> {
+    let mut board = Board::new(run, BUDGET);
+    let is_lost = |message: &MessageId| trace.fate(*message).iter().any(|it| it.outcome == Outcome::Lost);
+    let lost = trace.message_ids().filter(|message| trace.arrivals(*message).is_empty()).filter(is_lost);
+    let mut losses = Vec::from_iter(lost.take(MAX_MOVES).map(|it| Move::Lose(trace.message_ref(it, 0))));
+    for event in trace.events() {
+        let made = match trace.kind(event) {
+            EventKind::Receive => {
+                let message = trace.message(event)?;
+                let name = trace.message_ref(message, trace.received_copy(event));
+                let arrivals = trace.arrivals(message);
+                for _ in arrivals.iter().skip(1).filter(|_| arrivals[0] == event) {
+                    play(&mut board, Move::Copy(trace.message_ref(message, 0)))?;
+                }
+                Move::Deliver(name)
+            }
+            EventKind::Timer => Move::Ring(trace.node(event)),
+            EventKind::Restart => Move::Restart(trace.node(event)),
+            _ => continue,
+        };
+        play(&mut board, made)?;
+        losses.retain(|loss| board.play(*loss).is_err());
+    }
+    while board.engine().trace().messages() < trace.messages() {
+        board.play(Move::Script).ok()?;
+    }
+    losses.retain(|loss| board.play(*loss).is_err());
+    let labels = |trace: &Trace| {
+        let sends = trace.message_ids().filter_map(|message| trace.sent(message));
+        let mut labels = Vec::from_iter(sends.map(|sent| trace.spoken_label(sent)));
+        labels.order();
+        labels
+    };
+    (board.columns().len() <= MAX_MOVES / 2 && labels(board.engine().trace()) == labels(trace))
+        .then_some(board)
+}
+
+fn play(board: &mut Board, made: Move) -> Option<()> {
+    while board.play(made).is_err() {
+        board.play(Move::Script).ok()?;
+    }
+    Some(())
 }
 
 /// What an address of free play names.

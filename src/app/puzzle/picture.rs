@@ -1,6 +1,7 @@
 //! What a game shows: the data of its picture, what can be tapped there, and the rules and lines that ran.
 
 use lightcone_course::board::{self, Message, Move, Verb};
+use lightcone_course::lesson::puzzle;
 use lightcone_course::puzzle::causes;
 use lightcone_diagram::board::{BoardView, Card, Column, Deed, Origin, Row, Waiting};
 use lightcone_engine::base::NodeId;
@@ -9,6 +10,8 @@ use lightcone_words::{say, translate_formatted};
 
 use super::played::Seat;
 use super::{Game, GameMsg, Phase};
+use crate::link::NO_HASH;
+use crate::picture::cast;
 use crate::{FORMAT, Link};
 
 /// A card without a puzzle's choice shows so many rows at most.
@@ -78,9 +81,17 @@ impl Game {
         let large = |what: &str| {
             self.version().and_then(|it| it.large(what)).unwrap_or(say!("puzzle.broken")).to_owned()
         };
+        let in_program = || board.run().program().map_or_else(Vec::new, cast::read);
+        let cards = self.version().map_or_else(in_program, |version| version.cards.clone());
         let view = BoardView {
             title: say!("puzzle.picture").to_owned(),
-            cards: self.played.now().cards.iter().map(|card| self.card(card)).collect(),
+            cards: self
+                .played
+                .now()
+                .cards
+                .iter()
+                .map(|card| self.card(card, cards.get(card.node.index())))
+                .collect(),
             columns: board.columns().iter().enumerate().map(|(nth, it)| column(it, nth, &marks)).collect(),
             waiting: seats.iter().map(|seat| self.waiting(seat, &messages, &offers)).collect(),
             harmed: harm.as_ref().map_or_else(Vec::new, |harm| self.harmed(&harm.what)),
@@ -120,16 +131,11 @@ impl Game {
 
     /// The lanes of the nodes that a harm's sentence names, in its order, or else that of the last move.
     fn harmed(&self, sentence: &str) -> Vec<usize> {
-        let words =
-            |text: &str| format!(" {} ", text.to_lowercase().replace(|it: char| !it.is_alphanumeric(), " "));
-        let (sentence, cards) = (words(sentence), self.played.now().cards.iter());
-        let mut named =
-            Vec::from_iter(cards.filter_map(|card| Some((sentence.rfind(&words(&card.name))?, card.node))));
+        let mut named = cast::named_in(sentence, self.board().engine().trace());
         if named.is_empty() {
-            named.extend(self.board().columns().last().and_then(|column| Some((0, column.node?))));
+            named.extend(self.board().columns().last().and_then(|column| column.node));
         }
-        named.sort_by_key(|(place, _)| *place);
-        named.into_iter().map(|(_, node)| node.index()).collect()
+        named.into_iter().map(NodeId::index).collect()
     }
 
     /// After a harm, how many messages have left the picture undelivered, in words.
@@ -138,10 +144,17 @@ impl Game {
         Some(say!("puzzle.undelivered", count))
     }
 
-    /// The run on the board, for the Lab.
+    /// The run on the board, for the Lab. A puzzle's program takes its cast along, and after a harm the marks of the cause.
     pub fn link(&self) -> Link {
-        let (spec, engine) = (self.board().run(), self.board().engine());
-        let (view, hash) = (crate::model::view_of(spec.scene), engine.trace().hash().short());
+        let (mut spec, engine) = (self.board().run(), self.board().engine());
+        let (view, mut hash) = (crate::model::view_of(spec.scene), engine.trace().hash().short());
+        if let Some(version) = self.version() {
+            let noted = version.noted.as_ref().filter(|_| self.board().harm().is_some());
+            let text = cast::write(noted.unwrap_or(&version.text), &version.cards, engine.trace());
+            if let Ok(dressed) = spec.clone().with_program(&text) {
+                (spec, hash) = (dressed, NO_HASH.to_owned());
+            }
+        }
         let position = Position { turn: engine.turns(), actions: engine.actions_done() };
         Link { spec, position, view, format: FORMAT, hash }
     }
@@ -198,8 +211,7 @@ impl Game {
         }
     }
 
-    fn card(&self, card: &NodeCard) -> Card {
-        let own = self.version().and_then(|version| version.cards.get(card.node.index()));
+    fn card(&self, card: &NodeCard, own: Option<&puzzle::Card>) -> Card {
         let rows: Vec<&sim::Row> = match own.and_then(|own| own.rows.as_ref()) {
             Some(labels) => {
                 labels.iter().filter_map(|label| card.rows.iter().find(|row| row.label == **label)).collect()

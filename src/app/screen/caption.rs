@@ -155,7 +155,11 @@ fn meaning(model: &Model, mark: &Broken) -> String {
         says.strip_prefix(trace.shown_name(NodeId(node as u16)))
             .is_some_and(|rest| rest.starts_with([' ', '\'']))
     });
+    if is_halt && crate::picture::cast::is_in_lab(model) {
+        return sentence(says);
+    }
     if is_halt && trace.is_of_all_nodes(mark.event) {
+        let says = says.trim_end_matches('.');
         return match crate::picture::hides_line_numbers(model) {
             true => say!("caption.at-end-without-line", says),
             false => say!("caption.at-end", says),

@@ -70,6 +70,18 @@ pub fn event_in_full(model: &Model, event: EventId) -> String {
     format!("{name}: {sentence}; {clock} {stamp}{relation}")
 }
 
+/// The nodes on the stage with their jobs: `Kourou (ground station), Vega (satellite)`.
+#[doc(hidden)]
+pub fn cast(model: &Model) -> String {
+    let (cards, lanes) = (model.staging().cards, &model.view.lanes);
+    let shown = cards.iter().filter(|card| lanes.is_empty() || lanes.contains(&card.node));
+    let named = shown.map(|card| match card.job {
+        "" => card.name.clone(),
+        job => format!("{} ({})", card.name, lightcone_words::translate(job)),
+    });
+    named.collect::<Vec<_>>().join(", ")
+}
+
 /// The name of a message: its label, or its ends if it has none.
 pub fn message_name(model: &Model, message: MessageId) -> String {
     let trace = model.trace();
@@ -91,6 +103,12 @@ pub fn event_sentence(model: &Model, event: EventId) -> String {
     let (name, label) = (trace.shown_name(trace.node(event)), trace.spoken_label(event));
     let message = trace.message(event);
     let says = match trace.kind(event) {
+        EventKind::Local
+            if crate::picture::cast::is_in_lab(model)
+                && model.engine().halt().is_some_and(|(at, _)| at == event) =>
+        {
+            say!("said.run-ends-in-harm").to_owned()
+        }
         EventKind::Local if label.is_empty() => say!("said.does-something", name),
         EventKind::Local => say!("said.does", name, label),
         EventKind::Send => {

@@ -18,6 +18,7 @@ pub(super) const CATALOGUE: &str = "words.txt";
 /// Names of released texts that are no longer used. A catalogue may still have them.
 const RETIRED: &[&str] = &[
     "own.full",
+    "puzzles.to-course",
     "sandbox.not-stored",
     "sandbox.header.faults",
     "sandbox.told.lost",

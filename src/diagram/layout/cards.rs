@@ -50,7 +50,10 @@ impl Sheet<'_> {
             view.is_broken |= self.source.broken.iter().any(|broken| {
                 let is_there = broken.event.index() < self.source.trace.len() && self.sees(broken.event);
                 let trace = self.source.trace;
-                let is_own = || trace.node(broken.event) == row.node || trace.is_of_all_nodes(broken.event);
+                let is_own = || match trace.is_of_all_nodes(broken.event) {
+                    true => self.staging.is_victim(row.node),
+                    false => trace.node(broken.event) == row.node,
+                };
                 broken.is_failure() && is_there && is_own()
             });
             if matches!(self.view.view_as, ViewAs::Node(own, _) if own != row.node) {

@@ -46,7 +46,10 @@ fn draw(sheet: &mut Sheet<'_>) {
         let point =
             |event| sheet.point(event).filter(|at| (frame.left - 0.5..=frame.right + 0.5).contains(&at.x));
         let Some(at) = Some(broken.event).filter(is_shown).and_then(point) else { continue };
-        let Some(row) = sheet.row(trace.node(broken.event)) else { continue };
+        let is_of_all = broken.is_failure() && trace.is_of_all_nodes(broken.event);
+        let victim = sheet.staging.victims.last().copied().filter(|_| is_of_all);
+        let Some(row) = sheet.row(victim.unwrap_or_else(|| trace.node(broken.event))) else { continue };
+        let at = if victim.is_some() { Point::new(at.x, row.y) } else { at };
         let (at, earlier) = match landing(sheet, broken) {
             Some(x) => (Point::new(x.min(frame.right).max(at.x), at.y), Some(at)),
             None => (at, broken.against.filter(is_shown).and_then(point)),
@@ -59,8 +62,11 @@ fn draw(sheet: &mut Sheet<'_>) {
         sheet.block(at, radius);
         let name = sheet.speak(|| translate(&broken.says).to_owned());
         let breach = Breach { event: broken.event, at, bracket, tone, name };
-        if broken.is_failure() && trace.is_of_all_nodes(broken.event) {
-            let others = sheet.rows.iter().filter(|other| other.node != row.node);
+        if is_of_all {
+            let others = sheet
+                .rows
+                .iter()
+                .filter(|other| other.node != row.node && sheet.staging.is_victim(other.node));
             for at in others.map(|other| Point::new(at.x, other.y)).collect::<Vec<_>>() {
                 sheet.block(at, radius);
                 on_other_lanes.push(Breach { at, ..breach.clone() });

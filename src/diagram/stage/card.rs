@@ -142,6 +142,12 @@ impl CardView {
         }
     }
 
+    /// Gives it the icon of this name, which replaces its job too.
+    #[doc(hidden)]
+    pub fn set_emblem(&mut self, name: &'static str) {
+        (self.icon, self.emblem, self.job) = (super::emblems::icon(name).unwrap_or(self.icon), name, "");
+    }
+
     /// The first row that is a log: its place and its entries.
     pub(crate) fn log(&self) -> Option<(usize, &[LogEntry])> {
         self.rows.iter().enumerate().find_map(|(place, row)| match &row.widget {

@@ -10,6 +10,7 @@ mod unfinished;
 
 use lightcone_analysis::lettered::Cut;
 use lightcone_analysis::practice::{Answer, Kind, Property, Size, Task};
+use lightcone_app::next::Thing;
 use lightcone_app::practice::{Address, Attempt};
 use lightcone_app::route::Route;
 use lightcone_formats::notation::source::from_run;
@@ -20,6 +21,7 @@ use crate::kit::el::{El, button, el};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::shell::host::Host;
+use crate::shell::next;
 
 /// The screen below its header.
 pub fn view(host: Host, address: Option<Address>) -> El {
@@ -70,7 +72,13 @@ fn with_problem(host: Host, address: Address, title: El) -> El {
                 .text(say!("practise.in-draw"))
         }))
         .maybe((!host.is_embedded).then(|| button("link", embed).text(say!("embed.title"))));
-    let onward = onward(address).class_by("primary", move || attempt.with(Attempt::verdict) == Some(true));
+    let own = Thing::Problem(address.kind);
+    let onward = if next::has_led_to(own) && !host.is_embedded {
+        untrack(|| next::after(host, Some(own))).plain_button(host)
+    } else {
+        onward(address)
+    };
+    let onward = onward.class_by("primary", move || attempt.with(Attempt::verdict) == Some(true));
     el("main").class("practice").children([
         head,
         problem::board(attempt, true, Some(on_checked), Some(onward)),

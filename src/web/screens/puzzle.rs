@@ -12,6 +12,8 @@ mod table;
 
 use std::rc::Rc;
 
+use lightcone_app::next::Thing;
+use lightcone_app::practice::ways::PUZZLES;
 use lightcone_app::puzzle::free::ID as FREE;
 use lightcone_app::puzzle::{Address, Game, GameMsg, Group, Puzzle, Trial};
 use lightcone_app::route::Route;
@@ -25,7 +27,7 @@ use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::kit::{dom, interpreter};
 use crate::shell::host::Host;
-use crate::shell::{address, library};
+use crate::shell::{address, library, next};
 
 /// What stands below the ladder.
 #[derive(Clone)]
@@ -187,11 +189,10 @@ impl Step {
             .child(el("p").class("game-place").text(&place))
             .child(title)
             .maybe(problem);
-        let onward = match next {
+        let own = PUZZLES.iter().find(|drill| drill.id == puzzle.id).map(|drill| Thing::Puzzle(drill.id));
+        let onward = match next.filter(|_| !own.is_some_and(next::has_led_to)) {
             Some(next) => button("", move || address::go(&fragment(&next))).text(say!("puzzles.next")),
-            None => {
-                button("", || address::go(&Route::Course(None).to_fragment())).text(say!("puzzles.to-course"))
-            }
+            None => next::after(self.host, own).plain_button(self.host),
         };
         game::view(self.host, table, head, &puzzle.text, Some(onward))
     }

@@ -15,7 +15,7 @@ use crate::kit::el::{El, el};
 use crate::kit::keys::{self, Command, Place};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
-use crate::kit::{dom, frame, interpreter, storage, texts};
+use crate::kit::{dom, interpreter, storage, texts};
 use crate::session::browser::{drops, routes};
 use crate::session::code::sandbox;
 use crate::session::dialogs::notices::Remark;
@@ -24,7 +24,7 @@ use crate::session::page::{Drawer, Page, frames, saving};
 use crate::session::teach::own_lessons;
 use crate::shell::host::Host;
 use crate::shell::start::Visit;
-use crate::shell::{address, form, library, navigation};
+use crate::shell::{address, form, library, navigation, next};
 
 /// The other lessons are fetched once the first click has had the line and the processor to itself.
 const PREFETCH_AFTER: std::time::Duration = std::time::Duration::from_secs(10);
@@ -63,7 +63,7 @@ pub async fn restore(visit: Visit) -> Restored {
         // The first release had only the Lab. The guided form would replace the run of its session by a step's.
         form::store(model.is_none() || lesson.is_some());
     }
-    let is_new = link.is_empty() && model.is_none() && form::wants_guided() && !frame::is_embedded();
+    let is_new = next::opens_front(link, model.is_some());
     let mut model = model.unwrap_or_else(|| Model::new(scenes::OPENING));
     model.update(Msg::Guide(LessonMsg::Calm(dom::matches(dom::CALM))));
     if matches!(route, Route::Course(_)) {

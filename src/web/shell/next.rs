@@ -2,6 +2,8 @@
 //!
 //! It needs no session.
 
+use std::cell::Cell;
+
 use lightcone_app::next::{LAST_LESSON, Learner, Thing};
 use lightcone_app::practice::ways::PUZZLES;
 use lightcone_app::route::Route;
@@ -22,6 +24,8 @@ const FOLLOWED: &str = "followed";
 const IN_LAB: &str = "in-lab";
 
 thread_local! {
+    /// The lesson and the step at which the button has resumed it.
+    static RESUMED: Cell<Option<(&'static str, usize)>> = const { Cell::new(None) };
     /// The lessons of a teacher's course, once its list has come.
     static LISTED: ArcRwSignal<Vec<&'static str>> = {
         let listed = ArcRwSignal::new(Vec::new());
@@ -78,7 +82,7 @@ pub fn after(host: Host, ended: Option<Thing>) -> Next {
             Thing::Ending => say!("recap.ending").to_owned(),
             Thing::Map => say!("map.title").to_owned(),
         };
-        Next { thing, title, fragment: thing.route().to_fragment() }
+        Next { thing, title, fragment: learner.route(thing).to_fragment() }
     })
 }
 
@@ -90,6 +94,40 @@ pub fn is_on_path(host: Host, thing: Thing) -> bool {
 /// Whether the path has led this tab to a thing. Otherwise the learner came for its screen, and goes on there.
 pub fn has_led_to(thing: Thing) -> bool {
     storage::of_tab(FOLLOWED) == Some(thing.route().to_fragment())
+}
+
+/// Whether the button has resumed a lesson at this step.
+pub fn has_resumed(lesson: &str, step: usize) -> bool {
+    RESUMED.get().is_some_and(|resumed| resumed == (lesson, step))
+}
+
+/// How many things of the path are done, and how many it has.
+pub fn how_far(host: Host) -> (usize, usize) {
+    with_learner(host, |learner| learner.how_far())
+}
+
+/// How many of a lesson's first steps the dares have taught.
+pub fn covered(host: Host, lesson: &str) -> usize {
+    with_learner(host, |learner| learner.covered(lesson))
+}
+
+/// Notes that the session is shown, and its lesson if it has one.
+pub fn note_session(lesson: Option<&str>) {
+    let stored = storage::setting(LAST_LESSON);
+    if stored.is_none() || lesson.is_some() && stored.as_deref() != lesson {
+        storage::set_setting(LAST_LESSON, lesson.unwrap_or_default());
+    }
+}
+
+/// Notes whether this tab shows the Lab, which may have a bare address.
+pub fn note_lab(is_shown: bool) {
+    if is_shown != is_in_lab() && !frame::is_framed() {
+        storage::set_of_tab(IN_LAB, if is_shown { "yes" } else { "" });
+    }
+}
+
+fn is_in_lab() -> bool {
+    storage::of_tab(IN_LAB).is_some_and(|flag| !flag.is_empty())
 }
 
 /// Whether the visitor has work to go on with. Ask once, when a screen is built: the first dare makes it true.
@@ -107,7 +145,7 @@ pub fn to_lab() -> Option<El> {
 /// A frame, such as a SCORM launch, resumes its session. So does the first visit after a release that noted no last lesson.
 pub fn opens_front(link: &str, has_session: bool) -> bool {
     let resumes = match storage::setting(LAST_LESSON).filter(|_| !frame::is_framed()) {
-        Some(_) => storage::of_tab(IN_LAB).is_some_and(|flag| !flag.is_empty()),
+        Some(_) => is_in_lab(),
         None => has_session || !form::wants_guided(),
     };
     link.is_empty() && !resumes && !frame::is_embedded()
@@ -116,7 +154,13 @@ pub fn opens_front(link: &str, has_session: bool) -> bool {
 impl Next {
     /// Goes there; from an embedded page, in a new tab.
     pub fn go(&self, host: Host) {
-        storage::set_of_tab(FOLLOWED, &self.fragment);
+        storage::set_of_tab(FOLLOWED, &self.thing.route().to_fragment());
+        RESUMED.set(match self.thing {
+            Thing::Lesson(id) => {
+                untrack(|| with_learner(host, |it| it.place_in(id))).map(|(n, _)| (id, n - 1))
+            }
+            _ => None,
+        });
         if host.is_embedded {
             let _ = window().open_with_url(&(address::base() + &self.fragment));
         } else {
@@ -126,17 +170,22 @@ impl Next {
 
     /// The primary button at an ending: "Up next: TITLE →".
     pub fn button(&self, host: Host) -> El {
+        self.plain_button(host).class_by("primary", || true)
+    }
+
+    /// The same for a screen that makes it primary once its task is done.
+    pub fn plain_button(&self, host: Host) -> El {
         self.labelled(host, &say!("lesson.next-is", what = self.title))
     }
 
     /// The primary button beside a heading that has the title: "Continue →".
     pub fn continue_button(&self, host: Host) -> El {
-        self.labelled(host, say!("next.continue"))
+        self.labelled(host, say!("next.continue")).class_by("primary", || true)
     }
 
     fn labelled(&self, host: Host, label: &str) -> El {
         let next = self.clone();
-        el::button("primary to-next", move || next.go(host))
+        el::button("to-next", move || next.go(host))
             .text(label)
             .child(el("span").attr("aria-hidden", "true").text(" →"))
     }

@@ -26,9 +26,9 @@ pub fn played(page: Page) -> String {
     page.read(Route::of_run).to_fragment()
 }
 
-/// Goes to a link in the Lab.
+/// Goes on in the Lab from the run of another screen.
 pub fn go_to_lab(page: Page, link: &str) {
     write(&Route::Link(link.to_owned()), false);
-    follow(page, link);
+    open::go_on_from(page, link);
     guided::show(page, false);
 }

@@ -24,6 +24,8 @@ pub enum Remark {
     Elsewhere,
     /// A link took the place of this session.
     Replaced(String),
+    /// The run of another screen took the place of this session.
+    Displaced(String),
     /// The link was open before, and stands where it was left.
     Left(String),
     /// What the run is that was looked for and opened.
@@ -41,7 +43,7 @@ pub enum Remark {
 impl Remark {
     /// Whether it is about the link that is open.
     pub const fn is_of_link(&self) -> bool {
-        matches!(self, Self::Replaced(_) | Self::Left(_) | Self::Found(_))
+        matches!(self, Self::Replaced(_) | Self::Displaced(_) | Self::Left(_) | Self::Found(_))
     }
 
     fn says(&self) -> String {
@@ -49,6 +51,7 @@ impl Remark {
             Self::SetAside { why, .. } => say!("notices.it-is-set-aside", why),
             Self::Elsewhere => say!("notices.lightcone-is-open-in").to_owned(),
             Self::Replaced(_) => say!("notices.the-link-has-taken").to_owned(),
+            Self::Displaced(_) => say!("notices.displaced").to_owned(),
             Self::OldBrowser => say!("notices.old-browser").to_owned(),
             Self::NoPng => say!("figure.too-long").to_owned(),
             Self::Left(_) => say!("link.left").to_owned(),
@@ -59,7 +62,12 @@ impl Remark {
     const fn warns(&self) -> bool {
         !matches!(
             self,
-            Self::Elsewhere | Self::Dropped(_) | Self::Replaced(_) | Self::Left(_) | Self::Found(_)
+            Self::Elsewhere
+                | Self::Dropped(_)
+                | Self::Replaced(_)
+                | Self::Displaced(_)
+                | Self::Left(_)
+                | Self::Found(_)
         )
     }
 
@@ -77,7 +85,7 @@ impl Remark {
             | Self::OldBrowser
             | Self::NoPng => None,
             Self::Left(link) => Some(button("", move || routes::begin(page, &link)).text(say!("link.begin"))),
-            Self::Replaced(text) => {
+            Self::Replaced(text) | Self::Displaced(text) => {
                 Some(button("", move || saving::bring_back(page, &text)).text(say!("notices.bring-it-back")))
             }
         }

@@ -14,7 +14,10 @@ pub fn opener(page: Page) -> El {
     let can_run = page.part(|model| Subject::of(model).can_run());
     let open = move || match refusal.get() {
         Some(why) => page.change(|model| model.status = why),
-        None => puzzle::free::open(page.host, page.read(|model| free::address(&model.spec()))),
+        None => puzzle::free::open(
+            page.host,
+            page.read(|model| free::address_after(&model.spec(), model.trace())),
+        ),
     };
     button("to-free-play", open)
         .flag_by("aria-disabled", move || refusal.with(Option::is_some))

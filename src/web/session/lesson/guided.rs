@@ -16,6 +16,7 @@ mod hints;
 mod ladder;
 mod onward;
 mod orders;
+mod path;
 mod points;
 mod problem;
 mod puzzle;
@@ -142,6 +143,7 @@ pub fn watch(page: Page) {
             fetch(page, scene);
         }
     });
+    path::watch(page);
     routes::keep(page);
 }
 

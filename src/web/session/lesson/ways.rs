@@ -4,11 +4,15 @@ use lightcone_app::Model;
 use lightcone_app::practice::ways::{self, PUZZLES};
 use lightcone_app::puzzle::Address;
 use lightcone_app::route::Route;
+use lightcone_course::lesson::syllabus::challenges_after;
 
 use crate::kit::el::{El, el};
 use crate::kit::words::say;
 use crate::screens::practice::{exam, link, to_kind};
 use crate::session::page::Page;
+
+/// How many links a summary has beside its button, with those to challenges.
+const MAX_LINKS: usize = 2;
 
 fn to_exam() -> El {
     exam::link("").text(say!("exam.title"))
@@ -37,7 +41,11 @@ fn rows([kinds, puzzles]: [Vec<El>; 2]) -> Vec<El> {
 fn after_step(page: Page) -> [Vec<El>; 2] {
     let ended = page
         .read(|model| (model.guide().step + 1 == model.guide().ids().all().len()).then(|| model.lesson_id()));
-    after(page, ended.as_slice())
+    let [mut kinds, mut puzzles] = after(page, ended.as_slice());
+    let room = MAX_LINKS.saturating_sub(ended.map_or(0, |id| challenges_after(id).len()));
+    kinds.truncate(room.saturating_sub(usize::from(room > 1 && !puzzles.is_empty())));
+    puzzles.truncate(room - kinds.len());
+    [kinds, puzzles]
 }
 
 /// The rows of a lesson's last step; none in another step.

@@ -4,6 +4,7 @@ use lightcone_app as app;
 use lightcone_app::route::{Form, LessonRoute, Route};
 use lightcone_app::shell::{self, Screen};
 use lightcone_app::{Dialog, LessonMsg, Link, Model, Msg, PageMsg, Panel};
+use lightcone_course::scenes::shop;
 
 use crate::kit::prelude::*;
 use crate::kit::{frame, storage};
@@ -30,6 +31,7 @@ pub fn open(page: Page, route: Route) {
         Route::Sandbox(form) => sandbox::open(page, form != Form::Lab || page.is_embedded),
         Route::Exercise(id, text) => page.arrange(PageMsg::Exercise(Some((id, text)))),
         Route::Lesson(route) => open_lesson(page, &route),
+        Route::Link(link) if is_of_playground(page, &link) => go_on_from(page, &link),
         Route::Link(link) => follow(page, &link),
         // The shell opens all others itself.
         _ => {}
@@ -60,6 +62,8 @@ fn open_lesson(page: Page, route: &LessonRoute) {
     if is_guided && is_of_link {
         // What was done in the link may not be stored yet.
         saving::keep(page, false);
+    }
+    if is_guided && page.remarks.with_untracked(|remarks| remarks.iter().any(Remark::is_of_link)) {
         page.remarks.update(|remarks| remarks.retain(|remark| !remark.is_of_link()));
     }
     let play_from = || route.run.iter().for_each(|run| page.change(|model| model.play_from(run)));
@@ -104,6 +108,36 @@ pub fn follow(page: Page, fragment: &str) {
         Some(text) => sandbox::follow_link(page, fragment.to_owned(), text, replace_session),
         None => replace_session(page, fragment),
     }
+}
+
+/// Whether the playground is shown, and the link is to a run of its shop.
+fn is_of_playground(page: Page, link: &str) -> bool {
+    untrack(|| page.screen().is_playground())
+        && Link::parse(link).is_ok_and(|it| it.spec.scene.id == shop::SCENE.id)
+}
+
+/// Opens the run of another screen by its link, which the learner has never seen.
+pub fn go_on_from(page: Page, fragment: &str) {
+    // Only changes that were made in the Lab are stored nowhere else.
+    let is_own = |model: &Model| {
+        !model.is_guided() && model.program().is_none() && model.history().branches().len() > 1
+    };
+    let replace = if page.read(is_own) { take_over::<true> } else { take_over::<false> };
+    match sandbox::program_of(fragment) {
+        Some(text) => sandbox::follow_link(page, fragment.to_owned(), text, replace),
+        None => replace(page, fragment),
+    }
+}
+
+fn take_over<const OFFERS_WAY_BACK: bool>(page: Page, fragment: &str) {
+    saving::keep(page, false);
+    let before = saving::text(page).filter(|_| OFFERS_WAY_BACK);
+    page.show_session();
+    page.send(Msg::Guide(LessonMsg::Show(false)));
+    begin(page, fragment);
+    page.opened_from.set(fragment.to_owned());
+    page.change(|model| model.status = app::screen::last_turn(model));
+    page.remarks.update(|remarks| remarks.extend(before.map(Remark::Displaced)));
 }
 
 fn replace_session(page: Page, fragment: &str) {

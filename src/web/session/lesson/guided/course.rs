@@ -62,6 +62,7 @@ pub fn course(page: Page) -> El {
     let main = el("main")
         .class("course-main")
         .child(el("div").class("course-head").child(title.clone()).child(summary).child(search))
+        .maybe(super::path::heading(page).map(|head| head.has_by("hidden", move || !is_whole())))
         .child(super::points::of_course(page))
         .maybe((!course.is_listed).then(|| path().has_by("hidden", move || !is_whole())))
         .maybe(
@@ -118,7 +119,11 @@ pub fn length_of(topics: &[&Topic]) -> String {
 }
 
 fn way(page: Page, topic: &Topic) -> Way {
-    page.read(|model| model.guide().progress.credited_way(topic.id))
+    let mut way = page.read(|model| model.guide().progress.credited_way(topic.id));
+    if !super::points::has_teacher(page) {
+        way.done.extend(0..untrack(|| crate::shell::next::covered(page.host, topic.id)));
+    }
+    way
 }
 
 fn own_title(topic: &Topic) -> &'static str {

@@ -1,6 +1,7 @@
 //! The foot of a step's text: the drawer of assumptions, Back, a bar for each step, and Next.
 
 use lightcone_app::beats::{self, BeatMsg};
+use lightcone_app::next::Thing;
 use lightcone_app::screen::{self, Next, StepView};
 use lightcone_app::shell::Screen;
 use lightcone_app::{LessonMsg, Model, Msg, PageMsg, Panel, Phase};
@@ -12,6 +13,7 @@ use crate::kit::el::{El, button, el};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::session::page::Page;
+use crate::shell;
 
 const FALLACIES: usize = 8;
 
@@ -21,6 +23,7 @@ const MAX_BETWEEN: usize = 6;
 /// The foot.
 pub fn onward(page: Page, step: &StepView) -> El {
     let to = page.read(screen::next);
+    let on_path = if matches!(to, Next::Step(..)) { None } else { super::path::after_lesson(page) };
     // A step that shows the eight switches itself needs no drawer for them.
     let has_switches = page.read(|model| screen::flips(model).len() >= FALLACIES);
     let has_drawer = page.is_guided.get_untracked() && !page.is_embedded && !has_switches;
@@ -39,6 +42,7 @@ pub fn onward(page: Page, step: &StepView) -> El {
     let ahead = match &to {
         Next::Step(..) => None,
         _ if page.read(|model| model.guide().is_right_run_due()) => None,
+        _ if let Some(next) = &on_path => Some(say!("lesson.next-is", what = next.title)),
         Next::Lesson(_, term) => Some(say!("lesson.next-is", what = term)),
         Next::Recap(recap) => Some(say!("lesson.next-is", what = super::recap::title(*recap))),
         Next::All => Some(say!("lesson.next-is", what = say!("map.title"))),
@@ -50,7 +54,7 @@ pub fn onward(page: Page, step: &StepView) -> El {
         .child(steps(page, step))
         .child(back(page, step.step))
         .child(el("span").class("step-place").attr("aria-hidden", "true").text(&place))
-        .child(next(page, step, to));
+        .child(next(page, step, to, on_path));
     el("div")
         .class("onward")
         .shows_if(move || can_restart.get(), anew)
@@ -90,18 +94,22 @@ pub fn back_label() -> El {
 
 /// Next leads on, but never past a result that is still to be shown. After a wrong answer it records the right one, also
 /// while the run plays.
-fn next(page: Page, step: &StepView, to: Next) -> El {
+fn next(page: Page, step: &StepView, to: Next, on_path: Option<shell::next::Next>) -> El {
     let press = move || {
-        let to = to.clone();
+        let (to, on_path) = (to.clone(), on_path.clone());
+        let lead_on = move || match &on_path {
+            Some(next) => follow_path(page, next),
+            None => lead_on(page, &to),
+        };
         if let Some(skip) = page.read(|model| model.guide().skip_to_result()) {
             page.send(skip);
             dom::when_settled(super::step::focus_heading);
         } else if page.read(|model| model.guide().is_refuted()) {
             page.send(Msg::Guide(LessonMsg::Correct));
             // Storage follows the present step, and a host page is told only once that has settled.
-            dom::when_settled(move || dom::when_settled(move || lead_on(page, &to)));
+            dom::when_settled(move || dom::when_settled(lead_on));
         } else {
-            lead_on(page, &to);
+            lead_on();
         }
     };
     let class = match step.next {
@@ -111,6 +119,14 @@ fn next(page: Page, step: &StepView, to: Next) -> El {
         Some(_) => "primary next",
     };
     button(class, press).child(next_label())
+}
+
+fn follow_path(page: Page, next: &shell::next::Next) {
+    match next.thing {
+        // The view stays, so the focus has to be moved.
+        Thing::Lesson(id) => lead_on(page, &Next::Lesson(id, "")),
+        _ => next.go(page.host),
+    }
 }
 
 fn lead_on(page: Page, to: &Next) {

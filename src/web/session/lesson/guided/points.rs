@@ -4,7 +4,7 @@ use lightcone_app::hand_in::points::{Missing, Tasks};
 use lightcone_app::hand_in::{HandIn, Outcome, Task, problems};
 use lightcone_app::route::{Form, Route};
 use lightcone_app::{Dialog, LessonMsg, Model, Msg, Phase, Progress, titles};
-use lightcone_course::lesson::syllabus::{Course, challenges_after};
+use lightcone_course::lesson::syllabus::{self, Course, challenges_after};
 use wasm_bindgen_futures::spawn_local;
 
 use crate::kit::el::{El, button, el};
@@ -49,13 +49,19 @@ impl Points {
     }
 }
 
-/// The points of the course. The built-in course shows them once a step is done.
+/// Whether somebody collects the learner's work: the course is a teacher's or in a platform, or the learner has given a name.
+pub fn has_teacher(page: Page) -> bool {
+    let is_built_in = page.read(|model| model.course() == Course::default());
+    !is_built_in || scorm::is_package() || !hand_in::identity::get().0.is_empty()
+}
+
+/// The points of the course, for a learner with a teacher. The built-in course shows them once a step is done.
 pub fn of_course(page: Page) -> El {
     let is_wanted = page.read(|model| {
         let progress = &model.guide().progress;
         model.course().is_listed || progress.lessons().any(|id| progress.has_work(id))
     });
-    if is_wanted { counted(page, true) } else { el("div") }
+    if is_wanted && has_teacher(page) { counted(page, true) } else { el("div") }
 }
 
 /// The same in the dialog, which has its own button.
@@ -63,7 +69,8 @@ pub fn in_hand_in(page: Page) -> El {
     counted(page, false)
 }
 
-/// The points of a lesson in its last step, or of a listed course in its last lesson.
+/// The points of a lesson in its last step, or of a listed course in its last lesson. A learner without a teacher sees
+/// how far they are instead.
 pub fn at_end(page: Page) -> impl Fn() -> Vec<El> {
     let points = page.part(move |model| {
         let (guide, id) = (model.guide(), model.lesson_id());
@@ -82,6 +89,13 @@ pub fn at_end(page: Page) -> impl Fn() -> Vec<El> {
     move || match points.get().inspect(|_| _ = foreign.get()) {
         None => Vec::new(),
         Some((_, true, ..)) => vec![untrack(|| counted(page, true))],
+        Some((id, ..)) if !has_teacher(page) && syllabus::find(id).is_some() => {
+            let is_stored = RwSignal::new(false);
+            // The step is stored as done by another effect.
+            dom::when_settled(move || _ = is_stored.try_set(true));
+            let says = move || if is_stored.get() { super::path::how_far(page) } else { Vec::new() };
+            vec![el("p").class("how-far").shows(says)]
+        }
         Some(_) => page.read(of_lesson).map(|it| fill(page, frame(), &it, true, true)).into_iter().collect(),
     }
 }
@@ -129,15 +143,20 @@ async fn count(page: Page, course: Course) -> Result<Points, String> {
     Ok(points)
 }
 
+/// A bar that is filled to `n` of `all`.
+pub fn share_bar(n: usize, all: usize) -> El {
+    let (bar, filled) = (el("span").class("share-bar"), el("i").class("is-right"));
+    dom::set_style(bar.raw(), "--of", &all.max(1).to_string());
+    dom::set_style(filled.raw(), "--count", &n.to_string());
+    bar.child(filled)
+}
+
 fn fill(page: Page, panel: El, points: &Points, has_button: bool, is_lesson: bool) -> El {
     let (n, all) = (points.earned, points.of);
     let says = if is_lesson { say!("points.of-lesson", n, all) } else { say!("points.of-course", n, all) };
-    let (bar, earned) = (el("span").class("share-bar"), el("i").class("is-right"));
-    dom::set_style(bar.raw(), "--of", &all.max(1).to_string());
-    dom::set_style(earned.raw(), "--count", &n.to_string());
     let hand_in =
         has_button.then(|| button("", move || page.open(Dialog::HandIn)).text(say!("hand-in.title")));
-    let panel = panel.child(el("p").child(el("b").text(&says)).child(bar.child(earned))).maybe(hand_in);
+    let panel = panel.child(el("p").child(el("b").text(&says)).child(share_bar(n, all))).maybe(hand_in);
     let changed = || {
         if is_lesson {
             say!("points.lesson-changed").to_owned()

@@ -4,8 +4,8 @@
 
 use std::time::Duration;
 
+use lightcone_app::next::Thing;
 use lightcone_app::recap::{self, Ending, Section};
-use lightcone_app::route::Route;
 use lightcone_app::titles;
 use lightcone_course::lesson::FIRST_STEP;
 use lightcone_course::lesson::sanitize::with_units_joined;
@@ -19,6 +19,7 @@ use crate::kit::{dom, texts};
 use crate::session::lesson::ways;
 use crate::session::page::Page;
 use crate::shell::library;
+use crate::shell::next::{self, Next};
 
 /// How long the page rests before it looks for the next card to draw.
 const POLL: Duration = Duration::from_millis(60);
@@ -35,18 +36,21 @@ pub fn recap(page: Page, recap: Recap) -> El {
     let title = el("h1").attr("tabindex", "-1").text(&title(recap));
     let text = el("div").text(say!("lesson.loading"));
     spawn_local(fill(page, recap, text.clone(), Owner::current().unwrap_or_default(), RwSignal::new(())));
-    let (to, what) = match recap.following() {
-        Some(topic) => (format!("#{}", topic.id), titles::term(topic)),
-        None => (Route::Course(None).to_fragment(), say!("map.title")),
+    let onward = match recap.following() {
+        Some(topic) => Next {
+            thing: Thing::Lesson(topic.id),
+            title: titles::term(topic).to_owned(),
+            fragment: format!("#{}", topic.id),
+        },
+        None => next::after(page.host, None),
     };
-    let onward = el("a").class("to-next").attr("href", &to).text(&say!("lesson.next-is", what));
     let main = el("main")
         .class("course-main recap")
         .child(title.clone())
         .child(text)
         .children(ways::of_recap(page, &Vec::from_iter(recap.topics().iter().map(|topic| topic.id))))
         .child(super::points::of_course(page))
-        .child(onward);
+        .child(onward.button(page.host));
     dom::start_at(title.raw());
     main
 }

@@ -214,7 +214,10 @@ fn said(page: Page, step: &StepView) -> Vec<El> {
         (is_goal && step.phase == Phase::Answered || page.read(lightcone_app::Model::has_solved_search))
             .then(|| el("p").class("reached").text(say!("lesson.reached")))
     });
-    [Some(crumb), Some(heading), ballot::result(page, step), outcome, text].into_iter().flatten().collect()
+    [Some(crumb), super::path::cast(page), Some(heading), ballot::result(page, step), outcome, text]
+        .into_iter()
+        .flatten()
+        .collect()
 }
 
 /// A step's prose, and the folded card of an ending. In one column the stage stands between the two.
