@@ -162,6 +162,8 @@ pageTest("a step that runs another scene keeps its lesson", visitor({ html: HOST
   await eventually.deepEqual(() => page.evaluate(() => [localStorage["lightcone-progress-thruster"], localStorage["lightcone-progress-crossed-letters"] ?? null]), ["1+ >2+ 3 4", null]);
   await page.reload();
   await question.waitFor();
+  // A bare address resumes a session that an earlier release has left.
+  await page.evaluate(() => localStorage.removeItem("lightcone-last-lesson"));
   await page.goto(address.split("#")[0]);
   await question.waitFor();
   await toLab(page);

@@ -76,13 +76,13 @@ pageTest("each lesson is an entry of the history, and a step can be written by h
   assert.match(page.url(), /#thruster\/retry$/);
 });
 
-pageTest("the Lab shows the same run, and comes back for whoever used it last", OPENING, async ({ page, another }) => {
+pageTest("the Lab shows the same run, also in a later tab", OPENING, async ({ page, another }) => {
   await button(page, "Nobody there can tell").click({ force: true });
   await page.getByRole("heading", { name: /^Nobody there/ }).waitFor();
   await toLab(page);
   await page.getByRole("combobox", { name: "Scene" }).waitFor();
   await eventually.match(() => page.locator(".pane-head.second").innerText(), /Selected Alice/);
-  const later = await another({});
+  const later = await another({ hash: "#lab" });
   await later.getByRole("combobox", { name: "Scene" }).waitFor();
   await button(page, "Guided").click();
   await page.getByRole("heading", { name: /^Nobody there/ }).waitFor();

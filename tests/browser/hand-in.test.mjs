@@ -13,6 +13,8 @@ import { GAP } from "./solutions.mjs";
 import { button, dialog, eventually, settled, until } from "./words.mjs";
 
 const at = (hash, more = {}) => ({ guided: true, hash, reducedMotion: "reduce", ...more });
+/** A learner who has given a name sees points. */
+const NAMED = { before: () => (localStorage["lightcone-name"] ??= "Ada") };
 const go = (page, hash) => page.evaluate((hash) => (location.hash = hash), hash);
 
 /** What `lightcone grade --csv` prints for files, by name. */
@@ -149,7 +151,7 @@ pageTest("the ladder, dares, practice, exams and figures are restored in an empt
   await other.close();
 });
 
-pageTest("Next earns the point of a wrong answer whose run still plays", at("#thruster/silence", { reducedMotion: "no-preference" }), async ({ page }) => {
+pageTest("Next earns the point of a wrong answer whose run still plays", at("#thruster/silence", { ...NAMED, reducedMotion: "no-preference" }), async ({ page }) => {
   await button(page, "Vega did not burn").waitFor();
   // No frame comes in between, so the run cannot end first.
   const hadResult = await button(page, "Vega did not burn").evaluate(async (wrong) => {
@@ -192,7 +194,7 @@ pageTest("dropped files are graded as on the command line, and leave the teacher
   await eventually.deepEqual(() => page.evaluate(() => Object.keys(localStorage).filter((key) => /thruster|lamport/.test(key))), []);
 });
 
-pageTest("the learner sees points and what is missing, and a first answer outlasts a reload", at("#thruster/silence"), async ({ page, expectAccessible }) => {
+pageTest("the learner sees points and what is missing, and a first answer outlasts a reload", at("#thruster/silence", NAMED), async ({ page, expectAccessible }) => {
   await answer(page, "Vega did not burn");
   await go(page, "#thruster/summary");
   const points = page.locator("main .points");
@@ -244,7 +246,7 @@ pageTest("work on earlier editions keeps full marks, and its hand-in is graded a
   await teacher.getByText(/^handed in for “Week 3”/).waitFor();
 });
 
-pageTest("a wrong answer earns its point only if a released page forced it", { guided: true, hash: "#crossed-letters/which-first" }, async ({ page }) => {
+pageTest("a wrong answer earns its point only if a released page forced it", { ...NAMED, guided: true, hash: "#crossed-letters/which-first" }, async ({ page }) => {
   await answer(page, "Bob's");
   await go(page, "#course");
   await page.reload();

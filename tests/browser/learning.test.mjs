@@ -64,7 +64,7 @@ pageTest("a lesson's card unfolds its claim and sources, and the core path has a
   await expectAccessible();
   await page.getByRole("link", { name: "course map", exact: true }).click();
   await page.getByRole("link", { name: "Recap: Time and order" }).click();
-  await page.getByRole("link", { name: /Leases and fencing tokens/ }).click();
+  await page.getByRole("button", { name: /Leases and fencing tokens/ }).click();
   await page.waitForURL(/#ghost\/[a-z]/);
 });
 

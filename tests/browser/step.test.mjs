@@ -86,6 +86,7 @@ pageTest("by keys the first puzzle is won, a cure is judged with motion on, and 
   await button(page, "Without cure").click();
   await button(page, "Open in the Lab").click();
   await page.getByRole("button", { name: "Tools" }).waitFor();
+  await eventually.doesNotMatch(() => page.locator("body").innerText(), /The link|line \d+:/);
   await page.goBack();
   await says(page, /^You found it/);
 });

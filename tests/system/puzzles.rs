@@ -285,6 +285,7 @@ fn the_lab_keeps_a_puzzles_cast_harm_and_cause_and_free_play_goes_on_from_there(
             assert_eq!(own.emblem == "woman", card.view.icon == Icon::Woman, "{id}: {}", own.name);
         }
         if id == "cache" {
+            assert_eq!(Some(&lab.broken()[0].says), board.harm.as_ref());
             let harmed = stage.cards.iter().filter(|card| card.view.is_broken);
             assert_eq!(Vec::from_iter(harmed.map(|card| card.view.name.as_str())), ["Cache", "Store"]);
         }

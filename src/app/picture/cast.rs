@@ -1,8 +1,10 @@
 //! A puzzle's cast in other screens. It travels as comments at the end of the program, so that links and reloads keep it.
 //!
 //! Each line is `// card: NAME (ICON) = ROW, ROW`, in the order of the nodes. The icon and the rows may be missing.
+//! A line `// harm: WORDS` has the few words that the board draws for the failure.
 
 use lightcone_course::lesson::puzzle::{Card, ICONS};
+use lightcone_course::scenes::sandbox;
 use lightcone_diagram::{Spotlight, Staging};
 use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::{Engine, EventKind, Trace};
@@ -11,9 +13,10 @@ use crate::Model;
 use crate::subject::Subject;
 
 const CARD: &str = "// card: ";
+const HARM: &str = "// harm: ";
 
-/// A program with the cards of the nodes in a trace.
-pub(crate) fn write(program: &str, cards: &[Card], trace: &Trace) -> String {
+/// A program with the cards of the nodes in a trace, and with the words for its harm.
+pub(crate) fn write(program: &str, cards: &[Card], harm: Option<&str>, trace: &Trace) -> String {
     let mut text = [program.trim_end(), "\n\n"].concat();
     for (node, card) in NodeId::first(trace.nodes()).zip(cards) {
         text.extend([CARD, trace.name(node)]);
@@ -21,6 +24,7 @@ pub(crate) fn write(program: &str, cards: &[Card], trace: &Trace) -> String {
         text.extend(card.rows.iter().map(|rows| [" = ", &rows.join(", ")].concat()));
         text.push('\n');
     }
+    text.extend(harm.into_iter().flat_map(|harm| [HARM, harm, "\n"]));
     text
 }
 
@@ -42,6 +46,19 @@ pub(crate) fn of(model: &Model) -> Vec<Card> {
 /// Whether the Lab shows a puzzle's run. There is no editor then, to which a line's number could point.
 pub(crate) fn is_in_lab(model: &Model) -> bool {
     !model.is_guided() && !of(model).is_empty()
+}
+
+/// The board's words for the failure, while the Lab shows the game's own run. Another run may fail differently.
+pub(crate) fn harm(model: &Model) -> Option<&str> {
+    let is_own_run = !model.is_guided() && model.history().branches().len() == 1;
+    model.program().filter(|_| is_own_run)?.lines().find_map(|line| line.strip_prefix(HARM))
+}
+
+/// What a failed assertion says, without its line.
+pub(crate) fn failure(engine: &Engine) -> Option<String> {
+    let (_, halt) = engine.halt()?;
+    let says = sandbox::own_words(&halt.label);
+    Some(says.split_once(&format!(" {}: ", halt.line)).map_or(says.as_str(), |(_, what)| what).to_owned())
 }
 
 /// The rows that the cards pick, by the names of the nodes.

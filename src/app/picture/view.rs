@@ -92,7 +92,7 @@ impl Model {
         {
             for mark in all.iter_mut().filter(|mark| mark.event == event) {
                 if let Some((_, what)) = mark.says.split_once(&format!(" {}: ", halt.line)) {
-                    mark.says = what.to_owned();
+                    mark.says = super::cast::harm(self).unwrap_or(what).to_owned();
                 }
             }
         }

@@ -149,8 +149,10 @@ impl Game {
         let (mut spec, engine) = (self.board().run(), self.board().engine());
         let (view, mut hash) = (crate::model::view_of(spec.scene), engine.trace().hash().short());
         if let Some(version) = self.version() {
-            let noted = version.noted.as_ref().filter(|_| self.board().harm().is_some());
-            let text = cast::write(noted.unwrap_or(&version.text), &version.cards, engine.trace());
+            let harm = self.board().harm();
+            let noted = version.noted.as_ref().filter(|_| harm.is_some());
+            let large = harm.and_then(|harm| version.large(&harm.what));
+            let text = cast::write(noted.unwrap_or(&version.text), &version.cards, large, engine.trace());
             if let Ok(dressed) = spec.clone().with_program(&text) {
                 (spec, hash) = (dressed, NO_HASH.to_owned());
             }

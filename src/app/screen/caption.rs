@@ -12,6 +12,7 @@ use lightcone_words::{say, translate};
 
 use super::{Eyes, chosen_sentence, is_told_of_another_run, sentences, sentences_told, story};
 use crate::lab::claims;
+use crate::picture::cast;
 use crate::subject::Subject;
 use crate::{Model, Panel, Selection, ViewAs};
 
@@ -155,8 +156,11 @@ fn meaning(model: &Model, mark: &Broken) -> String {
         says.strip_prefix(trace.shown_name(NodeId(node as u16)))
             .is_some_and(|rest| rest.starts_with([' ', '\'']))
     });
-    if is_halt && crate::picture::cast::is_in_lab(model) {
-        return sentence(says);
+    if is_halt
+        && cast::is_in_lab(model)
+        && let Some(failure) = cast::failure(model.engine())
+    {
+        return sentence(&failure);
     }
     if is_halt && trace.is_of_all_nodes(mark.event) {
         let says = says.trim_end_matches('.');

@@ -91,6 +91,11 @@ pub fn is_on_path(host: Host, thing: Thing) -> bool {
     with_learner(host, |learner| learner.path().contains(&thing))
 }
 
+/// Whether a thing is done.
+pub fn is_done(host: Host, thing: Thing) -> bool {
+    with_learner(host, |learner| learner.is_done(thing))
+}
+
 /// Whether the path has led this tab to a thing. Otherwise the learner came for its screen, and goes on there.
 pub fn has_led_to(thing: Thing) -> bool {
     storage::of_tab(FOLLOWED) == Some(thing.route().to_fragment())

@@ -8,6 +8,8 @@ use lightcone_app::subject::Subject;
 
 pub use self::keep::keep;
 pub use self::open::{begin, close_dialogs, follow, open, resume};
+use crate::kit::interpreter;
+use crate::session::code::sandbox;
 use crate::session::lesson::guided;
 use crate::session::page::Page;
 use crate::shell::address::{base, write};
@@ -28,7 +30,14 @@ pub fn played(page: Page) -> String {
 
 /// Goes on in the Lab from the run of another screen.
 pub fn go_to_lab(page: Page, link: &str) {
-    write(&Route::Link(link.to_owned()), false);
-    open::go_on_from(page, link);
-    guided::show(page, false);
+    let link = link.to_owned();
+    wasm_bindgen_futures::spawn_local(async move {
+        // A program that is admitted later would open in the sandbox.
+        if let Some(text) = sandbox::program_of(&link) {
+            let _ = interpreter::admit(&text).await;
+        }
+        write(&Route::Link(link.clone()), false);
+        open::go_on_from(page, &link);
+        guided::show(page, false);
+    });
 }

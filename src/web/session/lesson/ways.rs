@@ -1,15 +1,18 @@
 //! The links into Practice and the puzzles, for the map, the recaps and a lesson's summary.
 
 use lightcone_app::Model;
+use lightcone_app::next::Thing;
 use lightcone_app::practice::ways::{self, PUZZLES};
 use lightcone_app::puzzle::Address;
 use lightcone_app::route::Route;
 use lightcone_course::lesson::syllabus::challenges_after;
 
 use crate::kit::el::{El, el};
+use crate::kit::prelude::untrack;
 use crate::kit::words::say;
 use crate::screens::practice::{exam, link, to_kind};
 use crate::session::page::Page;
+use crate::shell::next;
 
 /// How many links a summary has beside its button, with those to challenges.
 const MAX_LINKS: usize = 2;
@@ -23,11 +26,12 @@ fn row(says: &str, links: Vec<El>) -> Option<El> {
         .then(|| el("p").class("lesson-links to-drills").child(el("span").text(says)).children(links))
 }
 
-/// The links to the kinds and to the puzzles that follow some lessons. A frame and a listed course have none.
+/// The links to the kinds and to the unsolved puzzles that follow some lessons. A frame and a listed course have none.
 fn after(page: Page, lessons: &[&str]) -> [Vec<El>; 2] {
     let lessons = if page.is_embedded || page.read(Model::course).is_listed { &[] } else { lessons };
     let kinds = ways::kinds().filter(|(_, drill)| drill.follows(lessons));
-    let puzzles = PUZZLES.iter().filter(|drill| drill.follows(lessons)).map(|drill| {
+    let is_open = |id| !untrack(|| next::is_done(page.host, Thing::Puzzle(id)));
+    let puzzles = PUZZLES.iter().filter(|drill| drill.follows(lessons) && is_open(drill.id)).map(|drill| {
         let route = Route::Step(Address { puzzle: drill.id.to_owned(), game: String::new() });
         el("a").attr("href", &route.to_fragment()).text(drill.says())
     });

@@ -9,7 +9,6 @@ use lightcone_app::subject::Subject;
 
 use super::points::share_bar;
 use crate::kit::el::{El, el, follow};
-use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::session::page::Page;
 use crate::shell::next::{self, Next};
