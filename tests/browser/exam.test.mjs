@@ -81,8 +81,9 @@ pageTest("the map, its search, a recap and a summary lead to Practice, and an ex
 
   await go(page, "#two-questions/summary");
   await page.locator('.say .to-drills a[href^="#practice/history/"]').waitFor();
-  await link(page, "The profile photo").click();
-  await page.waitForURL(/#step\/photo/);
+  await go(page, "#in-doubt/summary");
+  await link(page, "All or nothing").click();
+  await page.waitForURL(/#step\/commit/);
   // The puzzle writes its address when it has loaded, which could overwrite a new one before `hashchange`.
   await button(page, "Your turn").waitFor();
   await go(page, "#course/time");

@@ -14,7 +14,7 @@ import { button, dialog, eventually, settled, until } from "./words.mjs";
 
 const at = (hash, more = {}) => ({ guided: true, hash, reducedMotion: "reduce", ...more });
 /** A learner who has given a name sees points. */
-const NAMED = { before: () => (localStorage["lightcone-name"] ??= "Ada") };
+const NAMED = { before: () => location.protocol === "http:" && (localStorage["lightcone-name"] ??= "Ada") };
 const go = (page, hash) => page.evaluate((hash) => (location.hash = hash), hash);
 
 /** What `lightcone grade --csv` prints for files, by name. */

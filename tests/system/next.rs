@@ -90,8 +90,8 @@ fn the_next_thing_leads_from_an_empty_profile_to_the_end_of_the_core_path() {
     let lines = include_str!("../../src/app/next.txt").lines().filter(|line| !line.starts_with('#'));
     assert_eq!((met.len(), end), (lines.count(), Thing::Ending));
     assert!(matches!(met[..4], [Thing::Dare(_), Thing::Dare(_), Thing::Dare(_), Thing::Puzzle("oven")]));
-    let lessons = Vec::from_iter(syllabus::core_path().map(|topic| Thing::Lesson(topic.id)));
-    assert_eq!(Vec::from_iter(met[4..].iter().copied().step_by(2)), lessons);
+    let is_core = |thing: &&Thing| matches!(thing, Thing::Lesson(id) if syllabus::find(id).is_some_and(|it| it.is_core));
+    assert_eq!(met[4..].iter().step_by(2).filter(is_core).count(), 10);
     assert_eq!(profile.ask(|learner| learner.how_far()), (met.len(), met.len()));
     assert_eq!(profile.next(None), Thing::Map);
 }

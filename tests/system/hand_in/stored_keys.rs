@@ -23,6 +23,7 @@ const COMPUTED: &[(&str, usize, &str)] = &[
     ("kept_as(lesson)", 2, "progress-a"),
     ("kept_as(scene)", 1, "progress-a"),
     ("SETTINGS[place]", 1, "name student-number"),
+    ("LAST_LESSON", 1, "last-lesson"),
     ("new", 1, "own-lesson-a"),
     ("setting", 2, "unfinished-a/b"),
     ("setting(&exam)", 1, "exam-7"),

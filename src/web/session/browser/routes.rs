@@ -9,6 +9,7 @@ use lightcone_app::subject::Subject;
 pub use self::keep::keep;
 pub use self::open::{begin, close_dialogs, follow, open, resume};
 use crate::kit::interpreter;
+use crate::kit::prelude::window;
 use crate::session::code::sandbox;
 use crate::session::lesson::guided;
 use crate::session::page::Page;
@@ -39,5 +40,6 @@ pub fn go_to_lab(page: Page, link: &str) {
         write(&Route::Link(link.clone()), false);
         open::go_on_from(page, &link);
         guided::show(page, false);
+        window().scroll_to_with_x_and_y(0.0, 0.0);
     });
 }
