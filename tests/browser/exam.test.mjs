@@ -81,8 +81,9 @@ pageTest("the map, its search, a recap and a summary lead to Practice, and an ex
 
   await go(page, "#two-questions/summary");
   await page.locator('.say .to-drills a[href^="#practice/history/"]').waitFor();
-  await link(page, "The profile photo").click();
-  await page.waitForURL(/#step\/photo/);
+  await go(page, "#in-doubt/summary");
+  await link(page, "All or nothing").click();
+  await page.waitForURL(/#step\/commit/);
   await go(page, "#course/time");
   await link(page, "Mock exam").waitFor();
   await page.locator(".to-drills").getByRole("link", { name: "Consistent cuts" }).click();

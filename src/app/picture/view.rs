@@ -92,7 +92,7 @@ impl Model {
         {
             for mark in all.iter_mut().filter(|mark| mark.event == event) {
                 if let Some((_, what)) = mark.says.split_once(&format!(" {}: ", halt.line)) {
-                    mark.says = what.to_owned();
+                    mark.says = super::cast::harm(self).unwrap_or(what).to_owned();
                 }
             }
         }
@@ -170,6 +170,7 @@ impl Model {
 /// Whether a failure is told without its line: a step shows only an excerpt of a program, unless the learner edits it.
 pub(crate) fn hides_line_numbers(model: &Model) -> bool {
     model.guide().is_shown && Subject::of(model).has_steps() && model.text_to_mend().is_none()
+        || super::cast::is_in_lab(model)
 }
 
 /// The events of the step's `harm` lines that have happened.

@@ -15,7 +15,7 @@ use crate::kit::keys::{self, Command, Place};
 use crate::kit::prelude::*;
 use crate::kit::split::SplitPoint;
 use crate::kit::words::say;
-use crate::kit::{dom, frame, interpreter, storage};
+use crate::kit::{dom, interpreter, storage};
 use crate::session::browser::routes;
 use crate::session::code::sandbox;
 use crate::session::dialogs::notices::Remark;
@@ -24,7 +24,7 @@ use crate::session::page::{Drawer, Page, frames, saving};
 use crate::session::teach::own_lessons;
 use crate::shell::host::Host;
 use crate::shell::start::Visit;
-use crate::shell::{address, form, library, navigation};
+use crate::shell::{address, form, library, navigation, next};
 
 /// When the session starts.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -66,7 +66,7 @@ pub async fn restore(visit: Visit, moment: Moment) -> Restored {
         // The first release had only the Lab. The guided form would replace the run of its session by a step's.
         form::store(model.is_none() || lesson.is_some());
     }
-    let is_new = link.is_empty() && model.is_none() && form::wants_guided() && !frame::is_embedded();
+    let is_new = next::opens_front(link, model.is_some());
     if is_new {
         SplitPoint::Play.load().await;
     }

@@ -13,7 +13,7 @@ use crate::kit::storage::{self, Found};
 use crate::kit::{dom, frame, language, scorm, texts};
 use crate::shell::host::Host;
 use crate::shell::library::{self, dropped};
-use crate::shell::{address, form};
+use crate::shell::{address, form, next};
 
 /// The lessons are fetched once the first click has had the line and the processor to itself.
 const PREFETCH_AFTER: Duration = Duration::from_secs(10);
@@ -44,9 +44,7 @@ impl Visit {
     pub fn screen(&self) -> Option<Screen> {
         let is_guided = form::wants_guided();
         match self.route.clone() {
-            Route::Start if self.found.record.is_none() && is_guided && !frame::is_embedded() => {
-                Some(Screen::Front)
-            }
+            Route::Start if next::opens_front(&self.link, self.found.record.is_some()) => Some(Screen::Front),
             Route::Front => Some(Screen::Front),
             Route::Play(route) => Some(Screen::Play(route)),
             Route::Step(address) => Some(Screen::Step(address)),

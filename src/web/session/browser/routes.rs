@@ -8,6 +8,9 @@ use lightcone_app::subject::Subject;
 
 pub use self::keep::keep;
 pub use self::open::{begin, close_dialogs, follow, open, resume};
+use crate::kit::interpreter;
+use crate::kit::prelude::window;
+use crate::session::code::sandbox;
 use crate::session::lesson::guided;
 use crate::session::page::Page;
 use crate::shell::address::{base, write};
@@ -26,9 +29,17 @@ pub fn played(page: Page) -> String {
     page.read(Route::of_run).to_fragment()
 }
 
-/// Goes to a link in the Lab.
+/// Goes on in the Lab from the run of another screen.
 pub fn go_to_lab(page: Page, link: &str) {
-    write(&Route::Link(link.to_owned()), false);
-    follow(page, link);
-    guided::show(page, false);
+    let link = link.to_owned();
+    wasm_bindgen_futures::spawn_local(async move {
+        // A program that is admitted later would open in the sandbox.
+        if let Some(text) = sandbox::program_of(&link) {
+            let _ = interpreter::admit(&text).await;
+        }
+        write(&Route::Link(link.clone()), false);
+        open::go_on_from(page, &link);
+        guided::show(page, false);
+        window().scroll_to_with_x_and_y(0.0, 0.0);
+    });
 }

@@ -1,14 +1,21 @@
 //! The links into Practice and the puzzles, for the map, the recaps and a lesson's summary.
 
 use lightcone_app::Model;
+use lightcone_app::next::Thing;
 use lightcone_app::practice::ways::{self, PUZZLES};
 use lightcone_app::puzzle::Address;
 use lightcone_app::route::Route;
+use lightcone_course::lesson::syllabus::challenges_after;
 
 use crate::kit::el::{El, el};
+use crate::kit::prelude::untrack;
 use crate::kit::words::say;
 use crate::screens::practice::{exam, link, to_kind};
 use crate::session::page::Page;
+use crate::shell::next;
+
+/// How many links a summary has beside its button, with those to challenges.
+const MAX_LINKS: usize = 2;
 
 fn to_exam() -> El {
     exam::link("").text(say!("exam.title"))
@@ -19,11 +26,12 @@ fn row(says: &str, links: Vec<El>) -> Option<El> {
         .then(|| el("p").class("lesson-links to-drills").child(el("span").text(says)).children(links))
 }
 
-/// The links to the kinds and to the puzzles that follow some lessons. A frame and a listed course have none.
+/// The links to the kinds and to the unsolved puzzles that follow some lessons. A frame and a listed course have none.
 fn after(page: Page, lessons: &[&str]) -> [Vec<El>; 2] {
     let lessons = if page.is_embedded || page.read(Model::course).is_listed { &[] } else { lessons };
     let kinds = ways::kinds().filter(|(_, drill)| drill.follows(lessons));
-    let puzzles = PUZZLES.iter().filter(|drill| drill.follows(lessons)).map(|drill| {
+    let is_open = |id| !untrack(|| next::is_done(page.host, Thing::Puzzle(id)));
+    let puzzles = PUZZLES.iter().filter(|drill| drill.follows(lessons) && is_open(drill.id)).map(|drill| {
         let route = Route::Step(Address { puzzle: drill.id.to_owned(), game: String::new() });
         el("a").attr("href", &route.to_fragment()).text(drill.says())
     });
@@ -37,7 +45,11 @@ fn rows([kinds, puzzles]: [Vec<El>; 2]) -> Vec<El> {
 fn after_step(page: Page) -> [Vec<El>; 2] {
     let ended = page
         .read(|model| (model.guide().step + 1 == model.guide().ids().all().len()).then(|| model.lesson_id()));
-    after(page, ended.as_slice())
+    let [mut kinds, mut puzzles] = after(page, ended.as_slice());
+    let room = MAX_LINKS.saturating_sub(ended.map_or(0, |id| challenges_after(id).len()));
+    kinds.truncate(room.saturating_sub(usize::from(room > 1 && !puzzles.is_empty())));
+    puzzles.truncate(room - kinds.len());
+    [kinds, puzzles]
 }
 
 /// The rows of a lesson's last step; none in another step.
