@@ -4,7 +4,7 @@
 //! |---|---|
 //! | `round` | one run, addressed by true time |
 //! | `replay` | the same orders without a flip, and what differs |
-//! | `tally` | the tiles and the counts |
+//! | `tally` | the tiles, and their outcomes without the last flip |
 //! | `caption` | which order the sentence is about, and its wording |
 //! | `lanes` | one order as a space-time diagram |
 //! | `dares` | the dare in sight, and those that were met |
@@ -30,14 +30,16 @@ pub use self::caption::{Caption, Mood};
 pub use self::dares::{DareCard, Dares};
 use self::day::{Day, Ending};
 pub use self::round::Round;
-pub use self::tally::{Count, FlipLabel, Tile, Tiles};
-use crate::shop_world::{ShopWorld, shop_world};
+pub use self::tally::{FlipLabel, Tile, Tiles};
+use crate::shop_world::{Focus, ShopWorld, focused, shop_world};
 use crate::{Link, Selection};
 
 /// The first sight has seven served orders, and the eighth on the wire.
 const OPENING: Duration = Duration::millis(12_050);
 /// True time per real time at normal speed, in per cent.
 const PACE: u64 = 70;
+/// Unless the sentence is about another, an order stays in focus so long after its end.
+const LINGER: Duration = Duration::millis(400);
 /// The speeds on offer, in per cent of the normal one.
 pub const SPEEDS: [u64; 5] = [25, 50, 100, 200, 400];
 
@@ -95,7 +97,7 @@ pub struct Playground {
     speed: u64,
     opened: Option<Opened>,
     topic: Topic,
-    /// The real time for which the topic has been shown.
+    /// The real time for which the topic has been shown with its present outcome.
     topic_age: Duration,
     has_defences: bool,
     dares: Dares,
@@ -206,7 +208,11 @@ impl Playground {
             PlayMsg::ShowDare(place) => self.show_dare(place),
         }
         if !self.is_day() {
-            self.dares.judge(self.round.ledger());
+            if let Some(dare) = self.dares.judge(self.round.ledger()) {
+                self.set_topic(
+                    Topic::proof(dare, self.ledger()).unwrap_or_else(|| Topic::latest(&self.round)),
+                );
+            }
         } else if self.round.is_over() {
             self.is_playing = false;
             self.dares.end_day(day::score(self.round.ledger()));
@@ -244,10 +250,11 @@ impl Playground {
             return;
         }
         self.renew_round();
+        let outcome = |play: &Self| Some(find_order(play.ledger(), play.topic.order()?)?.outcome);
+        let before = outcome(self);
         self.round.seek(self.round.now() + Duration(passed.0 * PACE / 100 * self.speed / 100));
         self.is_playing = !self.open_order().is_some_and(|order| order.is_settled);
-        self.dares.tick(passed);
-        self.topic_age = self.topic_age + passed;
+        self.topic_age = if outcome(self) == before { self.topic_age + passed } else { Duration::ZERO };
         let topic = self.topic.after(self.topic_age, &self.round);
         if topic != self.topic {
             self.set_topic(topic);
@@ -295,12 +302,14 @@ impl Playground {
         let resumes = self.opened.map_or(self.is_playing, |opened| opened.resumes);
         self.is_playing = resumes && !order.is_settled;
         self.opened = Some(Opened { number, selected: None, resumes });
-        self.renew_topic();
+        self.set_topic(Topic::Order(number));
     }
 
+    /// The order stays the topic for the time that it takes to read.
     fn close(&mut self) {
         if let Some(opened) = self.opened.take() {
             self.is_playing = opened.resumes;
+            self.set_topic(Topic::Order(opened.number));
         }
     }
 
@@ -384,8 +393,19 @@ impl Playground {
     }
 
     /// The number of the order that the sentence is about.
-    pub fn topic_order(&self) -> Option<u32> {
+    fn topic_order(&self) -> Option<u32> {
         self.opened.map(|opened| opened.number).or(self.topic.order().filter(|_| self.ending().is_none()))
+    }
+
+    /// The one order of which the badges, the ringed tile and the diagram speak: the sentence's, or else the oldest under way.
+    pub fn focus(&self) -> Option<&Order> {
+        let (ledger, now) = (self.ledger(), self.round.now());
+        let is_recent = |order: &&Order| !order.is_settled || now < order.changed + LINGER;
+        match self.topic_order() {
+            Some(number) => find_order(ledger, number),
+            None if self.ending().is_some() => None,
+            None => tally::current(ledger).iter().find(is_recent).or(ledger.orders().last()),
+        }
     }
 
     /// The sentence above the picture.
@@ -410,19 +430,14 @@ impl Playground {
     /// The latest orders, in a row of so many slots; or all of the day.
     pub fn tiles(&self, slots: usize) -> Tiles {
         let slots = if self.is_day() { day::ORDERS + 1 } else { slots };
-        tally::tiles(self.ledger(), slots, self.opened.map(|opened| opened.number))
+        tally::tiles(self.ledger(), slots, self.focus())
     }
 
-    /// The outcomes since the last flip.
-    pub fn counts(&self) -> Vec<Count> {
-        tally::counts(&self.round)
-    }
-
-    /// Which orders are counted, and when one is late; or how the day is scored.
-    pub fn scope(&self) -> String {
+    /// What follows the sentence: how these tiles would have ended without the last defence, or how the day is scored.
+    pub fn remark(&self, row: &Tiles) -> Option<String> {
         match self.is_day() {
-            true => say!("playground.day.scoring", time = labels::seconds(shop::PUNCTUAL)),
-            false => tally::scope(&self.round),
+            true => Some(say!("playground.day.scoring", time = labels::seconds(shop::PUNCTUAL))),
+            false => tally::replayed(&self.round, row),
         }
     }
 
@@ -433,14 +448,23 @@ impl Playground {
             Mood::Neutral | Mood::Warning => 0,
             Mood::Bad => -1,
         };
-        shop_world(self.round.engine(), self.ledger(), self.round.now(), size, face)
+        let (engine, ledger, now) = (self.round.engine(), self.ledger(), self.round.now());
+        match self.focus() {
+            Some(order) => focused(
+                engine,
+                ledger,
+                now,
+                size,
+                face,
+                Focus { order, is_held: self.topic_order().is_some() },
+            ),
+            None => shop_world(engine, ledger, now, size, face),
+        }
     }
 
-    /// The diagram of the caption's order, or else of the latest.
+    /// The diagram of the order in focus.
     pub fn lanes(&self) -> Option<Exchange> {
-        let latest = || self.ledger().orders().last().map(|order| order.number);
-        let number = self.topic_order().or_else(latest)?;
-        lanes::exchange(&self.round, number, self.opened)
+        lanes::exchange(&self.round, self.focus()?.number, self.opened)
     }
 }
 

@@ -1,7 +1,8 @@
 //! A few messages of a run alone on its lanes, each with a label.
 //!
 //! The stage drops labels to fit a run into its room. This layout does the opposite, and moves crowded events apart until all
-//! fit. The time scale depends on the room alone, so that exchanges can be compared. Its chips are the stage's.
+//! fit. The time scale depends on the room alone, so that exchanges can be compared. Where the picture cannot scroll, a long or
+//! crowded exchange is condensed: its events are evenly spaced, and each wait is cut by a marked break. Its chips are the stage's.
 
 mod draw;
 mod layout;
@@ -42,8 +43,6 @@ pub struct Exchange {
 pub struct Axis {
     /// The time that fills the room.
     pub span: Duration,
-    /// Where a longer exchange cannot scroll, the time after this is squeezed. It is less than the span.
-    pub unsqueezed: Duration,
     /// The usual time between two events. Where the picture can scroll, it is at least a finger wide.
     pub unit: Duration,
     /// The grid lines with their texts, the most important first.
@@ -107,7 +106,7 @@ pub struct Viewport {
     pub size: (f64, f64),
     /// Whether time runs down.
     pub is_vertical: bool,
-    /// Whether the picture may be longer than the room. Otherwise labels that do not fit are left out.
+    /// Whether the picture may be longer than the room. Otherwise labels that do not fit even when it is condensed are left out.
     pub can_scroll: bool,
 }
 

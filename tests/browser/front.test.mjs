@@ -62,11 +62,9 @@ pageTest("the shelf is folded until it is opened, or the search finds a lesson o
   await page.waitForURL(/#chaos-day\//);
 });
 
-pageTest("the front page leads to its three things to do, Raft and the sandbox, and the eight switches keep their address", visitor(), async ({ page }) => {
+pageTest("the front page leads to Step, Draw, the course and the teachers' page, and the eight switches keep their address", visitor(), async ({ page }) => {
   await page.locator("#boot").waitFor({ state: "detached" });
-  await link(page, "Break the shop").click();
-  await page.locator(".play-faults .switch:focus").waitFor();
-  for (const [name, address] of [["Step the network", /#step/], ["Draw a run", /#draw$/], [/Raft leader/, /#cluster/], [/own code/, /#sandbox$/]]) {
+  for (const [name, address] of [["Step the network", /#step/], ["Draw a run", /#draw$/], ["Take the course", /#course$/], ["For teachers", /#teach$/]]) {
     await page.evaluate(() => (location.hash = "#home"));
     await link(page, name).click();
     await page.waitForURL(address);

@@ -47,6 +47,8 @@ for (const viewport of firstUnlessAll([{ width: 1440, height: 900 }, { width: 36
   pageTest(name, { ...BLANK, viewport }, async ({ context, another, note }) => {
     const { page, go } = await held(context, another);
     const pic = await page.locator("#boot .play-world").boundingBox();
+    const headline = async (within) => (await page.locator(`${within} .play-dare:visible > :is(h2, p)`).allTextContents()).join();
+    const dare = await headline("#boot");
     const places = (await Promise.all((await page.locator("#boot .switch").all()).map((row) => row.boundingBox()))).map(middle);
     await page.evaluate(() => {
       globalThis.shift = 0;
@@ -54,6 +56,7 @@ for (const viewport of firstUnlessAll([{ width: 1440, height: 900 }, { width: 36
     });
     go();
     await page.locator("#boot").waitFor({ state: "detached" });
+    assert.equal(await headline("main"), dare);
     const there = await page.locator("main .play-world").boundingBox();
     for (const side of ["x", "y", "width", "height"]) assert.ok(Math.abs(there[side] - pic[side]) <= 2, JSON.stringify([pic, there]));
     const picks = await Promise.all((await page.getByRole("switch").all()).map((pick) => pick.boundingBox()));

@@ -58,10 +58,12 @@ try {
   await page.goto(`${site.origin}${MOUNT}#play`);
   await page.locator("main").waitFor();
   const call = (name, value) => page.evaluate(([method, argument]) => globalThis.bench[method](argument), [name, value]);
+  // The menu of speeds is hidden while the run plays.
+  const speed = (name) => page.getByLabel("Speed").selectOption(name, { force: true });
   const report = async (what, minutes) => {
-    await page.getByLabel("Speed").selectOption("4×");
+    await speed("4×");
     await call("skip", minutes);
-    await page.getByLabel("Speed").selectOption("1×");
+    await speed("1×");
     const { rate, cost, worst } = await call("watch", 8_000);
     console.log(`${what}: ${rate.toFixed(0)} frames a second, ${cost.toFixed(1)} ms a frame, at worst ${worst.toFixed(0)} ms`);
   };

@@ -7,15 +7,16 @@ import { button, dialog, eventually, section, settled, started, until } from "./
 const PLAY = { guided: true, hash: "#play" };
 const row = (page, name) => page.getByRole("switch", { name, exact: true });
 const sentence = (page) => page.locator(".play-caption [role=status]").innerText();
-const time = async (page) => Number(await page.getByRole("slider", { name: "Timeline" }).inputValue());
+const time = async (page) => Number(await page.locator(".play-bar > input").inputValue());
 const hurry = (page) => page.getByRole("combobox", { name: "Speed" }).selectOption("4×");
+const controls = (page) => page.locator(".play-bar > :is(button, input, select):visible").count();
 
 async function fromMenu(page, name) {
   await button(page, "This run").click();
   await page.getByRole("menuitem", { name }).click();
 }
 
-/** The visible switches and playback controls that are not wholly in the window, and whether the page scrolls. */
+/** The visible switches and playback controls that are not wholly in the window, and whether the page scrolls to more than the ways below the fold. */
 const overflow = (page) =>
   page.evaluate(() => {
     const outside = [...document.querySelectorAll("[role=switch], .play-bar > *")].filter((control) => {
@@ -23,21 +24,27 @@ const overflow = (page) =>
       return right > innerWidth || bottom > innerHeight;
     });
     const { scrollWidth, scrollHeight } = document.documentElement;
-    return [outside.map((control) => control.textContent), scrollWidth > innerWidth || scrollHeight > innerHeight];
+    const ways = document.querySelector(".play-ways").offsetHeight;
+    return [outside.map((control) => control.textContent), scrollWidth > innerWidth || scrollHeight > innerHeight + ways];
   });
 
 pageTest("the front page is running, and a retry makes Ann pay twice", { guided: true, reducedMotion: "no-preference" }, async ({ page, expectAccessible }) => {
   const before = await time(page);
   await until(async () => (await time(page)) > before, "time passes");
   assert.equal(await page.getByRole("switch").count(), 8);
+  assert.deepEqual([await controls(page), await page.locator("main .primary:visible").count()], [4, 0]);
+  const stage = await page.locator(".play-world").boundingBox();
   await row(page, "Latency is zero").click();
+  await button(page, "Reset").waitFor();
+  assert.deepEqual(await page.locator(".play-world").boundingBox(), stage);
+  await button(page, "Pause").click();
   await hurry(page);
+  await button(page, "Play").click();
   await page.locator(".order[data-outcome=late]").first().waitFor();
   assert.equal(await page.getByRole("button", { name: /^Again, with/ }).count(), 0, "the first failure names no cure");
   await row(page, "Retry").click();
   await eventually.match(() => sentence(page), /paid twice/);
-  await page.getByText(/^Same orders without “Retry”/).waitFor();
-  await eventually.match(() => page.locator(".play-counts [data-outcome=late]").innerText(), /100% → 0%/);
+  await page.getByText(/^Without “Retry”, none of these \d+ would have been paid twice/).waitFor();
   await button(page, "Why?").click();
   await button(page, "Play").waitFor();
   assert.equal(await page.getByRole("button", { name: /^Bank receives “charge”/ }).count(), 2);
@@ -81,6 +88,7 @@ pageTest("with reduced motion it waits; keys meet a dare, which is kept; a link 
   await hurry(page);
   await button(page, "Play").press("Space");
   await page.getByText("Dare 1 done").waitFor();
+  assert.deepEqual(await page.locator("main .primary:visible").allTextContents(), ["Next dare"]);
   await page.getByRole("button", { name: /paid, no goods/ }).press("Enter");
   await button(page, "Copy link").click();
   await page.getByText("The link is copied.").waitFor();
@@ -101,6 +109,31 @@ pageTest("with reduced motion it waits; keys meet a dare, which is kept; a link 
   await eventually.equal(() => shared.getByRole("combobox", { name: "Scene" }).inputValue(), "shop");
   await page.evaluate((damaged) => (location.hash = damaged), hash.slice(0, -6));
   await dialog(page, "This link can't be opened").waitFor();
+});
+
+pageTest("a later visit is offered the next thing, and so is a visitor who meets the path's last dare", PLAY, async ({ page }) => {
+  const visit = async (dares) => {
+    await page.evaluate((met) => (localStorage["lightcone-dares"] = met), dares);
+    await page.reload();
+    await started(page);
+  };
+  await visit("pay-twice survive-loss");
+  await until(async () => {
+    await page.keyboard.press(".");
+    await settled(page);
+    return /sends “goods”/.test(await sentence(page));
+  }, "the goods are on their way");
+  await button(page, "Lose it").click();
+  await hurry(page);
+  await button(page, "Play").click();
+  await page.locator(".play-dare.is-met .primary", { hasText: /oven/ }).waitFor();
+  await visit("pay-for-nothing pay-twice survive-loss");
+  await page.locator(".play-dare:visible", { hasText: /Welcome back.*oven/ }).waitFor();
+  await button(page, "Stay in the shop").click();
+  await button(page, "Dare 4 of 8").waitFor();
+  await visit("pay-for-nothing pay-twice survive-loss");
+  await button(page, "Continue").click();
+  await page.waitForURL(/#step\/oven/);
 });
 
 pageTest("a phone shows it whole, and a tap loses a message", { ...PLAY, viewport: { width: 390, height: 664 }, touch: true, colorScheme: "dark" }, async ({ page, expectAccessible }) => {

@@ -1,4 +1,4 @@
-//! The playground's screen, driven as the page drives it: time, flips, links, counts and the sentence.
+//! The playground's screen, driven as the page drives it: time, flips, links, tiles and the sentence.
 
 mod credit;
 mod day;
@@ -7,14 +7,15 @@ mod lanes;
 use lightcone::app::play::{Dares, Mood, PlayMsg, Playground};
 use lightcone::app::{Link, Model, Msg};
 use lightcone::base::{Duration, TrueTime};
-use lightcone::diagram::{Theme, svg};
+use lightcone::diagram::shape::Shape;
+use lightcone::diagram::{Hit, Theme, svg};
 use lightcone::scenes::{
     self,
     shop::{Dare, Defence, Flip, Loss, Order, Outcome},
 };
 
 const FRAME: Duration = Duration::millis(100);
-const WORLD: (f64, f64) = (832.0, 290.0);
+const WORLD: (f64, f64) = (832.0, 232.0);
 const LOSS: Flip = Flip::Fault(0, true);
 const LATENCY: Flip = Flip::Fault(1, true);
 const RETRY: Flip = Flip::Defence(Defence::Retry, true);
@@ -35,6 +36,16 @@ fn hash(play: &Playground) -> String {
 
 fn first(play: &Playground, outcome: Outcome) -> Order {
     play.ledger().orders().iter().find(|order| order.outcome == outcome).expect("such an order").clone()
+}
+
+/// The outcomes of the tiles since the last flip that have one.
+fn counted(play: &Playground) -> Vec<Outcome> {
+    let tiles = play.tiles(18).tiles.into_iter().filter(|tile| tile.is_counted);
+    tiles.map(|tile| tile.outcome).filter(|&outcome| outcome != Outcome::Open).collect()
+}
+
+fn remark(play: &Playground) -> String {
+    play.remark(&play.tiles(18)).unwrap_or_default()
 }
 
 /// Replays the open order with the defence on offer, and returns that and the new outcome.
@@ -89,7 +100,7 @@ fn the_run_does_not_depend_on_the_frame_rate_or_on_rewinding() {
     jerky.update(PlayMsg::Seek(TrueTime::ZERO + Duration::secs(3)));
     assert!(!jerky.ledger().switches().broken[0], "the switches go back too");
     jerky.update(PlayMsg::Seek(TrueTime(u64::MAX)));
-    assert_eq!((hash(&smooth), smooth.counts()), (hash(&jerky), jerky.counts()));
+    assert_eq!((hash(&smooth), smooth.ledger().orders()), (hash(&jerky), jerky.ledger().orders()));
     smooth.update(PlayMsg::Step);
     let before = (hash(&smooth), smooth.caption());
     smooth.update(PlayMsg::Step);
@@ -157,40 +168,57 @@ fn a_link_that_the_switches_cannot_show_is_left_to_the_lab() {
 }
 
 #[test]
-fn counts_begin_again_at_a_flip_with_the_share_without_it_beside_them() {
+fn the_replay_without_a_defence_counts_the_tiles_in_sight_since_its_flip() {
     let mut play = flipped(&[LATENCY]);
     watch(&mut play, 20);
     let begun = play.ledger().orders().len() as u32;
     play.update(PlayMsg::Flip(Flip::Defence(Defence::Batch, true)));
-    assert!(play.counts().iter().all(|count| count.is_zero));
+    assert_eq!((counted(&play), remark(&play)), (Vec::new(), String::new()));
     watch(&mut play, 12);
-    let counts = play.counts();
-    assert_eq!([&counts[0].change, &counts[1].change], ["0% → 100%", "100% → 0%"]);
     let row = play.tiles(18);
     let label = row.flips.last().unwrap();
     assert_eq!((label.text.as_str(), row.tiles[label.slot].number), ("+ Batch", begun + 1));
-    let served = row.tiles[label.slot..].iter().filter(|tile| tile.outcome == Outcome::OnTime);
-    assert_eq!(counts[0].value, served.count().to_string());
+    for seconds in [0, 60] {
+        watch(&mut play, seconds);
+        let all = counted(&play).len();
+        assert_eq!(remark(&play), format!("Without “Batch”, {all} of these {all} would have been late."));
+    }
+    play.update(PlayMsg::Flip(Flip::Defence(Defence::Batch, false)));
+    watch(&mut play, 12);
+    assert!(remark(&play).starts_with("With “Batch”, none of these"), "{}", remark(&play));
 }
 
 #[test]
-fn the_sentence_is_about_the_counted_orders_and_stays_to_be_read() {
+fn only_the_last_two_flips_have_a_label() {
+    let labels = |play: &Playground| Vec::from_iter(play.tiles(18).flips.into_iter().map(|flip| flip.text));
+    let mut play = flipped(&[LOSS, LATENCY, RETRY]);
+    assert_eq!(labels(&play), ["+ Latency + Retry"]);
+    watch(&mut play, 3);
+    play.update(PlayMsg::Flip(Flip::Fault(0, false)));
+    assert_eq!(labels(&play), ["+ Retry", "− Loss"]);
+}
+
+#[test]
+fn the_sentence_holds_the_first_harmed_order_until_another_kind_of_harm_comes_or_harm_ends() {
     for fault in 0..8 {
         let mut play = flipped(&[Flip::Fault(fault, true)]);
+        // The first dare would move the sentence to the order that meets it.
+        play.update(PlayMsg::ShowDare(Dares::COUNT - 1));
         let begun = play.ledger().orders().len() as u32;
-        let (mut topic, mut since, mut warned) = (None, 0, None);
+        let (mut topic, mut since, mut warned) = (None::<u32>, 0, None);
         for frame in 0..600 {
             play.update(PlayMsg::Tick(FRAME));
-            let (caption, counts) = (play.caption(), play.counts());
+            let (caption, outcomes) = (play.caption(), counted(&play));
             assert!(caption.order.is_none_or(|number| number > begun));
             if caption.mood == Mood::Good && caption.order.is_none() {
-                assert!(
-                    counts[0].value.parse::<u32>().unwrap() >= 5
-                        && counts[1..].iter().all(|count| count.is_zero)
-                );
+                assert!(outcomes.len() >= 5 && outcomes.iter().all(|&outcome| outcome == Outcome::OnTime));
             }
             if caption.order != topic {
-                assert!(topic.is_none() || frame - since >= 30, "{fault}: {}", caption.text);
+                assert!(topic.is_none() || frame - since >= 50, "{fault}: {}", caption.text);
+                let outcome = |number: u32| play.ledger().orders()[number as usize - 1].outcome;
+                if let (Some(old), Some(new)) = (topic.map(outcome), caption.order.map(outcome)) {
+                    assert!(new != old || old == Outcome::OnTime, "{fault}: {old:?}, then {}", caption.text);
+                }
                 (topic, since) = (caption.order, frame);
             }
             warned = warned.or((caption.mood >= Mood::Warning).then_some(frame));
@@ -200,38 +228,68 @@ fn the_sentence_is_about_the_counted_orders_and_stays_to_be_read() {
 }
 
 #[test]
+fn sentence_badges_ringed_tile_and_diagram_speak_of_one_order() {
+    let (mut badges, mut pinned, mut faint) = (0, 0, 0);
+    for flips in lanes::cases() {
+        let mut play = flipped(&flips);
+        for _ in 0..25 {
+            play.update(PlayMsg::Tick(Duration::millis(1_700)));
+            let (order, said) = (play.focus().unwrap(), play.caption().order);
+            assert!(said.is_none_or(|number| number == order.number));
+            assert_eq!(play.lanes().unwrap().title, format!("Order {}", order.number));
+            let tiles = play.tiles(9).tiles;
+            let tile = tiles.iter().find(|tile| tile.number == order.number).expect("its tile is in the row");
+            pinned += usize::from(tile.is_pinned);
+            for figure in play.world(WORLD).drawing.layers.iter().flatten() {
+                if let Some(Hit::Message(message, _)) = figure.hit {
+                    let is_faint = figure.shapes.iter().take(2).any(|(_, style)| style.opacity < 1.0);
+                    assert_eq!(is_faint, said.is_some() && !order.messages.contains(&message), "{flips:?}");
+                    faint += usize::from(is_faint);
+                }
+                for (shape, _) in figure.shapes.iter().filter(|_| figure.class == "callout") {
+                    let Shape::Text { text, .. } = shape else { continue };
+                    let is_own = match text.split_once("(#") {
+                        Some((_, number)) => number == format!("{})", order.number),
+                        None if ["charged again", "seen before", "bad signature"]
+                            .contains(&text.as_str()) =>
+                        {
+                            order.marks.iter().any(|mark| mark.kind.text() == *text)
+                        }
+                        None => continue,
+                    };
+                    assert!(is_own, "{flips:?}: “{text}” beside order {}", order.number);
+                    badges += 1;
+                }
+            }
+        }
+    }
+    assert!(badges > 100 && pinned > 20 && faint > 100, "{badges} {pinned} {faint}");
+}
+
+#[test]
 fn a_useless_defence_gets_no_credit_for_a_firewall_that_has_opened() {
     let mut play = flipped(&[Flip::Fault(5, true)]);
     watch(&mut play, 17);
     play.update(PlayMsg::Flip(Flip::Defence(Defence::Compress, true)));
     watch(&mut play, 16);
-    assert!(play.counts()[0].value.parse::<u32>().unwrap() >= 5);
+    assert!(counted(&play).iter().filter(|&&outcome| outcome == Outcome::OnTime).count() >= 5);
     assert!(play.caption().text.contains("proves nothing: the firewall was open"), "{:?}", play.caption());
 }
 
 #[test]
-fn a_wrong_defence_is_named_and_stuck_orders_count_against_the_share() {
+fn a_wrong_defence_is_named_and_the_fault_is_not_held_against_it() {
     let mut play = flipped(&[Flip::Fault(7, true), RETRY]);
-    watch(&mut play, 10);
-    assert!(play.scope().contains("overdue"));
-    assert!(play.counts().iter().all(|count| count.change.is_empty()), "the fault is not held against Retry");
-    watch(&mut play, 20);
+    watch(&mut play, 30);
     assert!(play.caption().text.starts_with("“Retry” did not help. Order"), "{:?}", play.caption());
-    let mut play = flipped(&[RETRY, Flip::Fault(7, true)]);
-    watch(&mut play, 5);
-    assert_eq!(play.counts()[0].change, "", "the order that the flip caught counts for neither side");
-    watch(&mut play, 5);
-    assert_eq!(play.counts()[0].change, "100% → 0%");
-    watch(&mut play, 6);
-    assert!(play.scope().contains("overdue"), "{}", play.scope());
+    assert!(remark(&play).ends_with("would have ended much the same."), "{}", remark(&play));
 }
 
 #[test]
-fn a_harmed_order_that_is_not_counted_is_mentioned() {
+fn a_harmed_order_that_began_before_the_flip_is_not_counted() {
     let mut play = flipped(&[Flip::Fault(5, true)]);
     watch(&mut play, 6);
-    assert!(play.ledger().orders()[7].outcome > Outcome::Late && play.counts().iter().all(|it| it.is_zero));
-    assert_eq!(play.scope(), "Order 8 began before the flip, and is not counted.");
+    let tile = play.tiles(18).tiles[7];
+    assert!(tile.outcome > Outcome::Late && !tile.is_counted && counted(&play).is_empty());
 }
 
 #[test]
@@ -256,13 +314,20 @@ fn a_lecture_runs_in_rounds_that_keep_the_switches() {
 }
 
 #[test]
-fn a_dare_that_was_met_is_stored_and_gives_way_to_the_next() {
+fn a_dare_that_was_met_is_stored_and_stays_until_the_next_is_asked_for() {
     let mut play = Playground::new(Dares::restore("of-another-version"), true);
     let number = |play: &Playground| play.dares().card(play.ledger()).number;
     watch(&mut play, 10);
     assert_eq!(number(&play), 1);
     play.update(PlayMsg::Flip(LOSS));
-    watch(&mut play, 90);
+    assert!((0..900).any(|_| {
+        play.update(PlayMsg::Tick(FRAME));
+        play.dares().card(play.ledger()).is_met
+    }));
+    assert!(play.caption().text.contains("got nothing"), "{:?}", play.caption());
+    watch(&mut play, 30);
+    assert_eq!(number(&play), 1);
+    play.update(PlayMsg::NextDare);
     let stored = play.dares().store();
     assert!(stored.starts_with("of-another-version "));
     assert_eq!([number(&play), number(&Playground::new(Dares::restore(&stored), true))], [2, 2]);

@@ -5,7 +5,7 @@ use lightcone_course::scenes::shop::{
 };
 use lightcone_diagram::network::large::{self, Cargo, Dressing, Fuse, Glyph, Mover, Packing, Popup};
 use lightcone_diagram::network::{NetworkView, PacketMark, World, WorldView};
-use lightcone_diagram::shape::Point;
+use lightcone_diagram::shape::{Point, Shape, Style};
 use lightcone_diagram::{Colour, Drawing, Hit, Tone};
 use lightcone_engine::base::{Duration, MessageId, NodeId, Sort, TrueTime};
 use lightcone_engine::sim::{Engine, Icon};
@@ -14,6 +14,8 @@ use lightcone_words::say;
 /// How long a popup stays, and how long the bank takes to its new place.
 const POPUP: Duration = Duration::millis(1_200);
 const MOVE: Duration = Duration::millis(250);
+/// The opacity of the messages of orders that are not in focus.
+const FAINT: f64 = 0.35;
 /// So many of the last orders are searched for news.
 const RECENT: usize = 64;
 
@@ -38,10 +40,58 @@ pub struct ShopWorld {
     pub messages: Vec<(MessageId, Point)>,
 }
 
+/// The order of which the popups speak.
+#[derive(Clone, Copy)]
+pub(crate) struct Focus<'a> {
+    pub order: &'a Order,
+    /// Whether its popups stay, and the messages of other orders are faint.
+    pub is_held: bool,
+}
+
 /// The shop at an instant between the last turn and the next. `mood` is Ann's face: -1, 0 or 1.
 pub fn shop_world(engine: &Engine, ledger: &Ledger, now: TrueTime, size: (f64, f64), mood: i8) -> ShopWorld {
-    let view = WorldView::new(NetworkView::new(size.0.max(1.0), size.1.max(1.0)));
-    let world = dressed(engine, ledger, now, &view, mood);
+    frame(&dressed(engine, ledger, now, &view(size), mood, None))
+}
+
+/// The same with one order in focus.
+pub(crate) fn focused(
+    engine: &Engine,
+    ledger: &Ledger,
+    now: TrueTime,
+    size: (f64, f64),
+    mood: i8,
+    focus: Focus<'_>,
+) -> ShopWorld {
+    let mut world = frame(&dressed(engine, ledger, now, &view(size), mood, Some(focus)));
+    for figure in world.drawing.layers.iter_mut().flatten().filter(|_| focus.is_held) {
+        let is_other = match figure.hit {
+            Some(Hit::Message(message, _)) => !focus.order.messages.contains(&message),
+            _ => figure.class == "fuse" && focus.order.outcome != Outcome::Open,
+        };
+        if is_other {
+            figure.shapes = figure.shapes.drain(..).flat_map(faint).collect();
+        }
+    }
+    world
+}
+
+/// A shape of another order's. A box still hides what lies below it, and a text stays legible.
+fn faint((shape, style): (Shape, Style)) -> Vec<(Shape, Style)> {
+    let pale = style.faint(FAINT * style.opacity);
+    match shape {
+        Shape::Text { .. } => vec![(shape, Style::fill(Tone::Dim))],
+        Shape::Rect { .. } | Shape::Path { closed: true, .. } if style.fill.is_some() => {
+            vec![(shape.clone(), Style::fill(Tone::Panel)), (shape, pale)]
+        }
+        _ => vec![(shape, pale)],
+    }
+}
+
+fn view(size: (f64, f64)) -> WorldView {
+    WorldView::new(NetworkView::new(size.0.max(1.0), size.1.max(1.0)))
+}
+
+fn frame(world: &World) -> ShopWorld {
     let message = |packet: &PacketMark| match packet.hit {
         Hit::Message(message, _) => Some((message, packet.at)),
         _ => None,
@@ -58,10 +108,17 @@ pub(crate) fn in_session(engine: &Engine, now: TrueTime, view: &WorldView) -> Wo
         Some(Outcome::Late) => 0,
         Some(_) => -1,
     };
-    dressed(engine, &ledger, now, view, mood)
+    dressed(engine, &ledger, now, view, mood, None)
 }
 
-fn dressed(engine: &Engine, ledger: &Ledger, now: TrueTime, view: &WorldView, mood: i8) -> World {
+fn dressed(
+    engine: &Engine,
+    ledger: &Ledger,
+    now: TrueTime,
+    view: &WorldView,
+    mood: i8,
+    focus: Option<Focus<'_>>,
+) -> World {
     let worn = BADGES.into_iter().filter(|(defence, ..)| ledger.switches().has(*defence));
     let dressing = Dressing {
         now,
@@ -73,7 +130,7 @@ fn dressed(engine: &Engine, ledger: &Ledger, now: TrueTime, view: &WorldView, mo
         mover: mover(engine, ledger, now),
         foreigner: Some(BANK),
         badges: worn.map(|(_, node, glyph)| (node, glyph)).collect(),
-        popups: popups(ledger, now).into_iter().chain(stale_address(engine, ledger, now)).collect(),
+        popups: popups(ledger, now, focus).into_iter().chain(stale_address(engine, ledger, now)).collect(),
         bill: ledger.orders().iter().map(|order| order.cents).sum(),
         fuses: fuses(engine, ledger, now),
     };
@@ -148,10 +205,15 @@ fn fuses(engine: &Engine, ledger: &Ledger, now: TrueTime) -> Vec<Fuse> {
 }
 
 /// The recent harms and defences, the newest first.
-fn popups(ledger: &Ledger, now: TrueTime) -> Vec<Popup> {
-    let age = |at: TrueTime| (at <= now && now < at + POPUP).then(|| now.since(at).0 as f64 / POPUP.0 as f64);
+fn popups(ledger: &Ledger, now: TrueTime, focus: Option<Focus<'_>>) -> Vec<Popup> {
+    let is_held = focus.is_some_and(|focus| focus.is_held);
+    let age = |at: TrueTime| {
+        (at <= now && (is_held || now < at + POPUP)).then(|| now.since(at).0 as f64 / POPUP.0 as f64)
+    };
     let mut popups = Vec::new();
-    for order in ledger.orders().iter().rev().take(RECENT) {
+    for order in
+        focus.map_or(ledger.orders(), |focus| std::slice::from_ref(focus.order)).iter().rev().take(RECENT)
+    {
         for (mark, age) in order.marks.iter().filter_map(|mark| Some((mark, age(mark.at)?))) {
             let tone = if mark.kind.is_harm() { Tone::Lost } else { Tone::Stage(Colour::Green) };
             let text = match mark.kind {
@@ -167,6 +229,7 @@ fn popups(ledger: &Ledger, now: TrueTime) -> Vec<Popup> {
         popups.extend(age(at).and_then(|age| harm(order, age)));
     }
     popups.order_by(|a, b| a.age.total_cmp(&b.age));
+    popups.iter_mut().for_each(|popup| popup.age = popup.age.min(1.0));
     popups
 }
 

@@ -1,20 +1,22 @@
-//! The sentence above the picture. It is about the orders that are counted, and stays long enough to be read.
+//! The sentence above the picture. It holds the first harmed order since the last flip, until another kind of harm takes over or harm ends.
+
+use std::cmp::Reverse;
 
 use lightcone_course::scenes::shop::{
-    self, Defence, Explanation, Flip, Ledger, Loss, Order, Outcome, Parcel,
+    self, Dare, Defence, Explanation, Flip, Ledger, Loss, Order, Outcome, Parcel,
 };
 use lightcone_engine::base::{Duration, EventId, MessageId};
 use lightcone_engine::sim::MessageState;
 use lightcone_words::say;
 
 use super::replay::Effect;
-use super::tally::{bill, compare, comparisons, current, decided, is_harmed};
+use super::tally::{compare, comparisons, current, decided, is_harmed};
 use super::{Round, find_order, labels, lanes};
 
 /// Success is claimed after so many good orders in a row.
 const STREAK: usize = 5;
-/// The real time for which an order stays the topic. Worse harm replaces it after half of that.
-const READING_TIME: Duration = Duration::secs(6);
+/// The least real time for which an order stays the topic after its outcome has changed.
+const READING_TIME: Duration = Duration::secs(5);
 
 /// A longer sentence does not fit a phone.
 const MAX_LETTERS: usize = 105;
@@ -65,7 +67,7 @@ pub(super) enum Topic {
 }
 
 impl Topic {
-    /// The worst of the latest news.
+    /// The first order with the worst of the latest news.
     pub(super) fn latest(round: &Round) -> Self {
         let ledger = round.ledger();
         let orders = current(ledger);
@@ -78,18 +80,37 @@ impl Topic {
             mood(round, order) > Mood::Neutral
                 || since.is_none() && order.outcome == Outcome::OnTime && is_rescued(order)
         };
-        let worst =
-            recent.filter(is_news).max_by_key(|order| (mood(round, order), is_harmed(order), order.changed));
+        let worst = recent
+            .filter(is_news)
+            .max_by_key(|order| (mood(round, order), order.outcome, Reverse(order.number)));
         worst.map_or(Self::Summary, |order| Self::Order(order.number))
+    }
+
+    /// The order that has just met a dare, if it takes only one.
+    pub(super) fn proof(dare: Dare, ledger: &Ledger) -> Option<Self> {
+        let outcome = match dare {
+            Dare::PayForNothing => Outcome::NoGoods,
+            Dare::PayTwice => Outcome::PaidTwice,
+            _ => return None,
+        };
+        let order = ledger.orders().iter().rfind(|order| order.is_settled && order.outcome == outcome)?;
+        Some(Self::Order(order.number))
     }
 
     /// The topic to show when this one has been shown for `age`.
     pub(super) fn after(self, age: Duration, round: &Round) -> Self {
         let latest = Self::latest(round);
-        let mood = self.mood(round);
-        let is_worse = latest.mood(round) > mood.max(Mood::Neutral);
-        let is_due = age >= READING_TIME || is_worse && (mood == Mood::Good || age.0 >= READING_TIME.0 / 2);
-        if matches!(self, Self::Order(_)) && !is_due { self } else { latest }
+        let harm = |topic: Self| {
+            let order = find_order(round.ledger(), topic.order()?)?;
+            Some((mood(round, order), order.outcome)).filter(|(mood, _)| *mood > Mood::Neutral)
+        };
+        let is_held = match (self, harm(self), harm(latest)) {
+            (Self::Summary | Self::Event(..), ..) => false,
+            (_, Some(own), Some(other)) if other == own || other.1 == Outcome::Open => true,
+            (_, None, Some(_)) if self.mood(round) == Mood::Good => false,
+            _ => age < READING_TIME,
+        };
+        if is_held { self } else { latest }
     }
 
     pub(super) fn order(self) -> Option<u32> {
@@ -109,7 +130,7 @@ impl Topic {
         let (ledger, trace) = (round.ledger(), round.engine().trace());
         let Some(order) = self.order().and_then(|number| find_order(ledger, number)) else {
             let (text, mood) = summary(ledger, is_playing);
-            let text = if mood == Mood::Good { verdict_on_all(round).unwrap_or(text) } else { text };
+            let text = if mood == Mood::Good { verdict_on_all(round, &text).unwrap_or(text) } else { text };
             return Caption { text, mood, ..Caption::default() };
         };
         let about = Caption { order: Some(order.number), ..Caption::default() };
@@ -169,12 +190,11 @@ fn with_verdict(round: &Round, order: &Order, why: &Explanation) -> String {
 }
 
 /// Says whether a row of punctual orders is owed to that defence.
-fn verdict_on_all(round: &Round) -> Option<String> {
+fn verdict_on_all(round: &Round, sentence: &str) -> Option<String> {
     let name = on_trial(round.ledger())?;
     let compared: Vec<_> = comparisons(round).collect();
-    let saved = compared.iter().filter(|order| order.effect == Effect::Better).count();
-    if saved > 0 {
-        return Some(say!("playground.all-helped", name, saved, count = compared.len()));
+    if compared.iter().any(|order| order.effect == Effect::Better) {
+        return Some(say!("playground.helped", name, sentence));
     }
     let is_needless = !compared.is_empty() && compared.iter().all(|order| order.effect == Effect::Same);
     is_needless.then(|| say!("playground.needless", name))
@@ -222,15 +242,14 @@ fn lull(ledger: &Ledger, orders: &[Order]) -> Option<&'static str> {
 fn summary(ledger: &Ledger, is_playing: bool) -> (String, Mood) {
     let orders = current(ledger);
     let count = orders.iter().filter(|order| order.is_settled).count();
-    let harmed = orders.iter().filter(|order| is_harmed(order)).count();
     let streak = orders.rsplit(is_harmed).next().unwrap_or_default();
     if let Some(reason) = lull(ledger, streak).filter(|_| decided(streak).count() >= 2) {
         return (say!("playground.lull", reason), Mood::Neutral);
     }
-    if harmed > 0 {
-        return (say!("playground.mixed", harmed), Mood::Neutral);
+    if orders.iter().any(is_harmed) {
+        return (say!("playground.recovered").to_owned(), Mood::Neutral);
     }
-    if let Some(cents) = bill(orders) {
+    if let Some(cents) = decided(orders).next_back().map(|order| order.cents).filter(|&cents| cents > 0) {
         return (say!("playground.billed", cents), Mood::Neutral);
     }
     let is_healthy = !ledger.switches().broken.contains(&true);

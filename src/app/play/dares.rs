@@ -1,14 +1,11 @@
 //! The dare in sight, and those that the visitor has met.
 
 use lightcone_course::scenes::shop::{Dare, Ledger};
-use lightcone_engine::base::Duration;
 use lightcone_words::say;
 
 use super::day;
 use super::tally::{current, is_harmed};
 
-/// The real time for which a dare stays in sight after it was met.
-const APPLAUSE: Duration = Duration::secs(7);
 /// The place of the day, after the scene's own dares, and its id.
 const DAY: (usize, &str) = (Dare::ALL.len(), "best-day");
 
@@ -18,7 +15,6 @@ pub struct Dares {
     /// Ids and the day's record scores, including what another version of the page stored.
     met: Vec<String>,
     shown: usize,
-    since_met: Option<Duration>,
     /// The first two choices of defences with which an order failed during the dare in sight.
     failures: Vec<[bool; 8]>,
 }
@@ -61,7 +57,7 @@ impl Dares {
     /// Reads what [`Self::store`] wrote, and shows the first open dare.
     pub fn restore(stored: &str) -> Self {
         let met = stored.split_whitespace().map(str::to_owned).collect();
-        let mut dares = Self { met, shown: DAY.0, since_met: None, failures: Vec::new() };
+        let mut dares = Self { met, shown: DAY.0, failures: Vec::new() };
         dares.show_next();
         dares
     }
@@ -121,7 +117,7 @@ impl Dares {
     }
 
     pub(super) fn show(&mut self, place: usize) {
-        (self.shown, self.since_met, self.failures) = (place, None, Vec::new());
+        (self.shown, self.failures) = (place, Vec::new());
     }
 
     fn show_next(&mut self) {
@@ -136,7 +132,8 @@ impl Dares {
         self.show(DAY.0);
     }
 
-    pub(super) fn judge(&mut self, ledger: &Ledger) {
+    /// Returns the dare in sight if the run has just met it.
+    pub(super) fn judge(&mut self, ledger: &Ledger) -> Option<Dare> {
         let defences = ledger.switches().defences;
         let is_new = self.failures.len() < 2 && !self.failures.contains(&defences);
         if is_new
@@ -144,13 +141,10 @@ impl Dares {
         {
             self.failures.push(defences);
         }
-        if let Some(dare) = Dare::ALL.get(self.shown)
-            && !self.is_met(self.shown)
-            && dare.is_met(ledger)
-        {
-            self.met.push(dare.id().to_owned());
-            self.since_met = self.next_open().map(|_| Duration::ZERO);
-        }
+        let dare =
+            *Dare::ALL.get(self.shown).filter(|dare| !self.is_met(self.shown) && dare.is_met(ledger))?;
+        self.met.push(dare.id().to_owned());
+        Some(dare)
     }
 
     pub(super) fn end_day(&mut self, score: i32) {
@@ -159,13 +153,6 @@ impl Dares {
         }
         if score >= day::BEST && !self.is_met(DAY.0) {
             self.met.push(DAY.1.to_owned());
-        }
-    }
-
-    pub(super) fn tick(&mut self, passed: Duration) {
-        self.since_met = self.since_met.map(|since| since + passed);
-        if self.since_met >= Some(APPLAUSE) {
-            self.show_next();
         }
     }
 }

@@ -6,9 +6,6 @@ use lightcone_words::say;
 
 use crate::titles;
 
-/// The place of transport cost among the fallacies.
-pub(super) const COST: usize = 6;
-
 /// The fallacy at this place.
 pub fn assumption(fault: usize) -> &'static str {
     lightcone_faults::find(FALLACIES[fault]).map_or("", titles::fault)

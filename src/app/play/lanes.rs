@@ -1,9 +1,9 @@
-//! The events of one order, as the input of its space-time diagram.
+//! The events of one order, as the input of its space-time diagram. The strip below the tiles folds all tries but two.
 
 use std::collections::BTreeSet;
 
 use lightcone_course::scenes::shop::{
-    ANN, BANK, Kind, Ledger, MarkKind, Order, Outcome, PUNCTUAL, Parcel, SHOP, THINK,
+    ANN, BANK, Kind, Ledger, Mark, MarkKind, Order, Outcome, PUNCTUAL, Parcel, SHOP, THINK,
 };
 use lightcone_diagram::exchange::{Axis, End, Event, Exchange, Message, Note};
 use lightcone_diagram::{Colour, Tone};
@@ -15,16 +15,35 @@ use super::{Opened, Round, find_order, labels};
 
 /// The time that fills the strip.
 const SPAN: Duration = Duration::millis(3_600);
-/// The same for an open order, which is not squeezed. Without retries, Ann gives up at its end.
+/// The same for an open order. Without retries, Ann gives up at its end.
 const OPEN_SPAN: Duration = Duration::secs(4);
+/// So many tries are drawn in the strip.
+const TRIES: usize = 2;
 
 pub(super) fn exchange(round: &Round, number: u32, opened: Option<Opened>) -> Option<Exchange> {
     let (trace, ledger) = round.preview();
     let order = find_order(ledger, number)?;
-    let mut messages: Vec<Message> =
-        order.messages.iter().filter_map(|&id| message(trace, ledger, id)).collect();
-    messages.extend(overheard(trace, order));
-    let notes = notes(trace, order);
+    let tries = opened.is_none().then(|| decisive_tries(trace, ledger, order));
+    let is_drawn = |id: MessageId| {
+        tries.as_ref().zip(ledger.parcel(id)).is_none_or(|(tries, parcel)| tries.contains(&parcel.attempt))
+    };
+    let drawn = order.messages.iter().copied().filter(|&id| is_drawn(id));
+    let mut messages: Vec<Message> = drawn.filter_map(|id| message(trace, ledger, id)).collect();
+    let mut taps = overheard(trace, order);
+    taps.retain(|tap| messages.iter().any(|message| message.sent == tap.sent));
+    messages.extend(taps);
+    let folds = folds(round, order, &is_drawn);
+    // Of the marks that repeat with each try, the strip has the first. A fold stands for the timeouts.
+    let is_noted = |mark: &Mark| match mark.about {
+        _ if mark.kind == MarkKind::TimedOut && !folds.is_empty() => false,
+        Some(message) => is_drawn(message),
+        None => opened.is_some() || order.mark(mark.kind) == Some(mark),
+    };
+    let mut notes = notes(trace, order, &is_noted);
+    for note in &mut notes {
+        note.waited_since = note.waited_since.filter(|&sent| trace.message(sent).is_some_and(is_drawn));
+    }
+    notes.extend(folds);
     let mut ids = BTreeSet::new();
     ids.extend(messages.iter().flat_map(|message| [Some(message.sent), message.received()]).flatten());
     ids.extend(notes.iter().map(|note| note.event));
@@ -47,13 +66,54 @@ pub(super) fn exchange(round: &Round, number: u32, opened: Option<Opened>) -> Op
     Some(exchange)
 }
 
+/// The tries that explain an order's outcome: those that were wrongly charged, the one that ended it, and the first.
+fn decisive_tries(trace: &Trace, ledger: &Ledger, order: &Order) -> Vec<u8> {
+    let charge = |kind| order.mark(kind)?.about.filter(|_| order.outcome > Outcome::Unserved);
+    let goods = order.messages.iter().copied().filter(|&id| trace.receiver(id) == ANN);
+    let served = goods.filter_map(|id| Some((trace.first_arrival(id)?, id))).min().map(|(_, id)| id);
+    let ending = served.filter(|_| order.served.is_some()).or_else(|| buys(trace, order).last());
+    let messages =
+        [charge(MarkKind::ChargedAgain), charge(MarkKind::Charged), ending, order.messages.first().copied()];
+    let mut tries = Vec::new();
+    for parcel in messages.into_iter().flatten().filter_map(|id| ledger.parcel(id)) {
+        if tries.len() < TRIES && !tries.contains(&parcel.attempt) {
+            tries.push(parcel.attempt);
+        }
+    }
+    tries
+}
+
+/// Ann's messages, one for each try.
+fn buys<'a>(trace: &'a Trace, order: &'a Order) -> impl Iterator<Item = MessageId> + 'a {
+    order.messages.iter().copied().filter(|&id| trace.sender(id) == ANN)
+}
+
+/// A note for each row of tries that are not drawn. It counts those that Ann has made so far.
+fn folds(round: &Round, order: &Order, is_drawn: &dyn Fn(MessageId) -> bool) -> Vec<Note> {
+    let trace = round.preview().0;
+    let fold = |row: &[MessageId]| {
+        let event = trace.sent(*row.first()?)?;
+        let sends = row.iter().filter_map(|&id| trace.sent(id));
+        let count = sends.filter(|&sent| trace.at(sent) <= round.now()).count();
+        let text = match (trace.at(event) == order.begun, count) {
+            (true, ..=1) => say!("playground.first-try").to_owned(),
+            (true, _) => say!("playground.first-tries", count),
+            (false, ..=1) => say!("playground.more-try").to_owned(),
+            (false, _) => say!("playground.more-tries", count),
+        };
+        let before = buys(trace, order).take_while(|id| !row.contains(id)).last();
+        Some(Note { event, text, tone: Tone::Dim, waited_since: before.and_then(|id| trace.sent(id)) })
+    };
+    Vec::from_iter(buys(trace, order)).split(|&id| is_drawn(id)).filter_map(fold).collect()
+}
+
 /// One scale for all orders, with a line at the deadline and at each second.
 fn axis(order: &Order, span: Duration) -> Axis {
     let deadline = (PUNCTUAL, labels::outcome(Outcome::Late).to_owned(), Tone::Stage(Colour::Yellow));
     let second = |whole| (Duration::secs(whole), say!("playground.whole-seconds", whole), Tone::Dim);
     let seconds = 1..=(order.changed.since(order.begun) + span).0 / Duration::secs(1).0;
     let ticks = [deadline].into_iter().chain(seconds.map(second)).collect();
-    Axis { span, unsqueezed: PUNCTUAL, unit: THINK, ticks }
+    Axis { span, unit: THINK, ticks }
 }
 
 fn message(trace: &Trace, ledger: &Ledger, id: MessageId) -> Option<Message> {
@@ -88,22 +148,17 @@ fn overheard(trace: &Trace, order: &Order) -> Vec<Message> {
     order.events.iter().copied().filter_map(tap).collect()
 }
 
-fn notes(trace: &Trace, order: &Order) -> Vec<Note> {
+fn notes(trace: &Trace, order: &Order, is_noted: &dyn Fn(&Mark) -> bool) -> Vec<Note> {
     let mut notes = Vec::new();
-    for mark in &order.marks {
+    for mark in order.marks.iter().filter(|mark| is_noted(mark)) {
         let tone = match mark.kind {
             MarkKind::TimedOut => Tone::Stage(Colour::Yellow),
             kind if kind.is_harm() => Tone::Lost,
             kind if kind.is_defence() => Tone::Stage(Colour::Green),
             _ => Tone::Ink,
         };
-        let asked = order
-            .messages
-            .iter()
-            .copied()
-            .filter(|&id| trace.sender(id) == ANN)
-            .filter_map(|id| trace.sent(id))
-            .rfind(|&sent| trace.at(sent) < mark.at);
+        let sends = buys(trace, order).filter_map(|id| trace.sent(id));
+        let asked = sends.take_while(|&sent| trace.at(sent) < mark.at).last();
         let waited_since = asked.filter(|_| matches!(mark.kind, MarkKind::TimedOut | MarkKind::GaveUp));
         let what = mark.kind.text();
         let text = match waited_since {

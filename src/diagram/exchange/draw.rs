@@ -45,6 +45,12 @@ pub(super) fn diagram(layout: &Layout<'_>) -> Diagram {
             .map(|lane| layout.lanes.axis(lane, (layout.start, layout.length - END)))
             .collect(),
         exchange.notes.iter().filter_map(|note| timeout(layout, note)).collect(),
+        layout
+            .breaks
+            .iter()
+            .filter(|&&at| at <= layout.along(exchange.now))
+            .map(|&at| cut(layout, at))
+            .collect(),
         sent().filter_map(|message| arrow(layout, message)).collect(),
         targets.iter().map(dot).chain(lost.map(|message| cross(layout.tip(message)))).collect(),
         labels.map(|(label, at)| chip::figure(label.text, label.font, label.tone, *at)).collect(),
@@ -81,6 +87,22 @@ fn timeout(layout: &Layout<'_>, note: &Note) -> Option<Figure> {
     let bar =
         Figure::new("timeout", "", tone).with(Shape::Line(layout.dot(since), to), Style::line(tone, 7.0));
     (exchange.event(since).at < exchange.now).then_some(bar)
+}
+
+/// Two slanted strokes through each lane, where a wait is shortened.
+fn cut(layout: &Layout<'_>, along: f64) -> Figure {
+    let mut figure = Figure::new("break", "", Tone::Dim);
+    for across in (0..layout.lanes.count).map(|lane| layout.lanes.across(lane)) {
+        let stroke = |off: f64| {
+            Shape::Line(
+                layout.lanes.at(along + off - 3.0, across + 8.0),
+                layout.lanes.at(along + off + 3.0, across - 8.0),
+            )
+        };
+        figure.shapes.push((stroke(0.0), Style::line(Tone::Stage(Colour::Horizon), 6.0)));
+        figure.shapes.extend([-3.5, 3.5].map(|off| (stroke(off), Style::line(Tone::Dim, 1.5))));
+    }
+    figure
 }
 
 fn arrow(layout: &Layout<'_>, message: &Message) -> Option<Figure> {

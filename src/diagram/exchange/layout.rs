@@ -11,6 +11,12 @@ use crate::theme::{Colour, Tone};
 const FINGER: f64 = 24.5;
 /// That distance grows by this factor, so many times at most, until all labels fit.
 const GROWTH: (f64, usize) = (1.15, 16);
+/// Dots of one lane that are nearer than this touch, in pixels.
+const DOT: f64 = 12.0;
+/// The greatest distance between two instants of a condensed exchange, in pixels.
+const STEP: f64 = 64.0;
+/// There, so many of the axis's units without an event are a wait, which takes so many steps.
+const WAIT: (u64, f64) = (3, 1.6);
 /// The lanes end so many pixels before the picture does.
 pub(super) const END: f64 = 22.0;
 pub(super) const TICK_FONT: Font = Font::Small;
@@ -27,21 +33,13 @@ pub(super) struct Label<'a> {
     pub since: TrueTime,
 }
 
-/// Where the instants lie before crowded ones are moved apart.
-struct Scale {
-    first: TrueTime,
-    origin: f64,
-    unsqueezed: Duration,
-    /// Pixels a nanosecond, before and after that.
-    slopes: (f64, f64),
-}
-
-impl Scale {
-    fn along(&self, at: TrueTime) -> f64 {
-        let time = at.0.saturating_sub(self.first.0);
-        let early = time.min(self.unsqueezed.0);
-        self.origin + self.slopes.0 * early as f64 + self.slopes.1 * (time - early) as f64
-    }
+/// How the instants are placed along the axis.
+#[derive(Clone, Copy)]
+enum Spacing {
+    /// By true time, and at least so many pixels apart.
+    Scaled(f64),
+    /// Evenly, within the room.
+    Condensed,
 }
 
 pub(super) struct Layout<'a> {
@@ -54,7 +52,10 @@ pub(super) struct Layout<'a> {
     pub labels: Vec<(Label<'a>, Point)>,
     /// Each grid line's place on the axis, with its text and where that has room.
     pub ticks: Vec<(f64, Tone, &'a str, Option<Point>)>,
-    scale: Scale,
+    /// Where a wait is shortened, on the axis.
+    pub breaks: Vec<f64>,
+    /// Pixels a nanosecond.
+    slope: f64,
     /// Each instant with its place on the axis.
     knots: Vec<(TrueTime, f64)>,
     /// The middle and extent of all that a label must not cover.
@@ -65,39 +66,63 @@ pub(super) struct Layout<'a> {
 impl<'a> Layout<'a> {
     pub(super) fn fitting(exchange: &'a Exchange, viewport: Viewport) -> Self {
         let mut least = if viewport.can_scroll { FINGER } else { 0.0 };
-        let mut layout = Self::new(exchange, viewport, least);
+        let mut layout = Self::new(exchange, viewport, Spacing::Scaled(least));
+        if !viewport.can_scroll && !layout.is_readable() {
+            layout = Self::new(exchange, viewport, Spacing::Condensed);
+            // Without a scale only the deadline means something.
+            layout.place_ticks(|tone| tone != Tone::Dim);
+            return layout;
+        }
         for _ in 0..GROWTH.1 {
-            if layout.is_complete || !viewport.can_scroll {
+            if layout.is_complete {
                 break;
             }
             least *= GROWTH.0;
-            layout = Self::new(exchange, viewport, least);
+            layout = Self::new(exchange, viewport, Spacing::Scaled(least));
         }
-        layout.place_ticks();
+        layout.place_ticks(|_| true);
         layout
     }
 
-    fn new(exchange: &'a Exchange, viewport: Viewport, least_gap: f64) -> Self {
+    /// Whether it lies within the span, with all labels, and no dot touches another.
+    fn is_readable(&self) -> bool {
+        let Exchange { events, axis, .. } = self.exchange;
+        let dots = Vec::from_iter(events.iter().map(|event| self.dot(event.id)));
+        let is_apart = |one: &Point| dots.iter().all(|other| one == other || one.distance(*other) >= DOT);
+        let mut ends = self.knots.first().into_iter().zip(self.knots.last());
+        self.is_complete
+            && ends.all(|(first, last)| last.0.since(first.0) <= axis.span)
+            && dots.iter().all(is_apart)
+    }
+
+    fn new(exchange: &'a Exchange, viewport: Viewport, spacing: Spacing) -> Self {
         let Viewport { size, is_vertical, can_scroll } = viewport;
         let (room, breadth) = if is_vertical { (size.1, size.0) } else { size };
         let (start, before, after) = if is_vertical { (28.0, 16.0, 60.0) } else { (80.0, 36.0, 70.0) };
-        let (axis, instants) = (&exchange.axis, exchange.instants());
-        let first = instants.first().copied().unwrap_or(TrueTime::ZERO);
-        let whole = instants.last().map_or(Duration::ZERO, |last| last.since(first));
+        let (axis, instants) = (&exchange.axis, Vec::from_iter(exchange.instants()));
+        let (origin, usable) = (start + before, room - start - before - after);
         let least_slope = if can_scroll { FINGER / axis.unit.0 as f64 } else { 0.0 };
-        let slope = ((room - start - before - after) / axis.span.0 as f64).max(least_slope);
-        let squeeze = match can_scroll || whole <= axis.span {
-            true => 1.0,
-            false => (axis.span - axis.unsqueezed).0 as f64 / (whole - axis.unsqueezed).0 as f64,
+        let slope = (usable / axis.span.0 as f64).max(least_slope);
+        let steps = |time: Duration| match time {
+            _ if time < SIMULTANEOUS => 0.0,
+            _ if time.0 < WAIT.0 * axis.unit.0 => 1.0,
+            _ => WAIT.1,
         };
-        let slopes = (slope, slope * squeeze);
-        let scale = Scale { first, origin: start + before, unsqueezed: axis.unsqueezed, slopes };
-        let mut knots: Vec<(TrueTime, f64)> = Vec::new();
-        for at in instants {
-            let along = match knots.last() {
-                Some(&(from, along)) if at.since(from) < SIMULTANEOUS => along,
-                Some(&(_, along)) => scale.along(at).max(along + least_gap),
-                None => scale.origin,
+        let all_steps: f64 = instants.windows(2).map(|pair| steps(pair[1].since(pair[0]))).sum();
+        let step = (usable / all_steps.max(1.0)).min(STEP);
+        let (mut knots, mut breaks) = (Vec::<(TrueTime, f64)>::new(), Vec::new());
+        for &at in &instants {
+            let along = match (knots.last(), spacing) {
+                (None, _) => origin,
+                (Some(&(from, along)), _) if at.since(from) < SIMULTANEOUS => along,
+                (Some(&(_, along)), Spacing::Scaled(least)) => {
+                    (origin + slope * at.since(instants[0]).0 as f64).max(along + least)
+                }
+                (Some(&(from, along)), Spacing::Condensed) => {
+                    let steps = steps(at.since(from));
+                    breaks.extend((steps > 1.0).then_some(along + steps * step / 2.0));
+                    along + steps * step
+                }
             };
             knots.push((at, along));
         }
@@ -107,11 +132,15 @@ impl<'a> Layout<'a> {
         let mut layout = Self {
             exchange,
             lanes: Lanes { is_upright: is_vertical, count, first: margin, gap, breadth },
-            length: knots.last().map_or(room, |knot| room.max((knot.1 + after).floor())),
+            length: knots
+                .last()
+                .filter(|_| can_scroll)
+                .map_or(room, |knot| room.max((knot.1 + after).floor())),
             start,
             labels: Vec::new(),
             ticks: Vec::new(),
-            scale,
+            breaks,
+            slope,
             knots,
             taken: Vec::new(),
             is_complete: true,
@@ -123,13 +152,8 @@ impl<'a> Layout<'a> {
     pub(super) fn along(&self, at: TrueTime) -> f64 {
         let (before, after) = self.knots.split_at(self.knots.partition_point(|knot| knot.0 <= at));
         let Some(&(from, start)) = before.last() else { return self.start };
-        let passed = self.scale.along(at) - self.scale.along(from);
-        match after.first() {
-            Some(&(to, end)) if passed > 0.0 => {
-                start + (end - start) * passed / (self.scale.along(to) - self.scale.along(from))
-            }
-            _ => start + passed,
-        }
+        let slope = after.first().map_or(self.slope, |&(to, end)| (end - start) / to.since(from).0 as f64);
+        start + slope * at.since(from).0 as f64
     }
 
     pub(super) fn lane(&self, node: NodeId) -> usize {
@@ -156,7 +180,7 @@ impl<'a> Layout<'a> {
         }
     }
 
-    /// Harm and defences come first, so that theirs are not the labels that are left out.
+    /// Harm, defences and folds come first, so that theirs are not the labels that are left out.
     fn place_labels(&mut self) {
         let exchange = self.exchange;
         self.taken = exchange.events.iter().map(|event| (self.dot(event.id), (8.0, 8.0))).collect();
@@ -168,7 +192,7 @@ impl<'a> Layout<'a> {
         let (decisive, others): (Vec<_>, Vec<_>) = exchange
             .notes
             .iter()
-            .partition(|note| matches!(note.tone, Tone::Lost | Tone::Stage(Colour::Green)));
+            .partition(|note| matches!(note.tone, Tone::Lost | Tone::Dim | Tone::Stage(Colour::Green)));
         for note in decisive.into_iter().chain(others) {
             let font = match note.tone {
                 Tone::Lost if self.lanes.first > 45.0 => Font::Alarm,
@@ -253,10 +277,11 @@ impl<'a> Layout<'a> {
     }
 
     /// A tick's text stands at either edge, where the labels have left room.
-    fn place_ticks(&mut self) {
+    fn place_ticks(&mut self, is_wanted: fn(Tone) -> bool) {
         let exchange = self.exchange;
-        for (time, text, tone) in &exchange.axis.ticks {
-            let along = self.along(self.scale.first + *time);
+        let first = self.knots.first().map_or(TrueTime::ZERO, |knot| knot.0);
+        for (time, text, tone) in exchange.axis.ticks.iter().filter(|tick| is_wanted(tick.2)) {
+            let along = self.along(first + *time);
             if along < self.length - END {
                 let extent = TICK_FONT.extent(text);
                 let half = self.lanes.at(extent.0 / 2.0 + 3.0, extent.1 / 2.0 + 3.0);

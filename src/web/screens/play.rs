@@ -174,16 +174,18 @@ pub fn view(play: Play, frame: El) -> El {
     let is_open = play.part(|state| state.open_order().is_some());
     let has_defences = play.part(Playground::has_defences);
     let (is_day, is_over) = (play.part(Playground::is_day), play.part(|state| state.ending().is_some()));
+    let welcome = dare::welcome(play, has_defences);
     let main = el("main")
         .class("play-main")
         .class_by("has-order", move || is_open.get())
         .class_by("has-defences", move || has_defences.get())
         .class_by("is-day", move || is_day.get())
         .class_by("is-over", move || is_over.get())
-        .child(pitch::pitch(play.host))
+        .child(pitch::pitch())
+        .children(dare::headlines(play, welcome))
         .children(switches::panels(play, has_defences))
         .child(stage::stage(play, is_open))
-        .child(dare::card(play));
+        .child(pitch::ways(play.host, welcome));
     frame
         .class(if play.host.is_embedded { "playground is-framed" } else { "playground" })
         .class_by("is-projected", move || play.is_lecture())

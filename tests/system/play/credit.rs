@@ -5,16 +5,16 @@ use std::collections::BTreeSet;
 use lightcone::app::Link;
 use lightcone::app::play::{PlayMsg, Playground, labels};
 use lightcone::base::{Duration, TrueTime};
-use lightcone::scenes::shop::{self, Defence, FALLACIES, Flip, Ledger, Order, Outcome, PUNCTUAL, Switches};
+use lightcone::scenes::shop::{self, Defence, FALLACIES, Flip, Ledger, Order, Outcome, Switches};
 use lightcone::sim::{Act, Position};
 
-use super::{LATENCY, RETRY, flipped, watch};
+use super::{LATENCY, RETRY, flipped, remark, watch};
 
 const SIGN: Flip = Flip::Defence(Defence::Sign, true);
 const NARROW: Flip = Flip::Fault(2, true);
 
 /// A playground at the start of a round.
-fn round(seed: u64, switches: Switches) -> Playground {
+pub fn round(seed: u64, switches: Switches) -> Playground {
     let (mut play, spec) = (flipped(&[]), shop::round(seed, switches));
     let hash = spec.start().trace().hash().short();
     assert!(play.open_link(&Link { spec, hash, position: Position::default(), ..play.link() }));
@@ -42,36 +42,43 @@ fn harm(order: &Order) -> (Outcome, u32, Option<Duration>, u64) {
     (order.outcome, order.charges, lateness, order.cents)
 }
 
-/// Holds each "before → now" against the two runs.
-fn check_shares(play: &Playground, with: &[Order], without: &[Order], case: &str) {
-    let shown = play.ledger().orders();
-    let counted = || (0..shown.len()).filter(|&place| shown[place].flips_before == 2);
-    let ended: Vec<usize> = counted().filter(|&place| shown[place].outcome == with[place].outcome).collect();
-    let is_stuck = |order: &Order| {
-        order.outcome == Outcome::Open && order.begun + PUNCTUAL < shown.last().unwrap().begun
+/// Holds the remark on the replay against the two runs, and says whether there is one.
+fn check_remark(play: &Playground, name: &str, with: &[Order], without: &[Order], case: &str) -> bool {
+    let tiles =
+        play.tiles(18).tiles.into_iter().filter(|tile| tile.is_counted && tile.outcome != Outcome::Open);
+    let places = Vec::from_iter(tiles.map(|tile| tile.number as usize - 1));
+    let (all, said) = (places.len(), remark(play));
+    let count =
+        |run: &[Order], outcome| places.iter().filter(|&&place| run[place].outcome == outcome).count();
+    let bill = |run: &[Order]| places.iter().map(|&place| run[place].cents).sum::<u64>() as f64 / all as f64;
+    let harms = [
+        (Outcome::PaidTwice, "paid twice"),
+        (Outcome::NoGoods, "paid for nothing"),
+        (Outcome::Unserved, "not served"),
+        (Outcome::Late, "late"),
+    ];
+    let result = match harms.into_iter().find(|&(outcome, _)| count(with, outcome) != count(without, outcome))
+    {
+        _ if all < 2 => {
+            assert_eq!(said, "", "{case}");
+            return false;
+        }
+        Some((outcome, harm)) if count(without, outcome) == 0 => {
+            format!("none of these {all} would have been {harm}")
+        }
+        Some((outcome, harm)) => format!("{} of these {all} would have been {harm}", count(without, outcome)),
+        None if bill(with) != bill(without) => {
+            format!("these {all} would have cost {}¢ an order", bill(without).round())
+        }
+        None => format!("these {all} would have ended much the same"),
     };
-    let stuck: Vec<usize> = counted().filter(|&place| is_stuck(&shown[place])).collect();
-    for count in play.counts() {
-        let expected = if let Some(outcome) = count.outcome {
-            let places = [&ended[..], if outcome == Outcome::OnTime { &stuck } else { &[] }].concat();
-            let [before, now] = [without, with].map(|run| {
-                let hits = places.iter().filter(|&&place| run[place].outcome == outcome).count();
-                (100.0 * hits as f64 / places.len() as f64).round()
-            });
-            if before + now > 0.0 { format!("{before}% → {now}%") } else { String::new() }
-        } else {
-            let [before, now] = [without, with].map(|run| {
-                (ended.iter().map(|&place| run[place].cents).sum::<u64>() as f64 / ended.len() as f64).round()
-            });
-            format!("{before}¢ → {now}¢")
-        };
-        assert_eq!(count.change, expected, "{case}: {:?}", count.outcome);
-    }
+    assert_eq!(said.trim_end_matches(" Partly luck."), format!("Without “{name}”, {result}."), "{case}");
+    true
 }
 
 #[test]
-fn every_verdict_and_share_agrees_with_a_run_without_the_defence() {
-    let (mut credited, mut blamed) = (BTreeSet::new(), BTreeSet::new());
+fn every_verdict_and_remark_agrees_with_a_run_without_the_defence() {
+    let (mut credited, mut blamed, mut remarks) = (BTreeSet::new(), BTreeSet::new(), 0);
     for (seed, fault) in (1..=3).flat_map(|seed| (0..8).map(move |fault| (seed, fault))) {
         for defence in Defence::ALL {
             let (pair, mut play) =
@@ -86,7 +93,8 @@ fn every_verdict_and_share_agrees_with_a_run_without_the_defence() {
             let mut captions = Vec::new();
             for _ in 0..3 {
                 play.update(PlayMsg::Tick(Duration::secs(7)));
-                check_shares(&play, &with, &without, &case);
+                remarks +=
+                    usize::from(check_remark(&play, labels::defence(defence).0, &with, &without, &case));
                 captions.push(play.caption());
             }
             let counted: Vec<usize> =
@@ -121,6 +129,7 @@ fn every_verdict_and_share_agrees_with_a_run_without_the_defence() {
             }
         }
     }
+    assert!(remarks > 400, "{remarks}");
     // Luck earns nothing: Batch moves losses and attacks to other orders, and prevents none. But a batched order may
     // be done before the bank moves.
     let list = |pairs: BTreeSet<String>| Vec::from_iter(pairs).join(", ");
@@ -136,9 +145,11 @@ fn every_verdict_and_share_agrees_with_a_run_without_the_defence() {
 }
 
 fn assert_no_change(play: &Playground) {
-    let counts = play.counts();
-    let shares: Vec<_> = counts.iter().filter_map(|count| count.change.split_once(" → ")).collect();
-    assert!(!shares.is_empty() && shares.iter().all(|(before, now)| before == now), "{shares:?}");
+    let said = remark(play);
+    assert!(
+        said.starts_with("Without “Sign”") && said.ends_with("would have ended much the same."),
+        "{said}"
+    );
 }
 
 #[test]
@@ -160,7 +171,6 @@ fn sign_gets_no_credit_when_the_firewall_opens_or_a_storm_goes_on() {
         }
         assert_eq!(Vec::from_iter(verdicts), ["did not help", "is on"]);
         assert_no_change(&play);
-        assert!(play.scope().starts_with("Same orders without “Sign”"));
     }
 }
 
@@ -170,7 +180,7 @@ fn the_replay_loses_what_the_visitor_lost() {
         let mut play = flipped(flips);
         for _ in 0..6 {
             watch(&mut play, 3);
-            play.counts();
+            remark(&play);
             if let Some(&(message, _)) = play.world(super::WORLD).messages.first() {
                 play.update(PlayMsg::Lose(message));
             }

@@ -1,17 +1,149 @@
-//! An order's diagram: every message is there with its label, and its cones agree with the run's causality.
+//! An order's diagram: every message is there with its label, and its cones agree with the run's causality. The strip
+//! folds tries and shortens waits until it can be read.
 
 use lightcone::analysis::Causality;
 use lightcone::app::play::{PlayMsg, Playground};
 use lightcone::base::Duration;
-use lightcone::diagram::exchange::{End, Exchange, Viewport};
-use lightcone::diagram::shape::Shape;
-use lightcone::scenes::shop::{Defence, Flip};
+use lightcone::diagram::Tone;
+use lightcone::diagram::exchange::{Diagram, End, Exchange, Viewport};
+use lightcone::diagram::shape::{Drawing, Figure, Shape};
+use lightcone::scenes::shop::{Defence, Flip, Kind, Outcome, Switches};
 
-use super::{LATENCY, RETRY, flipped};
+use super::credit::round;
+use super::{LATENCY, LOSS, RETRY, flipped};
 
 pub const DESK: Viewport = Viewport { size: (830.0, 480.0), is_vertical: false, can_scroll: true };
 const STRIP: Viewport = Viewport { size: (830.0, 170.0), is_vertical: false, can_scroll: false };
 const PHONE: Viewport = Viewport { size: (374.0, 420.0), is_vertical: true, can_scroll: true };
+
+/// Each fault alone, with its tempting defence and with those that help; and everything on.
+pub fn cases() -> Vec<Vec<Flip>> {
+    use Defence::{Backoff, Batch, Compress, Key, Lookup, Negotiate, Retry, Sign};
+    let defences: [[&[Defence]; 3]; 8] = [
+        [&[], &[Retry], &[Retry, Key]],
+        [&[], &[Retry], &[Batch]],
+        [&[], &[Retry], &[Compress]],
+        [&[], &[Key], &[Key, Sign]],
+        [&[], &[Lookup], &[Lookup, Retry, Key]],
+        [&[], &[Retry], &[Retry, Key, Backoff]],
+        [&[], &[Sign], &[Batch, Compress]],
+        [&[], &[Retry], &[Negotiate]],
+    ];
+    let case = |faults: std::ops::Range<usize>, defences: &[Defence]| {
+        let defences = defences.iter().map(|&defence| Flip::Defence(defence, true));
+        Vec::from_iter(faults.map(|fault| Flip::Fault(fault, true)).chain(defences))
+    };
+    let singles = (0..8).flat_map(|fault| defences[fault].map(|chosen| case(fault..fault + 1, chosen)));
+    singles.chain([case(0..8, &Defence::ALL)]).collect()
+}
+
+/// Each text with the corners of its letters.
+fn texts(drawing: &Drawing) -> Vec<(&str, [f64; 4])> {
+    let mut texts = Vec::new();
+    for (shape, _) in drawing.shapes() {
+        if let Shape::Text { at, text, anchor, font } = shape {
+            let left = anchor.start(at.x, font.width(text));
+            texts.push((
+                text.as_str(),
+                [left, at.y - 0.8 * font.size(), left + font.width(text), at.y + 0.2 * font.size()],
+            ));
+        }
+    }
+    texts
+}
+
+fn is_apart(one: &[f64; 4], other: &[f64; 4]) -> bool {
+    (0..2).any(|axis| one[axis] > other[axis + 2] || other[axis] > one[axis + 2])
+}
+
+/// Shows the strip of each order of a seeded run, as it stands at that order's last event.
+fn for_each_strip(seed: u64, flips: &[Flip], mut check: impl FnMut(&Playground, &Exchange)) {
+    let mut switches = Switches::default();
+    flips.iter().for_each(|&flip| switches.apply(flip));
+    let mut play = round(seed, switches);
+    play.update(PlayMsg::Tick(Duration::secs(70)));
+    let settled =
+        Vec::from_iter(play.ledger().orders().iter().filter(|it| it.is_settled).map(|it| it.number));
+    assert!(settled.len() > 10);
+    for number in settled {
+        [PlayMsg::Open(number), PlayMsg::Close].into_iter().for_each(|msg| play.update(msg));
+        assert_eq!(play.focus().unwrap().number, number, "the order that was tapped stays in focus");
+        check(&play, &play.lanes().unwrap());
+    }
+}
+
+#[test]
+fn the_strip_can_be_read_whatever_is_on() {
+    for flips in cases() {
+        let (mut labels, mut missing) = (0, 0);
+        for seed in 1..=3 {
+            for_each_strip(seed, &flips, |_, exchange| {
+                for size in [STRIP.size, (600.0, 150.0), (1_200.0, 240.0)] {
+                    let case = format!("{}, seed {seed}, {flips:?}, {size:?}", exchange.title);
+                    let diagram = exchange.diagram(Viewport { size, ..STRIP });
+                    let texts = texts(&diagram.drawing);
+                    for (place, (text, one)) in texts.iter().enumerate() {
+                        assert!(
+                            one[0] >= 0.0 && one[1] >= 0.0 && one[2] <= size.0 && one[3] <= size.1,
+                            "{case}: {text}"
+                        );
+                        assert!(
+                            texts[..place].iter().all(|(_, other)| is_apart(one, other)),
+                            "{case}: {text}"
+                        );
+                    }
+                    if size != STRIP.size {
+                        continue;
+                    }
+                    for (place, (_, dot, name)) in diagram.targets.iter().enumerate() {
+                        let is_clear =
+                            diagram.targets[..place].iter().all(|other| other.1.distance(*dot) >= 11.0);
+                        assert!(is_clear, "{case}: the dot of {name} touches another");
+                    }
+                    let mut drawn = Vec::from_iter(texts.iter().map(|(text, _)| *text));
+                    let mut take =
+                        |text: &str| drawn.iter().position(|it| *it == text).map(|place| drawn.remove(place));
+                    for note in &exchange.notes {
+                        let is_decisive = matches!(note.tone, Tone::Lost | Tone::Dim);
+                        let is_drawn = take(&note.text).is_some();
+                        assert!(is_drawn || !is_decisive, "{case}: {} is left out", note.text);
+                        (labels, missing) = (labels + 1, missing + usize::from(!is_drawn));
+                    }
+                    for message in exchange.messages.iter().filter(|message| !message.label.is_empty()) {
+                        (labels, missing) =
+                            (labels + 1, missing + usize::from(take(&message.label).is_none()));
+                    }
+                }
+            });
+        }
+        assert!(100 * missing <= 15 * labels, "{flips:?}: {missing} of {labels} labels are left out");
+    }
+}
+
+#[test]
+fn the_strip_accounts_for_every_try_and_marks_the_waits_that_it_shortens() {
+    let mut folded = 0;
+    for flips in [&[LOSS, RETRY][..], &[Flip::Fault(7, true), RETRY]] {
+        for_each_strip(1, flips, |play, exchange| {
+            let order = play.focus().unwrap();
+            let tries = play.ledger().parcels(order).filter(|(_, parcel)| parcel.kind == Kind::Buy).count();
+            let drawn = exchange.messages.iter().filter(|message| message.label.starts_with("buy")).count();
+            let folds = exchange
+                .notes
+                .iter()
+                .filter(|note| note.text.ends_with(" try") || note.text.ends_with(" tries"));
+            let hidden: usize =
+                folds.map(|note| note.text.split(' ').find_map(|word| word.parse().ok()).unwrap_or(1)).sum();
+            assert_eq!((drawn, drawn + hidden), (tries.min(2), tries), "{}", exchange.title);
+            let says = |text: &str| exchange.notes.iter().any(|note| note.text == text);
+            assert!(order.outcome != Outcome::PaidTwice || says("charged") && says("charged again"));
+            let drawing = exchange.diagram(STRIP).drawing;
+            assert!(hidden == 0 || drawing.layers.iter().flatten().any(|figure| figure.class == "break"));
+            folded += hidden;
+        });
+    }
+    assert!(folded > 50, "{folded}");
+}
 
 /// Opens each settled order of a run with these flips.
 fn for_each_order(flips: &[Flip], mut check: impl FnMut(&Playground)) {
@@ -50,10 +182,7 @@ fn every_message_loss_and_note_has_a_label_that_covers_no_other() {
                     assert!(
                         one[0] >= 0.0 && one[1] >= 0.0 && one[2] <= drawing.width && one[3] <= drawing.height
                     );
-                    let is_apart = |other: &[f64; 4]| {
-                        (0..2).any(|axis| one[axis] > other[axis + 2] || other[axis] > one[axis + 2])
-                    };
-                    assert!(boxes[..place].iter().all(is_apart));
+                    assert!(boxes[..place].iter().all(|other| is_apart(one, other)));
                 }
             }
         });
@@ -95,7 +224,7 @@ fn an_open_order_that_is_given_up_needs_no_scrolling_on_a_desk() {
 }
 
 #[test]
-fn orders_share_one_time_scale() {
+fn orders_share_one_time_scale_wherever_seconds_are_marked() {
     let (narrow, batch) = (Flip::Fault(2, true), Flip::Defence(Defence::Batch, true));
     let mut scales = [Vec::new(), Vec::new(), Vec::new()];
     for flips in [&[LATENCY][..], &[LATENCY, batch], &[narrow], &[narrow, batch], &[batch]] {
@@ -104,14 +233,18 @@ fn orders_share_one_time_scale() {
                 return;
             };
             for (viewport, scales) in [STRIP, DESK, PHONE].into_iter().zip(&mut scales) {
-                let dots = play.lanes().unwrap().diagram(viewport).targets;
+                let Diagram { drawing, targets: dots, .. } = play.lanes().unwrap().diagram(viewport);
+                let is_second = |figure: &Figure| figure.class == "tick" && figure.tone == Tone::Dim;
+                if !viewport.can_scroll && !drawing.layers.iter().flatten().any(is_second) {
+                    continue;
+                }
                 // Ann's first and last event.
                 scales.push(dots[0].1.distance(dots[dots.len() - 1].1) / took.0 as f64);
             }
         });
     }
-    for scales in scales {
-        assert!(scales.len() > 100);
+    for (scales, least) in scales.into_iter().zip([50, 100, 100]) {
+        assert!(scales.len() > least);
         let odd = scales.iter().map(|scale| scale / scales[0]).find(|ratio| (ratio - 1.0).abs() > 0.01);
         assert_eq!(odd, None);
     }

@@ -1,4 +1,4 @@
-//! The playground's playback controls, its menu and its keys.
+//! The playground's playback controls, its menu and its keys. The controls for a closer look are shown while it is paused.
 
 use lightcone_app::Dialog;
 use lightcone_app::play::{PlayMsg, Playground, SPEEDS, labels};
@@ -26,13 +26,16 @@ const NOTE: std::time::Duration = std::time::Duration::from_secs(3);
 pub(super) fn bar(play: Play) -> El {
     let is_playing = play.part(Playground::is_playing);
     let send = |msg: PlayMsg| move || play.send(msg);
-    let toggle = button("primary", send(PlayMsg::Toggle)).attr("id", TOGGLE).text_by(move || {
+    let toggle = button("", send(PlayMsg::Toggle)).attr("id", TOGGLE).text_by(move || {
         if is_playing.get() { say!("transport.pause") } else { say!("playground.play") }.to_owned()
     });
+    let has_defences = play.part(Playground::has_defences);
+    let when_paused = |control: El| control.has_by("hidden", move || is_playing.get());
     let is_copied = RwSignal::new(false);
     let note = el("p").class("play-note").attr("aria-live", "polite");
     el("div")
         .class("play-bar")
+        .class_by("is-paused", move || !is_playing.get())
         .attrs(&[("role", "group"), ("aria-label", say!("run.playback"))])
         .children([
             toggle,
@@ -44,14 +47,18 @@ pub(super) fn bar(play: Play) -> El {
                 send(PlayMsg::StepBack),
             ),
             icon_button("icon", say!("run.step"), say!("transport.step-key"), STEP, send(PlayMsg::Step)),
-            timeline(play),
-            speed(play),
-            button("is-wide", send(PlayMsg::Reset)).text(say!("playground.reset")),
-            button("is-wide", move || share(play, is_copied)).text(say!("share.copy-link")),
-            button("is-widest", move || to_lab(play)).text(say!("playground.lab")),
-            button("is-short", move || to_lab(play))
-                .attr("title", say!("playground.lab"))
-                .text(say!("top.lab")),
+            when_paused(timeline(play)),
+            when_paused(speed(play)),
+            when_paused(button("is-wide", move || share(play, is_copied)).text(say!("share.copy-link"))),
+            when_paused(button("is-widest", move || to_lab(play)).text(say!("playground.lab"))),
+            when_paused(
+                button("is-short", move || to_lab(play))
+                    .attr("title", say!("playground.lab"))
+                    .text(say!("top.lab")),
+            ),
+            button("play-reset", send(PlayMsg::Reset))
+                .has_by("hidden", move || !has_defences.get())
+                .text(say!("playground.reset")),
         ])
         .shows(move || menu(play, is_copied).to_vec())
         .child(note.text_by(move || if is_copied.get() { say!("write.copied") } else { "" }.to_owned()))

@@ -1,15 +1,89 @@
-//! The card of the dare in sight, and the menu of all dares.
+//! The headline above the stage: the dare in sight with the menu of all dares, or on a later visit what comes next.
 
+use lightcone_app::next::Thing;
 use lightcone_app::play::{DareCard, Dares, PlayMsg, Playground};
+use lightcone_course::scenes::shop::Dare;
 use web_sys::MouseEvent;
 
-use super::Play;
-use crate::kit::el::{El, button, el};
+use super::{Play, stage};
+use crate::kit::el::{El, button, el, follow};
+use crate::kit::memo::Memo;
 use crate::kit::menu::{self, Item};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
+use crate::shell::next::{self, Next};
 
-pub(super) fn card(play: Play) -> El {
+/// The id of the button that lists the dares.
+const LIST: &str = "play-dares";
+
+/// What a visitor who has come back is to do next, unless that is a dare.
+#[derive(Clone, Copy)]
+pub(super) struct Welcome {
+    pub next: Memo<Option<Next>>,
+    /// Whether the visitor has chosen the shop, or has broken something.
+    stays: RwSignal<bool>,
+}
+
+pub(super) fn welcome(play: Play, has_defences: Memo<bool>) -> Welcome {
+    let stays = RwSignal::new(false);
+    follow(move || {
+        if has_defences.get() {
+            stays.set(true);
+        }
+    });
+    let next = Memo::new(move || {
+        let is_wanted = !play.is_lecture() && next::is_later_visit(play.host);
+        is_wanted.then(|| next::after(play.host, None)).filter(|next| !matches!(next.thing, Thing::Dare(_)))
+    });
+    Welcome { next, stays }
+}
+
+/// One of the two is shown.
+pub(super) fn headlines(play: Play, Welcome { next, stays }: Welcome) -> [El; 2] {
+    let is_led_here = Dare::ALL.into_iter().any(|dare| next::has_led_to(Thing::Dare(dare)));
+    let shown = Memo::new(move || next.get().filter(|_| !stays.get() && !is_led_here));
+    let stay = move || {
+        stays.set(true);
+        stage::focus(LIST);
+    };
+    let greeting = move |next: Next| {
+        let others = el("div").maybe(next::to_lab()).child(button("link", stay).text(say!("front.stay")));
+        vec![
+            el("h2").text(say!("front.welcome")),
+            el("p").text(&say!("lesson.next-is", what = next.title)),
+            others,
+            next.continue_button(play.host),
+        ]
+    };
+    let greeting = el("section")
+        .class("play-dare is-welcome")
+        .has_by("hidden", move || shown.with(Option::is_none))
+        .shows(move || shown.get().map(greeting).unwrap_or_default());
+    [greeting, card(play).has_by("hidden", move || shown.with(Option::is_some))]
+}
+
+/// The ways on from a dare that is met. A frame, a lecture and a visitor who has left the path go on with the dares.
+fn ways_on(play: Play, dare: Option<Dare>, are_all_met: bool) -> Vec<El> {
+    let (host, ended) = (play.host, dare.map(Thing::Dare));
+    let to_dare = |class, msg| {
+        let show = move || {
+            play.send(msg);
+            stage::focus(LIST);
+        };
+        button(class, show).text(say!("playground.next-dare"))
+    };
+    let is_on_path = host.course.get().is_listed || ended.is_some_and(|ended| next::is_on_path(host, ended));
+    if !are_all_met && (host.is_embedded || play.is_lecture() || !is_on_path) {
+        return vec![to_dare("primary", PlayMsg::NextDare)];
+    }
+    match next::after(host, ended) {
+        Next { thing: Thing::Dare(dare), .. } => vec![to_dare("primary", PlayMsg::ShowDare(dare as usize))],
+        next if are_all_met => vec![next.button(host)],
+        next => vec![to_dare("link", PlayMsg::NextDare), next.button(host)],
+    }
+}
+
+fn card(play: Play) -> El {
     let card = play.part(|state| state.dares().card(state.ledger()));
     let hinted = RwSignal::new(None);
     // A hint goes with its dare, and when that is met.
@@ -33,15 +107,18 @@ pub(super) fn card(play: Play) -> El {
     };
     let hint = button("link", move || hinted.set(untrack(|| (!has_hint()).then(state))))
         .flag_by("aria-pressed", has_hint)
+        .has_by("hidden", move || state().1)
         .text(say!("playground.hint"));
-    let next = button("link", move || play.send(PlayMsg::NextDare)).text(say!("playground.next-dare"));
+    let met = Memo::new(move || card.with(|card| card.is_met.then_some((card.dare, card.are_all_met))));
+    let is_day = play.part(Playground::is_day);
     // One button leads through the day, so that it keeps the focus.
     let onward = play.part(|state| match (state.is_day(), state.ending()) {
         (false, _) => (PlayMsg::BeginDay(None), say!("playground.day.start")),
         (true, None) => (PlayMsg::EndDay, say!("playground.day.skip")),
         (true, Some(_)) => (PlayMsg::BeginDay(None), say!("playground.day.again")),
     });
-    let onward = button("primary", || {})
+    let onward = button("", || {})
+        .class_by("primary", move || !state().1 && !is_day.get())
         // The second click of a double click would meet the button's next action.
         .on("click", move |click: MouseEvent| {
             if click.detail() < 2 {
@@ -50,19 +127,26 @@ pub(super) fn card(play: Play) -> El {
         })
         .has_by("hidden", move || card.with(|card| card.dare.is_some()))
         .text_by(move || onward.get().1.to_owned());
-    let opener = button("link", || {}).text_by(heading);
+    let opener = button("link", || {}).attr("id", LIST).text_by(heading);
     let [opener, list] = menu::renewed_menu(opener, say!("playground.dares"), Box::new(move || items(play)));
-    el("section").class("play-dare").class_by("is-met", move || card.get().is_met).children([
-        el("h2").attr("aria-live", "polite").child(opener),
-        list,
-        el("b").text_by(progress),
-        hint,
-        next,
-        el("div").children([
+    let others = el("div").child(el("b").text_by(progress)).child(hint).shows(move || {
+        Vec::from_iter(
+            next::to_lab().filter(|_| !play.host.is_embedded && !play.is_lecture() && met.get().is_none()),
+        )
+    });
+    el("section")
+        .class("play-dare")
+        .class_by("is-met", move || state().1)
+        .children([
+            el("h2").attr("aria-live", "polite").child(opener),
+            list,
             el("p").attr("aria-live", "polite").class_by("is-hint", has_hint).text_by(text),
+            others,
             onward,
-        ]),
-    ])
+        ])
+        .shows(move || {
+            met.get().map(|(dare, are_all_met)| ways_on(play, dare, are_all_met)).unwrap_or_default()
+        })
 }
 
 fn items(play: Play) -> Vec<Item> {

@@ -45,13 +45,12 @@ fn panel(play: Play, Ending { score, record, to_beat }: Ending) -> El {
         play.send(PlayMsg::BeginDay(None));
         stage::focus(bar::TOGGLE);
     };
-    let [of_again, of_copy] = if score < BEST { ["primary", ""] } else { ["", "primary"] };
     el("div").class("play-ending").children([
         el("ul").children(scores),
         el("div").children([
-            button(of_again, again).text(say!("playground.day.other")),
+            button(if record < BEST { "primary" } else { "" }, again).text(say!("playground.day.other")),
             field,
-            button(of_copy, copy).text(say!("playground.day.copy")),
+            button("", copy).text(say!("playground.day.copy")),
         ]),
         el("p").attr("aria-live", "polite").text_by(move || note.get().to_owned()),
     ])

@@ -89,9 +89,9 @@ pub(super) fn lanes(play: Play, is_open: Memo<bool>) -> El {
     let hint = move || {
         let order = diagram.with(|diagram| diagram.drawing.title.clone());
         match (is_open.get(), selected.get()) {
-            (false, _) if order.is_empty() => String::new(),
+            (false, _) if order.is_empty() => say!("playground.tap-tile").to_owned(),
             (false, _) if play.read(Playground::is_day) => order,
-            (false, _) => say!("playground.lanes", order),
+            (false, _) => say!("playground.diagram", order),
             (true, None) if is_long() => say!("playground.scroll").to_owned(),
             (true, None) => say!("playground.tap-event").to_owned(),
             (true, Some(_)) => say!("playground.cones").to_owned(),

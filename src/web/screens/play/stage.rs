@@ -17,12 +17,14 @@ const BACK: &str = "play-back";
 
 pub(super) fn stage(play: Play, is_open: Memo<bool>) -> El {
     let caption = play.part(Playground::caption);
+    let (row, tiles) = orders::tiles(play);
+    let remark = play.part(move |state| tiles.with(|tiles| state.remark(tiles)));
     let stage = el("section")
         .class("play-stage")
         .attr("aria-label", say!("playground.stage"))
-        .children([sentence(play, caption, is_open), pictures::world(play)]);
+        .children([sentence(play, caption, remark, is_open), pictures::world(play)]);
     ending::add_to(stage, play)
-        .children([orders::tiles(play), orders::scope(play), orders::counts(play)])
+        .child(row)
         .child(
             pictures::lanes(play, is_open)
                 .shows_if(move || !is_open.get(), move || vec![again(play, caption).class("link")]),
@@ -51,15 +53,15 @@ pub(super) fn focus(id: &'static str) {
     });
 }
 
-/// The sentence is all that a screen reader announces while the run plays.
-fn sentence(play: Play, caption: Memo<Caption>, is_open: Memo<bool>) -> El {
+/// The sentence, without the remark that follows it, is all that a screen reader announces while the run plays.
+fn sentence(play: Play, caption: Memo<Caption>, remark: Memo<Option<String>>, is_open: Memo<bool>) -> El {
     let mood = move || match caption.with(|caption| caption.mood) {
         Mood::Good => "good",
         Mood::Neutral => "neutral",
         Mood::Warning => "warning",
         Mood::Bad => "bad",
     };
-    let why = button("primary", move || {
+    let why = button("play-why", move || {
         caption.get_untracked().order.into_iter().for_each(|number| open(play, number));
     })
     .has_by("hidden", move || {
@@ -79,7 +81,8 @@ fn sentence(play: Play, caption: Memo<Caption>, is_open: Memo<bool>) -> El {
         .attr("role", "status")
         .attr_by("data-mood", move || Some(mood().to_owned()))
         .text_by(move || caption.get().text);
-    el("div").class("play-caption").children([text, why, lose])
+    let remark = el("p").class("play-remark").text_by(move || remark.get().unwrap_or_default());
+    el("div").class("play-caption").children([text, why, lose, remark])
 }
 
 fn actions(play: Play, caption: Memo<Caption>) -> El {

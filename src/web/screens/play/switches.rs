@@ -5,7 +5,7 @@ use lightcone_course::scenes::shop::{self, Defence, Flip, Switches};
 use lightcone_engine::base::Duration;
 use web_sys::Event;
 
-use super::{Play, pitch};
+use super::Play;
 use crate::kit::dom;
 use crate::kit::el::{El, button, el, follow};
 use crate::kit::memo::Memo;
@@ -53,7 +53,10 @@ pub(super) fn panels(play: Play, has_defences: Memo<bool>) -> [El; 3] {
     let defences = el("section")
         .class("play-defences")
         .class_by("is-behind", move || !is_defending())
-        .shows_if(move || !has_defences.get(), move || vec![pitch::invitation(play.host)])
+        .shows_if(
+            move || !has_defences.get(),
+            || vec![el("p").class("play-invitation").text(say!("front.defend-says"))],
+        )
         .shows_if(
             move || has_defences.get(),
             move || {
