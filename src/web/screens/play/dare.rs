@@ -56,7 +56,7 @@ pub(super) fn headlines(play: Play, Welcome { next, stays }: Welcome) -> [El; 2]
         ]
     };
     let greeting = el("section")
-        .class("play-dare is-welcome")
+        .class("play-dare")
         .has_by("hidden", move || shown.with(Option::is_none))
         .shows(move || shown.get().map(greeting).unwrap_or_default());
     [greeting, card(play).has_by("hidden", move || shown.with(Option::is_some))]
