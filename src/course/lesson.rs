@@ -28,6 +28,7 @@ mod measure;
 mod moment;
 mod names;
 mod nearest;
+mod offer;
 mod outline;
 mod parts;
 mod picture;
@@ -74,6 +75,8 @@ pub use lint::{lint, words};
 pub use measure::{Fact, Measure, Pick, Said, Value};
 #[doc(hidden)]
 pub use names::{Listing, Name, Names};
+#[doc(hidden)]
+pub use offer::Offer;
 pub use outline::Outline;
 #[doc(hidden)]
 pub use outline::OutlinedChallenge;

@@ -55,6 +55,7 @@ export function steps(root, lesson) {
     return {
       id,
       mend,
+      offered: /^\[x\] (.*)$/m.exec(step)?.[1],
       hasRun: /^```run$/m.test(step),
       isGoal: line("solved by") !== undefined || mend !== undefined,
       isGame: line("beat") !== undefined,
@@ -146,6 +147,10 @@ export async function mend(page, diff) {
 }
 
 async function solve(page, hand, step) {
+  if (step.offered && hand === FINGER) {
+    await page.getByRole("button", { name: step.offered, exact: true }).tap();
+    return page.locator(".hints[hidden]").waitFor({ state: "attached" });
+  }
   if (step.mend) return mend(page, step.mend);
   for (const setting of step.settings) await set(page, hand, step, setting);
   await perform(page, hand === FINGER, step.moves);

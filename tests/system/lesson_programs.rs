@@ -4,6 +4,7 @@ mod answers;
 mod hand_ins;
 mod judging;
 mod node_counts;
+mod offers;
 
 use lightcone::app::hand_in::{Gradebook, HandIn, Outcome};
 use lightcone::app::subject::Subject;

@@ -15,6 +15,7 @@ mod evidence;
 mod flow;
 mod form;
 mod frames;
+mod grammar;
 mod hands;
 mod ink;
 mod laws;

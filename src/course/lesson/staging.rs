@@ -63,6 +63,9 @@ pub struct Staging {
     /// For each fact with `if` of a mend goal, as HTML: its `otherwise` line, or else the fact itself.
     #[doc(hidden)]
     pub otherwise: Vec<String>,
+    /// The lines that a mend goal offers to tap.
+    #[doc(hidden)]
+    pub offers: Vec<super::Offer>,
     /// The problem that takes the place of the step's run.
     #[doc(hidden)]
     pub problem: Option<super::practice::ProblemSpec>,

@@ -29,7 +29,7 @@ fn every_mend_goal_has_two_right_and_three_wrong_answers() {
     let mut goals = Vec::new();
     for topic in syllabus::topics() {
         let text = std::fs::read_to_string(format!("www/lessons/{}.md", topic.id)).expect("a lesson");
-        goals.extend(text.matches("```mend").map(|_| topic.id));
+        goals.extend(text.matches("```mend\n").map(|_| topic.id));
     }
     let mut answered = Vec::from(answers::ALL.map(|it| it.lesson));
     answered.retain(|lesson| !lesson.contains('/'));

@@ -9,7 +9,7 @@ use super::walk::Stop::{Answered, Asked, Beat, Chosen, Lanes};
 use super::walk::{At, Law, Sight, Visit, Walked, walk};
 use super::{
     aids, camera, captions, causes, chosen_puzzles, chosen_topics, commit_marks, endings, flow, form, frames,
-    hands, ink, leftovers, paper, pictures, points, puzzles, report, rules, spotlight,
+    grammar, hands, ink, leftovers, paper, pictures, points, puzzles, report, rules, spotlight,
 };
 use crate::source::{code_of, files};
 
@@ -28,6 +28,7 @@ fn laws() -> Vec<Law> {
         Law::of_lesson(form::every_lesson_has_its_goals),
         Law::of_lesson(form::every_lesson_ends_on_its_card),
         Law::of_step(form::a_question_that_names_settings_is_not_answered_by_the_run_before),
+        Law::of_step(grammar::a_fix_offers_three_or_four_lines).counting(|_| 9),
         Law::of_step(hands::no_two_goals_of_a_lesson_are_solved_by_the_same_move),
         Law::of_step(hands::each_step_with_a_run_has_a_caption),
         Law::of_step(paper::no_worksheet_holds_an_answer_and_every_key_holds_them_all).also_without_run(),

@@ -4,7 +4,7 @@ use pulldown_cmark::{CodeBlockKind, Event, Tag};
 
 use crate::lesson::file::with_plain_indents;
 use crate::lesson::sanitize::marked;
-use crate::lesson::{MAX_LENGTH, Problem, nearest};
+use crate::lesson::{MAX_LENGTH, Problem, nearest, offer};
 
 const BLOCKS: [&str; 13] = [
     "run",
@@ -48,7 +48,11 @@ pub(super) fn misspelt(text: &str) -> Vec<Problem> {
 /// The right name for a wrong one in lower case. Only its first word counts, as in `run:` or `{run}`.
 fn meant(name: &str) -> Option<String> {
     let word = name.split(|it: char| !it.is_alphabetic()).find(|word| !word.is_empty())?;
-    if BLOCKS.contains(&name) || name.starts_with(FOR_ANSWER) || LANGUAGES.contains(&word) {
+    if BLOCKS.contains(&name)
+        || name == offer::BLOCK
+        || name.starts_with(FOR_ANSWER)
+        || LANGUAGES.contains(&word)
+    {
         return None;
     }
     let known = nearest::plain(&BLOCKS);
@@ -59,6 +63,7 @@ fn meant(name: &str) -> Option<String> {
     let number = name.split(|it: char| !it.is_ascii_digit()).find(|digits| !digits.is_empty());
     Some(match number {
         Some(number) if block == "change" => format!("{FOR_ANSWER} {number}"),
+        _ if block == "mend" && name.contains("choice") => offer::BLOCK.to_owned(),
         _ => block.to_owned(),
     })
 }

@@ -1,17 +1,43 @@
-//! Warns of a `mend` block that fails the search by which learners' mends are judged.
+//! Judges a `mend` block and its choices as a learner's fix is judged.
 
-use crate::lesson::{Problem, Report, StagedLesson};
-use crate::scenes::RunSpec;
+use super::is_so;
+use crate::lesson::{Moment, Offer, Problem, Report, StagedLesson};
+use crate::scenes::{RunSpec, sandbox};
 
-/// `failure` searches the run of a lesson's own mend, and says what goes wrong in the first run that fails.
+/// `failure` searches the run of a mend, and says what goes wrong in the first run that fails.
 pub fn lint_mends(staged: &StagedLesson, failure: &dyn Fn(&RunSpec) -> Option<String>, report: &mut Report) {
-    for (step, source) in staged.lesson.steps.iter().zip(&staged.sources) {
-        if let Some(what) = step.moment.as_ref().and_then(|moment| failure(moment.own_mend()?)) {
+    for ((step, source), staging) in staged.lesson.steps.iter().zip(&staged.sources).zip(&staged.staging) {
+        let Some((moment, own)) = step.moment.as_ref().and_then(|it| Some((it, it.own_mend()?))) else {
+            continue;
+        };
+        let own_failure = failure(own);
+        if let Some(what) = &own_failure {
             let text = format!(
                 "this fix fails under random faults ({what}), so the `shows` facts alone judge the goal; \
                  correct the fix, or name the faults that it tolerates in `// faults:`"
             );
             report.add(Problem::warning(source.line("solved by"), text));
         }
+        let survives =
+            |run: &RunSpec| own_failure.is_some() || run.program() == own.program() || failure(run).is_none();
+        for offer in &staging.offers {
+            if let Some(why) = mistake(moment, offer, &survives) {
+                report.add(Problem::error(offer.line, why));
+            }
+        }
     }
+}
+
+/// Why a line cannot be offered as it is marked.
+fn mistake(moment: &Moment, offer: &Offer, survives: &dyn Fn(&RunSpec) -> bool) -> Option<String> {
+    if let Err(mistake) = sandbox::check(&offer.program) {
+        return Some(format!("with this line the program does not run: {}", mistake.what));
+    }
+    let passes = moment.run.rewritten(&offer.program).is_ok_and(|run| is_so(moment, &run) && survives(&run));
+    let why = if passes {
+        "this line passes; mark it with `[x]`, or add a `shows` fact that it fails"
+    } else {
+        "this line does not pass; mark it with `[ ]`"
+    };
+    (passes != offer.is_right).then(|| why.to_owned())
 }

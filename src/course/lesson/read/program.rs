@@ -1,4 +1,4 @@
-//! Reads the blocks `program`, `challenge`, `change` and `mend` of a step, and its `line` keys.
+//! Reads the blocks `program`, `challenge`, `change`, `mend` and `mend choices` of a step, and its `line` keys.
 
 use lightcone_words::say;
 use pulldown_cmark::{CodeBlockKind, Event, Tag};
@@ -7,6 +7,7 @@ use super::{Shown, Source};
 use crate::lesson::block::{Bad, Line};
 use crate::lesson::design::AnswerProgram;
 use crate::lesson::markdown::{is_fenced, take_fenced};
+use crate::lesson::offer::{self, Offer};
 use crate::lesson::program::{self, Lines};
 use crate::lesson::sanitize::{Piece, inline, marked};
 use crate::lesson::{Fact, Moment, Problem, Staging};
@@ -42,6 +43,7 @@ pub(super) struct Program {
     pub challenge: Option<usize>,
     pub answers: Vec<AnswerProgram>,
     changed: Vec<Lines>,
+    offers: Vec<Offer>,
 }
 
 impl Program {
@@ -66,16 +68,21 @@ impl Source<'_> {
             if let Some((_, at)) = rest.iter().find(|piece| is_fenced(name, piece)) {
                 return Err(self.bad(*at, &format!("a step has one `{name}` block; make two steps of it")));
             }
-            let (run, changed) = self.apply(name, (at, block), shown.program.as_ref())?;
+            let (run, changed) = self.apply(name, (at, block.clone()), shown.program.as_ref())?;
             let text = run.program().map(str::to_owned);
             shown.program = Some(run);
             (program.at, section) = (Some(at), rest);
             program.challenge = program.challenge.or((name == "challenge").then_some(at));
             if name == "mend" {
                 program.mended = text;
+                let given = program.run.as_ref().and_then(RunSpec::program).unwrap_or_default();
+                (program.offers, section) = self.offers(&section, given, &block)?;
             } else {
                 (program.run, program.changed) = (shown.program.clone(), changed);
             }
+        }
+        if let Some((_, at)) = section.iter().find(|piece| is_fenced(offer::BLOCK, piece)) {
+            return Err(self.bad(*at, "a step has one `mend choices` block, and only with a `mend` block"));
         }
         while let Some(name) = section.iter().find_map(answer_block)
             && let (Some((at, block)), rest) = take_fenced(&name, &section)
@@ -93,6 +100,19 @@ impl Source<'_> {
             (program.at, section) = (program.at.or(Some(at)), rest);
         }
         Ok((program, section))
+    }
+
+    /// The lines that a section offers in place of the new line of `diff`, and the section without their block.
+    fn offers<'t>(
+        &self,
+        section: &[Piece<'t>],
+        given: &str,
+        diff: &str,
+    ) -> Result<(Vec<Offer>, Vec<Piece<'t>>), Problem> {
+        let (block, rest) = take_fenced(offer::BLOCK, section);
+        let Some((at, block)) = block else { return Ok((Vec::new(), rest)) };
+        let offers = offer::read(&block, self.line(at) + 1, given, diff);
+        Ok((offers.map_err(|bad| self.in_block(at, bad))?, rest))
     }
 
     /// The run of the program that a block of this name makes of the one `before`, and its new lines.
@@ -159,6 +179,7 @@ impl Source<'_> {
         }
         staging.first_line.get_or_insert(program::first_difference(text, mended));
         staging.otherwise = otherwise(lines).map_err(|bad| self.in_block(run_at, bad))?;
+        staging.offers.clone_from(&program.offers);
         moment.solution = moment.run.rewritten(mended).ok();
         moment.shows.push(Fact::Mended(Box::new(moment.run.clone())));
         Ok(())

@@ -4,6 +4,7 @@ pub mod debugger;
 mod divider;
 mod editor;
 mod judging;
+mod offers;
 mod own_run;
 mod reference;
 mod submission;
@@ -149,13 +150,13 @@ pub fn panel(page: Page) -> El {
         .maybe(foot)
 }
 
-/// The editor beside a step that runs a program.
+/// The editor beside a step that runs a program, below the lines that its fix offers.
 pub fn of_step(page: Page) -> impl Fn() -> Vec<El> {
     let place = page.part(move |model| model.has_step_program().then(|| editor::place(page, model)));
-    move || place.get().map(|place| untrack(|| beside_step(page, place.is_some()))).into_iter().collect()
+    move || place.get().map(|place| untrack(|| beside_step(page, place.is_some()))).unwrap_or_default()
 }
 
-fn beside_step(page: Page, is_edited: bool) -> El {
+fn beside_step(page: Page, is_edited: bool) -> Vec<El> {
     let editor = Editor::new(page);
     let given = page.read(|model| model.text_to_mend().map(str::to_owned)).unwrap_or_default();
     let own = given.clone();
@@ -191,11 +192,12 @@ fn beside_step(page: Page, is_edited: bool) -> El {
         .child(debug)
         .children((is_edited && !page.is_embedded).then(|| reference::opener("link")).into_iter().flatten())
         .maybe((!page.is_embedded).then_some(open));
-    el("div")
+    let program = el("div")
         .class("program")
         .class_by("is-folded", move || is_folded.get())
         .child(tools)
-        .children(editor.view(is_folded))
+        .children(editor.view(is_folded));
+    offers::view(page, editor).into_iter().chain([program]).collect()
 }
 
 /// The menu of the lessons' programs.

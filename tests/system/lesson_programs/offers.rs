@@ -1,0 +1,69 @@
+//! The lines that a fix offers to tap: how they are read, linted and graded.
+
+use lightcone::app::hand_in::{Gradebook, HandIn, Outcome};
+use lightcone::app::{Phase, lesson_file};
+
+use super::{LESSON, RIGHT, SEARCH_REFUTES, WRONG, goal};
+
+const IDLE: &str = "self.count = self.count.min(number);";
+
+/// The lesson with these lines to tap, and the number of the first in its file.
+fn offering(lines: &[String]) -> (String, usize) {
+    let (before, after) = LESSON.split_once("```mend\n").expect("a fix");
+    let text = format!("{before}```mend choices\n{}\n```\n\n```mend\n{after}", lines.join("\n"));
+    (text, before.lines().count() + 2)
+}
+
+#[test]
+fn a_tapped_line_is_graded_as_the_program_that_it_makes() {
+    // The marks are the wrong way round, and must not matter.
+    let (text, _) = offering(&[format!("[x] {IDLE}"), format!("[ ] {RIGHT}")]);
+    let staged = lesson_file::read("counter.md", &text).expect("a lesson");
+    assert_eq!(staged.staging[1].offers.len(), 2);
+    for (offer, passes) in staged.staging[1].offers.iter().zip([false, true]) {
+        let (mut model, given) = goal(&text);
+        assert_eq!(offer.program, given.replace(WRONG, &offer.code));
+        model.run_program(&offer.program, true);
+        assert_eq!(model.guide().phase == Phase::Answered, passes, "{}", offer.code);
+        let (mut work, mut book) = (HandIn::default(), Gradebook::default());
+        work.progress.clone_from(&model.guide().progress);
+        book.add(String::new(), Ok(work.write()));
+        // The grader's file offers no lines.
+        book.grade_lesson(&lesson_file::read("counter.md", LESSON).expect("a lesson"));
+        let mark = book.rows()[0].marks.iter().find(|mark| mark.id == "mend");
+        assert_eq!(mark.map(|mark| mark.outcome), passes.then_some(Outcome::Passed));
+    }
+}
+
+#[test]
+fn the_linter_wants_exactly_the_marked_lines_to_pass() {
+    for (line, why) in [
+        (format!("[ ] {IDLE}"), None),
+        (format!("[ ] {SEARCH_REFUTES}"), None),
+        (format!("[x] {IDLE}"), Some("does not pass")),
+        (format!("[x] {SEARCH_REFUTES}"), Some("does not pass")),
+        ("[ ] self.count = number.max(self.count);".to_owned(), Some("this line passes")),
+        ("[ ] self.cuont = 1;".to_owned(), Some("does not run")),
+        (format!("[ ] {RIGHT}"), Some("offered twice")),
+        (format!("[ ] {WRONG}"), Some("has this line already")),
+        (IDLE.to_owned(), Some("begin a line")),
+    ] {
+        let (text, first) = offering(&[format!("[x] {RIGHT}"), line.clone()]);
+        let report = lesson_file::lint("counter.md", &text);
+        let found = report.problems.first().map(|it| (it.line, why.is_some_and(|why| it.text.contains(why))));
+        assert_eq!(found, why.map(|_| (first + 1, true)), "{line}: {report}");
+    }
+}
+
+#[test]
+fn lines_need_a_marked_one_and_a_mend_block_with_one_new_line() {
+    let (text, _) = offering(&[format!("[x] {RIGHT}"), format!("[ ] {IDLE}")]);
+    for (old, new, why) in [
+        ("[x]", "[ ]", "mark at least one"),
+        ("```mend\n", "```change\n", "only with a `mend` block"),
+        ("```mend\n", "```mend\n+ // Once.\n", "exactly one line with `+`"),
+    ] {
+        let refused = lesson_file::read("counter.md", &text.replace(old, new)).expect_err(why).to_string();
+        assert!(refused.contains(why), "{refused}");
+    }
+}
