@@ -25,6 +25,7 @@ fn laws() -> Vec<Law> {
     vec![
         Law::of_lesson(form::a_lesson_has_its_title_begins_with_a_run_and_asks),
         Law::of_lesson(form::a_lesson_opens_with_beats),
+        Law::of_lesson(grammar::the_learner_acts_after_four_beats_at_most),
         Law::of_lesson(form::every_lesson_has_its_goals),
         Law::of_lesson(form::every_lesson_ends_on_its_card),
         Law::of_step(form::a_question_that_names_settings_is_not_answered_by_the_run_before),
