@@ -48,6 +48,11 @@ pub fn message(effect: &Effect, value: i64) -> Msg {
     }
 }
 
+/// Whether a message's fields are open. They offer to lose it.
+pub fn shows_fields(model: &Model) -> bool {
+    matches!(model.page.instrument.pointed, Some(Hit::Message(..)))
+}
+
 /// Whether the free cluster is on screen in its own picture.
 pub(crate) fn shows_free_cluster(model: &Model) -> bool {
     model.guide().is_cluster() && model.instrument().is_some_and(|spec| spec.kind == InstrumentKind::Cluster)

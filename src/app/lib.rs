@@ -25,6 +25,7 @@
 //! | [`link`], `saved` | a run as a link, and a session as stored text |
 //! | `route`, `shell` | the page's addresses, and its screens |
 //! | `play` | the playground, which has a run of its own |
+//! | `badge` | the sign for what a tap on a message does |
 //! | `subject` | what a session shows: a scene, the sandbox or a log |
 //! | `lab` | the Lab's menu, claims and pace |
 //! | `picture` | the way from a model to its picture; it holds [`figure`], [`log_figure`] and, for exercises, [`judged`] |
@@ -46,6 +47,8 @@
 mod acting;
 #[doc(hidden)]
 pub mod aids;
+#[doc(hidden)]
+pub mod badge;
 mod card;
 mod card_rows;
 mod comparing;
@@ -115,6 +118,8 @@ pub use link::{BadLink, Link};
 pub use looks::ViewMsg;
 pub use model::{Dialog, Model, Notice};
 pub use network::NetworkMsg;
+#[doc(hidden)]
+pub use network::{badge_of, message_named, tap_loses};
 pub use page_state::{Drawer, PageMsg, PageState, Panel, Tab};
 #[doc(hidden)]
 pub use picture::shop_world;

@@ -4,9 +4,10 @@
 
 use lightcone_diagram::is_left_out;
 use lightcone_engine::base::{Duration, EventId, MessageId, TrueTime};
-use lightcone_engine::sim::{Act, MessageRef, MessageState, Position, Trace};
+use lightcone_engine::sim::{Act, Action, MessageRef, MessageState, Position, Trace};
 use lightcone_words::say;
 
+use crate::badge::Badge;
 use crate::session::Change;
 use crate::subject::Subject;
 use crate::{Model, Pace, Phase, Selection, ViewAs, screen};
@@ -27,7 +28,7 @@ pub enum NetworkMsg {
 }
 
 impl Model {
-    /// Whether a tap on a message loses it. It does not while a question is open, since the answer sets the run.
+    /// Whether messages can be lost and delayed. They cannot while a question is open, since the answer sets the run.
     pub fn is_network(&self) -> bool {
         let is_playing = self.guide().is_shown && self.guide().phase == Phase::Playing;
         Subject::of(self).can_run()
@@ -129,6 +130,29 @@ impl Model {
     }
 }
 
-pub(crate) fn message_named(trace: &Trace, name: MessageRef) -> Option<MessageId> {
+/// Whether a tap on a message loses it. It does in a goal that is solved by losses; elsewhere it selects the message.
+pub fn tap_loses(model: &Model) -> bool {
+    let is_loss = |action: &&Action| matches!(action.act, Act::Drop(_));
+    let moment = model.present_moment().filter(|it| it.own_mend().is_none() && it.beat.is_none());
+    model.is_network()
+        && model.guide().is_shown
+        && model.others().is_empty()
+        && moment.is_some_and(|moment| moment.solving_actions().iter().any(is_loss))
+}
+
+/// The badge of a message of the session. One that the network has lost has none.
+pub fn badge_of(model: &Model, name: MessageRef) -> Option<Badge> {
+    if !tap_loses(model) {
+        return None;
+    }
+    if model.is_dropped(name) {
+        return Some(Badge::BringBack);
+    }
+    let message = message_named(model.trace(), name)?;
+    (model.trace().state(message) != MessageState::Lost).then_some(Badge::Lose)
+}
+
+/// The latest message of this name.
+pub fn message_named(trace: &Trace, name: MessageRef) -> Option<MessageId> {
     trace.message_ids().rev().find(|&message| trace.message_ref(message, name.copy) == name)
 }

@@ -204,7 +204,7 @@ function watchMessage() {
   };
 }
 
-/** From the end of a tap on a message to the next picture, with the run at its end in the Lab. */
+/** From the end of the tap that loses a message to the next picture, with the run at its end in the Lab. */
 async function taps() {
   const visits = [];
   for (let visit = 0; visit < VISITS; visit++) {
@@ -218,7 +218,8 @@ async function taps() {
         addEventListener("pointerup", () => (globalThis.tapped = performance.now()), true);
         return [x + (at.x * width) / canvas.width, y + (at.y * width) / canvas.width];
       });
-      await page.mouse.click(...place, { delay: 100 });
+      await page.mouse.click(...place);
+      await page.getByRole("menuitem", { name: "Lose", exact: true }).click({ delay: 100 });
       const took = await page.waitForFunction(() => globalThis.painted.find((at) => at > globalThis.tapped) - globalThis.tapped);
       return [[await took.jsonValue(), `visit ${visit + 1}`]];
     });

@@ -9,12 +9,13 @@ import { button, scene, step } from "./words.mjs";
 const world = (page) => page.getByRole("group", { name: "Nodes and packets" });
 
 for (const [width, height, colorScheme] of firstUnlessAll([[390, 844, "dark"], [1440, 900, "light"]])) {
-  pageTest(`a tap loses a letter in the world at ${width} px`, { viewport: { width, height }, colorScheme, touch: true }, async ({ page, expectAccessible }) => {
+  pageTest(`a tap offers to lose a letter in the world at ${width} px`, { viewport: { width, height }, colorScheme, touch: true }, async ({ page, expectAccessible }) => {
     await scene(page, "crossed-letters");
     await stage(page, "World");
     await step(page);
     await expectAccessible();
     await world(page).getByRole("button", { name: /letter.*from Alice to Bob.*arrives/ }).tap();
+    await page.getByRole("menuitem", { name: "Lose", exact: true }).tap();
     await world(page).getByRole("button", { name: /letter.*from Alice to Bob.*dropped/ }).waitFor();
     await world(page).getByRole("button", { name: /^Bob/ }).tap();
     await page.getByRole("menuitem", { name: "Crash" }).tap();

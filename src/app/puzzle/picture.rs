@@ -9,6 +9,7 @@ use lightcone_words::{say, translate_formatted};
 
 use super::played::Seat;
 use super::{Game, GameMsg, Phase};
+use crate::badge::Badge;
 use crate::{FORMAT, Link};
 
 /// A card without a puzzle's choice shows so many rows at most.
@@ -46,6 +47,13 @@ pub struct Target {
     pub msg: Option<GameMsg>,
     /// Whether the hint marks it.
     pub is_hinted: bool,
+}
+
+impl Target {
+    /// Its badge.
+    pub fn badge(&self) -> Option<Badge> {
+        if let Some(GameMsg::Play(made)) = self.msg { Badge::of_move(made) } else { None }
+    }
 }
 
 /// A part of the picture.

@@ -1,8 +1,13 @@
 //! The rules of play that are the same in every lesson.
 
+use lightcone::app::badge::Badge;
+use lightcone::app::puzzle::{Game, GameMsg, Spot};
+use lightcone::app::{badge_of, tap_loses};
 use lightcone::scenes::lesson::StepKind;
+use lightcone::sim::Act;
+use lightcone_course::board::Verb;
 
-use super::walk::{At, Walked};
+use super::walk::{At, Sight, Stop, Walked};
 
 /// The most beats that a learner watches in a row.
 const MAX_BEATS: usize = 4;
@@ -35,6 +40,57 @@ pub fn the_learner_acts_after_four_beats_at_most(Walked { staged, .. }: &Walked)
         if acts {
             watched = 0;
         }
+    }
+    failed
+}
+
+/// The step's own words decide: it asks for losses if its heading or prose says "tap" and "lose".
+pub fn scissors_are_on_messages_exactly_where_the_task_asks_for_losses(sight: &Sight<'_>) -> Vec<String> {
+    let (model, step, trace) = (sight.model, sight.at.step, sight.model.trace());
+    let words = [&step.heading, " ", &step.text].concat().to_lowercase();
+    let is_asked = words.contains("tap ") && words.contains("lose ") && sight.stop != Stop::Beat;
+    if !is_asked {
+        let has_badge = trace.message_ids().any(|it| badge_of(model, trace.message_ref(it, 0)).is_some());
+        return Vec::from_iter((has_badge || tap_loses(model)).then(|| "a tap loses unasked".to_owned()));
+    }
+    sight.at.lesson.count();
+    let lost = sight.at.moment().solving_actions().into_iter().filter_map(|action| match action.act {
+        Act::Drop(name) => Some(name),
+        _ => None,
+    });
+    // A later message of the solution may follow only from the first loss.
+    let (wanted, count) = match sight.stop {
+        Stop::Asked => (Badge::Lose, 1),
+        _ => (Badge::BringBack, usize::MAX),
+    };
+    let bare = lost.take(count).filter(|name| badge_of(model, *name) != Some(wanted));
+    let failed = bare.map(|name| format!("{name} does not wear {}", wanted.sign()));
+    failed.chain((!tap_loses(model)).then(|| "a tap loses nothing".to_owned())).collect()
+}
+
+/// Along a shortest win, with the tool for deliveries and with that for losses.
+pub fn a_waiting_message_wears_the_badge_of_its_tap(at: At<'_>) -> Vec<String> {
+    let Some(spec) = &at.staging.puzzle else { return Vec::new() };
+    let (mut failed, mut game) = (Vec::new(), Game::new(spec));
+    for made in lightcone::app::puzzle_step::solution(spec).expect("a win") {
+        for tool in [Verb::Lose, Verb::Deliver] {
+            if game.tool() != tool {
+                game.update(GameMsg::Tool(tool));
+            }
+            let targets = game.shown().targets.into_iter();
+            for target in targets.filter(|it| matches!(it.spot, Spot::Waiting(_))) {
+                let wanted = match target.name.split(' ').next().filter(|_| target.msg.is_some()) {
+                    Some("Deliver") => Some("▶"),
+                    Some("Lose") => Some("✂"),
+                    _ => None,
+                };
+                if target.badge().map(Badge::sign) != wanted {
+                    failed.push(format!("{} wears {:?}", target.name, target.badge()));
+                }
+                wanted.into_iter().for_each(|_| at.lesson.count());
+            }
+        }
+        game.update(GameMsg::Play(made));
     }
     failed
 }

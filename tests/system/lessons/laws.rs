@@ -30,6 +30,7 @@ fn laws() -> Vec<Law> {
         Law::of_lesson(form::every_lesson_ends_on_its_card),
         Law::of_step(form::a_question_that_names_settings_is_not_answered_by_the_run_before),
         Law::of_step(grammar::a_fix_offers_three_or_four_lines).counting(|_| 9),
+        Law::of_step(grammar::a_waiting_message_wears_the_badge_of_its_tap).also_without_run().counting(|_| 10),
         Law::of_step(hands::no_two_goals_of_a_lesson_are_solved_by_the_same_move),
         Law::of_step(hands::each_step_with_a_run_has_a_caption),
         Law::of_step(paper::no_worksheet_holds_an_answer_and_every_key_holds_them_all).also_without_run(),
@@ -58,6 +59,7 @@ fn laws() -> Vec<Law> {
         Law::at(&[Asked], flow::a_tenth_of_a_sliders_travel_solves_its_goal_and_a_tenth_does_not),
         Law::at(&[Asked], form::rust_is_announced_before_it_is_shown),
         Law::at(&[Asked, Answered], frames::a_small_frame_shows_the_rows_that_a_screen_shows),
+        Law::at(&[Asked, Answered, Beat], grammar::scissors_are_on_messages_exactly_where_the_task_asks_for_losses).counting(|lessons| lessons / 2),
         Law::at(&[Asked, Answered], hands::a_goal_changes_no_setting_without_a_handle_or_buttons),
         Law::at(&[Asked, Answered, Lanes, Chosen, Beat], ink::no_text_is_overprinted_and_no_message_rests_on_a_node_that_it_passes).also_without_run().counting(|lessons| 20 * lessons),
         Law::at(&[Asked, Answered, Chosen, Beat], ink::no_picture_is_buried_under_labels),
@@ -103,6 +105,7 @@ fn every_lesson_keeps_every_law() {
 fn every_puzzle_keeps_the_laws_of_puzzles() {
     let laws = [
         Law::of_lesson(puzzles::the_syllabus_has_the_title_steps_and_minutes),
+        Law::of_step(grammar::a_waiting_message_wears_the_badge_of_its_tap),
         Law::of_step(paper::no_worksheet_holds_an_answer_and_every_key_holds_them_all),
         Law::of_step(puzzles::the_worksheet_has_the_rules_and_the_key_an_order_and_the_cure),
         Law::at(&[Asked, Answered], puzzles::a_shortest_win_names_the_bug_and_earns_the_point),

@@ -135,6 +135,7 @@ fn front(table: Table, picture: Memo<BoardPicture>) -> El {
             .attr_by("aria-label", move || Some(target.with(|target| target.name.clone())))
             .attr_by("title", move || Some(target.with(|target| target.name.clone())))
             .flag_by("aria-disabled", move || target.with(|target| target.msg.is_none()))
+            .attr_by("data-badge", move || target.with(Target::badge).map(|badge| badge.sign().to_owned()))
             .class_by("is-card", move || target.with(|target| matches!(target.spot, Spot::Card(_))))
             .class_by("is-hinted", move || target.with(|target| target.is_hinted));
         placed(own, move || {

@@ -5,7 +5,7 @@
 
 use std::time::Duration;
 
-use lightcone_app::{Msg, NetworkMsg, drag};
+use lightcone_app::{Msg, NetworkMsg, drag, tap_loses};
 use lightcone_diagram::shape::Point;
 use lightcone_engine::sim::MessageRef;
 use wasm_bindgen::JsCast;
@@ -74,7 +74,7 @@ pub(crate) fn tap(page: Page, name: MessageRef, event: &MouseEvent) {
 /// A tap on no message: brings back the one that was lost on this spot, whose label may have moved. Says whether there is one.
 pub(crate) fn tap_again(page: Page, event: &MouseEvent) -> bool {
     let Some((_, at)) = place(event) else { return false };
-    let is_lost = |name| page.read(|model| model.is_network() && model.is_dropped(name));
+    let is_lost = |name| page.read(|model| tap_loses(model) && model.is_dropped(name));
     let name = page.gesture.with_value(|gesture| {
         let spot = gesture.spots.iter().rfind(|spot| spot.1.distance(at) <= SPOT && is_lost(spot.0));
         spot.filter(|_| gesture.step == step(page)).map(|spot| spot.0)

@@ -8,14 +8,15 @@ mod items;
 
 use std::collections::BTreeSet;
 
-use lightcone_app::{Model, Msg, PageMsg, Panel};
+use lightcone_app::{Model, Msg, NetworkMsg, PageMsg, Panel, Selection, message_named, tap_loses};
 use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::MessageRef;
+use web_sys::MouseEvent;
 
 use crate::kit::el::{El, el};
 use crate::kit::prelude::*;
 use crate::kit::{dom, menu};
-use crate::session::page::Page;
+use crate::session::page::{Page, gesture};
 
 pub(crate) use items::{groups, join_name};
 
@@ -24,6 +25,8 @@ pub(crate) use items::{groups, join_name};
 pub enum Target {
     /// A copy of a message in flight.
     Packet(MessageRef),
+    /// A message that was tapped, on its way or not.
+    Message(MessageRef),
     /// A node.
     Node(NodeId),
     /// The lane of a node in the diagram.
@@ -73,6 +76,24 @@ impl Menus {
         }
         self.target.set(Some((target, x, y)));
         dom::when_settled(move || menu::open(&self.menu.get_value(), x, y));
+    }
+
+    /// A tap on a message, by a pointer or by a key: it loses the message where the task asks for losses, and elsewhere
+    /// selects it and offers that.
+    pub fn tap_message(self, name: MessageRef, click: Option<&MouseEvent>, (x, y): (f64, f64)) {
+        let page = self.page;
+        match click {
+            Some(click) if page.read(tap_loses) => gesture::tap(page, name, click),
+            None if page.read(tap_loses) => page.send(Msg::Network(NetworkMsg::Toggle(name))),
+            _ => {
+                if let Some(message) = page.read(|model| message_named(model.trace(), name)) {
+                    page.send(Msg::Select(Selection::Message(message)));
+                }
+                if page.read(Model::is_network) {
+                    self.open(Target::Message(name), x, y);
+                }
+            }
+        }
     }
 
     /// Where the menu was opened last.

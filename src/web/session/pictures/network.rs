@@ -129,15 +129,12 @@ impl Network {
         self.focus_stop();
     }
 
-    /// A tap: it loses a message, or chooses a node for the hand controls. Anything else opens its menu.
+    /// A tap on a message, or one that chooses a node for the hand controls. Anything else opens its menu.
     fn tap(self, hit: Hit, x: f64, y: f64, click: Option<&web_sys::MouseEvent>) {
         match hit {
             Hit::Message(message, copy) if self.menus.group.with_untracked(Option::is_none) => {
                 let name = self.page.read(|model| model.trace().message_ref(message, copy));
-                match click {
-                    Some(click) => crate::session::page::gesture::tap(self.page, name, click),
-                    None => self.page.send(Msg::Network(lightcone_app::NetworkMsg::Toggle(name))),
-                }
+                self.menus.tap_message(name, click, (x, y));
             }
             Hit::Node(node)
                 if self.page.read(lightcone_app::Model::is_by_hand)

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use lightcone_app::instrument::{self, InstrumentMsg};
 use lightcone_app::picture::PictureCache;
-use lightcone_app::{HandMsg, Model, Msg, debugger};
+use lightcone_app::{HandMsg, Model, Msg, badge_of, debugger};
 use lightcone_diagram::instruments::{Action, Direction, Effect, Handle, Instrument, Rect, Target, Twin};
 use wasm_bindgen::JsCast;
 use web_sys::{FocusEvent, HtmlCanvasElement, KeyboardEvent, MouseEvent, PointerEvent};
@@ -189,12 +189,21 @@ impl Diagram {
                     })
             }
             Action::Lose(name) => {
+                let badge = page.part(move |model| badge_of(model, name));
+                let tap = move |event: MouseEvent| {
+                    if page.read(instrument::shows_fields) {
+                        return gesture::tap(page, name, &event);
+                    }
+                    let place = own.raw().get_bounding_client_rect();
+                    self.menus.tap_message(name, Some(&event), (place.left(), place.bottom()));
+                };
                 button
+                    .attr_by("data-badge", move || badge.get().map(|badge| badge.sign().to_owned()))
                     .class("instrument-target loses")
                     .attr("data-message", &super::targets::id_of(name))
                     // The focus stays on the message, whose fields this button may be part of.
                     .on("mousedown", move |event: MouseEvent| event.prevent_default())
-                    .on("click", move |event: MouseEvent| gesture::tap(page, name, &event))
+                    .on("click", tap)
                     .on("blur", move |event: FocusEvent| self.release_pointed(&event))
             }
             Action::Set(effect, value) => {

@@ -3,7 +3,7 @@
 //! All of it can be done by keys or buttons too. Must not know what a picture is made of; it asks what is hit.
 
 use lightcone_app::{Axis, NetworkMsg};
-use lightcone_app::{LessonMsg, Msg, Selection, ViewMsg};
+use lightcone_app::{LessonMsg, Msg, Selection, ViewMsg, tap_loses};
 use lightcone_diagram::Arrow;
 use lightcone_diagram::Hit;
 use lightcone_diagram::PlacedCard;
@@ -205,7 +205,21 @@ impl Pointers {
             }
         } else if self.has_packet_menus() && !event.shift_key() {
             self.packet(event);
+        } else if let Some(name) = self.offered_at(event) {
+            self.open(Target::Message(name), event);
         }
+    }
+
+    /// The message below the pointer, if a tap selects it and offers to lose it.
+    fn offered_at(self, event: &MouseEvent) -> Option<MessageRef> {
+        let Some(Hit::Message(message, copy)) = self.diagram.hit(self.point(event)) else { return None };
+        self.diagram.page.read(|model| {
+            let is_free = model.is_network() && model.others().is_empty() && !tap_loses(model);
+            // A tap that has answered a question has selected no message.
+            let is_offered =
+                is_free && !event.shift_key() && model.view.selection == Selection::Message(message);
+            is_offered.then(|| model.trace().message_ref(message, copy))
+        })
     }
 
     /// Where the learner orders the messages, a tap offers more than losing one.
@@ -213,24 +227,19 @@ impl Pointers {
         self.diagram.page.read(|model| model.beat().is_some())
     }
 
-    /// A tap on a card or on a message; says whether it was one. With Shift a message is only selected.
+    /// A tap on a card, or one that loses a message; says whether it was one. With Shift a message is only selected.
     fn tap(self, event: &MouseEvent) -> bool {
         let (diagram, page, at) = (self.diagram, self.diagram.page, self.point(event));
         if diagram.card_at(at).is_some() {
             return true;
         }
         let Some(Hit::Message(message, copy)) = diagram.hit(at).filter(|_| !event.shift_key()) else {
-            // The Lab's picture can be moved, so there a spot never outranks what is drawn on it.
-            let is_free = !event.shift_key() && (diagram.is_guided || diagram.hit(at).is_none());
-            return is_free && gesture::tap_again(page, event);
+            return !event.shift_key() && gesture::tap_again(page, event);
         };
         if self.has_packet_menus() {
             return self.flight_at(event).is_some();
         }
-        let name = page.read(|model| {
-            (model.is_network() && model.others().is_empty())
-                .then(|| model.trace().message_ref(message, copy))
-        });
+        let name = page.read(|model| tap_loses(model).then(|| model.trace().message_ref(message, copy)));
         name.map(|name| gesture::tap(page, name, event)).is_some()
     }
 
@@ -400,6 +409,9 @@ impl Diagram {
     /// The pointer is here, or nowhere.
     fn point_at(self, at: Option<Point>) {
         let hit = at.and_then(|at| self.hit(at));
+        let loses = matches!(hit, Some(Hit::Message(..))) && self.page.read(tap_loses);
+        let cursor = if loses { "var(--scissors)" } else { "crosshair" };
+        self.stage.with_value(|stage| dom::set_style(stage.raw(), "--cursor", cursor));
         let message = match hit {
             Some(Hit::Message(message, _)) => Some(message),
             Some(Hit::Event(event)) => self.page.read(|model| model.trace().message(event)),

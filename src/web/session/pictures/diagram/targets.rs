@@ -1,7 +1,8 @@
 //! Buttons above the canvas, for fingers, keys and screen readers: the cards, the messages and their arrivals.
 
+use lightcone_app::badge::Badge;
 use lightcone_app::subject::Subject;
-use lightcone_app::{Model, Msg, NetworkMsg, Selection};
+use lightcone_app::{Model, Msg, NetworkMsg, Selection, badge_of};
 use lightcone_diagram::shape::Point;
 use lightcone_diagram::{ArrowKind, Axis, Hit, Stage, words};
 use lightcone_engine::base::{Duration, NodeId, Sort};
@@ -42,13 +43,14 @@ struct Placed {
     middle: Point,
     size: (f64, f64),
     name: String,
+    badge: Option<Badge>,
 }
 
 fn cards(stage: &Stage) -> impl Iterator<Item = Placed> {
     stage.cards.iter().filter(|_| stage.cards.len() <= MAX_CARDS).map(|card| {
         let size = card.extent();
         let middle = Point::new(card.at.x + size.0 / 2.0, card.at.y + size.1 / 2.0);
-        Placed { kind: Kind::Card(card.view.node), middle, size, name: card.view.says() }
+        Placed { kind: Kind::Card(card.view.node), middle, size, name: card.view.says(), badge: None }
     })
 }
 
@@ -82,6 +84,7 @@ fn messages(stage: &Stage, model: &Model) -> Vec<Placed> {
                 middle: picture.frame.turned(dot.map_or(arrow.to, |dot| dot.at)),
                 size: (GRIP, GRIP),
                 name: String::new(),
+                badge: None,
             });
         }
         let chip =
@@ -108,7 +111,13 @@ fn messages(stage: &Stage, model: &Model) -> Vec<Placed> {
             (false, ArrowKind::Lost) => say!("stage.is-lost", what, from, to),
             (false, _) => say!("stage.lose", what, from, to),
         };
-        all.push(Placed { kind: Kind::Message(name), middle, size: (width, SIDE), name: says });
+        all.push(Placed {
+            kind: Kind::Message(name),
+            middle,
+            size: (width, SIDE),
+            name: says,
+            badge: badge_of(model, name),
+        });
     }
     all
 }
@@ -175,6 +184,7 @@ impl Diagram {
                 };
                 button()
                     .class("of-message")
+                    .attr_by("data-badge", move || row.with(|it| it.badge).map(|it| it.sign().to_owned()))
                     .on("touchmove", crate::shell::host_page::keep_drag)
                     .attrs(&[("id", &id_of(name)), ("aria-describedby", "message-keys")])
                     .attr_by("tabindex", move || Some(if is_stop() { "0" } else { "-1" }.to_owned()))

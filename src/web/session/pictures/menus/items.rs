@@ -3,9 +3,9 @@
 //! The run itself is asked what can be done: the menus know no rule. Must not know how a menu is shown.
 
 use lightcone_app::subject::Subject;
-use lightcone_app::{Model, Msg, Selection, Sight, ViewAs, ViewMsg, screen};
+use lightcone_app::{Model, Msg, NetworkMsg, Selection, Sight, ViewAs, ViewMsg, message_named, screen};
 use lightcone_engine::base::{Duration, NodeId, Sort};
-use lightcone_engine::sim::{Act, MessageRef, NodeStatus, SpanKind};
+use lightcone_engine::sim::{Act, MessageRef, MessageState, NodeStatus, SpanKind};
 
 use super::{Ask, Menus, Target};
 use crate::kit::menu::Item;
@@ -33,6 +33,12 @@ pub(super) fn words(menus: Menus, target: Target) -> Words {
             );
             let what = screen::refusal(model, &Act::Drop(name)).unwrap_or(what);
             Words { name: say!("menu.packet").to_owned(), title, what }
+        }
+        Target::Message(name) => {
+            let message = message_named(model.trace(), name);
+            let title = message.map(|it| lightcone_diagram::words::carried(model.engine(), it));
+            let what = format!("{} → {}", model.shown_name(name.from), model.shown_name(name.to));
+            Words { name: say!("menu.message").to_owned(), title: title.unwrap_or_default(), what }
         }
         Target::Node(node) => {
             let title = model.shown_name(node).to_owned();
@@ -71,6 +77,7 @@ pub(super) fn words(menus: Menus, target: Target) -> Words {
 pub(super) fn items(menus: Menus, target: Target) -> Vec<Item> {
     match target {
         Target::Packet(name) => of_packet(menus, name),
+        Target::Message(name) => of_message(menus, name),
         Target::Node(node) => of_node(menus, node),
         Target::Lane(node) => of_lane(menus, node),
         Target::LinksOf(node) => links_of(menus, node),
@@ -143,6 +150,18 @@ fn of_lane(menus: Menus, node: NodeId) -> Vec<Item> {
         }));
     }
     items
+}
+
+fn of_message(menus: Menus, name: MessageRef) -> Vec<Item> {
+    let page = menus.page;
+    let toggle = move || page.send(Msg::Network(NetworkMsg::Toggle(name)));
+    vec![page.read(|model| {
+        if model.is_dropped(name) {
+            return Item::new(say!("menu.bring-back"), toggle);
+        }
+        let state = message_named(model.trace(), name).map(|message| model.trace().state(message));
+        Item::when(state != Some(MessageState::Lost), say!("puzzles.lose"), toggle)
+    })]
 }
 
 fn of_packet(menus: Menus, name: MessageRef) -> Vec<Item> {
