@@ -208,7 +208,8 @@ fn hints_win_every_puzzle_at_par_and_each_cure_gets_its_verdict_in_a_legible_pic
             let is_marked = game.shown().view.columns.iter().any(|column| !column.cause.is_empty());
             assert_eq!(is_marked, !cure.is_sound, "{id}");
             assert_eq!(game.reason(nth), Some(cure.why.as_str()), "{id}");
-            assert_eq!(game.caption().mood, if cure.is_sound { Mood::Safe } else { Mood::Harm }, "{id}");
+            let broken = if game.phase() == Phase::Playing { Mood::Won } else { Mood::Harm };
+            assert_eq!(game.caption().mood, if cure.is_sound { Mood::Safe } else { broken }, "{id}");
         }
         game.update(GameMsg::Given);
         assert_eq!(game.board().moves(), won, "{id}");

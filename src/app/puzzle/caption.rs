@@ -28,6 +28,8 @@ pub enum Mood {
     Plain,
     /// The program is broken.
     Harm,
+    /// The learner has broken it.
+    Won,
     /// It cannot be broken.
     Safe,
 }
@@ -48,8 +50,9 @@ impl Game {
             return plain(self.told(column), if is_event { say!("puzzle.cones") } else { "" });
         }
         if let Some(harm) = self.board().harm() {
+            let mood = if self.phase == Phase::Playing { Mood::Won } else { Mood::Harm };
             if let Some(lead) = self.board().close().sentence() {
-                return Caption { mood: Mood::Harm, ..plain(lead, harm.what) };
+                return Caption { mood, ..plain(lead, harm.what) };
             }
             let lead = match (self.phase, self.cure(), &self.spec) {
                 (Phase::Continuation, ..) => say!("puzzle.fails-later"),
@@ -59,7 +62,7 @@ impl Game {
                 (Phase::Playing, None, Some(_)) => say!("puzzle.found"),
                 _ => say!("puzzle.halted"),
             };
-            return Caption { mood: Mood::Harm, ..plain(lead, harm.what) };
+            return Caption { mood, ..plain(lead, harm.what) };
         }
         match self.phase {
             Phase::Healthy => {

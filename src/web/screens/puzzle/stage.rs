@@ -56,6 +56,7 @@ fn caption(table: Table) -> El {
         .class("game-caption")
         .attr("role", "status")
         .class_by("is-harm", has_mood(Mood::Harm))
+        .class_by("is-won", has_mood(Mood::Won))
         .class_by("is-safe", has_mood(Mood::Safe))
         .shows(parts)
         .shows(move || {

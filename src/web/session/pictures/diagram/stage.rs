@@ -47,9 +47,15 @@ impl Diagram {
             page.has_heartbeats.track();
             screen::caption(model)
         });
+        // A goal may be to break something. The harm is then red on its victim, and the sentence tells of a success.
+        let is_won = page.part(|model| {
+            let guide = model.guide();
+            guide.is_shown && guide.kind().is_goal() && guide.phase == lightcone_app::Phase::Answered
+        });
         el("p")
             .class("stage-caption")
             .class_by("is-failure", move || caption.with(|it| it.is_failure))
+            .class_by("is-won", move || is_won.get())
             .text_by(move || caption.with(|it| it.text.clone()))
     }
 
