@@ -43,7 +43,7 @@ pageTest("on a phone a message is lost by touch, the win outlives a reload, and 
   assert.equal(await page.locator(".game-star").count(), 0);
   await expectAccessible();
   await page.getByRole("button", { name: /^Ann never sends/ }).tap();
-  await button(page, "Find that order").tap();
+  await button(page, "Find that run").tap();
   await page.getByRole("heading", { name: "Leave the bill unpaid." }).waitFor();
   await page.getByRole("button", { name: /^Puzzle 3 of/ }).tap();
   await page.getByRole("link", { name: /^3 .*, solved$/ }).waitFor();

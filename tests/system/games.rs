@@ -336,9 +336,9 @@ fn the_harmed_node_is_framed_whoever_has_moved_last() {
 #[test]
 fn a_replay_says_whether_the_order_still_fits() {
     for (id, cure, lead) in [
-        ("oven", 0, "The cure survives your order"),
-        ("chat", 1, "The same order"),
-        ("twice", 0, "Your order no longer fits"),
+        ("oven", 0, "The cure survives your run"),
+        ("chat", 1, "The same run"),
+        ("twice", 0, "Your moves no longer fit"),
     ] {
         let mut game = puzzle(id);
         follow_hints(&mut game, &mut |_| {});
