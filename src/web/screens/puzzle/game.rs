@@ -8,6 +8,7 @@ use super::{Table, stage};
 use crate::kit::dom;
 use crate::kit::el::{El, button, el, follow};
 use crate::kit::memo::Memo;
+use crate::kit::menu::{self, Item};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::shell::address;
@@ -208,9 +209,6 @@ fn cures(table: Table) -> El {
 
 /// The program, the healthy run, the Lab and the stamps.
 fn more(host: Host, table: Table, has_program: RwSignal<bool>) -> El {
-    let program = button("link", move || has_program.update(|has| *has = !*has))
-        .flag_by("aria-pressed", move || has_program.get())
-        .text(say!("puzzles.program"));
     let is_cure = move || table.get(Game::cure).is_some();
     // One button, so that it keeps the focus.
     let back =
@@ -227,19 +225,43 @@ fn more(host: Host, table: Table, has_program: RwSignal<bool>) -> El {
             host.request(Request::LinkInLab(fragment));
         }
     };
+    if table.is_in_lesson() {
+        let text = move || if has_program.get() { say!("puzzles.rules") } else { say!("puzzles.program") };
+        let items = move || {
+            let mut items =
+                vec![Item::new(text(), move || has_program.update(|has| *has = !*has)), Item::Line];
+            items.extend(all_stamps().map(|(stamps, name)| Item::Choose {
+                name: name.to_owned(),
+                is_chosen: Box::new(move || table.get(Game::stamps) == stamps),
+                then: Box::new(move || table.send(GameMsg::Stamps(stamps))),
+            }));
+            items.extend([Item::Line, Item::new(say!("puzzles.to-lab"), to_lab)]);
+            items
+        };
+        let name = say!("puzzles.tools");
+        let tools = menu::renewed_menu(button("link", || {}).text(name), name, Box::new(items));
+        return el("div").class("game-more").child(back).children(tools);
+    }
+    let program = button("link", move || has_program.update(|has| *has = !*has))
+        .flag_by("aria-pressed", move || has_program.get())
+        .text(say!("puzzles.program"));
     el("div")
         .class("game-more")
         .maybe(table.read(|game| game.board().run().program().is_some()).then_some(program))
         .children([back, button("link", to_lab).text(say!("puzzles.to-lab")), stamps(table)])
 }
 
-/// The choice of stamps.
-pub fn stamps(table: Table) -> El {
-    let all = [
+fn all_stamps() -> [(Stamps, &'static str); 3] {
+    [
         (Stamps::Hidden, say!("puzzles.no-stamps")),
         (Stamps::Lamport, say!("puzzles.lamport")),
         (Stamps::Vector, say!("puzzles.vector")),
-    ];
+    ]
+}
+
+/// The choice of stamps.
+pub fn stamps(table: Table) -> El {
+    let all = all_stamps();
     let choose = move |event: Event| {
         let chosen = all.iter().find(|(_, name)| *name == event_target_value(&event));
         chosen.into_iter().for_each(|(stamps, _)| table.send(GameMsg::Stamps(*stamps)));

@@ -29,6 +29,8 @@ pub struct Hooks {
     pub on_win: Option<OnWin>,
     /// Is called in place of giving a hint. It sends [`GameMsg::Hint`] if the hint is to be given.
     pub on_hint: Option<Rc<dyn Fn(Table)>>,
+    /// Whether the game is a lesson's step, where stamps, the program and the Lab share one menu.
+    pub is_in_lesson: bool,
 }
 
 /// A game on the page. Copies are the same game.
@@ -88,6 +90,10 @@ impl Table {
             Some(on_hint) if self.read(Game::can_hint) => on_hint(self),
             _ => self.send(GameMsg::Hint),
         }
+    }
+
+    pub(super) fn is_in_lesson(self) -> bool {
+        self.hooks.with_value(|hooks| hooks.is_in_lesson)
     }
 
     /// Reads the game once.
