@@ -102,7 +102,8 @@ pageTest("what has no room in the header is in its menu, with longer words too",
   const pages = [[page, SECTIONS.slice(0, 5)], [german, Object.values(LONG)]];
   for (const [tab, first] of pages) {
     const offered = async () => {
-      const names = [...(await inReach(tab)), ...(await tab.locator(".site-header > .menu [role=menuitem]").allTextContents())];
+      // A phone's menu repeats the row, to say what each entry is.
+      const names = [...new Set([...(await inReach(tab)), ...(await tab.locator(".site-header > .menu [role=menuitem]").allTextContents())])];
       return names.slice(0, names.indexOf("Lab") + 1).join().replace("Sandbox,Challenges", "Code");
     };
     await tab.bringToFront();
@@ -113,6 +114,7 @@ pageTest("what has no room in the header is in its menu, with longer words too",
     }
   }
   await page.bringToFront();
+  assert.equal(await page.locator(".site-header > .menu [data-about]").count(), SECTIONS.length + 2, "with Code's two items, and the Lab");
   await toLab(page);
   await page.waitForURL(/#lab$/);
   await page.goBack();

@@ -35,6 +35,7 @@ pub fn header(host: Host, current: Memo<Section>, tools: Option<El>, own_items: 
     for (place, section) in Section::ALL.into_iter().enumerate().filter(|(_, it)| *it != Section::Lab) {
         let (entry, menu) = entry(host, section);
         let entry = marked(entry, move || current.get() == section)
+            .attrs(&[("data-about", about(section)), ("aria-description", about(section))])
             .has_by("hidden", move || !is_offered(section))
             .class_by("is-folded", move || place >= fold.get());
         entries.push(entry.clone());
@@ -87,24 +88,49 @@ fn target(section: Section) -> (&'static str, Option<Route>) {
     }
 }
 
+/// What a section is, in a few words.
+fn about(section: Section) -> &'static str {
+    match section {
+        Section::Play => say!("top.about-play"),
+        Section::Step => say!("top.about-step"),
+        Section::Draw => say!("top.about-draw"),
+        Section::Course => say!("top.about-course"),
+        Section::Practice => say!("top.about-practice"),
+        Section::Code => say!("top.about-code"),
+        Section::Teach => say!("top.about-teach"),
+        Section::Lab => say!("top.about-lab"),
+    }
+}
+
 /// What leads to a section from the row, with its menu if it has one.
 fn entry(host: Host, section: Section) -> (El, Option<El>) {
     let (name, route) = target(section);
     if let Some(route) = route {
         return (el("a").attr("href", &route.to_fragment()).text(name), None);
     }
-    let [opener, menu] = menu_button(button("", || {}).text(name), name, items(host, section));
+    let [opener, menu] = menu_button(
+        button("", || {}).text(name),
+        name,
+        items(host, section).into_iter().map(|it| it.0).collect(),
+    );
     (opener, Some(menu))
 }
 
-/// What leads to a section from a menu.
-fn items(host: Host, section: Section) -> Vec<Item> {
+/// What leads to a section from a menu, each with what it is.
+fn items(host: Host, section: Section) -> Vec<(Item, &'static str)> {
     match target(section) {
-        (name, Some(route)) => vec![Item::new(name, move || address::go(&route.to_fragment()))],
-        (name, None) if section == Section::Lab => vec![Item::new(name, move || host.request(Request::Lab))],
+        (name, Some(route)) => {
+            vec![(Item::new(name, move || address::go(&route.to_fragment())), about(section))]
+        }
+        (name, None) if section == Section::Lab => {
+            vec![(Item::new(name, move || host.request(Request::Lab)), about(section))]
+        }
         (_, None) => vec![
-            Item::new(say!("sandbox.title"), move || host.request(Request::Sandbox)),
-            Item::new(say!("ladder.title"), move || host.show(Screen::Challenges)),
+            (Item::new(say!("sandbox.title"), move || host.request(Request::Sandbox)), about(section)),
+            (
+                Item::new(say!("ladder.title"), move || host.show(Screen::Challenges)),
+                say!("top.about-challenges"),
+            ),
         ],
     }
 }
@@ -114,13 +140,20 @@ fn more(host: Host, folded: Memo<Vec<Section>>, current: Memo<Section>, own_item
     let opener = button("quiet icon", || {}).attr("aria-label", say!("top.more")).text("⋯");
     let opener = opener.class_by("has-current", move || folded.get().contains(&current.get()));
     let [opener, list] = menu_button(opener, say!("top.more"), Vec::new());
-    let own = list.clone();
+    let (own, is_phone) = (list.clone(), RwSignal::new(false));
+    dom::follow_media(PHONE, move |is_so| _ = is_phone.try_set(is_so));
     let rows = move || {
-        let mut rows = Vec::new();
-        for section in folded.get() {
+        let (mut rows, folded) = (Vec::new(), folded.get());
+        // A finger cannot hover, so a phone's menu also has the sections of the row.
+        let is_listed =
+            |it: &Section| folded.contains(it) || is_phone.get() && Section::ALL[..MAX_ON_PHONE].contains(it);
+        for section in Section::ALL.into_iter().filter(is_listed) {
             // Code has two items, and neither is the whole section.
-            let is_current = move || current.get() == section && section != Section::Code;
-            rows.extend(items(host, section).into_iter().map(|it| marked(menu::item(&own, it), is_current)));
+            let is_marked = section != Section::Code && folded.contains(&section);
+            for (item, about) in items(host, section) {
+                let row = menu::item(&own, item).attrs(&[("data-about", about), ("aria-description", about)]);
+                rows.push(marked(row, move || is_marked && current.get() == section));
+            }
         }
         let mut rest = vec![Item::Line];
         rest.extend(own_items());
