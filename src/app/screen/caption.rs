@@ -13,7 +13,7 @@ use lightcone_words::{say, translate};
 use super::{Eyes, chosen_sentence, is_told_of_another_run, sentences, sentences_told, story};
 use crate::lab::claims;
 use crate::subject::Subject;
-use crate::{Model, Panel, Selection, ViewAs};
+use crate::{Model, Panel, Phase, Selection, ViewAs};
 
 /// How far back the last event or loss in sight is looked for.
 const MAX_LOOKED_AT: usize = 2_000;
@@ -85,6 +85,23 @@ pub fn caption(model: &Model) -> Caption {
             .unwrap_or_else(|| say!("said.nothing-has-happened-yet").to_owned()),
     };
     Caption { text, is_failure: false }
+}
+
+/// Whether the caption would only repeat the step's verdict: an outcome shows it large, and the heading has the conclusion.
+#[doc(hidden)]
+pub fn repeats_verdict(model: &Model) -> bool {
+    let guide = model.guide();
+    guide.phase == Phase::Answered
+        && !guide.is_ending()
+        && !guide.is_in_beats()
+        && guide.staging().is_some_and(|staging| !staging.aids.outcomes.is_empty())
+        && guide.present().is_some_and(|step| !step.result.is_empty())
+        && guide.chosen.is_none_or(|nth| {
+            guide.present().and_then(|it| it.choices.get(nth)).is_some_and(|it| it.is_right)
+        })
+        && !is_told_of_another_run(model)
+        && super::flips(model).is_empty()
+        && of_step(model, false).is_some()
 }
 
 /// The first of the step's captions whose conditions hold in the run on screen. It tells of harm if it rests on a broken

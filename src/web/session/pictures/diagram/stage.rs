@@ -52,8 +52,10 @@ impl Diagram {
             let guide = model.guide();
             guide.is_shown && guide.kind().is_goal() && guide.phase == lightcone_app::Phase::Answered
         });
+        let is_repeated = page.part(screen::repeats_verdict);
         el("p")
             .class("stage-caption")
+            .class_by("is-repeated", move || is_repeated.get())
             .class_by("is-failure", move || caption.with(|it| it.is_failure))
             .class_by("is-won", move || is_won.get())
             .text_by(move || caption.with(|it| it.text.clone()))
