@@ -1,5 +1,6 @@
 //! The playground's two canvases: the world, and the lanes of one order.
 
+use lightcone_app::badge::Badge;
 use lightcone_app::play::{PlayMsg, Playground};
 use lightcone_diagram::exchange::{Diagram, Viewport};
 use lightcone_diagram::shape::{Drawing, Point};
@@ -36,7 +37,10 @@ pub(super) fn world(play: Play) -> El {
     follow(move || {
         play.changes.track();
         if size.get().1 > 0.0 {
-            paint(&play.read(|state| state.world(size.get())).drawing);
+            let (mut world, is_day) = play.read(|state| (state.world(size.get()), state.is_day()));
+            let badges = world.messages.iter().filter(|_| !is_day).map(|(_, at)| Badge::Lose.figure(*at));
+            world.drawing.layers.push(badges.collect());
+            paint(&world.drawing);
         }
     });
     let surface = frame.clone();
