@@ -208,7 +208,8 @@ fn hints_win_every_puzzle_at_par_and_each_cure_gets_its_verdict_in_a_legible_pic
             let is_marked = game.shown().view.columns.iter().any(|column| !column.cause.is_empty());
             assert_eq!(is_marked, !cure.is_sound, "{id}");
             assert_eq!(game.reason(nth), Some(cure.why.as_str()), "{id}");
-            assert_eq!(game.caption().mood, if cure.is_sound { Mood::Safe } else { Mood::Harm }, "{id}");
+            let broken = if game.phase() == Phase::Playing { Mood::Won } else { Mood::Harm };
+            assert_eq!(game.caption().mood, if cure.is_sound { Mood::Safe } else { broken }, "{id}");
         }
         game.update(GameMsg::Given);
         assert_eq!(game.board().moves(), won, "{id}");
@@ -335,9 +336,9 @@ fn the_harmed_node_is_framed_whoever_has_moved_last() {
 #[test]
 fn a_replay_says_whether_the_order_still_fits() {
     for (id, cure, lead) in [
-        ("oven", 0, "The cure survives your order"),
-        ("chat", 1, "The same order"),
-        ("twice", 0, "Your order no longer fits"),
+        ("oven", 0, "The cure survives your run"),
+        ("chat", 1, "The same run"),
+        ("twice", 0, "Your moves no longer fit"),
     ] {
         let mut game = puzzle(id);
         follow_hints(&mut game, &mut |_| {});

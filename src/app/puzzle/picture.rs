@@ -10,6 +10,7 @@ use lightcone_words::{say, translate_formatted};
 
 use super::played::Seat;
 use super::{Game, GameMsg, Phase};
+use crate::badge::Badge;
 use crate::link::NO_HASH;
 use crate::picture::cast;
 use crate::{FORMAT, Link};
@@ -49,6 +50,13 @@ pub struct Target {
     pub msg: Option<GameMsg>,
     /// Whether the hint marks it.
     pub is_hinted: bool,
+}
+
+impl Target {
+    /// Its badge.
+    pub fn badge(&self) -> Option<Badge> {
+        if let Some(GameMsg::Play(made)) = self.msg { Badge::of_move(made) } else { None }
+    }
 }
 
 /// A part of the picture.

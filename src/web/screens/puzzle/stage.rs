@@ -56,6 +56,7 @@ fn caption(table: Table) -> El {
         .class("game-caption")
         .attr("role", "status")
         .class_by("is-harm", has_mood(Mood::Harm))
+        .class_by("is-won", has_mood(Mood::Won))
         .class_by("is-safe", has_mood(Mood::Safe))
         .shows(parts)
         .shows(move || {
@@ -135,6 +136,7 @@ fn front(table: Table, picture: Memo<BoardPicture>) -> El {
             .attr_by("aria-label", move || Some(target.with(|target| target.name.clone())))
             .attr_by("title", move || Some(target.with(|target| target.name.clone())))
             .flag_by("aria-disabled", move || target.with(|target| target.msg.is_none()))
+            .attr_by("data-badge", move || target.with(Target::badge).map(|badge| badge.sign().to_owned()))
             .class_by("is-card", move || target.with(|target| matches!(target.spot, Spot::Card(_))))
             .class_by("is-hinted", move || target.with(|target| target.is_hinted));
         placed(own, move || {

@@ -1,0 +1,96 @@
+//! The rules of play that are the same in every lesson.
+
+use lightcone::app::badge::Badge;
+use lightcone::app::puzzle::{Game, GameMsg, Spot};
+use lightcone::app::{badge_of, tap_loses};
+use lightcone::scenes::lesson::StepKind;
+use lightcone::sim::Act;
+use lightcone_course::board::Verb;
+
+use super::walk::{At, Sight, Stop, Walked};
+
+/// The most beats that a learner watches in a row.
+const MAX_BEATS: usize = 4;
+
+/// The linter checks their marks.
+pub fn a_fix_offers_three_or_four_lines(at: At<'_>) -> Option<String> {
+    let own = at.moment().own_mend()?.program();
+    at.lesson.count();
+    let offers = &at.staging.offers;
+    let has_own = offers.iter().any(|offer| offer.is_right && Some(offer.program.as_str()) == own);
+    (!(3..=4).contains(&offers.len()) || !has_own)
+        .then(|| "offer three or four lines in `mend choices`, with that of the `mend` block".to_owned())
+}
+
+/// A step in which the learner only watches is one more beat, unless it ends the lesson.
+pub fn the_learner_acts_after_four_beats_at_most(Walked { staged, .. }: &Walked) -> Vec<String> {
+    let (mut failed, mut watched) = (Vec::new(), 0);
+    for (place, (step, staging)) in staged.lesson.steps.iter().zip(&staged.staging).enumerate() {
+        let has_control = step.moment.as_ref().is_some_and(|moment| {
+            !moment.controls.is_empty() || !moment.flips.is_empty() || !moment.quiz.is_empty()
+        });
+        let acts = !matches!(staged.kind(place), StepKind::Text | StepKind::Question | StepKind::Figure)
+            || !step.choices.is_empty()
+            || step.exercise.is_some()
+            || has_control;
+        watched += staging.beats.len() + usize::from(!acts && staging.ends_on.is_none());
+        if watched > MAX_BEATS {
+            failed.push(format!("{watched} beats in a row, up to {}", staged.ids.all()[place]));
+        }
+        if acts {
+            watched = 0;
+        }
+    }
+    failed
+}
+
+/// The step's own words decide: it asks for losses if its heading or prose says "tap" and "lose".
+pub fn scissors_are_on_messages_exactly_where_the_task_asks_for_losses(sight: &Sight<'_>) -> Vec<String> {
+    let (model, step, trace) = (sight.model, sight.at.step, sight.model.trace());
+    let words = [&step.heading, " ", &step.text].concat().to_lowercase();
+    let is_asked = words.contains("tap ") && words.contains("lose ") && sight.stop != Stop::Beat;
+    if !is_asked {
+        let has_badge = trace.message_ids().any(|it| badge_of(model, trace.message_ref(it, 0)).is_some());
+        return Vec::from_iter((has_badge || tap_loses(model)).then(|| "a tap loses unasked".to_owned()));
+    }
+    sight.at.lesson.count();
+    let lost = sight.at.moment().solving_actions().into_iter().filter_map(|action| match action.act {
+        Act::Drop(name) => Some(name),
+        _ => None,
+    });
+    // A later message of the solution may follow only from the first loss.
+    let (wanted, count) = match sight.stop {
+        Stop::Asked => (Badge::Lose, 1),
+        _ => (Badge::BringBack, usize::MAX),
+    };
+    let bare = lost.take(count).filter(|name| badge_of(model, *name) != Some(wanted));
+    let failed = bare.map(|name| format!("{name} does not wear {}", wanted.sign()));
+    failed.chain((!tap_loses(model)).then(|| "a tap loses nothing".to_owned())).collect()
+}
+
+/// Along a shortest win, with the tool for deliveries and with that for losses.
+pub fn a_waiting_message_wears_the_badge_of_its_tap(at: At<'_>) -> Vec<String> {
+    let Some(spec) = &at.staging.puzzle else { return Vec::new() };
+    let (mut failed, mut game) = (Vec::new(), Game::new(spec));
+    for made in lightcone::app::puzzle_step::solution(spec).expect("a win") {
+        for tool in [Verb::Lose, Verb::Deliver] {
+            if game.tool() != tool {
+                game.update(GameMsg::Tool(tool));
+            }
+            let targets = game.shown().targets.into_iter();
+            for target in targets.filter(|it| matches!(it.spot, Spot::Waiting(_))) {
+                let wanted = match target.name.split(' ').next().filter(|_| target.msg.is_some()) {
+                    Some("Deliver") => Some("▶"),
+                    Some("Lose") => Some("✂"),
+                    _ => None,
+                };
+                if target.badge().map(Badge::sign) != wanted {
+                    failed.push(format!("{} wears {:?}", target.name, target.badge()));
+                }
+                wanted.into_iter().for_each(|_| at.lesson.count());
+            }
+        }
+        game.update(GameMsg::Play(made));
+    }
+    failed
+}
