@@ -159,6 +159,12 @@
     }, RELOAD_AFTER);
   }
 
+  /** After a failure that a new deployment would explain. */
+  async function checkBuild() {
+    const served = await newerBuild();
+    if (served) reload(served);
+  }
+
   /** The calls of `load` that wait, by their split points. @type {[string, (value?: unknown) => void][]} */
   let waiting = [];
   /** Counts the tries and dismissals, so that a failure is shown only to a visitor who still waits. */
@@ -241,7 +247,13 @@
 
     chunks: compiledChunks,
 
-    judge: async () => (await awaited("judge", [judge]))[0],
+    async judge() {
+      const modules = awaited("judge", [judge]);
+      modules.catch(checkBuild);
+      return (await modules)[0];
+    },
+
+    checkBuild,
 
     /** @param {string} address */
     early(address) {

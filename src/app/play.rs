@@ -137,8 +137,17 @@ impl Playground {
 
     /// The run on screen, with the open order.
     pub fn link(&self) -> Link {
+        self.link_with(self.open_order())
+    }
+
+    /// The same with the order that the sentence is about, which the Lab then singles out.
+    pub fn lab_link(&self) -> Link {
+        self.link_with(self.topic_order().and_then(|number| find_order(self.ledger(), number)))
+    }
+
+    fn link_with(&self, order: Option<&Order>) -> Link {
         let mut link = self.round.link();
-        if let Some(&message) = self.open_order().and_then(|order| order.messages.first()) {
+        if let Some(&message) = order.and_then(|order| order.messages.first()) {
             link.view.selection = Selection::Message(message);
         }
         link
@@ -224,7 +233,16 @@ impl Playground {
             self.update(PlayMsg::Reset);
             self.has_defences = true;
         }
-        self.dares.show(place);
+        // The faults that have met one dare would be in the way of the next.
+        if self.dares.choose(place) {
+            self.close();
+            for (fault, _) in
+                self.ledger().switches().broken.into_iter().enumerate().filter(|(_, is_on)| *is_on)
+            {
+                self.round.flip(Flip::Fault(fault, false));
+            }
+            self.renew_topic();
+        }
     }
 
     fn begin_day(&mut self, defences: [bool; 8]) {
@@ -415,13 +433,16 @@ impl Playground {
             return caption;
         }
         let topic = match (self.topic, self.opened) {
-            (Topic::Summary | Topic::Order(_), Some(opened)) => Topic::Order(opened.number),
+            (Topic::Summary | Topic::Order(_) | Topic::Streak(..), Some(opened)) => {
+                Topic::Order(opened.number)
+            }
             (topic, _) => topic,
         };
         let mut caption = topic.caption(&self.round, self.is_playing);
+        let outcome = caption.order.and_then(|number| Some(find_order(self.ledger(), number)?.outcome));
         if self.is_day() {
             (caption.remedy, caption.sent) = (None, None);
-        } else if !self.dares.names_cures() {
+        } else if !self.dares.names_cure_for(outcome) {
             caption.hides_remedy = caption.remedy.take().is_some();
         }
         caption
@@ -433,11 +454,19 @@ impl Playground {
         tally::tiles(self.ledger(), slots, self.focus())
     }
 
-    /// What follows the sentence: how these tiles would have ended without the last defence, or how the day is scored.
+    /// What follows the sentence: how the day is scored, a switch that is in the dare's way, or how these tiles would have ended
+    /// without the last defence.
     pub fn remark(&self, row: &Tiles) -> Option<String> {
-        match self.is_day() {
-            true => Some(say!("playground.day.scoring", time = labels::seconds(shop::PUNCTUAL))),
-            false => tally::replayed(&self.round, row),
+        if self.is_day() {
+            return Some(say!("playground.day.scoring", time = labels::seconds(shop::PUNCTUAL)));
+        }
+        let obstacle = || self.dares.obstacle(self.ledger());
+        match self.dares.pursued() {
+            // The right defence may make no difference for many orders.
+            Some(_) => obstacle().or_else(|| tally::replayed(&self.round, row, false)),
+            None => {
+                tally::replayed(&self.round, row, true).or_else(|| obstacle().filter(|_| self.has_defences))
+            }
         }
     }
 

@@ -346,3 +346,35 @@ fn the_cure_is_named_only_after_other_defences_have_failed_too() {
     play.update(PlayMsg::NextDare);
     assert_eq!(offer(&play), (None, true), "each dare has its own first failure");
 }
+
+/// Plays until the dare in sight is met.
+fn meet(play: &mut Playground) {
+    assert!((0..6_000).any(|_| {
+        play.update(PlayMsg::Tick(FRAME));
+        play.dares().card(play.ledger()).is_met
+    }));
+}
+
+#[test]
+fn each_of_the_first_dares_begins_on_a_healthy_network_names_what_is_in_its_way_and_ends_on_its_proof() {
+    let mut play = flipped(&[LOSS]);
+    meet(&mut play);
+    play.update(PlayMsg::NextDare);
+    assert!(!play.ledger().switches().broken.contains(&true) && remark(&play).is_empty());
+
+    play.update(PlayMsg::Flip(LOSS));
+    assert_eq!(remark(&play), "For this dare, switch “The network is reliable” on again.");
+    [Flip::Fault(0, false), LATENCY, RETRY].into_iter().for_each(|flip| play.update(PlayMsg::Flip(flip)));
+    meet(&mut play);
+    play.update(PlayMsg::NextDare);
+    assert!(play.ledger().switches().has(Defence::Retry));
+    assert_eq!(remark(&play), "This dare needs “The network is reliable” switched off.");
+
+    [LOSS, Flip::Defence(Defence::Key, true)].into_iter().for_each(|flip| play.update(PlayMsg::Flip(flip)));
+    meet(&mut play);
+    let caption = play.caption();
+    let numbers = Vec::from_iter(caption.text.split(' ').filter_map(|word| word.parse::<usize>().ok()));
+    let row = &play.ledger().orders()[numbers[0] - 1..numbers[1]];
+    assert_eq!((caption.mood, row.len()), (Mood::Good, 10), "{caption:?}");
+    assert!(row.iter().all(|order| order.charges == 1 && order.took.is_some()), "{caption:?}");
+}

@@ -64,6 +64,8 @@ pub(super) enum Topic {
     Order(u32),
     /// The order and event of the last step.
     Event(u32, EventId),
+    /// The first and the last of the served orders that have met a dare.
+    Streak(u32, u32),
 }
 
 impl Topic {
@@ -86,15 +88,24 @@ impl Topic {
         worst.map_or(Self::Summary, |order| Self::Order(order.number))
     }
 
-    /// The order that has just met a dare, if it takes only one.
+    /// The orders that have just met a dare.
     pub(super) fn proof(dare: Dare, ledger: &Ledger) -> Option<Self> {
         let outcome = match dare {
             Dare::PayForNothing => Outcome::NoGoods,
             Dare::PayTwice => Outcome::PaidTwice,
-            _ => return None,
+            _ => return Self::streak(dare, ledger),
         };
         let order = ledger.orders().iter().rfind(|order| order.is_settled && order.outcome == outcome)?;
         Some(Self::Order(order.number))
+    }
+
+    fn streak(dare: Dare, ledger: &Ledger) -> Option<Self> {
+        // One of its steps is the storm itself.
+        let length = dare.progress(ledger).1 as usize - usize::from(dare == Dare::EndStorm);
+        let fails =
+            |order: &Order| !order.is_settled || !matches!(order.outcome, Outcome::OnTime | Outcome::Late);
+        let row = ledger.orders().rsplit(fails).find(|row| row.len() >= length)?;
+        Some(Self::Streak(row[row.len() - length].number, row.last()?.number))
     }
 
     /// The topic to show when this one has been shown for `age`.
@@ -106,6 +117,7 @@ impl Topic {
         };
         let is_held = match (self, harm(self), harm(latest)) {
             (Self::Summary | Self::Event(..), ..) => false,
+            (Self::Streak(..), ..) => age < READING_TIME + READING_TIME,
             (_, Some(own), Some(other)) if other == own || other.1 == Outcome::Open => true,
             (_, None, Some(_)) if self.mood(round) == Mood::Good => false,
             _ => age < READING_TIME,
@@ -115,18 +127,28 @@ impl Topic {
 
     pub(super) fn order(self) -> Option<u32> {
         match self {
-            Self::Summary => None,
+            Self::Summary | Self::Streak(..) => None,
             Self::Order(number) | Self::Event(number, _) => Some(number),
         }
     }
 
     pub(super) fn mood(self, round: &Round) -> Mood {
+        if let Self::Streak(..) = self {
+            return Mood::Good;
+        }
         let ledger = round.ledger();
         let order = self.order().and_then(|number| find_order(ledger, number));
         order.map_or_else(|| summary(ledger, true).1, |order| mood(round, order))
     }
 
     pub(super) fn caption(self, round: &Round, is_playing: bool) -> Caption {
+        if let Self::Streak(first, last) = self {
+            return Caption {
+                text: say!("playground.streak", first, last),
+                mood: Mood::Good,
+                ..Caption::default()
+            };
+        }
         let (ledger, trace) = (round.ledger(), round.engine().trace());
         let Some(order) = self.order().and_then(|number| find_order(ledger, number)) else {
             let (text, mood) = summary(ledger, is_playing);
@@ -178,7 +200,9 @@ fn with_verdict(round: &Round, order: &Order, why: &Explanation) -> String {
         let has_helped = || comparisons(round).any(|other| other.effect == Effect::Better);
         Some(match compare(round, order)?.effect {
             Effect::Worse => say!("playground.harmed", name, sentence),
-            Effect::Better if !has_remedy => say!("playground.helped", name, sentence),
+            Effect::Better if !has_remedy || order.outcome == Outcome::Late => {
+                say!("playground.helped", name, sentence)
+            }
             Effect::Better | Effect::Same if has_remedy && has_helped() => {
                 say!("playground.not-enough", name, sentence)
             }

@@ -1,10 +1,10 @@
 //! The dare in sight, and those that the visitor has met.
 
-use lightcone_course::scenes::shop::{Dare, Ledger};
+use lightcone_course::scenes::shop::{Dare, FALLACIES, Ledger, Outcome};
 use lightcone_words::say;
 
-use super::day;
 use super::tally::{current, is_harmed};
+use super::{day, labels};
 
 /// The place of the day, after the scene's own dares, and its id.
 const DAY: (usize, &str) = (Dare::ALL.len(), "best-day");
@@ -15,6 +15,8 @@ pub struct Dares {
     /// Ids and the day's record scores, including what another version of the page stored.
     met: Vec<String>,
     shown: usize,
+    /// Whether the visitor has asked for the dare in sight, and so is likely to be at it.
+    is_chosen: bool,
     /// The first two choices of defences with which an order failed during the dare in sight.
     failures: Vec<[bool; 8]>,
 }
@@ -57,7 +59,7 @@ impl Dares {
     /// Reads what [`Self::store`] wrote, and shows the first open dare.
     pub fn restore(stored: &str) -> Self {
         let met = stored.split_whitespace().map(str::to_owned).collect();
-        let mut dares = Self { met, shown: DAY.0, failures: Vec::new() };
+        let mut dares = Self { met, shown: DAY.0, is_chosen: false, failures: Vec::new() };
         dares.show_next();
         dares
     }
@@ -103,9 +105,44 @@ impl Dares {
         self.met.iter().filter_map(|id| day::read(id)?).max()
     }
 
-    /// Whether the cure for an order may be named: once other defences have failed too, or no dare is left to spoil.
-    pub(super) fn names_cures(&self) -> bool {
-        self.failures.len() > 1 || (0..DAY.0).all(|place| self.is_met(place))
+    /// Whether the cure for an order may be named: once other defences have failed too, or no dare is left to spoil. It never is
+    /// where the chosen dare asks for that outcome, or accepts it.
+    pub(super) fn names_cure_for(&self, outcome: Option<Outcome>) -> bool {
+        let leads_away = match self.pursued() {
+            Some(Dare::PayTwice) => true,
+            Some(Dare::SurviveLoss | Dare::BeatAttacker | Dare::SurviveAll) => outcome == Some(Outcome::Late),
+            _ => false,
+        };
+        !leads_away && (self.failures.len() > 1 || (0..DAY.0).all(|place| self.is_met(place)))
+    }
+
+    fn open(&self) -> Option<Dare> {
+        Dare::ALL.get(self.shown).copied().filter(|_| !self.is_met(self.shown))
+    }
+
+    /// The dare that the visitor has chosen and not yet met.
+    pub(super) fn pursued(&self) -> Option<Dare> {
+        self.open().filter(|_| self.is_chosen)
+    }
+
+    /// Names a switch that keeps the open dare from being met.
+    pub(super) fn obstacle(&self, ledger: &Ledger) -> Option<String> {
+        let (faults, must_be_broken): (&[&str], bool) = match self.open()? {
+            Dare::PayForNothing => return None,
+            Dare::PayTwice => (&["reliable", "secure"], false),
+            Dare::SurviveLoss => (&["reliable"], true),
+            Dare::EndStorm => (&["bandwidth"], true),
+            Dare::BeatAttacker => (&["secure"], true),
+            Dare::HalveBill => (&["transport-cost"], true),
+            Dare::SurviveAll => (&FALLACIES, true),
+        };
+        let is_wrong =
+            |fault: &&str| faults.contains(fault) && ledger.switches().is_broken(fault) != must_be_broken;
+        let name = labels::assumption(FALLACIES.iter().position(is_wrong)?);
+        Some(match must_be_broken {
+            true => say!("playground.dare-needs", name),
+            false => say!("playground.dare-forbids", name),
+        })
     }
 
     fn is_met(&self, place: usize) -> bool {
@@ -116,8 +153,16 @@ impl Dares {
         (1..=Self::COUNT).map(|ahead| (self.shown + ahead) % Self::COUNT).find(|&place| !self.is_met(place))
     }
 
-    pub(super) fn show(&mut self, place: usize) {
-        (self.shown, self.failures) = (place, Vec::new());
+    fn show(&mut self, place: usize) {
+        (self.shown, self.is_chosen, self.failures) = (place, false, Vec::new());
+    }
+
+    /// Shows a dare that the visitor has asked for. Returns whether the one before it was met.
+    pub(super) fn choose(&mut self, place: usize) -> bool {
+        let was_met = self.is_met(self.shown);
+        self.show(place);
+        self.is_chosen = true;
+        was_met
     }
 
     fn show_next(&mut self) {
@@ -141,8 +186,7 @@ impl Dares {
         {
             self.failures.push(defences);
         }
-        let dare =
-            *Dare::ALL.get(self.shown).filter(|dare| !self.is_met(self.shown) && dare.is_met(ledger))?;
+        let dare = self.open().filter(|dare| dare.is_met(ledger))?;
         self.met.push(dare.id().to_owned());
         Some(dare)
     }

@@ -73,7 +73,8 @@ pub(super) fn decided(orders: &[Order]) -> impl DoubleEndedIterator<Item = &Orde
 }
 
 /// If the last flip was a defence's: how the counted tiles that have an outcome end in a replay without that flip.
-pub(super) fn replayed(round: &Round, row: &Tiles) -> Option<String> {
+/// Unless it `tells_same`, only a difference is told.
+pub(super) fn replayed(round: &Round, row: &Tiles, tells_same: bool) -> Option<String> {
     let flips = round.ledger().flips();
     let &(_, Flip::Defence(defence, is_on)) = flips.last()? else { return None };
     let these = row.tiles.iter().filter(|tile| tile.is_counted && tile.outcome != Outcome::Open);
@@ -100,7 +101,8 @@ pub(super) fn replayed(round: &Round, row: &Tiles) -> Option<String> {
         None if bill != other_bill => {
             say!("playground.replayed.bill", all, cents = (other_bill + all as u64 / 2) / all as u64)
         }
-        None => say!("playground.replayed.same", all),
+        None if tells_same => say!("playground.replayed.same", all),
+        None => return None,
     };
     let name = labels::defence(defence).0;
     let sentence = match is_on {

@@ -20,6 +20,11 @@ pub fn dismiss() {
     call("dismiss", &[]);
 }
 
+/// Reloads with a notice if the site was deployed anew, since its workers then no longer fit this page's modules.
+pub fn check_build() {
+    call("checkBuild", &[]);
+}
+
 /// The compiled chunks of a split point that is loaded, for a worker.
 pub fn chunks(point: &str) -> JsValue {
     call("chunks", &[point]).unwrap_or_default()

@@ -7,7 +7,7 @@ use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{ErrorEvent, Event, MessageEvent, Worker, WorkerOptions, WorkerType};
 
-use crate::kit::texts;
+use crate::kit::{loader, texts};
 
 /// Why a worker gives no answer.
 #[derive(Clone, Copy, Debug)]
@@ -44,6 +44,7 @@ impl WorkerClient {
             }
             // The page reports it, so the console need not.
             event.prevent_default();
+            loader::check_build();
             hear(Err(if event.is_instance_of::<ErrorEvent>() { Loss::Stopped } else { Loss::Absent }));
         });
         self.worker.set_onmessage(Some(listener.as_ref().unchecked_ref()));

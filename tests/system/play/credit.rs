@@ -72,7 +72,11 @@ fn check_remark(play: &Playground, name: &str, with: &[Order], without: &[Order]
         }
         None => format!("these {all} would have ended much the same"),
     };
-    assert_eq!(said.trim_end_matches(" Partly luck."), format!("Without “{name}”, {result}."), "{case}");
+    assert_eq!(
+        said.trim_end_matches(" That replay had other luck, too."),
+        format!("Without “{name}”, {result}."),
+        "{case}"
+    );
     true
 }
 

@@ -101,7 +101,6 @@ fn card(play: Play) -> El {
     };
     let score = play.part(Playground::running_score);
     let text = move || match score.get() {
-        _ if has_hint() => card.with(DareCard::hint),
         Some(score) => say!("playground.day.running", score),
         None => challenge.get().unwrap_or_else(|| card.with(DareCard::text)),
     };
@@ -137,10 +136,13 @@ fn card(play: Play) -> El {
     el("section")
         .class("play-dare")
         .class_by("is-met", move || state().1)
+        .class_by("has-hint", has_hint)
         .children([
             el("h2").attr("aria-live", "polite").child(opener),
             list,
-            el("p").attr("aria-live", "polite").class_by("is-hint", has_hint).text_by(text),
+            el("p").attr("aria-live", "polite").child(el("span").text_by(text)).shows(move || {
+                Vec::from_iter(has_hint().then(|| el("small").text(&card.with(DareCard::hint))))
+            }),
             others,
             onward,
         ])

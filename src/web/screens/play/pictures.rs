@@ -17,6 +17,8 @@ use crate::kit::words::say;
 
 /// A tap loses the nearest message within so many pixels. Messages move fast, so it is generous.
 const REACH: f64 = 110.0;
+/// How near another message is, sideways and above, where a badge would touch its label, in pixels.
+const CROWD: (f64, f64) = (60.0, 38.0);
 /// Below this width an order's time runs down, in pixels.
 const NARROW: f64 = 480.0;
 
@@ -38,8 +40,14 @@ pub(super) fn world(play: Play) -> El {
         play.changes.track();
         if size.get().1 > 0.0 {
             let (mut world, is_day) = play.read(|state| (state.world(size.get()), state.is_day()));
-            let badges = world.messages.iter().filter(|_| !is_day).map(|(_, at)| Badge::Lose.figure(*at));
-            world.drawing.layers.push(badges.collect());
+            // In a crowd the badge of one message would cover the label of the next.
+            let is_clear = |at: Point| {
+                let is_near = |other: &Point| (other.x - at.x).abs() < CROWD.0 && (at.y - other.y) < CROWD.1;
+                !world.messages.iter().any(|(_, other)| other.y < at.y && is_near(other))
+            };
+            let places = world.messages.iter().map(|(_, at)| *at).filter(|at| !is_day && is_clear(*at));
+            let badges: Vec<_> = places.map(|at| Badge::Lose.figure(at)).collect();
+            world.drawing.layers.push(badges.into_iter().collect());
             paint(&world.drawing);
         }
     });
