@@ -139,5 +139,5 @@ fn prose_among_puzzles_shows_no_run_and_a_programs_text_stays_text_on_paper() {
     let key = paper::step(&own, 0, Print::Key).expect("a step");
     assert!(key.told.answer.contains("&lt;script&gt;") && !key.picture.contains("<script"));
     let key = paper::step(&example_with("copy 1", "deliver 1"), 0, Print::Key).expect("a step");
-    assert!(key.told.answer.contains("found no order"), "{}", key.told.answer);
+    assert!(key.told.answer.contains("found no run"), "{}", key.told.answer);
 }
