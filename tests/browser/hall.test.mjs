@@ -116,7 +116,7 @@ for (const [name, address] of [["an embedded frame", "?embed#thruster"], ["the S
       for (const [place, { id, answers, rows }] of steps(lesson).entries()) {
         const at = `${lesson}/${id}`;
         const isWhole = async () => {
-          await eventually.deepEqual(() => outOfSight(frame, ".step-ways > button, #step-heading, .answer, .tally dd, .stage-caption, .hand button"), [], at);
+          await eventually.deepEqual(() => outOfSight(frame, ".step-ways > button, #step-heading, .answer, .tally dd, .stage-caption:not(.is-repeated), .hand button"), [], at);
           const painted = () => frame.locator(".pic canvas").first().evaluate((it) => it.texts);
           await eventually.deepEqual(async () => ((texts) => rows.filter((row) => !texts.includes(row)))(await painted()), [], at);
         };

@@ -4,6 +4,7 @@
 //! `tests/browser/languages.test.mjs` compares the result with what the page shows.
 
 use lightcone_analysis::practice::Kind;
+use lightcone_app::next::{Learner, Thing};
 use lightcone_app::practice::ways::{KINDS, PUZZLES};
 use lightcone_course::lesson::{StagedLesson, syllabus};
 
@@ -14,7 +15,7 @@ const ALWAYS: &str = "top. -top.guided lesson.name lesson.step lesson.steps less
     transport.step-key transport.step-back-key transport.timeline transport.turn-of transport.what-happened speech. \
     root.skip-to-the-step network.nodes-and-packets loss.opposites header.theme transport.turn transport.speed table. \
     points. -points.of-course -points.not-begun -points.lessons-changed -points.open-changed \
-    lecture. ladder.title front.teach event.at legend.request legend.reply";
+    lecture. ladder.title front.teach event.at legend.request legend.reply next.how-far next.cast";
 
 const QUESTION: &str = "lesson.said lesson.right lesson.right-answer";
 
@@ -64,6 +65,7 @@ pub(super) fn patterns(lesson: &StagedLesson) -> Vec<String> {
     all.extend(kinds.map(|kind| format!("ways.problems practice.{}.title", kind.id)));
     let puzzles = PUZZLES.iter().filter(|puzzle| puzzle.follows(&[lesson.id]));
     all.extend(puzzles.map(|puzzle| format!("ways.puzzles drill.puzzle.{}", puzzle.id)));
+    all.extend(next_thing(lesson.id));
     let runs = || lesson.lesson.steps.iter().filter_map(|step| Some(&step.moment.as_ref()?.run));
     let has_traitors = runs().filter_map(|run| run.program()).any(|text| text.contains("traitors:"));
     let has_workload = runs().any(|run| run.workload().is_some());
@@ -113,6 +115,16 @@ pub(super) fn patterns(lesson: &StagedLesson) -> Vec<String> {
         }
     }
     all.iter().flat_map(|patterns| patterns.split_whitespace()).map(str::to_owned).collect()
+}
+
+/// The patterns for the puzzle or problem that follows a lesson on the path.
+fn next_thing(lesson: &'static str) -> Option<String> {
+    let path = Learner { stored: &|_| None, listed: &[], own: &|_| None }.path();
+    match path.into_iter().skip_while(|thing| *thing != Thing::Lesson(lesson)).nth(1)? {
+        Thing::Puzzle(id) => Some(format!("next.puzzle drill.puzzle.{id}")),
+        Thing::Problem(kind) => Some(format!("next.problem practice.{}.title", kind.id())),
+        _ => None,
+    }
 }
 
 pub(super) fn selects(patterns: &[String], name: &str) -> bool {
