@@ -22,7 +22,7 @@ fn hash() -> String {
     window().location().hash().unwrap_or_default()
 }
 
-/// The [`fragment`], for whoever opens it.
+/// The [`fragment`]. Marks it as read, so that [`has_changed`] is false.
 pub fn take() -> String {
     SEEN.set(hash());
     fragment()
