@@ -6,11 +6,16 @@
 mod address;
 mod caption;
 mod continuation;
+mod defence;
+mod duel;
 pub mod free;
+mod hints;
 mod ladder;
+mod msg;
 mod pages;
 mod picture;
 mod played;
+mod rules;
 
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
@@ -20,13 +25,22 @@ use lightcone_course::explore::solver::{Solver, Solving, Verdict};
 use lightcone_course::lesson::puzzle::{PuzzleSpec, Version};
 use lightcone_course::puzzle::{healthy, replayed};
 pub use lightcone_diagram::board::Stamps;
+use lightcone_words::say;
 
 pub use self::address::Address;
 pub use self::caption::{Caption, Mood};
 use self::continuation::Continued;
+use self::defence::Defence;
+use self::duel::Duel;
+pub use self::duel::{Next, Round};
+use self::hints::{DeadEnd, Outlook};
 pub use self::ladder::{Group, Puzzle};
+pub use self::msg::GameMsg;
 pub use self::picture::{Shown, Spot, Target};
 use self::played::Played;
+
+/// How many messages [`GameMsg::DeliverRest`] delivers at most, since they may never end.
+const MAX_REST: usize = 40;
 
 /// A game.
 pub struct Game {
@@ -53,6 +67,12 @@ pub struct Game {
     outlook: Option<Outlook>,
     /// In [`Phase::Continuation`], where that began.
     continued: Option<Continued>,
+    dead_end: DeadEnd,
+    /// The programs whose idea a hint has given: the given one, or cures.
+    ideas_given: Vec<Option<usize>>,
+    is_idea_shown: bool,
+    duel: Duel,
+    defence: Option<Defence>,
     tool: Verb,
     selected: Option<usize>,
     stamps: Stamps,
@@ -64,14 +84,6 @@ pub struct Game {
     is_helped: bool,
 }
 
-/// The result of a search from the present position.
-struct Outlook {
-    verdict: Verdict,
-    sentence: String,
-    /// Whether no game within the board's own budget fails.
-    is_game_safe: bool,
-}
-
 /// Who makes the moves.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Phase {
@@ -79,7 +91,7 @@ pub enum Phase {
     Healthy,
     /// The player does.
     Playing,
-    /// The winning order plays on a cure, or has ended.
+    /// The winning order plays on a cure, or has ended. Round 3 has no other phase.
     Replay,
     /// The run goes on without faults and beyond the budget, to a failure. That is no win.
     Continuation,
@@ -102,33 +114,6 @@ pub enum Trial {
     LongRun,
 }
 
-/// What a player does.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum GameMsg {
-    /// Makes a move, if it is offered.
-    Play(Move),
-    /// Takes back the last move.
-    Undo,
-    /// Goes to the start of the program on the board. It also ends the healthy run.
-    Start,
-    /// Plays the healthy run.
-    Watch,
-    /// Asks for the next move of a shortest win.
-    Hint,
-    /// Chooses what the next tap does: deliver, lose, copy or restart.
-    Tool(Verb),
-    /// Shows a column's cones, rules and lines, or no longer.
-    Select(usize),
-    /// Turns the full inbox of a lane to a page.
-    Page(usize, usize),
-    /// Shows stamps.
-    Stamps(Stamps),
-    /// Replays the winning order on a cure.
-    Cure(usize),
-    /// Goes back from a cure to the winning game.
-    Given,
-}
-
 impl Game {
     /// A game without rules or a goal, from a board's present position.
     pub fn bare(board: &Board) -> Self {
@@ -146,6 +131,11 @@ impl Game {
             looking: None,
             outlook: None,
             continued: None,
+            dead_end: DeadEnd::default(),
+            ideas_given: Vec::new(),
+            is_idea_shown: false,
+            duel: Duel::default(),
+            defence: None,
             tool: Verb::Deliver,
             selected: None,
             stamps: Stamps::Hidden,
@@ -162,6 +152,7 @@ impl Game {
         game.trials.resize(spec.cures.len(), None);
         game.verdicts.resize(spec.cures.len(), String::new());
         game.solvers.resize(spec.cures.len() + 1, None);
+        game.duel.choice.resize(spec.slots.slots.len(), None);
         Self { spec: Some(Arc::clone(spec)), ..game }
     }
 
@@ -173,11 +164,14 @@ impl Game {
     /// Applies a message. Returns the moves if it has broken the given program.
     pub fn update(&mut self, msg: GameMsg) -> Option<Vec<Move>> {
         self.is_fresh = false;
+        self.duel.is_resumed &=
+            !matches!(msg, GameMsg::Play(_) | GameMsg::Cure(_) | GameMsg::Round(_) | GameMsg::Try);
         match msg {
             GameMsg::Play(made) if self.phase == Phase::Playing && self.play(made) => {
                 self.note_harm();
                 let is_won = self.cure.is_none() && self.board().harm().is_some();
                 self.continue_cure();
+                self.note_marks();
                 return is_won.then(|| self.board().moves());
             }
             GameMsg::Undo if self.can_undo() => {
@@ -185,15 +179,17 @@ impl Game {
                 self.played.undo();
                 self.enter(Phase::Playing, Vec::new());
             }
-            GameMsg::Start => self.start(),
+            GameMsg::Rewind(moves) if self.can_undo() => {
+                let kept = Vec::from_iter(self.own_moves().into_iter().take(moves));
+                self.played = Played::of(&self.board().after(&kept).ok()?);
+                self.enter(Phase::Playing, Vec::new());
+            }
+            GameMsg::Start if !self.is_defending() => self.start(),
             GameMsg::Watch if self.has_healthy_run() => {
                 self.start();
                 self.enter(Phase::Healthy, healthy(self.board()).moves());
             }
-            GameMsg::Hint if self.can_hint() => {
-                self.is_helped |= self.cure.is_none();
-                self.look(true);
-            }
+            GameMsg::Hint if self.can_hint() => self.give_hint(),
             GameMsg::Tool(tool) => {
                 self.tool = if tool == self.tool || !self.can_use(tool) { Verb::Deliver } else { tool };
             }
@@ -206,13 +202,17 @@ impl Game {
             }
             GameMsg::Stamps(stamps) => self.stamps = stamps,
             GameMsg::Cure(cure) => self.try_cure(cure),
-            GameMsg::Given => {
-                if let Some((_, won)) = self.cure.take() {
-                    (self.played, self.judging) = (Played::of(&won), None);
-                    self.enter(Phase::Playing, Vec::new());
-                }
+            GameMsg::Round(round) => self.open_round(round),
+            GameMsg::Fill(slot, option) => self.fill(slot, option),
+            GameMsg::Write => self.draft(true),
+            GameMsg::Try if self.is_defending() => self.try_defence(),
+            GameMsg::Stop if self.is_refereeing() => self.draft(self.is_writing()),
+            GameMsg::GoOn => self.go_on(),
+            GameMsg::Finish => self.finish(),
+            GameMsg::DeliverRest if self.phase == Phase::Playing && self.spec.is_none() => {
+                self.deliver_rest()
             }
-            GameMsg::Play(_) | GameMsg::Undo | GameMsg::Watch | GameMsg::Hint | GameMsg::Select(_) => {}
+            _ => {}
         }
         None
     }
@@ -222,23 +222,34 @@ impl Game {
         if let Some(next) = self.script.pop_front() {
             self.play(next);
             self.end_continuation();
+            self.end_attack();
             self.note_harm();
             self.continue_cure();
+            self.note_marks();
+        }
+    }
+
+    fn finish(&mut self) {
+        while self.is_running() {
+            self.tick();
+        }
+        self.is_fresh = false;
+    }
+
+    fn deliver_rest(&mut self) {
+        for _ in 0..MAX_REST {
+            let Some(&oldest @ Move::Deliver(_)) = self.board().offers().first() else { break };
+            self.play(oldest);
         }
     }
 
     /// Goes on with a search by so many states. Returns whether that has ended one.
     pub fn search(&mut self, states: usize) -> bool {
-        if let Some((solving, is_asked)) = &mut self.looking {
-            let Some(verdict) = solving.advance(states) else { return false };
-            let (sentence, is_game_safe) = (solving.sentence(&verdict), solving.is_game_safe());
-            if *is_asked || verdict == Verdict::Safe || is_game_safe && self.cure.is_none() {
-                self.outlook = Some(Outlook { verdict, sentence, is_game_safe });
-            }
-            self.looking = None;
-            self.continue_hint();
-            if let Some(verb) = self.hint().map(Move::verb) {
-                self.tool = if matches!(verb, Verb::Ring | Verb::Script) { Verb::Deliver } else { verb };
+        if self.looking.is_some() {
+            return self.look_further(states);
+        } else if self.is_refereeing() {
+            if !self.referee(states) {
+                return false;
             }
         } else if let Some((solving, (cure, _))) = self.judging.as_mut().zip(self.cure.as_ref()) {
             let Some(verdict) = solving.advance(states) else { return false };
@@ -250,7 +261,10 @@ impl Game {
                 Verdict::Unproven(why) => Trial::Unproven(why),
             });
             self.judging = None;
+        } else if self.seeks_dead_end() {
+            return self.seek_dead_end(states);
         }
+        self.note_marks();
         true
     }
 
@@ -264,6 +278,7 @@ impl Game {
 
     fn forget_position(&mut self) {
         (self.looking, self.outlook, self.selected, self.tool) = (None, None, None, Verb::Deliver);
+        self.is_idea_shown = false;
         let goes_on = |offer: &Move| matches!(offer.verb(), Verb::Deliver | Verb::Ring | Verb::Script);
         if self.spec.is_some() && self.can_hint() && !self.board().offers().iter().any(goes_on) {
             self.look(false);
@@ -283,11 +298,12 @@ impl Game {
     fn start(&mut self) {
         self.played.rewind();
         self.is_helped &= self.cure.is_some();
+        self.ideas_given.retain(Option::is_some);
         self.enter(Phase::Playing, Vec::new());
     }
 
     fn enter(&mut self, phase: Phase, script: Vec<Move>) {
-        (self.phase, self.script) = (phase, script.into());
+        (self.phase, self.script, self.dead_end) = (phase, script.into(), DeadEnd::default());
         self.continued.take_if(|_| phase != Phase::Continuation);
         self.forget_position();
         while self.is_calm && self.is_running() {
@@ -300,18 +316,13 @@ impl Game {
         self.solvers[self.cure().map_or(0, |cure| cure + 1)].as_ref()
     }
 
-    fn look(&mut self, is_asked: bool) {
-        self.selected = None;
-        self.looking = self.solver().map(|solver| (solver.search(self.board()), is_asked));
-    }
-
     fn try_cure(&mut self, cure: usize) {
         let spec = self.spec.as_ref().filter(|spec| cure < spec.cures.len());
         let Some((spec, won)) = spec.zip(self.won().cloned()) else { return };
         let start = spec.board(Some(cure));
         let (replay, order_fits) = replayed(&won, &start);
         let solver = self.solvers[cure + 1].take().map_or_else(|| Solver::new(&start), Ok);
-        (self.judging, self.order_fits) = (None, order_fits);
+        (self.judging, self.defence, self.order_fits) = (None, None, order_fits);
         if replay.harm().is_none() && self.trials[cure].is_none() {
             match &solver {
                 Ok(solver) => self.judging = Some(solver.search(&start)),
@@ -338,7 +349,8 @@ impl Game {
 
     /// The rules and cards of the program on the board.
     pub fn version(&self) -> Option<&Version> {
-        self.spec.as_ref().map(|spec| spec.version(self.cure()))
+        let of_defence = self.defence.as_ref().map(|defence| &defence.version);
+        of_defence.or(self.spec.as_ref().map(|spec| spec.version(self.cure())))
     }
 
     /// Who makes the moves.
@@ -354,7 +366,7 @@ impl Game {
     /// The game that has broken the given program, while it or a cure is on the board.
     pub fn won(&self) -> Option<&Board> {
         let own = (self.phase == Phase::Playing && self.board().harm().is_some()).then(|| self.board());
-        self.cure.as_ref().map(|(_, won)| won).or(own)
+        self.cure.as_ref().map(|(_, won)| won).or(self.defence.as_ref().map(|defence| &defence.won)).or(own)
     }
 
     /// What has come of a cure. Nothing is told before its replay has ended.
@@ -380,35 +392,20 @@ impl Game {
 
     /// Whether [`Self::search`] has work.
     pub fn is_searching(&self) -> bool {
-        self.looking.is_some() || self.judging.is_some()
-    }
-
-    /// The move that a hint marks.
-    pub fn hint(&self) -> Option<Move> {
-        match &self.outlook.as_ref()?.verdict {
-            Verdict::Breakable(way) => way.first().copied(),
-            _ => self.hinted_continuation()?.moves.first().copied(),
-        }
-    }
-
-    /// Whether the program can be searched.
-    pub fn has_hints(&self) -> bool {
-        self.solver().is_some()
-    }
-
-    /// Whether a hint can be asked for now.
-    pub fn can_hint(&self) -> bool {
-        self.phase == Phase::Playing && self.has_hints() && self.board().harm().is_none()
+        self.looking.is_some() || self.judging.is_some() || self.is_refereeing() || self.seeks_dead_end()
     }
 
     /// Whether there is a move to take back.
     pub fn can_undo(&self) -> bool {
-        self.phase != Phase::Healthy && !self.is_running() && !self.board().columns().is_empty()
+        self.phase != Phase::Healthy
+            && !self.is_defending()
+            && !self.is_running()
+            && !self.board().columns().is_empty()
     }
 
     /// Whether [`GameMsg::Watch`] has a run to play.
     pub fn has_healthy_run(&self) -> bool {
-        self.cure.is_none() && self.spec.as_ref().is_some_and(|spec| !spec.healthy.is_empty())
+        self.round() == Round::Break && self.spec.as_ref().is_some_and(|spec| !spec.healthy.is_empty())
     }
 
     /// What the next tap does.
@@ -444,8 +441,11 @@ impl Game {
 
     /// The goal of the cure on the board, as HTML, if it has its own and that gives nothing away.
     pub fn goal(&self) -> Option<&str> {
+        if self.is_defending() {
+            return Some(say!("duel.defend"));
+        }
         let goal = &self.spec.as_ref()?.cures[self.cure()?].goal;
-        (!goal.is_empty() && self.phase == Phase::Playing).then_some(goal)
+        (!goal.is_empty() && (self.phase == Phase::Playing || self.round() == Round::Patch)).then_some(goal)
     }
 
     /// Whether this game of the given program has had a hint.

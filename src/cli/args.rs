@@ -176,9 +176,9 @@ enum Asked {
     /// Judge which consistency levels a history of operations keeps, from linearizable to read your writes and from
     /// serializable to read committed; status 1 if the level asked for is broken or not decided
     Check(check::Order),
-    /// Print an exercise's starting program, to be edited and judged
+    /// Print the starting program of an exercise or a puzzle, to be edited and judged
     Exercise(judge::Ask),
-    /// Judge your solution of an exercise or a challenge; status 1 if a promise is broken
+    /// Judge your solution of an exercise or a challenge, or your cure of a puzzle; status 1 if a promise is broken
     Judge(judge::Order),
     /// Grade hand-ins: check each answer, replay each goal and judge each program
     Grade(grade::Order),

@@ -1,6 +1,7 @@
 //! `exercise` and `judge`: a file of the learner's own, outside the page.
 
 mod challenge;
+mod puzzle;
 
 use std::io::{self, Write};
 use std::path::PathBuf;
@@ -17,11 +18,17 @@ use crate::{Status, Stop, say, values};
 /// An exercise whose text is to be printed.
 #[derive(Debug, clap::Args)]
 pub(crate) struct Ask {
-    /// The exercise's id, as in `lightcone list`
+    /// The exercise's id, as in `lightcone list`, or that of a puzzle
     exercise: Option<String>,
     /// Print a solution instead
     #[arg(long)]
     solution: bool,
+    /// Print the program of this puzzle
+    #[arg(long, value_name = "ID", conflicts_with = "exercise")]
+    puzzle: Option<String>,
+    /// The lesson that has the puzzle, unless that is built in
+    #[arg(long, value_name = "FILE")]
+    lesson: Option<PathBuf>,
 }
 
 /// What stands above the program in a file, so that it can be judged and compiled as it is.
@@ -29,7 +36,15 @@ const HEAD: &str = "// Judge it:   lightcone judge FILE\n// Compile it: rustc --
 
 impl Ask {
     pub(crate) fn carry_out(&self, out: &mut dyn Write) -> Result<Status, Stop> {
-        let exercise = find(self.exercise.as_deref().unwrap_or_default())?;
+        let id = self.puzzle.as_deref().or(self.exercise.as_deref()).unwrap_or_default();
+        let is_asked = self.puzzle.is_some() || self.lesson.is_some();
+        if is_asked || Exercise::find(id).is_none() && puzzle::all(None)?.iter().any(|it| it.id == id) {
+            let spec = puzzle::find(id, self.lesson.as_deref())?.spec;
+            let cure = spec.cures.iter().position(|cure| self.solution && cure.is_sound);
+            out.write_all(spec.version(cure).text.as_bytes())?;
+            return Ok(Status::Done);
+        }
+        let exercise = find(id)?;
         out.write_all(HEAD.as_bytes())?;
         out.write_all(if self.solution { exercise.solution } else { exercise.given }.as_bytes())?;
         Ok(Status::Done)
@@ -47,6 +62,12 @@ pub(crate) struct Order {
     /// The exercise it is for; without it, what its line `// exercise: ID` says
     #[arg(long, value_name = "ID")]
     exercise: Option<String>,
+    /// Judge it as the cure of this puzzle; status 0 only if it holds
+    #[arg(long, value_name = "ID", conflicts_with_all = ["exercise", "seeds", "seed", "runs", "all_steps", "svg"])]
+    puzzle: Option<String>,
+    /// The lesson that has the puzzle, unless that is built in
+    #[arg(long, value_name = "FILE", requires = "puzzle")]
+    lesson: Option<PathBuf>,
     /// For an exercise: one run is drawn for each seed from A on and below B
     #[arg(long, value_name = "A..B", allow_hyphen_values = true)]
     seeds: Option<String>,
@@ -112,13 +133,16 @@ impl Order {
         let name = self.file.display().to_string();
         let text = String::from_utf8(read_at_most(&self.file, MAX_FILE)?)
             .map_err(|_| Stop::Refused(format!("{name} is no text in UTF-8; save it as one")))?;
+        if let Some(id) = &self.puzzle {
+            return puzzle::judge(&self, id, &text, out);
+        }
         if self.exercise.is_none() && Exercise::of(&text).is_none() && challenge::is_meant(&text) {
             return challenge::judge(&self, &text, out, err);
         }
         let exercise = match &self.exercise {
             Some(id) => find(id)?,
             None => Exercise::of(&text).ok_or_else(|| {
-                let way = "write `// exercise: lamport` above the program, or add --exercise ID; a challenge begins with `// workload: register`";
+                let way = "write `// exercise: lamport` above the program, or add --exercise ID or --puzzle ID; a challenge begins with `// workload: register`";
                 Stop::Refused(format!("{name} does not say which exercise it is for; {way}"))
             })?,
         };

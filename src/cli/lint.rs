@@ -1,7 +1,7 @@
 //! `lint`: checks lessons' files, a folder of them, a course's list, or a translation.
 
 mod language;
-mod puzzles;
+pub(crate) mod puzzles;
 
 use std::io::Write;
 use std::path::{Path, PathBuf};

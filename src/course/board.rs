@@ -235,7 +235,14 @@ impl Board {
 
     /// The assertion that has failed, with its line and message.
     pub fn harm(&self) -> Option<Mistake> {
-        sandbox::failure(&self.engine).map(|(_, mistake)| mistake)
+        let (_, mistake) = sandbox::failure(&self.engine)?;
+        let what = sandbox::story::without_frame(&mistake.what);
+        // An assertion without a message has only its frame.
+        let what = match what.strip_prefix("assertion `left ").and_then(|it| it.split_once("` failed ")) {
+            Some((_, values)) => say!("board.comparison", line = mistake.line, values),
+            None => what,
+        };
+        Some(Mistake { what, ..mistake })
     }
 
     /// The lines of the program that the move of this column ran.

@@ -1,12 +1,16 @@
 //! Games that follow from a puzzle's own: the healthy run, the marks of the cause, and the winning order on a cure.
 
+mod code;
+mod guarded;
 mod lint;
+mod referee;
 
 use std::collections::BTreeSet;
 
 use lightcone_engine::base::NodeId;
 
 pub use self::lint::{Examined, lint_puzzles};
+pub use self::referee::{Attack, Referee, Ruling, has_handler_failed};
 use crate::board::{Board, Column, MAX_MOVES, Message, Move, Verb};
 use crate::lesson::puzzle::{Version, run_of};
 
@@ -30,6 +34,14 @@ pub fn causes(version: &Version, game: &Board) -> Vec<(usize, String)> {
         notes.map(|note| (place, note.clone())).collect::<Vec<_>>()
     };
     columns.flat_map(added).collect()
+}
+
+/// The index of a game's last move that ran the guilty rule.
+pub fn guilty_move(version: &Version, game: &Board) -> Option<usize> {
+    let rule = version.guilty?;
+    (0..game.columns().len())
+        .rev()
+        .find(|column| version.rules_that_ran(&game.lines(*column)).contains(&rule))
 }
 
 /// The order of a game on another program, played to its end, and whether each move could be made in its turn.

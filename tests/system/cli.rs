@@ -23,7 +23,7 @@ mod refused;
 mod run;
 mod search;
 mod serve;
-mod shell;
+pub mod shell;
 mod sweep;
 
 use serde_json::Value;

@@ -5,7 +5,7 @@ use lightcone::diagram::board::{BoardPicture, BoardView};
 use lightcone::diagram::instruments::Rect;
 use lightcone::diagram::shape::{Drawing, Point, Shape};
 use lightcone::scenes::{self, RunSpec, sandbox};
-use lightcone_app::puzzle::{Address, Game, GameMsg, Group, Mood, Phase, Puzzle, Stamps, Trial};
+use lightcone_app::puzzle::{Address, Game, GameMsg, Group, Mood, Phase, Puzzle, Round, Stamps, Trial};
 use lightcone_app::route::Route;
 use lightcone_course::board::{Board, Budget, Move, Verb};
 use lightcone_course::lesson::puzzle::PuzzleSpec;
@@ -57,7 +57,7 @@ impl Node {
 }
 ";
 
-fn puzzles() -> Vec<Puzzle> {
+pub fn puzzles() -> Vec<Puzzle> {
     let group = |id: &str| {
         let file = format!("{}/www/lessons/{id}.md", env!("CARGO_MANIFEST_DIR"));
         Group::of(
@@ -67,22 +67,22 @@ fn puzzles() -> Vec<Puzzle> {
     puzzle_sets::ALL.iter().flat_map(|topic| group(topic.id).puzzles).collect()
 }
 
-fn puzzle(id: &str) -> Game {
+pub fn puzzle(id: &str) -> Game {
     Game::new(&puzzles().into_iter().find(|puzzle| puzzle.id == id).expect("a puzzle").spec)
 }
 
-fn settle(game: &mut Game) {
-    while game.is_running() {
-        game.tick();
-    }
-    while game.is_searching() {
+pub fn settle(game: &mut Game) {
+    while game.is_running() || game.is_searching() {
+        game.update(GameMsg::Finish);
         game.search(1_000);
     }
 }
 
 /// Taps what the hints mark until the program breaks, and calls `look` after each move. Returns what the last tap gave.
-fn follow_hints(game: &mut Game, look: &mut dyn FnMut(&Game)) -> Option<Vec<Move>> {
+pub fn follow_hints(game: &mut Game, look: &mut dyn FnMut(&Game)) -> Option<Vec<Move>> {
     let mut won = None;
+    // The first is the idea.
+    game.update(GameMsg::Hint);
     while game.board().harm().is_none() {
         game.update(GameMsg::Hint);
         while game.hint().is_none() {
@@ -107,7 +107,7 @@ fn texts(drawing: &Drawing) -> Vec<(&str, Rect)> {
 }
 
 /// What is wrong with a picture in each room: a text that is cut, outside or on another, or a target that is hard to hit.
-fn flaws(view: &BoardView) -> Vec<String> {
+pub fn flaws(view: &BoardView) -> Vec<String> {
     let mut found = Vec::new();
     for (width, height) in ROOMS {
         let picture =
@@ -185,7 +185,13 @@ fn hints_win_every_puzzle_at_par_and_each_cure_gets_its_verdict_in_a_legible_pic
         game.update(GameMsg::Stamps(Stamps::Vector));
         look(&game);
         game.update(GameMsg::Stamps(Stamps::Hidden));
-        for (nth, cure) in spec.cures.iter().enumerate() {
+        // `duels.rs` plays the cures of the slots.
+        for (nth, cure) in spec
+            .cures
+            .iter()
+            .enumerate()
+            .filter(|(nth, it)| it.choice.is_empty() || spec.patch() == Some(*nth))
+        {
             game.update(GameMsg::Cure(nth));
             while game.is_searching() {
                 game.search(1_000);
@@ -194,7 +200,7 @@ fn hints_win_every_puzzle_at_par_and_each_cure_gets_its_verdict_in_a_legible_pic
             settle(&mut game);
             look(&game);
             if game.trial(nth) == Some(&Trial::Open) {
-                assert_eq!(game.goal(), None, "{id}");
+                assert!(game.goal().is_none() || game.round() == Round::Patch, "{id}");
                 assert_eq!(game.reason(nth), None, "{id}: told before the order is found");
                 game.update(GameMsg::Start);
                 assert_eq!(follow_hints(&mut game, &mut look), None, "{id}: a broken cure is no win");
@@ -211,7 +217,7 @@ fn hints_win_every_puzzle_at_par_and_each_cure_gets_its_verdict_in_a_legible_pic
             let broken = if game.phase() == Phase::Playing { Mood::Won } else { Mood::Harm };
             assert_eq!(game.caption().mood, if cure.is_sound { Mood::Safe } else { broken }, "{id}");
         }
-        game.update(GameMsg::Given);
+        game.update(GameMsg::Round(Round::Break));
         assert_eq!(game.board().moves(), won, "{id}");
     }
     assert!(found.is_empty() && endings == FRAMED, "{found:#?} {endings:#?}");
@@ -281,10 +287,12 @@ fn that_nothing_can_go_wrong_is_said_on_a_hint_or_once_nothing_waits() {
     let mut game = puzzle("oven");
     let is_said = |game: &mut Game| {
         settle(game);
-        game.caption().lead == "From here it cannot go wrong any more."
+        game.caption().lead == "From here no win is left."
     };
     game.update(GameMsg::Play(game.board().offers()[0]));
     assert!(!is_said(&mut game));
+    game.update(GameMsg::Hint);
+    assert!(!is_said(&mut game) && game.idea() == Some(&game.caption().html));
     game.update(GameMsg::Hint);
     assert!(is_said(&mut game) && game.hint().is_none());
     game.update(GameMsg::Play(game.board().offers()[0]));

@@ -11,6 +11,7 @@ mod cli;
 mod course;
 mod debugger;
 mod docs;
+mod duels;
 mod editor;
 mod exam;
 mod fault_signs;

@@ -1,12 +1,19 @@
-//! A game in an address: `PUZZLE/MOVES`, and after a win `PUZZLE/MOVES/cure-N`, perhaps with the moves on that cure.
+//! A game in an address: `PUZZLE/MOVES`, and after a win `/cure-N`, perhaps with the moves on that cure.
+//!
+//! Round 3 adds `/fix` or `/own`, and once its cure is judged `/fix-N` or `/own.TEXT`.
 
+use base64::Engine as _;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use lightcone_course::board::Move;
 use lightcone_words::say;
 
 use super::played::Played;
-use super::{Game, Phase};
+use super::{Game, Phase, Round};
+use crate::judged::{packed, unpacked};
 
 const CURE: &str = "cure-";
+const FIX: &str = "fix";
+const OWN: &str = "own";
 
 /// What stands behind `#step`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -22,13 +29,26 @@ impl Game {
     pub fn write(&self) -> String {
         let is_played = self.phase_of_order() == Phase::Playing;
         let moves = if is_played { Move::write(&self.own_moves()) } else { String::new() };
-        match &self.cure {
-            Some((cure, won)) => {
-                let parts = [Move::write(&won.moves()), format!("{CURE}{}", cure + 1), moves];
-                parts.join("/").trim_end_matches('/').to_owned()
+        let parts = match (&self.cure, &self.defence) {
+            (Some((cure, won)), _) => vec![Move::write(&won.moves()), format!("{CURE}{}", cure + 1), moves],
+            (None, Some(defence)) => {
+                let patch =
+                    self.spec.as_ref().and_then(|spec| spec.patch()).zip(self.duel.patch_win.as_ref());
+                let patch =
+                    patch.map(|(cure, won)| format!("{CURE}{}/{}", cure + 1, Move::write(&won.moves())));
+                let cure = match (defence.is_writing, defence.ruling.is_some()) {
+                    (true, true) if let Some(text) = self.own() => {
+                        format!("{OWN}.{}", URL_SAFE_NO_PAD.encode(packed(text)))
+                    }
+                    (true, _) => OWN.to_owned(),
+                    (false, true) if let Some(cure) = self.assembled() => format!("{FIX}-{}", cure + 1),
+                    (false, _) => FIX.to_owned(),
+                };
+                [Move::write(&defence.won.moves())].into_iter().chain(patch).chain([cure]).collect()
             }
-            None => moves,
-        }
+            (None, None) => vec![moves],
+        };
+        parts.join("/").trim_end_matches('/').to_owned()
     }
 
     /// Goes on from the start with what [`Self::write`] gave.
@@ -36,6 +56,38 @@ impl Game {
     /// # Errors
     /// A sentence on the part that does not fit. The game then stands behind the parts before it.
     pub fn resume(&mut self, text: &str) -> Result<(), String> {
+        self.duel.is_resumed = true;
+        match text.rsplit_once('/').filter(|(_, last)| last.starts_with(FIX) || last.starts_with(OWN)) {
+            Some((wins, cure)) => {
+                self.resume_moves(wins)?;
+                self.resume_defence(cure).ok_or_else(|| say!("puzzle.bad-cure").to_owned())
+            }
+            None => self.resume_moves(text),
+        }
+    }
+
+    fn resume_defence(&mut self, cure: &str) -> Option<()> {
+        let is_own = cure.starts_with(OWN);
+        self.won().and(self.spec.as_ref()).filter(|spec| !is_own || spec.has_guards())?;
+        self.draft(is_own);
+        match cure.split_once(['.', '-']) {
+            None => return [FIX, OWN].contains(&cure).then_some(()),
+            Some((OWN, text)) => self.set_own(&unpacked(&URL_SAFE_NO_PAD.decode(text).ok()?)?),
+            Some((FIX, number)) => self.fill_with(number.parse::<usize>().ok()?.checked_sub(1)?)?,
+            Some(_) => return None,
+        }
+        self.try_defence();
+        Some(())
+    }
+
+    /// Sets the slots to a cure, if they give it.
+    fn fill_with(&mut self, cure: usize) -> Option<()> {
+        let cure = self.spec.as_ref()?.cures.get(cure).filter(|cure| !cure.choice.is_empty())?;
+        self.duel.choice = cure.choice.iter().copied().map(Some).collect();
+        Some(())
+    }
+
+    fn resume_moves(&mut self, text: &str) -> Result<(), String> {
         let mut parts = text.splitn(3, '/');
         self.take(parts.next().unwrap_or_default())?;
         let Some(name) = parts.next().filter(|name| !name.is_empty()) else { return Ok(()) };
@@ -44,10 +96,10 @@ impl Game {
         if self.cure.is_none() {
             return Err(say!("puzzle.bad-cure").to_owned());
         }
-        while self.is_running() {
-            self.tick();
+        if let Some(cure) = number.filter(|_| self.round() == Round::Fix) {
+            self.fill_with(cure);
         }
-        self.is_fresh = false;
+        self.finish();
         parts.next().map_or(Ok(()), |moves| self.take(moves))
     }
 
@@ -59,6 +111,7 @@ impl Game {
         self.enter(Phase::Playing, Vec::new());
         self.note_harm();
         self.continue_cure();
+        self.note_marks();
         refused.map_or(Ok(()), |place| Err(say!("puzzle.bad-move", number = place + 1)))
     }
 }

@@ -5,7 +5,7 @@ use lightcone_course::explore::solver::Verdict;
 use lightcone_engine::base::NodeId;
 use lightcone_words::say;
 
-use super::{Game, Phase, Trial};
+use super::{Game, Phase, Round, Trial};
 
 /// What stands above the board.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -34,7 +34,7 @@ pub enum Mood {
     Safe,
 }
 
-fn plain(lead: impl Into<String>, text: impl Into<String>) -> Caption {
+pub(super) fn plain(lead: impl Into<String>, text: impl Into<String>) -> Caption {
     Caption { lead: lead.into(), text: text.into(), ..Caption::default() }
 }
 
@@ -49,6 +49,9 @@ impl Game {
             let is_event = !matches!(column.made, Move::Lose(_) | Move::Copy(_));
             return plain(self.told(column), if is_event { say!("puzzle.cones") } else { "" });
         }
+        if let Some(defence) = &self.defence {
+            return self.of_defence(defence);
+        }
         if let Some(harm) = self.board().harm() {
             let mood = if self.phase == Phase::Playing { Mood::Won } else { Mood::Harm };
             if let Some(lead) = self.board().close().sentence() {
@@ -58,6 +61,7 @@ impl Game {
                 (Phase::Continuation, ..) => say!("puzzle.fails-later"),
                 (Phase::Replay, ..) if !self.order_fits => say!("puzzle.nearest-breaks"),
                 (Phase::Replay, ..) => say!("puzzle.same-order"),
+                _ if self.round() == Round::Patch => say!("duel.patch-broken"),
                 (_, Some(_), _) => say!("puzzle.cure-broken"),
                 (Phase::Playing, None, Some(_)) => say!("puzzle.found"),
                 _ => say!("puzzle.halted"),
@@ -75,7 +79,7 @@ impl Game {
         }
     }
 
-    fn last_told(&self) -> String {
+    pub(super) fn last_told(&self) -> String {
         self.board().columns().last().map(|column| self.told(column)).unwrap_or_default()
     }
 
@@ -83,6 +87,12 @@ impl Game {
         let verdict = || self.cure().map_or("", |cure| &self.verdicts[cure]);
         let unharmed = if self.order_fits { say!("puzzle.survives") } else { say!("puzzle.nearest") };
         match self.cure().and_then(|cure| self.trial(cure)) {
+            _ if self.is_running() && self.round() == Round::Patch => {
+                plain(say!("duel.patch-replay"), self.last_told())
+            }
+            Some(Trial::Open | Trial::OtherOrder) if self.round() == Round::Patch => {
+                plain(say!("duel.patch-survives"), say!("duel.rewind"))
+            }
             _ if self.is_running() => plain(say!("puzzle.replay"), self.last_told()),
             None => plain(unharmed, say!("puzzle.searching-all")),
             Some(Trial::Unproven(why)) => plain(unharmed, why),
@@ -106,9 +116,21 @@ impl Game {
             Verb::Restart => return plain(say!("puzzle.pick-restart"), ""),
             Verb::Deliver | Verb::Ring | Verb::Script => {}
         }
+        if let Some(idea) = self.idea().filter(|_| self.is_idea_shown) {
+            return Caption { html: idea.to_owned(), ..plain(say!("puzzle.hint"), "") };
+        }
+        if let Some(moves) = self.way_back() {
+            return plain(
+                say!("puzzle.no-win"),
+                say!("duel.lost-at", number = moves + 1, told = self.told(&board.columns()[moves])),
+            );
+        }
         let Some(last) = board.columns().last() else {
             let is_open = self.cure().and_then(|cure| self.trial(cure)) == Some(&Trial::Open);
             return self.of_outlook().unwrap_or_else(|| match is_open {
+                true if self.round() == Round::Patch => {
+                    plain(say!("duel.find-other"), say!("puzzle.nothing-arrives"))
+                }
                 true => plain(say!("puzzle.find-other"), say!("puzzle.nothing-arrives")),
                 false => plain(say!("puzzle.network"), say!("puzzle.nothing-arrives")),
             });

@@ -124,13 +124,13 @@ impl Game {
             let rows = Vec::from_iter(card.rows.iter().map(|row| [row.label.clone(), row.says()].join(" ")));
             if rows.is_empty() { card.name.clone() } else { [card.name.clone(), rows.join("; ")].join(": ") }
         };
-        let ran = self.selected.or(board.columns().len().checked_sub(1)).map(|column| board.lines(column));
+        let (rules, lines) = self.lit();
         let mut shown = Shown {
             targets: seats.iter().enumerate().map(of_seat).chain(restarts.map(of_card)).collect(),
             columns: board.columns().iter().zip(&view.columns).map(told).collect(),
             cards: view.cards.iter().map(spoken).collect(),
-            rules: self.version().zip(ran.as_ref()).map_or_else(Vec::new, |(it, ran)| it.rules_that_ran(ran)),
-            lines: ran.map_or_else(Vec::new, |lines| lines.ran),
+            rules,
+            lines,
             view,
         };
         more.iter().for_each(|more| more.add_to(&mut shown));

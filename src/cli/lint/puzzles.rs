@@ -5,7 +5,7 @@ use std::io::{self, Write};
 use lightcone_course::board::{Board, Move, Verb};
 use lightcone_course::lesson::StagedLesson;
 use lightcone_course::lesson::puzzle::Version;
-use lightcone_course::puzzle::{self, Examined};
+use lightcone_course::puzzle::{self, Examined, Referee, Ruling};
 use lightcone_words::controls::printable;
 
 /// How many games blind tapping plays.
@@ -22,21 +22,31 @@ pub(super) fn write(lesson: &StagedLesson, out: &mut dyn Write) -> io::Result<()
             "{id}: par {par} ({} states); blind tapping wins {blind} of {BLIND_GAMES}",
             given.states
         )?;
-        write_game(&spec.given, &won, out)?;
+        write_ending(&spec.given, &won, out)?;
         for (nth, cure) in spec.cures.iter().enumerate() {
             let Ok((cured, verdict)) = Examined::with_sentence(spec.board(Some(nth))) else { continue };
             let (replayed, _) = puzzle::replayed(&won, &cured.start);
             let same = if replayed.harm().is_some() { " The same order breaks it:" } else { "" };
             writeln!(out, "  cure {}: {verdict}{same}", nth + 1)?;
             let game = cured.failing_run().filter(|_| replayed.harm().is_none()).unwrap_or(replayed);
-            write_game(&cure.version, &game, out)?;
+            write_ending(&cure.version, &game, out)?;
+            if !cure.is_sound && game.harm().is_none() {
+                match Referee::new(spec, &cure.version.text).run() {
+                    Ruling::Missed(why) => writeln!(out, "    {}", printable(&why))?,
+                    Ruling::Broken(attack) => {
+                        writeln!(out, "    {}", printable(&attack.setting))?;
+                        write_ending(&cure.version, &attack.end, out)?;
+                    }
+                    _ => {}
+                }
+            }
         }
     }
     Ok(())
 }
 
 /// A line for each move, with the rules that it lights and its marks.
-fn write_game(version: &Version, game: &Board, out: &mut dyn Write) -> io::Result<()> {
+pub(crate) fn write_game(version: &Version, game: &Board, out: &mut dyn Write) -> io::Result<()> {
     let (trace, causes) = (game.engine().trace(), puzzle::causes(version, game));
     for (place, column) in game.columns().iter().enumerate() {
         let verb = match column.made.verb() {
@@ -57,5 +67,10 @@ fn write_game(version: &Version, game: &Board, out: &mut dyn Write) -> io::Resul
             .extend(causes.iter().filter(|(at, _)| *at == place).map(|(_, text)| format!("[cause: {text}]")));
         writeln!(out, "    {:<9} {}", Move::write(&[column.made]), printable(&parts.join(" ")))?;
     }
+    Ok(())
+}
+
+fn write_ending(version: &Version, game: &Board, out: &mut dyn Write) -> io::Result<()> {
+    write_game(version, game, out)?;
     game.harm().map_or(Ok(()), |harm| writeln!(out, "    {}", printable(&harm.what)))
 }

@@ -4,6 +4,7 @@
 //! only after it was played on the engine.
 
 mod pass;
+mod wins;
 mod words;
 
 use std::rc::Rc;

@@ -2,10 +2,14 @@
 //!
 //! Must not run it.
 
+mod guards;
 pub(super) mod keys;
+mod slots;
 
+pub use self::guards::{Demand, Goal, Guards, Variation};
+pub use self::slots::Slots;
 use super::Step;
-use crate::board::{Board, Budget};
+use crate::board::{Board, Budget, Move};
 use crate::scenes::sandbox::turns::Lines;
 use crate::scenes::{RunSpec, sandbox};
 
@@ -13,7 +17,7 @@ use crate::scenes::{RunSpec, sandbox};
 const MARK: &str = "puzzle ";
 
 /// The pictures that a card may have.
-pub const ICONS: [&str; 13] = [
+pub const ICONS: [&str; 16] = [
     "server",
     "woman",
     "man",
@@ -27,6 +31,9 @@ pub const ICONS: [&str; 13] = [
     "station",
     "tent",
     "cart",
+    "oven",
+    "door",
+    "van",
 ];
 
 /// A puzzle. Its goal is the step's heading, and the step's text introduces it. Texts are HTML unless stated.
@@ -48,6 +55,14 @@ pub struct PuzzleSpec {
     pub result: String,
     /// What is said then.
     pub answer: String,
+    /// A line that leads to it from the puzzle before; may be empty.
+    pub story: String,
+    /// The bug's lesson, as `ID` or `ID/STEP`; may be empty.
+    pub lesson: String,
+    /// The sentence from which a cure is assembled.
+    pub slots: Slots,
+    /// What a cure must do besides keeping the assertions.
+    pub guards: Guards,
 }
 
 /// A puzzle's program, or that of a cure, with how it is shown.
@@ -63,6 +78,10 @@ pub struct Version {
     pub cards: Vec<Card>,
     /// Words of an assertion's message, which may be empty, and the plain text that is drawn large for it.
     pub harms: Vec<(String, String)>,
+    /// The index of the rule that lets the harm happen.
+    pub guilty: Option<usize>,
+    /// The first hint; may be empty.
+    pub idea: String,
 }
 
 /// A sentence about the program.
@@ -86,7 +105,7 @@ pub struct Card {
 }
 
 /// A change that is offered once the program is broken.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Cure {
     /// What it changes.
     pub sentence: String,
@@ -100,17 +119,49 @@ pub struct Cure {
     pub version: Version,
     /// The line of its block.
     pub line: usize,
+    /// Its option in each slot; empty if the slots do not give it.
+    pub choice: Vec<usize>,
+    /// Whether only an address leads to it.
+    pub is_hidden: bool,
+    /// If not empty, it is round 2, which opens with this.
+    pub patch: String,
+    /// What the node at the guilty rule could not know, with `{node}` for its name; may be empty.
+    pub unknown: String,
+    /// What it costs although it holds; may be empty.
+    pub price: String,
+    /// The moves that show this.
+    pub price_run: Vec<Move>,
 }
 
 impl PuzzleSpec {
     /// A new game on the given program, or on that of a cure.
     pub fn board(&self, cure: Option<usize>) -> Board {
-        Board::new(&run_of(&self.version(cure).text), self.budget)
+        self.board_of(&self.version(cure).text)
     }
 
     /// The given program, or that of a cure.
     pub fn version(&self, cure: Option<usize>) -> &Version {
         cure.and_then(|cure| self.cures.get(cure)).map_or(&self.given, |cure| &cure.version)
+    }
+
+    /// The cure that is round 2.
+    pub fn patch(&self) -> Option<usize> {
+        self.cures.iter().position(|cure| !cure.patch.is_empty())
+    }
+
+    /// Whether its cures are assembled from slots.
+    pub fn has_slots(&self) -> bool {
+        !self.slots.slots.is_empty()
+    }
+
+    /// Whether it can judge a learner's own cure.
+    pub fn has_guards(&self) -> bool {
+        !self.guards.goals.is_empty() || self.guards.variation.is_some()
+    }
+
+    /// A new game on a learner's own cure.
+    pub fn board_of(&self, text: &str) -> Board {
+        Board::new(&run_of(text), self.budget)
     }
 
     /// The `exercise` of its step. Hand-ins store a checksum of it, so its form must not change.
@@ -136,6 +187,20 @@ impl Version {
             })
         };
         (0..self.rules.len()).filter(|rule| self.rules[*rule].quotes.iter().any(has_run)).collect()
+    }
+
+    /// The lines of a text that carry out the guilty rule.
+    pub fn guilty_lines(&self, text: &str) -> Vec<u32> {
+        let quotes = self.guilty.map_or(&[][..], |rule| &self.rules[rule].quotes);
+        let lines =
+            (1..).zip(text.lines()).filter(|(_, line)| quotes.iter().any(|it| line.contains(it.as_str())));
+        lines.map(|(number, _)| number).collect()
+    }
+
+    /// The quotes of rules that stand on several lines, so that each of those lights the rule.
+    pub(crate) fn ambiguous_quotes(&self) -> impl Iterator<Item = &String> {
+        let quotes = self.rules.iter().flat_map(|rule| &rule.quotes);
+        quotes.filter(|quote| self.text.lines().filter(|line| line.contains(quote.as_str())).count() > 1)
     }
 
     /// What is drawn large for the message of a failed assertion.

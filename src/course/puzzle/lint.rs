@@ -1,11 +1,13 @@
 //! Checks what a puzzle claims by searching it: par, the healthy run, the cause and each cure.
 
-use super::{causes, healthy, replayed};
+mod duel;
+
+use super::{causes, has_handler_failed, healthy, replayed};
 use crate::board::{Board, MAX_MOVES, Move};
 use crate::explore::solver::{Solver, Verdict};
 use crate::lesson::puzzle::{PuzzleSpec, Version, run_of};
 use crate::lesson::{Problem, Report, StagedLesson};
-use crate::scenes::sandbox::{self, HANDLERS, Review};
+use crate::scenes::sandbox::{self, Review};
 
 /// A search of one program from its start.
 pub struct Examined {
@@ -76,7 +78,7 @@ pub fn lint_puzzles(staged: &StagedLesson, searches: bool, report: &mut Report) 
     for (place, staging) in staged.staging.iter().enumerate() {
         let Some(spec) = &staging.puzzle else { continue };
         let mut check = Check { spec, line: &|key| staged.line_of(place, key), report };
-        if check.form() && searches {
+        if check.form() && check.guards() && searches {
             check.games();
         }
     }
@@ -121,6 +123,12 @@ impl Check<'_> {
             ),
         ];
         missing.iter().filter(|(is_so, _)| *is_so).for_each(|(_, text)| self.warn("puzzle", text));
+        for quote in spec.given.ambiguous_quotes() {
+            self.warn(
+                "rule",
+                &format!("`{quote}` is on several lines, and each lights the rule; quote more of it"),
+            );
+        }
         for finding in Review::of(&run_of(&spec.given.text)).warnings {
             self.warn("program", &format!("line {} of the program: {}", finding.line, finding.what));
         }
@@ -176,13 +184,18 @@ impl Check<'_> {
                 "the run in which nothing is overtaken fails or never ends; leave this line out",
             );
         }
-        (0..self.spec.cures.len()).for_each(|cure| self.cure(cure, &won));
+        let spec = self.spec;
+        for (nth, cure) in spec.cures.iter().enumerate() {
+            let is_defence = !cure.choice.is_empty() || cure.is_sound && spec.has_guards();
+            if is_defence { self.defence(nth) } else { self.cure(nth, &won) }
+        }
+        self.duel(&given, &won);
     }
 
     /// Checks how a broken game ends.
     fn ending(&mut self, version: &Version, game: &Board, line: usize) {
         let Some(harm) = game.harm() else { return };
-        if game.engine().halt().is_some_and(|(_, halt)| halt.claim == HANDLERS) {
+        if has_handler_failed(game) {
             let why = format!(
                 "a handler fails at line {} ({}); state the harm in `always` or `at_end`",
                 harm.line, harm.what

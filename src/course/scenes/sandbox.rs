@@ -28,7 +28,7 @@ pub mod node_count;
 mod origin;
 mod review;
 mod source;
-mod story;
+pub(crate) mod story;
 mod traitors;
 #[doc(hidden)]
 pub mod turns;

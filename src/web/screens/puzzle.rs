@@ -4,9 +4,11 @@
 //! [`game::view`], or without rules by [`stage::view`].
 
 mod bar;
+mod duel;
 pub(crate) mod free;
 pub(crate) mod game;
 mod ladder;
+mod own;
 pub(crate) mod stage;
 mod table;
 

@@ -6,7 +6,7 @@ use crate::lesson::file::with_plain_indents;
 use crate::lesson::sanitize::marked;
 use crate::lesson::{MAX_LENGTH, Problem, nearest, offer};
 
-const BLOCKS: [&str; 13] = [
+const BLOCKS: [&str; 16] = [
     "run",
     "beats",
     "figure",
@@ -20,6 +20,9 @@ const BLOCKS: [&str; 13] = [
     "puzzle",
     "cause",
     "cure",
+    "goal",
+    "variation",
+    "cheat",
 ];
 
 /// The one name that goes on, with a number. The reader reports a wrong number.
@@ -29,7 +32,7 @@ const FOR_ANSWER: &str = "change for answer";
 const SYNONYMS: [(&str, &str); 3] = [("fix", "mend"), ("exercise", "write"), ("fig", "figure")];
 
 /// Languages that are one letter away from a block's name.
-const LANGUAGES: [&str; 5] = ["bats", "ron", "rune", "curl", "cue"];
+const LANGUAGES: [&str; 7] = ["go", "chat", "bats", "ron", "rune", "curl", "cue"];
 
 pub(super) fn misspelt(text: &str) -> Vec<Problem> {
     if text.len() > MAX_LENGTH {

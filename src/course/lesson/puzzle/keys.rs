@@ -1,14 +1,33 @@
 //! Reads the lines of the blocks `puzzle` and `cure`.
 
-use super::{Card, Cure, ICONS, PuzzleSpec, Rule, Version};
-use crate::board::Budget;
+use super::{Card, Cure, ICONS, PuzzleSpec, Rule, Slots, Version};
+use crate::board::{Budget, Move};
 use crate::lesson::block::{Bad, list};
 use crate::lesson::sanitize::{inline, marked};
 use crate::lesson::{nearest, program};
 use crate::scenes::sandbox::Source;
 
-const PUZZLE: [&str; 7] = ["title", "moves", "par", "healthy", "rule", "card", "harm"];
-const CURE: [&str; 7] = ["say", "holds", "fails", "goal", "rule", "card", "harm"];
+const PUZZLE: [&str; 14] = [
+    "title", "moves", "par", "healthy", "rule", "card", "harm", "idea", "guilty", "story", "lesson", "slots",
+    "check", "locked",
+];
+const CURE: [&str; 15] = [
+    "say",
+    "holds",
+    "fails",
+    "goal",
+    "rule",
+    "card",
+    "harm",
+    "idea",
+    "guilty",
+    "choice",
+    "hidden",
+    "patch",
+    "unknown",
+    "price",
+    "price run",
+];
 
 impl PuzzleSpec {
     /// Reads a `puzzle` block about a program.
@@ -21,45 +40,45 @@ impl PuzzleSpec {
         };
         let mut spec = Self { given, ..Self::default() };
         for (place, line) in block.lines().enumerate().filter(|(_, line)| !line.trim().is_empty()) {
-            let (key, value) = split(line);
-            let read = match key.as_str() {
-                "title" => {
-                    value.clone_into(&mut spec.title);
-                    Ok(())
-                }
-                "healthy" => {
-                    spec.healthy = html(value);
-                    Ok(())
-                }
-                "moves" => Budget::read(value, &nodes).map(|budget| spec.budget = budget),
-                "par" => value
-                    .parse()
-                    .map(|par| spec.par = Some(par))
-                    .map_err(|_| format!("{value:?} is no par; write a number of moves")),
-                "rule" => spec.given.rule(value).map(|rule| spec.given.rules.push(rule)),
-                _ => spec.given.show(&key, value, &nodes, &PUZZLE),
-            };
-            read.map_err(|why| (place, why))?;
+            spec.set(line, &nodes).map_err(|why| (place, why))?;
         }
+        spec.given.check_guilty(block)?;
         Ok(spec)
     }
-}
 
-impl Cure {
-    /// Reads a `cure` block at a line: keys, an empty line, and a diff.
-    pub(in crate::lesson) fn read(block: &str, line: usize, given: &Version) -> Result<Self, Bad> {
-        let keys: Vec<&str> = block.lines().take_while(|line| !line.trim().is_empty()).collect();
-        let diff: Vec<&str> = block.lines().skip(keys.len()).collect();
-        if diff.is_empty() {
-            return Err((
-                0,
-                "the cure changes nothing; below its keys, leave a line empty and write a diff".to_owned(),
-            ));
+    fn set(&mut self, line: &str, nodes: &[String]) -> Result<(), String> {
+        let (key, value) = split(line);
+        match key.as_str() {
+            "title" => value.clone_into(&mut self.title),
+            "healthy" => self.healthy = html(value),
+            "story" => self.story = html(value),
+            "lesson" => value.trim_start_matches('#').clone_into(&mut self.lesson),
+            "slots" => self.slots = Slots::read(value)?,
+            "check" => self.guards.checks.push(value.to_owned()),
+            "locked" => match quotes(value) {
+                (quotes, "") => self.guards.locked.extend(quotes),
+                _ => return Err("write each locked part of a line in backticks".to_owned()),
+            },
+            "moves" => self.budget = Budget::read(value, nodes)?,
+            "par" => {
+                let par =
+                    value.parse().map_err(|_| format!("{value:?} is no par; write a number of moves"))?;
+                self.par = Some(par);
+            }
+            "rule" => {
+                let rule = self.given.rule(value)?;
+                self.given.rules.push(rule);
+            }
+            _ => self.given.show(&key, value, nodes, &PUZZLE)?,
         }
-        let (text, changed) = program::changed(&given.text, &diff.join("\n"))
-            .map_err(|(place, why)| (keys.len() + place, why))?;
+        Ok(())
+    }
+
+    /// Reads a `cure` block at a line: keys, an empty line, and a diff.
+    pub(in crate::lesson) fn add_cure(&mut self, block: &str, line: usize) -> Result<(), Bad> {
+        let (keys, text, changed) = keys_and_diff(block, &self.given.text)?;
         let nodes = nodes(&text).map_err(|(_, why)| (keys.len(), why))?;
-        if nodes.len() != given.cards.len() {
+        if nodes.len() != self.given.cards.len() {
             return Err((
                 keys.len(),
                 "a cure keeps the puzzle's nodes; leave `// nodes:` as it is".to_owned(),
@@ -68,39 +87,75 @@ impl Cure {
         let new_line = |(number, _): &(u32, u32)| text.lines().nth(*number as usize - 1);
         let new_lines = changed.iter().filter_map(new_line).map(|line| line.trim().to_owned());
         let new_lines: Vec<String> = new_lines.filter(|line| line.contains(char::is_alphanumeric)).collect();
-        let mut version = Version { text, noted: None, ..given.clone() };
-        let (mut sentence, mut goal, mut verdict) = (String::new(), String::new(), None);
+        let version = Version { text, noted: None, guilty: None, idea: String::new(), ..self.given.clone() };
+        let mut cure = Cure { version, line, ..Cure::default() };
         for (place, line) in keys.iter().enumerate() {
-            let (key, value) = split(line);
-            let read = match key.as_str() {
-                "say" => {
-                    sentence = html(value);
-                    Ok(())
-                }
-                "goal" => {
-                    goal = html(value);
-                    Ok(())
-                }
-                "holds" | "fails" => {
-                    verdict = Some((key == "holds", html(value)));
-                    Ok(())
-                }
-                _ if let Some(number) = key.strip_prefix("rule") => version.change_rule(number.trim(), value),
-                _ => version.show(&key, value, &nodes, &CURE),
-            };
-            read.map_err(|why| (place, why))?;
+            cure.set(line, self, &nodes).map_err(|why| (place, why))?;
         }
-        let Some((is_sound, why)) = verdict.filter(|_| !sentence.is_empty()) else {
+        if cure.sentence.is_empty() && !cure.choice.is_empty() {
+            cure.sentence = html(&self.slots.sentence(&cure.choice));
+        }
+        if cure.sentence.is_empty() || !keys.iter().any(|line| ["holds", "fails"].contains(&&*split(line).0))
+        {
             return Err((
                 0,
                 "a cure begins with `say:` and its sentence, and `holds:` or `fails:` with the reason"
                     .to_owned(),
             ));
-        };
-        if version.rules.iter().all(|rule| !rule.is_changed) {
-            version.rules.push(Rule { sentence: sentence.clone(), is_changed: true, quotes: new_lines });
         }
-        Ok(Self { sentence, is_sound, why, goal, version, line })
+        let version = &mut cure.version;
+        if version.rules.iter().all(|rule| !rule.is_changed) {
+            version.rules.push(Rule { sentence: cure.sentence.clone(), is_changed: true, quotes: new_lines });
+        }
+        version.check_guilty(block)?;
+        version.guilty = version.guilty.or(version.rules.iter().position(|rule| rule.is_changed));
+        cure.is_hidden |= self.has_slots() && cure.choice.is_empty();
+        self.cures.push(cure);
+        Ok(())
+    }
+
+    /// Checks that each choice of the slots has its cure. `block` is the `puzzle` block.
+    pub(in crate::lesson) fn check_slots(&self, block: &str) -> Result<(), Bad> {
+        let is_open =
+            |choice: &Vec<usize>| self.has_slots() && self.cures.iter().all(|cure| cure.choice != *choice);
+        self.slots.choices().into_iter().find(is_open).map_or(Ok(()), |choice| {
+            let sentence = self.slots.sentence(&choice);
+            Err((place_of("slots", block), format!("no cure is {sentence:?}; add one with that `choice:`")))
+        })
+    }
+}
+
+impl Cure {
+    fn set(&mut self, line: &str, spec: &PuzzleSpec, nodes: &[String]) -> Result<(), String> {
+        let (key, value) = split(line);
+        match key.as_str() {
+            "say" => self.sentence = html(value),
+            "goal" => self.goal = html(value),
+            "holds" | "fails" => (self.is_sound, self.why) = (key == "holds", html(value)),
+            "unknown" => self.unknown = html(value),
+            "price" => self.price = html(value),
+            "price run" => {
+                self.price_run =
+                    Move::read(value).ok_or("these are no moves; copy them from a game's address")?
+            }
+            "hidden" if ["yes", "no"].contains(&value) => self.is_hidden = value == "yes",
+            "hidden" => return Err("write `hidden: yes`, or leave this line out".to_owned()),
+            "patch" if spec.patch().is_some() => {
+                return Err("a puzzle has one patch at most; leave this line out".to_owned());
+            }
+            "patch" => self.patch = html(value),
+            "choice" => {
+                self.choice = spec.slots.choice(value)?;
+                if let Some(other) = spec.cures.iter().find(|other| other.choice == self.choice) {
+                    return Err(format!("the cure at line {} has this choice; name another", other.line));
+                }
+            }
+            _ if let Some(number) = key.strip_prefix("rule") => {
+                self.version.change_rule(number.trim(), value)?
+            }
+            _ => self.version.show(&key, value, nodes, &CURE)?,
+        }
+        Ok(())
     }
 }
 
@@ -121,10 +176,22 @@ impl Version {
         Ok(())
     }
 
-    /// Reads `card` or `harm`. `known` are the keys of the block.
+    fn check_guilty(&self, block: &str) -> Result<(), Bad> {
+        let count = self.rules.len();
+        self.guilty.filter(|rule| *rule >= count).map_or(Ok(()), |rule| {
+            Err((place_of("guilty", block), format!("there is no rule {}; the puzzle has {count}", rule + 1)))
+        })
+    }
+
+    /// Reads a key that both blocks have. `known` are the keys of the block.
     fn show(&mut self, key: &str, value: &str, nodes: &[String], known: &[&str]) -> Result<(), String> {
-        let advice = |word: &str, known: &[&str]| nearest::advice(word, &nearest::plain(known));
         match key {
+            "idea" => self.idea = html(value),
+            "guilty" => {
+                let rule = value.parse::<usize>().ok().and_then(|number| number.checked_sub(1));
+                self.guilty =
+                    Some(rule.ok_or_else(|| format!("{value:?} is no rule; write its number, from 1"))?);
+            }
             "harm" => {
                 let (quotes, large) = self.quoted(value)?;
                 self.harms.push((quotes.concat(), large.to_owned()));
@@ -138,27 +205,22 @@ impl Version {
                     return Err(format!("{icon:?} is no icon; {}", advice(icon, &ICONS)));
                 }
                 for name in list(names) {
-                    let place = nodes.iter().position(|node| *node == name).ok_or_else(|| {
-                        format!("there is no node {name:?}; choose one of {}", nodes.join(", "))
-                    })?;
-                    let card = &mut self.cards[place];
+                    let card = &mut self.cards[node(&name, nodes)?];
                     *card = Card { icon: found.or(card.icon), rows: Some(list(rows)) };
                 }
             }
-            _ => return Err(format!("{key:?} is no key of this block; {}", advice(key, known))),
+            _ => return Err(unknown_key(key, known)),
         }
         Ok(())
     }
 
     /// The parts of the program in backticks with which a value begins, and the words behind them.
-    fn quoted<'v>(&self, mut value: &'v str) -> Result<(Vec<String>, &'v str), String> {
-        let mut quotes = Vec::new();
-        while let Some((quote, rest)) = value.strip_prefix('`').and_then(|it| it.split_once('`')) {
-            if quote.is_empty() || !self.text.contains(quote) {
-                return Err(format!("the program has no such place: `{quote}`; copy a part of one line"));
-            }
-            quotes.push(quote.to_owned());
-            value = rest.trim_start();
+    fn quoted<'v>(&self, value: &'v str) -> Result<(Vec<String>, &'v str), String> {
+        let (quotes, value) = quotes(value);
+        if let Some(quote) =
+            quotes.iter().find(|quote| quote.is_empty() || !self.text.contains(quote.as_str()))
+        {
+            return Err(format!("the program has no such place: `{quote}`; copy a part of one line"));
         }
         match value.is_empty() {
             true => Err("the words are missing; write them behind the quoted code".to_owned()),
@@ -167,11 +229,56 @@ impl Version {
     }
 }
 
-fn nodes(text: &str) -> Result<Vec<String>, Bad> {
+/// The lines of a block's keys, the program with the block's diff applied, and its new lines.
+pub(super) fn keys_and_diff<'b>(
+    block: &'b str,
+    given: &str,
+) -> Result<(Vec<&'b str>, String, Vec<program::Lines>), Bad> {
+    let keys: Vec<&str> = block.lines().take_while(|line| !line.trim().is_empty()).collect();
+    let diff: Vec<&str> = block.lines().skip(keys.len()).collect();
+    if diff.is_empty() {
+        return Err((
+            0,
+            "the block changes nothing; below its keys, leave a line empty and write a diff".to_owned(),
+        ));
+    }
+    let (text, changed) =
+        program::changed(given, &diff.join("\n")).map_err(|(place, why)| (keys.len() + place, why))?;
+    Ok((keys, text, changed))
+}
+
+/// The parts in backticks with which a value begins, and the rest.
+pub(super) fn quotes(mut value: &str) -> (Vec<String>, &str) {
+    let mut quotes = Vec::new();
+    while let Some((quote, rest)) = value.strip_prefix('`').and_then(|it| it.split_once('`')) {
+        quotes.push(quote.to_owned());
+        value = rest.trim_start();
+    }
+    (quotes, value)
+}
+
+fn place_of(key: &str, block: &str) -> usize {
+    block.lines().position(|line| split(line).0 == key).unwrap_or(0)
+}
+
+fn advice(word: &str, known: &[&str]) -> String {
+    nearest::advice(word, &nearest::plain(known))
+}
+
+pub(super) fn unknown_key(key: &str, known: &[&str]) -> String {
+    format!("{key:?} is no key of this block; {}", advice(key, known))
+}
+
+pub(super) fn node(name: &str, nodes: &[String]) -> Result<usize, String> {
+    let place = nodes.iter().position(|node| node == name);
+    place.ok_or_else(|| format!("there is no node {name:?}; choose one of {}", nodes.join(", ")))
+}
+
+pub(super) fn nodes(text: &str) -> Result<Vec<String>, Bad> {
     Source::read(text).map(|source| source.nodes).map_err(|it| (0, format!("{}; {}", it.what, it.help)))
 }
 
-fn split(line: &str) -> (String, &str) {
+pub(super) fn split(line: &str) -> (String, &str) {
     let (key, value) = line.split_once(':').unwrap_or((line, ""));
     (key.trim().to_lowercase(), value.trim())
 }

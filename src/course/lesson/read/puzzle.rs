@@ -5,8 +5,9 @@ use std::sync::Arc;
 use pulldown_cmark::{Event, HeadingLevel, Tag};
 
 use super::{Shown, Source};
+use crate::lesson::block::Bad;
 use crate::lesson::markdown::{is_fenced, take_block, take_fenced, text_of};
-use crate::lesson::puzzle::{Cure, PuzzleSpec};
+use crate::lesson::puzzle::PuzzleSpec;
 use crate::lesson::sanitize::{Piece, inline, render};
 use crate::lesson::source::StepSource;
 use crate::lesson::{Problem, Said, Step, program};
@@ -14,6 +15,17 @@ use crate::lesson::{Problem, Said, Step, program};
 /// The blocks that would give the step a second task or picture.
 const EXCLUDED: [&str; 9] =
     ["puzzle", "cause", "figure", "run", "beats", "mend", "challenge", "write", "summary"];
+
+/// Adds a block, given with its line.
+type Add = fn(&mut PuzzleSpec, &str, usize) -> Result<(), Bad>;
+
+/// The blocks that add to the `puzzle` block, in the order in which they are read.
+const PARTS: [(&str, Add); 4] = [
+    ("cure", PuzzleSpec::add_cure),
+    ("goal", PuzzleSpec::add_goal),
+    ("variation", PuzzleSpec::add_variation),
+    ("cheat", PuzzleSpec::add_cheat),
+];
 
 impl Source<'_> {
     pub(super) fn puzzle_step(
@@ -35,19 +47,21 @@ impl Source<'_> {
         let (program, mut section) = self.program(&section, shown)?;
         let text = program.run.as_ref().and_then(|run| run.program());
         let text = text.ok_or_else(|| self.bad(own, "the puzzle has no program; add a `program` block"))?;
-        let mut cures = Vec::new();
-        while let (Some(cure), rest) = take_fenced("cure", &section) {
-            cures.push(cure);
-            section = rest;
+        let mut parts = Vec::new();
+        for (name, add) in PARTS {
+            while let (Some((at, block)), rest) = take_fenced(name, &section) {
+                parts.push((at, block, add));
+                section = rest;
+            }
         }
         let (before, mut after) =
             section.split_at(section.iter().position(|(_, at)| *at == own).unwrap_or(0));
         let block = text_of(take_block(&mut after));
         let mut spec = PuzzleSpec::read(&block, text).map_err(|bad| self.in_block(own, bad))?;
-        for (at, block) in cures {
-            let cure = Cure::read(&block, self.line(at), &spec.given);
-            spec.cures.push(cure.map_err(|bad| self.in_block(at, bad))?);
+        for (at, block, add) in parts {
+            add(&mut spec, &block, self.line(at)).map_err(|bad| self.in_block(at, bad))?;
         }
+        spec.check_slots(&block).map_err(|bad| self.in_block(own, bad))?;
         if let Some((at, diff)) = &cause {
             spec.given.noted = Some(program::changed(text, diff).map_err(|bad| self.in_block(*at, bad))?.0);
             for version in spec.cures.iter_mut().map(|cure| &mut cure.version) {

@@ -157,7 +157,8 @@ pub fn own_words(failure: &str) -> String {
     }
 }
 
-fn without_frame(failure: &str) -> String {
+/// A failure without the words that `assert_eq!` puts before its message.
+pub(crate) fn without_frame(failure: &str) -> String {
     let parts = ["==", "!="]
         .iter()
         .find_map(|sign| failure.split_once(&format!("assertion `left {sign} right` failed: ")));

@@ -1,44 +1,64 @@
 //! The bar below a board: undo, hint, the tools with their budgets, the count of moves, and what comes next.
 
-use lightcone_app::puzzle::{Game, GameMsg, Phase, Trial};
+use std::time::Duration;
+
+use lightcone_app::puzzle::{Game, GameMsg, Next, Phase, Round};
 use lightcone_course::board::Verb;
-use web_sys::Element;
+use web_sys::{Element, Event};
 
 use super::Table;
 use crate::kit::dom;
 use crate::kit::el::{El, button, el};
 use crate::kit::icons::{ANEW, BACK, STAR, icon};
+use crate::kit::prelude::*;
 use crate::kit::words::say;
 
-/// The one button that leads on.
-#[derive(Clone, Copy, PartialEq)]
-enum Next {
-    Skip,
-    Begin,
-    FindOrder,
-    Cure,
-    OtherCure,
-    Onward,
+/// Where the focus goes to choose or write a cure: the first of these that exists.
+const CURES: [&str; 4] =
+    [".is-empty > button", ".game-cure:not(.is-tried) button", ".game-cures button", ".duel-own"];
+const FLASH: Duration = Duration::from_millis(900);
+
+fn name(game: &Game) -> Option<String> {
+    let name = match game.next()? {
+        Next::Skip => say!("puzzles.skip"),
+        Next::Begin => say!("puzzles.begin"),
+        Next::FindOrder => say!("puzzles.find-order"),
+        Next::Rewind(_) => say!("rounds.rewind"),
+        Next::WayBack(moves) => return Some(say!("rounds.way-back", number = moves + 1)),
+        Next::Cure => say!("puzzles.choose-cure"),
+        Next::OtherCure => say!("puzzles.other-cure"),
+        Next::Round(Round::Patch) => say!("rounds.to-patch"),
+        Next::Round(_) => say!("rounds.to-fix"),
+        Next::Fill => say!("rounds.fill"),
+        Next::Try => say!("rounds.try"),
+        Next::Change if game.is_writing() => say!("rounds.change-text"),
+        Next::Change => say!("rounds.change-slot"),
+        Next::Wait => say!("rounds.wait"),
+        Next::Harm => say!("rounds.harm"),
+        Next::SecondRun => say!("rounds.second-run"),
+        Next::Price => say!("rounds.price"),
+        Next::Onward => return None,
+    };
+    Some(name.to_owned())
 }
 
-fn next(game: &Game) -> Option<Next> {
-    let cures = game.spec()?.cures.len();
-    let is_cured = cures == 0
-        || (0..cures).any(|cure| matches!(game.trial(cure), Some(Trial::Holds(_) | Trial::Unproven(_))));
-    let is_over = game.board().harm().is_some();
-    match (game.phase(), game.cure().map(|cure| game.trial(cure))) {
-        (Phase::Healthy, _) => Some(if game.is_running() { Next::Skip } else { Next::Begin }),
-        (Phase::Replay | Phase::Continuation, Some(None)) => None,
-        (Phase::Replay, Some(Some(Trial::Open))) => Some(Next::FindOrder),
-        (Phase::Playing, _) if !is_over => None,
-        _ if is_cured => Some(Next::Onward),
-        (_, None) => Some(Next::Cure),
-        (_, Some(_)) => Some(Next::OtherCure),
-    }
+/// The one button that leads on. It stays while a run plays, so that it keeps the focus and a second tap does nothing.
+pub(super) fn primary(table: Table, class: &str) -> El {
+    let (own, name) = (button(class, || {}), table.part(name));
+    let at = own.raw().clone();
+    let go_on = move |_: Event| match table.read(Game::next) {
+        None | Some(Next::Wait) => {}
+        Some(next) => next.msg().map_or_else(|| to_cures(&at), |msg| table.send(msg)),
+    };
+    own.on("click", go_on)
+        .text_by(move || name.get().unwrap_or_default())
+        .class_by("primary", move || name.with(Option::is_some))
+        .has_by("hidden", move || name.with(Option::is_none))
+        .flag_by("aria-disabled", move || table.get(Game::next) == Some(Next::Wait))
 }
 
 pub(super) fn view(table: Table, onward: Option<El>) -> El {
-    let (bar, next) = (el("div").class("game-bar"), table.part(next));
+    let (bar, next) = (el("div").class("game-bar"), table.part(Game::next));
     let can_play = table.part(|game| game.phase() == Phase::Playing && game.board().harm().is_none());
     let action = |class: &str, name: &str, path: &str, msg: GameMsg| {
         button(class, move || table.send(msg))
@@ -46,7 +66,7 @@ pub(super) fn view(table: Table, onward: Option<El>) -> El {
             .flag_by("aria-disabled", move || {
                 table.get(|game| !(game.can_undo() || msg == GameMsg::Start && game.is_running()))
             })
-            .has_by("hidden", move || table.get(Game::phase) == Phase::Healthy)
+            .has_by("hidden", move || table.get(|game| game.phase() == Phase::Healthy || game.is_defending()))
             .children([icon(path), el("span").text(name)])
     };
     let hint = button("game-hint", move || table.ask_for_hint())
@@ -54,44 +74,35 @@ pub(super) fn view(table: Table, onward: Option<El>) -> El {
         .has_by("hidden", move || !(can_play.get() && table.get(Game::has_hints)));
     let tools = table.read(Game::budgets).into_iter().filter_map(|(verb, _)| tool(table, verb));
     let tools = tools.map(|tool| tool.has_by("hidden", move || !can_play.get()));
-    let own = bar.raw().clone();
-    let go_on = move || match next.get_untracked() {
-        Some(Next::Cure | Next::OtherCure) => to_cures(&own),
-        _ => table.send(GameMsg::Start),
-    };
-    let name = move || match next.get()? {
-        Next::Skip => Some(say!("puzzles.skip")),
-        Next::Begin => Some(say!("puzzles.begin")),
-        Next::FindOrder => Some(say!("puzzles.find-order")),
-        Next::Cure => Some(say!("puzzles.choose-cure")),
-        Next::OtherCure => Some(say!("puzzles.other-cure")),
-        Next::Onward => None,
-    };
-    let primary = button("", go_on)
-        .text_by(move || name().unwrap_or_default().to_owned())
-        .class_by("primary", move || name().is_some())
-        .has_by("hidden", move || name().is_none());
+    let stop = button("", move || table.send(GameMsg::Stop))
+        .text(say!("rounds.stop"))
+        .has_by("hidden", move || !table.get(Game::is_refereeing));
+    let finish = button("", move || table.send(GameMsg::Finish))
+        .text(say!("rounds.finish"))
+        .has_by("hidden", move || !table.get(|game| game.is_defending() && game.is_running()));
     let onward = onward.map(|onward| {
         onward
             .class_by("game-onward", || true)
             .class_by("primary", move || next.get() == Some(Next::Onward))
-            .has_by("hidden", move || next.get().is_none() || table.get(|game| game.won().is_none()))
+            .has_by("hidden", move || table.get(|game| game.won().is_none()))
     });
     bar.child(action("game-undo", say!("puzzles.undo"), BACK, GameMsg::Undo))
         .child(action("game-again", say!("puzzles.again"), ANEW, GameMsg::Start))
-        .child(hint)
+        .children([hint, stop, finish])
         .children(tools)
         .child(count(table))
         .maybe(onward)
-        .child(primary)
+        .child(primary(table, "duel-next"))
 }
 
-/// Moves the focus to the first cure that was not tried.
-fn to_cures(bar: &Element) {
-    let find = |selector: &str| bar.closest(".game").ok()??.query_selector(selector).ok()?;
-    if let Some(cure) = find(".game-cure:not(.is-tried) button").or_else(|| find(".game-cure button")) {
-        dom::focus(&cure);
-        find(".game-cures").into_iter().for_each(dom::reveal);
+/// Moves the focus to where a cure is chosen or written, and flashes it, since it may be in sight already.
+fn to_cures(from: &Element) {
+    let find = |selector: &str| from.closest(".game").ok()??.query_selector(selector).ok()?;
+    CURES.into_iter().find_map(find).iter().for_each(dom::focus);
+    if let Some(task) = find(".game-cures, .duel-own") {
+        let _ = task.set_attribute("data-flash", "");
+        dom::reveal(task.clone());
+        set_timeout(move || drop(task.remove_attribute("data-flash")), FLASH);
     }
 }
 

@@ -1,10 +1,10 @@
-//! A board beside its rules, its program, and after a win the bug's name and the cures.
+//! A board beside its rules, its program and the task of its round.
 
-use lightcone_app::puzzle::{Game, GameMsg, Phase, Stamps, Trial};
-use lightcone_course::lesson::puzzle::{Cure, Rule};
+use lightcone_app::puzzle::{Game, GameMsg, Next, Phase, Round, Stamps};
+use lightcone_course::lesson::puzzle::Rule;
 use web_sys::Event;
 
-use super::{Table, stage};
+use super::{Table, duel, own, stage};
 use crate::kit::dom;
 use crate::kit::el::{El, button, el, follow};
 use crate::kit::memo::Memo;
@@ -31,20 +31,38 @@ pub fn view(host: Host, table: Table, head: El, text: &str, onward: Option<El>) 
     let is_won = table.part(|game| game.won().is_some());
     let is_begun = table.part(|game| game.phase() == Phase::Playing && !game.board().columns().is_empty());
     let is_folded = onward.is_some();
-    let ending = move || match bug(table) {
-        Some(bug) if is_folded => vec![cures(table), folded(table, bug)],
-        bug => bug.into_iter().chain([cures(table)]).collect(),
+    let is_writing = table.part(Game::is_writing);
+    // A list of cures stays the same element when one is chosen, so that it keeps the focus.
+    let round = table
+        .part(|game| game.won().map(|_| if game.rounds().is_empty() { Round::Fix } else { game.round() }));
+    let task = move || match (round.get(), is_writing.get()) {
+        (_, true) => untrack(|| own::view(table)),
+        (Some(round), false) => untrack(|| duel::text(table, round, is_folded)),
+        (None, false) => Vec::new(),
     };
+    let has_rules =
+        table.part(|game| !game.is_writing() && game.version().is_some_and(|it| !it.rules.is_empty()));
+    let is_listed = Memo::new(move || has_program.get() && !is_writing.get());
+    let is_drafting = table.part(|game| {
+        matches!(game.next(), Some(Next::Fill | Next::Try))
+            || game.mistake().is_some() && !game.is_cure_on_board()
+    });
 
-    let introduction = el("div").class("game-prose").html(text).has_by("hidden", move || is_won.get());
+    let introduction = el("div")
+        .class("game-prose")
+        .html(text)
+        .has_by("hidden", move || is_won.get() && table.get(|game| game.spec().is_some()));
     let text = el("div")
         .class("game-text")
         .attrs(&[("tabindex", "0"), ("role", "region"), ("aria-label", say!("puzzles.about"))])
-        .shows_if(move || has_program.get(), move || vec![program(table)])
+        .shows_if(move || is_listed.get(), move || vec![program(table)])
         .child(introduction)
-        .shows_if(move || is_won.get(), ending)
-        .child(el("h2").text(say!("puzzles.rules")).has_by("hidden", move || !is_won.get()))
-        .child(rules(table));
+        .shows(task)
+        .child(duel::note(table, "duel-idea", Game::idea))
+        .child(
+            el("h2").text(say!("puzzles.rules")).has_by("hidden", move || !is_won.get() || !has_rules.get()),
+        )
+        .child(rules(table).has_by("hidden", move || !has_rules.get()));
     follow_subject(table, &text, has_program);
     let text = with_cues(table, text, has_program);
     let stage = stage::view(table, onward);
@@ -53,30 +71,70 @@ pub fn view(host: Host, table: Table, head: El, text: &str, onward: Option<El>) 
     let is_ending = table.part(move |game| {
         has_page && game.won().is_some() && (game.phase() == Phase::Replay || game.board().harm().is_some())
     });
-    follow_ending(table, &stage, is_ending);
-    let side = el("div").class("game-side").children([head, text, more(host, table, has_program)]);
-    el("div")
-        .class("game")
-        .class_by("has-program", move || has_program.get())
+    follow_ending(table, &stage, is_ending, is_drafting);
+    let side = el("div")
+        .class("game-side")
+        .child(head)
+        .maybe(duel::rounds(table))
+        .children([text, more(host, table, has_program)]);
+    keeping_focus(table, el("div").class("game"))
+        .class_by("has-program", move || is_listed.get())
+        .class_by("is-writing", move || is_writing.get())
+        .class_by("is-drafting", move || is_drafting.get())
+        .class_by("has-harm", move || {
+            table.shown.with(|it| it.view.harm.is_some() && it.view.selected.is_none())
+        })
         .class_by("is-begun", move || is_begun.get())
         .class_by("is-won", move || is_won.get())
         .class_by("is-ending", move || is_ending.get())
         .children([side, stage])
 }
 
-/// In one column, brings the board into sight from its caption whenever an ending or a replay begins or ends.
-fn follow_ending(table: Table, stage: &El, is_ending: Memo<bool>) {
+/// In one column, brings the board into sight from its caption whenever an ending or a replay begins or ends, and the cure while it is a draft.
+fn follow_ending(table: Table, stage: &El, is_ending: Memo<bool>, is_drafting: Memo<bool>) {
     let (stage, mut was_ending) = (stage.raw().clone(), false);
-    let state = table.part(|game| (game.cure(), game.is_running()));
+    let state = table.part(|game| (game.cure(), game.is_running(), game.is_writing(), game.mistake()));
     follow(move || {
         state.get();
-        let is_ending = is_ending.get();
-        if (std::mem::replace(&mut was_ending, is_ending) || is_ending) && dom::matches(NARROW) {
-            let top = if is_ending { stage.first_element_child() } else { stage.parent_element() };
-            dom::reveal(stage.clone());
-            top.into_iter().for_each(dom::reveal);
+        let (is_ending, is_drafting) = (is_ending.get(), is_drafting.get());
+        if !(std::mem::replace(&mut was_ending, is_ending) || is_ending) || !dom::matches(NARROW) {
+            return;
         }
+        let stage = stage.clone();
+        dom::when_settled(move || {
+            let task =
+                stage.parent_element().and_then(|game| game.query_selector(".game-cures, .duel-own").ok()?);
+            let top = if is_ending { stage.first_element_child() } else { stage.parent_element() };
+            match task.filter(|_| is_drafting) {
+                Some(task) => dom::reveal(task),
+                None => [stage].into_iter().chain(top).for_each(dom::reveal),
+            }
+        });
     });
+}
+
+/// Gives the focus to the primary button if its own has gone, as when a run ends by itself.
+fn keeping_focus(table: Table, game: El) -> El {
+    let (own, state) = (game.raw().clone(), table.part(|game| (game.next(), game.is_writing())));
+    let last = StoredValue::new_local(None::<web_sys::Element>);
+    follow(move || {
+        state.get();
+        let own = own.clone();
+        dom::when_settled(move || {
+            let is_gone = |it: web_sys::Element| it.client_width() == 0;
+            let is_lost = document().active_element().is_none_or(|it| it.tag_name() == "BODY" || is_gone(it));
+            let shown =
+                |selector: &str| own.query_selector(selector).ok()?.filter(|it| it.client_width() > 0);
+            if is_lost && last.try_get_value().flatten().is_some_and(is_gone) {
+                [".game-bar .primary", ".duel-try"]
+                    .into_iter()
+                    .find_map(shown)
+                    .iter()
+                    .for_each(dom::focus_in_place);
+            }
+        });
+    });
+    game.on("focusin", move |_: Event| drop(last.try_set_value(document().active_element())))
 }
 
 /// Marks the ends of a scrolling text behind which there is more.
@@ -106,12 +164,19 @@ fn follow_subject(table: Table, text: &El, has_program: RwSignal<bool>) {
         let has_moves = !game.board().columns().is_empty();
         // Each is brought into sight in turn.
         let selectors: &[&str] = match game.cure() {
-            None if is_over => &[".game-bug, .game-cures"],
+            _ if game.is_writing() && !game.is_bug_known() => &[".duel-own", ".duel-mistake > b"],
+            _ if game.is_defending() => match game.next() {
+                Some(Next::Onward) => &[".game-bug"],
+                Some(Next::Fill | Next::Try | Next::Change | Next::Price) => &[".game-cures"],
+                _ => &[".is-lit"],
+            },
+            _ if game.round() == Round::Patch && (is_over || !game.can_hint()) => &[".is-lit", ".duel-patch"],
+            None if is_over => &[".is-lit", ".game-text > .game-bug, .game-cures"],
             Some(cure) if game.trial(cure).is_some() && !game.can_hint() => &[".game-cure.is-current"],
             None if !has_moves => &[".game-prose"],
             _ => &[".game-rules", ".is-changed", ".is-lit"],
         };
-        (selectors, game.cure(), game.board().columns().len())
+        (selectors, game.next(), game.cure(), game.board().columns().len())
     });
     let lines = Memo::new(move || table.shown.with(|shown| shown.lines.clone()));
     follow(move || {
@@ -129,13 +194,18 @@ fn follow_subject(table: Table, text: &El, has_program: RwSignal<bool>) {
 fn rules(table: Table) -> El {
     let rules = table.part(|game| game.version().map(|version| version.rules.clone()).unwrap_or_default());
     el("ul").class("game-rules").attr("aria-label", say!("puzzles.rules")).shows(move || {
+        let origin = move || {
+            if table.get(Game::round) == Round::Patch { say!("rounds.patched") } else { say!("puzzles.cure") }
+                .to_owned()
+        };
         let rule = |(nth, rule): (usize, Rule)| {
             let is_lit = move || table.shown.with(|shown| shown.rules.contains(&nth));
             el("li")
                 .class(if rule.is_changed { "is-changed" } else { "" })
                 .class_by("is-lit", is_lit)
                 .flag_by("aria-current", is_lit)
-                .maybe(rule.is_changed.then(|| el("b").text(say!("puzzles.cure")).text(" ")))
+                .child(el("b").class("duel-guilty").text(say!("rounds.guilty")).text(" "))
+                .maybe(rule.is_changed.then(|| el("b").class("duel-origin").text_by(origin).text(" ")))
                 .child(el("span").html(&rule.sentence))
         };
         rules.get().into_iter().enumerate().map(rule).collect()
@@ -155,68 +225,15 @@ fn program(table: Table) -> El {
     })
 }
 
-fn bug(table: Table) -> Option<El> {
-    let spec = table.read(|game| game.spec().cloned())?;
-    let name = (!spec.result.is_empty()).then(|| el("h2").html(&spec.result));
-    Some(el("div").class("game-bug").maybe(name).child(el("div").class("game-prose").html(&spec.answer)))
-}
-
-/// The bug's name and prose would give the cure away.
-fn folded(table: Table, bug: El) -> El {
-    let is_open = table.part(|game| {
-        let cures = game.spec().map_or(0, |spec| spec.cures.len());
-        cures == 0 || (0..cures).any(|cure| game.trial(cure).is_some())
-    });
-    el("details")
-        .class("game-fold")
-        .attr_by("open", move || is_open.get().then(String::new))
-        .children([el("summary").text(say!("puzzles.bug-name")), bug])
-}
-
-fn cures(table: Table) -> El {
-    let all = table.read(|game| game.spec().map(|spec| spec.cures.clone()).unwrap_or_default());
-    let cure = |(nth, cure): (usize, &Cure)| {
-        let trial = table.part(move |game| game.trial(nth).cloned());
-        let verdict = move || match trial.get() {
-            None => "",
-            Some(Trial::SameOrder) => say!("puzzles.same-order"),
-            Some(Trial::Open) => say!("puzzles.open"),
-            Some(Trial::OtherOrder) => say!("puzzles.other-order"),
-            Some(Trial::LongRun) => say!("puzzles.long-run"),
-            Some(Trial::Holds(_)) => say!("puzzles.holds"),
-            Some(Trial::Unproven(_)) => say!("puzzles.unproven"),
-        };
-        let reason = table.part(move |game| game.reason(nth).unwrap_or_default().to_owned());
-        let is_current = move || table.get(Game::cure) == Some(nth);
-        let choose = button("", move || table.send(GameMsg::Cure(nth))).flag_by("aria-pressed", is_current);
-        let told = el("p")
-            .child(el("b").text_by(move || verdict().to_owned()))
-            .text(" ")
-            .child(el("span").prop_by("innerHTML", move || reason.get()));
-        el("li")
-            .class("game-cure")
-            .class_by("is-current", is_current)
-            .class_by("is-tried", move || trial.with(Option::is_some))
-            .class_by("is-sound", move || trial.with(|trial| matches!(trial, Some(Trial::Holds(_)))))
-            .children([
-                choose.html(&cure.sentence),
-                told.has_by("hidden", move || trial.with(Option::is_none)),
-            ])
-    };
-    let heading = (!all.is_empty()).then(|| el("h2").text(say!("puzzles.which-cure")));
-    el("div").class("game-cures").maybe(heading).child(el("ul").children(all.iter().enumerate().map(cure)))
-}
-
 /// The program, the healthy run, the Lab and the stamps.
 fn more(host: Host, table: Table, has_program: RwSignal<bool>) -> El {
-    let is_cure = move || table.get(Game::cure).is_some();
+    let is_cure = move || table.get(|game| game.round() != Round::Break && game.rounds().is_empty());
     // One button, so that it keeps the focus.
-    let back =
-        button("link", move || table.send(if untrack(is_cure) { GameMsg::Given } else { GameMsg::Watch }))
-            .text_by(move || {
-                if is_cure() { say!("puzzles.no-cure") } else { say!("puzzles.healthy") }.to_owned()
-            })
-            .has_by("hidden", move || !is_cure() && !table.get(Game::has_healthy_run));
+    let back = button("link", move || {
+        table.send(if untrack(is_cure) { GameMsg::Round(Round::Break) } else { GameMsg::Watch })
+    })
+    .text_by(move || if is_cure() { say!("puzzles.no-cure") } else { say!("puzzles.healthy") }.to_owned())
+    .has_by("hidden", move || !is_cure() && !table.get(Game::has_healthy_run));
     let to_lab = move || {
         let fragment = table.read(Game::link).write();
         if host.is_embedded {
@@ -244,6 +261,7 @@ fn more(host: Host, table: Table, has_program: RwSignal<bool>) -> El {
     }
     let program = button("link", move || has_program.update(|has| *has = !*has))
         .flag_by("aria-pressed", move || has_program.get())
+        .has_by("hidden", move || table.get(Game::is_writing))
         .text(say!("puzzles.program"));
     el("div")
         .class("game-more")

@@ -6,11 +6,13 @@ use std::time::Duration;
 use lightcone_app::puzzle::{Game, GameMsg, Phase, Shown};
 use lightcone_course::board::Move;
 use lightcone_course::lesson::puzzle::PuzzleSpec;
+use wasm_bindgen_futures::spawn_local;
 
 use crate::kit::dom::{self, CALM};
 use crate::kit::memo::Memo;
 use crate::kit::prelude::*;
-use crate::kit::{interpreter, panic};
+use crate::kit::words::say;
+use crate::kit::{drafts, interpreter, panic};
 
 /// The time between two moves of the healthy run, and of a replay.
 const HEALTHY_PACE: Duration = Duration::from_millis(1_300);
@@ -31,6 +33,8 @@ pub struct Hooks {
     pub on_hint: Option<Rc<dyn Fn(Table)>>,
     /// Whether the game is a lesson's step, where stamps, the program and the Lab share one menu.
     pub is_in_lesson: bool,
+    /// Where the drafts of an own cure are stored.
+    pub place: String,
 }
 
 /// A game on the page. Copies are the same game.
@@ -57,9 +61,25 @@ pub async fn admit(spec: &PuzzleSpec) -> Result<(), String> {
     Ok(())
 }
 
+/// Gives an editor that has just been opened its text.
+fn load_draft(game: &mut Game, place: &str) {
+    if let Some(spec) = game.spec().filter(|_| game.is_writing() && game.own().is_none()) {
+        let text = drafts::last(place).unwrap_or_else(|| spec.given.text.clone());
+        game.set_own(&text);
+    }
+}
+
+/// The program that the search waits for.
+fn unadmitted(game: &Game) -> Option<String> {
+    game.program_to_search().filter(|text| !interpreter::is_admitted(text)).map(str::to_owned)
+}
+
 impl Table {
     /// It lives as long as what it is made in.
-    pub fn new(game: Game, hooks: Hooks) -> Self {
+    pub fn new(mut game: Game, hooks: Hooks) -> Self {
+        game.set_calm(dom::matches(CALM));
+        game.own().into_iter().for_each(|text| drafts::open(&hooks.place, text));
+        load_draft(&mut game, &hooks.place);
         let (game, changes) = (StoredValue::new_local(game), RwSignal::new(0));
         let shown = Memo::new(move || {
             changes.track();
@@ -75,13 +95,26 @@ impl Table {
     pub fn send(self, msg: GameMsg) {
         let won = self.game.try_update_value(|game| {
             game.set_calm(dom::matches(CALM));
-            game.update(msg)
+            let won = game.update(msg);
+            load_draft(game, &self.place());
+            won
         });
         let Some(won) = won else { return };
         self.changed();
         if let Some((moves, on_win)) = won.zip(self.hooks.get_value().on_win) {
             on_win(&moves, self.read(Game::is_helped));
         }
+    }
+
+    /// The same for what no message can carry.
+    pub(super) fn change(self, change: impl FnOnce(&mut Game)) {
+        if self.game.try_update_value(change).is_some() {
+            self.changed();
+        }
+    }
+
+    pub(super) fn place(self) -> String {
+        self.hooks.with_value(|hooks| hooks.place.clone())
     }
 
     /// Gives a hint, or leaves that to `on_hint`.
@@ -130,13 +163,36 @@ impl Table {
                 true
             });
         }
-        if self.read(Game::is_searching) {
+        if let Some(text) = self.read(unadmitted) {
+            self.admit_later(text);
+        } else if self.read(Game::is_searching) {
             self.later(self.has_slice, Duration::ZERO, |game| {
+                if unadmitted(game).is_some() {
+                    return false;
+                }
                 let end = dom::now_millis() + SLICE;
                 std::iter::from_fn(|| (dom::now_millis() < end).then(|| game.search(STATES)))
                     .any(|has_ended| has_ended)
             });
         }
+    }
+
+    /// Takes the place of a slice, so that the search waits.
+    fn admit_later(self, text: String) {
+        if self.has_slice.get_value() {
+            return;
+        }
+        self.has_slice.set_value(true);
+        spawn_local(async move {
+            let admitted = interpreter::admit(&text).await;
+            interpreter::forget_failure();
+            self.has_slice.try_set_value(false);
+            self.change(|game| {
+                if let Err(why) = admitted {
+                    game.give_up(&text, say!("rounds.not-run", why));
+                }
+            });
+        });
     }
 
     /// Does some work after a while, unless it is due already. It returns whether the page has to follow.

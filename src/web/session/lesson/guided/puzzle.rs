@@ -101,8 +101,10 @@ fn play(page: Page, spec: &Arc<PuzzleSpec>) -> El {
             give_hint(page, table);
         }
     };
-    let table =
-        Table::new(game, Hooks { on_hint: Some(Rc::new(on_hint)), is_in_lesson: true, ..Hooks::default() });
+    let table = Table::new(
+        game,
+        Hooks { on_hint: Some(Rc::new(on_hint)), is_in_lesson: true, place: own.clone(), ..Hooks::default() },
+    );
     if is_new {
         table.send(GameMsg::Watch);
     }

@@ -1,0 +1,335 @@
+//! Round 3: a cure from slots or of the player's own, its ruling, and the runs that show that.
+
+mod caption;
+
+use lightcone_course::board::{Board, Move};
+use lightcone_course::lesson::puzzle::{Cure, Version};
+use lightcone_course::puzzle::{Attack, Referee, Ruling, guilty_move, has_handler_failed, healthy, replayed};
+use lightcone_exercises::Mistake;
+
+use super::played::Played;
+use super::{Game, Next, Phase};
+
+/// How many moves of a healthy run show that a goal is missed. It may never end.
+const MAX_SHOWN: usize = 16;
+
+/// Round 3, while it is open.
+pub(super) struct Defence {
+    /// The win of round 1.
+    pub(super) won: Board,
+    /// How the program on the board is shown.
+    pub(super) version: Version,
+    pub(super) is_writing: bool,
+    /// The cure's searches; `None` while it is a draft.
+    referee: Option<Referee>,
+    /// The cure's program, as it is searched.
+    text: String,
+    pub(super) ruling: Option<Ruling>,
+    part: Part,
+}
+
+/// What the board shows of a ruling.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Part {
+    /// Nothing, or the healthy run.
+    Plain,
+    /// The attack, up to the guilty move if it has one; and whether the player's own runs do no harm.
+    Attack {
+        guilty: Option<usize>,
+        is_surprise: bool,
+    },
+    /// The rest of the attack.
+    Harm,
+    /// One of the player's wins.
+    Replay(usize),
+    Price,
+}
+
+impl Game {
+    /// Opens round 3, or forgets its ruling because the cure has changed.
+    pub(super) fn draft(&mut self, is_writing: bool) {
+        let Some((spec, won)) = self.spec.clone().zip(self.won().cloned()) else { return };
+        let is_writing = is_writing && spec.has_guards();
+        let version = match self.defence.take() {
+            // The last attack stays beside the editor.
+            Some(old) if is_writing && old.is_writing => old.version,
+            _ => {
+                let cure = self.assembled().filter(|_| !is_writing);
+                self.played = Played::of(&if cure.is_some() { spec.board(cure) } else { won.clone() });
+                spec.version(cure).clone()
+            }
+        };
+        let (referee, text, ruling) = Default::default();
+        self.defence = Some(Defence { won, version, is_writing, referee, text, ruling, part: Part::Plain });
+        (self.cure, self.judging) = (None, None);
+        self.enter(Phase::Replay, Vec::new());
+    }
+
+    pub(super) fn fill(&mut self, slot: usize, option: usize) {
+        if let Some(chosen) = self.duel.choice.get_mut(slot) {
+            *chosen = Some(option);
+            self.draft(false);
+        }
+    }
+
+    /// Replaces the player's own cure.
+    pub fn set_own(&mut self, text: &str) {
+        if self.duel.own.as_deref() != Some(text) {
+            self.duel.own = Some(text.to_owned());
+            self.draft(true);
+        }
+    }
+
+    /// The player's own cure, once there is one.
+    pub fn own(&self) -> Option<&str> {
+        self.duel.own.as_deref()
+    }
+
+    /// Whether round 3 is open, in which the player makes no moves.
+    pub fn is_defending(&self) -> bool {
+        self.defence.is_some()
+    }
+
+    /// Whether the cure is the player's own.
+    pub fn is_writing(&self) -> bool {
+        self.defence.as_ref().is_some_and(|defence| defence.is_writing)
+    }
+
+    /// The chosen option of a slot.
+    pub fn option(&self, slot: usize) -> Option<usize> {
+        *self.duel.choice.get(slot)?
+    }
+
+    /// The cure that the slots name, once all are filled.
+    pub(super) fn assembled(&self) -> Option<usize> {
+        let choice: Vec<usize> = self.duel.choice.iter().copied().collect::<Option<_>>()?;
+        self.spec.as_ref()?.cures.iter().position(|cure| !choice.is_empty() && cure.choice == choice)
+    }
+
+    /// The same while it is the cure of round 3.
+    fn authored(&self) -> Option<&Cure> {
+        self.spec.as_ref()?.cures.get(self.assembled().filter(|_| !self.is_writing())?)
+    }
+
+    pub(super) fn try_defence(&mut self) {
+        self.draft(self.is_writing());
+        let Some(spec) = &self.spec else { return };
+        let own = self.is_writing().then(|| self.own().unwrap_or(&spec.given.text));
+        let text = own.or(self.authored().map(|cure| cure.version.text.as_str()));
+        let referee = text.map(|text| Referee::new(spec, text));
+        if let Some((defence, referee)) = self.defence.as_mut().zip(referee) {
+            referee.program().unwrap_or_default().clone_into(&mut defence.text);
+            defence.referee = Some(referee);
+        }
+    }
+
+    /// Whether the cure of round 3 is being searched.
+    pub fn is_refereeing(&self) -> bool {
+        self.defence.as_ref().is_some_and(|defence| defence.referee.is_some() && defence.ruling.is_none())
+    }
+
+    /// The program that the next [`Self::search`] runs, if the page may not have admitted it yet.
+    pub fn program_to_search(&self) -> Option<&str> {
+        self.defence.as_ref().filter(|_| self.is_refereeing())?.referee.as_ref()?.program()
+    }
+
+    /// Ends the search without a verdict, if it waits for this program, which cannot run.
+    pub fn give_up(&mut self, program: &str, why: String) {
+        if self.program_to_search() == Some(program) {
+            self.show_ruling(Ruling::Undecided(why));
+        }
+    }
+
+    /// Returns whether the checklist or the ruling has changed.
+    pub(super) fn referee(&mut self, states: usize) -> bool {
+        let Some(referee) = self.defence.as_mut().and_then(|it| it.referee.as_mut()) else { return true };
+        let passed = referee.passed();
+        let Some(ruling) = referee.advance(states) else { return referee.passed() != passed };
+        self.show_ruling(ruling);
+        true
+    }
+
+    fn show_ruling(&mut self, ruling: Ruling) {
+        let Some(defence) = &mut self.defence else { return };
+        defence.ruling = Some(ruling.clone());
+        match ruling {
+            Ruling::Holds(_) => self.show_replay(0),
+            Ruling::Broken(attack) => self.show_attack(&attack),
+            Ruling::Missed(_) => {
+                self.show(Part::Plain, &|start| healthy(start).moves().into_iter().take(MAX_SHOWN).collect());
+            }
+            Ruling::Undecided(_) | Ruling::Refused(_) => {}
+        }
+    }
+
+    /// The player's wins of rounds 1 and 2.
+    fn wins(&self) -> Vec<&Board> {
+        self.won().into_iter().chain(&self.duel.patch_win).collect()
+    }
+
+    fn start_of_cure(&self) -> Option<Board> {
+        Some(self.spec.as_ref()?.board_of(&self.defence.as_ref()?.text))
+    }
+
+    /// Plays moves on the cure.
+    fn show(&mut self, part: Part, moves: &dyn Fn(&Board) -> Vec<Move>) {
+        let Some(start) = self.start_of_cure() else { return };
+        self.lay(part, &start, self.version_on(&start));
+        self.enter(Phase::Replay, moves(&start));
+    }
+
+    fn lay(&mut self, part: Part, start: &Board, version: Version) {
+        self.played = Played::of(start);
+        if let Some(defence) = &mut self.defence {
+            (defence.part, defence.version) = (part, version);
+        }
+    }
+
+    fn show_replay(&mut self, nth: usize) {
+        let Some(win) = self.wins().get(nth).copied().cloned() else { return };
+        self.show(Part::Replay(nth), &|start| replayed(&win, start).0.moves());
+    }
+
+    fn show_attack(&mut self, attack: &Attack) {
+        let version = self.version_on(&attack.end);
+        let has_reason = self.authored().is_some_and(|cure| !cure.unknown.is_empty());
+        let guilty = guilty_move(&version, &attack.end).filter(|_| has_reason);
+        // A replay that never ends has not been seen to do no harm.
+        let survives = |end: Board| end.harm().is_none() && end.is_quiet();
+        let is_surprise = self
+            .start_of_cure()
+            .is_some_and(|start| self.wins().iter().all(|win| survives(replayed(win, &start).0)));
+        self.lay(Part::Attack { guilty, is_surprise }, &attack.start, version);
+        self.played.lift_limits();
+        let mut moves = attack.end.moves();
+        moves.truncate(guilty.map_or(usize::MAX, |guilty| guilty + 1));
+        self.enter(Phase::Replay, moves);
+    }
+
+    /// How a run of the cure is shown. What the lesson says of its own programs may be untrue of another.
+    fn version_on(&self, board: &Board) -> Version {
+        let text = board.run().program().unwrap_or_default().to_owned();
+        let mut version = match (self.authored(), &self.spec) {
+            (Some(cure), _) if cure.version.text == text => return cure.version.clone(),
+            (Some(cure), _) => cure.version.clone(),
+            (None, Some(spec)) => {
+                let mut own = Version { rules: Vec::new(), guilty: None, ..spec.given.clone() };
+                let (given, all) = (self.won().map(row_labels).unwrap_or_default(), row_labels(board));
+                for rows in own.cards.iter_mut().filter_map(|card| card.rows.as_mut()) {
+                    rows.extend(all.iter().filter(|label| !given.contains(label)).cloned());
+                }
+                own
+            }
+            (None, None) => Version::default(),
+        };
+        let harm = |board: &Board| board.harm().map(|harm| harm.what);
+        let is_known = self.won().and_then(harm) == harm(board);
+        version.harms.retain(|(words, _)| is_known || !words.is_empty());
+        Version { text, noted: None, ..version }
+    }
+
+    fn attack(&self) -> Option<&Attack> {
+        if let Ruling::Broken(attack) = self.defence.as_ref()?.ruling.as_ref()? { Some(attack) } else { None }
+    }
+
+    /// Has `at_end` judge an endless attack after its last move.
+    pub(super) fn end_attack(&mut self) {
+        if let Some(run) =
+            self.attack().map(|it| &it.run).filter(|run| run.length() == self.board().columns().len())
+        {
+            let close = run.close;
+            self.played.end(close);
+        }
+    }
+
+    pub(super) fn go_on(&mut self) {
+        match self.next() {
+            Some(Next::Harm) => {
+                let rest = self.attack().map(|it| it.end.moves().split_off(self.board().columns().len()));
+                self.defence.iter_mut().for_each(|defence| defence.part = Part::Harm);
+                self.enter(Phase::Replay, rest.unwrap_or_default());
+            }
+            Some(Next::SecondRun) => self.show_replay(1),
+            Some(Next::Price) => {
+                match self.authored().map(|cure| cure.price_run.clone()).filter(|run| !run.is_empty()) {
+                    Some(moves) => self.show(Part::Price, &|_| moves.clone()),
+                    None => self.defence.iter_mut().for_each(|defence| defence.part = Part::Price),
+                }
+            }
+            _ => {}
+        }
+    }
+
+    pub(super) fn next_in(&self, defence: &Defence) -> Next {
+        let has_slots = self.spec.as_ref().is_some_and(|spec| spec.has_slots());
+        match (&defence.ruling, defence.part) {
+            _ if self.is_running() || self.is_refereeing() => Next::Wait,
+            (None, _) if defence.is_writing || self.assembled().is_some() => Next::Try,
+            (None, _) if has_slots => Next::Fill,
+            (None, _) => Next::Cure,
+            (Some(Ruling::Broken(attack)), _) if self.board().columns().len() < attack.run.length() => {
+                Next::Harm
+            }
+            (_, Part::Replay(nth)) if nth + 1 < self.wins().len() => Next::SecondRun,
+            (_, Part::Replay(_)) if self.authored().is_some_and(|cure| !cure.price.is_empty()) => Next::Price,
+            (Some(Ruling::Holds(_)), _) => Next::Onward,
+            (Some(_), _) => Next::Change,
+        }
+    }
+
+    /// Whether the cure of round 3 holds.
+    pub(super) fn is_defended(&self) -> bool {
+        self.defence.as_ref().is_some_and(|defence| matches!(defence.ruling, Some(Ruling::Holds(_))))
+    }
+
+    /// Whether the board has shown the whole of the ruling.
+    fn is_ruling_shown(&self) -> bool {
+        let is_price = self.defence.as_ref().is_some_and(|defence| defence.part == Part::Price);
+        is_price || matches!(self.next(), Some(Next::Price | Next::Onward | Next::Change))
+    }
+
+    /// What a cure must do, each with whether it does, once that is known and shown.
+    pub fn checklist(&self) -> Vec<(String, Option<bool>)> {
+        let Some((spec, defence)) = self.spec.as_ref().zip(self.defence.as_ref()) else { return Vec::new() };
+        let items = match defence.referee.as_ref().filter(|_| self.is_ruling_shown()) {
+            Some(referee) => referee.checklist(),
+            None => Referee::new(spec, "").checklist(),
+        };
+        let mut has_failed =
+            self.is_ruling_shown() && matches!(defence.ruling, Some(Ruling::Broken(_) | Ruling::Missed(_)));
+        let marked = |(item, has_passed): (String, bool)| {
+            (item, (has_passed || std::mem::take(&mut has_failed)).then_some(has_passed))
+        };
+        items.into_iter().map(marked).collect()
+    }
+
+    /// Why the assembled cure holds or fails, as HTML, once that is shown. `None` if its lesson claims the opposite.
+    pub fn defence_reason(&self) -> Option<&str> {
+        let holds = match self.defence.as_ref()?.ruling.as_ref().filter(|_| self.is_ruling_shown())? {
+            Ruling::Holds(_) => true,
+            Ruling::Broken(_) | Ruling::Missed(_) => false,
+            Ruling::Undecided(_) | Ruling::Refused(_) => return None,
+        };
+        self.authored().filter(|cure| cure.is_sound == holds).map(|cure| cure.why.as_str())
+    }
+
+    /// What is wrong at a line of the player's own cure.
+    pub fn mistake(&self) -> Option<Mistake> {
+        match self.defence.as_ref()?.ruling.as_ref()? {
+            Ruling::Refused(mistake) => Some(mistake.clone()),
+            Ruling::Broken(_) if has_handler_failed(self.board()) => self.board().harm(),
+            _ => None,
+        }
+    }
+
+    /// Whether the board shows a run of the cure as it is now.
+    pub fn is_cure_on_board(&self) -> bool {
+        let ruling = self.defence.as_ref().and_then(|defence| defence.ruling.as_ref());
+        matches!(ruling, Some(Ruling::Holds(_) | Ruling::Broken(_) | Ruling::Missed(_)))
+    }
+}
+
+fn row_labels(board: &Board) -> Vec<String> {
+    let cards = board.engine().cards(board.engine().now());
+    cards.iter().take(1).flat_map(|card| &card.rows).map(|row| row.label.to_string()).collect()
+}

@@ -1,0 +1,171 @@
+//! The rounds of a puzzle, and the one button that leads through them.
+
+use lightcone_course::board::Board;
+
+use super::played::Played;
+use super::{Game, GameMsg, Phase, Trial};
+
+/// A round.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Round {
+    /// The player breaks the given program.
+    Break,
+    /// The player breaks its patch.
+    Patch,
+    /// The player chooses, assembles or writes a cure.
+    Fix,
+}
+
+/// What the primary button does.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Next {
+    /// Ends the healthy run early.
+    Skip,
+    /// Gives the player the start.
+    Begin,
+    /// The same on a cure that has survived the replay.
+    FindOrder,
+    /// Gives the player that replay after so many moves.
+    Rewind(usize),
+    /// The same out of a dead end.
+    WayBack(usize),
+    /// Leads to the list of cures.
+    Cure,
+    /// The same after one has failed.
+    OtherCure,
+    /// Opens a round.
+    Round(Round),
+    /// Leads to the slots, of which one is empty.
+    Fill,
+    /// Has the cure judged.
+    Try,
+    /// Leads to the slots or the editor, after a cure has failed.
+    Change,
+    /// Nothing, while a run plays or a search is under way.
+    Wait,
+    /// Plays the rest of an attack.
+    Harm,
+    /// Replays the win of round 2 on the cure.
+    SecondRun,
+    /// Shows the cure's price.
+    Price,
+    /// Leaves the puzzle.
+    Onward,
+}
+
+impl Next {
+    /// Its message, if it changes the game.
+    pub fn msg(self) -> Option<GameMsg> {
+        match self {
+            Self::Skip | Self::Begin | Self::FindOrder => Some(GameMsg::Start),
+            Self::Rewind(moves) | Self::WayBack(moves) => Some(GameMsg::Rewind(moves)),
+            Self::Round(round) => Some(GameMsg::Round(round)),
+            Self::Try => Some(GameMsg::Try),
+            Self::Harm | Self::SecondRun | Self::Price => Some(GameMsg::GoOn),
+            Self::Cure | Self::OtherCure | Self::Fill | Self::Change | Self::Wait | Self::Onward => None,
+        }
+    }
+}
+
+/// What lasts from round to round.
+#[derive(Default)]
+pub(super) struct Duel {
+    /// The game that has broken the patch.
+    pub(super) patch_win: Option<Board>,
+    /// The chosen option of each slot.
+    pub(super) choice: Vec<Option<usize>>,
+    /// The player's own cure.
+    pub(super) own: Option<String>,
+    /// Whether the cure on the board came from an address, so that its verdict earns no mark.
+    pub(super) is_resumed: bool,
+    pub(super) has_broken_patch: bool,
+    pub(super) is_cured: bool,
+}
+
+impl Game {
+    /// The puzzle's rounds. One with only a list of cures shows none.
+    pub fn rounds(&self) -> Vec<Round> {
+        match &self.spec {
+            Some(spec) if spec.patch().is_some() => vec![Round::Break, Round::Patch, Round::Fix],
+            Some(spec) if spec.has_slots() => vec![Round::Break, Round::Fix],
+            _ => Vec::new(),
+        }
+    }
+
+    /// The round on the board.
+    pub fn round(&self) -> Round {
+        match self.cure() {
+            None if self.defence.is_none() => Round::Break,
+            cure @ Some(_) if cure == self.spec.as_ref().and_then(|spec| spec.patch()) => Round::Patch,
+            _ => Round::Fix,
+        }
+    }
+
+    /// Whether the player has won round 2 in this game. An address does not count.
+    pub fn has_broken_patch(&self) -> bool {
+        self.duel.has_broken_patch
+    }
+
+    /// The same for a cure that holds.
+    pub fn is_cured(&self) -> bool {
+        self.duel.is_cured
+    }
+
+    pub(super) fn open_round(&mut self, round: Round) {
+        let Some((spec, won)) = self.spec.clone().zip(self.won().cloned()) else { return };
+        match round {
+            Round::Break => {
+                (self.cure, self.defence, self.judging, self.played) = (None, None, None, Played::of(&won));
+                self.enter(Phase::Playing, Vec::new());
+            }
+            Round::Patch => spec.patch().into_iter().for_each(|patch| self.try_cure(patch)),
+            Round::Fix if self.rounds().is_empty() => self.open_round(Round::Break),
+            Round::Fix => self.draft(false),
+        }
+    }
+
+    /// Notes what the board and the verdicts have earned.
+    pub(super) fn note_marks(&mut self) {
+        let is_own = !self.duel.is_resumed;
+        if self.round() == Round::Patch && self.board().harm().is_some() {
+            self.duel.has_broken_patch |= is_own;
+            if self.phase == Phase::Playing {
+                self.duel.patch_win = Some(self.board().clone());
+            }
+        }
+        let holds = matches!(self.cure().and_then(|cure| self.trial(cure)), Some(Trial::Holds(_)));
+        self.duel.is_cured |= is_own && (holds || self.is_defended());
+    }
+
+    /// Whether the bug's name would give nothing away any more.
+    pub fn is_bug_known(&self) -> bool {
+        let cures = self.spec.as_ref().map_or(0, |spec| spec.cures.len());
+        let is_judged = || self.rounds().is_empty() && (0..cures).any(|cure| self.trial(cure).is_some());
+        self.next() == Some(Next::Onward) || is_judged()
+    }
+
+    /// What the primary button does; `None` while the player has the moves.
+    pub fn next(&self) -> Option<Next> {
+        let (spec, round) = (self.spec.as_ref()?, self.round());
+        if let Some(defence) = &self.defence {
+            return Some(self.next_in(defence));
+        }
+        let ends = |cure| matches!(self.trial(cure), Some(Trial::Holds(_) | Trial::Unproven(_)));
+        let is_cured = spec.cures.iter().all(|cure| cure.is_hidden) || (0..spec.cures.len()).any(ends);
+        let (rounds, is_over) = (self.rounds(), self.board().harm().is_some());
+        Some(match (self.phase, self.cure().map(|cure| self.trial(cure))) {
+            (Phase::Healthy, _) if self.is_running() => Next::Skip,
+            (Phase::Healthy, _) => Next::Begin,
+            (Phase::Replay | Phase::Continuation, Some(None)) => Next::Wait,
+            (Phase::Replay, Some(Some(Trial::Open | Trial::OtherOrder))) if !is_over => {
+                self.selected.map_or(Next::FindOrder, Next::Rewind)
+            }
+            (Phase::Playing, _) if !is_over => Next::WayBack(self.way_back()?),
+            _ if is_cured => Next::Onward,
+            _ if round == Round::Break && rounds.contains(&Round::Patch) => Next::Round(Round::Patch),
+            _ if spec.has_slots() || round == Round::Patch => Next::Round(Round::Fix),
+            (_, None) => Next::Cure,
+            (_, Some(_)) => Next::OtherCure,
+        })
+    }
+}

@@ -1,0 +1,84 @@
+//! `exercise` and `judge` for the cure of a puzzle.
+
+use std::io::{self, Write};
+use std::path::Path;
+
+use lightcone_app::lesson_file;
+use lightcone_app::puzzle::{Group, Puzzle};
+use lightcone_course::board::Move;
+use lightcone_course::lesson::puzzle::Version;
+use lightcone_course::lesson::syllabus::puzzle_sets;
+use lightcone_course::puzzle::{Referee, Ruling};
+use lightcone_words::controls::printable;
+use serde::Serialize;
+
+use super::{Order, shown};
+use crate::lint::puzzles::write_game;
+use crate::{Status, Stop, lint};
+
+/// The puzzles that take an own cure: those of a lesson's file, or the built-in ones.
+pub(super) fn all(lesson: Option<&Path>) -> Result<Vec<Puzzle>, Stop> {
+    let built_in =
+        lightcone_www::LESSONS.iter().filter(|(id, _)| puzzle_sets::ALL.iter().any(|set| set.id == *id));
+    let files = match lesson {
+        Some(file) => vec![(file.display().to_string(), lint::text(file)?)],
+        None => built_in.map(|(id, text)| (format!("{id}.md"), (*text).to_owned())).collect(),
+    };
+    let mut puzzles = Vec::new();
+    for (name, text) in files {
+        let lesson = lesson_file::read(&name, &text).map_err(|bad| Stop::Refused(bad.to_string()))?;
+        puzzles.extend(Group::of(&lesson).puzzles.into_iter().filter(|puzzle| puzzle.spec.has_guards()));
+    }
+    Ok(puzzles)
+}
+
+pub(super) fn find(id: &str, lesson: Option<&Path>) -> Result<Puzzle, Stop> {
+    let all = all(lesson)?;
+    let way = match Vec::from_iter(all.iter().map(|puzzle| puzzle.id.as_str())).join(", ") {
+        known if known.is_empty() => "add a `goal` or `variation` block to the lesson".to_owned(),
+        known => format!("choose one of {known}"),
+    };
+    let found = all.into_iter().find(|puzzle| puzzle.id == id);
+    found.ok_or_else(|| Stop::Refused(format!("no puzzle {id:?} takes a cure of your own; {way}")))
+}
+
+/// What `--json` prints.
+#[derive(Serialize)]
+struct Row<'a> {
+    puzzle: &'a str,
+    verdict: &'a str,
+    why: &'a str,
+    /// The attack, as in an address.
+    moves: Option<String>,
+}
+
+pub(super) fn judge(order: &Order, id: &str, text: &str, out: &mut dyn Write) -> Result<Status, Stop> {
+    let mut referee =
+        Referee::new(&find(id, order.lesson.as_deref())?.spec, text.trim_start_matches('\u{feff}'));
+    let (verdict, why, attack) = match referee.run() {
+        Ruling::Holds(proof) => ("holds", format!("No run breaks it. {proof}"), None),
+        Ruling::Missed(why) => ("missed", why, None),
+        Ruling::Undecided(why) => ("undecided", why, None),
+        Ruling::Broken(attack) => {
+            let harm = attack.end.harm().map(|harm| format!("Broken at line {}: {}", harm.line, harm.what));
+            let parts = [Some(attack.setting).filter(|it| !it.is_empty()), attack.run.close.sentence(), harm];
+            ("broken", Vec::from_iter(parts.into_iter().flatten()).join(" "), Some(attack.end))
+        }
+        Ruling::Refused(mistake) => {
+            return Err(Stop::Refused(format!("{}: {}", order.file.display(), shown(&mistake, text))));
+        }
+    };
+    if order.json {
+        let moves = attack.map(|end| Move::write(&end.moves()));
+        serde_json::to_writer(&mut *out, &Row { puzzle: id, verdict, why: &why, moves })
+            .map_err(io::Error::from)?;
+        writeln!(out)?;
+    } else {
+        for (item, has_passed) in referee.checklist() {
+            writeln!(out, "[{}] {}", if has_passed { 'x' } else { ' ' }, printable(&item))?;
+        }
+        attack.iter().try_for_each(|end| write_game(&Version::default(), end, out))?;
+        writeln!(out, "{}", printable(&why))?;
+    }
+    Ok(if verdict == "holds" { Status::Done } else { Status::Failed })
+}

@@ -1,0 +1,47 @@
+//! Lists the games of one length that break a program.
+
+use std::collections::BTreeMap;
+
+use super::{Solver, choices, offer};
+use crate::board::Board;
+use crate::explore::orders::games::{Position, Timing};
+
+/// Whether a position can be broken, by its digest and the number of moves.
+type Known = BTreeMap<(u64, usize), bool>;
+
+impl Solver {
+    /// The first `max` games that break the program within so many further moves.
+    pub fn wins(&self, board: &Board, moves: usize, max: usize) -> Vec<Board> {
+        let (mut wins, mut known) = (Vec::new(), Known::new());
+        let mut open = Vec::from_iter(self.position(board).map(|position| (board.clone(), position, moves)));
+        while let Some((board, position, left)) = open.pop().filter(|_| wins.len() < max) {
+            if left == 0 || board.harm().is_some() {
+                wins.extend(board.harm().map(|_| board));
+                continue;
+            }
+            for choice in choices(&self.0, &position, Timing::Exact) {
+                let next = self.0.next(&position, choice);
+                if self.breaks_within(&next.clone().untimed(), left - 1, &mut known) {
+                    let mut ahead = board.clone();
+                    if offer(&self.0, &position, choice, &board).is_some_and(|made| ahead.play(made).is_ok())
+                    {
+                        open.push((ahead, next, left - 1));
+                    }
+                }
+            }
+        }
+        wins
+    }
+
+    fn breaks_within(&self, position: &Position, moves: usize, known: &mut Known) -> bool {
+        let key = (position.digest(Timing::Any), moves);
+        if let Some(breaks) = known.get(&key) {
+            return *breaks;
+        }
+        let goes_on = |choice| self.breaks_within(&self.0.next(position, choice), moves - 1, known);
+        let breaks = self.0.is_broken(position)
+            || moves > 0 && choices(&self.0, position, Timing::Any).into_iter().any(goes_on);
+        known.insert(key, breaks);
+        breaks
+    }
+}

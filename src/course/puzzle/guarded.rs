@@ -1,0 +1,137 @@
+//! What a puzzle's guards make of a cure's text: the parts that it must keep, and the programs that are searched.
+//!
+//! Those programs keep the cure's line numbers.
+
+use std::ops::Range;
+
+use lightcone_exercises::Mistake;
+use lightcone_words::{say, translated};
+
+use super::code::{CHECKS, Code};
+use crate::lesson::keeps_header;
+use crate::lesson::puzzle::{Demand, Goal, PuzzleSpec};
+
+/// Each handler with its parameters and arguments before `net`.
+const HANDLERS: [(&str, &str, &str); 3] = [
+    ("start", "", ""),
+    ("timer", "name: &str, ", "name, "),
+    ("message", "from: usize, message: Message, ", "from, message, "),
+];
+
+/// A puzzle's own program, with its checks and inputs.
+pub(super) struct Guarded<'s> {
+    spec: &'s PuzzleSpec,
+    given: Code<'s>,
+    /// The items from the first check on.
+    checks: Vec<Range<usize>>,
+}
+
+impl<'s> Guarded<'s> {
+    pub(super) fn of(spec: &'s PuzzleSpec) -> Self {
+        let given = Code::of(&spec.given.text);
+        let is_check =
+            |item: &Range<usize>| given.name(item, "fn").is_some_and(|name| CHECKS.contains(&name));
+        let checks = given.items().into_iter().skip_while(|item| !is_check(item)).collect();
+        Self { spec, given, checks }
+    }
+
+    /// The variation's replacements of inputs, or else those in checks and goals.
+    fn replaced(&self, of_inputs: bool) -> impl Iterator<Item = &'s (String, String)> {
+        let end = self.checks.first().map_or(usize::MAX, |first| first.start);
+        let all = self.spec.guards.variation.iter().flat_map(|variation| &variation.replaced);
+        all.filter(move |(old, _)| self.given.find(old).first().is_some_and(|it| it.start < end) == of_inputs)
+    }
+
+    /// The place of one of the puzzle's items in a cure.
+    fn kept(&self, item: &Range<usize>, own: &Code<'_>) -> Option<Range<usize>> {
+        own.items().into_iter().find(|it| own.tokens[it.clone()] == self.given.tokens[item.clone()])
+    }
+
+    /// The first locked part that a text has changed.
+    pub(super) fn changed_lock(&self, text: &str) -> Option<Mistake> {
+        let (given, own, guards) = (&self.given, Code::of(text), &self.spec.guards);
+        let mistake = |line: u32, what: String, help: String| Some(Mistake { line, column: 1, what, help });
+        if !keeps_header(&self.spec.given.text, text) {
+            let header = Vec::from_iter(self.spec.given.text.lines().take_while(|it| it.starts_with("//")));
+            return mistake(
+                1,
+                translated!("referee.header").to_owned(),
+                say!("referee.restore", code = header.join("\n")),
+            );
+        }
+        let is_named = |name: &str| {
+            self.checks.iter().any(|check| given.tokens[check.clone()].contains(&name))
+                || guards.goals.iter().any(|goal| Code::of(&goal.condition).tokens.contains(&name))
+        };
+        let name_in = |code: &Code<'_>, item: &Range<usize>| {
+            ["fn", "const"].into_iter().find_map(|keyword| code.name(item, keyword)).map(str::to_owned)
+        };
+        for item in given.items() {
+            let name = name_in(given, &item);
+            if (self.checks.contains(&item) || name.as_deref().is_some_and(is_named))
+                && self.kept(&item, &own).is_none()
+            {
+                let changed = own.items().into_iter().find(|it| name.is_some() && name_in(&own, it) == name);
+                let help = say!("referee.restore", code = given.source(&item));
+                return mistake(
+                    changed.map_or(0, |it| own.line(it.start)),
+                    translated!("referee.check").to_owned(),
+                    help,
+                );
+            }
+        }
+        let mut inputs = guards.locked.iter().chain(self.replaced(true).map(|(old, _)| old));
+        if let Some(code) = inputs.find(|input| own.find(input).is_empty()) {
+            return mistake(0, translated!("referee.input").to_owned(), say!("referee.restore", code));
+        }
+        let new_comparison = |part| own.find(part).get(given.find(part).len()).cloned();
+        let comparison = ["PartialEq for", "PartialEq<"].into_iter().find_map(new_comparison)?;
+        mistake(
+            own.line(comparison.start),
+            translated!("referee.comparison").to_owned(),
+            translated!("referee.derive").to_owned(),
+        )
+    }
+
+    /// A check or a goal's condition under the variation.
+    pub(super) fn varied_check(&self, code: &str) -> String {
+        self.replaced(false).fold(code.to_owned(), |code, (old, new)| code.replace(old, new))
+    }
+
+    /// A cure under the variation.
+    pub(super) fn varied(&self, text: &str) -> String {
+        let own = Code::of(text);
+        let inputs =
+            self.replaced(true).filter_map(|(old, new)| Some((own.find(old).first()?.clone(), new.clone())));
+        let checks = self.checks.iter().filter_map(|check| self.kept(check, &own));
+        let checks = checks.map(|check| (check.clone(), self.varied_check(own.source(&check))));
+        own.edited(&Vec::from_iter(inputs.chain(checks)))
+    }
+}
+
+/// A cure whose only check fails where a goal's condition is true.
+pub(super) fn with_goal(text: &str, goal: &Goal, condition: &str) -> String {
+    let (own, mut edits) = (Code::of(text), Vec::new());
+    for check in CHECKS {
+        edits.extend(own.find(check).into_iter().map(|name| (name, format!("puzzle_own_{check}"))));
+    }
+    let runs = Vec::from_iter(goal.without.iter().map(|node| format!("net.me != {node}"))).join(" && ");
+    for (name, parameters, arguments) in HANDLERS.into_iter().filter(|_| !runs.is_empty()) {
+        let wrapper = format!(
+            "fn {name}(&mut self, {parameters}net: &mut Net) {{ if {runs} {{ self.puzzle_own_{name}({arguments}net); }} }} fn puzzle_own_{name}"
+        );
+        let is_of_node = |head: &Range<usize>| {
+            own.items()
+                .iter()
+                .any(|item| item.contains(&head.start) && own.name(item, "impl") == Some("Node"))
+        };
+        edits
+            .extend(own.find(&format!("fn {name}")).into_iter().find(is_of_node).map(|head| (head, wrapper)));
+    }
+    let check = CHECKS[usize::from(goal.demand == Demand::End)];
+    format!(
+        "{}\nfn {check}(nodes: &[Node]) {{ assert!(!({condition}), \"{{}}\", {:?}); }}\n",
+        own.edited(&edits),
+        goal.missed
+    )
+}

@@ -1,0 +1,100 @@
+//! Checks a puzzle's patch, slots and guards.
+
+use super::{Check, Examined};
+use crate::board::{Board, Move};
+use crate::lesson::Problem;
+use crate::puzzle::guarded::{Guarded, with_goal};
+use crate::puzzle::{Referee, Ruling, guilty_move, replayed};
+
+/// On how many shortest wins a patch is replayed at most.
+const MAX_WINS: usize = 500;
+
+impl Check<'_> {
+    /// Returns whether the goals and the variation fit the given program.
+    pub(super) fn guards(&mut self) -> bool {
+        let (spec, guarded) = (self.spec, Guarded::of(self.spec));
+        let (text, guards) = (&spec.given.text, &spec.guards);
+        if spec.has_guards() && guards.checks.is_empty() {
+            self.warn("puzzle", "the checklist lacks the assertions; say them in `check:`");
+        }
+        if let Some(mistake) = guarded.changed_lock(text) {
+            self.error(
+                "locked",
+                &format!("quote whole words of the code, outside comments ({})", mistake.help),
+            );
+        }
+        let goals = guards.goals.iter().map(|goal| (goal.line, with_goal(text, goal, &goal.condition)));
+        let varied = guards.variation.iter().map(|variation| (variation.line, guarded.varied(text)));
+        let mut is_fit = true;
+        for (line, changed) in goals.chain(varied) {
+            let same = || {
+                (changed == *text).then(|| "this changes no input; quote whole words of the code".to_owned())
+            };
+            if let Some(why) = super::compile_error(&changed).or_else(same) {
+                self.report.add(Problem::error(line, why));
+                is_fit = false;
+            }
+        }
+        is_fit
+    }
+
+    pub(super) fn duel(&mut self, given: &Examined, won: &Board) {
+        let spec = self.spec;
+        if let Some(patch) = spec.patch() {
+            let (start, line) = (spec.board(Some(patch)), spec.cures[patch].line);
+            let wins = given.solver.wins(&given.start, won.columns().len(), MAX_WINS);
+            if let Some(win) = wins.iter().find(|win| replayed(win, &start).0.harm().is_some()) {
+                let moves = Move::write(&win.moves());
+                let why = format!(
+                    "a shortest win ({moves}) breaks this patch too; choose another, or leave `patch:` out"
+                );
+                self.report.add(Problem::error(line, why));
+            }
+            if Examined::of(start).ok().and_then(|it| it.shortest()).is_none() {
+                self.report
+                    .add(Problem::error(line, "no game breaks this patch; leave `patch:` out".to_owned()));
+            }
+        }
+        for (line, text) in &spec.guards.cheats {
+            let why = match Referee::new(spec, text).run() {
+                Ruling::Broken(_) | Ruling::Missed(_) => continue,
+                Ruling::Holds(_) => "this cheat passes; add a goal or a variation that refuses it".to_owned(),
+                Ruling::Undecided(why) => format!("the search cannot judge this cheat. {why}"),
+                Ruling::Refused(it) => format!("this cheat is never searched: {}; {}", it.what, it.help),
+            };
+            self.report.add(Problem::error(*line, why));
+        }
+    }
+
+    /// Checks a cure as round 3 judges it.
+    pub(super) fn defence(&mut self, nth: usize) {
+        let (spec, cure) = (self.spec, &self.spec.cures[nth]);
+        let why = match (Referee::new(spec, &cure.version.text).run(), cure.is_sound) {
+            (Ruling::Holds(_), true) => match spec.board(Some(nth)).after(&cure.price_run) {
+                Ok(price) if price.harm().is_none() => return,
+                _ => "`price run:` has a move that is not offered; copy the moves from a game's address"
+                    .to_owned(),
+            },
+            (Ruling::Missed(_), false) => return,
+            (Ruling::Broken(attack), false) => {
+                if attack.setting.is_empty() {
+                    self.ending(&cure.version, &attack.end, cure.line);
+                }
+                if cure.unknown.is_empty() || guilty_move(&cure.version, &attack.end).is_none() {
+                    let why = "the attack explains nothing; name a rule that it runs in `guilty:`, and write `unknown:`";
+                    self.report.add(Problem::warning(cure.line, why.to_owned()));
+                }
+                return;
+            }
+            (Ruling::Holds(proof), false) => format!("no run breaks this cure; write `holds:`. {proof}"),
+            (Ruling::Broken(attack), true) => {
+                let moves = Move::write(&attack.end.moves());
+                format!("a run breaks this cure ({moves}); correct it, or write `fails:`. {}", attack.setting)
+            }
+            (Ruling::Missed(why), true) => format!("this cure misses a goal; correct one of the two. {why}"),
+            (Ruling::Undecided(why), _) => format!("the search cannot judge this cure. {why}"),
+            (Ruling::Refused(it), _) => format!("{}; {}", it.what, it.help),
+        };
+        self.report.add(Problem::error(cure.line, why.trim_end().to_owned()));
+    }
+}

@@ -1,0 +1,169 @@
+//! What stands beside the board once it is won: the rounds, the patch, the slots or cures, and the bug's name.
+
+use lightcone_app::puzzle::{Game, GameMsg, Round, Trial};
+use lightcone_course::lesson::puzzle::{Cure, PuzzleSpec};
+
+use super::{Table, bar};
+use crate::kit::el::{El, button, el};
+use crate::kit::words::say;
+
+fn name(round: Round) -> &'static str {
+    match round {
+        Round::Break => say!("rounds.break"),
+        Round::Patch => say!("rounds.patch"),
+        Round::Fix => say!("rounds.fix"),
+    }
+}
+
+/// A button for each round, if the puzzle has rounds.
+pub(super) fn rounds(table: Table) -> Option<El> {
+    let all = table.read(Game::rounds);
+    let round = |round: Round| {
+        let open = move || {
+            if table.read(|game| game.round() != round || round == Round::Patch) {
+                table.send(GameMsg::Round(round));
+            }
+        };
+        let own = button("", open)
+            .attr_by("aria-current", move || (table.get(Game::round) == round).then(|| "step".to_owned()))
+            .flag_by("aria-disabled", move || {
+                round != Round::Break && table.get(|game| game.won().is_none())
+            });
+        el("li").child(own.text(name(round)))
+    };
+    (!all.is_empty()).then(|| {
+        el("ol")
+            .class("duel-rounds")
+            .attr("aria-label", say!("rounds.all"))
+            .children(all.into_iter().map(round))
+    })
+}
+
+/// The text of a round. With `is_folded`, the bug's name waits until it gives nothing away.
+pub(super) fn text(table: Table, round: Round, is_folded: bool) -> Vec<El> {
+    let Some(spec) = table.read(|game| game.spec().cloned()) else { return Vec::new() };
+    let has_rounds = !table.read(Game::rounds).is_empty();
+    let task = match (round, spec.patch()) {
+        (Round::Patch, Some(nth)) => Some(patch(table, nth, &spec.cures[nth])),
+        (Round::Break, _) if has_rounds => None,
+        _ => {
+            let write = button("duel-write", move || table.send(GameMsg::Write)).text(say!("rounds.write"));
+            let offer = if spec.has_slots() { slots(table, &spec) } else { cures(table, &spec) };
+            Some(offer.maybe(spec.has_guards().then_some(write)))
+        }
+    };
+    match is_folded || has_rounds {
+        true => task.into_iter().chain([folded(table, &spec)]).collect(),
+        false => [bug(&spec)].into_iter().chain(task).collect(),
+    }
+}
+
+fn bug(spec: &PuzzleSpec) -> El {
+    let name = (!spec.result.is_empty()).then(|| el("h2").html(&spec.result));
+    el("div").class("game-bug").maybe(name).child(el("div").class("game-prose").html(&spec.answer))
+}
+
+/// The bug's name and prose would give the cure away.
+pub(super) fn folded(table: Table, spec: &PuzzleSpec) -> El {
+    el("details")
+        .class("game-fold")
+        .has_by("open", move || table.get(Game::is_bug_known))
+        .children([el("summary").text(say!("puzzles.bug-name")), bug(spec)])
+}
+
+/// A lesson's HTML, which is hidden while there is none.
+pub(super) fn note(table: Table, class: &str, html: impl Fn(&Game) -> Option<&str> + 'static) -> El {
+    let html = table.part(move |game| html(game).unwrap_or_default().to_owned());
+    el("p").class(class).attr("role", "status").prop_by("innerHTML", move || html.get())
+}
+
+fn patch(table: Table, nth: usize, cure: &Cure) -> El {
+    let why = note(table, "duel-why", move |game| game.reason(nth).filter(|_| game.board().harm().is_some()));
+    el("div").class("duel-patch").children([el("p").html(&cure.patch), why])
+}
+
+fn slots(table: Table, spec: &PuzzleSpec) -> El {
+    let mut sentence = el("div").class("duel-sentence");
+    for (slot, (before, options)) in spec.slots.slots.iter().enumerate() {
+        let option = |(option, words): (usize, &String)| {
+            button("", move || table.send(GameMsg::Fill(slot, option)))
+                .flag_by("aria-pressed", move || table.get(|game| game.option(slot)) == Some(option))
+                .text(words)
+        };
+        let group = el("div")
+            .class("duel-slot")
+            .class_by("is-empty", move || table.get(|game| game.option(slot)).is_none())
+            .attrs(&[("role", "group"), ("aria-label", &say!("rounds.slot", number = slot + 1))]);
+        sentence =
+            sentence.maybe(words(before)).child(group.children(options.iter().enumerate().map(option)));
+    }
+    let why = note(table, "duel-why", |game| game.defence_reason().or_else(|| game.reason(game.cure()?)));
+    el("div").class("game-cures").children([
+        sentence.maybe(words(&spec.slots.end)),
+        bar::primary(table, "duel-try"),
+        why,
+        checklist(table),
+    ])
+}
+
+/// The words between two slots. They have a line of their own, where a lone comma would look lost.
+fn words(text: &str) -> Option<El> {
+    let text = text.trim_start_matches([',', '.', ' ']);
+    (!text.is_empty()).then(|| el("p").text(text))
+}
+
+/// What a cure must do.
+pub(super) fn checklist(table: Table) -> El {
+    let items = table.part(Game::checklist);
+    let item = |(item, has_passed): (String, Option<bool>)| {
+        let (class, state) = match has_passed {
+            Some(true) => ("is-met", say!("rounds.met")),
+            Some(false) => ("is-missed", say!("rounds.missed")),
+            None => ("", say!("rounds.unchecked")),
+        };
+        el("li").class(class).child(el("span").class("visually-hidden").text(state).text(" ")).text(&item)
+    };
+    el("ul")
+        .class("duel-checks")
+        .attr("aria-label", say!("rounds.checklist"))
+        .shows(move || items.get().into_iter().map(item).collect())
+}
+
+fn cures(table: Table, spec: &PuzzleSpec) -> El {
+    let all = Vec::from_iter(
+        spec.cures
+            .iter()
+            .enumerate()
+            .filter(|(nth, cure)| !cure.is_hidden || table.read(Game::cure) == Some(*nth)),
+    );
+    let cure = |(nth, cure): (usize, &Cure)| {
+        let trial = table.part(move |game| game.trial(nth).cloned());
+        let verdict = move || match trial.get() {
+            None => "",
+            Some(Trial::SameOrder) => say!("puzzles.same-order"),
+            Some(Trial::Open) => say!("puzzles.open"),
+            Some(Trial::OtherOrder) => say!("puzzles.other-order"),
+            Some(Trial::LongRun) => say!("puzzles.long-run"),
+            Some(Trial::Holds(_)) => say!("puzzles.holds"),
+            Some(Trial::Unproven(_)) => say!("puzzles.unproven"),
+        };
+        let reason = table.part(move |game| game.reason(nth).unwrap_or_default().to_owned());
+        let is_current = move || table.get(Game::cure) == Some(nth);
+        let choose = button("", move || table.send(GameMsg::Cure(nth))).flag_by("aria-pressed", is_current);
+        let told = el("p")
+            .child(el("b").text_by(move || verdict().to_owned()))
+            .text(" ")
+            .child(el("span").prop_by("innerHTML", move || reason.get()));
+        el("li")
+            .class("game-cure")
+            .class_by("is-current", is_current)
+            .class_by("is-tried", move || trial.with(Option::is_some))
+            .class_by("is-sound", move || trial.with(|trial| matches!(trial, Some(Trial::Holds(_)))))
+            .children([
+                choose.html(&cure.sentence),
+                told.has_by("hidden", move || trial.with(Option::is_none)),
+            ])
+    };
+    let heading = (!all.is_empty()).then(|| el("h2").text(say!("puzzles.which-cure")));
+    el("div").class("game-cures").maybe(heading).child(el("ul").children(all.into_iter().map(cure)))
+}

@@ -1,0 +1,267 @@
+//! The three rounds of a puzzle, and the referee of own cures. `tests/cures` has honest and dishonest ones.
+
+use std::sync::Arc;
+
+use lightcone::app::lesson_file;
+use lightcone_app::puzzle::{Game, GameMsg, Group, Mood, Next, Puzzle, Round};
+use lightcone_course::board::Move;
+use lightcone_course::lesson::puzzle::PuzzleSpec;
+use lightcone_course::puzzle::{Referee, Ruling};
+
+use crate::cli::shell::{json, lightcone, refused};
+use crate::games::{flaws, follow_hints, puzzle, puzzles, settle};
+
+const EXAMPLE: &str = "examples/duel.md";
+const WIN: &str = "d0.1.1-d0.1.0";
+
+fn text_of(file: &str) -> String {
+    std::fs::read_to_string(file).expect("a file")
+}
+
+fn example() -> Arc<PuzzleSpec> {
+    Group::of(&lesson_file::read(EXAMPLE, &text_of(EXAMPLE)).expect("a lesson")).puzzles.remove(0).spec
+}
+
+/// Presses the primary button, and waits for what it starts.
+fn press(game: &mut Game) {
+    game.update(game.next().and_then(Next::msg).expect("a button that changes the game"));
+    settle(game);
+}
+
+fn in_words(ruling: Ruling) -> String {
+    match ruling {
+        Ruling::Holds(_) => "holds".to_owned(),
+        Ruling::Broken(attack) => {
+            format!("broken: {} {}", attack.setting, attack.end.harm().expect("a harm").what)
+        }
+        Ruling::Missed(why) => format!("missed: {why}"),
+        Ruling::Undecided(why) => format!("undecided: {why}"),
+        Ruling::Refused(it) => format!("refused at {}: {}", it.line, it.what),
+    }
+}
+
+#[test]
+fn the_primary_button_leads_through_every_duel_and_each_choice_gets_its_ruling() {
+    let (mut duels, mut patches, mut found) = (0, 0, std::collections::BTreeSet::new());
+    for Puzzle { id, spec, .. } in puzzles().into_iter().filter(|puzzle| puzzle.spec.has_slots()) {
+        let mut game = Game::new(&spec);
+        follow_hints(&mut game, &mut |_| {});
+        assert_eq!(game.shown().rules, [spec.given.guilty.expect("a guilty rule")], "{id}");
+        press(&mut game);
+        if game.round() == Round::Patch {
+            assert!(game.board().harm().is_none() && !game.has_broken_patch(), "{id}");
+            press(&mut game);
+            follow_hints(&mut game, &mut |_| {});
+            assert!(game.has_broken_patch() && game.caption().mood == Mood::Won, "{id}");
+            press(&mut game);
+            patches += 1;
+        }
+        assert!(game.next() == Some(Next::Fill) && !game.is_bug_known(), "{id}");
+        let (mut is_cured, mut has_surprise) = (false, false);
+        for cure in spec.cures.iter().filter(|cure| !cure.choice.is_empty()) {
+            for (slot, option) in cure.choice.iter().enumerate() {
+                game.update(GameMsg::Fill(slot, *option));
+            }
+            assert!(
+                game.defence_reason().is_none() && game.checklist().iter().all(|it| it.1.is_none()),
+                "{id}"
+            );
+            game.update(GameMsg::Try);
+            while game.is_searching() {
+                game.search(1_000);
+            }
+            has_surprise |= game.caption().lead.starts_with("It survives");
+            settle(&mut game);
+            let (mut said, name) = (vec![game.caption()], format!("{id}: {}", cure.sentence));
+            while game.next().and_then(Next::msg).is_some() {
+                assert!(!game.is_bug_known() && !game.shown().rules.is_empty(), "{name}");
+                press(&mut game);
+                said.push(game.caption());
+            }
+            found.extend(flaws(&game.shown().view).into_iter().map(|it| format!("{name} {it}")));
+            is_cured |= cure.is_sound;
+            assert_eq!((game.is_cured(), game.is_bug_known()), (is_cured, cure.is_sound), "{name}");
+            assert_eq!(game.defence_reason(), Some(cure.why.as_str()), "{name}");
+            assert_eq!(game.checklist().iter().all(|it| it.1 == Some(true)), cure.is_sound, "{name}");
+            assert_eq!(said.iter().any(|it| it.text.contains(" states)")), cure.is_sound, "{name}");
+            let is_explained = said.iter().any(|it| !it.html.is_empty() && !it.html.contains('{'));
+            assert_eq!(is_explained, cure.is_sound || game.board().harm().is_some(), "{name}");
+        }
+        found.extend((!has_surprise).then(|| format!("{id}: no wrong cure survives the player's runs")));
+        duels += 1;
+    }
+    assert!(found.is_empty() && duels == 9 && patches >= 5, "{duels} duels, {patches} patches: {found:#?}");
+}
+
+#[test]
+fn honest_cures_hold_and_cheats_are_refused() {
+    let (puzzles, mut lines) = (puzzles(), Vec::new());
+    for file in std::fs::read_dir("tests/cures").expect("a folder").flatten() {
+        let name = file.file_name().to_string_lossy().into_owned();
+        let spec = &puzzles.iter().find(|it| name.starts_with(&format!("{}-", it.id))).expect(&name).spec;
+        let ruling = in_words(Referee::new(spec, &text_of(&format!("tests/cures/{name}"))).run());
+        assert_eq!(ruling == "holds", !name.contains("-cheat-"), "{name}: {ruling}");
+        lines.push(format!("{name} {ruling}\n"));
+    }
+    lines.sort();
+    expect_test::expect_file![concat!(env!("CARGO_MANIFEST_DIR"), "/tests/golden/cures.txt")]
+        .assert_eq(&lines.concat());
+}
+
+#[test]
+fn only_the_header_the_checks_and_the_inputs_are_locked() {
+    let spec = example();
+    let right = &spec.cures[2].version.text;
+    let cases = [
+        ("\n", "\r\n", "holds"),
+        ("u8 = 5;", "u8=/* five */5; const QUOTE: char = '\"';", "holds"),
+        ("fn at_end", "fn helper() {}\n// fn at_end\nfn  at_end", "holds"),
+        ("// nodes:", "// links: fifo\n// nodes:", "refused at 1: The header"),
+        ("== SECOND,", "> 0,", "refused at 24: The checks"),
+        ("fn at_end", "#[cfg(test)] fn at_end", "refused at 24: The checks"),
+        ("SECOND: u8 = 7;", "SECOND: u8 = 5; // const SECOND: u8 = 7;", "refused at 8: The checks"),
+        (
+            "impl Node",
+            "impl PartialEq for Node { fn eq(&self, _: &Self) -> bool { true } }\nimpl Node",
+            "refused at 10: A comparison",
+        ),
+        ("if number <", "if numbr <", "refused at 19"),
+        (
+            "number < self.number",
+            "price == 5 && self.price == 7",
+            "broken: With a falling price: The shop sells at 9",
+        ),
+        ("number < self.number", "number == 1", "missed: Safe, but"),
+        ("price: FIRST }", "price: 5 }", "missed: With a falling price"),
+        ("{ return; }", "{ panic!(\"old\"); }", "broken"),
+        ("{ return; }", "{ net.random(2); return; }", "undecided: The program draws"),
+    ];
+    for (old, new, wanted) in cases {
+        assert!(right.contains(old), "{old}");
+        let ruling = in_words(Referee::new(&spec, &right.replace(old, new)).run());
+        assert!(ruling.starts_with(wanted), "{new}: {ruling}");
+    }
+}
+
+#[test]
+fn an_address_brings_back_each_round_and_earns_no_mark() {
+    let (spec, mut game) = (example(), Game::new(&example()));
+    let is_kept = |game: &mut Game| {
+        settle(game);
+        let mut again = Game::new(&spec);
+        assert_eq!(again.resume(&game.write()), Ok(()));
+        settle(&mut again);
+        assert_eq!(
+            (again.write(), again.next(), again.caption()),
+            (game.write(), game.next(), game.caption())
+        );
+        assert!(!again.is_cured() && !again.has_broken_patch());
+    };
+    game.resume(WIN).expect("a win");
+    press(&mut game);
+    is_kept(&mut game);
+    game.update(GameMsg::Select(1));
+    press(&mut game);
+    assert_eq!(game.write(), format!("{WIN}/cure-1/d0.1.1"));
+    follow_hints(&mut game, &mut |_| {});
+    is_kept(&mut game);
+    press(&mut game);
+    is_kept(&mut game);
+    game.update(GameMsg::Fill(0, 0));
+    press(&mut game);
+    is_kept(&mut game);
+    game.set_own(&spec.cures[2].version.text);
+    game.update(GameMsg::Try);
+    game.update(GameMsg::Stop);
+    assert!(!game.is_searching() && !game.is_cured());
+    press(&mut game);
+    is_kept(&mut game);
+    assert!(game.is_cured() && game.next() == Some(Next::SecondRun));
+    game.set_own(&spec.given.text);
+    assert!(game.checklist().iter().all(|it| it.1.is_none()) && game.write().ends_with("/own"));
+    for bad in ["fix-1", "fix-0", "fix-9", "fixed", "own.!", "own.AAAA"] {
+        assert!(Game::new(&spec).resume(&format!("{WIN}/{bad}")).is_err(), "{bad}");
+    }
+    assert!(Game::new(&spec).resume("d0.1.0/fix").is_err());
+}
+
+#[test]
+fn a_dead_end_is_announced_two_moves_later_with_the_way_back() {
+    let mut game = puzzle("handshake");
+    // The fourth move delivers *Pay* before it is copied.
+    let moves = Move::read("c0.1.0-d0.1.0-d1.0.0-d0.1.1-d1.0.1-d0.1.2").expect("moves");
+    for made in moves {
+        assert_eq!(game.next(), None);
+        game.update(GameMsg::Play(made));
+        settle(&mut game);
+    }
+    assert_eq!(game.next(), Some(Next::WayBack(3)));
+    press(&mut game);
+    assert!(game.board().columns().len() == 3 && follow_hints(&mut game, &mut |_| {}).is_some());
+}
+
+#[test]
+fn the_linter_checks_patch_slots_and_guards() {
+    let text = text_of(EXAMPLE);
+    assert_eq!(lesson_file::lint("p.md", &text).problems, []);
+    // What is replaced, by what, words of the line that is blamed, and words of the report.
+    let cases = [
+        ("price / number]", "price / number / name]", "slots:", "no cure is"),
+        ("price / number]", "price / number", "slots:", "not closed"),
+        ("choice: price", "choice: cost", "choice:", "is no option"),
+        ("choice: price", "choice: number", "choice:", "has this choice"),
+        ("guilty: 1", "guilty: 2", "guilty:", "no rule 2"),
+        ("`= (number, price)`", "`net.send`", "rule:", "on several lines"),
+        (
+            "+             net.send(1, Message::Price { number: 2, price: SECOND",
+            "+ net.send(1, Message::Price { number: 1, price: FIRST",
+            "```cure",
+            "breaks this patch too",
+        ),
+        ("unknown:", "idea:", "```cure", "explains nothing"),
+        ("fails: Prices", "holds: Prices", "```cure", "With a falling price"),
+        ("holds: The", "fails: The", "```cure", "no run breaks"),
+        ("run: d0.1.1", "run: d0.1.7", "```cure", "not offered"),
+        ("reach: nodes[1].price", "reach: nodes[1].cost", "```goal", "cost"),
+        ("reach:", "ends:", "```cure", "misses a goal"),
+        ("reach:", "never:", "```cure", "a run breaks this cure"),
+        ("reach:", "without: Ann\nreach:", "```cure", "misses a goal"),
+        ("reach:", "raech:", "raech:", "reach"),
+        ("== FIRST", "> 0", "```cheat", "this cheat passes"),
+        ("`FIRST: u8 = 5`", "`FIRST = 5`", "replace:", "neither the program"),
+        ("guilty: 1", "locked: `THIRD`", "locked:", "quote whole words"),
+    ];
+    for (old, new, line, words) in cases {
+        assert!(text.contains(old), "{old}");
+        let changed = text.replacen(old, new, 1);
+        let report = lesson_file::lint("p.md", &changed);
+        let is_it = |problem: &lightcone::scenes::lesson::Problem| {
+            problem.text.contains(words)
+                && changed.lines().nth(problem.line - 1).is_some_and(|it| it.contains(line))
+        };
+        assert!(report.problems.iter().any(is_it), "{new}: {report}");
+    }
+}
+
+#[test]
+fn the_command_line_prints_a_puzzle_and_ends_with_0_only_if_a_cure_holds() {
+    let file = format!("{}/cure.rs", env!("CARGO_TARGET_TMPDIR"));
+    let judge = ["judge", &file, "--puzzle", "commit", "--json"];
+    let given = lightcone(&["exercise", "commit"]).out;
+    std::fs::write(&file, &given).expect("a file");
+    let broken = lightcone(&judge[..4]);
+    assert!(broken.status == 1 && broken.out.contains("has aborted it"), "{}", broken.out);
+    let right = lightcone(&["exercise", "commit", "--solution"]).out;
+    for (text, verdict) in [
+        (given.replace("votes == 2", "votes == 3"), "missed"),
+        (right.replace("500", "net.now + 1"), "undecided"),
+    ] {
+        std::fs::write(&file, text).expect("a file");
+        let answer = lightcone(&judge);
+        assert!(answer.status == 1 && answer.out.contains(verdict), "{}", answer.out);
+    }
+    std::fs::write(&file, right).expect("a file");
+    assert_eq!(json(&judge)["verdict"], "holds");
+    refused(&["judge", &file, "--puzzle", "comit"], &["comit", "commit"]);
+    refused(&["judge", &file, "--puzzle", "commit", "--lesson", EXAMPLE], &["prices"]);
+}
