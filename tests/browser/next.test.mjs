@@ -9,6 +9,7 @@ pageTest("the next thing leads from a summary through a puzzle, and a later visi
   await eventually.equal(() => button(page, "Hand in").count(), 0);
   await button(page, "Next").click();
   await button(page, "Your turn").click();
+  await button(page, "Hint").click();
   while (!(await page.locator(".game-cure").count())) {
     await button(page, "Hint").click();
     await page.locator(".game .is-hinted").click();

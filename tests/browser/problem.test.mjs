@@ -166,7 +166,7 @@ pageTest("a puzzle keeps half a game, warns before a hint, and its moves are gra
   await expectAccessible();
   await button(page, "Keep trying").click();
   await play("d0.1.0");
-  await page.getByRole("heading", { name: "Reordering" }).waitFor();
+  await page.getByText("You found it.").waitFor();
   await page.locator(".next.primary").waitFor();
 
   // The hint is remembered, like the move before it.
@@ -176,10 +176,13 @@ pageTest("a puzzle keeps half a game, warns before a hint, and its moves are gra
   await page.locator(".game-bar .primary").click();
   await button(page, "Hint").click();
   await button(page, "Show the hint").click();
+  await page.locator(".duel-idea:not(:empty)").waitFor();
+  await button(page, "Hint").click();
   await page.locator(".is-hinted").click();
   await eventually.equal(made, 1);
   await page.reload();
   await eventually.equal(made, 1);
+  await button(page, "Hint").click();
   for (const moves of [2, 3]) {
     await button(page, "Hint").click();
     await page.locator(".is-hinted").click();
@@ -187,7 +190,7 @@ pageTest("a puzzle keeps half a game, warns before a hint, and its moves are gra
   }
   await page.getByText("so this puzzle gives no point").waitFor();
   await page.locator(".steps button").first().click();
-  await page.getByRole("heading", { name: "Reordering" }).waitFor();
+  await page.getByText("You found it.").waitFor();
 
   const sheet = await openHandIn(page);
   await sheet.locator("form input").first().fill("Ada");

@@ -34,9 +34,15 @@ pageTest("a lesson step is played, and is still there after a reload", { file, g
 });
 
 pageTest("a puzzle gives a hint, and takes the move", { file, guided: true, hash: "#step/oven" }, async ({ page }) => {
-  await button(page, "Hint").click();
+  await button(page, "Hint").click({ clickCount: 2 });
   await page.locator(".game-target.is-hinted").click();
   await page.getByText("1 move · par 2").waitFor();
+});
+
+pageTest("an own cure is searched", { file, guided: true, hash: "#step/commit/d1.0.0-d1.2.0-d0.1.0-d2.1.0-d1.0.1-t2/own" }, async ({ page }) => {
+  await page.locator("code-editor .cm-content").waitFor();
+  await button(page, "Let the network try").click();
+  await page.getByText("The network broke it.").waitFor();
 });
 
 pageTest("an exercise is judged", { file, hash: "#write=lamport" }, async ({ page }) => {
