@@ -112,8 +112,9 @@ impl<'s> Guarded<'s> {
 /// A cure whose only check fails where a goal's condition is true.
 pub(super) fn with_goal(text: &str, goal: &Goal, condition: &str) -> String {
     let (own, mut edits) = (Code::of(text), Vec::new());
+    // Without the underscore, the sandbox refuses a check that nothing calls.
     for check in CHECKS {
-        edits.extend(own.find(check).into_iter().map(|name| (name, format!("puzzle_own_{check}"))));
+        edits.extend(own.find(check).into_iter().map(|name| (name, format!("_puzzle_own_{check}"))));
     }
     let runs = Vec::from_iter(goal.without.iter().map(|node| format!("net.me != {node}"))).join(" && ");
     for (name, parameters, arguments) in HANDLERS.into_iter().filter(|_| !runs.is_empty()) {
