@@ -1,5 +1,6 @@
 //! Games that follow from a puzzle's own: the healthy run, the marks of the cause, and the winning order on a cure.
 
+pub mod assertions;
 mod code;
 mod guarded;
 mod lint;

@@ -32,8 +32,15 @@ pageTest("the Lab's run and the sandbox's program are played on the board, which
   await tap(page, /^Ring the timer/);
   await tap(page, /^Deliver .* to Server$/);
   await says(page, /^Server gets/);
+  await page.getByRole("listitem").filter({ hasText: /^Line \d+: assert!.*added twice/ }).waitFor();
+  await button(page, "Budget").click();
+  await page.getByRole("combobox", { name: "Losses" }).selectOption("1");
+  await expectAccessible();
+  await button(page, "Set the budget").click();
+  await button(page, "Lose 1 left").waitFor();
   await page.reload();
-  await tap(page, /^Deliver .* to Server$/);
+  await button(page, "Lose 1 left").waitFor();
+  await button(page, "Deliver the rest").click();
   await says(page, /^The program is broken/);
   await page.getByRole("link", { name: "Free play" }).click();
   await page.getByRole("link", { name: /^The sandbox's program/ }).waitFor();

@@ -120,8 +120,8 @@ pageTest("the ladder, dares, practice, exams and figures are restored in an empt
 
   await go(page, "#step/oven");
   for (const move of ["d0.1.1", "d0.1.0"]) await page.locator(`[data-move="${move}"][aria-disabled="false"]`).click();
-  await page.locator(".game-cure button").last().click();
-  const cured = (page) => page.getByRole("link", { name: /^1 .*, solved at par, and cured$/ });
+  for (const name of ["Now fix it", "leave", "highest", "Let the network try"]) await button(page, name).first().click();
+  const cured = (page) => page.getByRole("link", { name: "The oven, broken at par, fixed" });
   await cured(page).waitFor();
   const { text } = await save(page, "Ada");
   await dialog(page, "Hand in").getByText(/carries .* ladder, dares, practice, exams and figures\. It leaves out settings, .* a teacher’s drafts/).waitFor();

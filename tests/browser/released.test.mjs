@@ -404,7 +404,7 @@ pageTest("the ladder, the day's record, exams, half-done work and a list of figu
   const page = await another({ hash: "#step/oven" });
   const go = (hash) => page.evaluate((hash) => (location.hash = hash), hash);
   const moves = () => page.locator(".game-event").count();
-  for (const name of [/^1 .*, solved at par, and cured$/, /^3 .*, solved$/]) await page.getByRole("link", { name }).waitFor();
+  for (const name of [/^The oven, broken at par, fixed$/, /^The payment, broken$/]) await page.getByRole("link", { name }).waitFor();
   await eventually.equal(moves, 2);
   const text = (await handIn(page)).replaceAll("- >", "- ").split("\n");
   const released = lines("9f7210a0/page.hand-in.txt").slice(1).map((line) => line.replace("- >", "- "));

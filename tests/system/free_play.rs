@@ -1,6 +1,6 @@
 //! Free play: every scene of up to five nodes and every kind of program on a board, and its address.
 
-use lightcone::app::puzzle::free::{self, FreePlay};
+use lightcone::app::puzzle::free::{self, FreePlay, goals};
 use lightcone::app::puzzle::{Address, Game, GameMsg, Mood};
 use lightcone::app::route::Route;
 use lightcone::app::{Model, Msg};
@@ -8,7 +8,8 @@ use lightcone::base::{Cause, Chance, Draw, NodeId, Seed};
 use lightcone::faults;
 use lightcone::scenes::{self, RunSpec, sandbox};
 use lightcone::sim::{EventKind, MessageRef, Settings};
-use lightcone_course::board::{Board, MAX_MOVES, Move, Verb};
+use lightcone_course::board::{Board, Budget, MAX_MOVES, Move, Verb};
+use lightcone_course::puzzle::assertions;
 
 fn scene(id: &str) -> RunSpec {
     RunSpec::of(scenes::find(id).expect("a scene"))
@@ -125,7 +126,12 @@ fn check_game(run: &RunSpec, name: &str, moves: usize) {
 
 #[test]
 fn in_every_small_scene_only_what_is_tapped_happens_and_the_lab_shows_the_same_run() {
-    let all = free::scenes();
+    let all = Vec::from_iter(
+        scenes::CATALOGUE
+            .iter()
+            .map(|entry| entry.scene)
+            .filter(|it| it.id != sandbox::SCENE.id && FreePlay::read(it.id).is_ok()),
+    );
     assert!(all.len() > 30);
     for scene in all {
         check_game(&RunSpec::of(scene), scene.id, 60);
@@ -206,8 +212,56 @@ fn a_full_inbox_has_pages_that_hold_every_message_and_a_game_has_an_end() {
 #[test]
 fn a_scene_tells_the_claim_that_a_game_has_broken() {
     let mood = |game: &str| FreePlay::read(game).expect("a scene").game().0.caption().mood;
-    assert_eq!(mood("thruster/s-c0.1.0-d0.1.0"), Mood::Plain);
-    assert_eq!(mood("thruster/s-c0.1.0-d0.1.0-d0.1.0.1"), Mood::Harm);
+    // With another dial the run has no goal.
+    let run = free::address(&scene("thruster").with_dials(&[("thruster.window", "1")]).expect("a dial")).game;
+    assert_eq!(mood(&format!("{run}/s-c0.1.0-d0.1.0")), Mood::Plain);
+    assert_eq!(mood(&format!("{run}/s-c0.1.0-d0.1.0-d0.1.0.1")), Mood::Harm);
+}
+
+#[test]
+fn every_listed_run_is_won_in_a_few_moves() {
+    let wins = [
+        "thruster/s-c0.1.0-d0.1.0-d0.1.0.1",
+        "answer-first/s-d0.1.0-d1.2.0",
+        "two-generals/s-d0.1.0-s-s",
+        "raft/t0-d0.1.0-d0.2.0-d1.0.0-d2.0.0-t1-d1.3.0-d1.4.0-d3.1.0-d4.1.0",
+        "ghost/s-d1.0.0-d0.1.0-s-d1.3.0-d3.1.0-t1-t1-t0-s-d2.0.0-d1.3.1",
+        "sandbox/t0-d0.1.0-d0.1.1",
+    ];
+    assert_eq!(wins.len(), goals::LISTED.len());
+    for (listed, win) in goals::LISTED.iter().zip(wins) {
+        let (play, mut game) = open(Address { puzzle: free::ID.to_owned(), game: win.to_owned() });
+        assert_eq!(goals::listed(&play.run).map(|it| it.goal), Some(listed.goal));
+        assert_eq!(game.caption().mood, Mood::Won, "{win}");
+        game.update(GameMsg::Undo);
+        assert_eq!(game.caption().mood, Mood::Plain, "{win}");
+    }
+}
+
+#[test]
+fn a_budget_goes_into_the_address_and_lets_a_hint_clear_a_right_program() {
+    let budget = Budget { losses: 1, rings: Some(2), ..Budget::default() };
+    let play = FreePlay::read("sandbox/t0-c0.1.0-d0.1.0").expect("a scene");
+    let address = play.address_within(budget, &play.game().0);
+    assert_eq!(address.game, "sandbox/lose-1,copy-0,restart-0,ring-2/t0");
+    let (within, game) = open(address.clone());
+    assert_eq!((within.address(&game), game.board().budget()), (address, budget));
+    assert_eq!(within.address_within(play.budget, &game).game, "sandbox/t0");
+
+    let right = sandbox::DEFAULT.replace("self.total += 1;", "self.total = self.total.max(nth);");
+    let (play, game) = open(free::address(&program(&right)));
+    let mut game = open(play.address_within(budget, &game)).1;
+    game.update(GameMsg::Hint);
+    while !game.search(100) {}
+    let caption = game.caption();
+    assert!(caption.lead.contains("no run breaks it") && caption.text.contains("loss"), "{caption:?}");
+}
+
+#[test]
+fn a_programs_assertions_are_found_outside_comments_and_strings() {
+    let text =
+        "// assert!(a)\nf(\"assert!(é)\", '\"'); /* panic!() */\nassert_eq!(f(a),\n  b, \"\\\")\"); assert!(";
+    assert_eq!(assertions::of(text), [(3, r#"assert_eq!(f(a), b, "\")")"#.to_owned())]);
 }
 
 #[test]
@@ -215,6 +269,9 @@ fn a_bad_address_says_what_is_wrong() {
     let why = |game: &str| FreePlay::read(game).expect_err("it is refused");
     assert!(why("telemetry").contains("up to 5 nodes, and this one has 60"));
     assert!(why("nowhere/s").contains("“nowhere”"));
+    for budget in ["lose-100", "ring-x/s", "lose", "lose-1,deliver-2", "restart-1-Vega"] {
+        assert!(why(&format!("thruster/{budget}")).contains("budget"), "{budget}");
+    }
     assert!(!why("v2:AAAA/s").is_empty());
     let (game, problem) = FreePlay::read("thruster/s-d1.0.7").expect("a scene").game();
     assert!(game.board().columns().len() == 1 && problem.is_some_and(|why| why.contains("Move 2")));

@@ -15,7 +15,7 @@ use lightcone_course::lesson::syllabus::puzzle_sets;
 const ROOMS: [(f64, f64); 2] = [(1010.0, 640.0), (376.0, 380.0)];
 
 /// The cards that each puzzle's shortest win frames. The harm is drawn large at the last.
-const FRAMED: [&str; 19] = [
+const FRAMED: [&str; 20] = [
     "oven: Ann Oven",
     "chat: Cy",
     "twice: Ann Bank",
@@ -35,6 +35,7 @@ const FRAMED: [&str; 19] = [
     "snapshot: South",
     "paxos: Ann Bob",
     "paxos-stale: Ann Bob",
+    "orders: Ann Oven",
 ];
 
 /// Five nodes, of which the first gets eight messages at once, and answers each.

@@ -46,6 +46,7 @@ mod play;
 #[path = "../players/mod.rs"]
 mod players;
 mod practice;
+mod puzzle_ladder;
 mod puzzles;
 mod raft_vectors;
 mod sandbox;

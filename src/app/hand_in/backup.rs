@@ -15,6 +15,7 @@ use lightcone_course::lesson::syllabus::Course;
 use self::draft::{DRAW, Draft};
 use self::keys::{CARRIED, Carried, EARLIER_FIGURE};
 use super::{HandIn, MAX_BYTES};
+use crate::puzzle::marks;
 
 /// The browser's storage, by keys without `lightcone-`.
 pub trait Store {
@@ -70,7 +71,7 @@ impl Backup {
         self.items.iter().filter_map(|(key, value)| Some((key.as_str(), draft(key, value)?)))
     }
 
-    /// Leaves out the work on other lessons and exercises than an assignment's.
+    /// Leaves out the work on other lessons and exercises than an assignment's. Step's own cures belong to no lesson.
     pub(super) fn keep_only(&mut self, course: Course) {
         let is_kept = |lesson: &str| !course.is_assignment() || course.find(lesson).is_some();
         self.items.retain(|key, value| match key.split_once('-') {
@@ -79,7 +80,10 @@ impl Backup {
             Some(("unfinished", rest)) => {
                 rest.split('/').next().is_some_and(|first| Kind::named(first).is_some() || is_kept(first))
             }
-            _ => draft(key, value).and_then(Draft::lesson).is_none_or(is_kept),
+            _ => draft(key, value)
+                .filter(|it| marks::title_at(it.place).is_none())
+                .and_then(Draft::lesson)
+                .is_none_or(is_kept),
         });
     }
 }

@@ -53,6 +53,7 @@ pub static PUZZLES: &[Drill] = &[
     drill("snapshot", english!("drill.puzzle.snapshot"), &["audit"]),
     drill("paxos", english!("drill.puzzle.paxos"), &["paxos"]),
     drill("paxos-stale", english!("drill.puzzle.paxos-stale"), &["paxos"]),
+    drill("orders", english!("drill.puzzle.orders"), &["delivery"]),
 ];
 
 /// The kinds that Practice offers, each with its row.

@@ -1,7 +1,11 @@
-//! Free play: a scene or a program on a bare board, at `#step/free/RUN/MOVES`. `RUN` is a scene's id or a link without its `#`.
+//! Free play: a scene or a program on a bare board, at `#step/free/RUN[/BUDGET][/MOVES]`.
+//!
+//! `RUN` is a scene's id or a link without its `#`, and `BUDGET` is like `lose-1,copy-0,restart-0,ring-3`.
+
+pub mod goals;
 
 use lightcone_course::board::{Board, Budget, MAX_MOVES, Move, Verb};
-use lightcone_course::scenes::{self, Finding, RunSpec, Scene, Verdict, sandbox};
+use lightcone_course::scenes::{self, Finding, RunSpec, Verdict, sandbox};
 use lightcone_engine::base::{MessageId, Sort};
 use lightcone_engine::sim::{EventKind, Outcome, Position, Settings, Trace};
 use lightcone_words::{say, translate};
@@ -16,20 +20,13 @@ pub const ID: &str = "free";
 /// How many nodes a scene may have. A program may have all that the sandbox allows.
 const MAX_NODES: usize = 5;
 
+/// That of an address which names none.
 const BUDGET: Budget =
     Budget { deliveries: None, rings: None, losses: 20, copies: 20, restarts: 20, restartable: 0 };
 
 /// Why a run of so many nodes is not offered, if it is not.
 pub fn refusal(run: &RunSpec, nodes: usize) -> Option<String> {
     (run.program().is_none() && nodes > MAX_NODES).then(|| say!("free.too-large", most = MAX_NODES, nodes))
-}
-
-/// The scenes that are offered with their own dials, in teaching order.
-pub fn scenes() -> Vec<&'static Scene> {
-    let fits = |scene: &&'static Scene| {
-        scene.id != sandbox::SCENE.id && scene.first_stage().nodes.len() <= MAX_NODES
-    };
-    scenes::loaded::scenes().filter(fits).collect()
 }
 
 /// The address of a run at its start, with its seed and settings.
@@ -111,6 +108,8 @@ fn play(board: &mut Board, made: Move) -> Option<()> {
 pub struct FreePlay {
     /// The run.
     pub run: RunSpec,
+    /// The moves that it allows.
+    pub budget: Budget,
     name: String,
     moves: String,
 }
@@ -122,6 +121,14 @@ impl FreePlay {
     /// A sentence on why it names no run that is offered.
     pub fn read(game: &str) -> Result<Self, String> {
         let (name, moves) = game.split_once('/').unwrap_or((game, ""));
+        let (first, rest) = moves.split_once('/').unwrap_or((moves, ""));
+        let (budget, moves) = match first.split('-').next() {
+            Some("lose" | "copy" | "restart" | "ring") => {
+                let budget = Budget::read(&first.replace('-', " "), &[]).ok();
+                (budget.filter(|it| it.deliveries.is_none()).ok_or(say!("free.bad-budget"))?, rest)
+            }
+            _ => (BUDGET, moves),
+        };
         let run = match scenes::find(name) {
             Some(scene) => RunSpec::of(scene),
             None if name.contains(':') => Link::parse(name).map_err(|why| why.to_string())?.spec,
@@ -129,26 +136,47 @@ impl FreePlay {
         };
         match refusal(&run, run.setup().nodes.len()) {
             Some(why) => Err(why),
-            None => Ok(Self { run, name: name.to_owned(), moves: moves.to_owned() }),
+            None => Ok(Self { run, budget, name: name.to_owned(), moves: moves.to_owned() }),
         }
     }
 
     /// The game after the address's moves, and a sentence if some do not fit. A program has to be admitted first.
     pub fn game(&self) -> (Game, Option<String>) {
-        let mut game = Game::bare(&Board::new(&self.run, BUDGET));
+        let mut game = Game::bare(&Board::new(&self.run, self.budget));
         let problem = game.resume(&self.moves).err();
         (game, problem)
     }
 
     /// The address of a game of this run.
     pub fn address(&self, game: &Game) -> Address {
-        let game = [self.name.as_str(), &game.write()].join("/").trim_end_matches('/').to_owned();
-        Address { puzzle: ID.to_owned(), game }
+        self.address_of(self.budget, &game.write())
+    }
+
+    /// The address of a game under another budget, up to its first move that this does not allow.
+    pub fn address_within(&self, budget: Budget, game: &Game) -> Address {
+        let mut board = Board::new(&self.run, budget);
+        let moves = Move::read(&game.write()).unwrap_or_default();
+        let allowed = Vec::from_iter(moves.into_iter().take_while(|made| board.play(*made).is_ok()));
+        self.address_of(budget, &Move::write(&allowed))
+    }
+
+    fn address_of(&self, budget: Budget, moves: &str) -> Address {
+        let Budget { losses, copies, restarts, rings, .. } = budget;
+        let mut run = self.name.clone();
+        if budget != BUDGET {
+            let rings = rings.map(|rings| format!(",ring-{rings}")).unwrap_or_default();
+            run = format!("{run}/lose-{losses},copy-{copies},restart-{restarts}{rings}");
+        }
+        Address {
+            puzzle: ID.to_owned(),
+            game: [run.as_str(), moves].join("/").trim_end_matches('/').to_owned(),
+        }
     }
 }
 
 impl Game {
-    /// The claims of a scene that this game has broken, each with its column. A program's failure is its harm.
+    /// The claims of a scene that this game has broken, each with its column. A listed run has only that of its goal.
+    /// A program's failure is its harm.
     pub(super) fn breaches(&self) -> Vec<(usize, &'static str)> {
         let (board, run) = (self.board(), self.board().run());
         let findings = if run.program().is_none() { run.findings(board.engine(), false) } else { Vec::new() };
@@ -157,14 +185,28 @@ impl Game {
             let column = board.columns().iter().position(|column| column.events.contains(&event.index()))?;
             Some((column, translate(finding.claim.says)))
         };
-        findings.iter().filter_map(breach).collect()
+        let goal = goals::listed(&run);
+        findings
+            .iter()
+            .filter(|it| goal.is_none_or(|goal| goal.claim == it.claim.id))
+            .filter_map(breach)
+            .collect()
     }
 
-    /// The caption of a move that breaks a claim, or of the last move that a game may have.
+    /// The caption of a goal that is reached, of a move that breaks a claim, or of the last move that a game may have.
     pub(super) fn of_free_play(&self) -> Option<Caption> {
         let columns = self.board().columns();
         let nth = self.selected.or(columns.len().checked_sub(1)).filter(|_| self.tool == Verb::Deliver)?;
-        let (text, mood) = match self.breaches().into_iter().find(|(column, _)| *column == nth) {
+        let breaches = self.breaches();
+        if !breaches.is_empty()
+            && self.selected.is_none()
+            && nth + 1 < MAX_MOVES
+            && goals::listed(&self.board().run()).is_some()
+        {
+            let (lead, text) = (say!("free.reached").to_owned(), self.told(&columns[nth]));
+            return Some(Caption { lead, text, mood: Mood::Won, ..Caption::default() });
+        }
+        let (text, mood) = match breaches.into_iter().find(|(column, _)| *column == nth) {
             Some((_, claim)) => (say!("free.breaks", claim), Mood::Harm),
             None if self.selected.is_none() && nth + 1 == MAX_MOVES && self.board().harm().is_none() => {
                 (say!("free.full", most = MAX_MOVES), Mood::Plain)

@@ -6,7 +6,7 @@
 use std::cell::RefCell;
 
 use super::extras::Entry;
-use super::{CATALOGUE, HEADINGS, Scene, crossed_letters, sandbox, shop};
+use super::{CATALOGUE, crossed_letters, sandbox, shop};
 
 /// What the playground runs.
 pub static OF_PLAYGROUND: &[&Entry] = &[&shop::ENTRY];
@@ -25,11 +25,6 @@ pub fn provide(entries: &'static [&'static Entry]) {
             all.push(entries);
         }
     });
-}
-
-/// The scenes that can be found, in teaching order.
-pub fn scenes() -> impl Iterator<Item = &'static Scene> {
-    HEADINGS.iter().filter_map(|heading| Some(entry(heading.id)?.scene))
 }
 
 pub(super) fn entry(id: &str) -> Option<&'static Entry> {

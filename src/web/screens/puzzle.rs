@@ -4,6 +4,7 @@
 //! [`game::view`], or without rules by [`stage::view`].
 
 mod bar;
+mod closing;
 mod duel;
 pub(crate) mod free;
 pub(crate) mod game;
@@ -17,7 +18,9 @@ use std::rc::Rc;
 use lightcone_app::next::Thing;
 use lightcone_app::practice::ways::PUZZLES;
 use lightcone_app::puzzle::free::ID as FREE;
-use lightcone_app::puzzle::{Address, Game, GameMsg, Group, Puzzle, Trial};
+use lightcone_app::puzzle::ladder::{END, Ladder};
+use lightcone_app::puzzle::marks::{moves_key, place_of_cure};
+use lightcone_app::puzzle::{Address, Game, GameMsg, Group, Puzzle, Round};
 use lightcone_app::route::Route;
 use lightcone_app::shell::Screen;
 use lightcone_course::lesson::syllabus::puzzle_sets;
@@ -27,7 +30,7 @@ pub(crate) use self::table::{Hooks, Table, admit};
 use crate::kit::el::{El, button, el, follow};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
-use crate::kit::{dom, interpreter};
+use crate::kit::{dom, interpreter, storage};
 use crate::shell::host::Host;
 use crate::shell::{address, library, next};
 
@@ -39,16 +42,20 @@ enum Content {
     /// A puzzle, the game to go on with, and what was wrong with the address.
     Open(Puzzle, String, String),
     Free(free::Content),
+    /// The closing card.
+    End,
 }
 
 #[derive(Clone, Copy)]
 struct Step {
     host: Host,
-    groups: RwSignal<Vec<Group>>,
+    ladder: RwSignal<Ladder>,
+    /// Whether it has the puzzles of every file.
+    is_loaded: StoredValue<bool>,
     content: RwSignal<Content>,
     /// The address that is shown or being loaded.
     own: StoredValue<Option<Address>>,
-    /// Changes when a puzzle is solved or cured.
+    /// Changes when a round is won.
     wins: RwSignal<u32>,
 }
 
@@ -56,7 +63,8 @@ struct Step {
 pub fn view(host: Host) -> El {
     let step = Step {
         host,
-        groups: RwSignal::new(Vec::new()),
+        ladder: RwSignal::new(Ladder::default()),
+        is_loaded: StoredValue::new(false),
         content: RwSignal::new(Content::Loading),
         own: StoredValue::new(None),
         wins: RwSignal::new(0),
@@ -72,11 +80,11 @@ pub fn view(host: Host) -> El {
         let current = step.content.with(|it| match it {
             Content::Open(puzzle, ..) => puzzle.id.clone(),
             Content::Free(_) => FREE.to_owned(),
+            Content::End => END.to_owned(),
             Content::Loading | Content::Failed(_) => String::new(),
         });
         step.wins.track();
-        step.groups
-            .with(|groups| Vec::from_iter((!groups.is_empty()).then(|| ladder::view(groups, &current))))
+        step.ladder.with(|it| Vec::from_iter((!it.sittings.is_empty()).then(|| ladder::view(it, &current))))
     };
     el("main").class("puzzles").shows(ladder).shows(move || {
         let content = step.content.get();
@@ -86,6 +94,16 @@ pub fn view(host: Host) -> El {
 
 fn fragment(id: &str) -> String {
     Route::Step(Address { puzzle: id.to_owned(), game: String::new() }).to_fragment()
+}
+
+fn heading(text: &str) -> El {
+    let heading = el("h1").attr("tabindex", "-1").text(text);
+    dom::start_at(heading.raw());
+    heading
+}
+
+fn alert(problem: &str) -> Option<El> {
+    (!problem.is_empty()).then(|| el("p").class("game-problem").attr("role", "alert").text(problem))
 }
 
 impl Step {
@@ -101,28 +119,31 @@ impl Step {
     }
 
     async fn load(self, address: &Address) -> Result<Content, String> {
-        let mut groups = self.groups.try_get_untracked().unwrap_or_default();
         let mut problem = String::new();
-        if groups.len() < puzzle_sets::ALL.len() {
-            groups.clear();
+        if self.is_loaded.try_get_value() == Some(false) {
+            let mut groups = Vec::new();
             for set in &puzzle_sets::ALL {
                 match library::load(set.id).await {
                     Ok(lesson) => groups.push(Group::of(&lesson)),
                     Err(why) => problem = say!("puzzles.not-loaded", why),
                 }
             }
-            self.groups.try_set(groups.clone());
+            self.is_loaded.try_set_value(problem.is_empty());
+            self.ladder.try_set(Ladder::new(groups));
         }
         if address.puzzle == FREE {
             return free::load(&address.game).await.map(Content::Free);
         }
-        let all = || groups.iter().flat_map(|group| &group.puzzles);
-        let named = all().find(|puzzle| puzzle.id == address.puzzle);
+        let ladder = self.ladder.try_get_untracked().unwrap_or_default();
+        let Some(first) = ladder.main().chain(ladder.side()).next() else { return Err(problem) };
+        let (named, unfinished) = (ladder.find(&address.puzzle), ladder.unfinished(&storage::setting));
+        if address.puzzle == END || address.puzzle.is_empty() && unfinished.is_none() {
+            return if problem.is_empty() { Ok(Content::End) } else { Err(problem) };
+        }
         if named.is_none() && !address.puzzle.is_empty() && problem.is_empty() {
             problem = say!("puzzles.unknown", id = address.puzzle);
         }
-        let unsolved = || all().find(|puzzle| ladder::best(&puzzle.id).is_none()).or(all().next());
-        let Some(puzzle) = named.or_else(unsolved) else { return Err(problem) };
+        let puzzle = named.or(unfinished).unwrap_or(first);
         admit(&puzzle.spec).await.map_err(|why| say!("puzzles.not-loaded", why))?;
         Ok(Content::Open(puzzle.clone(), named.map(|_| address.game.clone()).unwrap_or_default(), problem))
     }
@@ -141,6 +162,7 @@ impl Step {
                 waiting().child(why).child(button("primary", again).text(say!("puzzles.retry")))
             }
             Content::Free(content) => free::view(self, content),
+            Content::End => self.ladder.with(|ladder| closing::view(self.host, ladder)),
             Content::Open(puzzle, moves, problem) => self.play(&puzzle, &moves, problem),
         }
     }
@@ -148,33 +170,42 @@ impl Step {
     fn play(self, puzzle: &Puzzle, moves: &str, problem: String) -> El {
         let mut game = Game::new(&puzzle.spec);
         let problem = game.resume(moves).err().unwrap_or(problem);
-        if let Some(stored) = ladder::best_moves(&puzzle.id).filter(|_| moves.is_empty()) {
+        let marks = ladder::marks(puzzle);
+        if let Some(stored) = storage::setting(&moves_key(&puzzle.id)).filter(|_| moves.is_empty()) {
             // The puzzle may have changed since.
             let mut won = Game::new(&puzzle.spec);
             if won.resume(&stored).is_ok() && won.won().is_some() {
                 game = won;
             }
         }
-        if game.won().is_some() && ladder::best(&puzzle.id).is_some_and(|(is_helped, _)| is_helped) {
+        if game.won().is_some() && marks.best.is_some_and(|(is_helped, _)| is_helped) {
             game.set_helped();
         }
-        let id = puzzle.id.clone();
+        let (own, is_won) = (puzzle.clone(), game.won().is_some());
         let on_win = move |moves: &[_], is_helped: bool| {
-            ladder::record(&id, is_helped, moves);
+            ladder::record(&own, is_helped, moves);
             self.wins.update(|wins| *wins += 1);
         };
-        let table = Table::new(game, Hooks { on_win: Some(Rc::new(on_win)), ..Hooks::default() });
-        if moves.is_empty() && ladder::best(&puzzle.id).is_none() {
-            table.send(GameMsg::Watch);
+        let table = Table::new(
+            game,
+            Hooks { on_win: Some(Rc::new(on_win)), place: place_of_cure(&puzzle.id), ..Hooks::default() },
+        );
+        match marks.unfinished().filter(|_| moves.is_empty()) {
+            Some(Round::Break) => table.send(GameMsg::Watch),
+            Some(round) if is_won => table.send(GameMsg::Round(round)),
+            _ => {}
         }
-        let (id, cures) = (puzzle.id.clone(), puzzle.spec.cures.len());
-        let is_cured =
-            table.part(move |game| (0..cures).any(|cure| matches!(game.trial(cure), Some(Trial::Holds(_)))));
-        follow(move || {
-            if is_cured.get() && ladder::record_cure(&id) {
-                self.wins.update(|wins| *wins += 1);
-            }
-        });
+        for (round, is_won) in
+            [(Round::Patch, table.part(Game::has_broken_patch)), (Round::Fix, table.part(Game::is_cured))]
+        {
+            let id = puzzle.id.clone();
+            follow(move || {
+                if is_won.get() {
+                    ladder::record_round(&id, round, "1");
+                    self.wins.update(|wins| *wins += 1);
+                }
+            });
+        }
         let (id, written) = (puzzle.id.clone(), table.part(Game::write));
         follow(move || {
             let address = Address { puzzle: id.clone(), game: written.get() };
@@ -183,19 +214,24 @@ impl Step {
         });
         let title = game::goal(el("h1").attr("tabindex", "-1"), table, puzzle.goal.clone());
         dom::start_at(title.raw());
-        let problem =
-            (!problem.is_empty()).then(|| el("p").class("game-problem").attr("role", "alert").text(&problem));
-        let (place, next) = self.groups.with_untracked(|groups| ladder::place(groups, &puzzle.id));
+        let (place, next) = self
+            .ladder
+            .with_untracked(|it| (ladder::place(it, puzzle), it.after(&puzzle.id).map(str::to_owned)));
         let head = el("div")
             .class("game-head")
             .child(el("p").class("game-place").text(&place))
             .child(title)
-            .maybe(problem);
+            .maybe(alert(&problem));
         let own = PUZZLES.iter().find(|drill| drill.id == puzzle.id).map(|drill| Thing::Puzzle(drill.id));
         let onward = match next.filter(|_| !own.is_some_and(next::has_led_to)) {
-            Some(next) => button("", move || address::go(&fragment(&next))).text(say!("puzzles.next")),
+            Some(next) => {
+                let name = if next == END { say!("puzzle-ladder.to-end") } else { say!("puzzles.next") };
+                button("", move || address::go(&fragment(&next))).text(name)
+            }
             None => next::after(self.host, own).plain_button(self.host),
         };
-        game::view(self.host, table, head, &puzzle.text, Some(onward))
+        let story = &puzzle.spec.story;
+        let story = (!story.is_empty()).then(|| el("div").class("game-story").html(story).raw().outer_html());
+        game::view(self.host, table, head, &(story.unwrap_or_default() + &puzzle.text), Some(onward))
     }
 }

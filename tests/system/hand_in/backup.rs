@@ -62,10 +62,12 @@ fn restored(mut own: Browser, text: &str) -> Browser {
     own
 }
 
-const WORK: [(&str, &str); 14] = [
+const WORK: [(&str, &str); 16] = [
     ("puzzle-oven", "2"),
     ("puzzle-oven/moves", "d0.1.1-d0.1.0"),
     ("puzzle-oven/cured", "1"),
+    ("puzzle-oven/patch", "1"),
+    ("program-150", "150\nstep/commit\nfn cure() {}"),
     ("dares", "pay-for-nothing day:-4"),
     ("practised-lamport", "7/small"),
     ("tried-lamport", "+7/small -8/small"),

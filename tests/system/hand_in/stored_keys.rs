@@ -28,9 +28,8 @@ const COMPUTED: &[(&str, usize, &str)] = &[
     ("setting", 2, "unfinished-a/b"),
     ("setting(&exam)", 1, "exam-7"),
     ("[name,address.kind.id()].concat()", 1, "practised-cut tried-cut"),
-    ("setting(id)", 1, "puzzle-oven"),
-    ("setting(&format!(\"{id}/moves\"))", 1, "puzzle-oven/moves"),
-    ("setting(&format!(\"{id}/cured\"))", 1, "puzzle-oven/cured"),
+    ("round_key(id,round)", 1, "puzzle-oven puzzle-oven/patch puzzle-oven/cured"),
+    ("moves_key(id)", 1, "puzzle-oven/moves"),
 ];
 
 /// The first arguments of a file's calls of [`WRITERS`], without blanks, modules, a leading `&` and `format!`.

@@ -7,7 +7,7 @@ pub(super) const DRAW: &str = "draw";
 pub(super) struct Draft<'t> {
     /// When it was changed last, in milliseconds since 1970.
     pub at: u64,
-    /// `sandbox`, `draw` or `LESSON/STEP`. In a SCORM package, the attempt precedes a step.
+    /// `sandbox`, `draw`, `step/PUZZLE` or `LESSON/STEP`. In a SCORM package, the attempt precedes a step.
     pub place: &'t str,
     pub text: &'t str,
 }

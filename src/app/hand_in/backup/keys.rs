@@ -29,6 +29,7 @@ pub(super) const EARLIER_FIGURE: &str = "figure";
 /// The learner's work.
 pub(super) const CARRIED: &[(&str, Carried)] = &[
     ("puzzle-*/moves", Carried::Moves),
+    ("puzzle-*/patch", Carried::Single),
     ("puzzle-*/cured", Carried::Single),
     ("puzzle-*", Carried::Win),
     ("dares", Carried::Words),

@@ -2,25 +2,28 @@
 
 use std::cell::RefCell;
 
-use lightcone_app::puzzle::Address;
+use lightcone_app::puzzle::free::goals::{self, LISTED, Listed};
 use lightcone_app::puzzle::free::{self, FreePlay};
+use lightcone_app::puzzle::{Address, Game, GameMsg};
 use lightcone_app::route::{Form, Route};
 use lightcone_app::shell::Screen;
 use lightcone_app::titles;
-use lightcone_course::scenes::{Question, RunSpec, Scene, sandbox};
+use lightcone_course::board::{Budget, Verb};
+use lightcone_course::puzzle::assertions;
+use lightcone_course::scenes::{self, RunSpec, sandbox};
 use lightcone_words::translate;
 
-use super::{Hooks, Step, Table, game};
+use super::{Hooks, Step, Table, alert, fragment, game, heading};
 use crate::kit::el::{El, button, el, follow};
 use crate::kit::prelude::*;
 use crate::kit::split::SplitPoint;
 use crate::kit::words::say;
-use crate::kit::{dom, drafts, interpreter};
+use crate::kit::{drafts, interpreter};
 use crate::shell::address;
 use crate::shell::host::Host;
 
 thread_local! {
-    /// The last run of [`open`], as [`Address::game`], and the screen that it was opened from.
+    /// The last run of [`open`], as [`run_of`] names it, and the screen that it was opened from.
     static ORIGIN: RefCell<Option<(String, Screen)>> = const { RefCell::new(None) };
 }
 
@@ -34,8 +37,12 @@ pub(super) enum Content {
 
 /// Opens a run on the board, with a way back to the present screen.
 pub(crate) fn open(host: Host, address: Address) {
-    ORIGIN.set(Some((address.game.clone(), untrack(|| host.screen()))));
+    ORIGIN.set(Some((run_of(&address), untrack(|| host.screen()))));
     address::go(&Route::Step(address).to_fragment());
+}
+
+fn run_of(address: &Address) -> String {
+    address.game.split('/').next().unwrap_or_default().to_owned()
 }
 
 /// # Errors
@@ -65,51 +72,42 @@ pub(super) async fn load(game: &str) -> Result<Content, String> {
 
 pub(super) fn view(step: Step, content: Content) -> El {
     match content {
-        Content::Choice(problem) => choice(problem.as_deref()),
-        Content::Game(play) => board(step, play),
+        Content::Choice(problem) => choice(&problem.unwrap_or_default()),
+        Content::Game(play) => board(step, &play),
     }
 }
 
-fn heading(text: &str) -> El {
-    let heading = el("h1").attr("tabindex", "-1").text(text);
-    dom::start_at(heading.raw());
-    heading
+fn title(run: &RunSpec) -> &'static str {
+    if run.program().is_some() { say!("free-play.program") } else { titles::scene(run.scene) }
 }
 
-fn alert(problem: Option<&str>) -> Option<El> {
-    problem.map(|problem| el("p").class("game-problem").attr("role", "alert").text(problem))
+fn goal(run: &RunSpec) -> Option<&'static str> {
+    let listed = goals::listed(run).map(|listed| translate(listed.goal));
+    listed.or_else(|| run.program().map(|_| say!("free-play.program-says")))
 }
 
-fn choice(problem: Option<&str>) -> El {
-    let entry = |run: &RunSpec, title: &str, text: &str| {
-        let link = el("a").attr("href", &Route::Step(free::address(run)).to_fragment());
-        el("li").child(link.children([el("b").text(title), el("span").text(text)]))
+fn choice(problem: &str) -> El {
+    let entry = |listed: &Listed| {
+        let plain = RunSpec::of(scenes::find(listed.scene)?);
+        let own =
+            plain.program().and_then(|_| plain.clone().with_program(&drafts::last(drafts::SANDBOX)?).ok());
+        let run = own.unwrap_or(plain);
+        let link = el("a").attr("href", &Route::Step(free::address(&run)).to_fragment());
+        Some(el("li").child(link.children([el("span").text(title(&run)), el("b").text(goal(&run)?)])))
     };
-    let group = |title: &str, entries: Vec<El>| [el("h2").text(title), el("ul").children(entries)];
-    let plain = RunSpec::of(&sandbox::SCENE);
-    let own = drafts::last(drafts::SANDBOX).and_then(|text| plain.clone().with_program(&text).ok());
-    let own = entry(&own.unwrap_or(plain), say!("free-play.program"), say!("free-play.program-says"));
-    let scenes = free::scenes();
-    let of_question = |question: Question| {
-        let of_scene = |scene: &&'static Scene| {
-            entry(&RunSpec::of(scene), titles::scene(scene), titles::scene_effect(scene))
-        };
-        let entries = Vec::from_iter(scenes.iter().filter(|scene| scene.question == question).map(of_scene));
-        (!entries.is_empty()).then(|| group(translate(question.says()), entries))
-    };
-    let head = el("div").class("game-head").child(heading(say!("free-play.title"))).maybe(alert(problem));
-    el("div")
-        .class("free-choice")
-        .children([head, el("p").text(say!("free-play.choose")), el("ul").child(own)])
-        .children(Question::ALL.into_iter().filter_map(of_question).flatten())
+    el("div").class("free-choice").children([
+        el("div").class("game-head").child(heading(say!("free-play.title"))).maybe(alert(problem)),
+        el("p").text(say!("free-play.choose")),
+        el("ul").children(LISTED.iter().filter_map(entry)),
+        el("p").text(say!("free-play.other-scenes")),
+    ])
 }
 
-fn board(step: Step, play: FreePlay) -> El {
+fn board(step: Step, play: &FreePlay) -> El {
     let (game, problem) = play.game();
-    let (scene, is_program) = (play.run.scene, play.run.program().is_some());
-    let start = play.address(&game).game.split('/').next().unwrap_or_default().to_owned();
+    let (start, own) = (run_of(&play.address(&game)), play.clone());
     let table = Table::new(game, Hooks::default());
-    let address = table.part(move |game| play.address(game));
+    let address = table.part(move |game| own.address(game));
     follow(move || {
         step.own.set_value(Some(address.get()));
         step.host.show(Screen::Step(address.get()));
@@ -120,19 +118,92 @@ fn board(step: Step, play: FreePlay) -> El {
         let name = if is_lab { say!("free-play.to-lab") } else { say!("free-play.to-sandbox") };
         button("link", move || step.host.show(screen.clone())).text(name)
     });
-    let all = Route::Step(Address { puzzle: free::ID.to_owned(), game: String::new() }).to_fragment();
-    let ways = el("p")
+    let can_deliver = table.part(|game| game.can_use(Verb::Deliver));
+    let rest = button("", move || table.send(GameMsg::DeliverRest))
+        .flag_by("aria-disabled", move || !can_deliver.get())
+        .text(say!("free-play.deliver-rest"));
+    let others = || el("a").attr("href", &fragment(free::ID)).text(say!("free-play.others"));
+    let ways = el("div")
         .class("free-ways")
-        .maybe(back)
-        .child(el("a").attr("href", &all).text(say!("free-play.others")));
-    let title = if is_program { say!("free-play.program") } else { titles::scene(scene) };
+        .child(rest)
+        .children(budget(table, play.clone()))
+        .child(back.unwrap_or_else(others));
     let head = el("div")
         .class("game-head")
-        .child(el("p").class("game-place").text(say!("free-play.title")))
-        .child(heading(title))
-        .maybe(alert(problem.as_deref()))
+        .child(el("p").class("game-place").text(&say!("free-play.place", title = title(&play.run))))
+        .child(heading(goal(&play.run).unwrap_or(title(&play.run))))
+        .maybe(alert(&problem.unwrap_or_default()))
         .child(ways);
-    let goal = is_program.then(|| el("p").text(say!("free-play.program-says")));
-    let text = el("div").maybe(goal).child(el("p").text(say!("free-play.held")));
-    game::view(step.host, table, head, &text.raw().inner_html(), None)
+    game::view(step.host, table, head, &about(&play.run).raw().inner_html(), None)
+}
+
+/// The rules of a listed run, and what can be broken.
+fn about(run: &RunSpec) -> El {
+    let list =
+        |lead: &str, items: Vec<El>| [el("p").text(lead), el("ul").class("game-rules").children(items)];
+    let item = |english: &'static str| el("li").text(translate(english));
+    let mut text = el("div");
+    if let Some(listed) = goals::listed(run) {
+        text = text.child(el("ul").class("game-rules").children(listed.rules.iter().copied().map(item)));
+    } else if run.program().is_none() {
+        let claims = run.scene.claims.iter().map(|claim| item(claim.says));
+        text = text.children(list(say!("free-play.claims"), claims.collect()));
+    }
+    if let Some(program) = run.program() {
+        let assertion = |(line, code): (u32, String)| {
+            el("li").text(&say!("free-play.line", line)).text(" ").child(el("code").text(&code))
+        };
+        let of_workload =
+            run.scene.claims.iter().skip(sandbox::SCENE.claims.len()).map(|claim| item(claim.says));
+        let all = Vec::from_iter(assertions::of(program).into_iter().map(assertion).chain(of_workload));
+        let lead = if all.is_empty() { say!("free-play.no-assertion") } else { say!("free-play.assertions") };
+        text = text.children(list(lead, all));
+    }
+    text.maybe(goals::listed(run).is_none().then(|| el("p").text(say!("free-play.held"))))
+}
+
+/// A button, and the form that it unfolds.
+fn budget(table: Table, play: FreePlay) -> [El; 2] {
+    let (is_open, chosen) = (RwSignal::new(false), StoredValue::new(play.budget));
+    let field = |name: &str, verb: Verb, set: fn(&mut Budget, Option<u8>)| {
+        let own = play.budget.count(verb);
+        let counts =
+            (0..=u8::MAX).map(Some).filter(|count| matches!(count, Some(0..=5 | 20)) || *count == own);
+        let option = |count: Option<u8>| {
+            let text = count.map_or_else(|| say!("free-play.no-limit").to_owned(), |count| count.to_string());
+            el("option").text(&text).attrs(if count == own { &[("selected", "")] } else { &[] })
+        };
+        let choose = move |event: web_sys::Event| {
+            chosen.update_value(|budget| set(budget, event_target_value(&event).parse().ok()));
+        };
+        let options = counts.chain((verb == Verb::Ring).then_some(None)).map(option);
+        el("label").text(name).child(el("select").children(options).on("change", choose))
+    };
+    let fields = [
+        field(say!("free-play.losses"), Verb::Lose, |budget, count| budget.losses = count.unwrap_or(0)),
+        field(say!("free-play.copies"), Verb::Copy, |budget, count| budget.copies = count.unwrap_or(0)),
+        field(say!("free-play.restarts"), Verb::Restart, |budget, count| {
+            budget.restarts = count.unwrap_or(0)
+        }),
+        field(say!("free-play.timers"), Verb::Ring, |budget, count| budget.rings = count),
+    ];
+    let opener = button("", move || is_open.update(|is_open| *is_open = !*is_open))
+        .flag_by("aria-expanded", move || is_open.get())
+        .text(say!("free-play.budget"));
+    let back = opener.clone();
+    let apply = move || {
+        is_open.set(false);
+        back.focus();
+        address::go(
+            &Route::Step(table.read(|game| play.address_within(chosen.get_value(), game))).to_fragment(),
+        );
+    };
+    let form = el("div")
+        .class("free-budget")
+        .attrs(&[("role", "group"), ("aria-label", say!("free-play.budget"))])
+        .has_by("hidden", move || !is_open.get())
+        .children(fields)
+        .maybe(table.read(Game::has_hints).then(|| el("p").text(say!("free-play.budget-says"))))
+        .child(button("", apply).text(say!("free-play.set-budget")));
+    [opener, form]
 }

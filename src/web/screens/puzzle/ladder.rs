@@ -1,7 +1,11 @@
-//! The puzzles in their groups, and which of them this browser has solved.
+//! The ladder: the main path by name, the side levels folded, and the marks that this browser has stored.
 
-use lightcone_app::puzzle::{Group, Puzzle};
+use lightcone_app::puzzle::ladder::{END, Ladder};
+use lightcone_app::puzzle::marks::{HELPED, Marks, moves_key, round_key};
+use lightcone_app::puzzle::{Group, Puzzle, Round};
 use lightcone_course::board::Move;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, Event, FocusEvent, KeyboardEvent};
 
 use super::{FREE, fragment};
 use crate::kit::el::{El, button, el};
@@ -10,96 +14,113 @@ use crate::kit::prelude::*;
 use crate::kit::storage;
 use crate::kit::words::say;
 
-/// Each puzzle has a setting of its own, so that two tabs lose nothing of each other.
-fn setting(id: &str) -> String {
-    format!("puzzle-{id}")
+pub(super) fn marks(puzzle: &Puzzle) -> Marks {
+    puzzle.marks(&storage::setting)
 }
 
-/// What follows the stored number of moves if a hint has helped.
-const HELPED: &str = "+hint";
-
-/// The best win of a puzzle: whether a hint has helped, and its number of moves.
-pub(super) fn best(id: &str) -> Option<(bool, usize)> {
-    let stored = storage::setting(&setting(id))?;
-    Some((stored.ends_with(HELPED), stored.trim_end_matches(HELPED).parse().ok()?))
-}
-
-pub(super) fn record(id: &str, is_helped: bool, moves: &[Move]) {
-    if best(id).is_none_or(|best| (is_helped, moves.len()) <= best) {
-        storage::set_setting(&setting(id), &(moves.len().to_string() + if is_helped { HELPED } else { "" }));
-        storage::set_setting(&setting(&format!("{id}/moves")), &Move::write(moves));
+/// Stores a win of the first round, unless a better one is stored.
+pub(super) fn record(puzzle: &Puzzle, is_helped: bool, moves: &[Move]) {
+    let id = &puzzle.id;
+    if marks(puzzle).best.is_none_or(|best| (is_helped, moves.len()) <= best) {
+        record_round(id, Round::Break, &(moves.len().to_string() + if is_helped { HELPED } else { "" }));
+        storage::set_setting(&moves_key(id), &Move::write(moves));
     }
 }
 
-/// The moves of the best win, as in an address.
-pub(super) fn best_moves(id: &str) -> Option<String> {
-    storage::setting(&setting(&format!("{id}/moves")))
+pub(super) fn record_round(id: &str, round: Round, mark: &str) {
+    storage::set_setting(&round_key(id, round), mark);
 }
 
-fn is_cured(id: &str) -> bool {
-    storage::setting(&setting(&format!("{id}/cured"))).is_some()
-}
-
-/// Notes that the cure that holds was found, if the puzzle is solved. Returns whether that is new.
-pub(super) fn record_cure(id: &str) -> bool {
-    let is_new = best(id).is_some() && !is_cured(id);
-    if is_new {
-        storage::set_setting(&setting(&format!("{id}/cured")), "1");
+/// Where a puzzle stands on the ladder, with its title.
+pub(super) fn place(ladder: &Ladder, puzzle: &Puzzle) -> String {
+    let title = &puzzle.spec.title;
+    match ladder.main().position(|it| it.id == puzzle.id) {
+        Some(nth) => say!("puzzles.place", number = nth + 1, all = ladder.main().count(), title),
+        None => say!("puzzle-ladder.side-level", title),
     }
-    is_new
 }
 
-/// A puzzle's number with its title, and the id of the one after it.
-pub(super) fn place(groups: &[Group], id: &str) -> (String, Option<String>) {
-    let all = Vec::from_iter(groups.iter().flat_map(|group| &group.puzzles));
-    let Some(nth) = all.iter().position(|puzzle| puzzle.id == id) else { return Default::default() };
-    let place = say!("puzzles.place", number = nth + 1, all = all.len(), title = all[nth].spec.title);
-    (place, all.get(nth + 1).map(|next| next.id.clone()))
-}
-
-/// A strip of numbers. On a phone it is a list that opens from a button.
-pub(super) fn view(groups: &[Group], current: &str) -> El {
-    let is_open = RwSignal::new(false);
-    let mut numbers = 1..;
+/// One row. Where that has no room, it is a list that opens from a button.
+pub(super) fn view(ladder: &Ladder, current: &str) -> El {
+    let here = |link: El, id: &str| if id == current { link.attr("aria-current", "true") } else { link };
     let group = |group: &Group| {
-        let rungs =
-            group.puzzles.iter().zip(&mut numbers).map(|(puzzle, number)| rung(puzzle, number, current));
-        el("div").children([
-            el("span").text(&group.title),
+        let rungs = group.puzzles.iter().map(|puzzle| el("li").child(here(rung(puzzle), &puzzle.id)));
+        el("div").class("puzzles-group").children([
+            el("span").attr("aria-hidden", "true").text(&group.title),
             el("ol").attr("aria-label", &group.title).children(rungs),
         ])
     };
-    let list = el("div").class("puzzles-groups").children(groups.iter().map(group));
-    let free = el("a").class("puzzles-free").attr("href", &fragment(FREE)).text(say!("free-play.title"));
-    let list = list.child(free.attr("aria-current", if current == FREE { "true" } else { "false" }));
-    let here = if current == FREE { say!("puzzles.all").to_owned() } else { place(groups, current).0 };
-    let opener = button("puzzles-opener", move || is_open.update(|is_open| *is_open = !*is_open));
-    el("nav")
-        .class("puzzles-ladder")
-        .attr("aria-label", say!("puzzles.all"))
-        .class_by("is-open", move || is_open.get())
-        .child(opener.flag_by("aria-expanded", move || is_open.get()).text(&here))
-        .child(list.on("click", move |_: web_sys::Event| is_open.set(false)))
+    let way =
+        |id: &str, name: &str| here(el("a").class("puzzles-way").attr("href", &fragment(id)).text(name), id);
+    let side = el("div").class("puzzles-levels").children(ladder.side_groups.iter().map(group));
+    let is_aside = ladder.side().any(|puzzle| puzzle.id == current);
+    let holder = el("div").class("puzzles-side").class_by("is-current", move || is_aside);
+    let list = el("div").class("puzzles-groups").children(ladder.sittings.iter().map(group)).children([
+        way(END, say!("puzzle-ladder.end")),
+        fold(holder, "puzzles-way", say!("puzzle-ladder.side-levels"), side),
+        way(FREE, say!("free-play.title")),
+    ]);
+    let name = ladder.find(current).map_or_else(|| say!("puzzles.all").to_owned(), |it| place(ladder, it));
+    fold(
+        el("nav").class("puzzles-ladder").attr("aria-label", say!("puzzles.all")),
+        "puzzles-opener",
+        &name,
+        list,
+    )
 }
 
-fn rung(puzzle: &Puzzle, number: usize, current: &str) -> El {
-    let (title, best) = (&puzzle.spec.title, best(&puzzle.id));
-    let has_star = best.zip(puzzle.spec.par).is_some_and(|(best, par)| best <= (false, par));
-    let name = match (best, has_star) {
-        (None, _) => say!("puzzles.rung", number, title),
-        (Some(_), false) => say!("puzzles.rung-solved", number, title),
-        (Some(_), true) => say!("puzzles.rung-star", number, title),
+/// Fills `holder` with a button and the list that it unfolds. A link, Escape and the focus leaving fold it again.
+fn fold(holder: El, class: &str, name: &str, list: El) -> El {
+    let is_open = RwSignal::new(false);
+    let opener = button(class, move || is_open.update(|is_open| *is_open = !*is_open))
+        .flag_by("aria-expanded", move || is_open.get())
+        .child(el("span").text(name));
+    let (own, back) = (holder.raw().clone(), opener.clone());
+    let on_key = move |event: KeyboardEvent| {
+        if event.key() == "Escape" && is_open.get_untracked() {
+            event.stop_propagation();
+            is_open.set(false);
+            back.focus();
+        }
     };
-    let (name, class) = match best {
-        Some(_) if is_cured(&puzzle.id) => (say!("puzzles.rung-cured", name), "is-solved is-cured"),
-        Some(_) => (name, "is-solved"),
-        None => (name, ""),
+    let on_leave = move |event: FocusEvent| {
+        if event.related_target().is_some_and(|to| !own.contains(to.dyn_ref())) {
+            is_open.try_set(false);
+        }
     };
-    let link = el("a")
-        .class(class)
+    let on_click = move |event: Event| {
+        if event.target().and_then(|it| it.dyn_ref::<Element>()?.closest("a").ok()?).is_some() {
+            is_open.set(false);
+        }
+    };
+    holder
+        .class_by("is-open", move || is_open.get())
+        .on("keydown", on_key)
+        .on("focusout", on_leave)
+        .children([opener, list.on("click", on_click)])
+}
+
+/// The link to a puzzle: its title, and a mark for each round.
+pub(super) fn rung(puzzle: &Puzzle) -> El {
+    let (title, marks) = (puzzle.spec.title.as_str(), marks(puzzle));
+    let mut name = title.to_owned();
+    for (round, _) in marks.rounds.iter().filter(|(_, is_won)| *is_won) {
+        name += ", ";
+        name += match round {
+            Round::Break if marks.has_star => say!("puzzle-ladder.broken-at-par"),
+            Round::Break => say!("puzzle-ladder.broken"),
+            Round::Patch => say!("puzzle-ladder.patch-broken"),
+            Round::Fix => say!("puzzle-ladder.fixed"),
+        };
+    }
+    let mark = |mark: &(Round, bool)| match mark {
+        (_, false) => el("i"),
+        (Round::Break, _) if marks.has_star => icon(STAR).class("puzzles-star"),
+        _ => icon(TICK),
+    };
+    el("a")
+        .class(if marks.unfinished().is_none() { "puzzles-rung is-finished" } else { "puzzles-rung" })
         .attrs(&[("href", &fragment(&puzzle.id)), ("aria-label", &name), ("title", &name)])
-        .attr("aria-current", if puzzle.id == current { "true" } else { "false" })
-        .children([el("b").text(&number.to_string()), el("span").text(title)])
-        .maybe(best.map(|_| if has_star { icon(STAR).class("game-star") } else { icon(TICK) }));
-    el("li").child(link)
+        .text(title)
+        .child(el("span").class("puzzles-marks").children(marks.rounds.iter().map(mark)))
 }

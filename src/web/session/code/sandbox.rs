@@ -12,6 +12,7 @@ mod submission;
 use std::cell::RefCell;
 
 use lightcone_app::debugger::{invitation, is_available, is_open};
+use lightcone_app::puzzle::marks;
 use lightcone_app::subject::Subject;
 use lightcone_app::{Dialog, Link, Model, Msg, PageMsg, Panel};
 use lightcone_course::lesson::Outline;
@@ -216,8 +217,13 @@ fn examples(editor: Editor) -> [El; 2] {
 
 /// The menu of all that was typed in this browser.
 fn earlier(editor: Editor) -> [El; 2] {
-    let items = move || drafts::items(ID, |it| name_of(&it.text, &it.place), move |text| editor.open(text));
+    let items = move || drafts::items(ID, name_of_draft, move |text| editor.open(text));
     menu::list_button("quiet", say!("sandbox.earlier"), say!("sandbox.none"), Box::new(items))
+}
+
+fn name_of_draft(draft: &drafts::Draft) -> String {
+    let own_cure = marks::title_at(&draft.place).map(|title| say!("puzzle-ladder.own-cure", title));
+    own_cure.unwrap_or_else(|| name_of(&draft.text, &draft.place))
 }
 
 /// A text's first comment, unless that sets up its run.

@@ -87,7 +87,7 @@ export function about(lesson) {
     const linked = ({ name, text }) => [/<a href="http[^>]*>/.exec(text) ?? []].flat().map((link) => `${link}${name}</a>`);
     return {
       group: "Puzzles",
-      kind: `${steps.length} puzzles · ${minutes} min`,
+      kind: `${steps.length} ${steps.length === 1 ? "puzzle" : "puzzles"} · ${minutes} min`,
       subtitle: "Each puzzle is a small protocol with a known bug. Break it, and choose the cure that holds.",
       claim: `You are the network, and choose the order in which messages arrive. ${steps[0].heading}`,
       caption: "The first puzzle, solved.",

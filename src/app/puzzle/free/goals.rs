@@ -1,0 +1,76 @@
+//! The runs that free play lists, each with a goal and rules in words.
+
+use lightcone_course::scenes::{RunSpec, sandbox};
+use lightcone_words::english;
+
+/// A run that free play lists. Its texts are in English.
+pub struct Listed {
+    /// The id of its scene.
+    pub scene: &'static str,
+    /// The id of the claim to break.
+    pub claim: &'static str,
+    /// That as a task.
+    pub goal: &'static str,
+    /// What the nodes do.
+    pub rules: &'static [&'static str],
+}
+
+/// Easiest first, and the sandbox's program last. A test wins each.
+pub static LISTED: [Listed; 6] = [
+    Listed {
+        scene: "thruster",
+        claim: "burns-once",
+        goal: english!("free.thruster.goal"),
+        rules: &[
+            english!("free.thruster.rule-1"),
+            english!("free.thruster.rule-2"),
+            english!("free.thruster.rule-3"),
+        ],
+    },
+    Listed {
+        scene: "answer-first",
+        claim: "causes-first",
+        goal: english!("free.answer-first.goal"),
+        rules: &[
+            english!("free.answer-first.rule-1"),
+            english!("free.answer-first.rule-2"),
+            english!("free.answer-first.rule-3"),
+        ],
+    },
+    Listed {
+        scene: "two-generals",
+        claim: "both-or-neither",
+        goal: english!("free.two-generals.goal"),
+        rules: &[english!("free.two-generals.rule-1"), english!("free.two-generals.rule-2")],
+    },
+    Listed {
+        scene: "raft",
+        claim: "stable-leader",
+        goal: english!("free.raft.goal"),
+        rules: &[english!("free.raft.rule-1"), english!("free.raft.rule-2"), english!("free.raft.rule-3")],
+    },
+    Listed {
+        scene: "ghost",
+        claim: "one-writes",
+        goal: english!("free.ghost.goal"),
+        rules: &[
+            english!("free.ghost.rule-1"),
+            english!("free.ghost.rule-2"),
+            english!("free.ghost.rule-3"),
+            english!("free.ghost.rule-4"),
+        ],
+    },
+    Listed {
+        scene: "sandbox",
+        claim: "always",
+        goal: english!("free.sandbox.goal"),
+        rules: &[english!("free.sandbox.rule-1"), english!("free.sandbox.rule-2")],
+    },
+];
+
+/// The entry whose goal and rules describe a run: one without another program, and with the scene's own dials.
+pub fn listed(run: &RunSpec) -> Option<&'static Listed> {
+    let is_changed = run.settings().dials.keys().any(|name| name.split('.').next() == Some(run.scene.id))
+        || run.program().is_some_and(|text| text != sandbox::DEFAULT);
+    LISTED.iter().find(|listed| listed.scene == run.scene.id && !is_changed)
+}

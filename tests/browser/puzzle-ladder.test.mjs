@@ -1,0 +1,50 @@
+/*! Step's ladder and its closing card, by touch and by keys. `tests/system/puzzle_ladder.rs` has the logic. */
+
+import assert from "node:assert/strict";
+import { pageTest } from "./harness.mjs";
+import { button, eventually } from "./words.mjs";
+
+const OVEN = { guided: true, hash: "#step", waitFor: ".game-target" };
+
+/** @typedef {import("playwright-core").Page} Page */
+
+/** @param {Page} page @param {string} name */
+const link = (page, name) => page.getByRole("navigation", { name: "All puzzles" }).getByRole("link", { name, exact: true });
+
+/** @param {Page} page @param {string} round */
+const isAt = (page, round) => page.locator('[aria-current="step"]', { hasText: round }).waitFor();
+
+pageTest("on a phone a win earns its mark and names its bug, and the puzzle goes on at its next round", { ...OVEN, viewport: { width: 390, height: 844 }, touch: true, colorScheme: "dark" }, async ({ page, expectAccessible }) => {
+  for (const move of ["d0.1.1", "d0.1.0"]) await page.locator(`[data-move="${move}"][aria-disabled="false"]`).tap();
+  await page.getByRole("button", { name: /^Puzzle 1 of 9/ }).tap();
+  await link(page, "The oven, broken at par").waitFor();
+  await link(page, "Bugs found").tap();
+  await page.getByRole("heading", { name: "You have found 1 of 9 bugs, and fixed 0." }).waitFor();
+  assert.deepEqual(await page.locator(".puzzles-end li b").allTextContents(), ["Reordering", ...Array(8).fill("Not found yet")]);
+  assert.match(await page.locator(".puzzles-end .primary").textContent(), /The payment/);
+  await expectAccessible();
+  await page.getByRole("link", { name: /^The oven/ }).tap();
+  await isAt(page, "Fix it");
+});
+
+pageTest("the side levels unfold by keys, and a stored win goes on at the patch, which earns its mark", OVEN, async ({ page, expectAccessible }) => {
+  await button(page, "Side levels").press("Enter");
+  await link(page, "The group chat").waitFor();
+  await expectAccessible();
+  await link(page, "The group chat").press("Escape");
+  await link(page, "The group chat").waitFor({ state: "hidden" });
+  assert.equal(await page.locator(":focus").textContent(), "Side levels");
+
+  await page.evaluate(() => {
+    localStorage.setItem("lightcone-puzzle-twice", "3+hint");
+    localStorage.setItem("lightcone-puzzle-twice/moves", "d0.1.0-t0-d0.1.1");
+  });
+  await link(page, "The payment").press("Enter");
+  await isAt(page, "Break the patch");
+  await button(page, "Start again").click();
+  await page.getByRole("button", { name: /^Lose/ }).click();
+  await page.locator('[data-move="l0.1.0"]').click();
+  await link(page, "The payment, broken, patch broken").waitFor();
+  await button(page, "Next puzzle").click();
+  await eventually.match(() => page.url(), /#step\/door/);
+});
