@@ -6,9 +6,12 @@
 mod cards;
 mod clocks;
 mod columns;
+mod harm;
 mod history;
 mod icons;
 mod inboxes;
+mod labels;
+mod routes;
 mod text;
 mod whole;
 
@@ -22,7 +25,7 @@ use crate::stage::widgets;
 const MIN_LYING: f64 = 620.0;
 /// The least room of the history along time.
 const MIN_HISTORY: f64 = 90.0;
-/// The most room that an upright history asks for after a harm.
+/// The most room that an upright history asks for at its end.
 const MAX_ENDING: f64 = 1600.0;
 
 /// What the picture shows.
@@ -36,6 +39,10 @@ pub struct BoardView {
     pub columns: Vec<Column>,
     /// The messages and timers that wait.
     pub waiting: Vec<Waiting>,
+    /// The messages that have caused the harm by not arriving.
+    pub withheld: Vec<Withheld>,
+    /// Whether the run has ended, so that all of it is to be seen.
+    pub is_over: bool,
     /// The words that are drawn large behind the last column.
     pub harm: Option<String>,
     /// The lanes whose cards are framed for it. The words stand on the last of them.
@@ -57,6 +64,8 @@ pub struct Card {
     pub icon: Icon,
     /// An icon as a puzzle names it; may be empty.
     pub emblem: &'static str,
+    /// Whether its emblem shows the harm, if it has such a form.
+    pub shows_harm: bool,
     /// Whether it takes itself for the leader.
     pub is_crowned: bool,
     /// Whether it is down or paused.
@@ -85,15 +94,35 @@ pub struct Origin {
     pub moves: usize,
 }
 
+/// The sending of a message.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Sent {
+    /// Its event.
+    pub origin: Origin,
+    /// Its place among all sendings of the run. Copies share it.
+    pub number: usize,
+}
+
+/// A message that has caused the harm by not arriving.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Withheld {
+    /// Its sending.
+    pub sent: Sent,
+    /// The receiver's lane.
+    pub lane: usize,
+    /// Its label.
+    pub label: String,
+}
+
 /// What a move did.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Deed {
     /// A message arrived.
-    Delivery(Origin),
+    Delivery(Sent),
     /// A message was lost.
-    Loss(Origin),
+    Loss(Sent),
     /// A message got a copy.
-    Copy(Origin),
+    Copy(Sent),
     /// A timer ran out.
     Timer,
     /// The node restarted.
@@ -125,7 +154,7 @@ pub struct Waiting {
     /// Its place in that inbox, from 0. Its rectangle depends on no other.
     pub seat: usize,
     /// `None` unless it is a message.
-    pub origin: Option<Origin>,
+    pub sent: Option<Sent>,
     /// Whether it is a timer.
     pub is_timer: bool,
     /// What it carries, or the timer's name.
@@ -178,9 +207,13 @@ impl Row {
 
 impl Deed {
     /// Where its message was sent.
-    pub const fn origin(self) -> Option<Origin> {
+    pub fn origin(self) -> Option<Origin> {
+        self.sent().map(|sent| sent.origin)
+    }
+
+    const fn sent(self) -> Option<Sent> {
         match self {
-            Self::Delivery(origin) | Self::Loss(origin) | Self::Copy(origin) => Some(origin),
+            Self::Delivery(sent) | Self::Loss(sent) | Self::Copy(sent) => Some(sent),
             Self::Timer | Self::Restart | Self::Script => None,
         }
     }
@@ -192,16 +225,18 @@ impl Deed {
 }
 
 impl BoardView {
-    /// The height that the picture needs at a width, in pixels. After a harm that includes an upright history.
+    /// The height that the picture needs at a width, in pixels. At the run's end that includes an upright history.
     pub fn least_height(&self, width: f64) -> f64 {
         if width >= MIN_LYING {
             return self.cards.len() as f64 * cards::least_gap(self);
         }
         let lanes = self.lanes(width, 0.0);
-        let ending = self.harm.as_ref().map_or(0.0, |_| {
-            let history = columns::Columns::least_length(self, lanes, &clocks::Clocks::of(self));
+        let ending = if self.is_over {
+            let history = history::History::easy_length(self, lanes);
             history.min(MAX_ENDING).ceil() + inboxes::Inboxes::new(self, lanes).length + 2.0
-        });
+        } else {
+            0.0
+        };
         cards::length(self, lanes) + ending.max(2.0 * MIN_HISTORY)
     }
 
@@ -220,11 +255,23 @@ impl BoardView {
             is_upright: lanes.is_upright,
             history: history.draw(&inboxes.places),
             front,
-            events: (0..self.columns.len()).map(|column| history.mark(column)).collect(),
+            events: history.marks[..self.columns.len()].to_vec(),
             flight: history.flight(),
             waiting: inboxes.places,
             cards,
         }
+    }
+
+    /// The lane and the message of each stop along time: the columns, and then the ends of the withheld messages.
+    fn stops(&self) -> impl Iterator<Item = (usize, Option<Sent>)> {
+        let withheld = self.withheld.iter().map(|it| (it.lane, Some(it.sent)));
+        self.columns.iter().map(|it| (it.lane, it.deed.sent())).chain(withheld)
+    }
+
+    /// The messages in the picture, each with its receiver's lane.
+    fn messages(&self) -> impl Iterator<Item = (Sent, usize)> {
+        let waiting = self.waiting.iter().map(|it| (it.lane, it.sent));
+        self.stops().chain(waiting).filter_map(|(lane, sent)| Some((sent?, lane)))
     }
 
     fn lanes(&self, width: f64, height: f64) -> Lanes {

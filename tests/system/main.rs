@@ -13,6 +13,7 @@ mod debugger;
 mod docs;
 mod duels;
 mod editor;
+mod endings;
 mod exam;
 mod fault_signs;
 mod faults;

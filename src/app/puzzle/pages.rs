@@ -65,7 +65,7 @@ impl More {
         shown.view.waiting.push(Waiting {
             lane,
             seat: SEATS - 1,
-            origin: None,
+            sent: None,
             is_timer: false,
             text: say!("free.more", hidden),
             remark: say!("free.page", page = page + 1, pages),

@@ -3,13 +3,14 @@
 use lightcone_course::board::{self, Message, Move, Verb};
 use lightcone_course::lesson::puzzle;
 use lightcone_course::puzzle::causes;
-use lightcone_diagram::board::{BoardView, Card, Column, Deed, Origin, Row, Waiting};
+use lightcone_diagram::Drawing;
+use lightcone_diagram::board::{BoardView, Card, Column, Deed, Origin, Row, Sent, Waiting, Withheld};
 use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::{self, NodeCard, NodeStatus, Position, Widget};
 use lightcone_words::{say, translate_formatted};
 
 use super::played::Seat;
-use super::{Game, GameMsg, Phase};
+use super::{Game, GameMsg, Phase, withheld};
 use crate::badge::Badge;
 use crate::link::NO_HASH;
 use crate::picture::cast;
@@ -68,10 +69,6 @@ pub enum Spot {
     Card(usize),
 }
 
-fn origin(message: &Message) -> Origin {
-    Origin { lane: message.name.from.index(), moves: message.sent_at }
-}
-
 impl Game {
     /// What the page shows.
     pub fn shown(&self) -> Shown {
@@ -100,8 +97,16 @@ impl Game {
                 .iter()
                 .map(|card| self.card(card, cards.get(card.node.index())))
                 .collect(),
-            columns: board.columns().iter().enumerate().map(|(nth, it)| column(it, nth, &marks)).collect(),
+            columns: board
+                .columns()
+                .iter()
+                .enumerate()
+                .map(|(nth, it)| self.column(it, nth, &marks))
+                .collect(),
             waiting: seats.iter().map(|seat| self.waiting(seat, &messages, &offers)).collect(),
+            withheld: self.withheld(),
+            is_over: harm.is_some()
+                || !(matches!(self.phase, Phase::Playing | Phase::Healthy) || self.is_running()),
             harmed: harm.as_ref().map_or_else(Vec::new, |harm| self.harmed(&harm.what)),
             harm: harm.map(|harm| large(&harm.what)),
             stamps: self.stamps,
@@ -137,6 +142,56 @@ impl Game {
         shown
     }
 
+    /// The picture of the puzzle's win below its goal, to send to others.
+    pub fn poster(&self, goal: &str) -> Option<Drawing> {
+        let (mut game, won) = (Self::new(self.spec()?), self.won()?);
+        game.resume(&Move::write(&won.moves())).ok()?;
+        Some(game.shown().view.poster(
+            goal,
+            &won.harm()?.what,
+            &say!("puzzle.poster", moves = won.columns().len()),
+        ))
+    }
+
+    fn sent(&self, message: &Message) -> Sent {
+        let (trace, name) = (self.board().engine().trace(), message.name);
+        let is_own =
+            |id| (trace.sender(id), trace.receiver(id), trace.nth(id)) == (name.from, name.to, name.nth);
+        let origin = Origin { lane: name.from.index(), moves: message.sent_at };
+        Sent { origin, number: trace.message_ids().position(is_own).unwrap_or(0) }
+    }
+
+    fn withheld(&self) -> Vec<Withheld> {
+        let drawn = |message: &Message| Withheld {
+            sent: self.sent(message),
+            lane: message.name.to.index(),
+            label: say!("puzzle.label-withheld", text = self.in_words(&message.text)),
+        };
+        withheld::of(self.board()).iter().map(drawn).collect()
+    }
+
+    /// A name or value of a puzzle's program, for those who read its rules. Other programs keep their own spelling.
+    pub(super) fn in_words(&self, code: &str) -> String {
+        if self.spec.is_none() {
+            return code.to_owned();
+        }
+        let words = code.split([' ', '_']).enumerate().map(|(nth, word)| match word {
+            "true" => say!("puzzle.true"),
+            "false" => say!("puzzle.false"),
+            "Empty" if nth > 0 => say!("puzzle.empty"),
+            _ => word,
+        });
+        Vec::from_iter(words).join(" ")
+    }
+
+    /// Whether the harm names a node, and is the puzzle's first. A cure may fail in a way that no emblem shows.
+    fn shows_harm(&self, node: NodeId) -> bool {
+        let Some(harm) = self.board().harm() else { return false };
+        let first = self.spec().and_then(|spec| spec.given.harms.first()).map(|(_, large)| large.as_str());
+        first == self.version().and_then(|version| version.large(&harm.what))
+            && cast::named_in(&harm.what, self.board().engine().trace()).contains(&node)
+    }
+
     /// The lanes of the nodes that a harm's sentence names, in its order, or else that of the last move.
     fn harmed(&self, sentence: &str) -> Vec<usize> {
         let mut named = cast::named_in(sentence, self.board().engine().trace());
@@ -146,7 +201,7 @@ impl Game {
         named.into_iter().map(NodeId::index).collect()
     }
 
-    /// After a harm, how many messages have left the picture undelivered, in words.
+    /// After a harm, how many messages are undelivered, in words.
     pub fn undelivered(&self) -> Option<String> {
         let count = self.board().harm().map(|_| self.board().waiting().len()).filter(|count| *count > 0)?;
         Some(say!("puzzle.undelivered", count))
@@ -212,9 +267,9 @@ impl Game {
         Waiting {
             lane: seat.lane,
             seat: seat.place,
-            origin: message.map(origin),
+            sent: message.map(|it| self.sent(it)),
             is_timer: seat.taken_by.verb() == Verb::Ring,
-            text,
+            text: self.in_words(&text),
             remark,
             is_new: seat.is_new,
             is_ready: self.is_ready(self.with_tool(seat.taken_by), offers),
@@ -234,10 +289,16 @@ impl Game {
         let before = self.played.before().and_then(|position| position.cards.get(card.node.index()));
         let row = |row: &&sim::Row| Row {
             label: match card.is_verbatim {
-                true => row.label.to_string(),
+                true => self.in_words(row.label.as_str()),
                 false => translate_formatted(lightcone_engine::label(&row.label)).into_owned(),
             },
-            widget: row.widget.clone(),
+            widget: {
+                let mut widget = row.widget.clone();
+                if let Widget::Value(value) = &mut widget {
+                    value.text = self.in_words(&value.text);
+                }
+                widget
+            },
             // These change with time alone.
             is_lit: !matches!(row.widget, Widget::Timer(_) | Widget::Clock(_))
                 && before.is_some_and(|before| !before.rows.contains(row)),
@@ -247,30 +308,31 @@ impl Game {
             name: card.name.clone(),
             icon: card.icon,
             emblem: own.and_then(|own| own.icon).unwrap_or_default(),
+            shows_harm: self.shows_harm(card.node),
             is_crowned: rows.iter().any(leads),
             is_out: card.status != NodeStatus::Up,
             rows: rows.iter().map(row).collect(),
         }
     }
-}
 
-fn column(own: &board::Column, nth: usize, marks: &[(usize, String)]) -> Column {
-    let text = &own.label;
-    let (deed, label) = match (own.made, own.message.as_ref().map(origin)) {
-        (Move::Lose(_), Some(origin)) => (Deed::Loss(origin), say!("puzzle.label-lost", text)),
-        (Move::Copy(_), Some(origin)) => (Deed::Copy(origin), say!("puzzle.label-copied", text)),
-        (_, Some(origin)) => (Deed::Delivery(origin), text.clone()),
-        (Move::Ring(_), None) => (Deed::Timer, text.clone()),
-        (Move::Restart(_), None) => (Deed::Restart, say!("puzzle.label-restart").to_owned()),
-        (_, None) => (Deed::Script, text.clone()),
-    };
-    let cause =
-        Vec::from_iter(marks.iter().filter(|(column, _)| *column == nth).map(|(_, mark)| mark.as_str()));
-    Column {
-        lane: own.node.map_or(0, NodeId::index),
-        deed,
-        label,
-        note: own.notes.join("; "),
-        cause: cause.join("; "),
+    fn column(&self, own: &board::Column, nth: usize, marks: &[(usize, String)]) -> Column {
+        let text = &self.in_words(&own.label);
+        let (deed, label) = match (own.made, own.message.as_ref().map(|it| self.sent(it))) {
+            (Move::Lose(_), Some(sent)) => (Deed::Loss(sent), say!("puzzle.label-lost", text)),
+            (Move::Copy(_), Some(sent)) => (Deed::Copy(sent), say!("puzzle.label-copied", text)),
+            (_, Some(sent)) => (Deed::Delivery(sent), text.clone()),
+            (Move::Ring(_), None) => (Deed::Timer, text.clone()),
+            (Move::Restart(_), None) => (Deed::Restart, say!("puzzle.label-restart").to_owned()),
+            (_, None) => (Deed::Script, text.clone()),
+        };
+        let cause =
+            Vec::from_iter(marks.iter().filter(|(column, _)| *column == nth).map(|(_, mark)| mark.as_str()));
+        Column {
+            lane: own.node.map_or(0, NodeId::index),
+            deed,
+            label,
+            note: own.notes.join("; "),
+            cause: cause.join("; "),
+        }
     }
 }

@@ -84,7 +84,8 @@ pub(super) fn layers(view: &BoardView, lanes: Lanes, places: &[Rect]) -> Vec<Vec
                 written(&font.cut(&card.name, room), font, Tone::Ink, at.moved(20.0, 0.0), Anchor::Start),
             )
         };
-        contents.push(emblems::figure(card.emblem, card.icon, icon, size));
+        let emblem = emblems::form(card.emblem, card.shows_harm, card.rows.iter().map(|row| &row.widget));
+        contents.push(emblems::figure(emblem, card.icon, icon, size));
         contents.push(Figure { shapes: vec![name], ..Figure::new("name", "", Tone::Ink) });
         if card.is_crowned {
             // Upright, an inbox begins right above the card.

@@ -1,6 +1,6 @@
 //! Happens-before among the columns, as Lamport and vector stamps.
 
-use super::{BoardView, Deed, Origin, Stamps};
+use super::{BoardView, Deed, Origin, Sent, Stamps};
 
 /// A node's two clocks.
 #[derive(Clone)]
@@ -16,15 +16,15 @@ impl Clocks {
     pub(super) fn of(view: &BoardView) -> Self {
         let count = view.cards.len();
         let mut now = vec![Reading { lamport: 0, vector: vec![0; count] }; count];
-        let sent =
-            view.columns.iter().map(|it| it.deed.origin()).chain(view.waiting.iter().map(|it| it.origin));
-        for Origin { lane, .. } in sent.flatten().filter(|origin| origin.moves == 0) {
+        for Origin { lane, .. } in
+            view.messages().map(|(sent, _)| sent.origin).filter(|origin| origin.moves == 0)
+        {
             (now[lane].lamport, now[lane].vector[lane]) = (1, 1);
         }
         let mut all = vec![now.clone()];
         for column in &view.columns {
             let own = &mut now[column.lane];
-            if let Deed::Delivery(origin) = column.deed {
+            if let Deed::Delivery(Sent { origin, .. }) = column.deed {
                 let sent = &all[origin.moves][origin.lane];
                 own.lamport = own.lamport.max(sent.lamport);
                 own.vector.iter_mut().zip(&sent.vector).for_each(|(own, sent)| *own = (*own).max(*sent));

@@ -2,25 +2,36 @@
 
 use super::clocks::Clocks;
 use super::columns::Columns;
+use super::harm::Harm;
 use super::inboxes::thread;
-use super::{BoardView, Column, Deed, Lanes, Origin, icons};
-use crate::draw::burst;
-use crate::lanes::{arrow, cross};
+use super::labels::{Ground, Label};
+use super::routes::route;
+use super::text::Lines;
+use super::{BoardView, Deed, Lanes, Origin, Sent, icons};
+use crate::draw::{burst, head};
+use crate::lanes::{before_end, cross};
 use crate::lettered::lane_tone;
-use crate::shape::{Drawing, Figure, Point, Rect, Shape, Style};
+use crate::shape::{Drawing, Figure, Font, Point, Rect, Shape, Style};
 use crate::theme::{Colour, Tone};
 
 /// The radius of an event, and the length of an arrow's head, in pixels.
 const RADIUS: f64 = 7.0;
 const HEAD: f64 = 12.0;
-/// How far short of its receiver's lane a message is lost or copied.
-const SHORT: f64 = 22.0;
+/// The room of the names above upright lanes.
+const NAMES: f64 = 28.0;
+/// An arrow over more columns stays straight: finding its curve would hold the page.
+const MAX_ROUTED: usize = 60;
 
 pub(super) struct History<'v> {
     view: &'v BoardView,
     lanes: Lanes,
     clocks: Clocks,
-    columns: Columns,
+    columns: Columns<'v>,
+    labels: Vec<Label>,
+    harm: Option<Harm>,
+    length: f64,
+    /// Of each stop.
+    pub(super) marks: Vec<Point>,
     /// The event whose cones are shown.
     apex: Option<Origin>,
 }
@@ -28,37 +39,28 @@ pub(super) struct History<'v> {
 impl<'v> History<'v> {
     pub(super) fn new(view: &'v BoardView, lanes: Lanes, room: f64) -> Self {
         let clocks = Clocks::of(view);
-        let columns = Columns::new(view, lanes, &clocks, room);
+        let labels = Label::all(view, lanes, &clocks);
+        let mut columns = Columns::new(view, lanes, &labels);
+        let harm = Harm::of(view, lanes, room - columns.end);
+        let behind = harm.as_ref().map_or(0.0, Harm::length);
+        columns.fit(room - behind);
+        let (length, marks) = (room.max(columns.end + behind), columns.marks());
         let apex = view.selected.and_then(|nth| {
             let column = view.columns.get(nth).filter(|column| column.deed.is_event())?;
             Some(Origin { lane: column.lane, moves: nth + 1 })
         });
-        Self { view, lanes, clocks, columns, apex }
+        Self { view, lanes, clocks, columns, labels, harm, length, marks, apex }
     }
 
-    fn point(&self, at: Origin) -> Point {
-        self.lanes.on(at.lane, self.columns.times[at.moves])
-    }
-
-    pub(super) fn mark(&self, nth: usize) -> Point {
-        let Column { lane, deed, .. } = self.view.columns[nth];
-        let short = match deed {
-            Deed::Loss(from) | Deed::Copy(from) => {
-                if from.lane < lane {
-                    -SHORT
-                } else {
-                    SHORT
-                }
-            }
-            _ => 0.0,
-        };
-        self.lanes.at(self.columns.times[nth + 1], self.lanes.across(lane) + short)
+    /// The length at which every label has its own room.
+    pub(super) fn easy_length(view: &'v BoardView, lanes: Lanes) -> f64 {
+        Self::new(view, lanes, 0.0).length
     }
 
     pub(super) fn flight(&self) -> Option<[Point; 2]> {
         let last = self.view.columns.len().checked_sub(1).filter(|_| self.view.is_fresh)?;
-        let Deed::Delivery(origin) = self.view.columns[last].deed else { return None };
-        Some([self.point(origin), self.mark(last)])
+        let Deed::Delivery(sent) = self.view.columns[last].deed else { return None };
+        Some([self.columns.departure(sent), self.marks[last]])
     }
 
     fn events(&self) -> impl Iterator<Item = Origin> {
@@ -81,58 +83,133 @@ impl<'v> History<'v> {
 
     /// `waiting` are the places in the inboxes, at which the threads aim.
     pub(super) fn draw(&self, waiting: &[Rect]) -> Drawing {
-        let (view, lanes, length) = (self.view, self.lanes, self.columns.length);
-        let lane = |lane: usize| lanes.line(lane, (8.0, length));
-        let fresh = |is_new: bool| if is_new && view.is_fresh { "is-new" } else { "" };
+        let (view, lanes, length) = (self.view, self.lanes, self.length);
+        let has_names = lanes.is_upright && view.is_over;
+        let lane = |lane: usize| lanes.line(lane, (if has_names { NAMES } else { 8.0 }, length));
         let threads = view.waiting.iter().zip(waiting).filter_map(|(it, place)| {
-            let line = Shape::Line(self.point(it.origin?), lanes.at(length, lanes.turn(place.middle()).y));
-            Some(Figure::new("thread", fresh(it.is_new), Tone::Ink).with(line, thread(it.origin?.lane)))
+            let (sent, end) = (it.sent?, lanes.at(length, lanes.turn(place.middle()).y));
+            let line = Shape::Line(self.columns.departure(sent), end);
+            Some(Figure::new("thread", self.fresh(it.is_new), Tone::Ink).with(line, thread(sent.origin.lane)))
         });
-        let starts = self.events().filter(|at| at.moves == 0).map(|at| {
-            let style = Style::fill(self.cone_tone(at, at).unwrap_or(Tone::Dim));
-            Figure::new("event", "", Tone::Ink).with(Shape::Circle { at: self.point(at), radius: 5.0 }, style)
-        });
-        let texts = self.columns.figures().map(|(at, figure)| {
-            let is_late = at.moves == view.columns.len() || figure.class == "cause";
-            Figure { kind: fresh(is_late), ..figure }
-        });
-        let layers = vec![
-            [Tone::Past, Tone::Future].into_iter().filter_map(|tone| self.cone(tone)).collect(),
-            (0..lanes.count).map(lane).chain(threads).collect(),
-            (0..view.columns.len()).filter_map(|nth| self.arrow(nth)).collect(),
-            starts.chain((0..view.columns.len()).map(|nth| self.event(nth))).collect(),
-            texts.chain(self.columns.harm().map(|harm| Figure { kind: fresh(true), ..harm })).collect(),
-        ];
-        Drawing { layers, ..lanes.drawing(length, &view.title) }
+        let starts = self.events().filter(|at| at.moves == 0).map(|at| (at, self.columns.point(at)));
+        let mut dots = Vec::from_iter(starts.chain(self.columns.later_departures()));
+        let mut events = Vec::from_iter(dots.iter().map(|(event, at)| self.departure(*event, *at)));
+        events.extend((0..view.columns.len()).map(|nth| self.event(nth)));
+        let stops = || (1..).zip(view.stops()).map(|(moves, (lane, sent))| (Origin { lane, moves }, sent));
+        dots.extend(stops().map(|(at, _)| (at, self.mark(at))));
+
+        let marks = dots.iter().filter(|(event, at)| self.mark(*event) == *at).map(|(_, at)| *at);
+        let mut ground = Ground::new(lanes, length, marks.collect());
+        ground.taken.extend(dots.iter().map(|(_, at)| Rect::around(*at, (8.0, 8.0))));
+        let arrows =
+            stops().filter_map(|(to, sent)| Some(self.arrow(sent?, to, &dots, &mut ground))).collect();
+        let mut texts = Vec::new();
+        if has_names {
+            ground.taken.push(Rect::new(0.0, 0.0, lanes.breadth, NAMES));
+            texts.extend((0..view.cards.len()).map(|lane| self.name(lane)));
+        }
+        if let Some((figure, areas)) = self.harm.as_ref().map(|harm| harm.draw(self.columns.end)) {
+            ground.taken.extend(areas);
+            texts.push(Figure { kind: self.fresh(true), ..figure });
+        }
+        texts.extend(self.texts(&mut ground));
+        let cones = [Tone::Past, Tone::Future].into_iter().filter_map(|tone| self.cone(tone)).collect();
+        let lines = (0..lanes.count).map(lane).chain(threads).chain(ground.ties).collect();
+        Drawing { layers: vec![cones, lines, arrows, events, texts], ..lanes.drawing(length, &view.title) }
     }
 
-    fn arrow(&self, nth: usize) -> Option<Figure> {
-        let Column { lane, deed, .. } = self.view.columns[nth];
-        let origin = deed.origin()?;
-        let (tail, end, own) = (self.point(origin), self.mark(nth), lane_tone(origin.lane));
-        let figure = Figure::new("arrow", "", Tone::Ink);
-        if !deed.is_event() {
-            return Some(figure.with(Shape::Line(tail, end), Style::line(own, 2.0).dashed(&[7.0, 5.0])));
+    fn fresh(&self, is_new: bool) -> &'static str {
+        if is_new && self.view.is_fresh { "is-new" } else { "" }
+    }
+
+    /// Of a start or a stop.
+    fn mark(&self, at: Origin) -> Point {
+        at.moves.checked_sub(1).map_or_else(|| self.columns.point(at), |nth| self.marks[nth])
+    }
+
+    fn name(&self, lane: usize) -> Figure {
+        let lines = Lines::fitted(
+            &self.view.cards[lane].name,
+            self.lanes.gap - 4.0,
+            &[(Font::Value, 1), (Font::Tiny, 1)],
+        );
+        let shapes = lines.shapes(self.lanes.on(lane, NAMES - 10.0), lane_tone(lane));
+        Figure { shapes, ..Figure::new("lane-name", "", Tone::Ink) }
+    }
+
+    /// The labels have the first choice of places, unless the tags might then find none.
+    fn texts(&self, ground: &mut Ground) -> Vec<Figure> {
+        let (mut figures, is_crowded) = (Vec::new(), self.columns.is_crowded());
+        for are_tags in [is_crowded, !is_crowded] {
+            for label in self.labels.iter().filter(|label| label.is_tag() == are_tags) {
+                let Some(place) = ground.place(label, self.mark(label.at)) else { continue };
+                let figure = label.figure(place);
+                let is_late = label.at.moves >= self.view.columns.len() || figure.class == "cause";
+                figures.push(Figure { kind: self.fresh(is_late), ..figure });
+            }
         }
-        let tone = self.cone_tone(origin, Origin { lane, moves: nth + 1 }).unwrap_or(own);
-        let strength = if tone == Tone::Concurrent { 0.4 } else { 1.0 };
-        // A message to its own sender bends away from the lane.
-        let bend = self.lanes.at(0.0, if origin.lane == lane { 20.0 } else { 0.0 });
-        let middle = tail.toward(end, 0.5).moved(bend.x, bend.y);
-        let shapes = arrow([tail, middle, end], RADIUS + 1.0, HEAD, Style::line(tone, 2.5).faint(strength));
-        Some(Figure { shapes: shapes.into(), ..figure })
+        figures
+    }
+
+    /// The dot at which a message leaves, joined to its event.
+    fn departure(&self, event: Origin, at: Point) -> Figure {
+        let tone = self.cone_tone(event, event).unwrap_or(Tone::Dim);
+        Figure::new("departure", "", Tone::Ink)
+            .with(Shape::Line(self.columns.point(event), at), Style::line(tone, 6.0))
+            .with(Shape::Circle { at, radius: 4.5 }, Style::fill(tone))
+    }
+
+    /// The arrow to a stop, around the dots of other events. It is added to what labels avoid.
+    fn arrow(&self, sent: Sent, to: Origin, dots: &[(Origin, Point)], ground: &mut Ground) -> Figure {
+        let (from, tail, end) = (sent.origin, self.columns.departure(sent), self.mark(to));
+        let foreign = dots
+            .iter()
+            .filter(|(event, _)| ![from, to].contains(event) && to.moves <= from.moves + MAX_ROUTED);
+        let mut points = route(self.lanes, tail, end, &Vec::from_iter(foreign.map(|(_, at)| *at)));
+        ground.add_line(&points);
+        let (column, own) = (self.view.columns.get(to.moves - 1), lane_tone(from.lane));
+        let figure = Figure::new("arrow", self.fresh(column.is_none()), Tone::Ink);
+        let (reach, line, fill) = match column {
+            None => (
+                -4.0,
+                Style::line(Tone::Lost, 2.5).dashed(&[9.0, 6.0]),
+                Style::fill(Tone::Panel).edged(Tone::Lost, 2.0),
+            ),
+            Some(column) if column.deed.is_event() => {
+                let tone = self.cone_tone(from, to).unwrap_or(own);
+                let strength = if tone == Tone::Concurrent { 0.4 } else { 1.0 };
+                let reach = RADIUS + if self.is_guilty(to.moves - 1) { 5.0 } else { 1.0 };
+                (reach, Style::line(tone, 2.5).faint(strength), Style::fill(tone).faint(strength))
+            }
+            Some(_) => {
+                return figure
+                    .with(Shape::Path { points, closed: false }, Style::line(own, 2.0).dashed(&[7.0, 5.0]));
+            }
+        };
+        let last = points.len() - 1;
+        let bend = points[last - 1];
+        let before = |pixels: f64| before_end([tail, bend, end], reach + pixels);
+        points[last] = before(0.8 * HEAD);
+        ground.taken.push(Rect::around(before(0.6 * HEAD), (HEAD + 3.0, HEAD + 3.0)));
+        figure.with(Shape::Path { points, closed: false }, line).with(head(bend, before(0.0), HEAD), fill)
+    }
+
+    /// Whether a column is a cause. Where none is known, the last one counts if it is a victim's.
+    fn is_guilty(&self, nth: usize) -> bool {
+        let BoardView { columns, harmed, .. } = self.view;
+        let is_last = nth + 1 == columns.len() && harmed.contains(&columns[nth].lane);
+        !columns[nth].cause.is_empty() || is_last && columns.iter().all(|it| it.cause.is_empty())
     }
 
     fn event(&self, nth: usize) -> Figure {
-        let (column, at) = (&self.view.columns[nth], self.mark(nth));
+        let (column, at) = (&self.view.columns[nth], self.marks[nth]);
         let own = Origin { lane: column.lane, moves: nth + 1 };
-        let is_harm = self.view.harm.is_some() && nth + 1 == self.view.columns.len();
-        let plain = if is_harm || !column.cause.is_empty() { Tone::Lost } else { Tone::Dim };
+        let plain = if self.is_guilty(nth) { Tone::Lost } else { Tone::Dim };
         let tone = self.cone_tone(own, own).unwrap_or(plain);
         let mut figure = Figure::new("event", "", Tone::Ink);
         match column.deed {
             Deed::Loss(_) => figure.shapes.extend(cross(at, 7.0, Style::line(Tone::Lost, 4.0))),
-            Deed::Copy(origin) => {
+            Deed::Copy(Sent { origin, .. }) => {
                 let (tone, corner) = (lane_tone(origin.lane), |by: f64| at.moved(by - 7.0, by - 5.0));
                 let sheet = |by: f64| Shape::Rect { at: corner(by), width: 14.0, height: 11.0, round: 2.0 };
                 figure
@@ -147,7 +224,7 @@ impl<'v> History<'v> {
                 figure.shapes.push((Shape::Circle { at, radius: RADIUS }, Style::fill(tone)));
             }
         }
-        if is_harm || !column.cause.is_empty() || self.view.selected == Some(nth) {
+        if self.is_guilty(nth) || self.view.selected == Some(nth) {
             let ring = if self.view.selected == Some(nth) { Tone::Accent } else { Tone::Lost };
             figure.shapes.push((Shape::Circle { at, radius: RADIUS + 4.5 }, Style::line(ring, 2.0)));
         }
@@ -158,6 +235,6 @@ impl<'v> History<'v> {
         let apex = self.apex?;
         let inside = self.events().filter(|at| *at == apex || self.cone_tone(*at, *at) == Some(tone));
         let events = Vec::from_iter(inside.map(|at| (at.lane, self.columns.times[at.moves])));
-        self.lanes.cone(tone, (0.0, self.columns.length), self.point(apex), &events)
+        self.lanes.cone(tone, (0.0, self.length), self.columns.point(apex), &events)
     }
 }

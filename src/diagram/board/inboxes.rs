@@ -35,7 +35,7 @@ impl Inboxes {
             false => ((WIDTH - 2.0 * SPACE, HEIGHT - 3.0), WIDTH, abreast(lanes.gap / HEIGHT)),
         };
         let depth = view.waiting.iter().map(|it| it.seat / abreast + 1).max();
-        let length = depth.unwrap_or(usize::from(view.harm.is_none())) as f64 * step + SPACE;
+        let length = depth.unwrap_or(usize::from(!view.is_over)) as f64 * step + SPACE;
         let place = |it: &Waiting| {
             // From the lane outwards, to either side in turn.
             let nth = it.seat % abreast;
@@ -56,7 +56,7 @@ impl Inboxes {
             let end = lanes.turn(place.middle());
             Some(
                 Figure::new("thread", if view.is_fresh && it.is_new { "is-new" } else { "" }, Tone::Ink)
-                    .with(from_edge(end.x, end.y), thread(it.origin?.lane)),
+                    .with(from_edge(end.x, end.y), thread(it.sent?.origin.lane)),
             )
         });
         vec![
@@ -67,8 +67,8 @@ impl Inboxes {
 }
 
 fn figure(it: &Waiting, place: Rect, is_new: bool) -> Figure {
-    let tone = it.origin.map_or(Tone::Ink, |origin| lane_tone(origin.lane));
-    let (ground, ink) = match (it.is_ready, it.origin) {
+    let tone = it.sent.map_or(Tone::Ink, |sent| lane_tone(sent.origin.lane));
+    let (ground, ink) = match (it.is_ready, it.sent) {
         (true, Some(_)) => (Style::fill(tone.filling()).edged(tone, 2.0), Tone::Stage(Colour::OnFill)),
         (true, None) => (Style::fill(Tone::Panel).edged(tone, 2.0), Tone::Ink),
         (false, _) => (Style::fill(Tone::Panel).edged(tone, 1.0).dashed(&[4.0, 3.0]), Tone::Dim),

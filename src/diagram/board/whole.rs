@@ -1,8 +1,42 @@
 //! Joins the two drawings of a board, for paper and files.
 
-use super::BoardPicture;
+use super::text::Lines;
+use super::{BoardPicture, BoardView};
 use crate::draw::move_by;
-use crate::shape::Drawing;
+use crate::shape::{Drawing, Figure, Font, Point};
+use crate::theme::Tone;
+
+/// The room of a poster's board, and the margin around it, in pixels.
+const POSTER: (f64, f64) = (1060.0, 460.0);
+const MARGIN: f64 = 24.0;
+
+impl BoardView {
+    /// The whole board below its goal, its harm's sentence and a remark.
+    pub fn poster(&self, goal: &str, harm: &str, remark: &str) -> Drawing {
+        let mut poster = self.picture(POSTER.0, POSTER.1).whole();
+        let (mut heading, mut top) = (Figure::new("heading", "", Tone::Ink), MARGIN);
+        for (text, font, tone) in
+            [(goal, Font::Huge, Tone::Ink), (harm, Font::Large, Tone::Lost), (remark, Font::Value, Tone::Dim)]
+        {
+            let lines = Lines::new(text, font, poster.width - 2.0 * MARGIN, 3);
+            heading.shapes.extend(
+                lines.shapes(Point::new(MARGIN + poster.width / 2.0, top + lines.size().1 / 2.0), tone),
+            );
+            top += lines.size().1 + 10.0;
+        }
+        for (shape, _) in poster.layers.iter_mut().flatten().flat_map(|figure| &mut figure.shapes) {
+            move_by(shape, MARGIN, top);
+        }
+        Drawing {
+            width: poster.width + 2.0 * MARGIN,
+            height: top + poster.height + MARGIN,
+            title: goal.to_owned(),
+            description: [goal, harm, remark].join(" "),
+            // A canvas keeps no order within a layer.
+            layers: poster.layers.into_iter().flatten().chain([heading]).map(|figure| vec![figure]).collect(),
+        }
+    }
+}
 
 impl BoardPicture {
     /// The history with the inboxes and cards behind it.

@@ -349,9 +349,11 @@ pub(crate) fn figure(card: &PlacedCard) -> Figure {
 /// The icon in a square of this side; it is faint while the node does not run.
 fn icon(card: &PlacedCard, (x, y): (f64, f64), side: f64, shapes: &mut Shapes) {
     let opacity = if card.view.status == NodeStatus::Up { 1.0 } else { 0.35 };
+    let rows = card.view.rows.iter().map(|row| &row.widget);
+    let emblem = super::emblems::form(card.view.emblem, card.view.is_broken, rows);
     let own = match card.view.is_traitor {
         true => faces::pair(card.point(x, y), side),
-        false => super::emblems::figure(card.view.emblem, card.view.icon, card.point(x, y), side).shapes,
+        false => super::emblems::figure(emblem, card.view.icon, card.point(x, y), side).shapes,
     };
     shapes.extend(own.into_iter().map(|(shape, style)| (shape, style.faint(opacity))));
     // A disc has its state at the top.

@@ -1,8 +1,8 @@
 //! Icons by the names that lessons give them, with those that no scene has.
 
-use lightcone_engine::sim::Icon;
+use lightcone_engine::sim::{Icon, Widget};
 
-use super::icons::{self, arc, disc, rect};
+use super::icons::{self, Outline, arc, disc, rect, rounded};
 use crate::shape::{Figure, Point};
 use crate::theme::Colour;
 
@@ -20,12 +20,36 @@ const OF_SCENES: [(&str, Icon); 8] = [
 
 /// All names.
 pub(crate) fn names() -> impl Iterator<Item = &'static str> {
-    OF_SCENES.into_iter().map(|(name, _)| name).chain(["store", "cache", "lock", "tent", "cart"])
+    OF_SCENES
+        .into_iter()
+        .map(|(name, _)| name)
+        .chain(["store", "cache", "lock", "tent", "cart", "oven", "door", "van"])
 }
 
 /// A scene's icon of this name.
 pub(crate) fn icon(name: &str) -> Option<Icon> {
     OF_SCENES.into_iter().find(|(own, _)| *own == name).map(|(_, icon)| icon)
+}
+
+/// The form of an icon that shows a harm, if it has one.
+pub(crate) fn harmed(name: &str) -> Option<&'static str> {
+    match name {
+        "oven" => Some("smoking-oven"),
+        "door" => Some("open-door"),
+        "van" => Some("contested-van"),
+        _ => None,
+    }
+}
+
+/// The form of an icon on a card with these values.
+pub(crate) fn form<'w>(
+    name: &'static str,
+    is_harmed: bool,
+    mut values: impl Iterator<Item = &'w Widget>,
+) -> &'static str {
+    let is_open =
+        name == "door" && values.any(|it| matches!(it, Widget::Value(value) if value.text == "open"));
+    harmed(name).filter(|_| is_harmed || is_open).unwrap_or(name)
 }
 
 /// The icon of this name, or else the `usual` one, in a square of so many pixels.
@@ -58,7 +82,67 @@ pub(crate) fn figure(name: &str, usual: Icon, at: Point, side: f64) -> Figure {
             (Colour::Slate, disc(-6.0, 15.0, 4.5)),
             (Colour::Slate, disc(12.0, 15.0, 4.5)),
         ],
+        "oven" => oven(Colour::Slate),
+        "smoking-oven" => {
+            let puffs = [(-5.0, -8.0, 5.0), (3.0, -14.0, 6.5), (15.0, -18.0, 7.5), (-13.0, -19.0, 4.0)];
+            let smoke = puffs.map(|(x, y, radius)| (Colour::Slate, disc(x, y, radius)));
+            [smoke.into(), shrunk(oven(Colour::Orange), 0.78, 9.0)].concat()
+        }
+        "door" => vec![
+            (Colour::White, rect(-17.0, -24.0, 34.0, 48.0)),
+            (Colour::Brown, rect(-13.0, -20.0, 26.0, 44.0)),
+            (Colour::Gold, disc(7.0, 3.0, 2.8)),
+        ],
+        "open-door" => vec![
+            (Colour::White, rect(-11.0, -22.0, 32.0, 43.0)),
+            (Colour::YellowFill, rect(-7.0, -18.0, 24.0, 39.0)),
+            (Colour::Brown, vec![(-7.0, -18.0), (-23.0, -24.0), (-23.0, 25.0), (-7.0, 21.0)]),
+            (Colour::Gold, disc(-18.0, 3.0, 2.4)),
+        ],
+        "van" => van(),
+        "contested-van" => {
+            [shrunk(van(), 0.66, 9.0), driver(-1.0, Colour::VioletFill), driver(1.0, Colour::GreenFill)]
+                .concat()
+        }
         _ => return icons::figure(icon(name).unwrap_or(usual), at, side / icons::SIZE),
     };
     icons::painted(parts, at, side / icons::SIZE, 0.0)
+}
+
+type Parts = Vec<(Colour, Outline)>;
+
+fn oven(window: Colour) -> Parts {
+    let mut parts = vec![
+        (Colour::White, rounded(-21.0, -20.0, 42.0, 41.0, 4.0)),
+        (window, rounded(-15.0, -2.0, 30.0, 17.0, 3.0)),
+        (Colour::Gold, rect(-15.0, -8.0, 30.0, 3.0)),
+    ];
+    parts.extend([-11.0, 0.0, 11.0].map(|x| (Colour::Gold, disc(x, -14.0, 2.8))));
+    parts
+}
+
+fn van() -> Parts {
+    vec![
+        (
+            Colour::Gold,
+            vec![(-24.0, -16.0), (12.0, -16.0), (20.0, -3.0), (24.0, 0.0), (24.0, 12.0), (-24.0, 12.0)],
+        ),
+        (Colour::White, vec![(2.0, -12.0), (10.0, -12.0), (15.0, -3.0), (2.0, -3.0)]),
+        (Colour::Slate, disc(-13.0, 12.0, 6.0)),
+        (Colour::Slate, disc(13.0, 12.0, 6.0)),
+    ]
+}
+
+/// One who pulls at the van from a side, -1 or 1.
+fn driver(side: f64, coat: Colour) -> Parts {
+    let body =
+        [(25.5, -2.0), (19.0, -2.0), (12.0, 6.0), (13.5, 8.5), (19.0, 4.0), (17.0, 21.0), (23.0, 21.0)];
+    vec![(coat, body.map(|(x, y)| (side * x, y)).into()), (Colour::Skin, disc(side * 21.5, -6.5, 4.3))]
+}
+
+fn shrunk(mut parts: Parts, scale: f64, down: f64) -> Parts {
+    for (x, y) in parts.iter_mut().flat_map(|(_, outline)| outline) {
+        (*x, *y) = (scale * *x, scale * *y + down);
+    }
+    parts
 }

@@ -13,7 +13,7 @@ use crate::theme::{Colour, Tone};
 /// The side of the square that holds an icon at scale 1, in pixels.
 pub(crate) const SIZE: f64 = 52.0;
 
-type Outline = Vec<(f64, f64)>;
+pub(super) type Outline = Vec<(f64, f64)>;
 
 /// An icon around a point of the screen.
 pub(crate) fn figure(icon: Icon, at: Point, scale: f64) -> Figure {
@@ -94,7 +94,7 @@ pub(crate) fn rect(x: f64, y: f64, width: f64, height: f64) -> Outline {
     vec![(x, y), (x + width, y), (x + width, y + height), (x, y + height)]
 }
 
-fn rounded(x: f64, y: f64, width: f64, height: f64, radius: f64) -> Outline {
+pub(super) fn rounded(x: f64, y: f64, width: f64, height: f64, radius: f64) -> Outline {
     let (left, right, top, bottom) = (x + radius, x + width - radius, y + radius, y + height - radius);
     let corners = [(right, bottom, 0.0), (left, bottom, 0.5), (left, top, 1.0), (right, top, 1.5)];
     corners.into_iter().flat_map(|(x, y, from)| arc((x, y), (radius, radius), from, from + 0.5)).collect()

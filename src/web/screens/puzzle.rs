@@ -4,6 +4,7 @@
 //! [`game::view`], or without rules by [`stage::view`].
 
 mod bar;
+mod challenge;
 mod closing;
 mod duel;
 pub(crate) mod free;

@@ -46,7 +46,7 @@ pub fn sheet(share: &Share, own: Vec<El>) -> Vec<El> {
 }
 
 /// Copies the link and says whether that worked.
-async fn copy(link: String, text: El, says: El) {
+pub async fn copy(link: String, text: El, says: El) {
     let says = |words| says.raw().set_text_content(Some(words));
     says("");
     if dom::copy(&link).await {

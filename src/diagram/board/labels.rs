@@ -1,0 +1,190 @@
+//! The labels, stamps and tags of the marks. Each takes the nearest place that covers no mark, arrowhead or other text.
+
+use super::clocks::Clocks;
+use super::text::{Lines, boxed};
+use super::{BoardView, Deed, Lanes, Origin};
+use crate::lettered::lane_tone;
+use crate::shape::{Figure, Font, Point, Rect, Shape, Style};
+use crate::stage::chip;
+use crate::theme::{Colour, Tone};
+
+/// From a mark's middle to the nearest text, in pixels.
+const REACH: f64 = 14.0;
+/// A text that is further away is tied to its mark by a line.
+const MAX_UNTIED: f64 = 21.0;
+/// The side of the squares in which lines are counted.
+const CELL: f64 = 6.0;
+const PADDING: (f64, f64) = (12.0, 6.0);
+
+enum Content {
+    Boxed(&'static str, Lines, Style, Tone),
+    Stamp(String),
+}
+
+/// A text of a start or a stop.
+pub(super) struct Label {
+    pub(super) at: Origin,
+    content: Content,
+}
+
+impl Label {
+    pub(super) fn all(view: &BoardView, lanes: Lanes, clocks: &Clocks) -> Vec<Self> {
+        let stamp = |at| clocks.stamp(at, view.stamps).map(|text| Self { at, content: Content::Stamp(text) });
+        let starts = (0..view.cards.len()).filter(|lane| clocks.has_start(*lane));
+        let mut all = Vec::from_iter(starts.filter_map(|lane| stamp(Origin { lane, moves: 0 })));
+        let width = if lanes.is_upright { lanes.breadth - 2.0 * PADDING.0 } else { 300.0 };
+        let wrapped = |text: &str| {
+            let narrow = (Font::Bold.width(text) / 2.0 + 34.0).clamp(120.0, 300.0);
+            Lines::new(text, Font::Bold, if lanes.is_upright { width } else { narrow }, 3)
+        };
+        for (moves, column) in (1..).zip(&view.columns) {
+            let at = Origin { lane: column.lane, moves };
+            let (ground, ink) = match column.deed {
+                Deed::Delivery(sent) => {
+                    (chip::filled(lane_tone(sent.origin.lane)), Tone::Stage(Colour::OnFill))
+                }
+                Deed::Copy(sent) => (chip::hollow(lane_tone(sent.origin.lane)), Tone::Ink),
+                Deed::Loss(_) => (chip::hollow(Tone::Dim).dashed(&[4.0, 3.0]), Tone::Dim),
+                Deed::Timer | Deed::Restart | Deed::Script => (chip::hollow(Tone::Dim), Tone::Ink),
+            };
+            let lines = Lines::new(&column.label, Font::Bold, width, 1);
+            all.push(Self { at, content: Content::Boxed("chip", lines, ground, ink) });
+            all.extend(stamp(at).filter(|_| column.deed.is_event()));
+            let tags =
+                [("cause", &column.cause, Tone::Lost), ("note", &column.note, Tone::Stage(Colour::Green))];
+            for (class, text, tone) in tags.into_iter().filter(|(_, text, _)| !text.is_empty()) {
+                let content =
+                    Content::Boxed(class, wrapped(text), Style::fill(tone), Tone::Stage(Colour::OnLine));
+                all.push(Self { at, content });
+            }
+        }
+        for (moves, it) in (view.columns.len() + 1..).zip(&view.withheld) {
+            let content =
+                Content::Boxed("withheld", wrapped(&it.label), chip::hollow(Tone::Lost), Tone::Lost);
+            all.push(Self { at: Origin { lane: it.lane, moves }, content });
+        }
+        all
+    }
+
+    pub(super) fn size(&self) -> (f64, f64) {
+        match &self.content {
+            Content::Boxed(_, lines, ..) => (lines.size().0 + PADDING.0, lines.size().1 + PADDING.1),
+            Content::Stamp(text) => Font::Cells.extent(text),
+        }
+    }
+
+    /// Whether it explains, where the others name.
+    pub(super) fn is_tag(&self) -> bool {
+        matches!(self.content, Content::Boxed(class, ..) if class != "chip")
+    }
+
+    pub(super) fn figure(&self, rect: Rect) -> Figure {
+        match &self.content {
+            Content::Stamp(text) => {
+                chip::stamp(text, lane_tone(self.at.lane), rect.middle(), Some(self.at.lane))
+            }
+            Content::Boxed(class, lines, ground, ink) => {
+                let mut figure = Figure::new(class, "", Tone::Ink).with(boxed(rect, 7.0), *ground);
+                figure.shapes.extend(lines.shapes(rect.middle(), *ink));
+                figure
+            }
+        }
+    }
+}
+
+/// What is in the way of labels.
+pub(super) struct Ground {
+    lanes: Lanes,
+    size: (f64, f64),
+    marks: Vec<Point>,
+    /// What no text may cover.
+    pub(super) taken: Vec<Rect>,
+    placed: Vec<(Origin, Rect)>,
+    /// Row by row, whether an arrow runs through a square.
+    cells: Vec<Vec<bool>>,
+    /// The lines from marks to their distant texts.
+    pub(super) ties: Vec<Figure>,
+}
+
+impl Ground {
+    pub(super) fn new(lanes: Lanes, length: f64, marks: Vec<Point>) -> Self {
+        let Point { x: width, y: height } = lanes.at(length, lanes.breadth);
+        let taken = marks.iter().map(|at| Rect::around(*at, (23.0, 23.0))).collect();
+        let cells = vec![vec![false; cell(width) + 1]; cell(height) + 1];
+        Self { lanes, size: (width, height), marks, taken, placed: Vec::new(), cells, ties: Vec::new() }
+    }
+
+    /// Adds a line that texts had better not cover.
+    pub(super) fn add_line(&mut self, way: &[Point]) {
+        for at in way.windows(2).flat_map(|ends| steps(ends[0], ends[1])) {
+            if let Some(own) = self.cells.get_mut(cell(at.y)).and_then(|row| row.get_mut(cell(at.x))) {
+                *own = true;
+            }
+        }
+    }
+
+    fn covered(&self, rect: Rect) -> f64 {
+        let rows = self.cells.iter().take(cell(rect.bottom()) + 1).skip(cell(rect.y));
+        let cells = rows.filter_map(|row| row.get(cell(rect.x)..=cell(rect.right()))).flatten();
+        cells.filter(|is_crossed| **is_crossed).count() as f64
+    }
+
+    /// Finds and takes the place of a mark's label. `None` if none near it is free.
+    pub(super) fn place(&mut self, label: &Label, mark: Point) -> Option<Rect> {
+        let (width, height) = label.size();
+        let around = Rect::around(mark, (2.0 * width + 340.0, 2.0 * height + 460.0));
+        let taken = Vec::from_iter(self.taken.iter().copied().filter(|it| it.overlaps(around)));
+        let own = Vec::from_iter(self.placed.iter().filter(|it| it.0 == label.at).map(|it| it.1));
+        let beside = [-6.0, REACH, 26.0, 50.0, 90.0, 140.0].map(|by| width / 2.0 + by);
+        let above = (0..17).map(|nth| height / 2.0 + REACH + 12.0 * f64::from(nth));
+        let drift = if self.lanes.is_upright { 0.4 } else { 0.15 };
+        let (mut best, mut least) = (None, f64::MAX);
+        for y in [0.0, 6.0, height / 2.0 + 3.0].into_iter().chain(above).flat_map(|by| [-by, by]).skip(1) {
+            for x in [0.0, width / 4.0].into_iter().chain(beside).flat_map(|by| [by, -by]).skip(1) {
+                let middle = mark.moved(x, y).inside((width + 8.0, height + 8.0), self.size);
+                let [rect, padded, wide] =
+                    [0.0, 4.0, 12.0].map(|by| Rect::around(middle, (width + by, height + by)));
+                let gap = mark.distance(rect.nearest(mark));
+                let is_stacked = own.iter().any(|it| it.shared(wide) > 90.0);
+                let off = self.lanes.turn(middle.moved(-mark.x, -mark.y));
+                let mut cost = drift * off.x.abs() + if is_stacked { (gap + REACH) / 2.0 } else { gap };
+                if cost >= least || taken.iter().any(|it| it.overlaps(padded)) {
+                    continue;
+                }
+                let is_ambiguous =
+                    self.marks.iter().any(|it| *it != mark && it.distance(rect.nearest(*it)) < gap + 3.0);
+                let is_tied = !is_stacked && (gap > MAX_UNTIED || is_ambiguous);
+                let is_on_lane = off.y.abs() < self.lanes.turn(Point::new(width, height)).y / 2.0;
+                cost += 2.0 * self.covered(rect) + 12.0 * (f64::from(is_ambiguous) + f64::from(is_on_lane));
+                if is_tied && cost < least {
+                    let is_hidden = |at: &Point| taken.iter().any(|it| it.nearest(*at) == *at);
+                    cost += 6.0 * steps(mark, rect.nearest(mark)).skip(3).filter(is_hidden).count() as f64;
+                }
+                if cost < least {
+                    (best, least) = (Some((rect, is_tied)), cost);
+                }
+            }
+        }
+        let (rect, is_tied) = best?;
+        if is_tied {
+            let end = rect.nearest(mark).toward(rect.middle(), 0.1);
+            self.add_line(&[mark, end]);
+            self.ties.push(
+                Figure::new("tie", "", Tone::Ink).with(Shape::Line(mark, end), Style::line(Tone::Dim, 1.0)),
+            );
+        }
+        self.taken.push(rect);
+        self.placed.push((label.at, rect));
+        Some(rect)
+    }
+}
+
+fn cell(pixels: f64) -> usize {
+    (pixels / CELL) as usize
+}
+
+/// Points of a line, at most a square apart.
+fn steps(from: Point, to: Point) -> impl Iterator<Item = Point> {
+    let count = cell(from.distance(to)) + 1;
+    (0..=count).map(move |nth| from.toward(to, nth as f64 / count as f64))
+}

@@ -1,0 +1,191 @@
+//! The laws of the picture on which a game ends, on every built-in puzzle's shortest win and on the attack on each cure.
+//!
+//! `LIGHTCONE_PICTURES=folder` writes the pictures there as SVG.
+
+use std::sync::Arc;
+
+use lightcone::app::lesson_file;
+use lightcone::diagram::board::BoardView;
+use lightcone::diagram::instruments::Rect;
+use lightcone::diagram::shape::{Drawing, Figure, Point, Shape};
+use lightcone::diagram::{Theme, svg};
+use lightcone_app::puzzle::{Game, GameMsg};
+use lightcone_course::board::{Board, Move};
+use lightcone_course::lesson::puzzle::PuzzleSpec;
+use lightcone_course::puzzle::Examined;
+
+/// The picture's room on a desk and on a phone.
+const ROOMS: [(f64, f64); 2] = [(1010.0, 640.0), (376.0, 470.0)];
+/// The radius of a timer's mark and half an arrow's width, in pixels.
+const TOUCH: f64 = 10.5;
+
+fn puzzles() -> Vec<(String, Arc<PuzzleSpec>)> {
+    let mut all = Vec::new();
+    for entry in std::fs::read_dir("www/lessons").expect("a folder").flatten() {
+        let name = entry.file_name().to_string_lossy().into_owned();
+        if name.starts_with("puzzles-") {
+            let text = std::fs::read_to_string(entry.path()).expect("a file");
+            let lesson = lesson_file::read(&name, &text).expect("a lesson");
+            let steps = lesson.ids.all().iter().zip(&lesson.staging);
+            all.extend(steps.filter_map(|(id, step)| Some((id.clone(), step.puzzle.clone()?))));
+        }
+    }
+    all
+}
+
+fn attack(spec: &PuzzleSpec, cure: Option<usize>) -> Option<Board> {
+    Examined::of(spec.board(cure)).ok()?.failing_run()
+}
+
+fn won(spec: &Arc<PuzzleSpec>) -> Game {
+    let mut game = Game::new(spec);
+    game.resume(&Move::write(&attack(spec, None).expect("a win").moves())).expect("moves");
+    game
+}
+
+fn puzzle(id: &str) -> Arc<PuzzleSpec> {
+    puzzles().into_iter().find(|(own, _)| own == id).expect("a puzzle").1
+}
+
+fn figures<'d>(drawing: &'d Drawing, class: &str) -> Vec<&'d Figure> {
+    drawing.layers.iter().flatten().filter(|figure| figure.class == class).collect()
+}
+
+fn words(figure: &Figure) -> String {
+    let lines = figure.shapes.iter().filter_map(|(shape, _)| match shape {
+        Shape::Text { text, .. } => Some(text.as_str()),
+        _ => None,
+    });
+    Vec::from_iter(lines).join(" ")
+}
+
+/// Points of a path, three pixels apart at most.
+fn trail(shape: &Shape) -> Vec<Point> {
+    let Shape::Path { points, .. } = shape else { panic!("no path: {shape:?}") };
+    let steps = |ends: &[Point]| {
+        let count = (ends[0].distance(ends[1]) / 3.0) as u32 + 1;
+        Vec::from_iter((0..=count).map(|nth| ends[0].toward(ends[1], f64::from(nth) / f64::from(count))))
+    };
+    points.windows(2).flat_map(steps).collect()
+}
+
+fn flaws(name: &str, view: &BoardView, (width, height): (f64, f64)) -> Vec<String> {
+    let height = height.max(view.least_height(width));
+    let picture = view.picture(width, height);
+    let (marks, is_upright, whole) = (picture.events.clone(), picture.is_upright, picture.whole());
+    if let Ok(folder) = std::env::var("LIGHTCONE_PICTURES") {
+        std::fs::create_dir_all(&folder).expect("a folder");
+        std::fs::write(format!("{folder}/{name}-{width}.svg"), svg::write(&whole, Theme::Light))
+            .expect("a file");
+    }
+    let mut found = Vec::new();
+    let mut law =
+        |holds: bool, flaw: &str| found.extend((!holds).then(|| format!("{name} at {width}: {flaw}")));
+    let said = |class: &str| Vec::from_iter(figures(&whole, class).into_iter().map(words));
+    law(whole.width <= width + 0.01 && whole.height <= height + 0.01, "the run does not fit");
+    law(said("chip").len() == view.columns.len(), "a move has no label");
+    law(
+        said("cause").len() == view.columns.iter().filter(|it| !it.cause.is_empty()).count(),
+        "a cause has no tag",
+    );
+    law(
+        said("withheld").iter().eq(view.withheld.iter().map(|it| &it.label)),
+        "a withheld message has no label",
+    );
+    let names = said(if is_upright { "lane-name" } else { "name" });
+    law(names.iter().eq(view.cards.iter().map(|card| &card.name)), "a lane has no name");
+
+    let origins = view
+        .columns
+        .iter()
+        .map(|it| it.deed.origin())
+        .chain(view.withheld.iter().map(|it| Some(it.sent.origin)));
+    let ends = Vec::from_iter((1..).zip(origins).filter_map(|(to, from)| Some([from?.moves, to])));
+    let (arrows, mut uncovered) = (figures(&whole, "arrow"), marks.clone());
+    law(arrows.len() == ends.len(), "a message has no arrow");
+    for (arrow, ends) in arrows.into_iter().zip(ends) {
+        let line = trail(&arrow.shapes[0].0);
+        for (nth, mark) in (1..).zip(&marks).filter(|(nth, _)| !ends.contains(nth)) {
+            law(
+                line.iter().all(|at| at.distance(*mark) > TOUCH),
+                &format!("the arrow {ends:?} touches move {nth}"),
+            );
+        }
+        uncovered.extend(arrow.shapes[1..].iter().flat_map(|(head, _)| trail(head)));
+    }
+    for label in ["chip", "cause", "note", "withheld", "harm"].into_iter().flat_map(|it| figures(&whole, it))
+    {
+        let Shape::Rect { at, width, height, .. } = label.shapes[0].0 else { panic!("no box: {label:?}") };
+        let is_covered =
+            |it: &Point| Rect::new(at.x, at.y, width, height).overlaps(Rect::around(*it, (1.0, 1.0)));
+        law(!uncovered.iter().any(is_covered), &format!("“{}” covers an arrowhead or a mark", words(label)));
+    }
+    found
+}
+
+#[test]
+fn every_win_attack_and_victory_is_whole_and_no_arrow_or_label_misleads() {
+    let mut found = Vec::new();
+    for (id, spec) in puzzles() {
+        let mut look = |name: &str, game: &Game| {
+            let view = game.shown().view;
+            assert!(view.is_over, "{name}");
+            found.extend(ROOMS.into_iter().flat_map(|room| flaws(name, &view, room)));
+        };
+        let win = won(&spec);
+        look(&id, &win);
+        for (nth, cure) in spec.cures.iter().enumerate() {
+            let mut game = Game::new(&spec);
+            game.set_calm(true);
+            let address = format!("{}/cure-{}", Move::write(&win.board().moves()), nth + 1);
+            game.resume(&address).expect("a cure");
+            if !cure.is_sound {
+                let Some(run) = attack(&spec, Some(nth)) else { continue };
+                game.update(GameMsg::Start);
+                // Beyond the budget, the game goes on by itself.
+                for made in run.moves() {
+                    game.update(GameMsg::Play(made));
+                }
+            }
+            look(&format!("{id}-cure-{}", nth + 1), &game);
+        }
+    }
+    assert!(found.is_empty(), "{found:#?}");
+}
+
+#[test]
+fn a_waiting_message_is_drawn_if_its_arrival_would_have_avoided_the_harm() {
+    let expected: [(&str, &[&str]); 5] = [
+        ("twice", &["Done to Ann"]),
+        ("photo", &["Update to West"]),
+        ("quorum", &["Put to Lyra", "Put to Orion"]),
+        ("commit", &["Commit to South"]),
+        ("backup", &["Takeover to Primary", "Takeover to Bob"]),
+    ];
+    let drawn = expected.map(|(id, _)| {
+        let view = won(&puzzle(id)).shown().view;
+        Vec::from_iter(view.withheld.iter().map(|it| {
+            format!("{} to {}", it.label.split([' ', ':']).next().expect("a word"), view.cards[it.lane].name)
+        }))
+    });
+    assert_eq!(drawn, expected.map(|(_, messages)| messages));
+}
+
+#[test]
+fn an_overtaking_arrow_crosses_and_the_poster_has_goal_and_harm() {
+    let game = won(&puzzle("oven"));
+    let history = game.shown().view.picture(ROOMS[0].0, ROOMS[0].1).history;
+    let tails = Vec::from_iter(figures(&history, "arrow").iter().map(|it| trail(&it.shapes[0].0)[0].x));
+    assert!(tails[0] > tails[1] + 40.0, "the first to arrive has left last: {tails:?}");
+    let poster = svg::write(&game.poster("Leave it on.").expect("a win"), Theme::Light);
+    assert!([">Leave it on.<", ">Still on<", "The oven stays on."].iter().all(|text| poster.contains(text)));
+}
+
+#[test]
+fn only_the_cause_has_a_ring_and_code_is_shown_as_words() {
+    let mut chat = Game::new(&puzzle("chat"));
+    chat.resume("d0.1.0-d1.2.0-d0.2.0-d1.0.0").expect("moves");
+    let history = chat.shown().view.picture(ROOMS[0].0, ROOMS[0].1).history;
+    assert_eq!(figures(&history, "event").last().map(|event| event.shapes.len()), Some(1));
+    assert!(Game::new(&puzzle("mutex")).shown().cards[0].ends_with("owes ok no"));
+}
