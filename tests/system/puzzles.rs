@@ -14,7 +14,7 @@ use lightcone_app::puzzle::free::{self, FreePlay};
 use lightcone_course::board::{Board, Budget, Move, Verb};
 use lightcone_course::puzzle::{self, Examined};
 
-const GROUPS: [&str; 4] = ["messages", "data", "leaders", "agreement"];
+const GROUPS: [&str; 5] = ["messages", "data", "leaders", "agreement", "finale"];
 
 /// It has a disk, a timer, equal messages, one to oneself, and a failure for each of `always`, a crash, `at_end` and a handler.
 const AWKWARD: &str = "// nodes: A, B, C
@@ -195,7 +195,9 @@ fn the_built_in_puzzles_need_a_plan() {
             is_hard = par >= 5 && given.solver.blind_wins(1_000) <= 200;
             (hard, long) = (hard + usize::from(is_hard), long + usize::from(par >= 10));
             assert!(!ids.contains(&id) && !spec.title.is_empty() && spec.answer.contains("<a href"), "{id}");
-            assert!(spec.cures.len() >= 2 && spec.cures.iter().any(|cure| !cure.is_sound), "{id}");
+            let offered = Vec::from_iter(spec.cures.iter().filter(|cure| !cure.is_hidden));
+            assert!(offered.len() >= 2 && offered.iter().any(|cure| !cure.is_sound), "{id}");
+            assert!(spec.given.guilty.is_some() && !spec.given.idea.is_empty(), "{id}");
             for (place, column) in won.columns().iter().enumerate() {
                 let is_lit = !spec.given.rules_that_ran(&won.lines(place)).is_empty();
                 assert!(
@@ -220,6 +222,15 @@ fn the_built_in_puzzles_need_a_plan() {
         assert!(is_hard, "the last puzzle of {name} is easy");
     }
     assert!(ids.len() >= 16 && hard >= 10 && long >= 4, "{} puzzles, {hard} hard, {long} long", ids.len());
+}
+
+#[test]
+fn the_last_puzzle_needs_a_loss_a_copy_and_a_restart() {
+    let (_, spec) = group("finale").remove(0);
+    for moves in ["copy 1, restart 1 Oven", "lose 1, restart 1 Oven", "lose 1, copy 1"] {
+        let examined = Examined::of(board(&spec.given.text, moves)).expect("a plain program");
+        assert_eq!(examined.verdict, Verdict::Safe, "{moves}");
+    }
 }
 
 #[test]
