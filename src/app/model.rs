@@ -87,6 +87,7 @@ pub struct Model {
     pub(crate) edited: Option<(RunSpec, RunSpec)>,
     pub(crate) submission: Submission,
     pub(crate) debugger: Debugger,
+    pub(crate) continued: Option<crate::lab::continued::Continued>,
     /// The sessions of scenes that were left, as they would be saved.
     pub(crate) left: BTreeMap<String, String>,
 }
@@ -125,6 +126,7 @@ impl Model {
             looks: ViewHistory::default(),
             finder: Finder::default(),
             edited: None,
+            continued: None,
             submission: Submission::default(),
             debugger: Debugger::default(),
             left: BTreeMap::new(),

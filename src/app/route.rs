@@ -74,6 +74,9 @@ pub enum Route {
     /// `#practice/exam`, and the path behind it, which [`crate::practice::exam::Exam`] reads.
     #[doc(hidden)]
     Exam(String),
+    /// `#lab/LINK`: the run of a frame, continued in the Lab. It holds the link with its `#`.
+    #[doc(hidden)]
+    LinkInLab(String),
 }
 
 /// How the playground is opened.
@@ -156,6 +159,7 @@ impl Route {
             (PLAY, [run] | [run, LECTURE]) if run.contains(':') => {
                 Self::Play(PlayRoute { run: Some((*run).to_owned()), is_lecture: parts.len() > 2 })
             }
+            (LAB, [run]) if run.contains(':') => Self::LinkInLab(format!("#{run}")),
             // No address of a step has a number behind it.
             (PRACTICE, rest @ [_, _, ..]) if let Some(address) = Address::parse(rest) => {
                 Self::Practice(Some(address))
@@ -202,6 +206,7 @@ impl Route {
             }
             Self::Exam(path) => [PRACTICE, EXAM, path].into_iter().filter(|part| !part.is_empty()).collect(),
             Self::Lab => vec![LAB],
+            Self::LinkInLab(link) => vec![LAB, link.trim_start_matches('#')],
             Self::Challenges => vec![CHALLENGES],
             Self::Switches => vec![FRONT, scenes::OF_LAB.id],
             Self::Draw(None) => vec![DRAW],
@@ -381,6 +386,7 @@ mod tests {
         let cases = [
             ("", Route::Start),
             ("#home", Route::Front),
+            ("#lab/shop:1", Route::LinkInLab("#shop:1".to_owned())),
             ("#course", Route::Course(None)),
             ("#course/ending", Route::Course(Some(Recap::ENDING))),
             ("#teach", Route::Teach(Teaching::Plan)),

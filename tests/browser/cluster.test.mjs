@@ -104,7 +104,8 @@ for (const [width, height, pointer] of [[1440, 900, MOUSE], [390, 844, FINGER]])
     await tap(large(page, "Write"));
     await target(page, /^Lyra.*log: x=11/).waitFor();
     await target(page, /^Draco.*log: none/).waitFor();
-    await target(page, "Lose “x=11” from Vega to Lyra").press("Enter");
+    await target(page, /^“x=11” from Vega to Lyra$/).press("Enter");
+    await page.getByRole("menuitem", { name: "Lose", exact: true }).press("Enter");
     await target(page, /^Lyra.*log: none/).waitFor();
     await page.reload();
     await row(page, /^Orion.*log: x=11/).waitFor();
@@ -131,7 +132,7 @@ pageTest("the cluster opens running, and keys act on it, in the world view too",
   await button("Pause").press("Enter");
 
   await button("Lanes").press("Enter");
-  const heartbeats = () => target(page, /^Lose “heartbeat”/).count();
+  const heartbeats = () => target(page, /^“heartbeat”/).count();
   // Later there are too many heartbeats for each to have a button.
   await handControls(page, false).goTo(1);
   const hidden = await heartbeats();

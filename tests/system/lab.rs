@@ -3,10 +3,13 @@
 use std::collections::BTreeSet;
 
 use lightcone::app::lab::forecast::Forecast;
-use lightcone::app::lab::{choose, claims, menu};
+use lightcone::app::lab::{choose, claims, continued, menu};
 use lightcone::app::picture::PictureCache;
+use lightcone::app::play::{Dares, PlayMsg, Playground};
 use lightcone::app::{LessonMsg, Model, Msg, Selection, screen};
 use lightcone::base::Duration;
+use lightcone::diagram::Hit;
+use lightcone::scenes::shop::Flip;
 use lightcone::scenes::{self, RunSpec, Verdict, harms, lesson::syllabus};
 
 use crate::instruments::{DESKTOP, PHONE, texts};
@@ -44,6 +47,48 @@ fn a_steps_lanes_and_text_last_until_its_run_is_changed() {
         checked += 1;
     }
     assert!(checked > 5, "{checked}");
+}
+
+#[test]
+fn the_shops_order_is_framed_lit_and_explained_until_the_run_goes_on() {
+    let mut play = Playground::new(Dares::restore(""), true);
+    play.update(PlayMsg::Flip(Flip::Fault(0, true)));
+    (0..300).for_each(|_| play.update(PlayMsg::Tick(Duration::millis(100))));
+    let (link, mut model) = (play.lab_link(), Model::new(scenes::OPENING));
+    let mut orders = play.ledger().orders().iter();
+    let order =
+        orders.find(|it| link.view.selection == Selection::Message(it.messages[0])).expect("an order");
+    model.update(Msg::Open(link.write()));
+    continued::take_over(&mut model);
+
+    let mut cache = PictureCache::default();
+    let picture = cache.stage(&model, &model.lab_view(DESKTOP), 0.0).picture;
+    assert_eq!(cache.spotlight().expect("a spotlight").messages, order.messages);
+    for &message in &order.messages {
+        assert!(picture.labels.iter().any(|it| it.hit == Some(Hit::Message(message, 0))), "{message:?}");
+    }
+    assert!(model.broken().iter().all(|mark| order.events.contains(&mark.event)));
+    let told = scenes::shop::explain(play.ledger(), model.trace(), order);
+    assert_eq!(screen::caption(&model).text, told.sentence);
+    model.update(Msg::Step);
+    assert_eq!(model.lab_view(DESKTOP).window, None);
+}
+
+#[test]
+fn a_lessons_program_keeps_its_icons_on_the_lanes_and_in_free_play() {
+    let staged = crate::course::lesson("paxos");
+    let mut model = crate::course::opening(&staged);
+    let step = staged.ids.nearest("mend-acceptor");
+    model.update(Msg::Guide(LessonMsg::Calm(true)));
+    model.update(Msg::Guide(LessonMsg::Show(true)));
+    model.begin_lesson(staged, step);
+    model.update(Msg::Guide(LessonMsg::Show(false)));
+    crate::players::learner::show_lanes(&mut model);
+    let stage = PictureCache::default().stage(&model, &model.lab_view(DESKTOP), 0.0);
+    assert_eq!(stage.cards[0].view.icon, lightcone::sim::Icon::Woman);
+    assert!(model.engine().halt().is_some());
+    assert_eq!(stage.picture.labels.iter().find(|label| label.text.contains("line ")), None);
+    assert!(continued::with_cast(&model).program().is_some_and(|text| text.contains("Ann (woman)")));
 }
 
 fn chosen(id: &str, is_calm: bool) -> Model {

@@ -30,7 +30,11 @@ impl Model {
     /// The stretch of time that the picture shows: the step's, or else that of a narration until the run goes beyond it.
     pub(crate) fn frame(&self) -> Option<(TrueTime, TrueTime)> {
         let narrated = || self.counterexample().filter(|it| self.position().turn <= it.end.turn)?.frame();
-        self.guide().frame.filter(|_| self.guide().is_shown).or_else(narrated)
+        self.guide()
+            .frame
+            .filter(|_| self.guide().is_shown)
+            .or_else(narrated)
+            .or_else(|| crate::lab::continued::frame(self))
     }
 
     /// Whether the result of a search is shown in place of the step's own run.

@@ -14,6 +14,7 @@ use super::beats::{self, BeatMsg};
 use super::frame::{self, REVEAL};
 use super::kinds::Entry;
 use super::{CellRun, Guide, Phase, Progress, Stop, tidying};
+use crate::lab::continued;
 use crate::view::{Axis, Selection, Sight, ViewAs};
 use crate::{Dialog, Link, Model, Pace, Panel};
 
@@ -98,8 +99,16 @@ impl Model {
                 if is_shown {
                     tidying::uncover(self);
                 }
+                let is_left = !is_shown && self.guide().is_shown;
+                if is_left {
+                    continued::leave_step(self);
+                }
                 if self.lesson.show(is_shown) {
                     beats::open_step(self, self.guide().step);
+                }
+                if is_left && continued::pictures_step(self) {
+                    // The step's own status speaks of its buttons.
+                    self.status = crate::screen::last_turn(self);
                 }
             }
             LessonMsg::Calm(is_calm) => self.lesson.set_calm(is_calm),

@@ -88,7 +88,7 @@ pub struct PrintedStep {
     pub tally: Vec<(String, String)>,
     /// The table of settings, which the caller measures for a key.
     pub board: Option<&'static Board>,
-    /// The answers to choose from.
+    /// The answers to choose from, or the lines that a fix offers.
     pub choices: Vec<PrintedChoice>,
     /// What the reader writes; `None` in a key.
     pub task: Option<Task>,
@@ -184,10 +184,15 @@ fn as_on_screen(lesson: &StagedLesson, place: usize, print: Print) -> Option<Pri
     }
     model.update(Msg::Guide(LessonMsg::Beat(BeatMsg::Skip)));
     (printed.program, printed.excerpt) = listing::of_step(lesson, place);
+    let offers = lesson.staging.get(place).map_or(&[][..], |staging| &staging.offers);
     match print {
         Print::Worksheet if lesson.kind(place).is_goal() => {
             printed.task = Some(Task::Goal);
-            printed.instruction = goal::instruction(lesson.kind(place), moment);
+            printed.instruction = if offers.is_empty() {
+                goal::instruction(lesson.kind(place), moment)
+            } else {
+                say!("paper.task.choose-line")
+            };
             printed.changes = goal::controls(moment, &lesson.staging[place].by_hand);
         }
         Print::Worksheet if step.choices.is_empty() && model.is_asking() => {
@@ -217,6 +222,11 @@ fn as_on_screen(lesson: &StagedLesson, place: usize, print: Print) -> Option<Pri
         return Some(printed);
     }
     printed.choices = choices(step, print, &|nth, said| reply(&model, moment, nth, said));
+    printed.choices.extend(offers.iter().map(|offer| PrintedChoice {
+        text: format!("<code>{}</code>", puzzle::escaped(&offer.code)),
+        is_marked: print == Print::Key && offer.is_right,
+        reply: String::new(),
+    }));
     printed.board = moment.board;
     printed.needs_screen |= !moment.quiz.is_empty() || lesson.kind(place).is_game();
     printed.needs_screen |= model.guide().staging().is_some_and(|it| it.has_search || it.searches.is_some());

@@ -43,6 +43,25 @@ pub(crate) fn of(model: &Model) -> Vec<Card> {
     model.program().filter(|_| Subject::of(model).own_program().is_some()).map_or_else(Vec::new, read)
 }
 
+/// In the Lab, the icons and rows that a step's `cluster` gives to the nodes of the lesson's program.
+pub(crate) fn of_step(model: &Model) -> Vec<Card> {
+    let is_of_lesson = !model.is_guided() && model.program().is_some() && Subject::of(model).has_steps();
+    let spec = model.guide().staging().filter(|_| is_of_lesson).and_then(|it| it.instrument.as_ref());
+    let Some(spec) = spec.filter(|spec| spec.option("icons").is_some()) else { return Vec::new() };
+    let listed = |option: &str| {
+        let lists = spec.options.iter().filter(|(name, _)| name == option);
+        Vec::from_iter(lists.flat_map(|(_, list)| list.split(',')).map(str::trim))
+    };
+    let (seats, icons) = (listed("seats"), listed("icons"));
+    let card = |node| {
+        let seat = seats.iter().position(|name| *name == model.name(node));
+        let name = seat.and_then(|seat| icons.get(seat).or(icons.last()));
+        let rows = (!spec.fields.is_empty()).then(|| spec.fields.clone());
+        Card { icon: ICONS.iter().find(|icon| Some(*icon) == name).copied(), rows }
+    };
+    NodeId::first(model.trace().nodes()).map(card).collect()
+}
+
 /// Whether the Lab shows a puzzle's run. There is no editor then, to which a line's number could point.
 pub(crate) fn is_in_lab(model: &Model) -> bool {
     !model.is_guided() && !of(model).is_empty()

@@ -6,6 +6,7 @@ use lightcone_diagram::{Axis, View};
 
 use super::PictureCache;
 use crate::Model;
+use crate::lab::continued;
 use crate::subject::Subject;
 
 impl PictureCache {
@@ -35,7 +36,7 @@ impl PictureCache {
                 view: &view,
                 engine: Subject::of(model).engine(),
                 cards: &model.declared_cards(),
-                absent: model.guide().absent(),
+                absent: continued::absent(model),
                 seats: &crate::lesson::seats(model),
                 is_in_seconds: model.guide().is_in_seconds(),
                 dial: &|name| model.dial_state(name),

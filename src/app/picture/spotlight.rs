@@ -5,7 +5,7 @@
 //! | an answered step | its breaches and rings, or else the event that decides it; the events of its facts |
 //! | an open question or goal, a playing run | the present |
 //! | a counterexample | its failure; of a program, what its story tells |
-//! | the Lab, a log | the selection; without one there is no spotlight |
+//! | the Lab, a log | the selection, and what the screen before had lit |
 //!
 //! In a step, the messages of acts and all that its text, facts and caption name are lit as well.
 
@@ -21,6 +21,8 @@ use lightcone_engine::sim::{Act, Action, Engine, EventKind, Outcome, Trace};
 
 pub(crate) use self::timers::TimerCache;
 use self::walk::{Visible, Walk};
+use super::view::is_unanswered;
+use crate::lab::continued;
 use crate::sandbox::counterexample::{is_choice, is_shrunk};
 use crate::subject::Subject;
 use crate::{Model, debugger, screen};
@@ -51,6 +53,9 @@ pub(super) fn of(
     {
         return super::cast::light(model.engine());
     }
+    if let Some(light) = continued::light(model) {
+        return Some(light);
+    }
     let told = screen::story(model);
     if !told.is_empty() && selected(model.trace(), view).is_none() {
         let sentences: Vec<_> = told.iter().map(|(_, sentence)| sentence).collect();
@@ -61,7 +66,8 @@ pub(super) fn of(
         }
         return Some(light);
     }
-    let moment = model.pictured_moment().filter(|_| model.guide().is_shown && Subject::of(model).has_steps());
+    let moment =
+        model.pictured_moment().filter(|_| continued::pictures_step(model) && Subject::of(model).has_steps());
     let is_found = model.counterexample().is_some()
         || model.shows_search_result()
         || Subject::of(model).own_program().is_some();
@@ -127,13 +133,13 @@ fn selected(trace: &Trace, view: &View) -> Option<EventId> {
 fn is_tap_goal(model: &Model, moment: &Moment) -> bool {
     let solution = moment.solution.iter().flat_map(|run| run.tape.actions());
     let is_new = |action: &&Action| moment.run.tape.actions().iter().all(|own| own.act != action.act);
-    model.is_asking()
+    is_unanswered(model)
         && moment.own_mend().is_none()
         && solution.filter(is_new).any(|action| matches!(action.act, Act::Drop(_) | Act::Delay(..)))
 }
 
 fn light_step(walk: &mut Walk<'_>, model: &Model, moment: &Moment, broken: &[Broken]) {
-    let (trace, is_open) = (model.trace(), model.is_asking());
+    let (trace, is_open) = (model.trace(), is_unanswered(model));
     light_marks(walk, model.engine(), broken);
     let decides = model.guide().decides.filter(|event| !is_open && event.index() < trace.len());
     if let Some(event) = decides.filter(|_| walk.light.subjects.is_empty()) {

@@ -7,6 +7,7 @@ use lightcone_engine::base::{NodeId, Seed, TrueTime};
 use lightcone_engine::sim::{Engine, Settings, Trace, Widget};
 
 use super::cast;
+use crate::lab::continued;
 use crate::subject::Subject;
 use crate::{Axis, Model, Panel, Phase};
 
@@ -27,7 +28,7 @@ impl Model {
     }
 
     pub(crate) fn picked_rows(&self) -> &[(String, Vec<String>)] {
-        match self.guide().staging().filter(|it| self.guide().is_shown && !it.cards.is_empty()) {
+        match self.guide().staging().filter(|it| continued::pictures_step(self) && !it.cards.is_empty()) {
             Some(staging) => &staging.cards,
             None => match self.counterexample() {
                 Some(found) => &found.rows,
@@ -43,8 +44,8 @@ pub(crate) fn picking<'a>(model: &Model, engine: &'a Engine, at: TrueTime) -> St
     let cards = cast::of(model);
     let own = cast::rows(&cards, engine.trace());
     let mut staging = Staging::picking(engine, at, if cards.is_empty() { model.picked_rows() } else { &own });
-    cast::dress(&mut staging, &cards, engine);
-    staging.leave_out(model.guide().absent());
+    cast::dress(&mut staging, &if cards.is_empty() { cast::of_step(model) } else { cards }, engine);
+    staging.leave_out(continued::absent(model));
     staging.seats = crate::lesson::seats(model);
     staging.is_in_seconds = model.guide().is_in_seconds();
     staging
@@ -127,7 +128,7 @@ impl StagingCache {
         if model.engine().now() <= at {
             return cards(model.engine());
         }
-        let key = (at, model.guide().step, model.guide().is_shown);
+        let key = (at, model.guide().step, continued::pictures_step(model));
         if self.earlier.as_ref().is_none_or(|(run, known, _)| *known != key || !model.session.is_run_of(run))
         {
             let run = model.spec();

@@ -9,7 +9,7 @@ use lightcone_engine::base::{Duration, TrueTime};
 use lightcone_engine::sim::{Act, Action};
 
 use crate::figure::{MAX_GAP, broken};
-use crate::lab::claims;
+use crate::lab::{claims, continued};
 use crate::subject::Subject;
 use crate::{Axis, Model, Phase, Selection, ViewAs, screen};
 
@@ -23,7 +23,7 @@ impl Model {
         let chosen = screen::chosen_sentence(self).map(|place| story[place].1.event);
         let chosen = chosen.or_else(|| crate::debugger::ringed(self));
         let tagged = story.iter().filter(|(_, it)| it.is_main && it.event.index() < self.trace().len());
-        diagram::View {
+        let mut view = diagram::View {
             window: frame.map(|it| self.filmed(it)).map(|(from, to)| Window::new(from.0 as f64, to.0 as f64)),
             lanes: self.view.drawn_lanes(),
             look: self.view.drawn_look(),
@@ -43,7 +43,17 @@ impl Model {
             },
             gap_most: MAX_GAP,
             ..diagram::View::new(width, height)
+        };
+        if let Some(lanes) = continued::lanes(self) {
+            view.lanes = lanes.to_vec();
+            narrow_to_step(self, &mut view);
+            // The step's harms stand for the failed assertion, whose label has a line's number.
+            let marks = harms(self, self.trace());
+            let halt = self.engine().halt().map(|(event, _)| event).filter(|_| !marks.is_empty());
+            let unmarked = halt.filter(|event| marks.iter().all(|mark| mark.event != *event));
+            view.without.extend(unmarked.map(|event| self.trace().label(event)));
         }
+        view
     }
 
     /// The same beside a lesson's step, which frames it and leaves out what it is not about.
@@ -56,14 +66,7 @@ impl Model {
         // Time runs rightwards in an instrument, and so in the strip below it.
         let is_vertical = is_vertical && self.instrument().is_none();
         view.look.is_vertical = is_vertical && !self.guide().is_time_rightwards();
-        if let Some(moment) = self.pictured_moment() {
-            view.only_conversation = moment.look.only_conversation;
-            view.colours_faults = !moment.flips.is_empty();
-            view.without = self.left_out().to_vec();
-            view.named.splice(..0, moment.named(self.trace()));
-            // The event that decides a step is never counted with others.
-            view.named.extend(self.guide().decides.filter(|event| event.index() < self.trace().len()));
-        }
+        narrow_to_step(self, &mut view);
         let on_axis = |at: TrueTime| match (view.drawn_axis(), view.view_as) {
             (Axis::TrueTime, _) => Some(at.0 as f64),
             (Axis::Wall, ViewAs::Node(node, _)) => Some(self.trace().wall_at(node, at).0 as f64),
@@ -82,6 +85,9 @@ impl Model {
     pub fn broken(&self) -> Vec<Broken> {
         if !Subject::of(self).can_run() || self.is_advancing() && !claims::is_playing(self) {
             return harms(self, self.trace());
+        }
+        if let Some(of_order) = continued::harms(self) {
+            return of_order;
         }
         let mut all = harms(self, self.trace());
         if all.is_empty() {
@@ -106,7 +112,7 @@ impl Model {
 
     /// The events that an answered step points at. Its words are about the run that answers it, and about no other.
     fn ringed(&self) -> Vec<Broken> {
-        let is_told = self.guide().is_shown && !self.is_asking();
+        let is_told = continued::pictures_step(self) && !is_unanswered(self);
         let Some(moment) = self.pictured_moment().filter(|it| is_told && !it.look.rings.is_empty()) else {
             return Vec::new();
         };
@@ -167,9 +173,27 @@ impl Model {
     }
 }
 
+/// Leaves out what the step is not about, and keeps the events that it names apart.
+fn narrow_to_step(model: &Model, view: &mut diagram::View) {
+    if let Some(moment) = model.pictured_moment() {
+        view.only_conversation = moment.look.only_conversation;
+        view.colours_faults = !moment.flips.is_empty();
+        view.without = model.left_out().to_vec();
+        view.named.splice(..0, moment.named(model.trace()));
+        // The event that decides a step is never counted with others.
+        view.named.extend(model.guide().decides.filter(|event| event.index() < model.trace().len()));
+    }
+}
+
+/// Whether the step has yet to be answered, in the Lab too.
+pub(super) fn is_unanswered(model: &Model) -> bool {
+    model.is_asking() || !model.guide().is_shown && model.guide().phase != Phase::Answered
+}
+
 /// Whether a failure is told without its line: a step shows only an excerpt of a program, unless the learner edits it.
 pub(crate) fn hides_line_numbers(model: &Model) -> bool {
     model.guide().is_shown && Subject::of(model).has_steps() && model.text_to_mend().is_none()
+        || continued::lanes(model).is_some()
         || super::cast::is_in_lab(model)
 }
 
@@ -177,8 +201,10 @@ pub(crate) fn hides_line_numbers(model: &Model) -> bool {
 pub(super) fn harms(model: &Model, trace: &lightcone_engine::sim::Trace) -> Vec<Broken> {
     let guide = model.guide();
     let is_open = guide.asks() && guide.phase == Phase::Asked;
-    let is_shown =
-        guide.is_shown && Subject::of(model).has_steps() && !is_open && !model.shows_search_result();
+    let is_shown = continued::pictures_step(model)
+        && Subject::of(model).has_steps()
+        && !is_open
+        && !model.shows_search_result();
     let mark = |(pick, says): &(Pick, String)| {
         let event = pick.find(trace)?;
         Some(Broken { event, against: None, says: says.clone(), tone: Tone::Lost, fault: None })

@@ -5,6 +5,7 @@ use lightcone_diagram::network::{self, Agency, NetworkState, NetworkView, World,
 use lightcone_engine::base::{Duration, NodeId};
 use lightcone_engine::sim::{InFlight, NodeStatus};
 
+use crate::lab::continued;
 use crate::subject::Subject;
 use crate::{Model, Pace, Selection, ViewAs, screen, shop_world};
 
@@ -21,7 +22,7 @@ impl Model {
             asked_of: (self.guide().asks() && self.is_asking()).then(|| self.view.drawn_lanes()),
             ..NetworkView::new(width.max(1.0), height.max(1.0))
         });
-        if !self.guide().is_shown {
+        if !self.guide().is_shown && !continued::is_as_left(self) {
             view.named.extend(match self.view.selection {
                 Selection::Node(node) => Some(node),
                 Selection::Event(event) if event.index() < self.trace().len() => {
@@ -37,7 +38,7 @@ impl Model {
         view.is_named_only =
             !view.named.is_empty() && width < NARROW && self.trace().nodes() > MAX_NARROW_CARDS;
         view.without = self.left_out().to_vec();
-        let is_absent = |node: &NodeId| self.guide().absent().iter().any(|id| id == self.name(*node));
+        let is_absent = |node: &NodeId| continued::absent(self).iter().any(|id| id == self.name(*node));
         view.absent = NodeId::first(self.trace().nodes()).filter(is_absent).collect();
         if self.is_by_hand() {
             view.network.selection = screen::acted_on(self).map_or(Selection::Nothing, Selection::Node);

@@ -11,7 +11,7 @@ use lightcone_engine::sim::Outcome;
 use lightcone_words::{say, translate};
 
 use super::{Eyes, chosen_sentence, is_told_of_another_run, sentences, sentences_told, story};
-use crate::lab::claims;
+use crate::lab::{claims, continued};
 use crate::picture::cast;
 use crate::subject::Subject;
 use crate::{Model, Panel, Phase, Selection, ViewAs};
@@ -36,6 +36,7 @@ pub fn caption(model: &Model) -> Caption {
         .or_else(|| crate::survived::caption(model))
         .or_else(|| narrated(model))
         .or_else(|| claims::tapped(model))
+        .or_else(|| continued::caption(model))
     {
         return told;
     }
@@ -92,7 +93,8 @@ pub fn caption(model: &Model) -> Caption {
 #[doc(hidden)]
 pub fn repeats_verdict(model: &Model) -> bool {
     let guide = model.guide();
-    guide.phase == Phase::Answered
+    guide.is_shown
+        && guide.phase == Phase::Answered
         && !guide.is_ending()
         && !guide.is_in_beats()
         && guide.staging().is_some_and(|staging| !staging.aids.outcomes.is_empty())
@@ -110,8 +112,14 @@ pub fn repeats_verdict(model: &Model) -> bool {
 fn of_step(model: &Model, has_breach: bool) -> Option<(&StepCaption, Caption)> {
     // The captions of a fix are about the step's own run.
     let is_refuted = model.guide().kind() == StepKind::Mend && model.shows_search_result();
-    let is_told =
-        model.guide().is_shown && !is_refuted && !model.is_advancing() && !model.has_open_question();
+    // The Lab shows only one of a step's twins.
+    let is_kept = continued::is_as_left(model)
+        && (model.guide().phase == Phase::Answered || model.guide().kind().is_goal())
+        && model.guide().staging().is_some_and(|it| it.aids.twins.is_none());
+    let is_told = (model.guide().is_shown || is_kept)
+        && !is_refuted
+        && !model.is_advancing()
+        && !model.has_open_question();
     let captions = &model.guide().staging().filter(|it| is_told && !it.captions.is_empty())?.captions;
     let spec = model.spec();
     let run = Evidence::new(model.engine(), &spec, model.session.is_over());
@@ -241,7 +249,7 @@ fn narrated(model: &Model) -> Option<Caption> {
 
 /// The words of the events that the step hides.
 fn left_out(model: &Model) -> &[String] {
-    if model.guide().is_shown { model.left_out() } else { &[] }
+    if continued::pictures_step(model) { model.left_out() } else { &[] }
 }
 
 /// Whether the step hides an event: by its word, or because it is part of a talk with a node that has no lane.

@@ -342,11 +342,19 @@ pub struct ClaimRow {
 /// The scene's claims, in the order of its prose.
 pub fn claims(model: &Model) -> Vec<ClaimRow> {
     let review = scenes::sandbox::Review::of(model.session.spec());
+    // The names of the checks mean something only to the program's author.
+    let is_of_lesson = !model.is_guided() && Subject::of(model).has_steps() && model.workload().is_none();
+    let is_plain = model.program().is_some() && (is_of_lesson || crate::picture::cast::is_in_lab(model));
     let row = |finding: &scenes::Finding| {
         let scenes::Finding { claim, verdict } = *finding;
         let verdict =
             if verdict == Verdict::Holds && !review.checks(claim.id) { Verdict::Undecided } else { verdict };
-        ClaimRow { id: claim.id, says: titles::claim(model.scene().id, claim), scope: claim.scope, verdict }
+        let says = match claim.id {
+            "always" if is_plain => say!("said.no-harm-on-the-way"),
+            "at-end" if is_plain => say!("said.no-harm-at-the-end"),
+            _ => titles::claim(model.scene().id, claim),
+        };
+        ClaimRow { id: claim.id, says, scope: claim.scope, verdict }
     };
     model.findings().iter().map(row).collect()
 }

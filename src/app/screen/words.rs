@@ -104,7 +104,8 @@ pub fn event_sentence(model: &Model, event: EventId) -> String {
     let message = trace.message(event);
     let says = match trace.kind(event) {
         EventKind::Local
-            if crate::picture::cast::is_in_lab(model)
+            if !model.is_guided()
+                && crate::picture::hides_line_numbers(model)
                 && model.engine().halt().is_some_and(|(at, _)| at == event) =>
         {
             say!("said.run-ends-in-harm").to_owned()

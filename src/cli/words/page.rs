@@ -20,7 +20,7 @@ const ALWAYS: &str = "top. -top.guided lesson.name lesson.step lesson.steps less
 const QUESTION: &str = "lesson.said lesson.right lesson.right-answer";
 
 const GOAL: &str = "lesson.reached lesson.hint lesson.next-hint lesson.show-solution stage.lose stage.bring-back stage.is-lost \
-    stage.message-keys grade.goal-shown";
+    stage.message stage.key-lose stage.key-bring-back stage.message-keys grade.goal-shown";
 
 const BEATS: &str = "beats.";
 const DRAG: &str = "lesson.drag";

@@ -57,7 +57,7 @@ pub async fn restore(visit: Visit, moment: Moment) -> Restored {
     }
     let is_unvisited = guided::is_unvisited();
     // The first picture stands until the programs of link and session can run. If they cannot, the editor says why.
-    if let Some(text) = sandbox::program_of(link) {
+    if let Some(text) = sandbox::program_of(if let Route::LinkInLab(run) = route { run } else { link }) {
         let _ = interpreter::admit(&text).await;
     }
     let restore = || saving::of_record(found.record.as_ref(), found.bug, is_unvisited);
@@ -102,7 +102,8 @@ pub fn open(host: Host, Restored { visit, moment, model, remark, is_new, later }
     if route.lesson_id().is_none() && opened_from.is_empty() {
         routes::resume(page);
     }
-    let is_wanted = route.form().map_or_else(form::wants_guided, |form| form != Form::Lab);
+    let is_wanted = route.form().map_or_else(form::wants_guided, |form| form != Form::Lab)
+        && !matches!(route, Route::LinkInLab(_));
     match moment {
         Moment::First if is_new => page.show(Screen::Front),
         Moment::First if link != opened_from => navigation::open(host, route),

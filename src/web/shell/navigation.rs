@@ -30,6 +30,7 @@ pub fn open(host: Host, route: Route) {
         Route::Challenges => host.show(Screen::Challenges),
         Route::Teach(teaching) => host.show(Screen::Teach(teaching)),
         Route::Draw(linked) => host.open_draw(linked),
+        Route::LinkInLab(link) => host.request(Request::LinkInLab(link)),
         Route::Lab
         | Route::Switches
         | Route::Sandbox(_)
@@ -93,5 +94,14 @@ fn follow_in_place(event: &MouseEvent) {
     if let Some(fragment) = link.and_then(|link| link.get_attribute("href")) {
         event.prevent_default();
         go(&fragment);
+    }
+}
+
+/// Goes on in the Lab from the run of this link. An embedded page has no Lab, and opens a tab for it.
+pub fn continue_in_lab(host: Host, link: String) {
+    if host.is_embedded {
+        let _ = window().open_with_url(&(address::base() + &Route::LinkInLab(link).to_fragment()));
+    } else {
+        host.request(Request::LinkInLab(link));
     }
 }

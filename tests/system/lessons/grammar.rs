@@ -1,13 +1,18 @@
 //! The rules of play that are the same in every lesson.
 
+use std::collections::BTreeSet;
+
 use lightcone::app::badge::Badge;
+use lightcone::app::picture::PictureCache;
 use lightcone::app::puzzle::{Game, GameMsg, Spot};
-use lightcone::app::{badge_of, tap_loses};
+use lightcone::app::{LessonMsg, Model, Msg, badge_of, screen, tap_loses};
+use lightcone::diagram::View;
 use lightcone::scenes::lesson::StepKind;
 use lightcone::sim::Act;
 use lightcone_course::board::Verb;
 
-use super::walk::{At, Sight, Stop, Walked};
+use super::walk::{At, Sight, Stop, Visit, Walked};
+use crate::players::pictures::DESKTOP;
 
 /// The most beats that a learner watches in a row.
 const MAX_BEATS: usize = 4;
@@ -93,4 +98,28 @@ pub fn a_waiting_message_wears_the_badge_of_its_tap(at: At<'_>) -> Vec<String> {
         game.update(GameMsg::Play(made));
     }
     failed
+}
+
+pub fn the_lab_keeps_the_cast_and_cause_of_an_answered_step(visit: &mut Visit<'_>) {
+    let (lesson, model) = (visit.at.lesson, visit.answered());
+    if model.shows_search_result() {
+        return;
+    }
+    let seen = |model: &Model, view: &View| {
+        let mut cache = PictureCache::default();
+        let cards = cache.stage(model, view, 0.0).cards.into_iter().map(|card| card.view);
+        let cast = Vec::from_iter(cards.map(|card| (card.name, card.icon, card.is_broken)));
+        let marks = Vec::from_iter(model.broken().into_iter().map(|mark| (mark.event, mark.says)));
+        (cast, marks, cache.spotlight().map(|light| BTreeSet::from_iter(light.messages.iter().copied())))
+    };
+    let before = seen(model, &model.lesson_view(DESKTOP, false));
+    model.update(Msg::Guide(LessonMsg::Show(false)));
+    assert_eq!(seen(model, &model.lab_view(DESKTOP)), before);
+    let mut texts = vec![screen::caption(model).text, screen::last_turn(model)];
+    texts.extend(screen::claims(model).iter().map(|claim| claim.says.to_owned()));
+    let line = model.engine().halt().map(|(_, halt)| format!("line {}", halt.line));
+    texts.retain(|text| text.contains("assertion") || line.as_ref().is_some_and(|line| text.contains(line)));
+    assert_eq!(texts, [""; 0]);
+    model.update(Msg::Guide(LessonMsg::Show(true)));
+    lesson.count();
 }

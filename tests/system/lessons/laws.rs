@@ -81,6 +81,7 @@ fn laws() -> Vec<Law> {
         Law::moving(flow::a_tap_or_a_choice_plays_before_its_verdict_and_a_drag_does_not),
         Law::moving(causes::a_goal_is_solved_by_its_controls_and_by_messages_that_are_drawn),
         Law::moving(flow::beats_play_on_a_still_axis),
+        Law::moving(grammar::the_lab_keeps_the_cast_and_cause_of_an_answered_step).counting(|lessons| 2 * lessons),
         Law::moving(rules::no_lane_moves_when_a_node_appears).also_without_run(),
     ]
 }

@@ -13,7 +13,11 @@ pub fn no_worksheet_holds_an_answer_and_every_key_holds_them_all(
     assert_eq!(sheet.told, Told::default());
     assert!(sheet.choices.iter().all(|it| !it.is_marked && it.reply.is_empty()));
     assert!(!sheet.text.contains("<dl"));
-    assert_eq!(sheet.choices.len(), step.choices.len());
+    assert_eq!(sheet.choices.len(), step.choices.len() + staging.offers.len());
+    for (line, offer) in sheet.choices.iter().zip(&staging.offers) {
+        let code = line.text.replace("&lt;", "<").replace("&gt;", ">").replace("&amp;", "&");
+        assert_eq!((code, line.text.matches('<').count()), (format!("<code>{}</code>", offer.code), 2));
+    }
 
     // Paper cannot be unfolded.
     assert_eq!(key.text.contains("<details open"), step.text.contains("<details"));
@@ -29,7 +33,9 @@ pub fn no_worksheet_holds_an_answer_and_every_key_holds_them_all(
     let is_blank = sheet.text.is_empty() && sheet.picture.is_empty() && sheet.heading == "Summary";
     assert_eq!(sheet.starts_page, place > 0 && !is_blank);
     let marks: Vec<_> = key.choices.iter().map(|it| (it.is_marked, it.reply.is_empty())).collect();
-    let wanted: Vec<_> = step.choices.iter().map(|it| (it.is_right, it.reply.is_empty())).collect();
+    let lines = staging.offers.iter().map(|it| (it.is_right, true));
+    let wanted: Vec<_> =
+        step.choices.iter().map(|it| (it.is_right, it.reply.is_empty())).chain(lines).collect();
     assert_eq!(marks, wanted);
     let Some(moment) = &step.moment else { return };
     assert_eq!(key.told.result.is_empty(), step.result.is_empty());

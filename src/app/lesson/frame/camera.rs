@@ -128,7 +128,7 @@ impl Model {
 
     /// Whether the step's own picture is shown, and no counterexample.
     fn is_step_pictured(&self) -> bool {
-        self.guide().is_shown && !self.shows_search_result()
+        crate::lab::continued::pictures_step(self) && !self.shows_search_result()
     }
 
     /// The part of a frame that fills the width: up to the present, and at least up to where a playback will end.

@@ -115,12 +115,7 @@ fn menu(play: Play, is_copied: RwSignal<bool>) -> [El; 2] {
 }
 
 fn to_lab(play: Play) {
-    let fragment = play.read(Playground::lab_link).write();
-    if play.host.is_embedded {
-        let _ = window().open_with_url(&(address::base() + &fragment));
-    } else {
-        address::go(&fragment);
-    }
+    crate::shell::navigation::continue_in_lab(play.host, play.read(Playground::lab_link).write());
 }
 
 fn share(play: Play, is_copied: RwSignal<bool>) {

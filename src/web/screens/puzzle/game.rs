@@ -11,8 +11,8 @@ use crate::kit::memo::Memo;
 use crate::kit::menu::{self, Item};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
-use crate::shell::address;
-use crate::shell::host::{Host, Request};
+use crate::shell::host::Host;
+use crate::shell::navigation;
 
 /// Where text and board stand in one column.
 const NARROW: &str = "(max-width: 900px)";
@@ -234,14 +234,7 @@ fn more(host: Host, table: Table, has_program: RwSignal<bool>) -> El {
     })
     .text_by(move || if is_cure() { say!("puzzles.no-cure") } else { say!("puzzles.healthy") }.to_owned())
     .has_by("hidden", move || !is_cure() && !table.get(Game::has_healthy_run));
-    let to_lab = move || {
-        let fragment = table.read(Game::link).write();
-        if host.is_embedded {
-            let _ = window().open_with_url(&(address::base() + &fragment));
-        } else {
-            host.request(Request::LinkInLab(fragment));
-        }
-    };
+    let to_lab = move || navigation::continue_in_lab(host, table.read(Game::link).write());
     if table.is_in_lesson() {
         let text = move || if has_program.get() { say!("puzzles.rules") } else { say!("puzzles.program") };
         let items = move || {

@@ -13,7 +13,7 @@ use crate::kit::prelude::window;
 use crate::session::code::sandbox;
 use crate::session::lesson::guided;
 use crate::session::page::Page;
-use crate::shell::address::{base, write};
+use crate::shell::address::{base, fragment, parse, write};
 
 /// The address of what is shown here, for a tab of its own: the lesson's step in the guided form, or else the exact state.
 pub fn elsewhere(page: Page) -> String {
@@ -31,15 +31,21 @@ pub fn played(page: Page) -> String {
 
 /// Goes on in the Lab from the run of another screen.
 pub fn go_to_lab(page: Page, link: &str) {
+    // A program that is admitted later would open in the sandbox.
+    let Some(text) = sandbox::program_of(link).filter(|text| !interpreter::is_admitted(text)) else {
+        return show_in_lab(page, link);
+    };
     let link = link.to_owned();
     wasm_bindgen_futures::spawn_local(async move {
-        // A program that is admitted later would open in the sandbox.
-        if let Some(text) = sandbox::program_of(&link) {
-            let _ = interpreter::admit(&text).await;
-        }
-        write(&Route::Link(link.clone()), false);
-        open::go_on_from(page, &link);
-        guided::show(page, false);
-        window().scroll_to_with_x_and_y(0.0, 0.0);
+        let _ = interpreter::admit(&text).await;
+        show_in_lab(page, &link);
     });
+}
+
+fn show_in_lab(page: Page, link: &str) {
+    // Back must not lead to an address that leads here again.
+    write(&Route::Link(link.to_owned()), matches!(parse(&fragment()), Route::LinkInLab(_)));
+    open::go_on_from(page, link);
+    guided::show(page, false);
+    window().scroll_to_with_x_and_y(0.0, 0.0);
 }

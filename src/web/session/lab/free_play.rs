@@ -1,5 +1,6 @@
 //! The button that leads from the Lab and the sandbox to free play.
 
+use lightcone_app::lab::continued;
 use lightcone_app::puzzle::free;
 use lightcone_app::subject::Subject;
 
@@ -16,7 +17,7 @@ pub fn opener(page: Page) -> El {
         Some(why) => page.change(|model| model.status = why),
         None => puzzle::free::open(
             page.host,
-            page.read(|model| free::address_after(&model.spec(), model.trace())),
+            page.read(|model| free::address_after(&continued::with_cast(model), model.trace())),
         ),
     };
     button("to-free-play", open)

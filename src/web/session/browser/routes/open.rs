@@ -4,7 +4,6 @@ use lightcone_app as app;
 use lightcone_app::route::{Form, LessonRoute, Route};
 use lightcone_app::shell::{self, Screen};
 use lightcone_app::{Dialog, LessonMsg, Link, Model, Msg, PageMsg, Panel};
-use lightcone_course::scenes::shop;
 
 use crate::kit::prelude::*;
 use crate::kit::{frame, storage};
@@ -31,7 +30,6 @@ pub fn open(page: Page, route: Route) {
         Route::Sandbox(form) => sandbox::open(page, form != Form::Lab || page.is_embedded),
         Route::Exercise(id, text) => page.arrange(PageMsg::Exercise(Some((id, text)))),
         Route::Lesson(route) => open_lesson(page, &route),
-        Route::Link(link) if is_of_playground(page, &link) => go_on_from(page, &link),
         Route::Link(link) => follow(page, &link),
         // The shell opens all others itself.
         _ => {}
@@ -110,12 +108,6 @@ pub fn follow(page: Page, fragment: &str) {
     }
 }
 
-/// Whether the playground is shown, and the link is to a run of its shop.
-fn is_of_playground(page: Page, link: &str) -> bool {
-    untrack(|| page.screen().is_playground())
-        && Link::parse(link).is_ok_and(|it| it.spec.scene.id == shop::SCENE.id)
-}
-
 /// Opens the run of another screen by its link, which the learner has never seen.
 pub fn go_on_from(page: Page, fragment: &str) {
     // Only changes that were made in the Lab are stored nowhere else.
@@ -136,7 +128,7 @@ fn take_over<const OFFERS_WAY_BACK: bool>(page: Page, fragment: &str) {
     page.send(Msg::Guide(LessonMsg::Show(false)));
     begin(page, fragment);
     page.opened_from.set(fragment.to_owned());
-    page.change(|model| model.status = app::screen::last_turn(model));
+    page.change(app::lab::continued::take_over);
     page.remarks.update(|remarks| remarks.extend(before.map(Remark::Displaced)));
 }
 

@@ -1,5 +1,6 @@
 //! The text beside the picture: one question and its answers, and later what the run has shown.
 
+use lightcone_app::badge::Badge;
 use lightcone_app::screen::{self, Outcome, StepView};
 use lightcone_app::{LessonMsg, Msg, Phase};
 use lightcone_course::lesson::sanitize::with_units_joined;
@@ -111,7 +112,9 @@ fn with_inputs(page: Page, Views { whole: view, shown }: Views, step: El) -> El 
                 .collect()
         })
     };
-    step.child(score(page))
+    let has_badges = page.part(lightcone_app::tap_loses);
+    step.shows_if(move || has_badges.get(), || vec![badge_key()])
+        .child(score(page))
         .shows(move || controls.get().map(|(_, _, names)| changes(page, &names)).unwrap_or_default())
         .shows(hints)
         // In the Lab it stands below the claims.
@@ -119,6 +122,13 @@ fn with_inputs(page: Page, Views { whole: view, shown }: Views, step: El) -> El 
         .maybe(page.is_guided.get_untracked().then(|| crate::session::lesson::quiz::quiz(page)))
         .shows(move || shown.get().map(|step| offers(page, &step, view)).unwrap_or_default())
         .shows(super::points::at_end(page))
+}
+
+/// What the badges on the messages mean. In speech each message says that itself.
+fn badge_key() -> El {
+    let entry = |(badge, says): (Badge, &str)| el("span").attr("data-sign", badge.sign()).text(says);
+    let entries = [(Badge::Lose, say!("stage.key-lose")), (Badge::BringBack, say!("stage.key-bring-back"))];
+    el("p").class("badge-key").attr("aria-hidden", "true").children(entries.map(entry))
 }
 
 /// Appends the step, its program and the way on.

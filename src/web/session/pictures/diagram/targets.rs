@@ -2,7 +2,7 @@
 
 use lightcone_app::badge::Badge;
 use lightcone_app::subject::Subject;
-use lightcone_app::{Model, Msg, NetworkMsg, Selection, badge_of};
+use lightcone_app::{Model, Msg, NetworkMsg, Selection, badge_of, tap_loses};
 use lightcone_diagram::shape::Point;
 use lightcone_diagram::{ArrowKind, Axis, Hit, Stage, words};
 use lightcone_engine::base::{Duration, NodeId, Sort};
@@ -57,7 +57,9 @@ fn cards(stage: &Stage) -> impl Iterator<Item = Placed> {
 /// A button on each message's chip, or else on its arrow, and a grip at each arrival that can be delayed.
 fn messages(stage: &Stage, model: &Model) -> Vec<Placed> {
     let (picture, trace) = (&stage.picture, model.trace());
-    if !model.is_network() || model.is_moving() || picture.arrows.len() > MAX_MESSAGES {
+    // The buttons bear the badges.
+    let is_crowded = picture.arrows.len() > MAX_MESSAGES && !tap_loses(model);
+    if !model.is_network() || model.is_moving() || is_crowded {
         return Vec::new();
     }
     let mut all: Vec<Placed> = Vec::new();
@@ -106,18 +108,14 @@ fn messages(stage: &Stage, model: &Model) -> Vec<Placed> {
             model.shown_name(name.from),
             model.shown_name(name.to),
         );
-        let says = match (model.is_dropped(name), arrow.kind) {
-            (true, _) => say!("stage.bring-back", what, from, to),
-            (false, ArrowKind::Lost) => say!("stage.is-lost", what, from, to),
-            (false, _) => say!("stage.lose", what, from, to),
+        let badge = badge_of(model, name);
+        let says = match (badge, arrow.kind) {
+            (Some(Badge::BringBack), _) => say!("stage.bring-back", what, from, to),
+            (_, ArrowKind::Lost) => say!("stage.is-lost", what, from, to),
+            (None, _) => say!("stage.message", what, from, to),
+            (Some(_), _) => say!("stage.lose", what, from, to),
         };
-        all.push(Placed {
-            kind: Kind::Message(name),
-            middle,
-            size: (width, SIDE),
-            name: says,
-            badge: badge_of(model, name),
-        });
+        all.push(Placed { kind: Kind::Message(name), middle, size: (width, SIDE), name: says, badge });
     }
     all
 }
@@ -182,8 +180,12 @@ impl Diagram {
                         chosen.get().filter(|it| all.contains(it)).or(all.first().copied()) == Some(name)
                     })
                 };
-                button()
+                let own = button();
+                own.clone()
                     .class("of-message")
+                    .attr_by("aria-haspopup", move || {
+                        row.with(|it| it.badge.is_none()).then(|| "menu".to_owned())
+                    })
                     .attr_by("data-badge", move || row.with(|it| it.badge).map(|it| it.sign().to_owned()))
                     .on("touchmove", crate::shell::host_page::keep_drag)
                     .attrs(&[("id", &id_of(name)), ("aria-describedby", "message-keys")])
@@ -204,7 +206,8 @@ impl Diagram {
                     .on("click", move |click: MouseEvent| {
                         // The picture has taken the clicks of a pointer already.
                         if click.detail() == 0 {
-                            self.page.send(Msg::Network(NetworkMsg::Toggle(name)));
+                            let place = own.raw().get_bounding_client_rect();
+                            self.menus.tap_message(name, None, (place.left(), place.bottom()));
                         }
                     })
             }

@@ -1,0 +1,181 @@
+//! The picture that the Lab takes over from a lesson's step or from the shop. It lasts until the run is changed or goes on.
+
+use lightcone_course::scenes::RunSpec;
+use lightcone_course::scenes::shop::{self, Ledger, Order, Outcome};
+use lightcone_diagram::{Broken, Spotlight, Tone};
+use lightcone_engine::base::{Duration, EventId, NodeId, TrueTime};
+use lightcone_engine::sim::{EventKind, Position};
+
+use crate::picture::cast;
+use crate::screen::{self, Caption};
+use crate::subject::Subject;
+use crate::{Model, Pace, Selection, ViewAs};
+
+/// A long link is opened in slices, but the order is needed at once. So many turns are taken for it.
+const MAX_TURNS: u32 = 20_000;
+
+/// What was on screen when the Lab was opened.
+pub(crate) struct Continued {
+    run: RunSpec,
+    position: Position,
+    frame: Option<(TrueTime, TrueTime)>,
+    origin: Origin,
+}
+
+enum Origin {
+    /// A step, by its lesson and place. `drawn` are those of the `chosen` lanes that its picture had.
+    Step { step: (&'static str, usize), chosen: Vec<NodeId>, drawn: Vec<NodeId> },
+    /// The order that the shop had singled out, and the sentence about it.
+    Order(Box<Order>, String),
+}
+
+/// Notes the picture of the step that is about to be left for the Lab.
+pub(crate) fn leave_step(model: &mut Model) {
+    let guide = model.guide();
+    let is_pictured = Subject::of(model).has_steps()
+        && model.pictured_moment().is_some()
+        && !guide.is_cluster()
+        && !model.shows_search_result();
+    let (step, frame) = ((model.lesson_id(), guide.step), guide.frame);
+    model.continued = is_pictured.then(|| Continued {
+        run: model.spec(),
+        position: model.position(),
+        frame,
+        origin: Origin::Step { step, chosen: model.view.drawn_lanes(), drawn: model.needed_lanes() },
+    });
+}
+
+/// Goes on from another screen's link, which has just been opened. The shop's link selects a message of its order.
+pub fn take_over(model: &mut Model) {
+    if matches!(model.pace, Pace::Towards(_)) {
+        model.tick(Duration::ZERO, MAX_TURNS);
+    }
+    model.status = screen::last_turn(model);
+    model.continued = of_order(model);
+    if model.continued.is_some() {
+        model.view.selection = Selection::Nothing;
+    }
+}
+
+fn of_order(model: &Model) -> Option<Continued> {
+    let Selection::Message(message) = model.view.selection else { return None };
+    let ledger = (model.scene().id == shop::SCENE.id).then(|| Ledger::of(model.engine()))?;
+    let order = ledger.orders().iter().find(|order| order.messages.contains(&message))?;
+    let trace = model.trace();
+    let end = if order.is_settled { trace.at(*order.events.last()?) } else { trace.now() };
+    let room = Duration(end.since(order.begun).0 / 14).max(shop::THINK);
+    Some(Continued {
+        run: model.spec(),
+        position: model.position(),
+        frame: Some((TrueTime(order.begun.0.saturating_sub(room.0)), end + room)),
+        origin: Origin::Order(Box::new(order.clone()), shop::explain(&ledger, trace, order).sentence),
+    })
+}
+
+/// The run for free play. A lesson's program takes the cast of its step along.
+pub fn with_cast(model: &Model) -> RunSpec {
+    let (run, cards) = (model.spec(), cast::of_step(model));
+    let text =
+        run.program().filter(|_| !cards.is_empty()).map(|it| cast::write(it, &cards, None, model.trace()));
+    text.and_then(|text| run.clone().with_program(&text).ok()).unwrap_or(run)
+}
+
+fn current(model: &Model) -> Option<&Continued> {
+    model.continued.as_ref().filter(|it| {
+        let is_own = || match &it.origin {
+            Origin::Step { step, chosen, .. } => {
+                *step == (model.lesson_id(), model.guide().step) && *chosen == model.view.drawn_lanes()
+            }
+            Origin::Order(..) => it.position == model.position() && model.view.view_as == ViewAs::Outside,
+        };
+        !model.is_guided()
+            && model.position() <= it.position
+            && it.frame.is_none_or(|(from, _)| from <= model.shown_now())
+            && model.others().is_empty()
+            && model.scene().id == it.run.scene.id
+            && model.session.is_run_of(&it.run)
+            && is_own()
+    })
+}
+
+/// The stretch of time that was on screen.
+pub(crate) fn frame(model: &Model) -> Option<(TrueTime, TrueTime)> {
+    current(model)?.frame
+}
+
+/// The lanes of the step whose picture the Lab shows.
+pub(crate) fn lanes(model: &Model) -> Option<&[NodeId]> {
+    match &current(model)?.origin {
+        Origin::Step { drawn, .. } => Some(drawn),
+        Origin::Order(..) => None,
+    }
+}
+
+/// Whether the picture is that of a step, beside it or in the Lab.
+pub(crate) fn pictures_step(model: &Model) -> bool {
+    model.guide().is_shown || lanes(model).is_some()
+}
+
+/// The nodes, rows and parts that such a picture leaves out.
+pub(crate) fn absent(model: &Model) -> &[String] {
+    model.guide().staging().filter(|_| pictures_step(model)).map_or(&[], |staging| &staging.absent)
+}
+
+/// Whether the Lab stands where the step was left, with nothing selected.
+pub(crate) fn is_as_left(model: &Model) -> bool {
+    lanes(model).is_some()
+        && current(model).is_some_and(|it| it.position == model.position())
+        && model.view.selection == Selection::Nothing
+}
+
+fn order(model: &Model) -> Option<(&Order, &str)> {
+    match &current(model)?.origin {
+        Origin::Order(order, sentence) if model.view.selection == Selection::Nothing => {
+            Some((order, sentence))
+        }
+        Origin::Order(..) | Origin::Step { .. } => None,
+    }
+}
+
+/// The shop's sentence about its order.
+pub(crate) fn caption(model: &Model) -> Option<Caption> {
+    let (order, sentence) = order(model)?;
+    let is_failure = matches!(order.outcome, Outcome::Unserved | Outcome::NoGoods | Outcome::PaidTwice);
+    Some(Caption { text: sentence.to_owned(), is_failure })
+}
+
+/// The harms of that order. A claim marks only the first order that breaks it.
+pub(crate) fn harms(model: &Model) -> Option<Vec<Broken>> {
+    let harms = order(model)?.0.marks.iter().filter(|mark| mark.kind.is_harm());
+    let broken = |mark: &shop::Mark| Broken {
+        event: mark.event,
+        against: None,
+        says: mark.kind.text(),
+        tone: Tone::Lost,
+        fault: None,
+    };
+    Some(harms.map(broken).collect())
+}
+
+/// Lights and labels that order's messages and marks.
+pub(crate) fn light(model: &Model) -> Option<Spotlight> {
+    let (order, _) = order(model)?;
+    let marked = Vec::from_iter(order.marks.iter().map(|mark| mark.event));
+    let is_lit = |event: &EventId| model.trace().kind(*event) != EventKind::Timer || marked.contains(event);
+    Some(Spotlight {
+        subjects: marked.clone(),
+        messages: order.messages.clone(),
+        events: order.events.iter().copied().filter(is_lit).collect(),
+        tags: order
+            .marks
+            .iter()
+            .filter(|mark| !mark.kind.is_harm())
+            .map(|mark| (mark.event, mark.kind.text()))
+            .collect(),
+        named_events: marked,
+        dims: true,
+        is_sparse: true,
+        labels_all: true,
+        ..Spotlight::default()
+    })
+}
