@@ -108,15 +108,15 @@ impl Learner<'_> {
 
     /// Where this learner takes up a thing.
     pub fn route(&self, thing: Thing) -> Route {
-        match thing {
-            Thing::Lesson(id)
-                if let Some(step) = self.entry(id)
-                    && !self.progress(id).has_work(id) =>
-            {
-                Route::step(id, step, Form::Guided)
-            }
-            _ => thing.route(),
-        }
+        let Thing::Lesson(id) = thing else { return thing.route() };
+        let progress = self.progress(id);
+        let steps = progress.steps(id);
+        let step = match self.place_in(id) {
+            Some((n, _)) if n - 1 == progress.way(id).at => None,
+            Some((n, _)) => steps.get(n - 1).map(String::as_str),
+            None => self.entry(id).filter(|_| !progress.has_work(id)),
+        };
+        step.map_or_else(|| thing.route(), |step| Route::step(id, step, Form::Guided))
     }
 
     /// How many of a lesson's first steps the dares have taught this learner.
@@ -139,10 +139,11 @@ impl Learner<'_> {
         self.last_lesson().is_some() || self.how_far().0 > 0
     }
 
-    /// The step at which a lesson was left, from 1, and its number of steps; `None` at its start.
+    /// The first open step from where a lesson was left, counted from 1, and its number of steps; `None` at its start.
     pub fn place_in(&self, lesson: &str) -> Option<(usize, usize)> {
         let way = self.progress(lesson).way(lesson);
-        (way.at > 0).then_some((way.at + 1, way.steps))
+        let at = (way.at..way.steps).find(|step| !way.done.contains(step)).unwrap_or(way.at);
+        (at > 0).then_some((at + 1, way.steps))
     }
 
     /// Whether it is done. A lesson also is once its summary was reached, whatever was skipped on the way.

@@ -108,6 +108,10 @@ fn a_later_visit_goes_on_with_the_work_under_way() {
     let under_way = Profile::of(&[(LAST_LESSON, "gossip"), ("progress-gossip", "one+ >two summary")]);
     assert_eq!(under_way.address(), "#gossip");
     assert_eq!(under_way.ask(|learner| learner.place_in("gossip")), Some((2, 3)));
+    let solved =
+        Profile::of(&[(LAST_LESSON, "gossip"), ("progress-gossip", "one >two+ three+ four summary")]);
+    assert_eq!(solved.address(), "#gossip/four");
+    assert_eq!(solved.ask(|learner| learner.place_in("gossip")), Some((4, 5)));
     // Neither a skipped step nor the skipped dares lead back.
     let ended = Profile::of(&[(LAST_LESSON, "fallacies"), ("progress-fallacies", "break >summary+")]);
     assert_eq!(ended.address(), "#step/chat");
