@@ -6,6 +6,8 @@
 //! | `replay` | the same orders without a flip, and what differs |
 //! | `tally` | the tiles, and their outcomes without the last flip |
 //! | `caption` | which order the sentence is about, and its wording |
+//! | `saved` | the orders that the idempotency key saved |
+//! | `view` | what the stage shows of the order in focus |
 //! | `lanes` | one order as a space-time diagram |
 //! | `dares` | the dare in sight, and those that were met |
 //! | `day` | the last dare: a fixed run with a score |
@@ -18,10 +20,11 @@ pub mod labels;
 mod lanes;
 mod replay;
 mod round;
+mod saved;
 mod tally;
+mod view;
 
 use lightcone_course::scenes::shop::{self, Defence, Flip, Ledger, Order, Switches};
-use lightcone_diagram::exchange::Exchange;
 use lightcone_engine::base::{Duration, EventId, MessageId, TrueTime};
 use lightcone_words::say;
 
@@ -31,15 +34,12 @@ pub use self::dares::{DareCard, Dares};
 use self::day::{Day, Ending};
 pub use self::round::Round;
 pub use self::tally::{FlipLabel, Tile, Tiles};
-use crate::shop_world::{Focus, ShopWorld, focused, shop_world};
 use crate::{Link, Selection};
 
 /// The first sight has seven served orders, and the eighth on the wire.
 const OPENING: Duration = Duration::millis(12_050);
 /// True time per real time at normal speed, in per cent.
 const PACE: u64 = 70;
-/// Unless the sentence is about another, an order stays in focus so long after its end.
-const LINGER: Duration = Duration::millis(400);
 /// The speeds on offer, in per cent of the normal one.
 pub const SPEEDS: [u64; 5] = [25, 50, 100, 200, 400];
 
@@ -99,7 +99,7 @@ pub struct Playground {
     topic: Topic,
     /// The real time for which the topic has been shown with its present outcome.
     topic_age: Duration,
-    has_defences: bool,
+    is_touched: bool,
     dares: Dares,
     day: Option<Day>,
 }
@@ -116,7 +116,7 @@ impl Playground {
             opened: None,
             topic: Topic::Summary,
             topic_age: Duration::ZERO,
-            has_defences: false,
+            is_touched: false,
             dares,
             day: None,
         }
@@ -130,7 +130,7 @@ impl Playground {
             Selection::Nothing | Selection::Event(_) | Selection::Node(_) => None,
         };
         self.opened = parcel.map(|parcel| Opened { number: parcel.order, selected: None, resumes: false });
-        (self.round, self.is_playing, self.has_defences, self.day) = (round, false, true, None);
+        (self.round, self.is_playing, self.is_touched, self.day) = (round, false, true, None);
         self.renew_topic();
         true
     }
@@ -196,7 +196,7 @@ impl Playground {
             PlayMsg::Flip(flip) => {
                 self.close();
                 self.round.flip(flip);
-                self.has_defences = true;
+                self.is_touched = true;
                 self.renew_topic();
             }
             PlayMsg::Lose(message) => self.lose(message),
@@ -231,7 +231,7 @@ impl Playground {
     fn show_dare(&mut self, place: usize) {
         if self.is_day() {
             self.update(PlayMsg::Reset);
-            self.has_defences = true;
+            self.is_touched = true;
         }
         // The faults that have met one dare would be in the way of the next.
         if self.dares.choose(place) {
@@ -246,7 +246,7 @@ impl Playground {
     }
 
     fn begin_day(&mut self, defences: [bool; 8]) {
-        (self.round, self.opened, self.is_playing, self.has_defences) =
+        (self.round, self.opened, self.is_playing, self.is_touched) =
             (day::round(defences), None, false, true);
         self.renew_topic();
     }
@@ -306,7 +306,7 @@ impl Playground {
         if let Some(number) = self.ledger().parcel(message).map(|parcel| parcel.order)
             && self.round.lose(message)
         {
-            self.has_defences = true;
+            self.is_touched = true;
             if !self.is_playing {
                 self.round.seek(self.round.now() + caption::FALL);
             }
@@ -335,7 +335,7 @@ impl Playground {
         let Some(opened) = &mut self.opened else { return };
         opened.selected = None;
         self.round.replay(opened.number, defence);
-        (self.is_playing, self.has_defences) = (true, true);
+        (self.is_playing, self.is_touched) = (true, true);
         self.renew_topic();
     }
 
@@ -367,9 +367,9 @@ impl Playground {
         self.speed
     }
 
-    /// Whether the defences are on offer, as they are once something was broken.
-    pub fn has_defences(&self) -> bool {
-        self.has_defences
+    /// Whether the visitor has changed the run, or opened another.
+    pub fn is_touched(&self) -> bool {
+        self.is_touched
     }
 
     /// Adds what [`Dares::store`] wrote elsewhere.
@@ -408,92 +408,6 @@ impl Playground {
     /// The order whose diagram fills the stage.
     pub fn open_order(&self) -> Option<&Order> {
         find_order(self.ledger(), self.opened?.number)
-    }
-
-    /// The number of the order that the sentence is about.
-    fn topic_order(&self) -> Option<u32> {
-        self.opened.map(|opened| opened.number).or(self.topic.order().filter(|_| self.ending().is_none()))
-    }
-
-    /// The one order of which the badges, the ringed tile and the diagram speak: the sentence's, or else the oldest under way.
-    pub fn focus(&self) -> Option<&Order> {
-        let (ledger, now) = (self.ledger(), self.round.now());
-        let is_recent = |order: &&Order| !order.is_settled || now < order.changed + LINGER;
-        match self.topic_order() {
-            Some(number) => find_order(ledger, number),
-            None if self.ending().is_some() => None,
-            None => tally::current(ledger).iter().find(is_recent).or(ledger.orders().last()),
-        }
-    }
-
-    /// The sentence above the picture.
-    pub fn caption(&self) -> Caption {
-        let day = self.day.filter(|day| self.opened.is_none() || day.refusal.is_some());
-        if let Some(caption) = day.and_then(|day| day.caption(&self.round)) {
-            return caption;
-        }
-        let topic = match (self.topic, self.opened) {
-            (Topic::Summary | Topic::Order(_) | Topic::Streak(..), Some(opened)) => {
-                Topic::Order(opened.number)
-            }
-            (topic, _) => topic,
-        };
-        let mut caption = topic.caption(&self.round, self.is_playing);
-        let outcome = caption.order.and_then(|number| Some(find_order(self.ledger(), number)?.outcome));
-        if self.is_day() {
-            (caption.remedy, caption.sent) = (None, None);
-        } else if !self.dares.names_cure_for(outcome) {
-            caption.hides_remedy = caption.remedy.take().is_some();
-        }
-        caption
-    }
-
-    /// The latest orders, in a row of so many slots; or all of the day.
-    pub fn tiles(&self, slots: usize) -> Tiles {
-        let slots = if self.is_day() { day::ORDERS + 1 } else { slots };
-        tally::tiles(self.ledger(), slots, self.focus())
-    }
-
-    /// What follows the sentence: how the day is scored, a switch that is in the dare's way, or how these tiles would have ended
-    /// without the last defence.
-    pub fn remark(&self, row: &Tiles) -> Option<String> {
-        if self.is_day() {
-            return Some(say!("playground.day.scoring", time = labels::seconds(shop::PUNCTUAL)));
-        }
-        let obstacle = || self.dares.obstacle(self.ledger());
-        match self.dares.pursued() {
-            // The right defence may make no difference for many orders.
-            Some(_) => obstacle().or_else(|| tally::replayed(&self.round, row, false)),
-            None => {
-                tally::replayed(&self.round, row, true).or_else(|| obstacle().filter(|_| self.has_defences))
-            }
-        }
-    }
-
-    /// The world, in a picture of this size.
-    pub fn world(&self, size: (f64, f64)) -> ShopWorld {
-        let face = match self.topic.mood(&self.round) {
-            Mood::Good => 1,
-            Mood::Neutral | Mood::Warning => 0,
-            Mood::Bad => -1,
-        };
-        let (engine, ledger, now) = (self.round.engine(), self.ledger(), self.round.now());
-        match self.focus() {
-            Some(order) => focused(
-                engine,
-                ledger,
-                now,
-                size,
-                face,
-                Focus { order, is_held: self.topic_order().is_some() },
-            ),
-            None => shop_world(engine, ledger, now, size, face),
-        }
-    }
-
-    /// The diagram of the order in focus.
-    pub fn lanes(&self) -> Option<Exchange> {
-        lanes::exchange(&self.round, self.focus()?.number, self.opened)
     }
 }
 

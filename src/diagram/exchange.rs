@@ -2,7 +2,8 @@
 //!
 //! The stage drops labels to fit a run into its room. This layout does the opposite, and moves crowded events apart until all
 //! fit. The time scale depends on the room alone, so that exchanges can be compared. Where the picture cannot scroll, a long or
-//! crowded exchange is condensed: its events are evenly spaced, and each wait is cut by a marked break. Its chips are the stage's.
+//! crowded exchange is condensed: its events are evenly spaced, and each wait is cut by a marked break. So is a long one
+//! whose time runs down. Its chips are the stage's.
 
 mod draw;
 mod layout;

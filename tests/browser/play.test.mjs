@@ -129,8 +129,11 @@ pageTest("a later visit is offered the next thing, and so is a visitor who meets
   await page.locator(".play-dare.is-met .primary", { hasText: /oven/ }).waitFor();
   await visit("pay-for-nothing pay-twice survive-loss");
   await page.locator(".play-dare:visible", { hasText: /Welcome back.*oven/ }).waitFor();
+  assert.equal(await page.getByRole("switch").count(), 8);
   await button(page, "Stay in the shop").click();
-  await button(page, "Dare 4 of 8").waitFor();
+  await page.getByRole("menuitem", { name: /^5\./ }).click();
+  await button(page, "Dare 5 of 8").waitFor();
+  await row(page, "Sign").waitFor();
   await visit("pay-for-nothing pay-twice survive-loss");
   await button(page, "Continue").click();
   await page.waitForURL(/#step\/oven/);

@@ -86,6 +86,21 @@ fn the_shop_stays_within_its_frame() {
 }
 
 #[test]
+fn messages_of_overlapping_orders_seldom_cover_each_other() {
+    for size in [USUAL, (374.0, 250.0)] {
+        let (mut drawn, mut covered) = (0, 0);
+        play(switches(&["reliable", "latency"], &[Defence::Retry, Defence::Key]), size, 30, |_, world| {
+            for (place, (_, at)) in world.messages.iter().enumerate() {
+                let covers = |other: &Point| (other.x - at.x).abs() < 35.0 && (other.y - at.y).abs() < 16.0;
+                drawn += 1;
+                covered += usize::from(world.messages[..place].iter().any(|(_, other)| covers(other)));
+            }
+        });
+        assert!(drawn > 100 && 100 * covered < drawn, "{size:?}: {covered} of {drawn}");
+    }
+}
+
+#[test]
 fn what_is_delivered_is_drawn_arriving_and_nothing_lost_or_queued_is() {
     for fault in ["reliable", "bandwidth", "topology", "administrator"] {
         let (mut arrived, mut fallen, mut states) = (BTreeSet::new(), BTreeSet::new(), BTreeMap::new());

@@ -2,6 +2,7 @@
 
 mod credit;
 mod day;
+mod key;
 mod lanes;
 
 use lightcone::app::play::{Dares, Mood, PlayMsg, Playground};
@@ -63,7 +64,7 @@ fn again(play: &mut Playground) -> (Defence, Outcome) {
 fn the_html_holds_the_first_picture() {
     let play = flipped(&[]);
     let world = play.world(WORLD);
-    assert_eq!((world.messages.len(), play.caption().mood, play.has_defences()), (1, Mood::Good, false));
+    assert_eq!((world.messages.len(), play.caption().mood, play.is_touched()), (1, Mood::Good, false));
     for (name, size) in [("opening", WORLD), ("opening-tall", (374.0, 260.0))] {
         let file = format!("{}/www/{name}.svg", env!("CARGO_MANIFEST_DIR"));
         expect_test::expect_file![file].assert_eq(&svg::write(&play.world(size).drawing, Theme::Page));
@@ -250,7 +251,7 @@ fn sentence_badges_ringed_tile_and_diagram_speak_of_one_order() {
                     let Shape::Text { text, .. } = shape else { continue };
                     let is_own = match text.split_once("(#") {
                         Some((_, number)) => number == format!("{})", order.number),
-                        None if ["charged again", "seen before", "bad signature"]
+                        None if ["charged again", "not charged again", "bad signature"]
                             .contains(&text.as_str()) =>
                         {
                             order.marks.iter().any(|mark| mark.kind.text() == *text)

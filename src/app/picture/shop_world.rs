@@ -46,6 +46,8 @@ pub(crate) struct Focus<'a> {
     pub order: &'a Order,
     /// Whether its popups stay, and the messages of other orders are faint.
     pub is_held: bool,
+    /// Whether Ann's popup says that she paid once, and not that it is late.
+    pub is_saved: bool,
 }
 
 /// The shop at an instant between the last turn and the next. `mood` is Ann's face: -1, 0 or 1.
@@ -207,6 +209,7 @@ fn fuses(engine: &Engine, ledger: &Ledger, now: TrueTime) -> Vec<Fuse> {
 /// The recent harms and defences, the newest first.
 fn popups(ledger: &Ledger, now: TrueTime, focus: Option<Focus<'_>>) -> Vec<Popup> {
     let is_held = focus.is_some_and(|focus| focus.is_held);
+    let is_saved = focus.is_some_and(|focus| focus.is_saved);
     let age = |at: TrueTime| {
         (at <= now && (is_held || now < at + POPUP)).then(|| now.since(at).0 as f64 / POPUP.0 as f64)
     };
@@ -226,7 +229,7 @@ fn popups(ledger: &Ledger, now: TrueTime, focus: Option<Focus<'_>>) -> Vec<Popup
         }
         // Late goods are still drawn crossing when they arrive.
         let at = if order.outcome == Outcome::Late { order.changed + THINK } else { order.changed };
-        popups.extend(age(at).and_then(|age| harm(order, age)));
+        popups.extend(age(at).and_then(|age| outcome(order, is_saved, age)));
     }
     popups.order_by(|a, b| a.age.total_cmp(&b.age));
     popups.iter_mut().for_each(|popup| popup.age = popup.age.min(1.0));
@@ -247,8 +250,9 @@ const fn glyph(kind: MarkKind) -> Option<Glyph> {
 }
 
 /// What an order's outcome does to Ann.
-fn harm(order: &Order, age: f64) -> Option<Popup> {
+fn outcome(order: &Order, is_saved: bool, age: f64) -> Option<Popup> {
     let (text, glyph, tone) = match order.outcome {
+        _ if is_saved => (say!("world.paid-once"), Glyph::Money, Tone::Stage(Colour::Green)),
         Outcome::Open | Outcome::OnTime => return None,
         Outcome::Late => (say!("world.late"), Glyph::Hourglass, Tone::Stage(Colour::Yellow)),
         Outcome::Unserved => (say!("world.unserved"), Glyph::Cross, Tone::Dim),

@@ -1,4 +1,5 @@
 //! The sentence above the picture. It holds the first harmed order since the last flip, until another kind of harm takes over or harm ends.
+//! An order that the key saved goes before one that is only late.
 
 use std::cmp::Reverse;
 
@@ -11,7 +12,7 @@ use lightcone_words::say;
 
 use super::replay::Effect;
 use super::tally::{compare, comparisons, current, decided, is_harmed};
-use super::{Round, find_order, labels, lanes};
+use super::{Round, find_order, labels, lanes, saved};
 
 /// Success is claimed after so many good orders in a row.
 const STREAK: usize = 5;
@@ -26,7 +27,7 @@ pub(super) const FALL: Duration = Duration::millis(400);
 /// The colour of the sentence, and Ann's face; from best to worst.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Mood {
-    /// Served on time, and paid once.
+    /// Paid once, and served on time or saved by the key.
     Good,
     /// Too early to tell.
     #[default]
@@ -64,8 +65,8 @@ pub(super) enum Topic {
     Order(u32),
     /// The order and event of the last step.
     Event(u32, EventId),
-    /// The first and the last of the served orders that have met a dare.
-    Streak(u32, u32),
+    /// The first and the last of the served orders that have met a dare, and one of them that the key saved.
+    Streak(u32, u32, Option<u32>),
 }
 
 impl Topic {
@@ -80,12 +81,20 @@ impl Topic {
         let is_rescued = |order: &Order| explain(round, order).lesson.is_some();
         let is_news = |order: &&Order| {
             mood(round, order) > Mood::Neutral
+                || saved::cause(ledger, order).is_some()
                 || since.is_none() && order.outcome == Outcome::OnTime && is_rescued(order)
         };
-        let worst = recent
-            .filter(is_news)
-            .max_by_key(|order| (mood(round, order), order.outcome, Reverse(order.number)));
+        let worst = recent.filter(is_news).max_by_key(|order| {
+            let (mood, is_saved) = (mood(round, order), Self::Order(order.number).ends_saved(round));
+            (mood == Mood::Bad, is_saved, (!is_saved).then_some((mood, order.outcome)), Reverse(order.number))
+        });
         worst.map_or(Self::Summary, |order| Self::Order(order.number))
+    }
+
+    /// Looks ahead, so that such an order is in focus before its repeat reaches the bank.
+    fn ends_saved(self, round: &Round) -> bool {
+        let ledger = round.preview().1;
+        self.order().and_then(|number| saved::cause(ledger, find_order(ledger, number)?)).is_some()
     }
 
     /// The orders that have just met a dare.
@@ -105,7 +114,10 @@ impl Topic {
         let fails =
             |order: &Order| !order.is_settled || !matches!(order.outcome, Outcome::OnTime | Outcome::Late);
         let row = ledger.orders().rsplit(fails).find(|row| row.len() >= length)?;
-        Some(Self::Streak(row[row.len() - length].number, row.last()?.number))
+        let row = &row[row.len() - length..];
+        let saved =
+            row.iter().find(|order| dare == Dare::SurviveLoss && saved::cause(ledger, order).is_some());
+        Some(Self::Streak(row.first()?.number, row.last()?.number, saved.map(|order| order.number)))
     }
 
     /// The topic to show when this one has been shown for `age`.
@@ -118,6 +130,8 @@ impl Topic {
         let is_held = match (self, harm(self), harm(latest)) {
             (Self::Summary | Self::Event(..), ..) => false,
             (Self::Streak(..), ..) => age < READING_TIME + READING_TIME,
+            _ if latest.ends_saved(round) => self.ends_saved(round) || age < READING_TIME,
+            (_, _, Some((mood, _))) if self.ends_saved(round) => mood < Mood::Bad || age < READING_TIME,
             (_, Some(own), Some(other)) if other == own || other.1 == Outcome::Open => true,
             (_, None, Some(_)) if self.mood(round) == Mood::Good => false,
             _ => age < READING_TIME,
@@ -127,7 +141,8 @@ impl Topic {
 
     pub(super) fn order(self) -> Option<u32> {
         match self {
-            Self::Summary | Self::Streak(..) => None,
+            Self::Summary => None,
+            Self::Streak(.., saved) => saved,
             Self::Order(number) | Self::Event(number, _) => Some(number),
         }
     }
@@ -142,12 +157,12 @@ impl Topic {
     }
 
     pub(super) fn caption(self, round: &Round, is_playing: bool) -> Caption {
-        if let Self::Streak(first, last) = self {
-            return Caption {
-                text: say!("playground.streak", first, last),
-                mood: Mood::Good,
-                ..Caption::default()
+        if let Self::Streak(first, last, order) = self {
+            let text = match order {
+                Some(number) => say!("playground.streak-saved", first, last, number),
+                None => say!("playground.streak", first, last),
             };
+            return Caption { text, order, mood: Mood::Good, ..Caption::default() };
         }
         let (ledger, trace) = (round.ledger(), round.engine().trace());
         let Some(order) = self.order().and_then(|number| find_order(ledger, number)) else {
@@ -165,8 +180,9 @@ impl Topic {
             return Caption { text, sent: trace.message(event).filter(can_be_lost), ..about };
         }
         let why = explain(round, order);
+        let saved = saved::cause(ledger, order).map(|cause| cause.sentence(order.number));
         Caption {
-            text: with_verdict(round, order, &why),
+            text: saved.unwrap_or_else(|| with_verdict(round, order, &why)),
             mood: mood(round, order),
             remedy: why.remedy,
             lesson: why.lesson,
@@ -234,6 +250,7 @@ fn mood(round: &Round, order: &Order) -> Mood {
     };
     let is_thrifty = order.switches.has(Defence::Batch) && order.switches.has(Defence::Compress);
     match order.outcome {
+        _ if saved::cause(round.ledger(), order).is_some() => Mood::Good,
         Outcome::OnTime if order.cents > 0 && !is_thrifty => Mood::Warning,
         Outcome::OnTime => Mood::Good,
         Outcome::Open if !is_struck() => Mood::Neutral,

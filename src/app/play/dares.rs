@@ -1,10 +1,10 @@
 //! The dare in sight, and those that the visitor has met.
 
-use lightcone_course::scenes::shop::{Dare, FALLACIES, Ledger, Outcome};
+use lightcone_course::scenes::shop::{Dare, FALLACIES, Ledger, MarkKind, Order, Outcome};
 use lightcone_words::say;
 
 use super::tally::{current, is_harmed};
-use super::{day, labels};
+use super::{day, labels, saved};
 
 /// The place of the day, after the scene's own dares, and its id.
 const DAY: (usize, &str) = (Dare::ALL.len(), "best-day");
@@ -143,6 +143,30 @@ impl Dares {
             true => say!("playground.dare-needs", name),
             false => say!("playground.dare-forbids", name),
         })
+    }
+
+    /// Why the count of a dare that asks for a row of orders stays one short.
+    pub(super) fn last_step(&self, ledger: &Ledger) -> Option<String> {
+        let dare = self.open()?;
+        let (fault, lack) = match dare {
+            Dare::SurviveLoss => ("reliable", say!("playground.dare-lacks.repeat")),
+            Dare::BeatAttacker => ("secure", say!("playground.dare-lacks.attack")),
+            _ => return None,
+        };
+        let (done, all) = dare.progress(ledger);
+        let breaks = |order: &Order| order.outcome > Outcome::Late || !order.switches.is_broken(fault);
+        let row = ledger.orders().rsplit(breaks).next().filter(|_| done + 1 == all)?;
+        let has = |kind| row.iter().any(|order| order.mark(kind).is_some());
+        let has_proof = match dare {
+            Dare::SurviveLoss => row.iter().any(|order| saved::stopped_charge(ledger, order).is_some()),
+            _ => has(MarkKind::SeenBefore) && has(MarkKind::BadSignature),
+        };
+        if !has_proof {
+            return Some(lack.to_owned());
+        }
+        let number =
+            row.iter().find(|order| !order.is_settled).map_or(row.last()?.number + 1, |order| order.number);
+        Some(say!("playground.dare-waits", number))
     }
 
     fn is_met(&self, place: usize) -> bool {

@@ -11,7 +11,7 @@ use lightcone_engine::base::{Duration, EventId, MessageId, NodeId};
 use lightcone_engine::sim::{EventKind, Trace};
 use lightcone_words::say;
 
-use super::{Opened, Round, find_order, labels};
+use super::{Opened, Round, find_order, labels, saved};
 
 /// The time that fills the strip.
 const SPAN: Duration = Duration::millis(3_600);
@@ -66,14 +66,22 @@ pub(super) fn exchange(round: &Round, number: u32, opened: Option<Opened>) -> Op
     Some(exchange)
 }
 
-/// The tries that explain an order's outcome: those that were wrongly charged, the one that ended it, and the first.
+/// The tries that explain an order's outcome: those whose charge was wrong or repeated, the one that ended it, one that the key
+/// stopped, and the first.
 fn decisive_tries(trace: &Trace, ledger: &Ledger, order: &Order) -> Vec<u8> {
-    let charge = |kind| order.mark(kind)?.about.filter(|_| order.outcome > Outcome::Unserved);
+    let stopped = saved::stopped_charge(ledger, order);
+    let charge =
+        |kind| order.mark(kind)?.about.filter(|_| order.outcome > Outcome::Unserved || stopped.is_some());
     let goods = order.messages.iter().copied().filter(|&id| trace.receiver(id) == ANN);
     let served = goods.filter_map(|id| Some((trace.first_arrival(id)?, id))).min().map(|(_, id)| id);
     let ending = served.filter(|_| order.served.is_some()).or_else(|| buys(trace, order).last());
-    let messages =
-        [charge(MarkKind::ChargedAgain), charge(MarkKind::Charged), ending, order.messages.first().copied()];
+    let messages = [
+        charge(MarkKind::ChargedAgain),
+        charge(MarkKind::Charged),
+        ending,
+        stopped,
+        order.messages.first().copied(),
+    ];
     let mut tries = Vec::new();
     for parcel in messages.into_iter().flatten().filter_map(|id| ledger.parcel(id)) {
         if tries.len() < TRIES && !tries.contains(&parcel.attempt) {

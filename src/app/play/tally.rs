@@ -5,7 +5,7 @@ use lightcone_words::say;
 
 use super::replay::Comparison;
 use super::round::Without;
-use super::{Round, find_order, labels};
+use super::{Round, find_order, labels, saved};
 
 /// So many of the last flips have a label.
 const LABELLED: usize = 2;
@@ -23,6 +23,8 @@ pub struct Tile {
     pub is_counted: bool,
     /// Whether it is the order in focus, kept in the first slot after the row has moved on.
     pub is_pinned: bool,
+    /// Whether the key stopped a retry from charging it again.
+    pub is_saved: bool,
 }
 
 /// The flips between two tiles.
@@ -126,6 +128,7 @@ pub(super) fn tiles(ledger: &Ledger, slots: usize, focus: Option<&Order>) -> Til
         cents: order.cents,
         is_counted: order.flips_before == ledger.flips().len(),
         is_pinned: order.number as usize <= first,
+        is_saved: saved::stopped_charge(ledger, order).is_some(),
     };
     let taken = usize::from(pinned.is_some());
     let mut flips: Vec<FlipLabel> = Vec::new();

@@ -38,8 +38,8 @@ pub(super) struct Label<'a> {
 enum Spacing {
     /// By true time, and at least so many pixels apart.
     Scaled(f64),
-    /// Evenly, within the room.
-    Condensed,
+    /// Evenly: within the room, but at least so many pixels apart.
+    Condensed(f64),
 }
 
 pub(super) struct Layout<'a> {
@@ -67,32 +67,36 @@ impl<'a> Layout<'a> {
     pub(super) fn fitting(exchange: &'a Exchange, viewport: Viewport) -> Self {
         let mut least = if viewport.can_scroll { FINGER } else { 0.0 };
         let mut layout = Self::new(exchange, viewport, Spacing::Scaled(least));
-        if !viewport.can_scroll && !layout.is_readable() {
-            layout = Self::new(exchange, viewport, Spacing::Condensed);
-            // Without a scale only the deadline means something.
-            layout.place_ticks(|tone| tone != Tone::Dim);
-            return layout;
+        let is_condensed = match viewport.can_scroll {
+            true => viewport.is_vertical && !layout.is_within_span(),
+            false => !layout.is_readable(),
+        };
+        let spacing = if is_condensed { Spacing::Condensed } else { Spacing::Scaled };
+        if is_condensed {
+            layout = Self::new(exchange, viewport, spacing(least));
         }
         for _ in 0..GROWTH.1 {
-            if layout.is_complete {
+            if layout.is_complete || !viewport.can_scroll {
                 break;
             }
             least *= GROWTH.0;
-            layout = Self::new(exchange, viewport, Spacing::Scaled(least));
+            layout = Self::new(exchange, viewport, spacing(least));
         }
-        layout.place_ticks(|_| true);
+        // Without a scale only the deadline means something.
+        layout.place_ticks(|tone| !is_condensed || tone != Tone::Dim);
         layout
     }
 
     /// Whether it lies within the span, with all labels, and no dot touches another.
     fn is_readable(&self) -> bool {
-        let Exchange { events, axis, .. } = self.exchange;
-        let dots = Vec::from_iter(events.iter().map(|event| self.dot(event.id)));
+        let dots = Vec::from_iter(self.exchange.events.iter().map(|event| self.dot(event.id)));
         let is_apart = |one: &Point| dots.iter().all(|other| one == other || one.distance(*other) >= DOT);
+        self.is_complete && self.is_within_span() && dots.iter().all(is_apart)
+    }
+
+    fn is_within_span(&self) -> bool {
         let mut ends = self.knots.first().into_iter().zip(self.knots.last());
-        self.is_complete
-            && ends.all(|(first, last)| last.0.since(first.0) <= axis.span)
-            && dots.iter().all(is_apart)
+        ends.all(|(first, last)| last.0.since(first.0) <= self.exchange.axis.span)
     }
 
     fn new(exchange: &'a Exchange, viewport: Viewport, spacing: Spacing) -> Self {
@@ -118,8 +122,10 @@ impl<'a> Layout<'a> {
                 (Some(&(_, along)), Spacing::Scaled(least)) => {
                     (origin + slope * at.since(instants[0]).0 as f64).max(along + least)
                 }
-                (Some(&(from, along)), Spacing::Condensed) => {
+                (Some(&(from, along)), Spacing::Condensed(least)) => {
                     let steps = steps(at.since(from));
+                    // A wait also holds the labels of a loss and of its timeout.
+                    let step = step.max(if steps > 1.0 { 2.0 * least } else { least });
                     breaks.extend((steps > 1.0).then_some(along + steps * step / 2.0));
                     along + steps * step
                 }
@@ -257,6 +263,11 @@ impl<'a> Layout<'a> {
                 })
             };
             places.extend(beside.into_iter().filter(is_clear));
+            // The last resort is the margin beyond an end that lies on an outer lane.
+            for (lane, side) in [(0, -1.0), (self.lanes.count - 1, 1.0)] {
+                let end = [from, to].into_iter().find(|end| (end.y - self.lanes.across(lane)).abs() < 1.0);
+                places.extend(end.map(|end| end.moved(0.0, side * (6.0 + height / 2.0))));
+            }
         }
         self.place(label, places);
     }
@@ -277,7 +288,7 @@ impl<'a> Layout<'a> {
     }
 
     /// A tick's text stands at either edge, where the labels have left room.
-    fn place_ticks(&mut self, is_wanted: fn(Tone) -> bool) {
+    fn place_ticks(&mut self, is_wanted: impl Fn(Tone) -> bool) {
         let exchange = self.exchange;
         let first = self.knots.first().map_or(TrueTime::ZERO, |knot| knot.0);
         for (time, text, tone) in exchange.axis.ticks.iter().filter(|tick| is_wanted(tick.2)) {

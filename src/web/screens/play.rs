@@ -172,13 +172,18 @@ pub fn view(play: Play, frame: El) -> El {
     let met = play.part(|state| state.dares().store());
     follow(move || met.with(|met| store_dares(met)));
     let is_open = play.part(|state| state.open_order().is_some());
-    let has_defences = play.part(Playground::has_defences);
+    let is_touched = play.part(Playground::is_touched);
     let (is_day, is_over) = (play.part(Playground::is_day), play.part(|state| state.ending().is_some()));
-    let welcome = dare::welcome(play, has_defences);
+    let welcome = dare::welcome(play, is_touched);
+    // Only the first dare needs no defence.
+    let needs_defences = play.part(|state| state.dares().card(state.ledger()).number > 1);
+    let has_defences =
+        Memo::new(move || is_touched.get() || needs_defences.get() && welcome.shown.with(Option::is_none));
     let main = el("main")
         .class("play-main")
         .class_by("has-order", move || is_open.get())
         .class_by("has-defences", move || has_defences.get())
+        .class_by("is-touched", move || is_touched.get())
         .class_by("is-day", move || is_day.get())
         .class_by("is-over", move || is_over.get())
         .child(pitch::pitch())

@@ -13,8 +13,8 @@ use super::credit::round;
 use super::{LATENCY, LOSS, RETRY, flipped};
 
 pub const DESK: Viewport = Viewport { size: (830.0, 480.0), is_vertical: false, can_scroll: true };
-const STRIP: Viewport = Viewport { size: (830.0, 170.0), is_vertical: false, can_scroll: false };
-const PHONE: Viewport = Viewport { size: (374.0, 420.0), is_vertical: true, can_scroll: true };
+pub const STRIP: Viewport = Viewport { size: (830.0, 170.0), is_vertical: false, can_scroll: false };
+pub const PHONE: Viewport = Viewport { size: (374.0, 420.0), is_vertical: true, can_scroll: true };
 
 /// Each fault alone, with its tempting defence and with those that help; and everything on.
 pub fn cases() -> Vec<Vec<Flip>> {
@@ -38,7 +38,7 @@ pub fn cases() -> Vec<Vec<Flip>> {
 }
 
 /// Each text with the corners of its letters.
-fn texts(drawing: &Drawing) -> Vec<(&str, [f64; 4])> {
+pub fn texts(drawing: &Drawing) -> Vec<(&str, [f64; 4])> {
     let mut texts = Vec::new();
     for (shape, _) in drawing.shapes() {
         if let Shape::Text { at, text, anchor, font } = shape {

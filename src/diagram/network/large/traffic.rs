@@ -87,9 +87,16 @@ impl Sheet<'_> {
             tags.extend(self.lay_fall(entry, trip, *fall, is_told.then_some(&written[..]), room));
         }
         self.layers.above_nodes.extend(tags);
-        // The head of a queue lies on those behind it, and what moves lies on both.
+        // The head of a queue lies on those behind it, and what moves lies on both. Chips swerve round parcels, so those come first.
         trips.order_by_key(|trip| {
-            (!trip.is_queued, if trip.is_queued { u32::MAX - trip.message.0 } else { trip.message.0 })
+            let is_chip = self.dressing.is_some()
+                && !trip.is_queued
+                && self.cargo(trip.message).packing != Packing::Parcel;
+            (
+                !trip.is_queued,
+                is_chip,
+                if trip.is_queued { u32::MAX - trip.message.0 } else { trip.message.0 },
+            )
         });
         let mut chips = Crowd::new(self.view.width, self.view.height);
         for trip in trips.iter().take(MAX_PACKETS) {
@@ -282,7 +289,10 @@ impl Sheet<'_> {
     /// A chip's place once it has swerved round those already laid: gradually, and upwards, since what sinks looks lost.
     fn swerved(&self, own: Point, (width, height): (f64, f64)) -> Point {
         let mut at = own;
-        for mark in &self.picture.packets {
+        // From the bottom up, so that it does not swerve onto one that it has passed.
+        let mut marks = Vec::from_iter(&self.picture.packets);
+        marks.order_by(|one, other| other.at.y.total_cmp(&one.at.y));
+        for mark in marks {
             let Hit::Message(message, copy) = mark.hit else { continue };
             let other = self.details.extents.get(&(message, copy)).copied().unwrap_or_default();
             let (across, down) = (f64::midpoint(width, other.0), f64::midpoint(height, other.1));
@@ -291,7 +301,7 @@ impl Sheet<'_> {
                 at.y += nearness * (mark.at.y - down - at.y);
             }
         }
-        Point::new(at.x, at.y.max(own.y - 2.0 * height))
+        Point::new(at.x, at.y.max(own.y - 3.5 * height))
     }
 
     /// A chip with its trail. Without a dressing, one that would cover another steps aside or becomes a dot, as does
@@ -314,7 +324,9 @@ impl Sheet<'_> {
                 None => (cargo.text, cargo.price) = (String::new(), None),
             }
             chips.fill(Area::around(at, cargo.extent(font)));
-        } else if !trip.is_queued && cargo.packing != Packing::Parcel {
+        } else if !trip.is_queued
+            && (cargo.packing != Packing::Parcel || self.pipe_of(trip.way).neck.is_none())
+        {
             at = self.swerved(at, extent).inside(cargo.reach(font), self.room());
         }
         let mark = self.packet_mark((trip.message, trip.copy), trip.way, trip.remaining, at);
@@ -384,7 +396,9 @@ impl Sheet<'_> {
             at.moved(0.0, f64::midpoint(extent.1, tag.1) + 2.0).inside((tag.0 + 10.0, tag.1), self.room());
         let tags = tags.filter(|tags| tags.has_room(Area::around(below, tag)))?;
         tags.fill(Area::around(below, tag));
-        Some(paint::tag(Glyph::Cross, &text, font, Tone::Lost, below))
+        // A scene that fades the message fades its tag too.
+        let hit = self.dressing.map(|_| Hit::Message(message, trip.copy));
+        Some(Figure { hit, ..paint::tag(Glyph::Cross, &text, font, Tone::Lost, below) })
     }
 }
 

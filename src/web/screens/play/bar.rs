@@ -29,7 +29,7 @@ pub(super) fn bar(play: Play) -> El {
     let toggle = button("", send(PlayMsg::Toggle)).attr("id", TOGGLE).text_by(move || {
         if is_playing.get() { say!("transport.pause") } else { say!("playground.play") }.to_owned()
     });
-    let has_defences = play.part(Playground::has_defences);
+    let is_touched = play.part(Playground::is_touched);
     let when_paused = |control: El| control.has_by("hidden", move || is_playing.get());
     let is_copied = RwSignal::new(false);
     let note = el("p").class("play-note").attr("aria-live", "polite");
@@ -57,7 +57,7 @@ pub(super) fn bar(play: Play) -> El {
                     .text(say!("top.lab")),
             ),
             button("play-reset", send(PlayMsg::Reset))
-                .has_by("hidden", move || !has_defences.get())
+                .has_by("hidden", move || !is_touched.get())
                 .text(say!("playground.reset")),
         ])
         .shows(move || menu(play, is_copied).to_vec())

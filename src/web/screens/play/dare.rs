@@ -20,14 +20,16 @@ const LIST: &str = "play-dares";
 #[derive(Clone, Copy)]
 pub(super) struct Welcome {
     pub next: Memo<Option<Next>>,
-    /// Whether the visitor has chosen the shop, or has broken something.
+    /// The same while it is the headline.
+    pub shown: Memo<Option<Next>>,
+    /// Whether the visitor has chosen a dare, or has broken something.
     stays: RwSignal<bool>,
 }
 
-pub(super) fn welcome(play: Play, has_defences: Memo<bool>) -> Welcome {
+pub(super) fn welcome(play: Play, is_touched: Memo<bool>) -> Welcome {
     let stays = RwSignal::new(false);
     follow(move || {
-        if has_defences.get() {
+        if is_touched.get() {
             stays.set(true);
         }
     });
@@ -35,23 +37,20 @@ pub(super) fn welcome(play: Play, has_defences: Memo<bool>) -> Welcome {
         let is_wanted = !play.is_lecture() && next::is_later_visit(play.host);
         is_wanted.then(|| next::after(play.host, None)).filter(|next| !matches!(next.thing, Thing::Dare(_)))
     });
-    Welcome { next, stays }
+    let is_led_here = Dare::ALL.into_iter().any(|dare| next::has_led_to(Thing::Dare(dare)));
+    let shown = Memo::new(move || next.get().filter(|_| !stays.get() && !is_led_here));
+    Welcome { next, shown, stays }
 }
 
 /// One of the two is shown.
-pub(super) fn headlines(play: Play, Welcome { next, stays }: Welcome) -> [El; 2] {
-    let is_led_here = Dare::ALL.into_iter().any(|dare| next::has_led_to(Thing::Dare(dare)));
-    let shown = Memo::new(move || next.get().filter(|_| !stays.get() && !is_led_here));
-    let stay = move || {
-        stays.set(true);
-        stage::focus(LIST);
-    };
+pub(super) fn headlines(play: Play, Welcome { shown, stays, .. }: Welcome) -> [El; 2] {
     let greeting = move |next: Next| {
-        let others = el("div").maybe(next::to_lab()).child(button("link", stay).text(say!("front.stay")));
+        let [stay, list] = dares(play, stays, button("link", || {}).text(say!("front.stay")));
         vec![
             el("h2").text(say!("front.welcome")),
             el("p").text(&say!("lesson.next-is", what = next.title)),
-            others,
+            el("div").maybe(next::to_lab()).child(stay),
+            list,
             next.continue_button(play.host),
         ]
     };
@@ -59,7 +58,7 @@ pub(super) fn headlines(play: Play, Welcome { next, stays }: Welcome) -> [El; 2]
         .class("play-dare")
         .has_by("hidden", move || shown.with(Option::is_none))
         .shows(move || shown.get().map(greeting).unwrap_or_default());
-    [greeting, card(play).has_by("hidden", move || shown.with(Option::is_some))]
+    [greeting, card(play, stays).has_by("hidden", move || shown.with(Option::is_some))]
 }
 
 /// The ways on from a dare that is met. A frame, a lecture and a visitor who has left the path go on with the dares.
@@ -83,7 +82,7 @@ fn ways_on(play: Play, dare: Option<Dare>, are_all_met: bool) -> Vec<El> {
     }
 }
 
-fn card(play: Play) -> El {
+fn card(play: Play, stays: RwSignal<bool>) -> El {
     let card = play.part(|state| state.dares().card(state.ledger()));
     let hinted = RwSignal::new(None);
     // A hint goes with its dare, and when that is met.
@@ -127,7 +126,7 @@ fn card(play: Play) -> El {
         .has_by("hidden", move || card.with(|card| card.dare.is_some()))
         .text_by(move || onward.get().1.to_owned());
     let opener = button("link", || {}).attr("id", LIST).text_by(heading);
-    let [opener, list] = menu::renewed_menu(opener, say!("playground.dares"), Box::new(move || items(play)));
+    let [opener, list] = dares(play, stays, opener);
     let others = el("div").child(el("b").text_by(progress)).child(hint).shows(move || {
         Vec::from_iter(
             next::to_lab().filter(|_| !play.host.is_embedded && !play.is_lecture() && met.get().is_none()),
@@ -151,10 +150,16 @@ fn card(play: Play) -> El {
         })
 }
 
-fn items(play: Play) -> Vec<Item> {
-    let item = |(place, (text, is_met)): (usize, (String, bool))| {
+/// A button with the menu of all dares.
+fn dares(play: Play, stays: RwSignal<bool>, opener: El) -> [El; 2] {
+    let item = move |(place, (text, is_met)): (usize, (String, bool))| {
         let name = format!("{}. {text}{}", place + 1, if is_met { " ✓" } else { "" });
-        Item::new(name, move || play.send(PlayMsg::ShowDare(place)))
+        Item::new(name, move || {
+            play.send(PlayMsg::ShowDare(place));
+            stays.set(true);
+            stage::focus(LIST);
+        })
     };
-    play.read(|state| state.dares().list()).into_iter().enumerate().map(item).collect()
+    let items = move || play.read(|state| state.dares().list()).into_iter().enumerate().map(item).collect();
+    menu::renewed_menu(opener, say!("playground.dares"), Box::new(items))
 }

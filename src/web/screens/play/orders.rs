@@ -39,13 +39,20 @@ pub(super) fn tiles(play: Play) -> (El, Memo<Tiles>) {
     let flips = Memo::new(move || tiles.get().flips);
     let tile = move |tile: RwSignal<Tile>| {
         let number = tile.get_untracked().number;
-        let name = move || say!("playground.tile", number, outcome = labels::outcome(tile.get().outcome));
+        let name = move || {
+            let outcome = labels::outcome(tile.get().outcome);
+            match tile.get().is_saved {
+                true => say!("playground.tile-saved", number, outcome),
+                false => say!("playground.tile", number, outcome),
+            }
+        };
         button("order", move || stage::open(play, number))
             .child(el("span").class("visually-hidden").text_by(name))
             .attr_by("title", move || Some(name()))
             .attr_by("data-outcome", move || Some(look(tile.get().outcome).0.to_owned()))
             .flag_by("aria-current", move || lit.get() == Some(number))
             .class_by("is-earlier", move || !tile.get().is_counted)
+            .class_by("is-saved", move || tile.get().is_saved)
             .class_by("is-pinned", move || tile.get().is_pinned)
             .child(el("small").attr("aria-hidden", "true").text(&number.to_string()))
             .child(el("b").attr("aria-hidden", "true").text_by(move || match tile.get() {

@@ -98,11 +98,13 @@ pub(super) fn lanes(play: Play, is_open: Memo<bool>) -> El {
         move || if is_open.get() { diagram.with(|diagram| diagram.targets.clone()) } else { Vec::new() };
     let is_long =
         move || diagram.with(|diagram| (diagram.drawing.width, diagram.drawing.height) != size.get());
+    let is_day = play.part(Playground::is_day);
     let hint = move || {
         let order = diagram.with(|diagram| diagram.drawing.title.clone());
         match (is_open.get(), selected.get()) {
+            (false, _) if order.is_empty() && !is_day.get() => say!("playground.taps").to_owned(),
             (false, _) if order.is_empty() => say!("playground.tap-tile").to_owned(),
-            (false, _) if play.read(Playground::is_day) => order,
+            (false, _) if is_day.get() => order,
             (false, _) => say!("playground.diagram", order),
             (true, None) if is_long() => say!("playground.scroll").to_owned(),
             (true, None) => say!("playground.tap-event").to_owned(),

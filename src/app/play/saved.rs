@@ -1,0 +1,48 @@
+//! The orders that the idempotency key saved: Ann retried after the bank had charged, got the goods, and paid once.
+
+use lightcone_course::scenes::shop::{Defence, Flip, Kind, Ledger, Loss, MarkKind, Order, Outcome};
+use lightcone_engine::base::MessageId;
+use lightcone_words::say;
+
+/// Why Ann retried an order that was already charged.
+#[derive(Clone, Copy)]
+pub(super) enum Cause {
+    Lost(Kind),
+    Dropped(Kind),
+    Timeout,
+}
+
+/// The first repeated charge that the key stopped, if the order was served and paid once. An attacker's replay is not one.
+pub(super) fn stopped_charge(ledger: &Ledger, order: &Order) -> Option<MessageId> {
+    let stopped = order.marks.iter().filter(|mark| mark.kind == MarkKind::SeenBefore);
+    stopped
+        .filter_map(|mark| mark.about)
+        .find(|&id| ledger.parcel(id).is_some_and(|parcel| parcel.attack.is_none()))
+        .filter(|_| matches!(order.outcome, Outcome::OnTime | Outcome::Late))
+}
+
+/// `None` unless the sentence on this order is about the key. A slow network has a cure of its own, so there it is only
+/// until the next flip after the key's.
+pub(super) fn cause(ledger: &Ledger, order: &Order) -> Option<Cause> {
+    stopped_charge(ledger, order)?;
+    let charged = ledger.parcel(order.mark(MarkKind::Charged)?.about?)?.attempt;
+    let (_, last) = ledger.parcels(order).rfind(|(_, parcel)| {
+        parcel.attempt == charged && parcel.attack.is_none() && !parcel.answers_attack
+    })?;
+    match (last.loss, ledger.flips().get(..order.flips_before)?.last()) {
+        (Some(Loss::Lost), _) => Some(Cause::Lost(last.kind)),
+        (Some(Loss::ByHand), _) => Some(Cause::Dropped(last.kind)),
+        (_, Some((_, Flip::Defence(Defence::Key, true)))) => Some(Cause::Timeout),
+        _ => None,
+    }
+}
+
+impl Cause {
+    pub(super) fn sentence(self, number: u32) -> String {
+        match self {
+            Self::Lost(kind) => say!("playground.saved.lost", number, message = kind.text()),
+            Self::Dropped(kind) => say!("playground.saved.dropped", number, message = kind.text()),
+            Self::Timeout => say!("playground.saved.timeout", number),
+        }
+    }
+}
