@@ -213,7 +213,7 @@ impl Game {
             (Some(cure), _) if cure.version.text == text => return cure.version.clone(),
             (Some(cure), _) => cure.version.clone(),
             (None, Some(spec)) => {
-                let mut own = Version { rules: Vec::new(), guilty: None, ..spec.given.clone() };
+                let mut own = spec.given.rewritten(&text);
                 let (given, all) = (self.won().map(row_labels).unwrap_or_default(), row_labels(board));
                 for rows in own.cards.iter_mut().filter_map(|card| card.rows.as_mut()) {
                     rows.extend(all.iter().filter(|label| !given.contains(label)).cloned());

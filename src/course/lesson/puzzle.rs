@@ -189,6 +189,16 @@ impl Version {
         (0..self.rules.len()).filter(|rule| self.rules[*rule].quotes.iter().any(has_run)).collect()
     }
 
+    /// The same for a learner's cure. Its one rule has no words, and is the new lines and the guilty ones.
+    #[must_use]
+    pub fn rewritten(&self, text: &str) -> Self {
+        let is_new = |line: &&str| line.contains(char::is_alphanumeric) && !self.text.contains(line);
+        let mut quotes = Vec::from_iter(text.lines().map(str::trim).filter(is_new).map(str::to_owned));
+        quotes.extend(self.guilty.iter().flat_map(|rule| self.rules[*rule].quotes.clone()));
+        let rules = vec![Rule { quotes, ..Rule::default() }];
+        Self { text: text.to_owned(), noted: None, rules, guilty: Some(0), ..self.clone() }
+    }
+
     /// The lines of a text that carry out the guilty rule.
     pub fn guilty_lines(&self, text: &str) -> Vec<u32> {
         let quotes = self.guilty.map_or(&[][..], |rule| &self.rules[rule].quotes);

@@ -19,7 +19,7 @@ impl Game {
             Some(Ruling::Broken(attack)) => self.of_attack(defence.part, attack),
             Some(Ruling::Missed(why)) => plain(why, say!("duel.plain-run")),
             Some(Ruling::Undecided(why)) => plain(say!("duel.undecided"), why),
-            Some(Ruling::Refused(_)) => plain(say!("duel.refused"), say!("duel.see-editor")),
+            Some(Ruling::Refused(mistake)) => plain(say!("duel.refused"), &mistake.what),
         }
     }
 
@@ -47,15 +47,10 @@ impl Game {
         let unknown = self.authored().filter(|_| matches!(part, Part::Attack { guilty: Some(_), .. }));
         let node = node.replace('&', "&amp;").replace('<', "&lt;").replace('"', "&quot;");
         let html = unknown.map(|cure| cure.unknown.replace("{node}", &node) + " ").unwrap_or_default();
-        let Some(harm) = board.harm() else {
-            return Caption {
-                html,
-                ..plain([attack.setting.as_str(), &self.last_told()].join(" ").trim(), "")
-            };
-        };
-        let text =
-            [attack.setting.clone(), harm.what, board.close().sentence().unwrap_or_default()].join(" ");
-        let lead = if is_surprise { lead } else { say!("duel.broken") };
-        Caption { html, mood: Mood::Harm, ..plain(lead, text.trim()) }
+        let lead = if is_surprise || board.harm().is_none() { lead } else { say!("duel.broken") };
+        let lead = [lead, &attack.setting].join(" ");
+        let Some(harm) = board.harm() else { return Caption { html, ..plain(lead.trim(), "") } };
+        let text = [harm.what, board.close().sentence().unwrap_or_default()].join(" ");
+        Caption { html, mood: Mood::Harm, ..plain(lead.trim(), text.trim()) }
     }
 }

@@ -80,6 +80,7 @@ pub fn view(host: Host, table: Table, head: El, text: &str, onward: Option<El>) 
     keeping_focus(table, el("div").class("game"))
         .class_by("has-program", move || is_listed.get())
         .class_by("is-writing", move || is_writing.get())
+        .class_by("is-defending", move || table.get(Game::is_defending))
         .class_by("is-drafting", move || is_drafting.get())
         .class_by("has-harm", move || {
             table.shown.with(|it| it.view.harm.is_some() && it.view.selected.is_none())
