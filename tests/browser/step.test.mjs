@@ -1,6 +1,7 @@
-/*! The screen Step: a puzzle by touch and by keys, its cures, its address and its stars. `tests/system/games.rs` has the logic. */
+/*! The screen Step: a puzzle by touch and by keys, its rounds, an own cure, its address and its stars. `tests/system/games.rs` and `duels.rs` have the logic. */
 
 import assert from "node:assert/strict";
+import { code } from "./editor.mjs";
 import { pageTest } from "./harness.mjs";
 import { button, eventually } from "./words.mjs";
 
@@ -29,6 +30,9 @@ pageTest("on a phone a message is lost by touch, the win outlives a reload, and 
   await button(page, "Lose 1 left").waitFor();
   await page.getByRole("button", { name: /^Ring the timer/ }).tap();
   await button(page, "Hint").tap();
+  await says(page, /^Hint/);
+  assert.equal(await page.locator(".is-hinted").count(), 0);
+  await button(page, "Hint").tap();
   await page.locator(".game-target.is-hinted").tap();
   await says(page, /^You found it/);
   await page.reload();
@@ -42,16 +46,13 @@ pageTest("on a phone a message is lost by touch, the win outlives a reload, and 
   await page.locator(".game-undelivered").getByText("2 still waiting").waitFor();
   assert.equal(await page.locator(".game-star").count(), 0);
   await expectAccessible();
-  await page.getByRole("button", { name: /^Ann never sends/ }).tap();
+  await button(page, "Now break the patch").tap();
   await button(page, "Find that run").tap();
   await page.getByRole("heading", { name: "Leave the bill unpaid." }).waitFor();
-  await page.getByRole("button", { name: /^Puzzle 3 of/ }).tap();
-  await page.getByRole("link", { name: /^3 .*, solved$/ }).waitFor();
-  await page.getByRole("link", { name: /^1 / }).tap();
-  await eventually.match(() => page.url(), /#step\/oven$/);
-  await page.getByRole("heading", { name: /oven/ }).waitFor();
-  await page.evaluate(() => (location.hash = "#step/twice"));
-  await says(page, /^You found it/);
+  await page.evaluate(() => (location.hash = "#step/chat/d0.1.0-d1.2.0-d0.2.0-d1.0.0"));
+  await button(page, "Choose a cure").tap();
+  await page.locator(".game-cure button:focus").tap();
+  await page.locator(".game-cure.is-sound").waitFor();
 });
 
 pageTest("by keys the first puzzle is won, a cure is judged with motion on, and the Lab gets the run", { ...opening("#step/nowhere"), reducedMotion: "no-preference" }, async ({ page, expectAccessible }) => {
@@ -64,16 +65,19 @@ pageTest("by keys the first puzzle is won, a cure is judged with motion on, and 
   await eventually.match(() => page.url(), /#step\/oven\/d[\d.]+$/);
   await eventually.equal(() => page.locator(".game-target:focus").count(), 1);
   await page.keyboard.press("Enter");
-  await eventually.equal(() => focused(page), "Choose a cure");
-  await page.getByRole("link", { name: /^1 .*, solved at par$/ }).waitFor();
-  assert.equal(await page.locator(".game-cure.is-tried").count(), 0);
+  await eventually.equal(() => focused(page), "Now fix it");
+  await page.getByRole("link", { name: "The oven, broken at par" }).waitFor();
   assert.equal(await page.locator(".game-bug").isVisible(), false);
   await page.keyboard.press("Enter");
-  await page.locator(".game-cure button:focus").waitFor();
-  await page.locator(".game-cure button").last().press("Enter");
-  await page.locator(".game-cure.is-current.is-tried").waitFor();
+  await eventually.equal(() => focused(page), "Fill the slots");
+  await page.keyboard.press("Enter");
+  await page.locator(".duel-slot button:focus").waitFor();
+  for (const name of ["leave", "highest", "Let the network try"]) await button(page, name).press("Enter");
+  await says(page, /^No run breaks it/);
+  await page.keyboard.press("Enter");
+  await eventually.equal(() => focused(page), "Next puzzle");
   await page.getByRole("heading", { name: "Reordering" }).waitFor();
-  await page.getByRole("link", { name: /^1 .*, and cured$/ }).waitFor();
+  await page.getByRole("link", { name: "The oven, broken at par, fixed" }).waitFor();
   await page.locator(".game-rules .is-changed").first().waitFor();
   await button(page, "Program").click();
   await page.locator(".game-program .is-lit").first().waitFor();
@@ -83,10 +87,42 @@ pageTest("by keys the first puzzle is won, a cure is judged with motion on, and 
   await page.locator(".game-history .stamp").first().waitFor();
   await page.evaluate(() => Promise.all(document.getAnimations().map((it) => it.finished)));
   await expectAccessible();
-  await button(page, "Without cure").click();
+  await button(page, "Break it").click();
   await button(page, "Open in the Lab").click();
   await page.getByRole("button", { name: "Tools" }).waitFor();
   await eventually.doesNotMatch(() => page.locator("body").innerText(), /The link|line \d+:/);
   await page.goBack();
   await says(page, /^You found it/);
+});
+
+const FRAME = { width: 760, height: 460 };
+
+pageTest("in a low frame an own cure is refused, attacked and proved, and outlives a reload", { ...opening("#step/commit/d1.0.0-d1.2.0-d0.1.0-d2.1.0-d1.0.1-t2/fix"), query: "?embed", viewport: FRAME }, async ({ page, another, expectAccessible }) => {
+  await button(page, "Write my own").click();
+  const given = await code(page).text();
+  const cure = (line) => given.replace("self.state = State::Aborted;", line);
+  const attempt = async (text, caption) => {
+    await code(page).fill(text);
+    await button(page, "Let the network try").click();
+    await says(page, caption);
+    const { y, height } = await page.locator(".game-bar .primary:visible").boundingBox();
+    assert.ok(y + height + (await page.evaluate(() => scrollY)) <= FRAME.height, "the button is in sight");
+  };
+  await attempt(cure("self.stat = 1;"), /^The program was not run/);
+  await page.getByRole("alert").getByText(/^Line 28: /).waitFor();
+  await attempt(cure("self.state = State::Committed;"), /has aborted it/);
+  await eventually.match(() => page.locator("code-editor").getAttribute("data-ran"), /\b28\b/);
+  await attempt(given.replace("votes == 2", "votes == 3"), /^Safe, but/);
+  await page.locator(".duel-checks .is-missed").waitFor();
+  await expectAccessible();
+  await attempt(cure(""), /^No run breaks it/);
+  await eventually.match(() => page.url(), /\/own\./);
+  const { hash } = new URL(page.url());
+  await code(page).fill(cure("// later"));
+  await eventually.match(() => page.url(), /\/own$/);
+  await page.reload();
+  await eventually.equal(() => code(page).text(), cure("// later"));
+  const other = await another({ hash });
+  await says(other, /^No run breaks it/);
+  assert.equal(await code(other).text(), cure(""));
 });

@@ -88,7 +88,9 @@ impl Game {
         let unharmed = if self.order_fits { say!("puzzle.survives") } else { say!("puzzle.nearest") };
         match self.cure().and_then(|cure| self.trial(cure)) {
             _ if self.is_running() && self.round() == Round::Patch => {
-                plain(say!("duel.patch-replay"), self.last_told())
+                let patch =
+                    self.spec.as_ref().zip(self.cure()).map(|(spec, cure)| spec.cures[cure].patch.clone());
+                Caption { html: patch.unwrap_or_default(), ..plain(say!("duel.patch-replay"), "") }
             }
             Some(Trial::Open | Trial::OtherOrder) if self.round() == Round::Patch => {
                 plain(say!("duel.patch-survives"), say!("duel.rewind"))

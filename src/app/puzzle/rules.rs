@@ -11,7 +11,10 @@ impl Game {
     pub(super) fn lit(&self) -> (Vec<usize>, Vec<u32>) {
         let (board, is_at_rest) = (self.board(), self.selected.is_none() && !self.is_running());
         let (is_harm, last) = (is_at_rest && board.harm().is_some(), board.columns().len().checked_sub(1));
-        let guilty = self.version().filter(|_| is_harm || is_at_rest && self.is_defended()).and_then(|version| guilty_move(version, board));
+        let guilty = self
+            .version()
+            .filter(|_| is_harm || is_at_rest && self.is_defended())
+            .and_then(|version| guilty_move(version, board));
         let ran = self.selected.or(guilty).or(last).map(|column| board.lines(column)).unwrap_or_default();
         let has_survived =
             is_at_rest && self.phase == Phase::Replay && self.next() != Some(super::Next::Harm);

@@ -77,13 +77,21 @@ pub(super) fn note(table: Table, class: &str, html: impl Fn(&Game) -> Option<&st
     el("p").class(class).attr("role", "status").prop_by("innerHTML", move || html.get())
 }
 
+/// The rule at which an attack pauses, for where the rules are out of sight.
+pub(super) fn rule(table: Table) -> El {
+    note(table, "duel-rule", |game| {
+        let version = game.version().filter(|_| game.is_cure_on_board())?;
+        Some(&version.rules.get(version.guilty?)?.sentence)
+    })
+}
+
 fn patch(table: Table, nth: usize, cure: &Cure) -> El {
     let why = note(table, "duel-why", move |game| game.reason(nth).filter(|_| game.board().harm().is_some()));
     el("div").class("duel-patch").children([el("p").html(&cure.patch), why])
 }
 
 fn slots(table: Table, spec: &PuzzleSpec) -> El {
-    let mut sentence = el("div").class("duel-sentence");
+    let mut sentence = el("div").class("duel-sentence").child(el("b").text(say!("rounds.assemble")));
     for (slot, (before, options)) in spec.slots.slots.iter().enumerate() {
         let option = |(option, words): (usize, &String)| {
             button("", move || table.send(GameMsg::Fill(slot, option)))

@@ -65,7 +65,7 @@ pub fn view(host: Host, table: Table, head: El, text: &str, onward: Option<El>) 
         .child(rules(table).has_by("hidden", move || !has_rules.get()));
     follow_subject(table, &text, has_program);
     let text = with_cues(table, text, has_program);
-    let stage = stage::view(table, onward);
+    let stage = stage::view(table, onward).child(duel::rule(table));
     // A frame or a lecture has no page that could scroll.
     let has_page = !host.is_embedded && !host.is_lecture() && !crate::kit::frame::is_framed();
     let is_ending = table.part(move |game| {
