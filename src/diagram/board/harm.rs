@@ -24,7 +24,7 @@ impl Harm {
         let victims = view.cards.iter().filter(|card| card.shows_harm);
         let emblem = victims.map(|card| card.emblem).find_map(emblems::harmed);
         let is_large = !lanes.is_upright && spare >= 200.0;
-        let side = emblem.map_or(0.0, |_| if is_large { 150.0 } else { 96.0 });
+        let side = emblem.map_or(0.0, |_| (0.4 * lanes.breadth).min(if is_large { 150.0 } else { 96.0 }));
         let (width, forms): (f64, &[(Font, usize)]) = match (lanes.is_upright, is_large) {
             (true, _) => {
                 (lanes.breadth - side - 44.0, &[(Font::Huge, 1), (Font::Larger, 1), (Font::Medium, 4)])

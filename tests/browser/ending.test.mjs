@@ -1,0 +1,22 @@
+/*! A won puzzle in a low frame, and its challenge. `tests/system/endings.rs` has the laws of the picture. */
+
+import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
+import { pageTest } from "./harness.mjs";
+import { button, eventually } from "./words.mjs";
+
+const FRAME = { width: 760, height: 460 };
+const WON = { guided: true, query: "?embed", hash: "#step/oven/d0.1.1-d0.1.0", waitFor: ".game-sheet .harm", viewport: FRAME };
+
+pageTest("a win fits a low frame, and gives a picture and a link to the unsolved puzzle", WON, async ({ page, expectAccessible }) => {
+  await eventually.ok(async () => {
+    const [cards, bar] = await Promise.all([".game-front", ".game-bar"].map((it) => page.locator(it).boundingBox()));
+    return cards.y + cards.height <= bar.y + 1 && bar.y + bar.height <= FRAME.height;
+  }, "the cards and the bar are in sight");
+  await button(page, "Challenge a friend").click();
+  await page.getByRole("img", { name: /leave the oven on.*The oven stays on.*2 moves/ }).waitFor();
+  await eventually.match(() => page.getByLabel("Link to the unsolved puzzle").inputValue(), /\/#step\/oven$/);
+  await expectAccessible();
+  const [file] = await Promise.all([page.waitForEvent("download"), button(page, "Download the picture").click()]);
+  assert.equal((await readFile(await file.path())).toString("latin1", 1, 4), "PNG");
+});
