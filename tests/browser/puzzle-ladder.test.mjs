@@ -43,7 +43,7 @@ pageTest("the side levels unfold by keys, and a stored win goes on at the patch,
   await isAt(page, "Break the patch");
   await button(page, "Start again").click();
   await page.getByRole("button", { name: /^Lose/ }).click();
-  await page.locator('[data-move="l0.1.0"]').click();
+  await page.getByRole("button", { name: /^Lose .* to Bank$/ }).click();
   await link(page, "The payment, broken, patch broken").waitFor();
   await button(page, "Next puzzle").click();
   await eventually.match(() => page.url(), /#step\/door/);

@@ -254,7 +254,10 @@ fn a_budget_goes_into_the_address_and_lets_a_hint_clear_a_right_program() {
     game.update(GameMsg::Hint);
     while !game.search(100) {}
     let caption = game.caption();
-    assert!(caption.lead.contains("no run breaks it") && caption.text.contains("loss"), "{caption:?}");
+    assert!(
+        caption.lead.contains("no run breaks it") && caption.text.contains("1 lost message"),
+        "{caption:?}"
+    );
 }
 
 #[test]
