@@ -50,7 +50,7 @@ async fn goal(id: &str) -> Option<String> {
 
 fn content(table: Table, puzzle: String, goal: &str) -> Vec<El> {
     let file = format!("lightcone-{puzzle}.png");
-    let link = address::whole(&Route::Step(Address { puzzle, game: String::new() }).to_fragment());
+    let link = address::base() + &Route::Step(Address { puzzle, game: String::new() }).to_fragment();
     let poster = table.read(|game| game.poster(goal)).unwrap_or_default();
     let picture =
         el("div").class("game-poster").attrs(&[("role", "img"), ("aria-label", &poster.description)]);
