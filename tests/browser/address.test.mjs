@@ -103,3 +103,17 @@ pageTest("a new address closes the menu, and hides the old picture while its les
   release();
   await picture.waitFor();
 });
+
+pageTest("an embedded puzzle goes on in the Lab of a new tab", { guided: true, hash: "?embed#step/oven" }, async ({ page }) => {
+  const [lab] = await Promise.all([page.waitForEvent("popup"), page.getByRole("button", { name: "Open in the Lab" }).click()]);
+  await lab.locator(".lab-stage").getByRole("button", { name: /^Oven/ }).first().waitFor();
+  await eventually.doesNotMatch(() => lab.locator("body").innerText(), /The link|assertion in/);
+  await lab.close();
+});
+
+pageTest("free play goes on from a lesson's program in the Lab", { guided: true, hash: "#paxos/mend-acceptor" }, async ({ page }) => {
+  await page.locator(".stage-caption", { hasText: "Two cities are chosen" }).waitFor();
+  await toLab(page);
+  await page.getByRole("button", { name: "Free play" }).click();
+  await page.locator(".game.is-won").waitFor();
+});

@@ -20,7 +20,7 @@ pageTest("the next thing leads from a summary through a puzzle, and a later visi
   await page.getByRole("heading", { name: /^How should Vega answer/ }).waitFor();
   const bare = page.url().split("#")[0];
   await page.goto(bare);
-  await page.locator(".play-world").waitFor();
+  await page.locator(".play-world[role=img]").waitFor();
 
   await page.getByRole("link", { name: "Course", exact: true }).click();
   await page.getByText(/^Up next: Retries and idempotency, step 3 of/).waitFor();
@@ -33,5 +33,5 @@ pageTest("the next thing leads from a summary through a puzzle, and a later visi
   await page.goto(bare);
   await started(page);
   await page.getByRole("combobox", { name: "Scene" }).waitFor();
-  await (await another({})).locator(".play-world").waitFor();
+  await (await another({})).locator(".play-world[role=img]").waitFor();
 });

@@ -9,7 +9,7 @@ use lightcone_engine::sim::{EventKind, Position};
 use crate::picture::cast;
 use crate::screen::{self, Caption};
 use crate::subject::Subject;
-use crate::{Model, Pace, Selection, ViewAs};
+use crate::{Model, Pace, Phase, Selection, ViewAs};
 
 /// A long link is opened in slices, but the order is needed at once. So many turns are taken for it.
 const MAX_TURNS: u32 = 20_000;
@@ -126,6 +126,14 @@ pub(crate) fn is_as_left(model: &Model) -> bool {
     lanes(model).is_some()
         && current(model).is_some_and(|it| it.position == model.position())
         && model.view.selection == Selection::Nothing
+}
+
+/// Whether the step's caption stands above the Lab's picture. That of twins is about two runs, and the Lab has one.
+pub(crate) fn keeps_caption(model: &Model) -> bool {
+    let guide = model.guide();
+    is_as_left(model)
+        && (guide.phase == Phase::Answered || guide.kind().is_goal())
+        && guide.staging().is_some_and(|it| it.aids.twins.is_none())
 }
 
 fn order(model: &Model) -> Option<(&Order, &str)> {

@@ -174,7 +174,10 @@ fn light_step(walk: &mut Walk<'_>, model: &Model, moment: &Moment, broken: &[Bro
     walk.follow();
     if !model.shows_search_result() {
         name_picks(walk, model, moment);
-        name_quoted(walk, model, &[&screen::caption(model).text]);
+        // The Lab's own captions quote the last turn, whatever the step is about.
+        if model.guide().is_shown || continued::keeps_caption(model) {
+            name_quoted(walk, model, &[&screen::caption(model).text]);
+        }
         name_quoted(walk, model, &texts(model, is_tap_goal(model, moment)));
     }
     let has_subject = has_subject || !walk.light.asked_events.is_empty();

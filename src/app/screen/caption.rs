@@ -112,11 +112,7 @@ pub fn repeats_verdict(model: &Model) -> bool {
 fn of_step(model: &Model, has_breach: bool) -> Option<(&StepCaption, Caption)> {
     // The captions of a fix are about the step's own run.
     let is_refuted = model.guide().kind() == StepKind::Mend && model.shows_search_result();
-    // The Lab shows only one of a step's twins.
-    let is_kept = continued::is_as_left(model)
-        && (model.guide().phase == Phase::Answered || model.guide().kind().is_goal())
-        && model.guide().staging().is_some_and(|it| it.aids.twins.is_none());
-    let is_told = (model.guide().is_shown || is_kept)
+    let is_told = (model.guide().is_shown || continued::keeps_caption(model))
         && !is_refuted
         && !model.is_advancing()
         && !model.has_open_question();

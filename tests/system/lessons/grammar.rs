@@ -109,12 +109,16 @@ pub fn the_lab_keeps_the_cast_and_cause_of_an_answered_step(visit: &mut Visit<'_
         let mut cache = PictureCache::default();
         let cards = cache.stage(model, view, 0.0).cards.into_iter().map(|card| card.view);
         let cast = Vec::from_iter(cards.map(|card| (card.name, card.icon, card.is_broken)));
-        let marks = Vec::from_iter(model.broken().into_iter().map(|mark| (mark.event, mark.says)));
+        let marks =
+            Vec::from_iter(model.broken().into_iter().map(|mark| (mark.event, mark.says, mark.fault)));
         (cast, marks, cache.spotlight().map(|light| BTreeSet::from_iter(light.messages.iter().copied())))
     };
     let before = seen(model, &model.lesson_view(DESKTOP, false));
     model.update(Msg::Guide(LessonMsg::Show(false)));
-    assert_eq!(seen(model, &model.lab_view(DESKTOP)), before);
+    let mut after = seen(model, &model.lab_view(DESKTOP));
+    // The Lab has all switches, and so marks the effects of more faults.
+    after.1.retain(|mark| mark.2.is_none() || before.1.contains(mark));
+    assert_eq!(after, before);
     let mut texts = vec![screen::caption(model).text, screen::last_turn(model)];
     texts.extend(screen::claims(model).iter().map(|claim| claim.says.to_owned()));
     let line = model.engine().halt().map(|(_, halt)| format!("line {}", halt.line));

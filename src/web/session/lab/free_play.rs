@@ -5,6 +5,7 @@ use lightcone_app::puzzle::free;
 use lightcone_app::subject::Subject;
 
 use crate::kit::el::{El, button};
+use crate::kit::interpreter;
 use crate::kit::words::say;
 use crate::screens::puzzle;
 use crate::session::page::Page;
@@ -15,14 +16,20 @@ pub fn opener(page: Page) -> El {
     let can_run = page.part(|model| Subject::of(model).can_run());
     let open = move || match refusal.get() {
         Some(why) => page.change(|model| model.status = why),
-        None => puzzle::free::open(
-            page.host,
-            page.read(|model| free::address_after(&continued::with_cast(model), model.trace())),
-        ),
+        None => wasm_bindgen_futures::spawn_local(go_on(page)),
     };
     button("to-free-play", open)
         .flag_by("aria-disabled", move || refusal.with(Option::is_some))
         .attr_by("title", move || Some(refusal.get().unwrap_or_else(|| say!("free-play.about").to_owned())))
         .has_by("hidden", move || !can_run.get())
         .text(say!("free-play.title"))
+}
+
+async fn go_on(page: Page) {
+    let run = page.read(continued::with_cast);
+    // The moves are found by running the program, which with its cast is a new text.
+    if let Some(text) = run.program() {
+        let _ = interpreter::admit(text).await;
+    }
+    puzzle::free::open(page.host, page.read(|model| free::address_after(&run, model.trace())));
 }
