@@ -93,7 +93,8 @@ impl Game {
                 Caption { html: patch.unwrap_or_default(), ..plain(say!("duel.patch-replay"), "") }
             }
             Some(Trial::Open | Trial::OtherOrder) if self.round() == Round::Patch => {
-                plain(say!("duel.patch-survives"), say!("duel.rewind"))
+                let lead = if self.order_fits { say!("duel.patch-survives") } else { say!("duel.patch-nearest") };
+plain(lead, say!("duel.rewind"))
             }
             _ if self.is_running() => plain(say!("puzzle.replay"), self.last_told()),
             None => plain(unharmed, say!("puzzle.searching-all")),
@@ -167,7 +168,7 @@ impl Game {
 
     /// A move that was made, as a sentence.
     pub(super) fn told(&self, column: &Column) -> String {
-        let (text, node) = (&column.label, column.node.map_or("", |node| self.name(node)));
+        let (text, node) = (self.in_words(&column.label), column.node.map_or("", |node| self.name(node)));
         let from = column.made.message().map_or("", |name| self.name(name.from));
         match column.made {
             Move::Deliver(_) => say!("puzzle.delivered", node, text, from),
@@ -182,7 +183,7 @@ impl Game {
     /// A move that can be made, as the name of its button.
     pub(super) fn order(&self, made: Move) -> String {
         let message = self.board().waiting().into_iter().find(|it| Some(it.name) == made.message());
-        let (text, from) = message.map_or_else(Default::default, |it| (it.text, self.name(it.name.from)));
+        let (text, from) = message.map_or_else(Default::default, |it| (self.in_words(&it.text), self.name(it.name.from)));
         let node = made.node().map_or("", |node| self.name(node));
         match made {
             Move::Deliver(_) => say!("puzzle.deliver", node, text, from),

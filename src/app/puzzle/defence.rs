@@ -156,9 +156,15 @@ impl Game {
             Ruling::Holds(_) => self.show_replay(0),
             Ruling::Broken(attack) => self.show_attack(&attack),
             Ruling::Missed(_) => {
+                // The goal's own program, in which a node may be down.
+                defence.referee.iter().filter_map(Referee::program).for_each(|it| it.clone_into(&mut defence.text));
                 self.show(Part::Plain, &|start| healthy(start).moves().into_iter().take(MAX_SHOWN).collect());
             }
-            Ruling::Undecided(_) | Ruling::Refused(_) => {}
+            Ruling::Undecided(_) | Ruling::Refused(_) => {
+                // The run of an earlier text would pass for this one's.
+                let (won, given) = (defence.won.clone(), self.spec.as_ref().map(|spec| spec.given.clone()));
+                self.lay(Part::Plain, &won, given.unwrap_or_default());
+            }
         }
     }
 

@@ -2,7 +2,7 @@
 
 use lightcone_course::board::{self, Message, Move, Verb};
 use lightcone_course::lesson::puzzle;
-use lightcone_course::puzzle::causes;
+use lightcone_course::puzzle::{causes, guilty_move};
 use lightcone_diagram::Drawing;
 use lightcone_diagram::board::{BoardView, Card, Column, Deed, Origin, Row, Sent, Waiting, Withheld};
 use lightcone_engine::base::NodeId;
@@ -79,6 +79,11 @@ impl Game {
         marks.extend(self.breaches().into_iter().map(|(column, _)| (column, say!("free.breach").to_owned())));
         marks.extend(board.lap_start().map(|first| (first, say!("puzzle.lap").to_owned())));
         marks.dedup();
+        if marks.is_empty() && harm.is_some() && self.is_defending() {
+            // A note is green, unless it tells the guilty move.
+            let guilty = self.version().and_then(|version| guilty_move(version, board));
+            marks.extend(guilty.and_then(|nth| Some((nth, board.columns()[nth].notes.last()?.clone()))));
+        }
         if marks.is_empty() && harm.is_some() && self.cure.is_some() {
             let last = board.columns().len().checked_sub(1);
             marks.extend(last.map(|last| (last, say!("puzzle.harm-here").to_owned())));
@@ -331,7 +336,7 @@ impl Game {
             lane: own.node.map_or(0, NodeId::index),
             deed,
             label,
-            note: own.notes.join("; "),
+            note: Vec::from_iter(own.notes.iter().map(String::as_str).filter(|it| !cause.contains(it))).join("; "),
             cause: cause.join("; "),
         }
     }
