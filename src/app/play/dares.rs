@@ -145,12 +145,16 @@ impl Dares {
         })
     }
 
-    /// Why the count of a dare that asks for a row of orders stays one short.
+    /// Why the count of a dare that asks for a row of orders stays one short, or what it counts after a storm.
     pub(super) fn last_step(&self, ledger: &Ledger) -> Option<String> {
         let dare = self.open()?;
         let (fault, lack) = match dare {
             Dare::SurviveLoss => ("reliable", say!("playground.dare-lacks.repeat")),
             Dare::BeatAttacker => ("secure", say!("playground.dare-lacks.attack")),
+            Dare::EndStorm => {
+                let (done, all) = dare.progress(ledger);
+                return (done > 0).then(|| say!("playground.dare-storm", count = all - 1));
+            }
             _ => return None,
         };
         let (done, all) = dare.progress(ledger);

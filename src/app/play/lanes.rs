@@ -23,7 +23,7 @@ const TRIES: usize = 2;
 pub(super) fn exchange(round: &Round, number: u32, opened: Option<Opened>) -> Option<Exchange> {
     let (trace, ledger) = round.preview();
     let order = find_order(ledger, number)?;
-    let tries = opened.is_none().then(|| decisive_tries(trace, ledger, order));
+    let tries = opened.is_none().then(|| decisive_tries(trace, ledger, order, latest_loss(round, number)));
     let is_drawn = |id: MessageId| {
         tries.as_ref().zip(ledger.parcel(id)).is_none_or(|(tries, parcel)| tries.contains(&parcel.attempt))
     };
@@ -66,9 +66,15 @@ pub(super) fn exchange(round: &Round, number: u32, opened: Option<Opened>) -> Op
     Some(exchange)
 }
 
-/// The tries that explain an order's outcome: those whose charge was wrong or repeated, the one that ended it, one that the key
-/// stopped, and the first.
-fn decisive_tries(trace: &Trace, ledger: &Ledger, order: &Order) -> Vec<u8> {
+/// While an order is open, its last lost message so far. The sentence names that.
+fn latest_loss(round: &Round, number: u32) -> Option<MessageId> {
+    let order = find_order(round.ledger(), number).filter(|order| order.outcome == Outcome::Open)?;
+    round.ledger().parcels(order).rfind(|(_, parcel)| parcel.loss.is_some()).map(|(id, _)| id)
+}
+
+/// The try of a `named` message, and those that explain an order's outcome: any whose charge was wrong or repeated, the one that
+/// ended it, one that the key stopped, and the first.
+fn decisive_tries(trace: &Trace, ledger: &Ledger, order: &Order, named: Option<MessageId>) -> Vec<u8> {
     let stopped = saved::stopped_charge(ledger, order);
     let charge =
         |kind| order.mark(kind)?.about.filter(|_| order.outcome > Outcome::Unserved || stopped.is_some());
@@ -76,6 +82,7 @@ fn decisive_tries(trace: &Trace, ledger: &Ledger, order: &Order) -> Vec<u8> {
     let served = goods.filter_map(|id| Some((trace.first_arrival(id)?, id))).min().map(|(_, id)| id);
     let ending = served.filter(|_| order.served.is_some()).or_else(|| buys(trace, order).last());
     let messages = [
+ named,
         charge(MarkKind::ChargedAgain),
         charge(MarkKind::Charged),
         ending,

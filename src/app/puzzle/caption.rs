@@ -93,8 +93,9 @@ impl Game {
                 Caption { html: patch.unwrap_or_default(), ..plain(say!("duel.patch-replay"), "") }
             }
             Some(Trial::Open | Trial::OtherOrder) if self.round() == Round::Patch => {
-                let lead = if self.order_fits { say!("duel.patch-survives") } else { say!("duel.patch-nearest") };
-plain(lead, say!("duel.rewind"))
+                let lead =
+                    if self.order_fits { say!("duel.patch-survives") } else { say!("duel.patch-nearest") };
+                plain(lead, say!("duel.rewind"))
             }
             _ if self.is_running() => plain(say!("puzzle.replay"), self.last_told()),
             None => plain(unharmed, say!("puzzle.searching-all")),
@@ -183,7 +184,8 @@ plain(lead, say!("duel.rewind"))
     /// A move that can be made, as the name of its button.
     pub(super) fn order(&self, made: Move) -> String {
         let message = self.board().waiting().into_iter().find(|it| Some(it.name) == made.message());
-        let (text, from) = message.map_or_else(Default::default, |it| (self.in_words(&it.text), self.name(it.name.from)));
+        let (text, from) =
+            message.map_or_else(Default::default, |it| (self.in_words(&it.text), self.name(it.name.from)));
         let node = made.node().map_or("", |node| self.name(node));
         match made {
             Move::Deliver(_) => say!("puzzle.deliver", node, text, from),

@@ -157,7 +157,11 @@ impl Game {
             Ruling::Broken(attack) => self.show_attack(&attack),
             Ruling::Missed(_) => {
                 // The goal's own program, in which a node may be down.
-                defence.referee.iter().filter_map(Referee::program).for_each(|it| it.clone_into(&mut defence.text));
+                defence
+                    .referee
+                    .iter()
+                    .filter_map(Referee::program)
+                    .for_each(|it| it.clone_into(&mut defence.text));
                 self.show(Part::Plain, &|start| healthy(start).moves().into_iter().take(MAX_SHOWN).collect());
             }
             Ruling::Undecided(_) | Ruling::Refused(_) => {

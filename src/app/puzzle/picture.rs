@@ -336,7 +336,8 @@ impl Game {
             lane: own.node.map_or(0, NodeId::index),
             deed,
             label,
-            note: Vec::from_iter(own.notes.iter().map(String::as_str).filter(|it| !cause.contains(it))).join("; "),
+            note: Vec::from_iter(own.notes.iter().map(String::as_str).filter(|it| !cause.contains(it)))
+                .join("; "),
             cause: cause.join("; "),
         }
     }

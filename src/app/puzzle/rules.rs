@@ -18,9 +18,12 @@ impl Game {
         let ran = self.selected.or(guilty).or(last).map(|column| board.lines(column)).unwrap_or_default();
         let has_survived =
             is_at_rest && self.phase == Phase::Replay && self.next() != Some(super::Next::Harm);
+        let given_rules = self.spec.as_ref().map_or(0, |spec| spec.given.rules.len());
         let rules = match self.version() {
             None => Vec::new(),
-            Some(version) if is_harm => Vec::from_iter(version.guilty),
+            // A cure's rule that never ran, such as one on links, leaves the guilt where it was.
+Some(version) if is_harm && guilty.is_none() && version.guilty.is_some_and(|it| it >= given_rules) => self.spec.iter().filter_map(|spec| spec.given.guilty).collect(),
+Some(version) if is_harm => Vec::from_iter(version.guilty),
             Some(version) if has_survived => {
                 (0..version.rules.len()).filter(|it| version.rules[*it].is_changed).collect()
             }

@@ -60,7 +60,10 @@ pub(super) fn judge(order: &Order, id: &str, text: &str, out: &mut dyn Write) ->
         Ruling::Missed(why) => ("missed", why, None),
         Ruling::Undecided(why) => ("undecided", why, None),
         Ruling::Broken(attack) => {
-            let harm = attack.end.harm().map(|harm| match has_handler_failed(&attack.end) { true => format!("Broken at line {}: {}", harm.line, harm.what), false => format!("Broken: {}", harm.what) });
+            let harm = attack.end.harm().map(|harm| match has_handler_failed(&attack.end) {
+                true => format!("Broken at line {}: {}", harm.line, harm.what),
+                false => format!("Broken: {}", harm.what),
+            });
             let parts = [Some(attack.setting).filter(|it| !it.is_empty()), attack.run.close.sentence(), harm];
             ("broken", Vec::from_iter(parts.into_iter().flatten()).join(" "), Some(attack.end))
         }

@@ -9,6 +9,7 @@ use lightcone_app::subject::Subject;
 
 use super::points::share_bar;
 use crate::kit::el::{El, el, follow};
+use crate::kit::prelude::untrack;
 use crate::kit::words::say;
 use crate::session::page::Page;
 use crate::shell::next::{self, Next};
@@ -52,8 +53,12 @@ pub fn how_far(page: Page) -> Vec<El> {
     if n == 0 { Vec::new() } else { vec![el("span").text(&say!("next.how-far", n, all)), share_bar(n, all)] }
 }
 
-/// Who is who, in the step at which *Continue* has resumed a lesson.
+/// Who is who, in the step at which *Continue* has resumed a lesson; or why the lesson begins at this step.
 pub fn cast(page: Page) -> Option<El> {
+    let (lesson, step) = page.read(|model| (model.lesson_id(), model.guide().step));
+    if step > 0 && !page.is_embedded && untrack(|| next::covered(page.host, lesson)) == step {
+        return Some(el("p").class("muted cast").text(say!("next.covered")));
+    }
     let is_resumed = |model: &Model| next::has_resumed(model.lesson_id(), model.guide().step);
     let names = page.read(|model| is_resumed(model).then(|| screen::cast(model)))?;
     (!names.is_empty()).then(|| el("p").class("muted cast").text(&say!("next.cast", names)))
