@@ -82,7 +82,7 @@ fn decisive_tries(trace: &Trace, ledger: &Ledger, order: &Order, named: Option<M
     let served = goods.filter_map(|id| Some((trace.first_arrival(id)?, id))).min().map(|(_, id)| id);
     let ending = served.filter(|_| order.served.is_some()).or_else(|| buys(trace, order).last());
     let messages = [
- named,
+        named,
         charge(MarkKind::ChargedAgain),
         charge(MarkKind::Charged),
         ending,

@@ -22,8 +22,12 @@ impl Game {
         let rules = match self.version() {
             None => Vec::new(),
             // A cure's rule that never ran, such as one on links, leaves the guilt where it was.
-Some(version) if is_harm && guilty.is_none() && version.guilty.is_some_and(|it| it >= given_rules) => self.spec.iter().filter_map(|spec| spec.given.guilty).collect(),
-Some(version) if is_harm => Vec::from_iter(version.guilty),
+            Some(version)
+                if is_harm && guilty.is_none() && version.guilty.is_some_and(|it| it >= given_rules) =>
+            {
+                self.spec.iter().filter_map(|spec| spec.given.guilty).collect()
+            }
+            Some(version) if is_harm => Vec::from_iter(version.guilty),
             Some(version) if has_survived => {
                 (0..version.rules.len()).filter(|it| version.rules[*it].is_changed).collect()
             }
