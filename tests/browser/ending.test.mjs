@@ -20,3 +20,15 @@ pageTest("a win fits a low frame, and gives a picture and a link to the unsolved
   const [file] = await Promise.all([page.waitForEvent("download"), button(page, "Download the picture").click()]);
   assert.equal((await readFile(await file.path())).toString("latin1", 1, 4), "PNG");
 });
+
+pageTest("the cue for more text stands beside the rules, at both widths", { guided: true, hash: "#step/orders", waitFor: ".game-rules li" }, async ({ page }) => {
+  for (const width of [1440, 390]) {
+    await page.setViewportSize({ width, height: 500 });
+    const room = () => page.locator(".game-text:is(.has-above, .has-below)").evaluate((text) => {
+      const cue = getComputedStyle(text, text.matches(".has-below") ? "::after" : "::before");
+      const end = text.getBoundingClientRect().left + text.clientWidth - parseFloat(getComputedStyle(text).paddingRight);
+      return end - parseFloat(cue.marginRight) - parseFloat(cue.width) - text.querySelector(".game-rules").getBoundingClientRect().right;
+    });
+    await eventually.ok(async () => (await room()) >= 0, `a cue covers a rule at ${width} px`);
+  }
+});

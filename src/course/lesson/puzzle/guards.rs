@@ -87,7 +87,7 @@ impl PuzzleSpec {
                 "ends" => demands.push((Demand::End, condition)),
                 "never" => demands.push((Demand::Never, condition)),
                 "without" => {
-                    without = list(value).iter().map(|it| node(it, &nodes)).collect::<Result<_, _>>()?
+                    without = list(value).iter().map(|it| node(it, &nodes)).collect::<Result<_, _>>()?;
                 }
                 "moves" => budget = Budget::read(value, &nodes)?,
                 _ => return Err(unknown_key(key, &GOAL)),

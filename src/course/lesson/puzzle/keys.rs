@@ -136,7 +136,7 @@ impl Cure {
             "price" => self.price = html(value),
             "price run" => {
                 self.price_run =
-                    Move::read(value).ok_or("these are no moves; copy them from a game's address")?
+                    Move::read(value).ok_or("these are no moves; copy them from a game's address")?;
             }
             "hidden" if ["yes", "no"].contains(&value) => self.is_hidden = value == "yes",
             "hidden" => return Err("write `hidden: yes`, or leave this line out".to_owned()),
@@ -151,7 +151,7 @@ impl Cure {
                 }
             }
             _ if let Some(number) = key.strip_prefix("rule") => {
-                self.version.change_rule(number.trim(), value)?
+                self.version.change_rule(number.trim(), value)?;
             }
             _ => self.version.show(&key, value, nodes, &CURE)?,
         }
