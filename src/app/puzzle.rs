@@ -212,7 +212,7 @@ impl Game {
             GameMsg::GoOn => self.go_on(),
             GameMsg::Finish => self.finish(),
             GameMsg::DeliverRest if self.phase == Phase::Playing && self.spec.is_none() => {
-                self.deliver_rest()
+                self.deliver_rest();
             }
             _ => {}
         }

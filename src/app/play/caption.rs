@@ -130,6 +130,12 @@ impl Topic {
         let is_held = match (self, harm(self), harm(latest)) {
             (Self::Summary | Self::Event(..), ..) => false,
             (Self::Streak(..), ..) => age < READING_TIME + READING_TIME,
+            // An order from before the last flip has met a dare, and is in no later news.
+            (Self::Order(number), Some(_), Some(_))
+                if current(round.ledger()).iter().all(|it| it.number != number) =>
+            {
+                age < READING_TIME + READING_TIME
+            }
             _ if latest.ends_saved(round) => self.ends_saved(round) || age < READING_TIME,
             (_, _, Some((mood, _))) if self.ends_saved(round) => mood < Mood::Bad || age < READING_TIME,
             (_, Some(own), Some(other)) if other == own || other.1 == Outcome::Open => true,

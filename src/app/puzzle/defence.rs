@@ -206,9 +206,12 @@ impl Game {
         let guilty = guilty_move(&version, &attack.end).filter(|_| has_reason);
         // A replay that never ends has not been seen to do no harm.
         let survives = |end: Board| end.harm().is_none() && end.is_quiet();
-        let is_surprise = self
-            .start_of_cure()
-            .is_some_and(|start| self.wins().iter().all(|win| survives(replayed(win, &start).0)));
+        // The win of round 2 may be from an earlier visit.
+        let is_patch = self.authored().is_some_and(|cure| !cure.patch.is_empty());
+        let is_surprise = !is_patch
+            && self
+                .start_of_cure()
+                .is_some_and(|start| self.wins().iter().all(|win| survives(replayed(win, &start).0)));
         self.lay(Part::Attack { guilty, is_surprise }, &attack.start, version);
         self.played.lift_limits();
         let mut moves = attack.end.moves();

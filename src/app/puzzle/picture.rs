@@ -78,6 +78,9 @@ impl Game {
             self.version().filter(|_| harm.is_some()).map_or_else(Vec::new, |it| causes(it, board));
         marks.extend(self.breaches().into_iter().map(|(column, _)| (column, say!("free.breach").to_owned())));
         marks.extend(board.lap_start().map(|first| (first, say!("puzzle.lap").to_owned())));
+        if self.next() == Some(super::Next::Harm) {
+            marks.push((board.columns().len().saturating_sub(1), say!("duel.guilty-move").to_owned()));
+        }
         marks.dedup();
         if marks.is_empty() && harm.is_some() && self.is_defending() {
             // A note is green, unless it tells the guilty move.

@@ -35,7 +35,10 @@ pub(super) fn view(host: Host, ladder: &Ladder) -> El {
             .child(el("span").attr("aria-hidden", "true").text(" →")),
         None => next::after(host, None).button(host),
     };
-    let head = el("div").class("game-head").child(heading(&title));
+    let head = el("div")
+        .class("game-head")
+        .child(heading(&title))
+        .maybe((fixed == all).then(|| el("p").class("game-story").text(say!("puzzle-ladder.epilogue"))));
     let side = Vec::from_iter(ladder.side().filter(|it| is_found(it)).map(bug));
     let side = (!side.is_empty())
         .then(|| [el("h2").text(say!("puzzle-ladder.side-levels")), el("ul").children(side)]);
