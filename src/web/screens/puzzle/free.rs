@@ -183,7 +183,7 @@ fn budget(table: Table, play: FreePlay) -> [El; 2] {
         field(say!("free-play.losses"), Verb::Lose, |budget, count| budget.losses = count.unwrap_or(0)),
         field(say!("free-play.copies"), Verb::Copy, |budget, count| budget.copies = count.unwrap_or(0)),
         field(say!("free-play.restarts"), Verb::Restart, |budget, count| {
-            budget.restarts = count.unwrap_or(0)
+            budget.restarts = count.unwrap_or(0);
         }),
         field(say!("free-play.timers"), Verb::Ring, |budget, count| budget.rings = count),
     ];

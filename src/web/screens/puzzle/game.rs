@@ -231,7 +231,7 @@ fn more(host: Host, table: Table, has_program: RwSignal<bool>) -> El {
     let is_cure = move || table.get(|game| game.round() != Round::Break && game.rounds().is_empty());
     // One button, so that it keeps the focus.
     let back = button("link", move || {
-        table.send(if untrack(is_cure) { GameMsg::Round(Round::Break) } else { GameMsg::Watch })
+        table.send(if untrack(is_cure) { GameMsg::Round(Round::Break) } else { GameMsg::Watch });
     })
     .text_by(move || if is_cure() { say!("puzzles.no-cure") } else { say!("puzzles.healthy") }.to_owned())
     .has_by("hidden", move || !is_cure() && !table.get(Game::has_healthy_run));
