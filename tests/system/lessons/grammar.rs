@@ -5,13 +5,13 @@ use std::collections::BTreeSet;
 use lightcone::app::badge::Badge;
 use lightcone::app::picture::PictureCache;
 use lightcone::app::puzzle::{Game, GameMsg, Spot};
-use lightcone::app::{LessonMsg, Model, Msg, badge_of, screen, tap_loses};
+use lightcone::app::{Model, badge_of, screen, tap_loses};
 use lightcone::diagram::View;
 use lightcone::scenes::lesson::StepKind;
 use lightcone::sim::Act;
 use lightcone_course::board::Verb;
 
-use super::walk::{At, Sight, Stop, Visit, Walked};
+use super::walk::{At, Sight, Stop, Walked};
 use crate::players::pictures::DESKTOP;
 
 /// The most beats that a learner watches in a row.
@@ -100,11 +100,8 @@ pub fn a_waiting_message_wears_the_badge_of_its_tap(at: At<'_>) -> Vec<String> {
     failed
 }
 
-pub fn the_lab_keeps_the_cast_and_cause_of_an_answered_step(visit: &mut Visit<'_>) {
-    let (lesson, model) = (visit.at.lesson, visit.answered());
-    if model.shows_search_result() {
-        return;
-    }
+pub fn the_lab_keeps_the_cast_and_cause_of_an_answered_step(sight: &Sight<'_>) {
+    let (lesson, model) = (sight.at.lesson, sight.model);
     let seen = |model: &Model, view: &View| {
         let mut cache = PictureCache::default();
         let cards = cache.stage(model, view, 0.0).cards.into_iter().map(|card| card.view);
@@ -113,9 +110,11 @@ pub fn the_lab_keeps_the_cast_and_cause_of_an_answered_step(visit: &mut Visit<'_
             Vec::from_iter(model.broken().into_iter().map(|mark| (mark.event, mark.says, mark.fault)));
         (cast, marks, cache.spotlight().map(|light| BTreeSet::from_iter(light.messages.iter().copied())))
     };
-    let before = seen(model, &model.lesson_view(DESKTOP, false));
-    model.update(Msg::Guide(LessonMsg::Show(false)));
-    let mut after = seen(model, &model.lab_view(DESKTOP));
+    let is_lab = sight.stop == Stop::Lab;
+    let mut after =
+        seen(model, &if is_lab { model.lab_view(DESKTOP) } else { model.lesson_view(DESKTOP, false) });
+    let before = lesson.recall(|kept: &mut Option<_>| kept.replace(after.clone()));
+    let Some(before) = before.filter(|_| is_lab) else { return };
     // The Lab has all switches, and so marks the effects of more faults.
     after.1.retain(|mark| mark.2.is_none() || before.1.contains(mark));
     assert_eq!(after, before);
@@ -124,6 +123,5 @@ pub fn the_lab_keeps_the_cast_and_cause_of_an_answered_step(visit: &mut Visit<'_
     let line = model.engine().halt().map(|(_, halt)| format!("line {}", halt.line));
     texts.retain(|text| text.contains("assertion") || line.as_ref().is_some_and(|line| text.contains(line)));
     assert_eq!(texts, [""; 0]);
-    model.update(Msg::Guide(LessonMsg::Show(true)));
     lesson.count();
 }

@@ -5,7 +5,7 @@
 
 use lightcone::scenes::lesson::syllabus;
 
-use super::walk::Stop::{Answered, Asked, Beat, Chosen, Lanes};
+use super::walk::Stop::{Answered, Asked, Beat, Chosen, Lab, Lanes};
 use super::walk::{At, Law, Sight, Visit, Walked, walk};
 use super::{
     aids, camera, captions, causes, chosen_puzzles, chosen_topics, commit_marks, endings, flow, form, frames,
@@ -60,6 +60,7 @@ fn laws() -> Vec<Law> {
         Law::at(&[Asked], form::rust_is_announced_before_it_is_shown),
         Law::at(&[Asked, Answered], frames::a_small_frame_shows_the_rows_that_a_screen_shows),
         Law::at(&[Asked, Answered, Beat], grammar::scissors_are_on_messages_exactly_where_the_task_asks_for_losses).counting(|lessons| lessons / 2),
+        Law::at(&[Answered, Lab], grammar::the_lab_keeps_the_cast_and_cause_of_an_answered_step).counting(|lessons| 2 * lessons),
         Law::at(&[Asked, Answered], hands::a_goal_changes_no_setting_without_a_handle_or_buttons),
         Law::at(&[Asked, Answered, Lanes, Chosen, Beat], ink::no_text_is_overprinted_and_no_message_rests_on_a_node_that_it_passes).also_without_run().counting(|lessons| 20 * lessons),
         Law::at(&[Asked, Answered, Chosen, Beat], ink::no_picture_is_buried_under_labels),
@@ -81,7 +82,6 @@ fn laws() -> Vec<Law> {
         Law::moving(flow::a_tap_or_a_choice_plays_before_its_verdict_and_a_drag_does_not),
         Law::moving(causes::a_goal_is_solved_by_its_controls_and_by_messages_that_are_drawn),
         Law::moving(flow::beats_play_on_a_still_axis),
-        Law::moving(grammar::the_lab_keeps_the_cast_and_cause_of_an_answered_step).counting(|lessons| 2 * lessons),
         Law::moving(rules::no_lane_moves_when_a_node_appears).also_without_run(),
     ]
 }

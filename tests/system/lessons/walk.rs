@@ -30,6 +30,8 @@ pub enum Stop {
     Answered,
     /// The same, on the lanes that are one click from an instrument.
     Lanes,
+    /// The same after *Open in the Lab*, unless the step has no run or shows a search's result.
+    Lab,
     /// After each other answer.
     Chosen,
     /// At the end of each beat.
@@ -116,7 +118,7 @@ impl Sight<'_> {
         let nth = match self.stop {
             Stop::Chosen => self.model.guide().chosen,
             Stop::Beat => beats::view(self.model).map(|beat| beat.place),
-            Stop::Asked | Stop::Answered | Stop::Lanes => None,
+            Stop::Asked | Stop::Answered | Stop::Lanes | Stop::Lab => None,
         };
         format!("{:?}{}", self.stop, nth.map(|nth| format!(" {}", nth + 1)).unwrap_or_default())
     }
@@ -424,6 +426,12 @@ fn walk_step(visit: &mut Visit<'_>, laws: &[&Law], outcome: &mut Outcome) {
         look(visit.model, &[Stop::Lanes]);
     } else {
         look(visit.model, &[Stop::Answered, Stop::Lanes]);
+    }
+    if at.step.moment.is_some() && !visit.model.shows_search_result() {
+        visit.model.update(Msg::Guide(LessonMsg::Show(false)));
+        look(visit.model, &[Stop::Lab]);
+        visit.model.update(Msg::Guide(LessonMsg::Show(true)));
+        visit.state = None;
     }
     let is_goal = at.step.moment.as_ref().is_some_and(|moment| moment.solution.is_some());
     // Backwards, since the moves begin at the first wrong answer.
