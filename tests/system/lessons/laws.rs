@@ -60,7 +60,7 @@ fn laws() -> Vec<Law> {
         Law::at(&[Asked], form::rust_is_announced_before_it_is_shown),
         Law::at(&[Asked, Answered], frames::a_small_frame_shows_the_rows_that_a_screen_shows),
         Law::at(&[Asked, Answered, Beat], grammar::scissors_are_on_messages_exactly_where_the_task_asks_for_losses).counting(|lessons| lessons / 2),
-        Law::at(&[Answered, Lab], grammar::the_lab_keeps_the_cast_and_cause_of_an_answered_step).counting(|lessons| 2 * lessons),
+        Law::at(&[Lanes, Lab], grammar::the_lab_keeps_the_cast_and_cause_of_an_answered_step).counting(|lessons| 2 * lessons),
         Law::at(&[Asked, Answered], hands::a_goal_changes_no_setting_without_a_handle_or_buttons),
         Law::at(&[Asked, Answered, Lanes, Chosen, Beat], ink::no_text_is_overprinted_and_no_message_rests_on_a_node_that_it_passes).also_without_run().counting(|lessons| 20 * lessons),
         Law::at(&[Asked, Answered, Chosen, Beat], ink::no_picture_is_buried_under_labels),
