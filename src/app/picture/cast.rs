@@ -43,9 +43,10 @@ pub(crate) fn of(model: &Model) -> Vec<Card> {
     model.program().filter(|_| Subject::of(model).own_program().is_some()).map_or_else(Vec::new, read)
 }
 
-/// In the Lab, the icons and rows that a step's `cluster` gives to the nodes of the lesson's program.
+/// In the Lab and a step's lanes, the icons and rows that a step's `cluster` gives to the nodes of the lesson's program.
 pub(crate) fn of_step(model: &Model) -> Vec<Card> {
-    let is_of_lesson = !model.is_guided() && model.program().is_some() && Subject::of(model).has_steps();
+    let is_elsewhere = !model.is_guided() || model.instrument().is_none();
+    let is_of_lesson = is_elsewhere && model.program().is_some() && Subject::of(model).has_steps();
     let spec = model.guide().staging().filter(|_| is_of_lesson).and_then(|it| it.instrument.as_ref());
     let Some(spec) = spec.filter(|spec| spec.option("icons").is_some()) else { return Vec::new() };
     let listed = |option: &str| {
