@@ -9,6 +9,7 @@ use std::{env, fs};
 
 use serde_json::Value;
 
+use super::native::cargo_test;
 use crate::counts::Counts;
 use crate::{Done, say, shell, tools};
 
@@ -96,7 +97,7 @@ fn document(folder: &Path) -> Done {
 
 /// The libraries of the native tests by package id. After those tests, this compiles nothing.
 fn libraries() -> Done<BTreeMap<String, Library>> {
-    let messages = shell::output(shell::cargo().args(["test", "--workspace", "--locked"]).args([
+    let messages = shell::output(cargo_test().args([
         "--test",
         "system",
         "--no-run",
