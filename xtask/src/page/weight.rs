@@ -31,18 +31,27 @@ pub fn compress_and_check(folder: &Path, files: &Files, loaded: &Loaded, is_opti
     // Few visitors load a lesson's page, and a PNG is compressed already.
     let names = files.0.keys().filter(|name| !name.starts_with(previews::FOLDER));
     shell::run(shell::command("node").arg(script).args(names).current_dir(folder))?;
-    let size = |name: &String| {
-        let path = folder.join(format!("{name}.br"));
-        Ok(fs::metadata(&path).map_err(|why| format!("cannot read {}: {why}", path.display()))?.len())
+    let weight = |names: &[String], ending: &str| -> Done<u64> {
+        let size = |name| {
+            let path = folder.join(format!("{name}.{ending}"));
+            Ok(fs::metadata(&path).map_err(|why| format!("cannot read {}: {why}", path.display()))?.len())
+        };
+        names.iter().map(size).sum()
     };
-    let sums = loaded.iter().map(|names| names.iter().map(size).sum()).collect::<Done<Vec<u64>>>()?;
+    let mut sums = Vec::new();
+    for ((address, limit), names) in LIMITS.into_iter().zip(loaded) {
+        let (brotli, gzip) = (weight(names, "br")?, weight(names, "gz")?);
+        say::line(&format!(
+            "    {address} loads {brotli} bytes after brotli, of at most {limit} KB; {gzip} after gzip"
+        ));
+        sums.push(brotli);
+    }
     check(&sums, is_optimised)
 }
 
 fn check(sums: &[u64], is_optimised: bool) -> Done {
     let mut over = Vec::new();
     for ((address, limit), sum) in LIMITS.into_iter().zip(sums) {
-        say::line(&format!("    {address} loads {sum} bytes after brotli, of at most {limit} KB"));
         let excess = sum.saturating_sub(limit * 1_000);
         over.extend((excess > 0).then(|| format!("{address} loads {excess} bytes over its limit")));
     }
