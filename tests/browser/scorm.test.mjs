@@ -133,6 +133,20 @@ test("progress, score and place are reported, resumed in another browser, and ke
   await next.launcher.getByText(/has not stored your latest progress/).waitFor();
 });
 
+if (ALL) test("each round of a single puzzle is scored, and the next is resumed in another browser", async () => {
+  const launchPage = homework("puzzle", "puzzle-oven-fix");
+  const first = await attend(await newProfile(), "ada", undefined, launchPage);
+  await first.course.getByRole("link", { name: /The oven Break it/ }).click();
+  for (const move of ["d0.1.1", "d0.1.0"]) await first.course.locator(`[data-move="${move}"][aria-disabled="false"]`).click();
+  await first.course.locator(".next.primary").click();
+  await first.reported(({ core }) => Number(core.score.raw) === 50 && core.lesson_location.endsWith("/fix"), "one round of two");
+
+  const second = await attend(await newProfile(), "ada", await first.leave(), launchPage);
+  for (const name of ["leave", "highest", "Let the network try"]) await second.course.getByRole("button", { name, exact: true }).click();
+  await second.reported(({ core }) => Number(core.score.raw) === 100, "both rounds");
+  assert.equal((await second.leave()).core.lesson_status, "completed");
+});
+
 test("the whole course is completed, and resumed from 4,096 characters", async (t) => {
   const first = await attend(await newProfile(), "ada");
   await restore(first.course, WHOLE_COURSE);
