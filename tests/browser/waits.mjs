@@ -188,7 +188,7 @@ async function changes() {
   report("a dial or switch of a lesson, to its picture", all, 100);
 }
 
-/** Runs in a page: notes the middle of the last long slanted line that was painted, which is a message's arrow. */
+/** Runs in a page: notes the middle of the last long rising line that was painted: a command's arrow. One answer is lost already. */
 function watchMessage() {
   const { moveTo, lineTo } = CanvasRenderingContext2D.prototype;
   let from = [0, 0];
@@ -198,7 +198,7 @@ function watchMessage() {
   };
   CanvasRenderingContext2D.prototype.lineTo = function (x, y) {
     const at = this.getTransform().transformPoint({ x: (from[0] + x) / 2, y: (from[1] + y) / 2 });
-    if (x - from[0] > 2 && Math.abs(y - from[1]) > 50) globalThis.message = { canvas: this.canvas, at };
+    if (x - from[0] > 2 && from[1] - y > 50) globalThis.message = { canvas: this.canvas, at };
     from = [x, y];
     return lineTo.call(this, x, y);
   };
