@@ -362,7 +362,12 @@ fn a_misspelt_block_gets_a_warning_with_the_right_name_and_code_gets_none() {
     }
     let languages = "rust rust,ignore rs text txt sh bash bat bats console json toml yaml go c c++ java js python ruby \
                      r ron erlang elixir nix sql diff patch md markdown mermaid math proto prolog promela tla changelog";
-    for name in languages.split(' ').chain([""]) {
+    for name in languages.split(' ').chain(["", "logs"]) {
         assert_eq!(lint(name), [""; 0], "{name}");
     }
+    let questions = include_str!("../../examples/own-questions.md").replacen("```figure", "```logs", 1);
+    assert_eq!(
+        Vec::from_iter(lesson_file::lint("own.md", &questions).problems.iter().map(ToString::to_string)),
+        ["line 7: warning: there is no block \"logs\", so this is shown as code; perhaps write `figure`"]
+    );
 }

@@ -31,6 +31,9 @@ const FOR_ANSWER: &str = "change for answer";
 /// Words that authors take for a block's name, each with that name.
 const SYNONYMS: [(&str, &str); 3] = [("fix", "mend"), ("exercise", "write"), ("fig", "figure")];
 
+/// Names that authors give to a problem's figure. The problem would then be generated. Elsewhere they can be plain code.
+const GIVEN: [&str; 4] = ["log", "logs", "raft-logs", "history"];
+
 /// Languages that are one letter away from a block's name.
 const LANGUAGES: [&str; 7] = ["go", "chat", "bats", "ron", "rune", "curl", "cue"];
 
@@ -39,13 +42,20 @@ pub(super) fn misspelt(text: &str) -> Vec<Problem> {
         return Vec::new();
     }
     let text = with_plain_indents(text);
-    let warning = |(event, at): (Event<'_>, usize)| {
-        let Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(name))) = event else { return None };
-        let (name, meant) = (&*name, meant(&name.to_ascii_lowercase())?);
-        let why = format!("there is no block {name:?}, so this is shown as code; perhaps write `{meant}`");
-        Some(Problem::warning(text[..at].matches('\n').count() + 1, why))
+    let fence = |(event, at): (Event<'_>, usize)| match event {
+        Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(name))) => Some((name.into_string(), at)),
+        _ => None,
     };
-    marked(&text).into_iter().filter_map(warning).collect()
+    let fences = Vec::from_iter(marked(&text).into_iter().filter_map(fence));
+    let warning = |(place, (name, at)): (usize, &(String, usize))| {
+        let lower = name.to_ascii_lowercase();
+        let is_given = GIVEN.contains(&lower.as_str())
+            && fences.get(place + 1).is_some_and(|(next, _)| next == "problem");
+        let meant = if is_given { "figure".to_owned() } else { meant(&lower)? };
+        let why = format!("there is no block {name:?}, so this is shown as code; perhaps write `{meant}`");
+        Some(Problem::warning(text[..*at].matches('\n').count() + 1, why))
+    };
+    fences.iter().enumerate().filter_map(warning).collect()
 }
 
 /// The right name for a wrong one in lower case. Only its first word counts, as in `run:` or `{run}`.
