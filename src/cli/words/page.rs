@@ -33,6 +33,7 @@ const PROBLEM: &str = "practice. practice.stamps. practice.working. practice.ord
 const PUZZLE: &str = "puzzle. puzzles. puzzle-step. grade.puzzle-shown board.no-faults board.bounds board.delivery \
     board.deliveries board.ring board.rings board.loss board.losses board.copy board.copies board.restart board.restarts \
     board.restarts-of verdict.";
+const DUEL: &str = "round. rounds. duel. referee.";
 const DRAWING: &str = "draw. figure.take-back figure.redo figure.add-cut figure.selection figure.edit-keys \
     figure.more practice.relation.is-concurrent practice.delivery.";
 const ODDS: &str = "odds.";
@@ -82,11 +83,10 @@ pub(super) fn patterns(lesson: &StagedLesson) -> Vec<String> {
         let mut add = |is_needed: bool, patterns: &str| all.extend(is_needed.then(|| patterns.to_owned()));
         add(!step.choices.is_empty(), QUESTION);
         add(step.exercise.is_some() && staging.puzzle.is_none(), "figure.open");
-        add(staging.puzzle.is_some(), PUZZLE);
-        add(
-            staging.puzzle.as_ref().is_some_and(|spec| spec.round.is_some()),
-            "round. rounds. duel. referee.",
-        );
+        if let Some(spec) = &staging.puzzle {
+            add(true, PUZZLE);
+            add(spec.round.is_some() || spec.patch().is_some() || spec.has_slots() || spec.has_guards(), DUEL);
+        }
         if let Some(problem) = &staging.problem {
             add(true, &format!("{PROBLEM} practice.{}.*", problem.kind.id()));
             add(problem.is_personal(), "problem-step. hand-in.name hand-in.number");
@@ -162,6 +162,7 @@ mod tests {
             GAME,
             QUIZ,
             PUZZLE,
+            DUEL,
             ODDS,
             BOARD,
             SEARCH,

@@ -118,3 +118,8 @@ fn a_lessons_lines_are_few_and_lint_says_which_of_them_are_lacking_before_it_end
     assert_eq!(Vec::from_iter(lightcone_words::entries(&missing)), [("label.burned", "burned")]);
     refused(&["words", "thrusters"], &["there is no lesson"]);
 }
+
+#[test]
+fn the_lines_of_a_duel_include_its_controls() {
+    assert_says(&lightcone(&["words", "examples/duel.md"]), &[": Let the network try"]);
+}
