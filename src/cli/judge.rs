@@ -18,7 +18,7 @@ use crate::{Status, Stop, say, values};
 /// An exercise whose text is to be printed.
 #[derive(Debug, clap::Args)]
 pub(crate) struct Ask {
-    /// The exercise's id, as in `lightcone list`, or that of a puzzle
+    /// The exercise's id, as in `lightcone list`, or that of a puzzle that takes your own cure
     exercise: Option<String>,
     /// Print a solution instead
     #[arg(long)]
