@@ -1,6 +1,6 @@
 //! Searches all games from a position of a [`Board`] for the shortest that breaks its program.
 //!
-//! It gives a puzzle's par and hints, and the verdict on a cure. A search is a series of [passes](pass), and a failure counts
+//! It gives a puzzle's par and hints, and the verdict on a cure. A search is a series of passes, and a failure counts
 //! only after it was played on the engine.
 
 mod pass;
