@@ -152,7 +152,7 @@ if (ALL) pageTest("a figure that is opened as a run keeps its stamps", DRAW, asy
   await eventually.equal(() => page.locator(".sketch .event").count(), 8);
   await choose(page, "More", "Open as a run");
   await until(() => page.evaluate(() => globalThis.written.has("8")), "the arrival's Lamport stamp is painted");
-  assert.doesNotMatch(page.url(), /#draw/);
+  await eventually.doesNotMatch(() => page.url(), /#draw/);
 });
 
 pageTest("the view has an address, and the browser's Back and Leave Draw leave it", { guided: true, hash: "#thruster/2" }, async ({ page }) => {

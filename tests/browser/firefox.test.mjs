@@ -145,7 +145,8 @@ if (ALL) firefoxTest("runs have the native program's hashes", "", async (page) =
   for (const scene of ["thruster", "clock-sync", "herd"]) {
     const [, native] = /^trace hash ([0-9a-f]{64})$/m.exec(execFileSync(CLI, ["run", scene], { encoding: "utf8" }));
     const inFirefox = await page.evaluate(async (scene) => {
-      const { Lightcone } = await import(new URL("lightcone.js", location.href).href);
+      const { default: init, Lightcone } = await import(new URL("lightcone.js", location.href).href);
+      await init();
       const run = new Lightcone(scene);
       run.step(1e6);
       return run.traceHash;
