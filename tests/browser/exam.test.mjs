@@ -128,4 +128,12 @@ pageTest("an exam for the room prints without its seeds, and its key apart, also
     const [, key] = execFileSync(CLI, ["practice", "vector", "--seed", `${seed}`, "--key"], { encoding: "utf8" }).split("Key: ");
     await page.locator(".paper").nth(variant).getByText(key.trim()).waitFor();
   }
+
+  for (const keeps of [true, false]) {
+    await link(page, "Your exams").click();
+    await page.getByLabel("Points for Raft logs").fill("9");
+    await page.getByLabel(/^Keep the problems/).setChecked(keeps);
+    await button(page, "Make the exam").click();
+    assert.equal((await printed()) === sheets.replace(/\/ (2?)7\b/g, (_, tens) => `/ ${tens}9`), keeps);
+  }
 });

@@ -116,7 +116,7 @@ pub fn view(page: Page, title: El) -> El {
             .child(title.text(say!("room.title")))
             .child(el("p").text(say!("room.about"))),
         refusal,
-        form::view(),
+        form::view(removed),
         kept,
     ])
 }

@@ -10,6 +10,7 @@ use crate::kit::el::{El, el, follow};
 use crate::kit::prelude::*;
 use crate::kit::storage;
 use crate::kit::words::say;
+use crate::screens::practice::exam::track_other_tabs;
 
 const ROOM_DRAFT: &str = "room-draft";
 
@@ -17,7 +18,8 @@ const ROOM_DRAFT: &str = "room-draft";
 const FIRST_KINDS: [Kind; 4] = [Kind::Vector, Kind::Cut, Kind::History, Kind::RaftLogs];
 const FIRST_POINTS: u32 = 10;
 
-pub fn view() -> El {
+/// `removed` changes when an exam is removed.
+pub fn view(removed: RwSignal<()>) -> El {
     let first =
         storage::setting(ROOM_DRAFT).and_then(|text| RoomExam::read(&text).ok()).unwrap_or_else(|| {
             RoomExam {
@@ -60,13 +62,26 @@ pub fn view() -> El {
         [(say!("room.name"), title), (say!("practise.size"), size), (say!("paper.variants"), variants)];
     let status =
         move || if is_empty() { say!("exam.no-kinds").to_owned() } else { draft.with(super::summary) };
-    el("form").on_submit(move || make(draft.get_untracked())).children([
+    let keeps = RwSignal::new(true);
+    let keep = el("input")
+        .attrs(&[("type", "checkbox"), ("checked", "")])
+        .on("change", move |_: Event| keeps.update(|it| *it = !*it));
+    el("form").on_submit(move || make(draft.get_untracked(), keeps.get_untracked())).children([
         el("div")
             .class("room-fields")
             .children(fields.map(|(name, field)| el("label").child(el("b").text(name)).child(field))),
         el("fieldset")
             .child(el("legend").text(say!("room.kinds")))
             .children(ways::kinds().map(|(kind, _)| problem(draft, kind))),
+        el("label")
+            .class("room-keep")
+            .has_by("hidden", move || {
+                track_other_tabs();
+                removed.track();
+                draft.with(earlier).is_none()
+            })
+            .child(keep)
+            .text(say!("room.keep")),
         el("div").class("row").children([
             el("button").class("primary").has_by("disabled", is_empty).text(say!("room.make")),
             el("span").attr("role", "status").text_by(status),
@@ -96,9 +111,19 @@ fn problem(draft: RwSignal<RoomExam>, kind: Kind) -> El {
     })
 }
 
-/// Draws the seeds from the browser's cryptographic generator.
-fn make(draft: RoomExam) {
-    match draft.seeds.iter().map(|_| getrandom::u64().ok()).collect::<Option<Vec<u64>>>() {
+/// The newest stored exam that the draft may be a correction of. At another size its seeds give other problems.
+fn earlier(draft: &RoomExam) -> Option<RoomExam> {
+    super::numbers()
+        .rev()
+        .filter_map(super::stored)
+        .find(|it| it.title == draft.title && it.size == draft.size)
+}
+
+/// Draws the seeds from the browser's cryptographic generator, unless it `keeps` those of the earlier exam.
+fn make(draft: RoomExam, keeps: bool) {
+    let mut kept = earlier(&draft).filter(|_| keeps).unwrap_or_default().seeds.into_iter();
+    let seeds = draft.seeds.iter().map(|_| kept.next().or_else(|| getrandom::u64().ok()));
+    match seeds.collect::<Option<Vec<u64>>>() {
         Some(seeds) => super::open(&RoomExam { seeds, ..draft }),
         None => super::refuse(say!("room.no-random").to_owned()),
     }
