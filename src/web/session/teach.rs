@@ -16,7 +16,7 @@ use lightcone_course::lesson::FIRST_STEP;
 use lightcone_course::lesson::syllabus::single_puzzles::SinglePuzzle;
 use lightcone_course::lesson::syllabus::{self, Course, Topic};
 use wasm_bindgen_futures::spawn_local;
-use web_sys::HtmlInputElement;
+use web_sys::{HtmlElement, HtmlInputElement};
 
 use crate::kit::el::{El, button, el};
 use crate::kit::words::say;
@@ -57,26 +57,32 @@ fn plan(page: Page, title: El) -> El {
     let course = page.read(Model::course);
     let (table, pointers) = (el("div").text(say!("lesson.loading")), el("div").class("teach-pointers"));
     let own = maker::own_topics(course).into_iter().map(|topic| own_lesson(page, topic));
+    let further = [say!("teach.problems"), say!("teach.puzzles"), say!("ladder.title")];
+    let headings = further.map(|name| el("h3").attr("tabindex", "-1").text(name));
+    let jumps = el("p")
+        .class("maker-jumps")
+        .text(say!("teach.further"))
+        .children(further.into_iter().zip(&headings).map(|(name, heading)| jump(heading).text(name)));
+    let [problems_heading, puzzles_heading, challenges_heading] = headings;
     let lessons = el("div")
         .class("maker-lessons")
+        .child(jumps)
         .children(group(say!("teach.own"), own.collect()))
         .child(el("h3").text(say!("teach.topics")))
         .child(el("p").text(say!("teach.book")))
         .child(table.clone())
-        .child(el("h3").text(say!("teach.problems")))
+        .child(problems_heading)
         .child(el("p").text(say!("teach.problems-says")))
         .child(
             el("ul")
                 .class("problem-sets")
                 .children(syllabus::problem_sets::all().map(|topic| lesson(course, topic))),
         )
-        .child(el("h3").text(say!("teach.puzzles")))
+        .child(puzzles_heading)
         .child(el("p").text(say!("teach.puzzles-says")))
         .child(el("ul").children(syllabus::puzzle_sets::ALL.iter().flat_map(|set| puzzles(course, set))))
-        .children(group(
-            say!("ladder.title"),
-            syllabus::challenges().map(|topic| lesson(course, topic)).collect(),
-        ));
+        .child(challenges_heading)
+        .child(el("ul").children(syllabus::challenges().map(|topic| lesson(course, topic))));
     let maker = el("section").class("maker").child(el("h2").text(say!("maker.heading"))).child(lessons);
     let panel = maker::panel(page, file_input(page));
     let (own_maker, own_pointers) = (maker.clone(), pointers.clone());
@@ -101,6 +107,16 @@ fn plan(page: Page, title: El) -> El {
         .child(exam::invitation())
         .child(maker)
         .child(aside)
+}
+
+/// A button that scrolls the list, and not the page, to one of its headings.
+fn jump(heading: &El) -> El {
+    let heading = heading.cast::<HtmlElement>();
+    button("link", move || {
+        let Some(heading) = &heading else { return };
+        heading.parent_element().inspect(|list| list.set_scroll_top(heading.offset_top()));
+        dom::focus_in_place(heading);
+    })
 }
 
 /// A heading and its rows, if there are any.
