@@ -208,6 +208,8 @@ pageTest("a puzzle keeps half a game, warns before a hint, and its moves are gra
 });
 
 pageTest("single puzzles are set, played round by round, handed in and graded", at("#teach", ".maker-formats"), async ({ page }) => {
+  await button(page, "Puzzles").click();
+  await eventually.ok(async () => (await page.getByLabel("How far: The oven").boundingBox()).y < 500);
   await page.getByLabel("How far: The oven").selectOption("Fix it by slots");
   await page.getByLabel("How far: The joint account").selectOption("Write the fix");
   await eventually.match(() => page.locator(".maker-length").textContent(), /Points: 5\./);
@@ -238,4 +240,27 @@ pageTest("single puzzles are set, played round by round, handed in and graded", 
   const report = dialog(page, "Grading report");
   await eventually.deepEqual(() => report.locator("td:nth-child(2)").allTextContents(), ["3", "2"]);
   await eventually.match(() => report.locator(".written-cure ins").last().textContent(), /self\.balance \+= balance/);
+});
+
+const PHONE = { viewport: { width: 390, height: 844 }, touch: true };
+
+pageTest("on a phone Next is in sight after a win, and a double tap keeps the cure", { ...at("#puzzle-oven-break", ".game-picture"), ...PHONE }, async ({ page }) => {
+  const next = page.locator(".onward .primary");
+  for (const lesson of ["#puzzle-oven-break", "#puzzle-oven-fix"]) {
+    await page.evaluate((lesson) => (location.hash = lesson), lesson);
+    for (const move of ["d0.1.1", "d0.1.0"]) await page.locator(`[data-move="${move}"][aria-disabled="false"]`).tap();
+    await page.getByText("You found it.").waitFor();
+    await eventually.ok(() => next.evaluate((it) => it.getBoundingClientRect().bottom <= innerHeight));
+  }
+  await next.tap();
+  for (const name of ["leave", "highest"]) await button(page, name).tap();
+  // Both clicks have one place, as when the slot has moved under the finger.
+  await button(page, "Let the network try").evaluate(async (first) => {
+    const [one, two] = [1, 2].map(() => new MouseEvent("click", { bubbles: true, detail: 1, clientX: 99, clientY: 700 }));
+    first.dispatchEvent(one);
+    await new Promise(requestAnimationFrame);
+    document.querySelector(".duel-slot [aria-pressed=false]").dispatchEvent(two);
+  });
+  await page.getByText("No run breaks it.").waitFor();
+  assert.deepEqual(await page.locator(".duel-slot [aria-pressed=true]").allTextContents(), ["leave", "highest"]);
 });

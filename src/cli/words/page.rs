@@ -85,7 +85,10 @@ pub(super) fn patterns(lesson: &StagedLesson) -> Vec<String> {
         add(step.exercise.is_some() && staging.puzzle.is_none(), "figure.open");
         if let Some(spec) = &staging.puzzle {
             add(true, PUZZLE);
-            add(spec.round.is_some() || spec.patch().is_some() || spec.has_slots() || spec.has_guards(), DUEL);
+            add(
+                spec.round.is_some() || spec.patch().is_some() || spec.has_slots() || spec.has_guards(),
+                DUEL,
+            );
         }
         if let Some(problem) = &staging.problem {
             add(true, &format!("{PROBLEM} practice.{}.*", problem.kind.id()));
