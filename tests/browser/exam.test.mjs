@@ -97,6 +97,7 @@ pageTest("an exam for the room prints without its seeds, and its key apart, also
     await page.getByRole("button", { name: "Print", disabled: false }).waitFor();
     await page.emulateMedia({ media: "print" });
     const text = await page.locator("body").innerText();
+    assert.equal(await page.evaluate(() => getComputedStyle(document.body).page), "exam", "other pages have room for the browser's footer");
     await page.emulateMedia({ media: "screen" });
     return text;
   };
