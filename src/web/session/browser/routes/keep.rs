@@ -15,7 +15,8 @@ use crate::shell::address::{BORROWED, fragment, parse, write, write_screen};
 
 /// Keeps the address up to date for as long as the page is there.
 pub fn keep(page: Page) {
-    let moved = page.part(move |model| place(page, model));
+    // A log may open before the scene's lesson has loaded, and neither has a place.
+    let moved = page.part(move |model| (place(page, model), Subject::of(model).can_run()));
     // The address to return to, while a dialog has its own.
     let mut behind_dialog = None;
     follow(move || {
