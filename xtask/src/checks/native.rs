@@ -20,8 +20,17 @@ pub const SWEEPS: &str = "sweeps";
 
 /// The package `tests/units`, and the packages whose unit tests it compiles.
 pub const UNITS: &str = "lightcone-units";
-pub const IN_UNITS: [&str; 4] =
-    ["lightcone-course", "lightcone-engine", "lightcone-interpreter", "lightcone-judge"];
+pub const IN_UNITS: [&str; 9] = [
+    "lightcone-course",
+    "lightcone-diagram",
+    "lightcone-engine",
+    "lightcone-faults",
+    "lightcone-formats",
+    "lightcone-import",
+    "lightcone-interpreter",
+    "lightcone-judge",
+    "lightcone-programs",
+];
 
 /// `cargo test`.
 pub fn tests(size: Size) -> Done<Counts> {
