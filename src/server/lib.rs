@@ -37,6 +37,12 @@ pub trait Site: Send + Sync + 'static {
 
     /// Whether the `.br` and `.gz` copies of files are up to date, and may be sent in their place.
     fn is_precompressed(&self) -> bool;
+
+    /// An HTML page that is sent with status 503 in place of every file, while the site is not ready.
+    #[doc(hidden)]
+    fn placeholder(&self) -> Option<String> {
+        None
+    }
 }
 
 /// Reads a file below a folder, for [`Site::file`].

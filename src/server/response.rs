@@ -39,9 +39,17 @@ impl Response {
     fn file(name: &str, request: &Request, site: &dyn Site) -> Option<Self> {
         let found =
             |encoding, content| Self { status: "200 OK", media_type: media_type(name), encoding, content };
-        if ["index.html", "reload.js", "reload"].contains(&name)
-            && let Some(version) = site.version()
-        {
+        let is_for_reload = ["reload.js", "reload"].contains(&name);
+        // Read before the content, so that a change in between reloads the page.
+        let version = if is_for_reload || name == "index.html" { site.version() } else { None };
+        if !is_for_reload && let Some(mut page) = site.placeholder() {
+            if let Some(version) = version {
+                page = with_reload(&page, version);
+            }
+            let (media_type, content) = (media_type("index.html"), page.into_bytes().into());
+            return Some(Self { status: "503 Service Unavailable", media_type, encoding: None, content });
+        }
+        if let Some(version) = version {
             let text = match name {
                 "reload" => version.to_string(),
                 "reload.js" => RELOAD.to_owned(),
