@@ -14,8 +14,10 @@ mod native;
 mod npm;
 mod outside;
 mod parts;
+mod passed;
 mod plan;
 mod report;
+mod slowest;
 mod sweeps;
 mod trunk;
 mod wasm;
@@ -25,7 +27,8 @@ mod workspace;
 use crate::{Done, say, tools};
 use browser::Page;
 use job::Job;
-use parts::{After, Chosen, Selection, Size};
+use parts::{After, Chosen, LONG, Selection, Size};
+use passed::Passed;
 use plan::{Plan, Step};
 use report::Report;
 use workspace::Workspace;
@@ -39,33 +42,46 @@ const ALL_TOOLS: &str = "tools";
 /// # Errors
 /// When a part fails, runs nothing or skips a test, or an option is unknown.
 pub fn test(options: &[&str]) -> Done {
-    run(&Selection::parse(options)?)
+    run(&Selection::parse(options)?, false)
 }
 
 /// Runs the checks that continuous integration adds to `cargo test`.
 ///
 /// # Errors
-/// When a part fails, runs nothing or skips a test.
-pub fn ci() -> Done {
-    run(&Selection::CI)
+/// When a part fails, runs nothing or skips a test, or an option is unknown.
+pub fn ci(options: &[&str]) -> Done {
+    let (resume, options): (Vec<&str>, Vec<&str>) = options.iter().partition(|option| **option == "--resume");
+    run(&Selection::parse_ci(&options)?, !resume.is_empty())
 }
 
-fn run(selection: &Selection) -> Done {
-    let mut report = Report::start();
-    let count = selection.parts().count();
-    say::step(&format!(
-        "Parts to run: {}. A first run spends most of its time compiling.",
-        parts::names(selection.parts())
-    ));
-    let needs_page = selection.parts().any(|part| part.after == After::ToolsAndPage);
-    let mut page = needs_page.then(|| selection.share.page().start_build());
+fn run(selection: &Selection, is_resumed: bool) -> Done {
+    let (mut report, passed) = (Report::start(), Passed::open());
+    let mut must_run = |name, output| {
+        let is_skipped = is_resumed && passed.has(name, output);
+        if is_skipped {
+            report.resumed(name);
+        }
+        !is_skipped
+    };
+    let parts = Vec::from_iter(selection.parts().filter(|part| must_run(part.name, None)));
+    let count = parts.len();
+    if count > 0 {
+        say::step(&format!(
+            "Parts to run: {}. A first run spends most of its time compiling.",
+            parts::names(parts.iter().copied())
+        ));
+    }
+    let page = selection.share.page();
+    let needs_page = parts.iter().any(|part| part.after == After::ToolsAndPage);
+    let mut page = (needs_page && must_run(page.name(), Some(&page.folder()))).then(|| page.start_build());
     let mut tools = match selection.chosen {
+        _ if parts.iter().all(|part| part.after == After::Nothing) => None,
         Chosen::Test => Some(Job::start(TEST_TOOLS)),
-        Chosen::Ci | Chosen::All => Some(Job::start(ALL_TOOLS)),
+        Chosen::Ci | Chosen::All | Chosen::Only(LONG) => Some(Job::start(ALL_TOOLS)),
         Chosen::Only(_) => None,
     };
     let mut built = Ok(());
-    for (nth, part) in (1..).zip(selection.parts()) {
+    for (nth, part) in (1..).zip(parts) {
         if let Some(Err(why)) = tools.take_if(|_| part.after != After::Nothing).map(|job| report.join(job)) {
             // The part that needs the tool tries again, and fails.
             say::warning(&why);
@@ -80,6 +96,9 @@ fn run(selection: &Selection) -> Done {
             }
             (part.run)(selection.share)
         });
+        if selection.share == Selection::CI.share {
+            passed.record(part.name, None, !report.has_failed(part.name));
+        }
     }
     if let Some(sentence) = selection.left_out() {
         say::line(&sentence);

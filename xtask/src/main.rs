@@ -40,8 +40,9 @@ Usage: cargo xtask COMMAND
   test [--all] [--only PART]
                          run `cargo test`, and the WebAssembly and quick browser tests. --all runs every part with
                          more cases, and tries the downloads. --only runs one part; docs/contributing.md lists them
-  ci                     run what `cargo test` leaves out: linters, sweeps, the WebAssembly tests, trunk, and the
-                         release page with all browser tests
+  ci [--resume] [--only PART]
+                         run what `cargo test` leaves out: linters, sweeps, the WebAssembly tests, trunk, and the
+                         release page with all browser tests. --resume skips the parts that have passed on the same files
   bench-browser          build the release page, then run bench-lines and bench-waits on it
   bench-lines [FOLDER]…  time the release page on slow connections, beside the built pages in other folders
   bench-waits [FOLDER]…  the same for what visitors wait for: a large log, the judge, the picture after a change
@@ -70,7 +71,7 @@ fn main() -> ExitCode {
         ["check"] => checks::check(None),
         ["check", "--since", revision] => checks::check(Some(revision)),
         ["test", options @ ..] => checks::test(options),
-        ["ci"] => checks::ci(),
+        ["ci", options @ ..] => checks::ci(options),
         ["learn-pages", folder] => page::learn::add_to(folder.as_ref()),
         // Internal: the background jobs of the checks, the hook in `Trunk.toml`, and `src/build.rs`.
         ["job", name] => checks::job(name),

@@ -64,8 +64,26 @@ pub enum Form {
     Development,
     /// As small as the installed tools can make it. Without them it is larger, and works.
     Release,
-    /// A release that fails without the optimiser. Tests use it, since the optimiser could break the page.
+    /// A release that fails without the optimiser and the other tools, for the downloads.
     Optimised,
+    /// The same for the checks. It also fails if it cannot be split or is too heavy, and saves time on compression.
+    Checked,
+}
+
+impl Form {
+    /// Whether a missing tool is an error.
+    fn needs_tools(self) -> bool {
+        matches!(self, Self::Optimised | Self::Checked)
+    }
+
+    /// A sentence on how long the build takes.
+    pub fn wait(self) -> &'static str {
+        if self == Self::Development {
+            "The first build takes about 6 minutes on two slow cores; later ones are much quicker."
+        } else {
+            "The first build takes about 15 minutes on two slow cores."
+        }
+    }
 }
 
 /// A built page that is not yet written.
@@ -73,7 +91,6 @@ struct Page {
     form: Form,
     files: Files,
     loaded: weight::Loaded,
-    is_optimised: bool,
 }
 
 impl Page {
@@ -83,7 +100,7 @@ impl Page {
         if self.form == Form::Development {
             return Ok(());
         }
-        weight::compress_and_check(folder, &self.files, &self.loaded, self.is_optimised)?;
+        weight::compress_and_check(folder, &self.files, &self.loaded, self.form)?;
         LocalPaths::find()?.check(&self.files)
     }
 }
@@ -91,8 +108,8 @@ impl Page {
 /// Builds the page in `folder`, whose files are replaced.
 ///
 /// # Errors
-/// When the program does not compile, a file cannot be read or written, an optimiser fails, or a release is too large or
-/// holds a path of this machine.
+/// When the program does not compile, a file cannot be read or written, an optimiser fails, a release holds a path of this
+/// machine, or a checked one is too heavy.
 pub fn make(form: Form, folder: &Path) -> Done {
     make_for(None, form, folder)
 }
@@ -152,13 +169,9 @@ pub fn differences(ours: &Path, theirs: &Path) -> Done<Vec<String>> {
 fn build(form: Form, base: Option<&BaseUrl>) -> Done<Page> {
     let is_release = form != Form::Development;
     let editor = editor::script(form)?;
-    module::build(form)?;
-    let (optimiser, minifier) = match form {
-        Form::Development => (None, None),
-        Form::Release | Form::Optimised => (Optimiser::find(), Minifier::find()),
-    };
-    if form == Form::Optimised && (optimiser.is_none() || minifier.is_none()) {
-        return Err("the tests are about the optimised page, and there is no wasm-opt of version 132 or newer, or no esbuild.".to_owned());
+    let (optimiser, minifier) = if is_release { (Optimiser::find(), Minifier::find()) } else { (None, None) };
+    if form.needs_tools() && (optimiser.is_none() || minifier.is_none()) {
+        return Err("the downloads and the checks need the optimised page, and there is no wasm-opt of version 132 or newer, or no esbuild.".to_owned());
     }
     if is_release && optimiser.is_none() {
         say::warning(
@@ -217,13 +230,11 @@ fn build(form: Form, base: Option<&BaseUrl>) -> Done<Page> {
         true => format!(" integrity=\"{}\"", html::integrity(&files.0[name])),
         false => String::new(),
     };
+    // No `preload` for what the loader fetches: WebKit would download it twice.
     head += &format!(
-        "\n<link rel=\"modulepreload\" href=\"./{}\" crossorigin{}>\
-         \n<link rel=\"preload\" href=\"./{}\" as=\"fetch\" type=\"application/wasm\" crossorigin>\
-         \n<link rel=\"preload\" href=\"{WORDS}?{build}\" as=\"fetch\" crossorigin>",
+        "\n<link rel=\"modulepreload\" href=\"./{}\" crossorigin{}>",
         main.script,
-        integrity(&main.script),
-        main.wasm
+        integrity(&main.script)
     );
     if is_release {
         head = format!("{}\n{head}", html::policy(&page));
@@ -231,6 +242,7 @@ fn build(form: Form, base: Option<&BaseUrl>) -> Done<Page> {
     let page = html::put_into_head(&page, &head).ok_or("www/index.html has no `<head>`.")?;
     files.put("index.html", page);
     if is_release {
+        say::step("Making the lessons' pages");
         let mut site = files.clone();
         if let Some((wasm, script)) = unoptimised {
             site.0.insert(main.wasm.clone(), wasm);
@@ -245,10 +257,10 @@ fn build(form: Form, base: Option<&BaseUrl>) -> Done<Page> {
         ["index.html", &style, &main.script, &main.wasm, WORDS, "icon.svg", "course.txt"].map(str::to_owned);
     let loaded = weight::LIMITS
         .map(|(address, _)| [by_all.to_vec(), loader::files_of(&files, address, judge)].concat());
-    Ok(Page { form, files, loaded, is_optimised: optimiser.is_some() })
+    Ok(Page { form, files, loaded })
 }
 
-/// The page's modules and chunks, made in parallel because the optimiser uses one core.
+/// Compiles the page's modules and chunks. They are finished in parallel, because the optimiser uses one core.
 fn modules(form: Form, is_bare: bool, optimiser: Option<&Optimiser>) -> Done<([Module; 4], Vec<Chunk>)> {
     let optimise = |mut module: Module| {
         if let Some(optimiser) = optimiser {
@@ -271,13 +283,21 @@ fn modules(form: Form, is_bare: bool, optimiser: Option<&Optimiser>) -> Done<([M
         if form == Form::Development { module_cache::module(name, &path, generate) } else { generate() }
     };
     let [name, workers @ ..] = module::PROGRAMS;
+    let split = split::attempt(form, say::warning, || {
+        module::build(form, true)?;
+        split::split(name, &module::path(name, form), is_bare)
+    })?;
+    if split.is_none() {
+        module::build(form, false)?;
+    }
+    say::step(if optimiser.is_some() { "Optimising the modules" } else { "Generating the modules' scripts" });
     let mut chunks = Vec::new();
     let modules = std::thread::scope(|scope| {
         let workers = workers.map(|name| scope.spawn(move || optimise(whole(name)?)));
         let mut main;
-        (main, chunks) = match form {
-            Form::Development => (whole(name)?, Vec::new()),
-            Form::Release | Form::Optimised => split::split(name, &module::path(name, form), is_bare)?,
+        (main, chunks) = match split {
+            Some(parts) => parts,
+            None => (whole(name)?, Vec::new()),
         };
         main.script = split::with_linker(&texts::source("linker.js")?, &main.script);
         // The largest chunk takes as long as all the rest.

@@ -3,6 +3,9 @@
 //! The one place of this crate that writes to the terminal and reads the machine's clock.
 
 use std::io::Write;
+use std::sync::Mutex;
+
+static LATEST_STEP: Mutex<String> = Mutex::new(String::new());
 
 /// Writes a line to stdout. A closed pipe is no reason to stop the work.
 pub fn line(text: &str) {
@@ -19,6 +22,12 @@ fn write(out: &mut dyn Write, text: &str) {
 /// Announces a step.
 pub fn step(text: &str) {
     line(&format!("==> {text}"));
+    text.clone_into(&mut LATEST_STEP.lock().expect("copying does not panic"));
+}
+
+/// The step that was announced last.
+pub fn latest_step() -> String {
+    LATEST_STEP.lock().expect("copying does not panic").clone()
 }
 
 /// Says something that the person should know although the work goes on.
@@ -33,6 +42,7 @@ pub fn problem(text: &str) {
 
 /// Measures how long a step takes.
 #[expect(clippy::disallowed_types, reason = "this tool is an edge: it tells people how long they waited")]
+#[derive(Clone)]
 pub struct Stopwatch(std::time::Instant);
 
 impl Stopwatch {

@@ -1,17 +1,18 @@
 //! `serve` and `build`: the page for the one who works on it, and for a web server.
 
+mod served;
+
 use std::env;
 use std::io::IsTerminal as _;
 use std::path::PathBuf;
-use std::sync::Arc;
-use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
 use lightcone_pack::previews::BaseUrl;
-use lightcone_server::{Content, Server, Site};
+use lightcone_server::Server;
 
 use crate::page::{self, Form};
 use crate::{Done, say, shell, tools};
+use served::{Served, State};
 
 /// Where the release page is made.
 pub const DIST: &str = "target/dist";
@@ -28,30 +29,13 @@ const OWN_COURSE: &str = "www/my-course";
 /// How often the sources are looked at.
 const BEAT: Duration = Duration::from_millis(500);
 
-/// The folder that `serve` shows, and how often it was rebuilt.
-struct BuiltPage {
-    folder: PathBuf,
-    builds: Arc<AtomicU64>,
-}
-
-impl Site for BuiltPage {
-    fn file(&self, name: &str) -> Option<Content> {
-        lightcone_server::read(&self.folder, name)
-    }
-
-    fn version(&self) -> Option<u64> {
-        Some(self.builds.load(Ordering::Relaxed))
-    }
-
-    fn is_precompressed(&self) -> bool {
-        true
-    }
-}
+/// How long the server outlives a failed first build, so that an open tab shows the error.
+const AFTER_FAILURE: Duration = Duration::from_secs(2);
 
 /// Serves the page on this machine, and makes it again whenever a source changes.
 ///
 /// # Errors
-/// When an option makes no sense, a tool is missing and cannot be installed, or the first page cannot be made.
+/// When an option makes no sense, the port is taken, a tool is missing and cannot be installed, or the first page cannot be made.
 pub fn serve(options: &[&str]) -> Done {
     let (mut port, mut form, mut is_opened) = (8080, Form::Development, someone_is_watching());
     let mut rest = options.iter();
@@ -70,19 +54,25 @@ pub fn serve(options: &[&str]) -> Done {
             }
         }
     }
-    prepare(form)?;
-    let folder = shell::root().join(SERVED);
-    say::step("Making the page (the first time takes a few minutes, later some seconds)");
-    let mut seen = stamps();
-    page::make(form, &folder)?;
     let server = Server::bind(port)?;
-    say::line(&format!("The page is at {}; it follows the sources. Stop with Ctrl-C.", server.url()));
+    let (url, folder) = (server.url(), shell::root().join(SERVED));
+    say::step(&format!("Building the page for {url}"));
+    say::line(&format!("    {}", form.wait()));
     if is_opened {
         let _no_browser = server.open_in_browser();
     }
-    let builds = Arc::new(AtomicU64::new(0));
-    let site = BuiltPage { folder: folder.clone(), builds: builds.clone() };
-    std::thread::spawn(move || server.run(site));
+    let site = Served::new(folder.clone(), form);
+    let shared = site.clone();
+    std::thread::spawn(move || server.run(shared));
+    let mut seen = stamps();
+    if let Err(why) = prepare(form).and_then(|()| page::make(form, &folder)) {
+        site.set(State::Failed(why.clone()));
+        std::thread::sleep(AFTER_FAILURE);
+        return Err(why);
+    }
+    let mut rebuilds = 0;
+    site.set(State::Ready(rebuilds));
+    say::line(&format!("The page is at {url}; it follows the sources. Stop with Ctrl-C."));
     loop {
         std::thread::sleep(BEAT);
         let now = stamps();
@@ -92,7 +82,8 @@ pub fn serve(options: &[&str]) -> Done {
         seen = now;
         match page::make(form, &folder) {
             Ok(()) => {
-                builds.fetch_add(1, Ordering::Relaxed);
+                rebuilds += 1;
+                site.set(State::Ready(rebuilds));
                 say::line("    the page is new");
             }
             Err(why) => say::problem(&format!("{why}\nThe page stays as it was.")),
@@ -131,7 +122,7 @@ pub fn base_url(given: Option<&&str>) -> Done<BaseUrl> {
 fn build_for(base: Option<&BaseUrl>, form: Form) -> Done {
     prepare(form)?;
     let watch = say::Stopwatch::start();
-    say::step("Building the release page (some minutes on two cores)");
+    say::step(&format!("Building the release page. {}", form.wait()));
     page::make_for(base, form, &shell::root().join(DIST))?;
     say::line(&format!("    {DIST} ready in {} s", watch.seconds()));
     Ok(())

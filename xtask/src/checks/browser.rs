@@ -10,6 +10,8 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use super::job::Job;
 use super::native;
 use super::parts::{Share, Size};
+use super::passed::Passed;
+use super::slowest;
 use crate::counts::Counts;
 use crate::dist::Part;
 use crate::page::{self, Form};
@@ -102,7 +104,12 @@ impl Page {
     pub fn build(self) -> Done {
         match self {
             Self::Development => page::make(Form::Development, &self.folder()),
-            Self::Release => site::build(Form::Optimised),
+            Self::Release => {
+                let passed = Passed::open();
+                let built = site::build(Form::Checked);
+                passed.record(self.name(), Some(&self.folder()), built.is_ok());
+                built
+            }
         }
     }
 
@@ -263,6 +270,7 @@ fn run_file(name: &str, node: &mut Command, is_filtered: bool) -> Counts {
     if counts.failed == 0 && (!succeeded || counts.passed == 0) {
         counts.failed = 1;
     }
+    slowest::record("browser test files", name, watch.seconds());
     let shown: Vec<&str> = output.lines().filter(|line| !line.contains("does not match pattern")).collect();
     say::line(&format!("--- {name}: {counts} ({} s)\n{}", watch.seconds(), shown.join("\n")));
     counts

@@ -92,13 +92,13 @@ const PARTS: &[Part] = {
     &[
         part("format", Ci, Nothing, "Formatting", |_| lints::format()),
         part("javascript", Ci, Nothing, "ESLint and tsc", |_| lints::javascript()),
+        part("xtask", Both, Nothing, "xtask's tests", |_| native::xtask()),
         part("workflows", All, Nothing, "actionlint", |_| lints::workflows()),
         part("clippy", Ci, Nothing, "Clippy, native and WebAssembly", |it| lints::clippy(it.size())),
         part("benches", All, Nothing, "Formatting and Clippy of the benchmarks", |_| lints::benches()),
         part("docs", All, Nothing, "Documentation", |_| lints::docs()),
         part("cargo-test", Test, Nothing, "Native tests", |it| native::tests(it.size())),
         part("doc-tests", Ci, Nothing, "The remaining doc tests", |_| native::doc_tests()),
-        part("xtask", Both, Nothing, "xtask's tests", |_| native::xtask()),
         part("sweeps", Ci, Nothing, "Sweeps", |it| sweeps::common(it.size())),
         part("challenges", All, Nothing, "Sweeps of the challenges", |it| sweeps::challenges(it.size())),
         part("facade", All, Nothing, "The facade's paths", |_| facade::check()),
@@ -118,9 +118,15 @@ const PARTS: &[Part] = {
     ]
 };
 
+/// The parts of `ci` that compile nothing of the product, and the others. `.ci/run` has `cargo test` between them.
+const QUICK: &str = "quick";
+pub const LONG: &str = "long";
+
 /// Further names for `--only`, each for several parts.
-const GROUPS: [(&str, &[&str]); 3] = [
-    ("native", &["cargo-test", "doc-tests", "xtask", "sweeps", "challenges"]),
+const GROUPS: [(&str, &[&str]); 5] = [
+    (QUICK, &["format", "javascript", "xtask"]),
+    (LONG, &["clippy", "doc-tests", "sweeps", "wasm", "trunk", "screens", "lessons", "panels"]),
+    ("native", &["xtask", "cargo-test", "doc-tests", "sweeps", "challenges"]),
     ("browser", &["screens", "lessons"]),
     ("install", &["program", "npm", "cargo-install", "cargo-package"]),
 ];
@@ -181,6 +187,18 @@ impl<'a> Selection<'a> {
         Ok(selection)
     }
 
+    /// Reads the options of `ci`, apart from `--resume`.
+    ///
+    /// # Errors
+    /// When an option or a part is unknown.
+    pub fn parse_ci(options: &[&'a str]) -> Done<Self> {
+        match options {
+            [] => Ok(Self::CI),
+            ["--only", _] => Self::parse(options),
+            _ => Err(format!("`ci` takes --resume and --only PART, not `{}`.", options.join(" "))),
+        }
+    }
+
     /// The parts to run.
     pub fn parts(&self) -> impl Iterator<Item = &'static Part> {
         PARTS.iter().filter(|part| match self.chosen {
@@ -207,6 +225,9 @@ impl<'a> Selection<'a> {
                 of(Tier::All)
             )),
             Chosen::All => None,
+            Chosen::Only(name @ (QUICK | LONG)) => {
+                Some(format!("These were the {name} parts of `cargo xtask ci`."))
+            }
             Chosen::Only(name) => Some(format!("This was a partial run: only {name}.")),
         }
     }
@@ -227,12 +248,25 @@ mod tests {
 
     #[test]
     fn ci_has_every_browser_test_and_leaves_only_cargo_test_of_the_quick_parts() {
-        assert_eq!(chosen(&[]), Ok((Share::Quick, "cargo-test, xtask, wasm, screens, lessons".to_owned())));
+        assert_eq!(chosen(&[]), Ok((Share::Quick, "xtask, cargo-test, wasm, screens, lessons".to_owned())));
         assert_eq!(
             names(Selection::CI.parts()),
-            "format, javascript, clippy, doc-tests, xtask, sweeps, wasm, trunk, screens, lessons, panels"
+            "format, javascript, xtask, clippy, doc-tests, sweeps, wasm, trunk, screens, lessons, panels"
         );
         assert_eq!(chosen(&["--all"]), Ok((Share::Whole(Size::All), names(PARTS.iter()))));
+    }
+
+    #[test]
+    fn the_script_of_ci_runs_each_of_its_parts_once() {
+        let script = std::fs::read_to_string(crate::shell::root().join(".ci/run")).expect("the script");
+        let calls = script.lines().filter_map(|line| line.strip_prefix("step cargo xtask ci"));
+        let parts = calls.flat_map(|options| {
+            let selection =
+                Selection::parse_ci(&Vec::from_iter(options.split_whitespace())).expect("no --resume");
+            assert_eq!(selection.share, Selection::CI.share);
+            Vec::from_iter(selection.parts())
+        });
+        assert_eq!(names(parts), names(Selection::CI.parts()));
     }
 
     #[test]

@@ -3,6 +3,7 @@
 use std::process::Command;
 
 use super::job::Job;
+use super::slowest;
 use crate::counts::Counts;
 use crate::{Done, say, shell};
 
@@ -34,7 +35,18 @@ impl Report {
             self.failed.push(name);
         }
         self.row(name, watch.seconds(), &counts.to_string());
+        say::line(&format!("    {name} took {} s: {counts}", watch.seconds()));
         self.total += counts;
+    }
+
+    /// Lists a part or a job that `--resume` leaves out.
+    pub fn resumed(&mut self, name: &str) {
+        self.row(name, 0, "not run: it has passed on this tree");
+    }
+
+    /// Whether a part has run and failed.
+    pub fn has_failed(&self, name: &str) -> bool {
+        self.failed.contains(&name)
     }
 
     /// Waits for a job, records its seconds, and returns its outcome.
@@ -55,6 +67,7 @@ impl Report {
     /// Names the parts that failed.
     pub fn finish(mut self) -> Done {
         self.row("total", self.watch.seconds(), "");
+        slowest::print();
         say::step("Summary");
         self.rows.iter().for_each(|row| say::line(row.trim_end()));
         say::line(&self.total.to_string());

@@ -1,19 +1,26 @@
-/*! `node compress.mjs FILE…` writes FILE.br and FILE.gz at the highest levels. */
+/*! `node compress.mjs FILE… --quick FILE…` writes FILE.br and FILE.gz: at the highest levels, and after `--quick` at lower ones. */
 
 import { readFile, writeFile } from "node:fs/promises";
 import { promisify } from "node:util";
 import { brotliCompress, constants, gzip } from "node:zlib";
 
-const BROTLI = {
-  [constants.BROTLI_PARAM_QUALITY]: constants.BROTLI_MAX_QUALITY,
-  // The default window of 4 MB is smaller than the main module.
-  [constants.BROTLI_PARAM_LGWIN]: constants.BROTLI_MAX_WINDOW_BITS,
-};
+const QUICK_LEVEL = 5;
 
-async function compress(file) {
+/**
+ * @param {string} file
+ * @param {boolean} isQuick
+ */
+async function compress(file, isQuick) {
   const content = await readFile(file);
-  await writeFile(`${file}.br`, await promisify(brotliCompress)(content, { params: BROTLI }));
-  await writeFile(`${file}.gz`, await promisify(gzip)(content, { level: constants.Z_BEST_COMPRESSION }));
+  const params = {
+    [constants.BROTLI_PARAM_QUALITY]: isQuick ? QUICK_LEVEL : constants.BROTLI_MAX_QUALITY,
+    // The default window of 4 MB is smaller than the main module.
+    [constants.BROTLI_PARAM_LGWIN]: constants.BROTLI_MAX_WINDOW_BITS,
+  };
+  await writeFile(`${file}.br`, await promisify(brotliCompress)(content, { params }));
+  await writeFile(`${file}.gz`, await promisify(gzip)(content, { level: isQuick ? QUICK_LEVEL : constants.Z_BEST_COMPRESSION }));
 }
 
-await Promise.all(process.argv.slice(2).map(compress));
+const words = process.argv.slice(2);
+const flag = words.indexOf("--quick");
+await Promise.all(words.map((file, place) => place !== flag && compress(file, flag >= 0 && place > flag)));

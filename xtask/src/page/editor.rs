@@ -65,7 +65,7 @@ fn script_by(node: &str, form: Form, folder: &Path, warn: impl FnOnce(&str)) -> 
     };
     match installed {
         Ok(()) => {}
-        Err(why) if form == Form::Optimised => return Err(why),
+        Err(why) if form.needs_tools() => return Err(why),
         Err(why) => {
             warn(&format!("no code editor: the page works, but has a plain text field in its place. {why}"));
             return Ok(PLAIN.to_owned());

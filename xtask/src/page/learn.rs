@@ -28,7 +28,7 @@ pub fn pages(site: &Files, form: Form) -> Done<Files> {
 fn pages_by(node: &str, site: &Files, form: Form, warn: impl FnOnce(&str)) -> Done<Files> {
     if !node::is_recent(node) || node::script("@resvg/resvg-js/index.js").is_none() {
         let why = "they need Node, and the npm packages that `cargo xtask build` installs";
-        if form == Form::Optimised {
+        if form.needs_tools() {
             return Err(format!("cannot make the pages below {FOLDER}: {why}."));
         }
         warn(&format!("no pages below {FOLDER}: the page works, but its links have no picture; {why}."));

@@ -7,7 +7,7 @@ use wasm_bindgen_cli_support::Bindgen;
 use super::Form;
 use super::local_paths::LocalPaths;
 use crate::tools::rust::WASM;
-use crate::{Done, shell};
+use crate::{Done, say, shell};
 
 /// A program as wasm-bindgen made it.
 pub struct Module {
@@ -54,11 +54,12 @@ pub const DEVELOPMENT: &str = "page-dev";
 /// Throws a worker's failure again outside the promise, so that the page gets the `error` event.
 const RETHROW: &str = "(why) => setTimeout(() => { throw why; })";
 
-/// Compiles the page's programs.
+/// Compiles the page's programs. With `is_for_splitter` the main one runs only once it is split.
 ///
 /// # Errors
 /// When they do not compile.
-pub fn build(form: Form) -> Done {
+pub fn build(form: Form, is_for_splitter: bool) -> Done {
+    say::step("Compiling the page and its workers to WebAssembly");
     let mut cargo = shell::cargo();
     cargo.arg("build").args(PACKAGES).args([
         "--bins",
@@ -68,8 +69,10 @@ pub fn build(form: Form) -> Done {
         "--profile",
         profile(form).0,
     ]);
-    if form != Form::Development {
+    if is_for_splitter {
         cargo.args(["--features", "lightcone/split"]);
+    }
+    if form != Form::Development {
         LocalPaths::find()?.remap(&mut cargo, "target_arch = \"wasm32\"", &[]);
     } else if std::env::var_os(AS_TESTS).is_some() {
         cargo.envs(SHARED_BUILD);
@@ -87,7 +90,7 @@ fn profile(form: Form) -> (&'static str, &'static str) {
     match form {
         Form::Development if std::env::var_os(AS_TESTS).is_some() => ("test", "debug"),
         Form::Development => (DEVELOPMENT, DEVELOPMENT),
-        Form::Release | Form::Optimised => ("web", "web"),
+        Form::Release | Form::Optimised | Form::Checked => ("web", "web"),
     }
 }
 

@@ -23,20 +23,18 @@ enum Program {
 }
 
 impl Optimiser {
-    /// The one of the npm packages, else one on the search path that is new enough.
+    /// The one whose version is nearest to the tested one. Of two equal ones the native, which is three times as fast as npm's.
     pub fn find() -> Option<Self> {
         [
-            node::script("binaryen/bin/wasm-opt").map(Program::Script),
             shell::find("wasm-opt").map(Program::Native),
+            node::script("binaryen/bin/wasm-opt").map(Program::Script),
         ]
         .into_iter()
         .flatten()
-        .find(|program| {
-            shell::capture(program.command().arg("--version"))
-                .and_then(|said| version(&said))
-                .is_some_and(|version| version >= MIN_WASM_OPT)
-        })
-        .map(Self)
+        .filter_map(|program| Some((version(&shell::capture(program.command().arg("--version"))?)?, program)))
+        .filter(|(version, _)| *version >= MIN_WASM_OPT)
+        .min_by_key(|(version, _)| *version)
+        .map(|(_, program)| Self(program))
     }
 
     /// A program's module made smaller, or quicker where that counts.

@@ -4,9 +4,10 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 
+use super::Form;
 use super::module::Module;
 use crate::shell::Scratch;
-use crate::{Done, shell};
+use crate::{Done, say, shell};
 
 /// The split point whose chunks hold the script class.
 pub const SESSION: &str = "session";
@@ -37,15 +38,32 @@ pub fn is_needed_by(point: &str, file: &str) -> bool {
     file.starts_with(STEM) && file.ends_with(".wasm") && file.split('-').any(|word| word == point)
 }
 
+/// The result of `split`, or `None` if the page is to be one module. A newer compiler can break the splitter or its macros.
+///
+/// # Errors
+/// As `split`, but only for the checks.
+pub fn attempt<T>(form: Form, warn: impl FnOnce(&str), split: impl FnOnce() -> Done<T>) -> Done<Option<T>> {
+    match (form != Form::Development).then(split).transpose() {
+        Err(why) if form != Form::Checked => {
+            warn(&format!(
+                "cannot build the split page: {why}\nTrying it as one module, whose first screen loads more slowly. \
+                 The splitter is tested with Rust {}.",
+                env!("CARGO_PKG_RUST_VERSION")
+            ));
+            Ok(None)
+        }
+        outcome => outcome,
+    }
+}
+
 /// The main module and the chunks of the program at `path`. The splitter is compiled at first use.
 ///
 /// # Errors
 /// When the splitter or wasm-bindgen refuses it.
 pub fn split(name: &'static str, path: &Path, is_bare: bool) -> Done<(Module, Vec<Chunk>)> {
+    say::step("Splitting the page's module");
     let folder = Scratch::new("split")?;
-    shell::run(
-        shell::cargo().args(["run", "--quiet", "--locked", "--package", "splitter"]).arg(path).arg(&folder.0),
-    )?;
+    shell::run(shell::cargo().args(["run", "--locked", "--package", "splitter"]).arg(path).arg(&folder.0))?;
     let read = |file: &str| {
         fs::read(folder.0.join(file)).map_err(|why| format!("the splitter left no {file}: {why}"))
     };
@@ -75,6 +93,20 @@ pub fn with_linker(linker: &str, script: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_broken_splitter_fails_only_the_checks() {
+        let broken = || Done::<()>::Err("unknown relocation".to_owned());
+        let silent = |warning: &str| panic!("{warning}");
+        for form in [Form::Release, Form::Optimised] {
+            let mut said = String::new();
+            assert_eq!(attempt(form, |warning| said = warning.to_owned(), broken), Ok(None));
+            assert!(said.contains("unknown relocation"), "{said}");
+            assert_eq!(attempt(form, silent, || Ok(1)), Ok(Some(1)));
+        }
+        assert!(attempt(Form::Checked, silent, broken).is_err());
+        assert_eq!(attempt(Form::Development, silent, broken), Ok(None));
+    }
 
     #[test]
     fn a_chunks_name_tells_who_needs_it() {

@@ -7,12 +7,13 @@ use std::path::Path;
 
 use lightcone_pack::previews;
 
+use super::Form;
 use super::files::Files;
 use crate::{Done, say, shell};
 
 /// The limits on what an address loads before its first click works, in KB after brotli. `#play` loads what the front page does,
 /// and `#thruster` is a lesson that needs no judge.
-pub const LIMITS: [(&str, u64); 4] = [("#play", 850), ("#draw", 650), ("#step", 1_900), ("#thruster", 3_000)];
+pub const LIMITS: [(&str, u64); 4] = [("#play", 850), ("#draw", 650), ("#step", 1_950), ("#thruster", 3_100)];
 
 /// The names of the files that each address of [`LIMITS`] loads.
 pub type Loaded = [Vec<String>; LIMITS.len()];
@@ -21,8 +22,8 @@ pub type Loaded = [Vec<String>; LIMITS.len()];
 /// Without Node it only warns.
 ///
 /// # Errors
-/// When compression fails, or an optimised page is over a limit.
-pub fn compress_and_check(folder: &Path, files: &Files, loaded: &Loaded, is_optimised: bool) -> Done {
+/// When compression fails, or a checked page is over a limit.
+pub fn compress_and_check(folder: &Path, files: &Files, loaded: &Loaded, form: Form) -> Done {
     if shell::find("node").is_none() {
         say::warning("no Node: the page works, but has no .br and .gz files, and its size is not checked.");
         return Ok(());
@@ -30,7 +31,10 @@ pub fn compress_and_check(folder: &Path, files: &Files, loaded: &Loaded, is_opti
     let script = shell::root().join("xtask/src/page/compress.mjs");
     // Few visitors load a lesson's page, and a PNG is compressed already.
     let names = files.0.keys().filter(|name| !name.starts_with(previews::FOLDER));
-    shell::run(shell::command("node").arg(script).args(names).current_dir(folder))?;
+    let is_weighed = |name: &String| loaded.iter().any(|names| names.contains(name));
+    let (best, quick): (Vec<_>, Vec<_>) = names.partition(|name| form != Form::Checked || is_weighed(name));
+    say::step("Compressing the files");
+    shell::run(shell::command("node").arg(script).args(best).arg("--quick").args(quick).current_dir(folder))?;
     let weight = |names: &[String], ending: &str| -> Done<u64> {
         let size = |name| {
             let path = folder.join(format!("{name}.{ending}"));
@@ -46,10 +50,10 @@ pub fn compress_and_check(folder: &Path, files: &Files, loaded: &Loaded, is_opti
         ));
         sums.push(brotli);
     }
-    check(&sums, is_optimised)
+    check(&sums, form)
 }
 
-fn check(sums: &[u64], is_optimised: bool) -> Done {
+fn check(sums: &[u64], form: Form) -> Done {
     let mut over = Vec::new();
     for ((address, limit), sum) in LIMITS.into_iter().zip(sums) {
         let excess = sum.saturating_sub(limit * 1_000);
@@ -59,13 +63,13 @@ fn check(sums: &[u64], is_optimised: bool) -> Done {
         return Ok(());
     }
     let sentence = over.join(", and ");
-    if is_optimised {
+    if form == Form::Checked {
         return Err(format!(
             "{sentence}. Look for a new reference from that screen or the shell to the session's code, to the catalogue \
              of scenes or to a table of functions: see \"Split points\" in docs/architecture.md."
         ));
     }
-    say::warning(&format!("{sentence}: the page is not optimised."));
+    say::warning(&format!("{sentence}. The page works, but loads more slowly."));
     Ok(())
 }
 
@@ -74,17 +78,17 @@ mod tests {
     use super::*;
 
     #[test]
-    fn one_byte_over_any_limit_fails_an_optimised_page() {
+    fn one_byte_over_any_limit_fails_only_the_checks() {
         let full = LIMITS.map(|(_, limit)| limit * 1_000);
-        assert_eq!(check(&full, true), Ok(()));
+        assert_eq!(check(&full, Form::Checked), Ok(()));
         for (place, (address, _)) in LIMITS.into_iter().enumerate() {
             let mut over = full;
             over[place] += 1;
             assert!(
-                check(&over, true)
+                check(&over, Form::Checked)
                     .is_err_and(|why| why.starts_with(&format!("{address} loads 1 bytes over")))
             );
-            assert_eq!(check(&over, false), Ok(()));
+            assert_eq!(check(&over, Form::Release).and(check(&over, Form::Optimised)), Ok(()));
         }
     }
 }

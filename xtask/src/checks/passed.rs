@@ -1,0 +1,96 @@
+//! Records which parts have passed on which tree, for `ci --resume`.
+
+use std::path::{Path, PathBuf};
+use std::{env, fs};
+
+use crate::page::files::Files;
+use crate::shell;
+
+/// The records for the working tree as it was when they were opened. Outside a git clone nothing is recorded.
+pub struct Passed {
+    root: PathBuf,
+    folder: PathBuf,
+    tree: Option<String>,
+}
+
+impl Passed {
+    /// Those of this repository.
+    pub fn open() -> Self {
+        Self::of(shell::root(), shell::target_dir().join("passed"))
+    }
+
+    fn of(root: PathBuf, folder: PathBuf) -> Self {
+        Self { tree: tree_hash(&root), root, folder }
+    }
+
+    /// Whether the last run of `name` passed on this tree, and the folder of its `output` is unchanged.
+    pub fn has(&self, name: &str, output: Option<&Path>) -> bool {
+        fs::read_to_string(self.folder.join(name)).is_ok_and(|kept| Some(kept) == self.stamp(output))
+    }
+
+    /// Records a result. A pass counts only if the tree is still the same.
+    pub fn record(&self, name: &str, output: Option<&Path>, has_passed: bool) {
+        let stamp = self.stamp(output).filter(|_| has_passed && tree_hash(&self.root) == self.tree);
+        let _only_costs_time = fs::create_dir_all(&self.folder)
+            .and_then(|()| fs::write(self.folder.join(name), stamp.unwrap_or_default()));
+    }
+
+    fn stamp(&self, output: Option<&Path>) -> Option<String> {
+        let output = output.map(Files::read).transpose().ok()?.unwrap_or_default();
+        Some(format!("{} {}", self.tree.as_ref()?, output.hash()))
+    }
+}
+
+/// A hash of the files that git does not ignore, the compiler's version, and the variables that change what tests do.
+fn tree_hash(root: &Path) -> Option<String> {
+    let list = ["ls-files", "--cached", "--others", "--exclude-standard", "-z"];
+    // The list is empty in a copy that an enclosing repository ignores.
+    let names =
+        shell::capture(shell::command("git").args(list).current_dir(root)).filter(|it| !it.is_empty())?;
+    let read = |name: &str| Some((name.to_owned(), fs::read(root.join(name)).ok()?));
+    let mut files = Files(names.split_terminator('\0').filter_map(read).collect());
+    files.put("$rustc", shell::capture(shell::command("rustc").arg("--version"))?);
+    for (name, value) in env::vars_os() {
+        let name = name.to_string_lossy();
+        if name.starts_with("LIGHTCONE_") || name == "UPDATE_EXPECT" {
+            files.0.insert(format!("${name}"), value.into_encoded_bytes());
+        }
+    }
+    Some(files.hash())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_pass_holds_only_for_the_same_files_and_output() {
+        let scratch = shell::Scratch::new("passed").unwrap();
+        let (root, page) = (&scratch.0, scratch.0.join("target/page"));
+        let write = |name: &str, text: &str| fs::write(root.join(name), text).unwrap();
+        let open = || Passed::of(root.clone(), root.join("target/passed"));
+        shell::output(shell::command("git").args(["init", "--quiet"]).current_dir(root)).unwrap();
+        write(".gitignore", "target");
+        write("a.rs", "one");
+        let first = open();
+        first.record("format", None, true);
+        assert!(open().has("format", None) && !open().has("clippy", None));
+
+        write("a.rs", "two");
+        assert!(!open().has("format", None));
+        first.record("clippy", None, true);
+        assert!(!open().has("clippy", None) && !first.has("clippy", None), "edited during the run");
+
+        write("a.rs", "one");
+        assert!(open().has("format", None));
+        first.record("format", None, false);
+        assert!(!open().has("format", None));
+
+        fs::create_dir(&page).unwrap();
+        write("target/page/index.html", "release");
+        first.record("page", Some(&page), true);
+        assert!(open().has("page", Some(&page)));
+        write("target/page/index.html", "development");
+        assert!(!open().has("page", Some(&page)));
+    }
+}

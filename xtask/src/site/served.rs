@@ -1,0 +1,147 @@
+//! What `serve` answers with: the state of the first build, and then the built page.
+
+use std::hash::{DefaultHasher, Hash as _, Hasher as _};
+use std::path::PathBuf;
+use std::sync::{Arc, Mutex};
+
+use lightcone_server::{Content, Site};
+
+use crate::page::Form;
+use crate::say::{self, Stopwatch};
+
+/// How far the page is.
+#[derive(Clone)]
+pub enum State {
+    /// The first build is running.
+    Building(Form, Stopwatch),
+    /// The first build has failed with this error.
+    Failed(String),
+    /// The page is there, and was rebuilt this often.
+    Ready(u64),
+}
+
+/// The page's folder and its state, which all clones share.
+#[derive(Clone)]
+pub struct Served {
+    folder: PathBuf,
+    state: Arc<Mutex<State>>,
+}
+
+impl Served {
+    /// A page whose first build starts now.
+    pub fn new(folder: PathBuf, form: Form) -> Self {
+        Self { folder, state: Arc::new(Mutex::new(State::Building(form, Stopwatch::start()))) }
+    }
+
+    /// Changes the state, which reloads the open tabs.
+    pub fn set(&self, state: State) {
+        *self.state.lock().expect("copying does not panic") = state;
+    }
+
+    fn state(&self) -> State {
+        self.state.lock().expect("copying does not panic").clone()
+    }
+}
+
+impl State {
+    fn placeholder(&self) -> Option<String> {
+        let escaped = |text: &str| text.replace('&', "&amp;").replace('<', "&lt;");
+        let (title, body) = match self {
+            Self::Building(form, watch) => (
+                "Building Lightcone",
+                format!(
+                    "<p>{}…</p><progress aria-label=\"Building\"></progress><p>This is minute {}. {}</p>\
+                     <p>Lightcone opens here by itself. The terminal shows the compiler's progress and any error.</p>",
+                    escaped(&say::latest_step()),
+                    watch.seconds() / 60 + 1,
+                    form.wait(),
+                ),
+            ),
+            Self::Failed(why) => (
+                "The build failed",
+                format!(
+                    "<p>{}</p><p>The terminal has the details. Fix the error, and run <code>cargo xtask serve</code> again.</p>",
+                    escaped(why)
+                ),
+            ),
+            Self::Ready(_) => return None,
+        };
+        Some(include_str!("placeholder.html").replace("$TITLE", title).replace("$BODY", &body))
+    }
+}
+
+impl Site for Served {
+    fn file(&self, name: &str) -> Option<Content> {
+        lightcone_server::read(&self.folder, name)
+    }
+
+    fn version(&self) -> Option<u64> {
+        let state = self.state();
+        if let State::Ready(rebuilds) = state {
+            return Some(rebuilds);
+        }
+        let mut hasher = DefaultHasher::new();
+        state.placeholder().hash(&mut hasher);
+        Some(hasher.finish())
+    }
+
+    fn is_precompressed(&self) -> bool {
+        true
+    }
+
+    fn placeholder(&self) -> Option<String> {
+        self.state().placeholder()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::io::{Write as _, read_to_string};
+    use std::net::{TcpListener, TcpStream};
+
+    use lightcone_server::Server;
+
+    use super::*;
+    use crate::shell::Scratch;
+
+    #[test]
+    fn every_file_has_status_503_until_the_page_is_ready_and_each_state_reloads() {
+        let folder = Scratch::new("served").unwrap();
+        std::fs::write(folder.0.join("index.html"), "the shop").unwrap();
+        let (server, site) = (Server::bind(0).unwrap(), Served::new(folder.0.clone(), Form::Development));
+        let (url, shared) = (server.url(), site.clone());
+        std::thread::spawn(move || server.run(shared));
+        let get = |path: &str, status: u16| {
+            let mut stream = TcpStream::connect(url.split('/').nth(2).unwrap()).unwrap();
+            write!(stream, "GET {path} HTTP/1.1\r\n\r\n").unwrap();
+            let answer = read_to_string(stream).unwrap();
+            assert!(answer.starts_with(&format!("HTTP/1.1 {status}")), "{path}: {answer}");
+            answer.split_once("\r\n\r\n").unwrap().1.to_owned()
+        };
+        let is_current = |page: &str| page.contains(&format!("data-version=\"{}\"", get("/reload", 200)));
+
+        let building = get("/", 503);
+        assert!(building.contains("Building Lightcone") && building.contains("reload.js"), "{building}");
+        get("/judge.js", 503);
+        get("/reload.js", 200);
+
+        site.set(State::Failed("no <cargo>".to_owned()));
+        let failed = get("/", 503);
+        assert!(
+            failed.contains("no &lt;cargo>") && is_current(&failed) && !is_current(&building),
+            "{failed}"
+        );
+
+        site.set(State::Ready(0));
+        let page = get("/", 200);
+        assert!(page.starts_with("the shop") && is_current(&page) && !is_current(&building), "{page}");
+        get("/judge.js", 404);
+    }
+
+    #[test]
+    fn a_taken_port_is_refused() {
+        let taken = TcpListener::bind("127.0.0.1:0").unwrap();
+        let port = taken.local_addr().unwrap().port().to_string();
+        assert!(crate::site::serve(&["--port", &port]).unwrap_err().contains("choose another with --port"));
+    }
+}
