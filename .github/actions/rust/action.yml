@@ -1,17 +1,22 @@
 name: Rust
-description: Installs the Rust version of Cargo.toml, and caches cargo's downloads, tools and builds.
+description: Installs Rust, and caches cargo's downloads, tools and builds.
 
 inputs:
   cache:
     description: Tells apart the caches of one job's matrix.
     default: build
+  toolchain:
+    description: A toolchain in place of the Rust version of Cargo.toml.
+    default: ""
 
 runs:
   using: composite
   steps:
     - shell: bash
+      env:
+        TOOLCHAIN: ${{ inputs.toolchain }}
       run: |
-        version=$(sed -n 's/^rust-version = "\(.*\)"$/\1/p' Cargo.toml)
+        version=${TOOLCHAIN:-$(sed -n 's/^rust-version = "\(.*\)"$/\1/p' Cargo.toml)}
         rustup toolchain install "$version" --profile minimal
         rustup override set "$version"
         echo CARGO_INCREMENTAL=0 >> "$GITHUB_ENV"

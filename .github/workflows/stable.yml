@@ -1,0 +1,30 @@
+# Builds and tests with the current stable Rust. The other workflows use the oldest supported version.
+name: Stable Rust
+
+on:
+  schedule:
+    - cron: "17 4 * * 1"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  stable:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 180
+    env:
+      # The runner's chromedriver has the version of its Chrome, not of its Chromium.
+      CHROMIUM: /usr/bin/google-chrome
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: ./.github/actions/rust
+        with:
+          toolchain: stable
+      - name: Install the font that the layout is measured with
+        run: sudo apt-get update && sudo apt-get install --yes fonts-liberation
+      - run: cargo test --locked
+      - name: Build the split release page, and play the lessons on it
+        run: cargo xtask ci --only lessons
