@@ -5,12 +5,15 @@ use lightcone_engine::base::TrueTime;
 use lightcone_engine::sim::{Act, Choice, Position};
 use lightcone_words::say;
 
+use crate::lab::effect;
+use crate::lab::undo::{self, Earlier};
 use crate::session::Session;
 use crate::{Model, Pace, screen};
 
 impl Model {
     /// Does something at the instant that the learner sees, which may lie between two turns.
     pub(crate) fn by_hand(&mut self, act: &Act, shown: TrueTime) {
+        let earlier = Earlier::of(self);
         self.pace = Pace::Still;
         let shown = rewind_for(self, act, shown).unwrap_or(shown);
         if self.beat().is_none() && self.engine().check(act).is_ok() {
@@ -28,6 +31,8 @@ impl Model {
             }
             Err(why) => self.status = say!("update.that-cannot-be-done", why),
         }
+        undo::keep(self, earlier);
+        effect::note_status(self);
     }
 
     pub(crate) fn choose(&mut self, choice: Choice) {
@@ -41,7 +46,10 @@ impl Model {
     /// Applies an act and runs its turn. Stepping back undoes both at once.
     pub(crate) fn let_happen(&mut self, act: &Act) {
         self.pace = Pace::Still;
-        match self.act(act) {
+        let earlier = Earlier::of(self);
+        let done = self.act(act);
+        undo::keep(self, earlier);
+        match done {
             // Where this was done before, the tape may have more to do here.
             Ok(()) if self.session.has_action_here() => self.status = screen::done(self, act),
             Ok(()) => self.step(),

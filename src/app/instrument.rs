@@ -105,7 +105,7 @@ impl Model {
         self.page.instrument = InstrumentState { chosen, ..InstrumentState::default() };
     }
 
-    /// In the Lab, a narrow link shows its queue. The next switch leads back to the lanes, where its own harm is.
+    /// With the Lab's tools, a narrow link shows its queue. The next switch leads back to the lanes, where its own harm is.
     pub(crate) fn follow_switch(&mut self, fault: &str, is_held: bool) {
         if self.is_guided() {
             return;
@@ -113,6 +113,7 @@ impl Model {
         let queue = InstrumentSpec::of(InstrumentKind::Queue);
         if fault == "bandwidth" && !is_held {
             if self.instrument().is_none()
+                && self.page.is_open(Panel::Tools)
                 && instruments::fits(queue.kind, self.trace(), &self.declared_cards())
             {
                 self.show_instrument(Some(queue));

@@ -1,9 +1,14 @@
-//! The Lab's own logic: its menu, its claims, its pace and the length of its timeline.
+//! The Lab's own logic: its menu, its claims, its camera and pace, and changes to its run.
 
+pub(crate) mod camera;
 pub mod claims;
+pub mod clock;
 pub mod continued;
+pub mod effect;
 pub mod forecast;
 pub mod menu;
 pub mod pacing;
+pub mod partition;
+pub mod undo;
 
 pub use crate::lesson::choose;

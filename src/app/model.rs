@@ -13,6 +13,7 @@ use crate::debugger::Debugger;
 use crate::finder::Finder;
 use crate::history::History;
 use crate::imported_log::ImportedLog;
+use crate::lab::undo::Earlier;
 use crate::lesson::LessonState;
 use crate::link::NO_HASH;
 use crate::looks::ViewHistory;
@@ -88,6 +89,9 @@ pub struct Model {
     pub(crate) submission: Submission,
     pub(crate) debugger: Debugger,
     pub(crate) continued: Option<crate::lab::continued::Continued>,
+    /// The Lab's runs before its changes, oldest first.
+    pub(crate) undo: Vec<Earlier>,
+    pub(crate) effect: Option<crate::lab::effect::Effect>,
     /// The sessions of scenes that were left, as they would be saved.
     pub(crate) left: BTreeMap<String, String>,
 }
@@ -127,6 +131,8 @@ impl Model {
             finder: Finder::default(),
             edited: None,
             continued: None,
+            undo: Vec::new(),
+            effect: None,
             submission: Submission::default(),
             debugger: Debugger::default(),
             left: BTreeMap::new(),

@@ -5,6 +5,8 @@ use lightcone_engine::sim::{Settings, Trace};
 use lightcone_words::say;
 
 use crate::Model;
+use crate::lab::effect;
+use crate::lab::undo::{self, Earlier};
 use crate::playback::Pace;
 use crate::session::{Change, StableSelection};
 use crate::view::Selection;
@@ -55,6 +57,8 @@ impl Model {
         let [selection, second] =
             [self.view.selection, second].map(|it| StableSelection::of(self.trace(), it));
         let nodes = self.causality().nodes();
+        let earlier = Earlier::of(self);
+        let claims = earlier.is_some().then(|| crate::screen::claims(self));
         let Some(outcome) = self.session.finish_rerun() else { return };
         self.view.selection = selection.find(self.trace());
         self.view.second = match second.find(self.trace()) {
@@ -62,6 +66,10 @@ impl Model {
             _ => None,
         };
         self.follow_session(nodes);
+        undo::keep(self, earlier.filter(|_| !outcome.is_same_dial));
+        if let Some(before) = claims {
+            effect::note_rerun(self, &outcome, &before);
+        }
         let why = outcome.is_same.then(|| self.session.why_same(&outcome.change)).flatten();
         self.status = outcome.change.says;
         self.caveat = why.into_iter().chain(outcome.missing).collect::<Vec<_>>().join(" ");

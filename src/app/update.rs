@@ -15,6 +15,7 @@ use crate::drive::Why;
 use crate::finder::Find;
 use crate::history::BranchId;
 use crate::lab::pacing;
+use crate::lab::undo::{self, Earlier};
 use crate::lesson::{LessonMsg, Quizzing, replay};
 use crate::link::Link;
 use crate::looks::ViewMsg;
@@ -152,6 +153,9 @@ impl Model {
         let played_from =
             (self.is_guided() && matches!(msg, Msg::Run | Msg::Tick { .. })).then(|| self.position());
         self.take(msg);
+        if self.is_guided() {
+            self.undo.clear();
+        }
         if is_debugging && (is_step || played_from.is_some_and(|from| from != self.position())) {
             debugger::follow_transport(self);
         }
@@ -357,6 +361,7 @@ impl Model {
 
     /// The scene as its author made it: no other seed, no settings, nothing done by hand.
     fn reset(&mut self) {
+        let (earlier, changes) = (Earlier::before_reset(self), std::mem::take(&mut self.undo));
         self.pace = Pace::Still;
         self.session.set_ghost(None);
         let scene = self.scene();
@@ -370,6 +375,8 @@ impl Model {
         if !self.guide().is_shown {
             self.step_kind().run_changed(self);
         }
+        (self.undo, self.effect) = (changes, None);
+        undo::keep(self, earlier);
         self.status = say!("update.the-scene-as-it").to_owned();
     }
 

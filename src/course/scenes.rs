@@ -29,6 +29,7 @@ pub mod cascade;
 mod chaos_day;
 pub mod circuit;
 mod claim;
+mod clock_sync;
 mod code_reading;
 mod code_review;
 mod crossed_letters;
@@ -133,7 +134,7 @@ pub static CATALOGUE: &[&Entry] = &[
     &two_clocks::ENTRY,
     &inquiry::ENTRY,
     &phone_call::ENTRY,
-    &legacy::clock_sync::ENTRY,
+    &clock_sync::ENTRY,
     &logical_clocks::ENTRY,
     &answer_first::ENTRY,
     &audit::ENTRY,

@@ -87,6 +87,12 @@ pub struct Staging<'a> {
     /// Whether links are drawn before any is cut, so that the picture keeps its measures when one is.
     #[doc(hidden)]
     pub has_wires: bool,
+    /// Whether chips have only their messages' labels, without what the programs say they carry.
+    #[doc(hidden)]
+    pub has_plain_chips: bool,
+    /// Whether a stamp is left out rather than written to the left of an earlier one of its instant.
+    #[doc(hidden)]
+    pub orders_stamps: bool,
     /// The nodes on which a failed check of all nodes stands, the last with its words; empty for all.
     #[doc(hidden)]
     pub victims: Vec<NodeId>,

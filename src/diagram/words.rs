@@ -120,6 +120,17 @@ pub(crate) fn is_of_attacker(engine: &Engine, message: MessageId) -> bool {
         && trace.sent(message).is_some_and(|sent| trace.node(sent).index() >= engine.setup().nodes.len())
 }
 
+/// Whether an attacker's message is a replay: an unchanged copy that its timer sent. A forgery may equal an earlier message too.
+#[doc(hidden)]
+pub fn is_replayed(trace: &Trace, message: MessageId) -> bool {
+    let trigger = trace.sent(message).and_then(|sent| trace.previous(sent));
+    trigger.is_some_and(|event| trace.kind(event) == EventKind::Timer)
+        && (0..message.0)
+            .rev()
+            .take(1_000)
+            .any(|other| trace.payload(MessageId(other)) == trace.payload(message))
+}
+
 /// What a message says on its chip: what its program says it carries, or else its label.
 pub fn carried(engine: &Engine, message: MessageId) -> String {
     let trace = engine.trace();

@@ -101,8 +101,7 @@ pub fn view(host: Host) -> El {
 
 /// The element of a screen, with the header. An embedded screen has no way to the rest of the site.
 fn frame(host: Host, section: Section) -> El {
-    let header =
-        (!host.is_embedded).then(|| header(host, Memo::new(move || section), None, Box::new(Vec::new)));
+    let header = (!host.is_embedded).then(|| header(host, Memo::new(move || section), Box::new(Vec::new)));
     el("div").maybe(header).shows(notices::unstored(host, true))
 }
 

@@ -177,7 +177,7 @@ pageTest("a link is cut and healed from its menu", async ({ page }) => {
   const words = await link.getAttribute("aria-label");
   await link.click();
   const menu = page.getByRole("menu", { name: /^Link \w+ – \w+$/ });
-  await menu.getByRole("menuitem", { name: "Cut", exact: true }).click();
+  await menu.getByRole("menuitem", { name: "Disconnect", exact: true }).click();
   await eventually.match(() => status(page), /The link between \w+ and \w+ is cut/);
   await map(page).locator(".link.cut").first().waitFor({ state: "attached" });
   // The same by keys, from a node: its links, and the one that is cut.
@@ -195,7 +195,7 @@ pageTest("nodes of one side are chosen, parted and joined again", async ({ page,
   await play(page, "clock-sync", 2);
   await button(page, "Partition…").click();
   const bar = page.getByRole("group", { name: "Partition" });
-  const cut = bar.getByRole("button", { name: "Cut", exact: true });
+  const cut = bar.getByRole("button", { name: "Isolate", exact: true });
   await eventually.ok(() => cut.isDisabled(), "nobody is chosen");
   await map(page).getByRole("button", { name: /^Vega\b/ }).first().click();
   await map(page).getByRole("button", { name: /^Orion\b/ }).first().focus();

@@ -98,6 +98,7 @@ function register(name, options, body, acquire, release) {
  *   page is there (default `main`, null not to wait); `viewport`: `{ width, height }` (default 1440 × 900);
  *   `colorScheme`: "light" (default) or "dark"; `reducedMotion`: "reduce" (default) or "no-preference";
  *   `forcedColors`: "active"; `touch`: true; `beats`: true to see the beats of a step, which are otherwise skipped;
+ *   `calm`: true to find the Lab's *Tools* closed, as a visitor does;
  *   `guided`: true for the form that a first visitor finds, instead of the Lab; `permissions`: such as `["clipboard-read"]`; `html`: a page to test instead of the built one; `before`: a function
  *   that runs in each page before anything of it does; `file`: the path of an HTML file to open instead, for which every
  *   request is a problem; `origin`: another server of the test, which has the page at its root;
@@ -159,7 +160,7 @@ async function newProfile(options) {
 async function prepare(context, options) {
   await serveReleased(context, options.released ?? []);
   const scripts = [];
-  for (const script of [!options.beats && skipBeats, !options.guided && openLab, options.before]) {
+  for (const script of [!options.beats && skipBeats, !options.guided && openLab, !options.calm && openTools, options.before]) {
     if (script) scripts.push(await context.addInitScript(script));
   }
   if (options.permissions) await context.grantPermissions(options.permissions);
@@ -221,6 +222,15 @@ function openLab() {
   try {
     localStorage["lightcone-form"] ??= "lab";
     sessionStorage["lightcone-in-lab"] ??= "yes";
+  } catch {
+    // Storage is refused in this page, and the test is about that.
+  }
+}
+
+/** Runs in a page: the Lab has its tools open, unless the test has closed them since. */
+function openTools() {
+  try {
+    sessionStorage["lightcone-tools"] ??= "yes";
   } catch {
     // Storage is refused in this page, and the test is about that.
   }

@@ -2,15 +2,66 @@
 
 import assert from "node:assert/strict";
 import { ALL, pageTest } from "./harness.mjs";
-import { tab, tools, unfold } from "./lab.mjs";
-import { button, controls, eventually, scene, step, switchOf, turn, until } from "./words.mjs";
+import { tab, unfold } from "./lab.mjs";
+import { button, eventually, scene, settled, step, switchOf, turn, until } from "./words.mjs";
+
+/** Runs in a page: the controls below the header, apart from those in the picture, each with its name and box. */
+const labControls = () =>
+  [...document.querySelectorAll("main :is(button, input, select, a[href], summary)")]
+    .filter((it) => it.checkVisibility() && !it.closest(".pane-body, .world-body"))
+    .map((it) => ({ name: it.ariaLabel ?? it.textContent, isAside: !!it.closest(".lab-aside"), ...it.getBoundingClientRect().toJSON() }));
+
+for (const [width, height, colorScheme] of [[1366, 657, "light"], [390, 664, "dark"]]) {
+  const options = { calm: true, viewport: { width, height }, colorScheme, touch: width < 600 };
+  pageTest(`at most 24 controls, which fit ${width} × ${height} and keep their places`, options, async ({ page, expectAccessible }) => {
+    const menu = page.getByRole("combobox", { name: "Scene" });
+    const press = (control) => (options.touch ? control.tap() : control.click());
+    const fixed = async () => {
+      await settled(page);
+      const all = await page.evaluate(labControls);
+      assert.ok(all.length <= 24, `${all.map((it) => it.name)}`);
+      assert.deepEqual(all.filter((it) => it.right > width || (it.bottom > height && !it.isAside)), []);
+      return all.filter((it) => !it.isAside);
+    };
+    await eventually.ok(async () => (await menu.locator("option").count()) <= 8);
+    await menu.selectOption({ label: "More…" });
+    await eventually.ok(async () => (await menu.locator("option").count()) > 40);
+    const before = await fixed();
+    const secure = switchOf(page, "The network is secure");
+    for (const id of ["shop", "constellation", "clock-sync"]) {
+      await menu.selectOption(id);
+      await page.locator(".scene [aria-busy=false]").waitFor();
+      await press(secure);
+      await page.locator(".stage-effect").getByText(/^The network is secure: .+\. ./).waitFor();
+      assert.deepEqual(await fixed(), before, id);
+    }
+    await page.locator(".claims .broken").getByText("One note's vector").waitFor();
+    assert.ok((await page.locator(".stage-sky").boundingBox()).height >= 369);
+    assert.ok(options.touch || (await page.evaluate(() => document.documentElement.scrollHeight <= innerHeight)));
+    await expectAccessible();
+    await press(button(page, "Undo"));
+    await eventually.equal(() => secure.getAttribute("aria-checked"), "true");
+    await press(button(page, "Partition"));
+    await press(page.getByRole("menuitem", { name: "Isolate Draco" }));
+    await page.locator(".claims .broken").getByText("have all notes").waitFor();
+    await page.locator(".event-stop").press("Enter");
+    await page.locator(".inspector-title").waitFor();
+    assert.deepEqual(await fixed(), before, "with the inspector");
+  });
+}
+
+pageTest("the map loads its coastlines, and says where the stamps are", { calm: true }, async ({ page }) => {
+  await page.getByRole("combobox", { name: "Scene" }).selectOption("telemetry");
+  await page.getByRole("combobox", { name: "Clock" }).selectOption("lamport");
+  await Promise.all([page.waitForResponse(/coasts\.txt/), button(page, "World").click()]);
+  await page.getByText("Stamps are drawn in the view “Lanes”.").waitFor();
+});
 
 for (const [width, height, colorScheme] of [[1440, 900, "light"], [390, 844, "dark"]]) {
-  pageTest(`the Lab opens calm at ${width} px`, { viewport: { width, height }, colorScheme }, async ({ page, expectAccessible }) => {
+  pageTest(`the tools have a switch's dials at ${width} px`, { calm: true, viewport: { width, height }, colorScheme }, async ({ page, expectAccessible }) => {
     await scene(page, "fallacies");
     await eventually.equal(() => page.getByRole("switch").count(), 8);
-    await eventually.ok(async () => (await controls(page)) <= 35, `${await controls(page)} controls`);
-    const boxes = await Promise.all([".lab-stage", ".claims"].map((part) => page.locator(part).boundingBox()));
+    const boxes = await Promise.all([".lab-stage", ".lab-aside"].map((part) => page.locator(part).boundingBox()));
     const [stage, claims] = boxes.map((box) => (box.width * box.height) / (width * height));
     assert.ok(stage > 0.5 && stage + claims > 0.65, JSON.stringify(boxes));
     const places = () => page.getByRole("switch").evaluateAll((all) => all.map((row) => Math.round(row.getBoundingClientRect().top + scrollY)));
@@ -22,7 +73,6 @@ for (const [width, height, colorScheme] of [[1440, 900, "light"], [390, 844, "da
     await expectAccessible();
     await unfold(page);
     await eventually.ok(async () => (await dials.getByRole("slider").count()) > 4);
-    await tools(page);
     await expectAccessible();
     await tab(page, "Lesson");
     await eventually.equal(() => page.getByRole("switch").count(), 0, "the lesson does not list them again");

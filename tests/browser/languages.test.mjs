@@ -167,6 +167,8 @@ pageTest("no English escapes on the main screens", { ...START, before: watchCanv
   await fromHeaderMenu(page, pseudo("Lab"));
   await look("Lab", ".to-world");
   await click("Tools");
+  await look("Lab without tools", ".stage-effect");
+  await click("Tools");
   for (const tab of await page.getByRole("tab").all()) {
     await tab.click();
     await look("tabs", ".to-world");

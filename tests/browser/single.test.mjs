@@ -96,7 +96,7 @@ if (ALL) pageTest("a link names no folder, and opens when it is pasted on the pa
   assert.match(link, /^week%203\.html#v2:/);
   const replayed = (link) => execFileSync(CLI, ["run", "--link", link], { encoding: "utf8" });
   assert.equal(replayed(link), replayed(fragment));
-  await page.getByRole("banner").getByRole("button", { name: "Share" }).click();
+  await page.getByRole("button", { name: "Share" }).click();
   await page.getByText("paste it anywhere on a copy of this file").waitFor();
   await screenshot("single-share");
   await button(page, "Copy link").click();

@@ -1,6 +1,6 @@
 /*! The words of the browser tests: what a person would say they do, by the names that the design gives. */
 
-import { stage } from "./lab.mjs";
+import { stage, tools } from "./lab.mjs";
 import { settled } from "./waiting.mjs";
 
 export * from "./waiting.mjs";
@@ -15,7 +15,7 @@ export const switchOf = (page, name) => page.getByRole("switch", { name, exact: 
 export const dialog = (page, name) => page.getByRole("dialog", { name, exact: true });
 
 /** The scenes that only a link opens. */
-export const LEGACY_SCENES = ["clock-sync", "delivery", "last-write-wins", "real-causes", "vendor"];
+export const LEGACY_SCENES = ["delivery", "last-write-wins", "real-causes", "vendor"];
 
 async function sceneByLink(page, id) {
   await page.evaluate(async (id) => {
@@ -28,6 +28,7 @@ async function sceneByLink(page, id) {
 
 /** Opens a scene by its id, and stands where it was left or else at its start. */
 export async function scene(page, id) {
+  await tools(page);
   const menu = page.getByRole("combobox", { name: "Scene" });
   const isOpen = (await menu.inputValue()) === id;
   if (!isOpen && LEGACY_SCENES.includes(id)) return sceneByLink(page, id);
@@ -78,7 +79,7 @@ export async function copied(page, name = "Copy link") {
 /** The hash of all that happened, as the share dialog shows it, and the link beside it. */
 export async function share(page) {
   await settled(page);
-  await page.getByRole("banner").getByRole("button", { name: "Share" }).click();
+  await button(page, "Share").click();
   const sheet = dialog(page, /^Share: /);
   const hash = await sheet.locator("#trace-hash").getAttribute("title");
   const link = await sheet.getByRole("textbox", { name: "Link" }).inputValue();
@@ -168,7 +169,7 @@ export const controls = (page) =>
       [...document.querySelectorAll("button, input, select, a[href], summary")].filter((it) => {
         const { width, height, top, left } = it.getBoundingClientRect();
         const isSeen = it.checkVisibility({ visibilityProperty: true, opacityProperty: true });
-        return isSeen && width > 2 && height > 2 && top < innerHeight && left < innerWidth && top >= 0 && !it.closest(".pic, .sketch, .board table, .site-header > :not(.lab-bar), .guided-bar, .steps, .back");
+        return isSeen && width > 2 && height > 2 && top < innerHeight && left < innerWidth && top >= 0 && !it.closest(".pic, .sketch, .board table, .site-header, .guided-bar, .steps, .back");
       }).length,
   );
 

@@ -3,14 +3,15 @@
 use std::collections::BTreeSet;
 
 use lightcone::app::lab::forecast::Forecast;
-use lightcone::app::lab::{choose, claims, continued, menu};
+use lightcone::app::lab::{choose, claims, clock, continued, effect, menu, partition, undo};
 use lightcone::app::picture::PictureCache;
 use lightcone::app::play::{Dares, PlayMsg, Playground};
-use lightcone::app::{LessonMsg, Model, Msg, Selection, screen};
+use lightcone::app::{LessonMsg, Model, Msg, PageMsg, Panel, Selection, screen};
 use lightcone::base::Duration;
 use lightcone::diagram::Hit;
 use lightcone::scenes::shop::Flip;
 use lightcone::scenes::{self, RunSpec, Verdict, harms, lesson::syllabus};
+use lightcone::sim::{Act, EventKind};
 
 use crate::instruments::{DESKTOP, PHONE, texts};
 
@@ -246,6 +247,7 @@ fn the_picture_tells_vector_stamps_from_a_programs_own_vectors_where_they_differ
     ] {
         let mut model = chosen(id, false);
         model.update(Msg::Pause);
+        model.update(Msg::Page(PageMsg::Open(Panel::Tools)));
         model.update(Msg::Clock(clock.to_owned()));
         for (turn, size) in (1..=7).flat_map(|turn| [(turn, DESKTOP), (turn, PHONE)]) {
             model.update(Msg::Seek(turn));
@@ -259,4 +261,110 @@ fn the_picture_tells_vector_stamps_from_a_programs_own_vectors_where_they_differ
             assert_eq!(stage.picture.description.contains("count every event"), differs);
         }
     }
+}
+
+fn switch_off(model: &mut Model, fault: &str) -> String {
+    model.update(Msg::Assume(fault.to_owned(), false));
+    play(model, |_| {});
+    effect::sentence(model).expect("a flip is told")
+}
+
+#[test]
+fn undo_takes_back_each_kind_of_change_and_stays_at_the_instant() {
+    let changes: [fn(&mut Model); 4] = [
+        |model| _ = switch_off(model, "reliable"),
+        |model| (1..4).for_each(|n| model.update(Msg::Dial("reliable.loss".to_owned(), n * 1_000))),
+        |model| {
+            let group = partition::groups(model).remove(0);
+            partition::begin(model, Act::Partition { group, one_way: false });
+        },
+        |model| model.update(Msg::Reset),
+    ];
+    for turn in [None, Some(0), Some(5)] {
+        let mut model = chosen("logical-clocks", true);
+        turn.into_iter().for_each(|turn| model.update(Msg::Seek(turn)));
+        let seen = |it: &Model| (it.link().write(), it.shown_now(), undo::is_at_end(it));
+        let mut before = Vec::new();
+        for change in changes {
+            before.push(seen(&model));
+            change(&mut model);
+        }
+        while let Some(expected) = before.pop() {
+            assert_ne!(seen(&model), expected);
+            undo::undo(&mut model);
+            assert_eq!(seen(&model), expected, "change {} at {turn:?}", before.len());
+        }
+        assert!(!undo::is_possible(&model));
+    }
+}
+
+#[test]
+fn a_flip_tells_its_messages_and_claims_or_that_it_did_nothing() {
+    for (id, fault, says) in [
+        ("clock-sync", "secure", "by the attacker. Now broken: "),
+        ("constellation", "administrator", "lost. That hides the failure"),
+        ("logical-clocks", "reliable", "1 duplicated"),
+        ("logical-clocks", "topology", "no difference to this run"),
+    ] {
+        let mut model = chosen(id, true);
+        let told = switch_off(&mut model, fault);
+        assert!(told.contains(says), "{id}: {told}");
+        assert_eq!(effect::has_changed(&model, "vectors-exact"), id == "clock-sync");
+        model.update(Msg::Reset);
+        assert_eq!(effect::sentence(&model), None);
+    }
+}
+
+#[test]
+fn the_long_run_shows_one_round_with_slanted_arrows_and_one_kind_of_vector() {
+    let (mut model, mut cache) = (chosen("clock-sync", true), PictureCache::default());
+    clock::choose(&mut model, "vector".to_owned());
+    for turn in [5, 8, 14, 200, 780] {
+        model.update(Msg::Seek(turn));
+        let stage = cache.stage(&model, &model.lab_view(DESKTOP), 0.0);
+        let picture = &stage.picture;
+        assert!((1..=12).contains(&picture.arrows.len()), "turn {turn}");
+        assert!(
+            picture.arrows.iter().all(|it| it.received.is_none() || it.to.x - it.from.x > 30.0),
+            "turn {turn}"
+        );
+        assert!(picture.dots.iter().all(|dot| model.trace().kind(dot.event) != EventKind::Write));
+        assert!(
+            picture.labels.iter().all(|it| !it.text.contains("have [") && !it.text.contains("own vector"))
+        );
+        let caption = screen::caption(&model);
+        assert!(!caption.text.contains("disk") && (turn < 200 || !caption.is_failure), "{caption:?}");
+    }
+}
+
+#[test]
+fn a_lessons_program_is_told_in_the_lessons_terms_and_gets_the_chosen_stamps() {
+    let mut model = chosen("constellation", true);
+    assert_eq!((menu::title(&model), clock::choices(&model).chosen.as_str()), ("Ordering a shared log", ""));
+    assert!(screen::exceptions(&model).iter().any(|(_, says)| says.contains("Orion's clock")));
+    clock::choose(&mut model, "vector".to_owned());
+    let labels = PictureCache::default().stage(&model, &model.lab_view(DESKTOP), 0.0).picture.labels;
+    assert!(
+        labels
+            .iter()
+            .any(|it| matches!(it.hit, Some(Hit::Event(event)) if it.text == screen::stamp(&model, event)))
+    );
+    assert_eq!(labels.iter().find(|label| label.text.contains("line ")), None);
+    assert!(!screen::caption(&model).text.contains("line "));
+}
+
+#[test]
+fn a_forgery_is_not_called_a_replay() {
+    let mut model = chosen("logical-clocks", true);
+    switch_off(&mut model, "secure");
+    assert_eq!(model.broken().iter().find(|it| it.fault == Some("secure")).expect("a mark").says, "forged");
+}
+
+#[test]
+fn the_map_gives_a_card_to_the_satellite_that_the_caption_names() {
+    let mut model = chosen("telemetry", true);
+    play(&mut model, |_| {});
+    assert!(screen::caption(&model).text.contains("Vega"));
+    let world = model.world(&model.world_view(DESKTOP));
+    assert!(world.cards.iter().any(|card| model.shown_name(card.view.node) == "Vega"));
 }

@@ -7,8 +7,10 @@ use lightcone_words::say;
 use crate::subject::Subject;
 use crate::{Model, screen, titles};
 
-/// The scenes that come first, whichever lesson runs them.
-const FREE_PLAY: [&str; 3] = ["shop", "switches", "sandbox"];
+/// The scenes of the short menu.
+const FEATURED: [&str; 6] = ["debris", "clock-sync", "telemetry", "logical-clocks", "shop", "thruster"];
+/// The scenes that come next, whichever lesson runs them.
+const FREE_PLAY: [&str; 2] = ["switches", "sandbox"];
 
 /// A heading, and the id and name of each entry below it.
 pub type Group = (&'static str, Vec<(String, String)>);
@@ -18,7 +20,9 @@ pub fn groups(model: &Model) -> Vec<Group> {
     let mut rest = screen::header(model).scenes.options;
     // A legacy scene is listed only while a link has put it on screen.
     let is_listed = |id: &str| !scenes::is_legacy(id) || id == chosen(model) && lesson(id).is_none();
-    rest.retain(|(id, _)| !FREE_PLAY.contains(&id.as_str()) && is_listed(id));
+    rest.retain(|(id, _)| {
+        !FEATURED.contains(&id.as_str()) && !FREE_PLAY.contains(&id.as_str()) && is_listed(id)
+    });
     let of_part = |part: &Part| {
         let mut entries = Vec::new();
         for topic in part.topics {
@@ -33,7 +37,38 @@ pub fn groups(model: &Model) -> Vec<Group> {
     let free = FREE_PLAY.into_iter().filter_map(scenes::find);
     let free = free.map(|scene| (scene.id.to_owned(), titles::scene(scene).to_owned()));
     groups.insert(0, (say!("controls.free-play"), free.chain(rest).collect()));
+    groups.insert(0, featured());
     groups
+}
+
+/// The short menu: the featured scenes, and the entry that is shown.
+pub fn short(model: &Model) -> Group {
+    let (heading, mut entries) = featured();
+    if !FEATURED.contains(&chosen(model)) {
+        entries.push((chosen(model).to_owned(), title(model).to_owned()));
+    }
+    (heading, entries)
+}
+
+fn featured() -> Group {
+    let scenes = FEATURED.into_iter().filter_map(scenes::find);
+    (say!("lab.featured"), scenes.map(|scene| (scene.id.to_owned(), name(scene).to_owned())).collect())
+}
+
+fn name(scene: &'static scenes::Scene) -> &'static str {
+    match scene.id {
+        "clock-sync" => say!("lab.four-satellites"),
+        "telemetry" => say!("lab.all-satellites"),
+        _ => titles::scene(scene),
+    }
+}
+
+/// The name of what is shown. A lesson's program goes by its lesson.
+pub fn title(model: &Model) -> &str {
+    match Subject::of(model).scene() {
+        Some(scene) => lesson(model.lesson_id()).map_or_else(|| name(scene), titles::term),
+        None => model.title(),
+    }
 }
 
 /// The id of the entry that is shown.

@@ -6,6 +6,7 @@
 use std::cmp::Reverse;
 
 use lightcone_course::lesson::{StepKind, Until};
+use lightcone_diagram::words::is_replayed;
 use lightcone_diagram::{Broken, Tone};
 use lightcone_engine::base::MessageId;
 use lightcone_engine::sim::FateUnit;
@@ -86,7 +87,12 @@ impl Model {
             named.extend(most.map(|(_, event)| Broken {
                 event,
                 against: None,
-                says: says.to_owned(),
+                says: match trace.message(event) {
+                    Some(message) if fault == "secure" && !is_replayed(trace, message) => {
+                        english!("flip.forged").to_owned()
+                    }
+                    _ => says.to_owned(),
+                },
                 tone: Tone::Lost,
                 fault: Some(fault),
             }));

@@ -7,7 +7,7 @@ use lightcone_engine::base::{NodeId, Seed, TrueTime};
 use lightcone_engine::sim::{Engine, Settings, Trace, Widget};
 
 use super::cast;
-use crate::lab::continued;
+use crate::lab::{camera, continued};
 use crate::subject::Subject;
 use crate::{Axis, Model, Panel, Phase};
 
@@ -46,6 +46,8 @@ pub(crate) fn picking<'a>(model: &Model, engine: &'a Engine, at: TrueTime) -> St
     let mut staging = Staging::picking(engine, at, if cards.is_empty() { model.picked_rows() } else { &own });
     cast::dress(&mut staging, &if cards.is_empty() { cast::of_step(model) } else { cards }, engine);
     staging.leave_out(continued::absent(model));
+    camera::simplify(model, &mut staging);
+    staging.orders_stamps = !model.is_guided();
     staging.seats = crate::lesson::seats(model);
     staging.is_in_seconds = model.guide().is_in_seconds();
     staging
@@ -139,7 +141,8 @@ impl StagingCache {
 
     /// The scale of the step's frame, or in the Lab of the whole run.
     fn scale(&mut self, model: &Model, view: &View) -> Option<Folds> {
-        let frame = model.frame();
+        let frame =
+            model.frame().or_else(|| camera::frame(model).filter(|_| view.window == camera::window(model)));
         let window = frame.map(|(from, to)| Window::new(from.0 as f64, to.0 as f64));
         let spec = model.session.spec();
         let acts = if model.is_by_hand() || model.guide().is_in_beats() {

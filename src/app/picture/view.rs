@@ -9,7 +9,7 @@ use lightcone_engine::base::{Duration, TrueTime};
 use lightcone_engine::sim::{Act, Action};
 
 use crate::figure::{MAX_GAP, broken};
-use crate::lab::{claims, continued};
+use crate::lab::{camera, claims, continued};
 use crate::subject::Subject;
 use crate::{Axis, Model, Phase, Selection, ViewAs, screen};
 
@@ -44,6 +44,7 @@ impl Model {
             gap_most: MAX_GAP,
             ..diagram::View::new(width, height)
         };
+        camera::narrow(self, &mut view);
         if let Some(lanes) = continued::lanes(self) {
             view.lanes = lanes.to_vec();
             narrow_to_step(self, &mut view);
@@ -193,6 +194,7 @@ pub(super) fn is_unanswered(model: &Model) -> bool {
 /// Whether a failure is told without its line: a step shows only an excerpt of a program, unless the learner edits it.
 pub(crate) fn hides_line_numbers(model: &Model) -> bool {
     model.guide().is_shown && Subject::of(model).has_steps() && model.text_to_mend().is_none()
+        || !model.is_guided() && Subject::of(model).has_steps() && model.workload().is_none()
         || continued::lanes(model).is_some()
         || super::cast::is_in_lab(model)
 }

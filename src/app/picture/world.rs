@@ -30,6 +30,13 @@ impl Model {
                 }
                 _ => None,
             });
+            // A map names no satellite, so the caption's would not be found.
+            if self.engine().topology().constellation.is_some() && view.named.is_empty() {
+                let caption = screen::caption(self);
+                if caption.is_failure {
+                    view.named = super::cast::named_in(&caption.text, self.trace());
+                }
+            }
             return view;
         }
         let picks = self.guide().staging().map_or(&[][..], |staging| &staging.cards);

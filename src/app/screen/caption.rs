@@ -11,7 +11,7 @@ use lightcone_engine::sim::Outcome;
 use lightcone_words::{say, translate};
 
 use super::{Eyes, chosen_sentence, is_told_of_another_run, sentences, sentences_told, story};
-use crate::lab::{claims, continued};
+use crate::lab::{camera, claims, continued};
 use crate::picture::cast;
 use crate::subject::Subject;
 use crate::{Model, Panel, Phase, Selection, ViewAs};
@@ -46,7 +46,7 @@ pub fn caption(model: &Model) -> Caption {
     let is_on_lane = |event: EventId| {
         lanes.is_empty() || model.page().is_open(Panel::World) || lanes.contains(&trace.node(event))
     };
-    let frame = model.guide().frame.filter(|_| model.guide().is_shown);
+    let frame = model.guide().frame.filter(|_| model.guide().is_shown).or_else(|| camera::frame(model));
     let is_in_sight = |event| is_on_lane(event) && frame.is_none_or(|(from, _)| from <= trace.at(event));
     let decides = model.guide().decides;
     let mut marks = model.broken();
@@ -61,6 +61,7 @@ pub fn caption(model: &Model) -> Caption {
         return Caption { text: meaning(model, breach), is_failure: true };
     }
     if (model.is_advancing() || !matches!(model.view.selection, Selection::Event(_)))
+        && (camera::frame(model).is_none() || model.session.is_over())
         && let Some(outcome) = claims::outcome(model)
     {
         return outcome;

@@ -49,9 +49,13 @@ fn exception(model: &Model, fault: &str) -> Option<String> {
         "pauses" => struck(SpanKind::Pause).map(|node| say!("exception.paused", node)),
         "clocks" => {
             let now = trace.now();
-            let is_off =
-                |node: &NodeId| trace.wall_at(*node, now).0.abs_diff(now.0 as i64) >= MIN_CLOCK_OFF.0;
-            let node = trace.shown_name(NodeId::first(trace.nodes()).find(is_off)?);
+            let wall = |node: NodeId| trace.wall_at(node, now).0;
+            let nodes = || NodeId::first(trace.nodes());
+            let off = nodes().filter(|node| wall(*node).abs_diff(now.0 as i64) >= MIN_CLOCK_OFF.0);
+            // Of several, the one that disagrees most with the others.
+            let apart =
+                |node| nodes().map(|other| u128::from(wall(node).abs_diff(wall(other)))).sum::<u128>();
+            let node = trace.shown_name(off.min_by_key(|node| std::cmp::Reverse(apart(*node)))?);
             Some(say!("exception.clock", node))
         }
         "liars" => {

@@ -58,6 +58,8 @@ pub(crate) struct Outcome {
     pub change: Change,
     /// Whether the run went as the former one did.
     pub is_same: bool,
+    /// Whether it only turned the last change's dial further.
+    pub is_same_dial: bool,
     /// A sentence for each act that could not be repeated.
     pub missing: Vec<String>,
 }
@@ -126,7 +128,7 @@ impl Session {
         if !is_same_dial {
             self.ghost = (!is_same).then_some(former);
         }
-        Some(Outcome { change, is_same, missing })
+        Some(Outcome { change, is_same, is_same_dial, missing })
     }
 
     /// What was done by hand up to here, but for what the change replaces.

@@ -73,6 +73,7 @@ const RETIRED: &[&str] = &[
     "playground.shares",
     "playground.cents",
     "playground.bills",
+    "switches.title",
     "playground.flips",
     "playground.mixed",
     "playground.deadline",

@@ -1,6 +1,5 @@
 //! Scenes that no lesson runs. Released links, editions of lessons and the fault matrix need them, so their runs must not change.
 
-pub(super) mod clock_sync;
 pub mod delivery;
 pub(super) mod last_write_wins;
 pub mod real_causes;
@@ -8,12 +7,7 @@ pub(super) mod vendor;
 
 /// Whether the scene of this id is one of these.
 pub fn is_legacy(id: &str) -> bool {
-    static IDS: [&str; 5] = [
-        clock_sync::SCENE.id,
-        delivery::SCENE.id,
-        last_write_wins::SCENE.id,
-        real_causes::SCENE.id,
-        vendor::SCENE.id,
-    ];
+    static IDS: [&str; 4] =
+        [delivery::SCENE.id, last_write_wins::SCENE.id, real_causes::SCENE.id, vendor::SCENE.id];
     IDS.contains(&id)
 }

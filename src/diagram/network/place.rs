@@ -14,7 +14,7 @@ use crate::shape::Point;
 use crate::stage::card::Size;
 
 /// The map reaches this far north and south, in degrees: beyond, there are neither stations nor satellites.
-const MAX_LATITUDE: f64 = 80.0;
+pub(super) const MAX_LATITUDE: f64 = 80.0;
 /// Room at the edges, in pixels.
 const EDGE: f64 = 20.0;
 /// Half the width and height of a usual chip, which keeps that far off the nodes at the ends of its way.

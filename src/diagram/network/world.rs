@@ -7,6 +7,7 @@ use lightcone_engine::base::{MessageId, NodeId};
 use lightcone_engine::sim::{Icon, Place};
 
 use super::large::{Layers, Pipe};
+use super::place::MAX_LATITUDE;
 use super::{NetworkPicture, NetworkView, Sheet};
 use crate::hit::Hit;
 use crate::shape::{Drawing, Figure, Font, Point, Shape, Style};
@@ -131,6 +132,21 @@ impl World {
         };
         let layers = vec![vec![backdrop::stars((width, height))], earth.into_iter().collect()];
         Some(Drawing { width, height, layers, ..Drawing::default() })
+    }
+
+    /// The land of a map, to stand on its backdrop. Each coast is a ring of points in degrees east and north.
+    #[doc(hidden)]
+    pub fn land(&self, coasts: &[Vec<Point>]) -> Option<Figure> {
+        let Scenery::Map(from, to) = self.details.scenery else { return None };
+        let project = |at: &Point| {
+            let down = (0.5 - at.y / (2.0 * MAX_LATITUDE)).clamp(0.0, 1.0);
+            from.moved((to.x - from.x) * (at.x / 360.0 + 0.5), (to.y - from.y) * down)
+        };
+        let shapes = coasts.iter().map(|coast| {
+            let points = coast.iter().map(project).collect();
+            (Shape::Path { points, closed: true }, Style::fill(Tone::Stage(Colour::Land)))
+        });
+        Some(Figure { shapes: shapes.collect(), ..Figure::new("earth", "", Tone::Dim) })
     }
 
     /// The width and height of what stands for a node or a message.

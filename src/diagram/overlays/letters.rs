@@ -285,6 +285,7 @@ fn says(sheet: &Sheet<'_>, arrow: &Arrow) -> String {
     let what = forged
         .as_ref()
         .or(sheet.items.get(&message))
+        .filter(|_| !sheet.staging.has_plain_chips)
         .map_or_else(|| label(sheet, message), |item| item.text.clone());
     let what = match sheet.is_sparse() {
         true if Font::Chip.width(&what) > MAX_WHOLE_CHIP => {
@@ -307,11 +308,11 @@ fn says(sheet: &Sheet<'_>, arrow: &Arrow) -> String {
             say!("arrow.overheard-label")
         }
         _ if engine.is_some_and(|engine| words::is_of_attacker(engine, message)) => {
-            let is_old = (0..message.0)
-                .rev()
-                .take(1_000)
-                .any(|other| trace.payload(MessageId(other)) == trace.payload(message));
-            if is_old { say!("arrow.replayed-label") } else { say!("arrow.forged-label") }
+            if words::is_replayed(trace, message) {
+                say!("arrow.replayed-label")
+            } else {
+                say!("arrow.forged-label")
+            }
         }
         _ if arrow.copy > 0 => say!("arrow.copy-label"),
         _ if trace.is_retry(message) => say!("arrow.again-label"),

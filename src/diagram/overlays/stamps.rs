@@ -87,10 +87,12 @@ fn write(sheet: &mut Sheet<'_>, dots: Vec<usize>) {
         };
         let aside =
             [1.0, -1.0].map(|side| Point::new(at.x + side * (clear + sheet.reach_of(stamp).x / 2.0), at.y));
+        let (least, most) = span_in_order(sheet, event);
         let places = sheet
             .beside(stamp, row, at, clear)
             .into_iter()
-            .chain(aside.into_iter().filter(|_| at.y != row.y));
+            .chain(aside.into_iter().filter(|_| at.y != row.y))
+            .filter(|place| (least..=most).contains(&place.x));
         if let Some(label) = sheet.put(stamp, places) {
             label.hit = Some(Hit::Event(event));
             sheet.stamped.push((event, text.clone()));
@@ -99,6 +101,26 @@ fn write(sheet: &mut Sheet<'_>, dots: Vec<usize>) {
     let done =
         wanted.iter().filter(|(place, text)| is_stamped(sheet, sheet.picture.dots[*place].event, text));
     sheet.picture.counts.unstamped = sheet.picture.counts.events.saturating_sub(done.count());
+}
+
+/// Where the middle of an event's stamp may stand, so that the stamps of its node and instant read in their order.
+fn span_in_order(sheet: &Sheet<'_>, event: EventId) -> (f64, f64) {
+    let (mut least, mut most) = (f64::MIN, f64::MAX);
+    if !sheet.staging.orders_stamps || sheet.frame.is_vertical {
+        return (least, most);
+    }
+    let spot = |event| (sheet.source.trace.node(event), sheet.source.trace.at(event));
+    for label in sheet.picture.labels.iter().filter(|label| label.font == Font::Cells) {
+        let width = label.font.extent(&label.text).0;
+        let middle = label.anchor.start(label.at.x, width) + width / 2.0;
+        match label.hit {
+            Some(Hit::Event(other)) if spot(other) != spot(event) => {}
+            Some(Hit::Event(other)) if other < event => least = least.max(middle - 1.0),
+            Some(Hit::Event(_)) => most = most.min(middle + 1.0),
+            _ => {}
+        }
+    }
+    (least, most)
 }
 
 /// On which side of its lane an event has no arrow, where it has some on the other: −1 is before the lane, 1 behind it.

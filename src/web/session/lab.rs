@@ -1,6 +1,7 @@
-//! The layout of the Lab: the stage with its transport, and beside it the claims, one tab at a time, and the inspector.
+//! The layout of the Lab: the scene and its switches, the stage with its bar, and the claims or the inspector.
+//!
+//! What has the class `is-tool` is shown only while *Tools* is open.
 
-mod bar;
 mod claims;
 pub mod dial;
 pub mod drawer;
@@ -11,17 +12,19 @@ pub mod log_panel;
 pub mod logs;
 pub mod matrix;
 pub mod measures;
+mod partition;
+mod scenes;
 pub mod setup;
 pub mod stage_switches;
 pub mod strip;
 pub mod switches;
+pub mod tools;
 pub mod transport;
 pub mod until;
 
 use lightcone_app::{Msg, PageMsg, Panel, ViewAs, screen};
 use web_sys::KeyboardEvent;
 
-pub use self::bar::bar;
 use crate::kit::dom;
 use crate::kit::el::{El, button, el};
 use crate::kit::memo::Memo;
@@ -41,26 +44,45 @@ pub fn lab(page: Page, menus: Menus, frame: El) -> El {
     let can_run = page.can_run();
     // The table and the measures are left by their buttons, which are among the tools.
     let has_tools = Memo::new(move || page.has_tools.get() || page.is_table.get() || page.is_measures.get());
+    let tab = Memo::new(move || match (has_tools.get(), can_run.get()) {
+        (true, _) => page.tab.get(),
+        (false, true) => Tab::Switches,
+        (false, false) => Tab::Lesson,
+    });
+    let side = el("div")
+        .class("side")
+        .child(el("div").class("side-head is-tool").child(tab_bar(page, can_run)).child(inspect(page)))
+        .child(tab_panel(tab, Tab::Switches, switches::switches(page)))
+        .child(tab_panel(tab, Tab::Setup, setup::setup(page)))
+        .child(tab_panel(tab, Tab::Lesson, lesson::lab::lesson(page)));
     let stage = el("div")
         .class("lab-stage")
         .shows(view_note(page))
-        .child(bar::points_of_view(page))
+        .child(tools::row(page))
         .child(diagram::diagram(page, menus))
-        .child(transport::transport(page, has_tools))
+        .children(transport::transport(page, partition::partition(page, menus)))
         .shows(crate::session::code::sandbox::debugger::place(page));
-    let side = el("div")
-        .class("side")
-        .child(el("div").class("side-head").child(tab_bar(page, can_run)).child(inspect(page)))
-        .child(tab_panel(page, Tab::Switches, switches::switches(page)))
-        .child(tab_panel(page, Tab::Setup, setup::setup(page)))
-        .child(tab_panel(page, Tab::Lesson, lesson::lab::lesson(page)))
-        .child(drawer::drawer(page, menus));
+    let aside = el("div").class("lab-aside").children(findings(page, menus));
+    let parts = [scenes::scenes(page), side, stage, aside, tools::actions(page, has_tools)];
     frame
         .class("app")
         .class_by("has-tools", move || has_tools.get())
         .class_by("is-log", move || !can_run.get())
-        .child(el("main").class("bench").child(stage).child(claims::claims(page)).child(side))
+        .child(el("main").class("bench").children(parts))
         .child(until::popover(page))
+}
+
+/// The right column: the claims or the inspector, the clock, and the choice of the picture.
+fn findings(page: Page, menus: Menus) -> Vec<El> {
+    let looks = el("div")
+        .class("lab-looks")
+        .children(tools::clocks(page))
+        .child(stage_switches::stage_switches(page));
+    vec![
+        claims::claims(page).class_by("is-tool", move || page.is_drawer_open.get()),
+        drawer::drawer(page, menus),
+        looks,
+    ]
 }
 
 /// Whose view is shown, while it is not the observer's.
@@ -85,11 +107,11 @@ fn inspect(page: Page) -> El {
         .text(say!("drawer.inspector"))
 }
 
-fn tab_panel(page: Page, tab: Tab, part: El) -> El {
+fn tab_panel(shown: Memo<Tab>, tab: Tab, part: El) -> El {
     let word = TABS.iter().find(|(known, _)| *known == tab).map_or("", |(_, word)| *word);
     el("div")
         .class("slot")
-        .class_by("is-open", move || page.tab.get() == tab)
+        .class_by("is-open", move || shown.get() == tab)
         .attrs(&[
             ("role", "tabpanel"),
             ("id", &format!("slot-{word}")),

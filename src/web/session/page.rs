@@ -61,6 +61,8 @@ pub struct Page {
     pub tab: RwSignal<Tab>,
     /// Whether the Lab's tools are shown.
     pub has_tools: RwSignal<bool>,
+    /// Whether the diagram had no room for some of its stamps.
+    pub(crate) lacks_stamps: RwSignal<bool>,
     /// Whether the session is in the guided form, also while another screen is shown.
     pub is_guided: RwSignal<bool>,
     /// Whether it shows one step and its picture alone, as in a frame of another page.
@@ -180,6 +182,7 @@ impl Page {
             tempo: RwSignal::new(1.0),
             tab: mirrors.add(&model, |model| model.page().tab()),
             has_tools: mirrors.add(&model, |model| model.page().is_open(Panel::Tools)),
+            lacks_stamps: RwSignal::new(false),
             is_guided: mirrors.add(&model, Model::is_guided),
             is_embedded: host.is_embedded,
             is_phone: RwSignal::new(false),

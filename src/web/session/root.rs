@@ -119,6 +119,7 @@ pub fn open(host: Host, Restored { visit, moment, model, remark, is_new, later }
     if let Some(route) = later {
         navigation::open(host, route);
     }
+    crate::session::lab::tools::watch(page);
     guided::watch(page);
     own_lessons::update_course(page);
     saving::watch(page);

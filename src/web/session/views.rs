@@ -83,12 +83,11 @@ fn view(page: Page, menus: Menus, screen: Screen) -> Vec<El> {
 
 /// An embedded step or log has no way to the rest of the site.
 fn header_of(page: Page, screen: &Screen) -> Option<El> {
-    let tools = (*screen == Screen::Session(Form::Lab)).then(|| lab::bar(page));
     if page.is_embedded && screen.is_session() {
-        return tools.map(|tools| el("header").class("site-header").child(tools));
+        return None;
     }
     let current = page.slow_part(move |model| page.screen().section(model));
-    Some(header(page.host, current, tools, own_items(page)))
+    Some(header(page.host, current, own_items(page)))
 }
 
 /// What a lesson adds to the header's menu.

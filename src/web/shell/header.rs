@@ -22,8 +22,8 @@ const PHONE: &str = "(width < 600px)";
 /// A screen's own items in the header's menu. They are made again when a signal that they read changes.
 pub type OwnItems = Box<dyn Fn() -> Vec<Item>>;
 
-/// The header, with a screen's own tools behind the name.
-pub fn header(host: Host, current: Memo<Section>, tools: Option<El>, own_items: OwnItems) -> El {
+/// The header.
+pub fn header(host: Host, current: Memo<Section>, own_items: OwnItems) -> El {
     // Teach has the answer keys, so what is handed to a class does not point there.
     let is_hosted = host.is_embedded || scorm::is_package();
     let has_teach = Memo::new(move || !is_hosted && !host.course.get().is_listed);
@@ -55,7 +55,6 @@ pub fn header(host: Host, current: Memo<Section>, tools: Option<El>, own_items: 
     el("header")
         .class("site-header")
         .child(el("a").class("to-front").attr("href", &Route::Front.to_fragment()).child(brand()))
-        .maybe(tools)
         .child(row)
         .children(theme(host.theme))
         .children(more(host, Memo::new(folded), current, own_items))

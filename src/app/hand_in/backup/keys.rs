@@ -77,6 +77,7 @@ const LEFT_OUT: &[&str] = &[
     "last-lesson",
     "followed",
     "in-lab",
+    "tools",
     "tab",
     "bug",
     // What a SCORM package has yet to offer to its platform.

@@ -26,7 +26,13 @@ pub(super) fn turn(model: &Model, event: EventId, is_shown: &dyn Fn(EventId) -> 
     let events: Vec<EventId> = all.filter(|&it| it == event || is_own(it) && is_shown(it)).collect();
     let last = |kind: EventKind| events.iter().copied().rfind(|&it| trace.kind(it) == kind);
     let main = [EventKind::Decide, EventKind::Local, EventKind::Send, EventKind::Write, EventKind::Receive];
-    let main = main.into_iter().find_map(last).unwrap_or(event);
+    // The Lab's picture shows the arrival, to which a write is incidental.
+    let hides_write = !model.is_guided() && last(EventKind::Receive).is_some();
+    let main = main
+        .into_iter()
+        .filter(|kind| !hides_write || *kind != EventKind::Write)
+        .find_map(last)
+        .unwrap_or(event);
     let (name, what) = (name(trace, trace.node(main)), label(model, main, MAX_LABEL));
     let is_like =
         |it: &&EventId| trace.kind(**it) == EventKind::Send && label(model, **it, MAX_LABEL) == what;

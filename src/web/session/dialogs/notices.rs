@@ -1,6 +1,8 @@
 //! The session's notices: those of the model, and those that only the page can know, about the browser it is in.
 
 use lightcone_app::Msg;
+use lightcone_app::route::Form;
+use lightcone_app::shell::Screen;
 
 use crate::kit::dom;
 use crate::kit::el::{El, button};
@@ -112,7 +114,11 @@ pub fn notices(page: Page) -> impl Fn() -> Vec<El> {
         };
         // In a frame of another page nobody keeps a session, and there is no room to speak of it.
         let remarks = if page.is_embedded { Vec::new() } else { page.remarks.get() };
-        let remarks = remarks.into_iter().enumerate().map(remark);
+        let is_shown = |(_, remark): &(usize, Remark)| match remark {
+            Remark::Displaced(_) => page.screen() == Screen::Session(Form::Lab),
+            _ => !remark.is_of_link() || page.screen().is_session(),
+        };
+        let remarks = remarks.into_iter().enumerate().filter(is_shown).map(remark);
         remarks.chain(of_model.get().into_iter().enumerate().map(note)).collect()
     }
 }

@@ -2,6 +2,7 @@
 
 use lightcone_analysis::history::Level;
 use lightcone_app::lab::claims::show_breach;
+use lightcone_app::lab::effect;
 use lightcone_app::screen::{self, ClaimRow};
 use lightcone_app::{Pace, PageMsg, Panel, Selection};
 use lightcone_course::scenes::sandbox::Review;
@@ -46,7 +47,7 @@ pub fn claims(page: Page) -> El {
         })
 }
 
-/// The promises, and behind a button the claims that only describe the run.
+/// The promises, and behind a button the claims that only describe the run, unless they are broken or have just changed.
 fn lists(page: Page, rows: Rows) -> Vec<El> {
     let scene = page.read(lightcone_app::Model::scene);
     let (promises, others): (Vec<_>, Vec<_>) =
@@ -55,15 +56,28 @@ fn lists(page: Page, rows: Rows) -> Vec<El> {
     if promises.is_empty() {
         return vec![list(&others)];
     }
-    let mut lists = vec![list(&promises).class("promises")];
-    if !others.is_empty() {
-        let is_open = RwSignal::new(false);
-        let more = button("quiet claims-more", move || is_open.update(|is_open| *is_open = !*is_open))
-            .flag_by("aria-expanded", move || is_open.get())
-            .text(&say!("claims.more", n = others.len()));
-        lists.extend([more, list(&others).has_by("hidden", move || !is_open.get())]);
-    }
-    lists
+    let ids: Vec<_> = others.iter().map(|row| row.id).collect();
+    let folded = Memo::new(move || {
+        let is_folded = |row: &&ClaimRow| {
+            ids.contains(&row.id)
+                && !matches!(row.verdict, Verdict::Broken(_))
+                && !page.read(|model| effect::has_changed(model, row.id))
+        };
+        rows.with(|rows| {
+            rows.iter().map(|(row, _)| row).filter(is_folded).map(|row| row.id).collect::<Vec<_>>()
+        })
+    });
+    let is_open = RwSignal::new(false);
+    let more = button("quiet claims-more", move || is_open.update(|is_open| *is_open = !*is_open))
+        .flag_by("aria-expanded", move || is_open.get())
+        .has_by("hidden", move || folded.with(Vec::is_empty))
+        .text_by(move || say!("claims.more", n = folded.with(Vec::len)));
+    let other = |row: &ClaimRow| {
+        let id = row.id;
+        claim(page, row, rows)
+            .has_by("hidden", move || !is_open.get() && folded.with(|ids| ids.contains(&id)))
+    };
+    vec![more, list(&promises).class("promises"), el("ul").class("others").children(others.iter().map(other))]
 }
 
 /// A claim keeps its element while its verdict changes, so that the focus stays on its buttons.
@@ -94,7 +108,7 @@ fn claim(page: Page, row: &ClaimRow, rows: Rows) -> El {
     let has_order = move || Level::named(id).is_some() && matches!(state.get(), Some((Verdict::Holds, _)));
     let order = move || {
         vec![
-            button("link", move || page.arrange(PageMsg::ToggleClaim(id)))
+            button("link is-tool", move || page.arrange(PageMsg::ToggleClaim(id)))
                 .attr("aria-label", &say!("lesson.show-order-of", claim = says))
                 .flag_by("aria-pressed", move || page.shown_claim.get() == Some(id))
                 .text(say!("lesson.show-order")),
@@ -122,11 +136,11 @@ fn claim(page: Page, row: &ClaimRow, rows: Rows) -> El {
 fn go_to_breach(page: Page, id: &'static str) {
     let had_inspector = page.is_drawer_open.get_untracked();
     page.change(|model| show_breach(model, id));
+    if !had_inspector {
+        // The selection has opened the inspector, which would replace the claims.
+        dom::when_settled(move || page.arrange(PageMsg::Close(Panel::Inspector)));
+    }
     request_animation_frame(move || {
-        // The selection has opened the inspector, which would cover the switches.
-        if !had_inspector {
-            page.arrange(PageMsg::Close(Panel::Inspector));
-        }
         // The picture must first have its new window.
         request_animation_frame(move || {
             if let Selection::Event(event) = page.read(|model| model.view.selection) {

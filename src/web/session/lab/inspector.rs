@@ -131,6 +131,7 @@ fn causes(
             .child(el("span").class("muted").text_by(move || cause.with(|cause| cause.how.clone())))
     };
     el("div")
+        .class("is-tool")
         .child(el("h3").text(heading))
         .shows_if(move || all.with(Vec::is_empty), move || vec![el("p").class("muted small").text(none)])
         .child(el("ul").class("causes").has_by("hidden", move || all.with(Vec::is_empty)).each(

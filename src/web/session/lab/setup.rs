@@ -2,6 +2,7 @@
 
 mod names;
 
+use lightcone_app::subject::Subject;
 use lightcone_app::{Msg, PageMsg, Panel, titles};
 
 use crate::kit::el::{El, button, el};
@@ -14,8 +15,11 @@ use crate::session::page::Page;
 /// The panel.
 pub fn setup(page: Page) -> El {
     let can_run = page.can_run();
-    let title = page.slow_part(|model| model.title().to_owned());
-    let effect = page.slow_part(|model| titles::scene_effect(model.scene()));
+    let title = page.slow_part(|model| lightcone_app::lab::menu::title(model).to_owned());
+    let effect = page.slow_part(|model| {
+        let is_of_lesson = model.program().is_some() && Subject::of(model).has_steps();
+        if is_of_lesson { say!("lab.lessons-program") } else { titles::scene_effect(model.scene()) }
+    });
     let opener = |panel: Panel, name: &str| button("", move || page.arrange(PageMsg::Open(panel))).text(name);
     let dialogs = el("div")
         .class("as-it-was")

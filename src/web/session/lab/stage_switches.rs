@@ -31,12 +31,12 @@ pub fn stage_switches(page: Page) -> El {
         let is_shown = move || shown.get() == Some(kind);
         let toggle =
             move || page.send(Msg::Instrument(InstrumentMsg::Show((!untrack(is_shown)).then_some(kind))));
-        button("to-instrument", toggle).text_by(move || {
+        button("to-instrument", toggle).class_by("is-tool", move || !is_shown()).text_by(move || {
             if is_shown() { say!("stage.show-lanes") } else { instruments::title(kind) }.to_owned()
         })
     };
     let is_hidden = move || shown.get().is_some() || page.is_table.get() && page.is_guided.get();
-    let scale = button("time-scale", move || page.arrange(PageMsg::Toggle(Panel::TrueScale)))
+    let scale = button("time-scale is-tool", move || page.arrange(PageMsg::Toggle(Panel::TrueScale)))
         .has_by("hidden", move || page.is_world.get() || is_hidden() || !is_along_time.get())
         .text_by(move || {
             if page.is_true_scale.get() { say!("stage.to-scale") } else { say!("stage.stretched") }.to_owned()

@@ -25,7 +25,7 @@ pub fn switches(page: Page) -> El {
     let is_touched =
         Memo::new(move || hazards().any(|entry| !rows.is_held(entry) || rows.exception(entry).is_some()));
     let folded = el("details")
-        .class("hazards")
+        .class("hazards is-tool")
         .child(el("summary").text(&say!("switches.hazards", n = hazards().count())))
         .child(group(FaultKind::Hazard));
     // It unfolds for what does not hold, and only a hand folds it again.
@@ -36,20 +36,15 @@ pub fn switches(page: Page) -> El {
         }
     });
     // Dials stand below all switches, so that no flip moves one.
-    let below = faults::ALL.iter().fold(el("div"), |below, entry| {
+    let below = faults::ALL.iter().fold(el("div").class("is-tool"), |below, entry| {
         below.shows_if(move || rows.note(entry).is_some(), move || vec![titled_dials(page, entry, rows)])
     });
     let can_run = page.can_run();
-    let reset = button("", move || page.send(Msg::Reset))
-        .attr("title", say!("switches.reset-key"))
-        .text(say!("switches.reset"));
     let all = el("fieldset")
         .has_by("disabled", move || !can_run.get())
-        .child(el("h1").text(say!("switches.title")))
         .child(group(FaultKind::Fallacy))
         .child(folded)
-        .child(below)
-        .child(reset);
+        .child(below);
     el("section")
         .class("panel switches")
         .attrs(&[("aria-label", say!("switches.assumptions")), ("tabindex", "0")])
@@ -125,7 +120,7 @@ pub fn switch(name: &str, is_on: impl Fn() -> bool + 'static, flip: impl Fn() + 
         .child(el("span").text(name))
 }
 
-/// An assumption in the Lab: its switch and its note.
+/// An assumption in the Lab: its switch, and its note for screen readers.
 fn assumption(page: Page, entry: &'static FaultEntry, rows: Rows) -> El {
     let says = Memo::new(move || rows.note(entry));
     let id = format!("let-{}", entry.id);
@@ -137,7 +132,7 @@ fn assumption(page: Page, entry: &'static FaultEntry, rows: Rows) -> El {
     el("div").class("assumption").child(rows.switch(page, entry).attr("aria-describedby", &id)).child(note)
 }
 
-/// The dials of an assumption that is off, and its note for windows in which the switch has no room for that.
+/// The dials of an assumption that is off, and its note.
 fn titled_dials(page: Page, entry: &'static FaultEntry, rows: Rows) -> El {
     let dials = move || {
         let about = button("link", move || page.arrange(PageMsg::About(Some(entry.id))))

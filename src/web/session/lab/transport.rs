@@ -2,20 +2,19 @@
 
 mod length;
 
-use lightcone_app::lab::pacing;
+use lightcone_app::lab::{pacing, undo};
 use lightcone_app::screen::{self, Transport};
 use lightcone_app::subject::Subject;
-use lightcone_app::{Dialog, Msg, Pace, PageMsg, Panel, Speed, Until};
+use lightcone_app::{Dialog, Msg, Pace, Speed, Until};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlInputElement;
 
 use crate::kit::dom;
 use crate::kit::el::{El, button, el, follow};
-use crate::kit::icons::{BACK, END, PAUSE, RUN, START, STEP, icon, icon_button};
+use crate::kit::icons::{ANEW, BACK, END, PAUSE, RUN, START, STEP, icon, icon_button};
 use crate::kit::memo::Memo;
 use crate::kit::prelude::*;
 use crate::kit::words::say;
-use crate::session::lab::stage_switches::stage_switches;
 use crate::session::lab::{free_play, strip};
 use crate::session::page::Page;
 
@@ -23,57 +22,67 @@ use crate::session::page::Page;
 const TEMPOS: [(f64, &str); 6] =
     [(0.25, "¼×"), (0.5, "½×"), (1.0, "1×"), (2.0, "2×"), (4.0, "4×"), (8.0, "8×")];
 
-/// The Lab's bar. `has_tools` says whether the tools are shown.
-pub fn transport(page: Page, has_tools: Memo<bool>) -> El {
+/// The row that *Tools* adds, and the Lab's bar with its button *Partition*.
+pub fn transport(page: Page, partition: [El; 2]) -> [El; 2] {
     let part = page.part(screen::transport);
     let can_run = page.can_run();
-    let go = move |name: &str, hint: &str, path: &str, msg: Msg| {
-        icon_button("icon", name, hint, path, move || page.send(msg.clone()))
+    let step = move || {
+        // Without the tools there is no button that leads to the start.
+        if !page.has_tools.get_untracked() && page.read(undo::is_at_end) {
+            page.send(Msg::Seek(0));
+        }
+        page.send(Msg::Step);
     };
+    let back = move || page.send(Msg::StepBack);
     let buttons = el("fieldset")
         .class("buttons")
         .attr("aria-label", say!("transport.playback"))
         .has_by("disabled", move || !can_run.get())
         .attr_by("title", move || (!can_run.get()).then(|| say!("transport.a-log-is-what").to_owned()))
-        .child(go(say!("transport.to-start"), say!("transport.to-start"), START, Msg::Seek(0)))
-        .child(go(say!("transport.step-back"), say!("transport.step-back-key"), BACK, Msg::StepBack))
-        .child(run(page, part))
-        .child(go(say!("transport.step"), say!("transport.step-key"), STEP, Msg::Step))
-        .child(icon_button("icon", say!("transport.to-end"), say!("transport.to-end-key"), END, move || {
-            to_end(page);
-        }));
-    let toggle = move || match has_tools.get_untracked() {
-        true => [Panel::Tools, Panel::Table, Panel::Measures]
-            .into_iter()
-            .for_each(|it| page.arrange(PageMsg::Close(it))),
-        false => page.arrange(PageMsg::Open(Panel::Tools)),
-    };
-    let toggle = button("tools-toggle", toggle)
-        .attr("title", say!("transport.tools-hint"))
-        .flag_by("aria-expanded", move || has_tools.get())
-        .text(say!("transport.tools"));
-    el("footer")
-        .class("transport")
-        .attrs(&[("id", "transport"), ("tabindex", "-1")])
-        .child(buttons)
-        .child(timeline(page, part))
-        .child(speed(page))
-        .child(stage_switches(page))
-        .child(toggle)
-        .child(tools(page, part, can_run))
-        .child(el("div").class("transport-foot").children([status(page), free_play::opener(page)]))
+        .child(icon_button("icon", say!("transport.step-back"), say!("transport.step-back-key"), BACK, back))
+        .child(worded("primary worded", say!("transport.step"), say!("transport.step-key"), STEP, step))
+        .child(run(page, part).class("icon"));
+    let can_undo = page.part(undo::is_possible);
+    let take_back = worded("worded to-undo", say!("lab.undo"), say!("lab.undo-hint"), ANEW, move || {
+        page.change(undo::undo)
+    });
+    let reset = button("", move || page.send(Msg::Reset)).attr("title", say!("switches.reset-key"));
+    let changes = el("fieldset")
+        .class("buttons")
+        .has_by("disabled", move || !can_run.get())
+        .children(partition)
+        .child(take_back.flag_by("aria-disabled", move || !can_undo.get()))
+        .child(reset.text(say!("switches.reset")));
+    let bar = el("footer").class("transport").attrs(&[("id", "transport"), ("tabindex", "-1")]).children([
+        buttons,
+        timeline(page, part),
+        changes,
+    ]);
+    [el("div").class("transport-tools").children([tools(page, part, can_run), status(page)]), bar]
+}
+
+/// A button that shows its name, or in a narrow bar its icon.
+fn worded(class: &str, name: &str, hint: &str, path: &str, then: impl Fn() + 'static) -> El {
+    icon_button(class, name, hint, path, then).child(el("span").text(name))
 }
 
 /// The less usual ways to move through a run.
 fn tools(page: Page, part: Memo<Transport>, can_run: Memo<bool>) -> El {
+    let start =
+        icon_button("icon", say!("transport.to-start"), say!("transport.to-start"), START, move || {
+            page.send(Msg::Seek(0))
+        });
+    let end = icon_button("icon", say!("transport.to-end"), say!("transport.to-end-key"), END, move || {
+        to_end(page)
+    });
     let until = button("", move || page.open(Dialog::Until))
         .attrs(&[("id", "run-until"), ("aria-haspopup", "dialog")])
         .text(say!("transport.run-until-dialog"));
     el("fieldset")
-        .class("run-tools")
+        .class("run-tools is-tool")
         .attr("aria-label", say!("transport.tools"))
         .has_by("disabled", move || !can_run.get())
-        .children([until, pace(page, part)])
+        .children([start, end, until, speed(page), pace(page, part), free_play::opener(page)])
 }
 
 /// Run, which is Pause while the run moves. One button, so that the focus stays on it.

@@ -225,6 +225,7 @@ impl Diagram {
             self.page.is_phone.track();
             self.page.is_true_scale.track();
             self.page.has_heartbeats.track();
+            self.page.has_tools.track();
             self.page.odds.track();
             self.page.shown_claim.track();
             // The rest of the page is another for another run, and the picture has another size when that is there.
@@ -244,6 +245,10 @@ impl Diagram {
             if !self.page.is_table.get() && !self.page.is_measures.get() && width >= 1.0 && height >= 1.0 {
                 self.paint((width, height), view, is_focused, !is_moving.get(), colours.get());
                 self.painted.update(|n| *n = n.wrapping_add(1));
+                let lacks_stamps = self.picture(|picture| picture.counts.unstamped > 0) == Some(true);
+                if lacks_stamps != self.page.lacks_stamps.get_untracked() {
+                    self.page.lacks_stamps.set(lacks_stamps);
+                }
                 // Only under a spotlight does pointing add a label.
                 if self.kept.with_value(|kept| kept.stage.is_some() && kept.cache.spotlight().is_some()) {
                     self.page.pointed.track();

@@ -8,6 +8,7 @@ use crate::kit::dom;
 use crate::kit::el::{El, el, follow};
 use crate::kit::memo::Memo;
 use crate::kit::prelude::*;
+use crate::kit::words::say;
 use crate::session::pictures::network;
 
 /// The room in which the picture has its natural size, in pixels, and the height that each lane asks for.
@@ -61,6 +62,16 @@ impl Diagram {
             .text_by(move || caption.with(|it| it.text.clone()))
     }
 
+    /// What the last change did to the Lab's run, or else what there is to do.
+    fn effect(self) -> El {
+        let says = self.page.spoken_part(lightcone_app::lab::effect::sentence);
+        el("p")
+            .class("stage-effect")
+            .attr("aria-live", "polite")
+            .class_by("is-hint", move || says.with(Option::is_none))
+            .text_by(move || says.get().unwrap_or_else(|| say!("lab.hint").to_owned()))
+    }
+
     /// The caption above the lanes, or above the world view while that is chosen.
     pub(crate) fn staged(self, lanes: El) -> El {
         let (page, menus) = (self.page, self.menus);
@@ -86,6 +97,7 @@ impl Diagram {
             .class_by("is-narrated", move || is_narrated.get())
             .class_by("has-instrument", move || has_instrument.get())
             .child(self.caption())
+            .maybe((!self.is_guided).then(|| self.effect()))
             .shows_if(move || is_narrated.get(), move || vec![super::narration::controls(page)])
             .maybe(self.is_guided.then(|| self.outcomes()))
             .shows_if(move || has_instrument.get(), move || vec![self.instrument(&own)])

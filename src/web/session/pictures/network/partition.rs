@@ -2,7 +2,7 @@
 //!
 //! Must not know how nodes are chosen.
 
-use lightcone_app::Msg;
+use lightcone_app::lab::partition;
 use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::Act;
 use web_sys::HtmlSelectElement;
@@ -40,7 +40,7 @@ pub(super) fn bar(page: Page, menus: Menus) -> El {
     let part = move || {
         let way = way.cast::<HtmlSelectElement>().map_or(0, |way| way.selected_index());
         if let Some(group) = untrack(chosen) {
-            page.send(Msg::Act(act(group, way, page.read(|model| model.trace().nodes()))));
+            page.change(|model| partition::begin(model, act(group, way, model.trace().nodes())));
         }
         leave(menus);
     };
@@ -53,7 +53,7 @@ pub(super) fn bar(page: Page, menus: Menus) -> El {
         .attrs(&[("role", "group"), ("aria-label", say!("partition.partition"))])
         .has_by("hidden", move || menus.group.with(Option::is_none))
         .child(words)
-        .child(el("label").class("field").child(el("span").text(say!("partition.cut"))).child(cut))
+        .child(el("label").class("field").child(el("span").text(say!("partition.block"))).child(cut))
         .child(button("primary", part).has_by("disabled", move || !can_cut()).text(say!("partition.cut")))
         .child(button("", move || leave(menus)).text(say!("partition.cancel")))
 }
@@ -74,7 +74,9 @@ fn act(group: Vec<NodeId>, way: i32, nodes: usize) -> Act {
 fn leave(menus: Menus) {
     menus.leave_group();
     dom::when_settled(|| {
-        if let Some(opener) = dom::by_id("partition") {
+        if let Some(opener) =
+            ["partition", "lab-partition"].into_iter().filter_map(dom::by_id).find(|it| it.client_width() > 0)
+        {
             dom::focus(&opener);
         }
     });

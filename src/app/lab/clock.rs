@@ -1,0 +1,39 @@
+//! The Lab's choice of the clock whose stamps are drawn.
+
+use lightcone_words::say;
+
+use crate::screen::{self, Choices};
+use crate::{Model, Msg, Panel, ViewMsg};
+
+const STAMPS: &str = "stamps";
+
+/// The clocks, behind an empty value for no stamps.
+pub fn choices(model: &Model) -> Choices {
+    let mut clocks = screen::header(model).clocks;
+    clocks.options.insert(0, (String::new(), say!("lab.no-stamps").to_owned()));
+    if !model.view.overlays.contains(&STAMPS) {
+        clocks.chosen.clear();
+    }
+    clocks
+}
+
+/// Draws the stamps of a value of [`choices`].
+pub fn choose(model: &mut Model, value: String) {
+    if model.view.overlays.contains(&STAMPS) == value.is_empty() {
+        model.update(Msg::Look(ViewMsg::Overlay(STAMPS, !value.is_empty())));
+    }
+    model.update(Msg::Clock(value));
+}
+
+/// Why stamps are missing or skip numbers. `is_crowded` says whether the picture lacked room for some.
+pub fn remark(model: &Model, is_crowded: bool) -> String {
+    if !model.view.overlays.contains(&STAMPS) {
+        return String::new();
+    }
+    if model.page().is_open(Panel::World) || model.instrument().is_some() {
+        return say!("lab.stamps-on-lanes").to_owned();
+    }
+    let skips = super::camera::is_plain(model) && matches!(model.view.clock.as_str(), "lamport" | "vector");
+    let remarks = [skips.then(|| say!("lab.stamps-skip")), is_crowded.then(|| say!("lab.stamps-crowded"))];
+    remarks.into_iter().flatten().collect::<Vec<_>>().join(" ")
+}

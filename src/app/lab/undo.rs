@@ -1,0 +1,95 @@
+//! The Lab's *Undo*: takes back a change of settings, an act by hand, or a reset.
+
+use lightcone_course::scenes::RunSpec;
+use lightcone_engine::base::{Duration, TrueTime};
+use lightcone_engine::sim::Position;
+use lightcone_words::say;
+
+use crate::rerun::AT_ONCE;
+use crate::session::StableSelection;
+use crate::{Model, Msg, Pace, Until};
+
+/// How many changes can be taken back.
+const MAX_CHANGES: usize = 100;
+
+/// A run before a change, and where it stood.
+pub(crate) struct Earlier {
+    lesson: &'static str,
+    run: RunSpec,
+    position: Position,
+    /// `None` at the end of the run.
+    instant: Option<TrueTime>,
+    is_before_reset: bool,
+}
+
+impl Earlier {
+    /// The run on screen, if it is in the Lab.
+    pub(crate) fn of(model: &Model) -> Option<Self> {
+        (!model.is_guided()).then(|| Self {
+            lesson: model.lesson_id(),
+            run: model.spec(),
+            position: model.position(),
+            instant: (!is_at_end(model)).then(|| model.shown_now()),
+            is_before_reset: false,
+        })
+    }
+
+    /// The same before a reset, which also rewinds.
+    pub(crate) fn before_reset(model: &Model) -> Option<Self> {
+        Self::of(model).map(|earlier| Self { is_before_reset: true, ..earlier })
+    }
+}
+
+/// Keeps the earlier run if the present one differs from it.
+pub(crate) fn keep(model: &mut Model, earlier: Option<Earlier>) {
+    model.undo.extend(earlier.filter(|it| !model.session.is_run_of(&it.run)));
+    if model.undo.len() > MAX_CHANGES {
+        model.undo.remove(0);
+    }
+}
+
+/// Whether there is a change to take back.
+pub fn is_possible(model: &Model) -> bool {
+    model.undo.last().is_some_and(|it| it.lesson == model.lesson_id())
+}
+
+/// Shows the run before the last change at the present instant, or after a reset where it had stood.
+pub fn undo(model: &mut Model) {
+    let shown = model.shown_now();
+    model.update(Msg::Pause);
+    let Some(earlier) = is_possible(model).then(|| model.undo.pop()).flatten() else { return };
+    let is_at_start = model.position().turn == 0;
+    let instant = match earlier.is_before_reset && is_at_start {
+        true => earlier.instant,
+        false => (!is_at_end(model)).then_some(shown),
+    };
+    let selection = StableSelection::of(model.trace(), model.view.selection);
+    model.view.second = None;
+    model.session.cancel_rerun();
+    model.change_session(|session| session.load(&earlier.run));
+    match instant {
+        None => run_to_end(model),
+        Some(_) if instant == earlier.instant => model.seek(earlier.position),
+        Some(_) if is_at_start => {}
+        Some(instant) => model.run_up_to(instant),
+    }
+    model.session.rest_at(instant.unwrap_or(TrueTime::ZERO));
+    model.view.selection = selection.find(model.trace());
+    if model.pace == Pace::Still {
+        model.step_kind().run_changed(model);
+    }
+    model.set_beside();
+    model.status = say!("lab.undone").to_owned();
+    super::effect::note_status(model);
+}
+
+/// Whether the run has no further turn.
+pub fn is_at_end(model: &Model) -> bool {
+    model.session.is_over() || model.engine().halt().is_some()
+}
+
+/// A long run arrives over the next ticks.
+pub(super) fn run_to_end(model: &mut Model) {
+    model.run_until(Until::End);
+    model.tick(Duration::ZERO, AT_ONCE);
+}

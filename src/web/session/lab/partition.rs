@@ -1,0 +1,35 @@
+//! The button *Partition* in the Lab's bar, and its menu.
+
+use lightcone_app::lab::{partition, undo};
+use lightcone_app::{Model, Msg};
+use lightcone_engine::sim::Act;
+
+use crate::kit::el::{El, button};
+use crate::kit::menu::{Item, renewed_menu};
+use crate::kit::words::say;
+use crate::session::page::Page;
+use crate::session::pictures::menus::{self, Menus};
+
+/// The button and the menu.
+pub fn partition(page: Page, menus: Menus) -> [El; 2] {
+    let name = say!("partition.partition");
+    let opener = button("", move || page.send(Msg::Pause)).attr("id", "lab-partition").text(name);
+    renewed_menu(opener, name, Box::new(move || page.read(|model| items(page, menus, model))))
+}
+
+fn items(page: Page, menus: Menus, model: &Model) -> Vec<Item> {
+    let mut items = Vec::new();
+    for group in menus::groups(model).into_iter().filter(|_| !undo::is_at_end(model)) {
+        let name = menus::join_name(model, &group);
+        items.push(Item::new(name, move || page.send(Msg::Act(Act::Join { group: group.clone() }))));
+    }
+    for group in partition::groups(model) {
+        let nodes = group.iter().map(|node| model.shown_name(*node)).collect::<Vec<_>>().join(", ");
+        let act = Act::Partition { group, one_way: false };
+        items.push(Item::new(say!("partition.isolate", nodes), move || {
+            page.change(|model| partition::begin(model, act.clone()))
+        }));
+    }
+    items.extend([Item::Line, Item::new(say!("partition.other"), move || menus.choose_group([]))]);
+    items
+}
