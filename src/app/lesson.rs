@@ -58,7 +58,7 @@ pub use kinds::HandMsg;
 pub use kinds::problem as problem_step;
 #[doc(hidden)]
 pub use kinds::puzzle as puzzle_step;
-pub use lab::{choose, fill_lab, open_switches};
+pub use lab::{choose, fill_lab, open_debris, open_switches};
 pub use progress::{Progress, Way};
 pub use quizzing::Quizzing;
 pub(crate) use state::LessonState;

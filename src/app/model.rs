@@ -89,6 +89,7 @@ pub struct Model {
     pub(crate) submission: Submission,
     pub(crate) debugger: Debugger,
     pub(crate) continued: Option<crate::lab::continued::Continued>,
+    pub(crate) debris: crate::lab::debris::State,
     /// The Lab's runs before its changes, oldest first.
     pub(crate) undo: Vec<Earlier>,
     pub(crate) effect: Option<crate::lab::effect::Effect>,
@@ -131,6 +132,7 @@ impl Model {
             finder: Finder::default(),
             edited: None,
             continued: None,
+            debris: crate::lab::debris::State::default(),
             undo: Vec::new(),
             effect: None,
             submission: Submission::default(),
@@ -258,6 +260,7 @@ impl Model {
         let is_same_scene = next.scene().id == self.scene().id;
         next.lesson = std::mem::take(&mut self.lesson).carried_over(is_same_scene);
         next.page = std::mem::take(&mut self.page);
+        next.debris = std::mem::take(&mut self.debris);
         next.is_from_now_on = self.is_from_now_on;
         *self = next;
     }

@@ -77,6 +77,12 @@ pub enum Route {
     /// `#lab/LINK`: the run of a frame, continued in the Lab. It holds the link with its `#`.
     #[doc(hidden)]
     LinkInLab(String),
+    /// `#home/debris`, or `#home/debris/show`: the Lab on its opening scene.
+    #[doc(hidden)]
+    Debris {
+        /// Whether it is in lecture mode.
+        is_lecture: bool,
+    },
 }
 
 /// How the playground is opened.
@@ -144,6 +150,9 @@ impl Route {
             ("", []) => Self::Start,
             (FRONT, []) => Self::Front,
             (FRONT, [scene]) if *scene == scenes::OF_LAB.id => Self::Switches,
+            (FRONT, [scene] | [scene, LECTURE]) if *scene == scenes::debris::ID => {
+                Self::Debris { is_lecture: parts.len() > 2 }
+            }
             (COURSE, []) => Self::Course(None),
             (COURSE, [id]) if let Some(recap) = Recap::all().find(|recap| recap.id() == *id) => {
                 Self::Course(Some(recap))
@@ -225,6 +234,8 @@ impl Route {
             Self::LinkInLab(link) => vec![LAB, link.trim_start_matches('#')],
             Self::Challenges => vec![CHALLENGES],
             Self::Switches => vec![FRONT, scenes::OF_LAB.id],
+            Self::Debris { is_lecture: false } => vec![FRONT, scenes::debris::ID],
+            Self::Debris { is_lecture: true } => vec![FRONT, scenes::debris::ID, LECTURE],
             Self::Draw(None) => vec![DRAW],
             Self::Sandbox(Form::Lab) => vec![SANDBOX, LAB],
             Self::Sandbox(Form::Guided | Form::Lecture) => vec![SANDBOX],
@@ -307,7 +318,7 @@ impl Route {
     pub fn form(&self) -> Option<Form> {
         match self {
             Self::Lesson(LessonRoute { form, .. }) | Self::Sandbox(form) => Some(*form),
-            Self::Lab | Self::Switches => Some(Form::Lab),
+            Self::Lab | Self::Switches | Self::Debris { .. } => Some(Form::Lab),
             _ => None,
         }
     }
@@ -366,8 +377,11 @@ impl LessonRoute {
 /// A lesson by its id, or by the id of a scene that belongs to it.
 fn find_lesson(name: &str, own: OwnLessons<'_>) -> Option<&'static str> {
     let built_in = || syllabus::find(name).map(|topic| topic.id).or((name == CLUSTER).then_some(CLUSTER));
-    // An unlisted `shop.md` had that address before the scene existed.
-    let scene = || scenes::heading(name).filter(|scene| scene.id != scenes::shop::SCENE.id);
+    // An unlisted `shop.md` or `debris.md` had that address before the scene existed.
+    let scene = || {
+        scenes::heading(name)
+            .filter(|scene| ![scenes::shop::SCENE.id, scenes::debris::ID].contains(&scene.id))
+    };
     own(name).or_else(built_in).or_else(|| Some(scene()?.lesson_id))
 }
 
@@ -419,6 +433,8 @@ mod tests {
             ("#challenges", Route::Challenges),
             ("#challenge-cas", lesson("challenge-cas", None, None, Form::Guided)),
             ("#home/switches", Route::Switches),
+            ("#home/debris", Route::Debris { is_lecture: false }),
+            ("#home/debris/show", Route::Debris { is_lecture: true }),
             ("#sandbox", Route::Sandbox(Form::Guided)),
             ("#sandbox/lab", Route::Sandbox(Form::Lab)),
             ("#draw", Route::Draw(None)),
@@ -448,7 +464,7 @@ mod tests {
     #[test]
     fn a_lesson_is_found_by_an_encoded_id_and_by_its_scenes() {
         assert_eq!(Route::parse("#%C3%BCbung/2", &own), lesson("übung", Some("2"), None, Form::Guided));
-        for scene in scenes::ALL.iter().filter(|scene| ![SANDBOX, "shop"].contains(&scene.id)) {
+        for scene in scenes::ALL.iter().filter(|scene| ![SANDBOX, "shop", "debris"].contains(&scene.id)) {
             let id = Route::parse(&format!("#{}", scene.id), &own).lesson_id();
             assert!(id.is_some_and(|id| syllabus::find(id).is_some()), "{}", scene.id);
         }
@@ -471,6 +487,7 @@ mod tests {
         let unknown = |fragment| Route::unknown_lesson(fragment, &own);
         assert_eq!(["#week-4/intro", "#lab"].map(unknown), [Some("week-4"), Some("lab")]);
         assert_eq!(["#play", "#shop", "#play/v2:AB"].map(unknown), [Some("play"), Some("shop"), None]);
+        assert_eq!(["#debris", "#home/debris"].map(unknown), [Some("debris"), None]);
         for fragment in ["", "#week-3", "#thruster/retry/lab", "#course/x", "#v2:AB", "#Week", "#../a"] {
             assert_eq!(unknown(fragment), None, "{fragment}");
         }

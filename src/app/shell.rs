@@ -57,7 +57,7 @@ pub enum Section {
     Practice,
     /// The sandbox and the challenges.
     Code,
-    /// The session with all controls. It is in the header's menu.
+    /// The session with all controls.
     Lab,
     /// The pages for teachers.
     Teach,
@@ -69,11 +69,11 @@ impl Section {
         Self::Play,
         Self::Step,
         Self::Draw,
+        Self::Lab,
         Self::Course,
         Self::Practice,
         Self::Code,
         Self::Teach,
-        Self::Lab,
     ];
 }
 

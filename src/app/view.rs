@@ -7,7 +7,7 @@ use lightcone_diagram::overlays;
 use lightcone_engine::base::{EventId, NodeId};
 
 use crate::comparing::Beside;
-use lightcone_course::scenes::Scene;
+use lightcone_course::scenes::{Scene, debris};
 pub use lightcone_diagram::{Axis, Look, Selection, Sight, ViewAs};
 
 /// Each overlay's id, and whether it is on to begin with. A reference to their catalogue would put the code that draws them
@@ -67,7 +67,8 @@ impl View {
     /// How a scene is looked at first, with these lanes. Its clock's stamps are shown where it is about clocks.
     pub(crate) fn first(scene: &Scene, lanes: Vec<NodeId>) -> Self {
         let mut view = Self { clock: scene.clock.to_owned(), lanes, ..Self::default() };
-        view.show_overlay("stamps", scene.is_about_clocks());
+        // That scene first asks what the arrows say.
+        view.show_overlay("stamps", scene.is_about_clocks() && scene.id != debris::ID);
         view
     }
 

@@ -33,6 +33,8 @@ mod clock_sync;
 mod code_reading;
 mod code_review;
 mod crossed_letters;
+#[doc(hidden)]
+pub mod debris;
 mod deposed;
 mod dials;
 pub mod every_order;
@@ -136,6 +138,7 @@ pub static CATALOGUE: &[&Entry] = &[
     &phone_call::ENTRY,
     &clock_sync::ENTRY,
     &logical_clocks::ENTRY,
+    &debris::ENTRY,
     &answer_first::ENTRY,
     &audit::ENTRY,
     &ghost::ENTRY,

@@ -1,9 +1,9 @@
-//! The lanes, arrows and cones that `lettered`, `exchange` and `board` share. *Along* is the direction of time, *across* the other.
+//! The lanes, arrows and cones that `lettered`, `exchange`, `board` and `timetable` share. *Along* is the direction of time, *across* the other.
 
 use crate::draw::head;
 use crate::overlays::cones;
 use crate::shape::{Drawing, Figure, Point, Shape, Style};
-use crate::theme::Tone;
+use crate::theme::{Colour, Tone};
 
 pub(crate) const LANE: Style = Style::line(Tone::Lane, 2.5);
 
@@ -110,4 +110,12 @@ pub(crate) fn arrow(course: [Point; 3], reach: f64, size: f64, line: Style) -> [
 /// The cross of a lost message.
 pub(crate) fn cross(at: Point, reach: f64, ink: Style) -> [(Shape, Style); 2] {
     [reach, -reach].map(|rise| (Shape::Line(at.moved(-reach, -rise), at.moved(reach, rise)), ink.round()))
+}
+
+/// The same on a red disc.
+pub(crate) fn loss(at: Point) -> Figure {
+    let mut figure =
+        Figure::new("loss", "", Tone::Lost).with(Shape::Circle { at, radius: 10.0 }, Style::fill(Tone::Lost));
+    figure.shapes.extend(cross(at, 4.0, Style::line(Tone::Stage(Colour::OnLine), 2.5)));
+    figure
 }

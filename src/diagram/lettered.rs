@@ -10,7 +10,7 @@ mod draw;
 mod labels;
 mod layout;
 mod monochrome;
-mod obstacles;
+pub(crate) mod obstacles;
 mod pointing;
 mod read;
 mod uncover;

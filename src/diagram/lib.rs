@@ -72,6 +72,8 @@ mod strip;
 pub mod svg;
 pub mod text;
 pub mod theme;
+#[doc(hidden)]
+pub mod timetable;
 mod view;
 pub mod words;
 

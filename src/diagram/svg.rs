@@ -157,6 +157,9 @@ fn write_text(
         let _ = write!(out, " font-size=\"{}\" font-weight=\"{}\"", font.size(), font.weight());
     }
     let _ = write!(out, " fill=\"{}\"", theme.colour(style.fill.unwrap_or(Tone::Ink)));
+    if style.opacity < 1.0 {
+        let _ = write!(out, " opacity=\"{}\"", number(style.opacity));
+    }
     if font.has_halo() {
         let panel = theme.colour(Tone::Panel);
         let _ = write!(

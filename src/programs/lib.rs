@@ -36,6 +36,8 @@ pub mod lease;
 pub mod ledger;
 mod legacy;
 pub mod letters;
+#[doc(hidden)]
+pub mod lookout;
 pub mod multiplexer;
 pub mod naive_client;
 pub mod oral;
@@ -118,6 +120,7 @@ pub static ALL: &[ProgramEntry] = &[
     replica::ENTRY,
     author::ENTRY,
     timekeeper::ENTRY,
+    lookout::ENTRY,
     gossip::ENTRY,
     stopwatch::ENTRY,
     informant::ENTRY,

@@ -2,7 +2,7 @@
 
 import { code } from "./editor.mjs";
 import { BLANK, pageTest } from "./harness.mjs";
-import { eventually, fromCode, toLab } from "./words.mjs";
+import { eventually, fromCode, fromHeaderMenu, section, toLab } from "./words.mjs";
 
 const go = (page, hash) => page.evaluate((to) => (location.hash = to), hash);
 const address = (page, hash) => page.waitForFunction((wanted) => location.hash === wanted, hash);
@@ -28,16 +28,42 @@ pageTest("after a visit to the Lab, a lesson's address opens its question", { gu
   await next.locator(".guided .step:not(.cluster) #step-heading").waitFor();
 });
 
-pageTest("#lab opens the playground's shop, which outlasts a reload, and another scene gets its step's address", { guided: true, hash: "#lab" }, async ({ page }) => {
-  for (const arrive of [async () => {}, () => page.reload()]) {
+pageTest("#lab opens the debris, the shop outlasts a reload there, and another scene gets its step's address", { guided: true, hash: "#lab" }, async ({ page }) => {
+  await address(page, "#home/debris");
+  for (const arrive of [() => lab(page).selectOption("shop"), () => page.reload()]) {
     await arrive();
     // The lesson's text, which could bring another scene.
     await page.locator(".panel.lesson #step-heading").waitFor({ state: "attached" });
     await eventually.equal(() => lab(page).inputValue(), "shop");
     await address(page, "#lab");
   }
-  await lab(page).selectOption("switches");
+  await lab(page).selectOption("thruster");
   await page.waitForFunction(() => /^#[a-z-]+\/[a-z-]+\/lab$/.test(location.hash));
+});
+
+pageTest("the header's Lab has a lecture mode, and leads back to the earlier run after a reload", { guided: true, hash: "#paxos/mend-acceptor" }, async ({ page }) => {
+  const harm = page.locator(".stage-caption", { hasText: "Two cities are chosen" });
+  await harm.waitFor();
+  await toLab(page);
+  await address(page, "#paxos/mend-acceptor/lab");
+  await section(page, "Lab").click();
+  await page.locator(".debris-picture").waitFor();
+  await fromHeaderMenu(page, "Lecture mode");
+  await page.getByRole("banner").waitFor({ state: "hidden" });
+  await page.reload();
+  await page.locator("#boot").waitFor({ state: "detached" });
+  await address(page, "#home/debris/show");
+  const caption = () => page.locator(".debris-caption").innerText();
+  const whole = await caption();
+  await page.keyboard.press("PageUp");
+  await eventually.ok(async () => (await caption()) !== whole, "a clicker steps back");
+  await page.keyboard.press("PageDown");
+  await eventually.equal(caption, whole);
+  await page.keyboard.press("Escape");
+  await address(page, "#home/debris");
+  await button(page, "Back to your earlier run").click();
+  await address(page, "#paxos/mend-acceptor/lab");
+  await harm.waitFor();
 });
 
 pageTest("an exercise has an address while it is open, and gives way to the next one", { guided: true, hash: "#thruster/retry" }, async ({ page }) => {

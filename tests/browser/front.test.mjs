@@ -87,7 +87,7 @@ pageTest("the front page leaves a session of the Lab as it is", { hash: "#thrust
   await page.reload();
   await page.locator("#boot").waitFor({ state: "detached" });
   await front(page).waitFor();
-  await toLab(page);
+  await page.evaluate(() => (location.hash = "#lab"));
   await page.waitForURL(/#thruster\/silence\/lab$/);
   await at(page, 3);
 });

@@ -4,11 +4,11 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { BLANK, pageTest } from "./harness.mjs";
 import * as sketch from "./sketch.mjs";
-import { button, dialog, eventually, fromCode, fromHeaderMenu, section, toLab } from "./words.mjs";
+import { button, dialog, eventually, fromCode, fromHeaderMenu, section } from "./words.mjs";
 
 /** @typedef {import("playwright-core").Page} Page */
 
-const SECTIONS = ["Play", "Step", "Draw", "Course", "Practice", "Code", "Teach"];
+const SECTIONS = ["Play", "Step", "Draw", "Lab", "Course", "Practice", "Code", "Teach"];
 
 /** Each kind of address, what it shows, and the section that is marked. */
 const ADDRESSES = [
@@ -19,6 +19,7 @@ const ADDRESSES = [
   ["#lab", ".lab-stage", "Lab"],
   ["#challenges", ".rung", "Code"],
   ["#home/switches", ".lab-stage", "Lab"],
+  ["#home/debris", ".debris-picture", "Lab"],
   ["#draw", ".sketch .lane", "Draw"],
   ["#practice", ".practice-kinds", "Practice"],
   ["#teach", ".teach table", "Teach"],
@@ -58,7 +59,7 @@ pageTest("each address has the header, on a phone too, and causes no 404", { gui
     await eventually.deepEqual(() => page.locator('.site-header [aria-current="page"]').allTextContents(), [current], hash);
     for (const width of [320, 390, 1440]) {
       await page.setViewportSize({ width, height: 844 });
-      await eventually.deepEqual(() => inReach(page), SECTIONS.slice(0, width < 600 ? 4 : undefined), `${hash} at ${width} px`);
+      await eventually.deepEqual(() => inReach(page), SECTIONS.slice(0, width < 600 ? 5 : undefined), `${hash} at ${width} px`);
       await screenshot(`header-${width}${hash.replaceAll(/\W/g, "-")}`);
     }
   }
@@ -75,7 +76,7 @@ pageTest("the header leads to each section, and Back returns through them", { gu
   /** @type {[() => Promise<void>, string, string][]} */
   const visits = [
     [() => section(page, "Draw").click(), "#draw", ".sketch"],
-    [() => toLab(page), "#thruster/retry/lab", ".lab-stage"],
+    [() => section(page, "Lab").click(), "#home/debris", ".debris-picture"],
     [() => section(page, "Teach").click(), "#teach", ".teach"],
     [() => fromCode(page, "Challenges"), "#challenges", ".ladder"],
     [() => section(page, "Course").click(), "#course", ".core-path"],
@@ -92,31 +93,31 @@ pageTest("the header leads to each section, and Back returns through them", { gu
   }
 });
 
-const LONG = { "top.play": "Ausprobieren", "top.step": "Schritt für Schritt", "top.draw": "Zeichenfläche", "top.course": "Lehrveranstaltung", "top.practice": "Übungsaufgaben" };
+const LONG = { "top.play": "Ausprobieren", "top.step": "Schritt für Schritt", "top.draw": "Zeichenfläche", "top.lab": "Laboratorium", "top.course": "Lehrveranstaltung", "top.practice": "Übungsaufgaben" };
 
 pageTest("what has no room in the header is in its menu, with longer words too", { guided: true, hash: "#home", expectProblems: true }, async ({ page, context, another }) => {
   const body = Object.entries(LONG).map((line) => line.join(": ")).join("\n");
   await context.route(/languages\/de\/words\.txt/, (route) => route.fulfill({ body }));
   const german = await another({ query: "?lang=de", hash: "#home" });
   /** @type {[Page, string[]][]} */
-  const pages = [[page, SECTIONS.slice(0, 5)], [german, Object.values(LONG)]];
+  const pages = [[page, SECTIONS.slice(0, 6)], [german, Object.values(LONG)]];
   for (const [tab, first] of pages) {
     const offered = async () => {
       // A phone's menu repeats the row, to say what each entry is.
       const names = [...new Set([...(await inReach(tab)), ...(await tab.locator(".site-header > .menu [role=menuitem]").allTextContents())])];
-      return names.slice(0, names.indexOf("Lab") + 1).join().replace("Sandbox,Challenges", "Code");
+      return names.slice(0, names.indexOf("Teach") + 1).join().replace("Sandbox,Challenges", "Code");
     };
     await tab.bringToFront();
     for (const width of [1440, 1001, 600, 420, 360, 320]) {
       await tab.setViewportSize({ width, height: 844 });
-      await eventually.equal(offered, [...first, "Code", "Teach", "Lab"].join(), `at ${width} px`);
+      await eventually.equal(offered, [...first, "Code", "Teach"].join(), `at ${width} px`);
       await eventually.ok(() => tab.locator(".site-header").evaluate((it) => it.scrollWidth <= innerWidth && it.clientHeight <= 54), `one row at ${width} px`);
     }
   }
   await page.bringToFront();
-  assert.equal(await page.locator(".site-header > .menu [data-about]").count(), SECTIONS.length + 2, "with Code's two items, and the Lab");
-  await toLab(page);
-  await page.waitForURL(/#lab$/);
+  assert.equal(await page.locator(".site-header > .menu [data-about]").count(), SECTIONS.length + 1, "with Code's two items");
+  await fromHeaderMenu(page, "Lab");
+  await page.waitForURL(/#home\/debris$/);
   await page.goBack();
   await eventually.ok(() => page.locator(".play-bar").evaluate((it) => it.scrollWidth <= it.clientWidth), "the playground's bar fits");
   await button(page, "Lab").click();

@@ -11,7 +11,7 @@ import { eventually, started } from "./waiting.mjs";
 
 const LESSONS = readdirSync(new URL("../../www/lessons", import.meta.url)).map((name) => name.replace(/\.md$/, ""));
 const PUZZLES = ["oven", "twice", "door", "handshake", "deposit", "cache", "vote", "commit", "orders"];
-const IDS = [...LESSONS, ...PUZZLES.map((id) => `step-${id}`)];
+const IDS = ["lab-debris", ...LESSONS, ...PUZZLES.map((id) => `step-${id}`)];
 
 /** @param {string} name */
 const text = (name) => readFileSync(join(DIST, name), "utf8");
@@ -88,12 +88,13 @@ test("the page of a main puzzle has its rules and a run, and neither the harm no
 test("the page's module and script have nothing of what makes these pages", () => {
   const [module, script] = ["wasm", "js"].map((ending) => readdirSync(DIST).find((name) => new RegExp(`^lightcone-\\w+\\.${ending}$`).test(name)));
   assert.ok(!readFileSync(join(DIST, module)).includes("learn_lesson"));
-  assert.doesNotMatch(text(script), /learn_(start|ids|lesson)/);
+  assert.doesNotMatch(text(script), /learn_(start|ids|lesson|lab)/);
 });
 
 pageTest("a page of each kind fits a desk and a phone, is accessible, and leads into the site", BLANK, async ({ page, url, expectAccessible }) => {
   for (const [id, title, address, colorScheme] of [
     ["challenge-ids", /ids/i, "#challenge-ids", "light"],
+    ["lab-debris", /^Constellation Clock Sync$/, "#home/debris", "dark"],
     ["practice-vector", /vector clocks/, "#practice/vector", "dark"],
     ["thruster", /^Retries and idempotency$/, "#thruster", "light"],
   ]) {

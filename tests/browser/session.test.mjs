@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { ALL, firstUnlessAll, openPage, pageTest } from "./harness.mjs";
-import { at, button, choose, dialog, eventually, scene, share, slowTurns, started, step, stored, switchOf, toLab, turn } from "./words.mjs";
+import { at, button, choose, dialog, eventually, scene, section, share, slowTurns, started, step, stored, switchOf, turn } from "./words.mjs";
 
 const RECORD = "lightcone-session-";
 
@@ -176,7 +176,7 @@ function forbidStorage() {
 
 pageTest("a browser that forbids all storage is said, and everything else works", { before: forbidStorage }, async ({ page }) => {
   await page.getByText("Your browser does not let this page store anything").waitFor();
-  await toLab(page);
+  await section(page, "Lab").click();
   await scene(page, "crossed-letters");
   await step(page, 3);
   await button(page, "Step back").click();

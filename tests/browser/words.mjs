@@ -173,7 +173,7 @@ export const controls = (page) =>
       }).length,
   );
 
-/** A link of the header, such as "Course". A phone has only the first four. */
+/** A link of the header, such as "Course". A phone has only the first five. */
 export const section = (page, name) => page.getByRole("banner").getByRole("link", { name, exact: true });
 
 /** Chooses from the header's menu, in any language. */
@@ -182,7 +182,7 @@ export async function fromHeaderMenu(page, name) {
   await page.getByRole("menuitem", { name, exact: true }).click();
 }
 
-/** Opens the Lab from the header. */
+/** Takes a lesson's run into the Lab, by the header's menu. */
 export const toLab = (page) => fromHeaderMenu(page, "Lab");
 
 /** Opens "Sandbox" or "Challenges" from the header. */

@@ -75,11 +75,11 @@ fn size(widget: &Widget) -> usize {
 fn every_program_of_the_catalogue_declares_a_card() {
     let sources = files(&["rs"]);
     let programs: Vec<_> = sources.iter().filter(|file| file.path.starts_with("src/programs/")).collect();
+    let is_of_program = |head: &str| head.contains(" Actor for") || head.contains(" Program for");
     let mut found = 0;
     for file in programs {
         let code = code_of(&file.text);
-        let blocks =
-            code.split("\nimpl ").filter(|it| it.starts_with("Actor for") || it.starts_with("Program for"));
+        let blocks = code.split("\nimpl").filter(|it| it.lines().next().is_some_and(is_of_program));
         for block in blocks {
             found += 1;
             let (methods, _) = block.split_once("\n}").expect("the block ends");

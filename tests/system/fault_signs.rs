@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use lightcone::app::lab::{choose, opening};
 use lightcone::app::picture::PictureCache;
 use lightcone::app::shell::{fill_lab, open_switches};
 use lightcone::app::{LessonMsg, Model, Msg, screen};
@@ -29,10 +30,13 @@ fn signs(drawing: &Drawing, kind: &str) -> usize {
 }
 
 #[test]
-fn with_reduced_motion_the_lab_opens_on_a_whole_run_of_the_shop_unless_the_learner_has_one() {
+fn the_lab_opens_on_a_whole_run_unless_the_learner_has_one() {
     let mut fresh = Model::new(scenes::OPENING);
-    fresh.update(Msg::Guide(LessonMsg::Calm(true)));
     fill_lab(&mut fresh);
+    fresh.begin_lesson(crate::course::lesson(fresh.lesson_id()), None);
+    assert!(opening::is_shown(&fresh) && !fresh.is_moving() && fresh.engine().next_at().is_none());
+    fresh.update(Msg::Guide(LessonMsg::Calm(true)));
+    choose(&mut fresh, "shop");
     // The shop's six orders take six messages each.
     for (mut model, id, arrows) in [(fresh, "shop", 36), (lab_without(&[]), "switches", 16)] {
         model.begin_lesson(crate::course::lesson(model.lesson_id()), None);
@@ -43,6 +47,8 @@ fn with_reduced_motion_the_lab_opens_on_a_whole_run_of_the_shop_unless_the_learn
     own.update(Msg::Assume("reliable".to_owned(), false));
     fill_lab(&mut own);
     assert_eq!(own.scene().id, scenes::OPENING.id);
+    opening::open(&mut own);
+    assert!(opening::is_shown(&own) && opening::left(&own, scenes::OPENING.id).is_some());
 }
 
 #[test]

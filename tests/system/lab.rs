@@ -125,7 +125,8 @@ fn the_menu_has_each_scene_and_lesson_once_and_each_opens_playing() {
     assert_eq!((ids.len(), ids.iter().copied().collect()), (all.len(), all));
     for id in ids {
         let model = chosen(id, false);
-        assert!(model.is_moving() && !model.trace().is_empty(), "{id}");
+        // The opening scene is shown whole.
+        assert!(model.is_moving() == (id != "debris") && !model.trace().is_empty(), "{id}");
         assert_ne!(screen::caption(&model).text, "Nothing has happened yet.", "{id}");
         assert_eq!(menu::chosen(&model), id);
         assert_eq!(model.program() == Some(scenes::sandbox::DEFAULT), id == "sandbox", "{id}");
@@ -149,6 +150,10 @@ fn playback_and_forecast_agree_with_the_plain_run() {
             // Its entry in the menu opens the lesson's program.
             model = Model::new(scene);
             lightcone::app::shell::fill_lab(&mut model);
+        }
+        if scene.id == "debris" {
+            model.update(Msg::Seek(0));
+            model.update(Msg::Run);
         }
         while plain.step().is_ok() {}
         let mut forecast = Forecast::of(&model);

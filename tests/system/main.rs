@@ -9,6 +9,7 @@ mod cards;
 mod causality;
 mod cli;
 mod course;
+mod debris;
 mod debugger;
 mod docs;
 mod duels;

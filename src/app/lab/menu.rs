@@ -66,7 +66,7 @@ fn name(scene: &'static scenes::Scene) -> &'static str {
 /// The name of what is shown. A lesson's program goes by its lesson.
 pub fn title(model: &Model) -> &str {
     match Subject::of(model).scene() {
-        Some(scene) => lesson(model.lesson_id()).map_or_else(|| name(scene), titles::term),
+        Some(scene) => shown_lesson(model).map_or_else(|| name(scene), titles::term),
         None => model.title(),
     }
 }
@@ -76,9 +76,14 @@ pub fn chosen(model: &Model) -> &'static str {
     match Subject::of(model) {
         Subject::Log { .. } => screen::LOG,
         Subject::Scene { .. } | Subject::Sandbox { .. } => {
-            lesson(model.lesson_id()).map_or(model.scene().id, |topic| topic.id)
+            shown_lesson(model).map_or(model.scene().id, |topic| topic.id)
         }
     }
+}
+
+/// The lesson whose entry is shown. The scene `debris` has its own entry beside that of its lesson.
+fn shown_lesson(model: &Model) -> Option<&'static Topic> {
+    lesson(model.lesson_id()).filter(|_| model.scene().id != scenes::debris::ID || is_loading(model))
 }
 
 /// Whether the chosen entry's run has yet to come with its lesson.

@@ -7,7 +7,7 @@ use lightcone_engine::sim::Settings;
 use crate::lab::{menu, pacing};
 use crate::model::view_of;
 use crate::subject::Subject;
-use crate::{LessonMsg, Model, Msg, Phase, Until, ViewAs};
+use crate::{LessonMsg, Model, Msg, Panel, Phase, Until, ViewAs};
 
 impl Model {
     /// Whether the Lab shows another run than the one that the lesson's step speaks of. A task or a game speaks of
@@ -56,7 +56,7 @@ impl Model {
     }
 }
 
-/// Starts the Lab's run if it has not begun: the learner's own, or else that of the playground's shop.
+/// Starts the Lab's run if it has not begun: the learner's own, or else that of the scene `debris`.
 pub fn fill_lab(model: &mut Model) {
     let (spec, first) = (model.spec(), scenes::OPENING);
     let is_untouched = spec.scene.id == first.id
@@ -69,7 +69,7 @@ pub fn fill_lab(model: &mut Model) {
         return;
     }
     if is_untouched {
-        open(model, &scenes::shop::SCENE);
+        open_debris(model);
     } else if model.position().turn == 0 {
         start(model);
     }
@@ -78,6 +78,21 @@ pub fn fill_lab(model: &mut Model) {
 /// Shows the scene of the eight switches as it was left, or else starts it.
 pub fn open_switches(model: &mut Model) {
     open(model, scenes::OF_LAB);
+}
+
+/// Shows the scene `debris` in the Lab, as it was left or else whole. The tools would hide its picture.
+pub fn open_debris(model: &mut Model) {
+    let scene = &scenes::debris::SCENE;
+    model.close_log();
+    model.update(Msg::Guide(LessonMsg::Show(false)));
+    model.page.opening = None;
+    model.page.set(Panel::Tools, false);
+    super::tidying::uncover(model);
+    open(model, scene);
+    if model.lesson_id() != scene.lesson_id() {
+        // Another lesson runs this scene, or is about to load.
+        model.update(Msg::Scene(scene.id.to_owned()));
+    }
 }
 
 fn open(model: &mut Model, scene: &'static Scene) {
@@ -131,14 +146,18 @@ pub(super) fn open_run_of_lesson(model: &mut Model) {
     start(model);
 }
 
-/// Plays the run. With reduced motion, one that has not begun is shown whole.
+/// Plays the run. One that has not begun is shown whole with reduced motion, and in the scene `debris`.
 fn start(model: &mut Model) {
     // A long stored run may still be on its way to where it was left.
     if model.pace != crate::Pace::Still {
         return;
     }
     pacing::prefer_events(model);
-    if !model.lesson.is_calm() && !model.is_guided() {
+    if model.scene().id == scenes::debris::ID {
+        if model.position().turn == 0 {
+            crate::lab::debris::show_whole(model);
+        }
+    } else if !model.lesson.is_calm() && !model.is_guided() {
         model.update(Msg::Run);
     } else if model.position().turn == 0 {
         model.run_until(Until::End);

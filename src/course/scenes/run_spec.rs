@@ -10,7 +10,7 @@ use lightcone_words::say;
 
 use super::sandbox::workload::timetable;
 use super::sandbox::{Source, node_count};
-use super::{Dials, Evidence, Finding, Scene, Stage, on_board};
+use super::{Dials, Evidence, Finding, Scene, Stage, debris, on_board};
 
 /// A run that can be repeated.
 #[derive(Clone, Debug)]
@@ -130,6 +130,9 @@ impl RunSpec {
         }
         if self.scene.id == super::sandbox::SCENE.id && name == node_count::NAME {
             return Ok((owner, &node_count::DIAL));
+        }
+        if self.scene.id == debris::ID && debris::plan::ends(name).is_some() {
+            return Ok((owner, &debris::plan::SEND));
         }
         if name == on_board::NAME {
             return Ok((owner, &on_board::DIAL));

@@ -52,7 +52,7 @@ pub(super) fn diagram(layout: &Layout<'_>) -> Diagram {
             .map(|&at| cut(layout, at))
             .collect(),
         sent().filter_map(|message| arrow(layout, message)).collect(),
-        targets.iter().map(dot).chain(lost.map(|message| cross(layout.tip(message)))).collect(),
+        targets.iter().map(dot).chain(lost.map(|message| lanes::loss(layout.tip(message)))).collect(),
         labels.map(|(label, at)| chip::figure(label.text, label.font, label.tone, *at)).collect(),
     ];
     let name =
@@ -123,13 +123,6 @@ fn arrow(layout: &Layout<'_>, message: &Message) -> Option<Figure> {
     } else {
         Figure { shapes: lanes::arrow([from, from, to], 5.0, 12.0, line).into(), ..figure }
     })
-}
-
-fn cross(at: Point) -> Figure {
-    let mut figure =
-        Figure::new("loss", "", Tone::Lost).with(Shape::Circle { at, radius: 10.0 }, Style::fill(Tone::Lost));
-    figure.shapes.extend(lanes::cross(at, 4.0, Style::line(Tone::Stage(Colour::OnLine), 2.5)));
-    figure
 }
 
 fn cone(layout: &Layout<'_>, tone: Tone, events: &[&Event]) -> Option<Figure> {

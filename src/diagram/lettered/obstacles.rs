@@ -9,20 +9,20 @@ const MAX_AWAY: f64 = 500.0;
 
 /// The boxes that must stay uncovered, and the lines that should.
 #[derive(Default)]
-pub(super) struct Obstacles {
+pub(crate) struct Obstacles {
     /// Of the picture.
-    pub(super) size: (f64, f64),
-    pub(super) is_vertical: bool,
-    pub(super) boxes: Vec<Rect>,
-    pub(super) lines: Vec<(Point, Point)>,
+    pub(crate) size: (f64, f64),
+    pub(crate) is_vertical: bool,
+    pub(crate) boxes: Vec<Rect>,
+    pub(crate) lines: Vec<(Point, Point)>,
 }
 
-pub(super) fn padded(rect: Rect, by: f64) -> Rect {
+pub(crate) fn padded(rect: Rect, by: f64) -> Rect {
     Rect::around(rect.middle(), (rect.width + 2.0 * by, rect.height + 2.0 * by))
 }
 
 /// Whether a line passes through a box: their bounds overlap, and the box has corners on both sides of the line.
-pub(super) fn crosses((from, to): (Point, Point), rect: Rect) -> bool {
+pub(crate) fn crosses((from, to): (Point, Point), rect: Rect) -> bool {
     let (x, y, middle) = (to.x - from.x, to.y - from.y, rect.middle());
     Rect::around(from.toward(to, 0.5), (x.abs(), y.abs())).overlaps(rect)
         && 2.0 * (x * (middle.y - from.y) - y * (middle.x - from.x)).abs()
@@ -30,7 +30,7 @@ pub(super) fn crosses((from, to): (Point, Point), rect: Rect) -> bool {
 }
 
 /// Boxes of a size on the four sides of a point, from the middle of each side to its corners.
-pub(super) fn ring(anchor: Point, size: (f64, f64), away: f64) -> impl Iterator<Item = Rect> {
+pub(crate) fn ring(anchor: Point, size: (f64, f64), away: f64) -> impl Iterator<Item = Rect> {
     let (x, y) = (away + size.0 / 2.0, away + size.1 / 2.0);
     let shares = (0..=8).flat_map(|step| [step, -step]).map(|step| f64::from(step) / 8.0);
     let offsets = shares.flat_map(move |by| [(x, by * y), (-x, by * y), (by * x, y), (by * x, -y)]);
@@ -39,7 +39,7 @@ pub(super) fn ring(anchor: Point, size: (f64, f64), away: f64) -> impl Iterator<
 
 impl Obstacles {
     /// The nearest box of the same size within the picture.
-    pub(super) fn inside(&self, rect: Rect) -> Rect {
+    pub(crate) fn inside(&self, rect: Rect) -> Rect {
         let within = |at: f64, extent: f64, room: f64| at.min(room - extent - 1.0).max(1.0);
         Rect {
             x: within(rect.x, rect.width, self.size.0),
@@ -48,7 +48,7 @@ impl Obstacles {
         }
     }
 
-    pub(super) fn is_free(&self, rect: Rect) -> bool {
+    pub(crate) fn is_free(&self, rect: Rect) -> bool {
         let around = padded(rect, PADDING);
         rect.x.min(rect.y) >= 0.0
             && rect.right() <= self.size.0
@@ -57,7 +57,7 @@ impl Obstacles {
     }
 
     /// The first of the free boxes with the fewest lines through them.
-    pub(super) fn best(&self, candidates: Vec<Rect>) -> Option<Rect> {
+    pub(crate) fn best(&self, candidates: Vec<Rect>) -> Option<Rect> {
         let mut best = (None, usize::MAX);
         for rect in candidates.into_iter().filter(|rect| self.is_free(*rect)) {
             let around = padded(rect, PADDING);
@@ -71,7 +71,7 @@ impl Obstacles {
     }
 
     /// A free box on the nearest ring around a point that has one. Where there is none, the picture grows along time.
-    pub(super) fn nearest(&mut self, anchor: Point, size: (f64, f64), mut away: f64) -> Rect {
+    pub(crate) fn nearest(&mut self, anchor: Point, size: (f64, f64), mut away: f64) -> Rect {
         while away < MAX_AWAY {
             let (x, y) = (away + size.0 / 2.0, away + size.1 / 2.0);
             let reach = padded(Rect::around(anchor, (2.0 * (x + size.0), 2.0 * (y + size.1))), PADDING);

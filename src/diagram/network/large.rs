@@ -24,7 +24,7 @@ use lightcone_engine::base::{Duration, MessageId, NodeId, TrueTime};
 use lightcone_engine::sim::{Engine, Icon, NodeCard};
 
 pub use self::glyphs::Glyph;
-pub(crate) use self::glyphs::snail;
+pub(crate) use self::glyphs::{coins, inked, snail};
 pub(crate) use self::pipe::Pipe;
 use super::{NetworkState, Sheet, World, WorldView};
 use crate::shape::{Figure, Font};

@@ -22,7 +22,7 @@ pub(crate) fn figure(icon: Icon, at: Point, scale: f64) -> Figure {
 }
 
 /// An icon of these parts, each with an outline.
-pub(super) fn painted(parts: Vec<(Colour, Outline)>, at: Point, scale: f64, tilt: f64) -> Figure {
+pub(crate) fn painted(parts: Vec<(Colour, Outline)>, at: Point, scale: f64, tilt: f64) -> Figure {
     let edge =
         |paint| Style::fill(Tone::Stage(paint)).edged(Tone::Stage(Colour::OnFill), (1.4 * scale).max(0.8));
     let shapes = parts.into_iter().map(|(paint, outline)| (placed(&outline, at, scale, tilt), edge(paint)));

@@ -186,7 +186,7 @@ pub fn view(play: Play, frame: El) -> El {
         .class_by("is-touched", move || is_touched.get())
         .class_by("is-day", move || is_day.get())
         .class_by("is-over", move || is_over.get())
-        .child(pitch::pitch())
+        .child(pitch::pitch(play.host))
         .children(dare::headlines(play, welcome))
         .children(switches::panels(play, has_defences))
         .child(stage::stage(play, is_open))
@@ -210,8 +210,5 @@ fn store_dares(met: &str) {
 
 /// A link to another screen. A frame has no way back, so there it opens a tab.
 fn link_to(host: Host, fragment: &str) -> El {
-    match host.is_embedded {
-        true => el("a").attrs(&[("href", &(address::base() + fragment)), ("target", "_blank")]),
-        false => el("a").attr("href", fragment),
-    }
+    address::link(host.is_embedded, fragment)
 }

@@ -3,6 +3,7 @@
 //! What has the class `is-tool` is shown only while *Tools* is open.
 
 mod claims;
+mod debris;
 pub mod dial;
 pub mod drawer;
 pub mod free_play;
@@ -12,6 +13,7 @@ pub mod log_panel;
 pub mod logs;
 pub mod matrix;
 pub mod measures;
+pub mod opening;
 mod partition;
 mod scenes;
 pub mod setup;
@@ -54,18 +56,31 @@ pub fn lab(page: Page, menus: Menus, frame: El) -> El {
         .child(el("div").class("side-head is-tool").child(tab_bar(page, can_run)).child(inspect(page)))
         .child(tab_panel(tab, Tab::Switches, switches::switches(page)))
         .child(tab_panel(tab, Tab::Setup, setup::setup(page)))
-        .child(tab_panel(tab, Tab::Lesson, lesson::lab::lesson(page)));
+        .child(tab_panel(tab, Tab::Lesson, lesson::lab::lesson(page)))
+        .shows(opening::way_out(page));
+    let (is_debris, testing) = (page.part(lightcone_app::lab::debris::is_shown), debris::Testing::default());
+    let partition = move || match is_debris.get() {
+        true => vec![untrack(|| debris::partition(page))],
+        false => untrack(|| partition::partition(page, menus)).into(),
+    };
     let stage = el("div")
         .class("lab-stage")
         .shows(view_note(page))
         .child(tools::row(page))
-        .child(diagram::diagram(page, menus))
-        .children(transport::transport(page, partition::partition(page, menus)))
+        .shows_if(move || !is_debris.get(), move || vec![diagram::diagram(page, menus)])
+        .shows_if(move || is_debris.get(), move || vec![debris::stage(page, testing)])
+        .children(transport::transport(page, partition))
         .shows(crate::session::code::sandbox::debugger::place(page));
-    let aside = el("div").class("lab-aside").children(findings(page, menus));
+    let aside = el("div")
+        .class("lab-aside")
+        .shows_if(move || !is_debris.get(), move || findings(page, menus))
+        .shows_if(move || is_debris.get(), move || vec![debris::card(page, testing)]);
     let parts = [scenes::scenes(page), side, stage, aside, tools::actions(page, has_tools)];
+    let is_framed = page.part(move |model| page.is_embedded && lightcone_app::lab::opening::is_shown(model));
     frame
         .class("app")
+        .class_by("is-framed", move || is_framed.get())
+        .class_by("is-projected", move || page.is_projected.get())
         .class_by("has-tools", move || has_tools.get())
         .class_by("is-log", move || !can_run.get())
         .child(el("main").class("bench").children(parts))

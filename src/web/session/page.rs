@@ -67,6 +67,8 @@ pub struct Page {
     pub is_guided: RwSignal<bool>,
     /// Whether it shows one step and its picture alone, as in a frame of another page.
     pub is_embedded: bool,
+    /// Whether the Lab's opening scene is in lecture mode.
+    pub(crate) is_projected: RwSignal<bool>,
     /// Whether it is as narrow as a phone: time runs down in the guided form.
     pub is_phone: RwSignal<bool>,
     /// Whether a step's text and its stage share one column.
@@ -185,6 +187,7 @@ impl Page {
             lacks_stamps: RwSignal::new(false),
             is_guided: mirrors.add(&model, Model::is_guided),
             is_embedded: host.is_embedded,
+            is_projected: RwSignal::new(false),
             is_phone: RwSignal::new(false),
             is_one_column: RwSignal::new(false),
             is_compact: RwSignal::new(false),
@@ -335,7 +338,7 @@ impl Page {
             Msg::Guide(LessonMsg::Show(_) | LessonMsg::Calm(_) | LessonMsg::Beat(BeatMsg::Enable))
         );
         bug::note_asked(asked);
-        self.model.update_value(|model| model.update(msg));
+        self.model.update_value(|model| lightcone_app::lab::debris::update(model, msg));
         bug::note_asked(None);
         bug::note_good(self.read(Model::link_unhashed));
         if !is_start {

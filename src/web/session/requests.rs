@@ -1,7 +1,7 @@
 //! Carries out what the shell and the screens ask of the session.
 
 use lightcone_app::route::Route;
-use lightcone_app::shell::{self, Screen};
+use lightcone_app::shell::Screen;
 use lightcone_app::{Model, Msg, Pace};
 use wasm_bindgen::JsValue;
 
@@ -21,7 +21,7 @@ impl Session for Page {
         match request {
             Request::Route(route) => routes::open(page, route),
             Request::Dialog(dialog) => page.open(dialog),
-            Request::Lab => to_lab(page),
+            Request::Lab => guided::show(page, false),
             Request::LinkInLab(link) => routes::go_to_lab(page, &link),
             Request::Log(file, view) => logs::show(page, file, view),
             Request::Sandbox => sandbox::open(page, true),
@@ -55,14 +55,5 @@ impl Session for Page {
     fn command(&self, command: JsValue) -> Later<Result<(), String>> {
         let page = *self;
         Box::pin(async move { commands::carry_out(page, &command).await })
-    }
-}
-
-/// From a step the Lab shows that step's run. The other screens have none.
-fn to_lab(page: Page) {
-    let had_run = untrack(|| page.screen().is_session());
-    guided::show(page, false);
-    if !had_run {
-        page.change(shell::fill_lab);
     }
 }

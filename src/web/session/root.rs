@@ -93,6 +93,7 @@ pub fn open(host: Host, Restored { visit, moment, model, remark, is_new, later }
     if moment == Moment::First {
         page.show_session();
     }
+    crate::session::lab::tools::watch(page);
     page.opened_from.set(opened_from.clone());
     let old = dom::is_old_browser().then_some(Remark::OldBrowser);
     page.remarks.set([untranslated.map(Remark::Untranslated), remark, old].into_iter().flatten().collect());
@@ -111,15 +112,17 @@ pub fn open(host: Host, Restored { visit, moment, model, remark, is_new, later }
     }
     // A link shows an exact state, which the Lab can show whole.
     let is_exact = !page.opened_from.get_untracked().is_empty();
-    let is_guided = !is_exact && (page.is_embedded || is_wanted);
+    // A frame has the Lab's layout for its opening scene alone.
+    let is_framed_lab = page.is_embedded && page.read(lightcone_app::lab::opening::is_shown);
+    let is_guided = !is_exact && !is_framed_lab && (page.is_embedded || is_wanted);
     page.send(Msg::Guide(LessonMsg::Show(is_guided)));
-    if page.is_embedded {
+    if page.is_embedded && !is_framed_lab {
         page.arrange(PageMsg::Embed);
     }
     if let Some(route) = later {
         navigation::open(host, route);
     }
-    crate::session::lab::tools::watch(page);
+    crate::session::lab::opening::watch(page);
     guided::watch(page);
     own_lessons::update_course(page);
     saving::watch(page);
@@ -165,7 +168,8 @@ fn skip(event: Event) {
 fn on_key(page: Page, event: &KeyboardEvent) {
     let is_covered =
         document().query_selector("dialog[open], :popover-open").is_ok_and(|found| found.is_some());
-    let is_lecture = untrack(|| page.is_lecture());
+    let is_projected = page.is_projected.get_untracked();
+    let is_lecture = is_projected || untrack(|| page.is_lecture());
     let command = |place| keys::command(place, event, page.has_single_keys.get_untracked());
     // Arrow keys move the timeline while it has the focus.
     let is_on_input = document().active_element().is_some_and(|at| at.local_name() == "input");
@@ -173,6 +177,8 @@ fn on_key(page: Page, event: &KeyboardEvent) {
     let is_lesson = page.read(|model| Subject::of(model).has_steps() && !model.guide().is_cluster());
     let of_lecture = || match command(Place::Lecture) {
         _ if !is_lecture || is_on_input && event.key().starts_with("Arrow") => None,
+        Some(Command::Step | Command::Advance) if is_projected => Some(Command::Step),
+        Some(Command::StepBack | Command::PreviousStep) if is_projected => Some(Command::StepBack),
         Some(Command::Step) if is_lesson => Some(Command::Advance),
         Some(Command::StepBack) if is_lesson => Some(Command::PreviousStep),
         other => other,
@@ -218,6 +224,7 @@ fn on_key(page: Page, event: &KeyboardEvent) {
             sandbox::debugger::close(page);
             page.arrange(PageMsg::Close(Panel::Inspector));
         }
+        Command::Close if is_projected => page.is_projected.set(false),
         Command::Close if is_lecture => page.show_session(),
         Command::Close => page.arrange(PageMsg::Close(Panel::Inspector)),
         // All others belong to one part.

@@ -90,7 +90,7 @@ fn header_of(page: Page, screen: &Screen) -> Option<El> {
     Some(header(page.host, current, own_items(page)))
 }
 
-/// What a lesson adds to the header's menu.
+/// What a lesson or the Lab's opening scene adds to the header's menu.
 fn own_items(page: Page) -> OwnItems {
     let has_lesson = page.part(move |model| {
         matches!(page.screen(), Screen::Session(Form::Guided | Form::Lecture))
@@ -98,7 +98,13 @@ fn own_items(page: Page) -> OwnItems {
     });
     // A puzzle starts again by its board's button.
     let can_restart = page.part(|model| puzzle_step::spec(model).is_none());
+    let is_opening =
+        page.part(move |model| page.screen().is_session() && lightcone_app::lab::opening::is_shown(model));
     Box::new(move || {
+        if is_opening.get() {
+            let lecture = || address::go(&lab::opening::fragment(true));
+            return vec![Item::new(say!("top.lecture"), lecture), Item::Line];
+        }
         if !has_lesson.get() {
             return Vec::new();
         }

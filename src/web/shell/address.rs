@@ -5,6 +5,7 @@ use std::cell::RefCell;
 use lightcone_app::route::{LessonRoute, Route};
 use lightcone_course::lesson::StepKind;
 
+use crate::kit::el::{El, el};
 use crate::kit::prelude::*;
 use crate::kit::split::{Later, SplitPoint, split};
 use crate::kit::{dom, entry, frame, storage};
@@ -159,4 +160,12 @@ pub fn write(route: &Route, is_same_entry: bool) {
         false => history.push_state_with_url(&state, "", Some(&address)),
     };
     SEEN.set(hash());
+}
+
+/// A link within the site. From an embedded page it opens a tab.
+pub fn link(is_embedded: bool, fragment: &str) -> El {
+    match is_embedded {
+        true => el("a").attrs(&[("href", &(base() + fragment)), ("target", "_blank")]),
+        false => el("a").attr("href", fragment),
+    }
 }

@@ -1,7 +1,7 @@
 //! The header of all screens: the name, an entry for each [`Section`] that has room, the theme, and a menu with all else.
 
 use lightcone_app::Dialog;
-use lightcone_app::route::{PlayRoute, Route, Teaching};
+use lightcone_app::route::{Form, PlayRoute, Route, Teaching};
 use lightcone_app::shell::{Screen, Section};
 
 use crate::kit::el::{El, button, el, follow, svg};
@@ -16,7 +16,7 @@ use crate::shell::host::{Host, Request};
 use crate::shell::theme::Theme;
 
 /// A phone shows so many entries at most.
-const MAX_ON_PHONE: usize = 4;
+const MAX_ON_PHONE: usize = 5;
 const PHONE: &str = "(width < 600px)";
 
 /// A screen's own items in the header's menu. They are made again when a signal that they read changes.
@@ -32,7 +32,7 @@ pub fn header(host: Host, current: Memo<Section>, own_items: OwnItems) -> El {
     let fold = RwSignal::new(MAX_ON_PHONE);
     let (mut row, mut entries) =
         (el("nav").class("sections").attr("aria-label", say!("top.sections")), Vec::new());
-    for (place, section) in Section::ALL.into_iter().enumerate().filter(|(_, it)| *it != Section::Lab) {
+    for (place, section) in Section::ALL.into_iter().enumerate() {
         let (entry, menu) = entry(host, section);
         let entry = marked(entry, move || current.get() == section)
             .attrs(&[("data-about", about(section)), ("aria-description", about(section))])
@@ -73,7 +73,7 @@ fn marked(control: El, is_current: impl Fn() -> bool + 'static) -> El {
     control.attr_by("aria-current", move || is_current().then(|| "page".to_owned()))
 }
 
-/// A section's name, and its address if it has one that needs no choice and no run.
+/// A section's name, and its address if it has one that needs no choice.
 fn target(section: Section) -> (&'static str, Option<Route>) {
     match section {
         Section::Play => (say!("top.play"), Some(Route::Play(PlayRoute::default()))),
@@ -83,7 +83,7 @@ fn target(section: Section) -> (&'static str, Option<Route>) {
         Section::Practice => (say!("top.practice"), Some(Route::Practice(None))),
         Section::Code => (say!("top.code"), None),
         Section::Teach => (say!("front.teach"), Some(Route::Teach(Teaching::Plan))),
-        Section::Lab => (say!("top.lab"), None),
+        Section::Lab => (say!("top.lab"), Some(Route::Debris { is_lecture: false })),
     }
 }
 
@@ -97,7 +97,7 @@ fn about(section: Section) -> &'static str {
         Section::Practice => say!("top.about-practice"),
         Section::Code => say!("top.about-code"),
         Section::Teach => say!("top.about-teach"),
-        Section::Lab => say!("top.about-lab"),
+        Section::Lab => say!("top.about-debris"),
     }
 }
 
@@ -121,9 +121,6 @@ fn items(host: Host, section: Section) -> Vec<(Item, &'static str)> {
         (name, Some(route)) => {
             vec![(Item::new(name, move || address::go(&route.to_fragment())), about(section))]
         }
-        (name, None) if section == Section::Lab => {
-            vec![(Item::new(name, move || host.request(Request::Lab)), about(section))]
-        }
         (_, None) => vec![
             (Item::new(say!("sandbox.title"), move || host.request(Request::Sandbox)), about(section)),
             (
@@ -141,15 +138,23 @@ fn more(host: Host, folded: Memo<Vec<Section>>, current: Memo<Section>, own_item
     let [opener, list] = menu_button(opener, say!("top.more"), Vec::new());
     let (own, is_phone) = (list.clone(), RwSignal::new(false));
     dom::follow_media(PHONE, move |is_so| _ = is_phone.try_set(is_so));
+    let has_run = Memo::new(move || matches!(host.screen(), Screen::Session(Form::Guided | Form::Lecture)));
     let rows = move || {
+        // From a lesson or the sandbox, the menu's Lab takes the run along.
+        let takes_run = |it: Section| it == Section::Lab && has_run.get();
         let (mut rows, folded) = (Vec::new(), folded.get());
         // A finger cannot hover, so a phone's menu also has the sections of the row.
         let is_listed =
             |it: &Section| folded.contains(it) || is_phone.get() && Section::ALL[..MAX_ON_PHONE].contains(it);
-        for section in Section::ALL.into_iter().filter(is_listed) {
+        for section in Section::ALL.into_iter().filter(|it| is_listed(it) || takes_run(*it)) {
             // Code has two items, and neither is the whole section.
             let is_marked = section != Section::Code && folded.contains(&section);
-            for (item, about) in items(host, section) {
+            let ways = if takes_run(section) {
+                vec![(Item::new(say!("top.lab"), move || host.request(Request::Lab)), say!("top.about-lab"))]
+            } else {
+                items(host, section)
+            };
+            for (item, about) in ways {
                 let row = menu::item(&own, item).attrs(&[("data-about", about), ("aria-description", about)]);
                 rows.push(marked(row, move || is_marked && current.get() == section));
             }

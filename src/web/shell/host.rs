@@ -32,7 +32,7 @@ pub enum Request {
     Route(Route),
     /// One of its dialogs.
     Dialog(Dialog),
-    /// The Lab, with the run of the step that is shown, if one is.
+    /// The Lab, with the run of the step that is shown.
     Lab,
     /// A link in the Lab. Its address alone would show a program's run in the sandbox.
     LinkInLab(String),

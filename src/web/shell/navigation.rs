@@ -33,6 +33,7 @@ pub fn open(host: Host, route: Route) {
         Route::LinkInLab(link) => host.request(Request::LinkInLab(link)),
         Route::Lab
         | Route::Switches
+        | Route::Debris { .. }
         | Route::Sandbox(_)
         | Route::Exercise(..)
         | Route::Lesson(_)

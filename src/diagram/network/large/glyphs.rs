@@ -88,7 +88,7 @@ impl Glyph {
     }
 
     /// The symbol in a square of this side.
-    pub(super) fn shapes(self, at: Point, side: f64, tone: Tone) -> impl Iterator<Item = (Shape, Style)> {
+    pub(crate) fn shapes(self, at: Point, side: f64, tone: Tone) -> impl Iterator<Item = (Shape, Style)> {
         let style = Style::line(tone, (0.12 * side).max(1.1)).round();
         self.lines().into_iter().map(move |line| (path(&line, at, side / 20.0, false), style))
     }
@@ -106,7 +106,7 @@ fn path(line: &[(f64, f64)], at: Point, scale: f64, closed: bool) -> Shape {
 }
 
 /// A paint with the outline that icons have.
-pub(super) const fn inked(paint: Colour) -> Style {
+pub(crate) const fn inked(paint: Colour) -> Style {
     Style::fill(Tone::Stage(paint)).edged(Tone::Stage(Colour::OnFill), 1.2)
 }
 
@@ -129,7 +129,7 @@ pub(crate) fn snail(at: Point, width: f64) -> Figure {
 }
 
 /// A pile of this width, of up to eight coins.
-pub(super) fn coins(at: Point, width: f64, count: u32) -> Figure {
+pub(crate) fn coins(at: Point, width: f64, count: u32) -> Figure {
     let scale = width / 40.0;
     let coin = |(x, y)| (path(&rect(x, y, 22.0, 3.5), at, scale, true), inked(Colour::Gold));
     let place = |nth: u32| (f64::from(nth * 2 % 3) - 20.0, 10.0 - 3.5 * f64::from(nth));

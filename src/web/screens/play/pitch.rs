@@ -14,11 +14,12 @@ use crate::kit::words::say;
 use crate::shell::host::Host;
 use crate::shell::next;
 
-pub(super) fn pitch() -> El {
+pub(super) fn pitch(host: Host) -> El {
     el("div")
         .class("play-pitch")
         .child(el("h1").text(say!("front.title")))
         .child(el("p").text(say!("front.pitch")))
+        .child(link_to(host, &Route::Debris { is_lecture: false }.to_fragment()).text(say!("front.to-lab")))
 }
 
 /// Step, Draw and the course, below the stage.

@@ -2,6 +2,7 @@
 
 pub mod commands;
 
+use lightcone_app::lab::opening;
 use lightcone_app::subject::Subject;
 use lightcone_app::{Model, Phase};
 
@@ -25,6 +26,9 @@ fn is_loaded(model: &Model) -> bool {
 
 /// The fields that come from the lesson, as JSON.
 fn says(model: &Model) -> String {
+    if opening::is_shown(model) {
+        return r#""screen":"lab""#.to_owned();
+    }
     let (guide, scene) = (model.guide(), model.lesson_id());
     let answer = guide.chosen.filter(|_| guide.phase == Phase::Answered).and_then(|nth| {
         let choice = guide.present()?.choices.get(nth)?;

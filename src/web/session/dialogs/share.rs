@@ -1,10 +1,13 @@
 //! What *Share* shows of the session: the links to its run, step and lesson, and the hash by which to compare two runs.
 
+use lightcone_app::Model;
 use lightcone_app::screen::{self, Share};
+use lightcone_engine::sim::Settings;
 
 use crate::kit::el::{El, button, el};
 use crate::kit::words::say;
 use crate::session::browser::routes;
+use crate::session::lab::opening;
 use crate::session::lesson::guided;
 use crate::session::page::Page;
 use crate::session::pictures::export;
@@ -27,11 +30,22 @@ pub fn sheet(page: Page) -> Vec<El> {
         facts(&run, link.len(), is_guided),
         el("div").class("row").child(button("", move || export::picture(page)).text(say!("share.download"))),
     ];
-    let framed = there.find('#').map_or("", |at| &there[at..]).to_owned();
+    let mut framed = there.find('#').map_or("", |at| &there[at..]).to_owned();
     let mut links = vec![(say!("share.link"), link)];
     if is_guided && !is_cluster {
         links.push((say!("share.step"), there));
         links.extend(share::preview(id, id).map(|address| (say!("share.lesson"), address)));
+    }
+    if page.read(lightcone_app::lab::opening::is_shown) {
+        links.push((say!("share.lecture"), address::whole(&opening::fragment(true))));
+        links.extend(share::preview("lab-debris", id).map(|address| (say!("share.lab"), address)));
+        let spec = page.read(Model::spec);
+        let is_unchanged = spec.seed == spec.scene.seed
+            && *spec.settings() == Settings::default()
+            && spec.tape.actions().is_empty();
+        if is_unchanged {
+            framed = opening::fragment(false);
+        }
     }
     let title = page.read(|model| if is_guided { guided::term(model) } else { model.title() }.to_owned());
     share::sheet("share", &Sharing { title, links, framed }, own)

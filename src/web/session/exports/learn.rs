@@ -4,12 +4,14 @@
 
 use js_sys::{Array, Function, Object, Reflect, Uint8Array};
 use lightcone_analysis::practice::{Kind, Problem, Size};
+use lightcone_app::lab::debris::poster;
 use lightcone_app::puzzle::ladder::Ladder;
 use lightcone_app::puzzle::{Group, Puzzle};
 use lightcone_app::recap::Ending;
 use lightcone_app::{lesson_file, paper, practice, titles};
 use lightcone_course::lesson::StagedLesson;
 use lightcone_course::lesson::syllabus::{self, Topic};
+use lightcone_course::scenes::debris;
 use lightcone_diagram::{Theme, emblem, svg};
 use lightcone_formats::worker_protocol::{self, Answer, Ask};
 use wasm_bindgen::prelude::*;
@@ -52,6 +54,34 @@ split! { session:
     fn loaded_lesson(id: &str, text: &str, sizes: &[f64], read: &Function) -> Result<Object, JsError> {
         lesson(id, text, sizes, read)
     }
+}
+
+/// What the page of the Lab's opening scene shows, with this assumption broken: the `Lab` of `xtask/src/page/learn/lessons.mjs`.
+#[wasm_bindgen(skip_typescript)]
+pub fn learn_lab(fault: &str, sizes: &[f64]) -> Object {
+    provide_all_scenes();
+    loaded_lab(fault, sizes)
+}
+
+split! { session:
+    fn loaded_lab(fault: &str, sizes: &[f64]) -> Object {
+        lab(fault, sizes)
+    }
+}
+
+fn lab(fault: &str, sizes: &[f64]) -> Object {
+    let (pictures, mut caption) = (Array::new(), String::new());
+    for &[width, height] in sizes.as_chunks::<2>().0 {
+        let (drawing, sentence) = poster(Some(fault), (width, height));
+        pictures.push(&JsValue::from(svg::write(&drawing, Theme::Page)));
+        caption = sentence;
+    }
+    object([
+        ("title", titles::scene(&debris::SCENE).into()),
+        ("lesson", debris::SCENE.lesson_id().into()),
+        ("caption", caption.into()),
+        ("pictures", pictures.into()),
+    ])
 }
 
 fn lesson(id: &str, text: &str, sizes: &[f64], read: &Function) -> Result<Object, JsError> {

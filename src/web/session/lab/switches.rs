@@ -129,7 +129,11 @@ fn assumption(page: Page, entry: &'static FaultEntry, rows: Rows) -> El {
         .attr("id", &id)
         .has_by("hidden", move || says.with(Option::is_none))
         .text_by(move || says.get().unwrap_or_default());
-    el("div").class("assumption").child(rows.switch(page, entry).attr("aria-describedby", &id)).child(note)
+    el("div")
+        .class("assumption")
+        .child(rows.switch(page, entry).attr("aria-describedby", &id))
+        .child(note)
+        .child(super::debris::tick(page, entry.id))
 }
 
 /// The dials of an assumption that is off, and its note.

@@ -23,7 +23,7 @@ const TEMPOS: [(f64, &str); 6] =
     [(0.25, "¼×"), (0.5, "½×"), (1.0, "1×"), (2.0, "2×"), (4.0, "4×"), (8.0, "8×")];
 
 /// The row that *Tools* adds, and the Lab's bar with its button *Partition*.
-pub fn transport(page: Page, partition: [El; 2]) -> [El; 2] {
+pub fn transport(page: Page, partition: impl Fn() -> Vec<El> + 'static) -> [El; 2] {
     let part = page.part(screen::transport);
     let can_run = page.can_run();
     let step = move || {
@@ -50,7 +50,7 @@ pub fn transport(page: Page, partition: [El; 2]) -> [El; 2] {
     let changes = el("fieldset")
         .class("buttons")
         .has_by("disabled", move || !can_run.get())
-        .children(partition)
+        .shows(partition)
         .child(take_back.flag_by("aria-disabled", move || !can_undo.get()))
         .child(reset.text(say!("switches.reset")));
     let bar = el("footer").class("transport").attrs(&[("id", "transport"), ("tabindex", "-1")]).children([

@@ -14,7 +14,7 @@ const POLICY = `default-src 'none'; style-src 'self' 'sha256-${createHash("sha25
  *
  * @param {string} id
  */
-export const sizes = (id) => [/^(practice|puzzles)-/.test(id) ? [660, 400] : [790, 604], [356, 520]];
+export const sizes = (id) => [/^(practice|puzzles|lab)-/.test(id) ? [660, 400] : [790, 604], [356, 520]];
 
 /** The lesson that teaches each kind of problem. Its sources are those of the problem's page. */
 const TAUGHT_IN = {
@@ -62,13 +62,24 @@ function description(html) {
 }
 
 /**
- * What differs between the pages of a lesson, a challenge, a kind of problem, a puzzle and a set of puzzles. `group` and `kind` are plain text, and the other texts are HTML.
+ * What differs between the pages of the Lab, a lesson, a challenge, a kind of problem, a puzzle and a set of puzzles. `group` and `kind` are plain text, and the other texts are HTML.
  *
  * @param {Lesson} lesson
  */
 export function about(lesson) {
   const { id, minutes, steps, puzzle } = lesson;
   const title = escape(lesson.title);
+  if (lesson.lab) {
+    return {
+      group: "The Lab",
+      kind: "Lab · step, draw and toggle",
+      subtitle: "Four satellites, eight fallacies and three clocks in one picture.",
+      claim: "Vega sees debris that is heading for Draco. Switch a fallacy off, watch the light cone of the warning shrink, and draw the one message that saves Draco. Then find out which clock could have told.",
+      caption: `With latency: ${escape(lesson.lab.caption)}`,
+      way: ["home/debris", "Open the Lab"],
+      after: ["fallacies", "clock-sync"],
+    };
+  }
   if (puzzle) {
     // Its sources and its lesson would name the bug.
     return {
@@ -166,12 +177,13 @@ export function page(lesson, all, sheet, words) {
 <div class="learn-more">
 ${list("Rules", "ol", lesson.puzzle?.rules)}
 ${list("Steps", "ol", steps)}
-${list("Learn it first", "ul", before.map((it) => link(it.id, escape(it.term))))}
+${list(lesson.lab ? "Lessons" : "Learn it first", "ul", before.map((it) => link(it.id, escape(it.term))))}
 <div>${Object.entries(card).filter(([label]) => !["Claim", "Sources"].includes(label)).map(([label, values]) => list(label, "ul", values)).join("")}</div>
 ${list("Sources", "ul", sources)}
 </div>
 </main>`;
-  const partOf = lesson.puzzle ? `<meta name="lightcone-part-of" content="${lesson.puzzle.lesson}">` : "";
+  const part = lesson.puzzle ?? lesson.lab;
+  const partOf = part ? `<meta name="lightcone-part-of" content="${part.lesson}">` : "";
   const mark = `${partOf}<meta name="lightcone-lesson" content="${createHash("sha256").update(lesson.file).digest("hex").slice(0, 16)}">`;
   const foot = ` <a data-learn hidden>${escape(words["front.overview"])}</a>`;
   return whole({ site: "../../", title: lesson.term, claim, mark, main, foot }, sheet, words);

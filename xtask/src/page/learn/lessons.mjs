@@ -4,6 +4,7 @@ import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 
 /** @typedef {{ id: string, title: string, goal: string, text: string, rules: string[], pictures: string[] }} Puzzle with safe HTML, but for the title */
+/** @typedef {{ title: string, lesson: string, caption: string, pictures: string[] }} Lab its opening scene, in plain text and SVG */
 
 /**
  * @typedef {object} Lesson
@@ -16,6 +17,7 @@ import { join } from "node:path";
  * @property {{ name: string, text: string }[]} bugs what is said once each puzzle is solved, as safe HTML
  * @property {Puzzle[]} puzzles those of the main path
  * @property {Puzzle & { lesson: string }} [puzzle] if the page is about one of them
+ * @property {Lab} [lab] if the page is about the Lab
  * @property {string} [rule] by which a kind of problem is marked
  * @property {string} [task] of the problem in the pictures
  * @property {string[]} pictures as SVG, in the colours of the page
@@ -67,7 +69,7 @@ async function startReader(site) {
 }
 
 /**
- * All built-in lessons of a site, each followed by its main puzzles.
+ * The Lab and all built-in lessons of a site, each followed by its main puzzles.
  *
  * @param {string} site the folder of a built page
  * @param {(id: string) => number[][]} sizes a width and a height for each picture of a lesson
@@ -109,5 +111,9 @@ export async function readLessons(site, sizes) {
       lessons.push({ ...lesson, id: `step-${puzzle.id}`, term: puzzle.title, steps: [], pictures: puzzle.pictures, puzzle: { ...puzzle, lesson: id } });
     }
   }
-  return lessons;
+  // `debris` alone may be the id of a teacher's lesson.
+  const id = "lab-debris";
+  /** @type {Lab} */
+  const lab = program.learn_lab("latency", Float64Array.from(sizes(id).flat()));
+  return [{ ...lessons.find((it) => it.id === lab.lesson), id, term: lab.title, steps: [], pictures: lab.pictures, lab }, ...lessons];
 }

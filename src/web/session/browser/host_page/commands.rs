@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use js_sys::{Array, JSON, Object};
+use lightcone_app::lab::opening;
 use lightcone_app::route::Route;
 use lightcone_app::subject::Subject;
 use lightcone_app::{LessonMsg, Model, Msg};
@@ -81,7 +82,7 @@ async fn open(page: Page, name: &str) -> Result<(), String> {
     let route = address::resolve(&format!("#{}", name.trim_start_matches('#'))).await;
     let step = match &route {
         Route::Lesson(route) => route.step.clone(),
-        Route::Sandbox(_) => None,
+        Route::Sandbox(_) | Route::Debris { .. } => None,
         _ => return Err(say!("host.no-lesson", name)),
     };
     navigation::open(page.host, route);
@@ -91,6 +92,9 @@ async fn open(page: Page, name: &str) -> Result<(), String> {
 
 /// The place of the step that a host names.
 fn place(model: &Model, name: &str) -> Result<usize, String> {
+    if opening::is_shown(model) {
+        return Err(say!("host.not-open").to_owned());
+    }
     let (ids, here) = (model.guide().ids(), model.guide().step);
     let place = match name {
         "+1" => Some(here + 1),

@@ -3,6 +3,7 @@
 //! The Lab leaves a link or a bare address alone, since a reload brings back its session.
 
 use lightcone_app::Model;
+use lightcone_app::lab::opening;
 use lightcone_app::route::{Form, Route};
 use lightcone_app::shell::Screen;
 use lightcone_app::subject::Subject;
@@ -47,7 +48,8 @@ pub fn keep(page: Page) {
             return;
         }
         let link = page.opened_from.get_untracked();
-        if now.is_away() && !(link.is_empty() && page.read(|model| Subject::of(model).can_run())) {
+        let is_elsewhere = now.is_away() || matches!(now, Route::Debris { .. });
+        if is_elsewhere && !(link.is_empty() && page.read(|model| Subject::of(model).can_run())) {
             // A shared run gets its link back, and a log has no address.
             now = parse(&link);
             write(&now, false);
@@ -76,7 +78,9 @@ fn place(page: Page, model: &Model) -> Option<(Route, String)> {
         Subject::Log { .. } => false,
     };
     if has_place && form == Form::Lab && is_without_step(model) {
-        return Some((Route::Lab, String::new()));
+        let is_lecture = page.is_projected.get();
+        let route = if opening::is_shown(model) { Route::Debris { is_lecture } } else { Route::Lab };
+        return Some((route, String::new()));
     }
     has_place.then(|| (Route::of_model(model, form), borrowed(model)))
 }
@@ -95,6 +99,7 @@ fn is_same_place(model: &Model, now: &Route, wanted: &Route) -> bool {
     let is_id = |name: &str| model.guide().ids().all().iter().any(|id| id == name);
     let is_other_step = now.step_name().is_some_and(is_id) && now.step_name() != wanted.step_name();
     matches!(now, Route::Start | Route::Lab | Route::Switches)
+        || matches!((now, wanted), (Route::Debris { .. }, Route::Debris { .. }))
         || now.lesson_id().is_some_and(|id| Some(id) == wanted.lesson_id()) && !is_other_step
 }
 

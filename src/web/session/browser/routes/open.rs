@@ -4,11 +4,13 @@ use lightcone_app as app;
 use lightcone_app::route::{Form, LessonRoute, Route};
 use lightcone_app::shell::{self, Screen};
 use lightcone_app::{Dialog, LessonMsg, Link, Model, Msg, PageMsg, Panel};
+use lightcone_course::scenes::debris;
 
 use crate::kit::prelude::*;
 use crate::kit::{frame, storage};
 use crate::session::code::sandbox;
 use crate::session::dialogs::notices::Remark;
+use crate::session::lab::opening;
 use crate::session::lesson::guided;
 use crate::session::page::{Page, saving};
 use crate::session::teach::hand_in::Grading;
@@ -27,6 +29,7 @@ pub fn open(page: Page, route: Route) {
             guided::show(page, page.is_embedded);
             page.change(shell::open_switches);
         }
+        Route::Debris { is_lecture } => opening::open(page, is_lecture),
         Route::Sandbox(form) => sandbox::open(page, form != Form::Lab || page.is_embedded),
         Route::Exercise(id, text) => page.arrange(PageMsg::Exercise(Some((id, text)))),
         Route::Lesson(route) => open_lesson(page, &route),
@@ -136,7 +139,15 @@ fn replace_session(page: Page, fragment: &str) {
     // What was done in the link before this one may not be stored yet.
     saving::keep(page, false);
     let before = saving::text(page);
-    if !page.is_embedded && Link::parse(fragment).is_ok() {
+    let is_opening = Link::parse(fragment).ok().map(|link| link.spec.scene.id == debris::ID);
+    if page.is_embedded && is_opening == Some(false) && page.read(app::lab::opening::is_shown) {
+        page.arrange(PageMsg::Embed);
+    }
+    if is_opening == Some(true) {
+        // The tools would hide its picture.
+        page.arrange(PageMsg::Close(Panel::Tools));
+    }
+    if is_opening.is_some_and(|is_opening| is_opening || !page.is_embedded) {
         // An exact state is shown whole.
         page.show_session();
         page.send(Msg::Guide(LessonMsg::Show(false)));

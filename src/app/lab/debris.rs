@@ -1,0 +1,308 @@
+//! The Lab's first scene: its ticks, and what a flip, a step and an added message do in it.
+//!
+//! The run is the session's. With *Tools*, or after a change that only they can make, it is shown like any other scene's.
+
+mod caption;
+mod card;
+mod gesture;
+mod picture;
+mod sentences;
+
+use std::cell::RefCell;
+use std::sync::Arc;
+
+use lightcone_course::scenes::RunSpec;
+use lightcone_course::scenes::debris::harness::{self, Breaches, Clock};
+use lightcone_course::scenes::debris::plan::{Added, Partition, Plan};
+use lightcone_course::scenes::debris::run::{Run, fallacies, is_of_harness};
+use lightcone_course::scenes::debris::{ID, SCENE};
+use lightcone_engine::base::EventId;
+use lightcone_engine::sim::Settings;
+
+pub use self::caption::{Caption, Onward, caption};
+pub use self::card::{Card, Side, card};
+pub use self::gesture::{Input, Key, cursor_words, input};
+pub use self::picture::{picture, poster};
+use super::undo::{self, Earlier};
+use crate::subject::Subject;
+use crate::{Model, Msg, Pace, Panel, Selection};
+
+/// The key of the ticks in the browser's storage.
+pub const TICKS: &str = "rescues";
+
+/// The one fault that does not endanger Draco.
+const SECURE: &str = "secure";
+const STAMPS: &str = "stamps";
+
+/// What the model holds for the scene.
+#[derive(Default)]
+pub(crate) struct State {
+    study: RefCell<Option<Arc<Study>>>,
+    /// The faults that have their tick.
+    ticks: Vec<&'static str>,
+    /// What the learner did last, and in which run.
+    last: Option<(Deed, Arc<Study>)>,
+    gesture: gesture::Gesture,
+    /// The learner's settings, while a counterexample of the harness is shown.
+    own: Settings,
+}
+
+/// A run, and the answers about it that take further runs.
+struct Study {
+    run: Run,
+    is_rescued: bool,
+    rescued_from: Option<&'static str>,
+    has_rescue: bool,
+}
+
+/// Something that the caption remarks on.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Deed {
+    Stepped,
+    /// A flip left the verdict as it was.
+    FlippedInVain,
+    /// A message earned a tick that the switch did not have.
+    Earned,
+    FoundForgery,
+    /// A message was aimed beyond the sender's neighbour.
+    Overreached,
+}
+
+fn study(model: &Model) -> Option<Arc<Study>> {
+    let has_tools = [Panel::Tools, Panel::Table, Panel::Measures].iter().any(|it| model.page.is_open(*it));
+    if model.scene().id != ID || has_tools || model.is_guided() || !Subject::of(model).can_run() {
+        return None;
+    }
+    let mut cached = model.debris.study.borrow_mut();
+    if cached.as_ref().is_none_or(|it| !model.session.is_run_of(&it.run.spec)) {
+        *cached = Run::of(model.spec()).map(|run| {
+            let has_rescue = !run.is_saved() && run.rescue().is_some();
+            Arc::new(Study {
+                is_rescued: run.is_rescued(),
+                rescued_from: run.rescued_from(),
+                has_rescue,
+                run,
+            })
+        });
+    }
+    cached.clone()
+}
+
+/// Whether the Lab shows the scene's own picture and card.
+pub fn is_shown(model: &Model) -> bool {
+    study(model).is_some()
+}
+
+fn last_deed(model: &Model) -> Option<Deed> {
+    let (deed, of) = model.debris.last.as_ref()?;
+    Arc::ptr_eq(of, &study(model)?).then_some(*deed)
+}
+
+fn note(model: &mut Model, deed: Deed) {
+    model.debris.last = study(model).map(|study| (deed, study));
+}
+
+/// Whether the verdict is shown, and not a step on the way to it.
+fn is_whole(model: &Model, run: &Run) -> bool {
+    let is_stepping = last_deed(model) == Some(Deed::Stepped) && !undo::is_at_end(model);
+    model.trace().len() >= run.events.len() && !is_stepping
+}
+
+/// Goes to the end of the run.
+pub fn show_whole(model: &mut Model) {
+    undo::run_to_end(model);
+}
+
+/// [`Model::update`] for the page. In this scene a step is one event, and a flip or a reset shows the whole run.
+pub fn update(model: &mut Model, msg: Msg) {
+    match (study(model), msg) {
+        (Some(study), Msg::Assume(fault, is_held)) => flip(model, &study, &fault, is_held),
+        (Some(study), msg @ (Msg::Step | Msg::StepBack | Msg::Run)) => {
+            if msg != Msg::StepBack && is_whole(model, &study.run) {
+                model.update(Msg::Seek(0));
+            }
+            model.debris.gesture = gesture::Gesture::default();
+            let events = model.trace().len();
+            loop {
+                let before = model.position();
+                model.update(msg.clone());
+                // The start and end of a partition are turns without an event.
+                if msg == Msg::Run || model.position() == before || model.trace().len() != events {
+                    break note(model, Deed::Stepped);
+                }
+            }
+        }
+        (_, Msg::Reset) => {
+            model.update(Msg::Reset);
+            if is_shown(model) {
+                choose_clock(model, None);
+                set(model, Settings::default());
+            }
+        }
+        (_, msg) => model.update(msg),
+    }
+}
+
+/// Shows the whole of another run, as one change for *Undo*.
+fn load(model: &mut Model, spec: &RunSpec) {
+    let earlier = Earlier::of(model);
+    (model.pace, model.effect, model.debris.gesture) = (Pace::Still, None, gesture::Gesture::default());
+    (model.view.selection, model.view.second) = (Selection::Nothing, None);
+    model.session.cancel_rerun();
+    if !model.session.is_run_of(spec) {
+        model.change_session(|session| session.load(spec));
+    }
+    undo::keep(model, earlier);
+    show_whole(model);
+}
+
+fn set(model: &mut Model, settings: Settings) {
+    let mut spec = RunSpec::of(&SCENE);
+    if spec.set(settings).is_ok() {
+        load(model, &spec);
+    }
+}
+
+/// The settings to which a change applies: a counterexample is left first.
+fn own_settings(model: &Model) -> Settings {
+    let spec = model.session.spec();
+    if is_of_harness(spec) { &model.debris.own } else { spec.settings() }.clone()
+}
+
+fn set_plan(model: &mut Model, plan: &Plan) {
+    set(model, plan.applied_to(&own_settings(model)));
+}
+
+fn flip(model: &mut Model, before: &Study, fault: &str, is_held: bool) {
+    let mut settings = own_settings(model);
+    if before.rescued_from.is_some_and(|it| model.debris.ticks.contains(&it)) {
+        settings = Plan::default().applied_to(&settings);
+    }
+    if SCENE.breaks.contains(&fault) == is_held {
+        settings.assume.insert(fault.to_owned(), is_held);
+    } else {
+        settings.assume.remove(fault);
+    }
+    set(model, settings);
+    if fault == SECURE {
+        choose_clock(model, (!is_held).then_some(Clock::Vector));
+    }
+    if study(model).is_some_and(|now| sentences::verdict(&now) == sentences::verdict(before)) {
+        note(model, Deed::FlippedInVain);
+    }
+}
+
+/// Adds a message, which may earn a tick.
+pub fn add(model: &mut Model, added: Added) {
+    let Some(before) = study(model) else { return };
+    set_plan(model, &before.run.plan_with(added));
+    if study(model).and_then(|it| it.rescued_from).is_some_and(|fault| tick(model, fault)) {
+        note(model, Deed::Earned);
+    }
+}
+
+/// Puts up the partition, or takes it down.
+pub fn toggle_partition(model: &mut Model) {
+    let partition = (!has_partition(model)).then_some(Partition::FIRST);
+    set_plan(model, &Plan { partition, ..Plan::of(&own_settings(model)) });
+}
+
+/// Whether the learner's partition is up.
+pub fn has_partition(model: &Model) -> bool {
+    study(model).is_some_and(|it| it.run.plan.partition.is_some())
+}
+
+/// Selects an event or none. The first wrong vector earns the attacker's tick.
+pub fn select(model: &mut Model, event: Option<EventId>) {
+    (model.view.selection, model.view.second) = (event.map_or(Selection::Nothing, Selection::Event), None);
+    if study(model).is_some_and(|it| asks_for_forgery(model, &it.run) && it.run.first_wrong_vector() == event)
+    {
+        tick(model, SECURE);
+        note(model, Deed::FoundForgery);
+    }
+}
+
+fn selected(model: &Model) -> Option<EventId> {
+    match model.view.selection {
+        Selection::Event(event) if event.index() < model.trace().len() => Some(event),
+        _ => None,
+    }
+}
+
+/// The events A and B that the card compares.
+fn pair(model: &Model, run: &Run) -> (EventId, EventId) {
+    let first = model.view.second.filter(|it| it.index() < run.events.len()).unwrap_or(run.sighting);
+    let other = if first == run.meeting { run.sighting } else { run.meeting };
+    (first, selected(model).filter(|it| *it != first).unwrap_or(other))
+}
+
+/// Whether the task is to find the altered stamp, which the picture then does not give away.
+fn asks_for_forgery(model: &Model, run: &Run) -> bool {
+    run.faults() == [SECURE]
+        && run.is_saved()
+        && run.first_wrong_vector().is_some()
+        && last_deed(model) != Some(Deed::FoundForgery)
+}
+
+/// The clock whose stamps are shown.
+pub fn clock(model: &Model) -> Option<Clock> {
+    Clock::ALL.into_iter().find(|it| it.id() == model.view.clock && model.view.overlays.contains(&STAMPS))
+}
+
+/// Shows a clock's stamps, or none.
+pub fn choose_clock(model: &mut Model, clock: Option<Clock>) {
+    model.view.show_overlay(STAMPS, clock.is_some());
+    clock.map_or(SCENE.clock, Clock::id).clone_into(&mut model.view.clock);
+}
+
+/// Shows the harness's first counterexample to a law of this clock, with its pair marked.
+pub fn open_counterexample(model: &mut Model, clock: Clock, breaches: Breaches, has_attacker: bool) {
+    model.debris.own = own_settings(model);
+    load(model, &harness::spec(breaches.seed, has_attacker));
+    choose_clock(model, Some(clock));
+    (model.view.second, model.view.selection) = (Some(breaches.pair.0), Selection::Event(breaches.pair.1));
+}
+
+/// Whether the harness gets an attacker.
+pub fn has_attacker(model: &Model) -> bool {
+    study(model).is_some_and(|it| it.run.faults().contains(&SECURE))
+}
+
+/// Returns from a counterexample to the learner's run.
+pub fn leave_counterexample(model: &mut Model) {
+    set(model, own_settings(model));
+}
+
+/// The first fault without a tick. The attacker comes last, since it needs the clocks.
+fn next_fault(model: &Model) -> Option<&'static str> {
+    fallacies().filter(|it| *it != SECURE).chain([SECURE]).find(|it| !model.debris.ticks.contains(it))
+}
+
+/// Switches that fault on alone, and takes the additions away.
+pub fn go_to_next_fault(model: &mut Model) {
+    let (Some(fault), mut settings) = (next_fault(model), Settings::default()) else { return };
+    if fault == SECURE || has_attacker(model) {
+        choose_clock(model, (fault == SECURE).then_some(Clock::Vector));
+    }
+    settings.assume.insert(fault.to_owned(), false);
+    set(model, settings);
+}
+
+/// Returns whether the tick is new.
+fn tick(model: &mut Model, fault: &'static str) -> bool {
+    let is_new = !model.debris.ticks.contains(&fault);
+    model.debris.ticks.extend(is_new.then_some(fault));
+    is_new
+}
+
+/// The faults that have their tick.
+pub fn ticks(model: &Model) -> &[&'static str] {
+    &model.debris.ticks
+}
+
+/// Adds stored ticks: the faults' ids, with spaces between them.
+pub fn restore_ticks(model: &mut Model, stored: &str) {
+    for fault in fallacies().filter(|id| stored.split_whitespace().any(|it| it == *id)) {
+        tick(model, fault);
+    }
+}

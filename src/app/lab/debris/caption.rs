@@ -1,0 +1,172 @@
+//! The words above the picture: what happened, a remark on the learner's last move, and the task.
+
+use lightcone_course::scenes::debris::harness::{Clock, Law};
+use lightcone_course::scenes::debris::run::{Run, is_of_harness};
+use lightcone_words::say;
+
+use super::sentences::{self, logical, seconds};
+use super::{
+    Deed, Study, asks_for_forgery, card, clock, gesture, is_whole, last_deed, next_fault, pair, selected,
+    study,
+};
+use crate::Model;
+
+/// The words.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Caption {
+    /// The verdict, or the event that was stepped to.
+    pub headline: String,
+    /// Whether it is good news; `None` if it is neither good nor bad.
+    pub is_good: Option<bool>,
+    /// Why a move missed, or the sum of a stamp.
+    pub remark: String,
+    /// Whether a link to the lesson on retries follows the remark.
+    pub links_retries: bool,
+    /// What to do.
+    pub task: String,
+    /// The button beside them.
+    pub onward: Option<Onward>,
+}
+
+/// Where the caption's button leads.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Onward {
+    /// To the first fault without a tick.
+    NextFault,
+    /// To the harness.
+    Harness,
+    /// From a counterexample to the learner's run.
+    OwnRun,
+}
+
+/// The caption of what is on screen.
+pub fn caption(model: &Model) -> Option<Caption> {
+    let study = study(model)?;
+    let run = &study.run;
+    let mut caption = match is_whole(model, run) {
+        false => of_step(model, run),
+        true if is_of_harness(&run.spec) => of_counterexample(model, run),
+        true => of_verdict(model, &study),
+    };
+    if is_of_harness(&run.spec) {
+        caption.onward = Some(Onward::OwnRun);
+    } else if caption.task.is_empty() && !caption.links_retries {
+        caption.task = task(model, &study);
+    }
+    if let Some(hint) = gesture::hint(model, run) {
+        (caption.remark, caption.links_retries, caption.task) = (String::new(), false, hint);
+    }
+    Some(caption)
+}
+
+fn of_step(model: &Model, run: &Run) -> Caption {
+    let last = model.trace().events().next_back();
+    let sum = last.zip(clock(model)).map(|(event, clock)| sentences::sum(run, event, clock));
+    let count = || say!("debris.event-of", n = model.trace().len(), all = run.events.len());
+    Caption {
+        headline: last.map_or_else(|| say!("debris.start").to_owned(), |event| sentences::step(run, event)),
+        remark: sum.unwrap_or_else(count),
+        ..Caption::default()
+    }
+}
+
+fn of_counterexample(model: &Model, run: &Run) -> Caption {
+    let (a, b) = pair(model, run);
+    let is_broken = |is_converse| {
+        let (a, b) = (&run.events[a.index()], &run.events[b.index()]);
+        clock(model).is_some_and(|clock| Law { clock, is_converse }.is_broken_by(a, b, &run.causality))
+    };
+    let (headline, is_good) = match (is_broken(false), is_broken(true)) {
+        (true, _) => (say!("debris.breaks-law"), Some(false)),
+        (_, true) => (say!("debris.breaks-converse"), Some(false)),
+        _ => (card::relation(run, (a, b)), None),
+    };
+    let remark = say!("debris.run-of-harness", seed = run.spec.seed.0);
+    Caption { headline: headline.to_owned(), is_good, remark, ..Caption::default() }
+}
+
+fn of_verdict(model: &Model, study: &Study) -> Caption {
+    let (run, deed) = (&study.run, last_deed(model));
+    let is_found = deed == Some(Deed::FoundForgery);
+    let links_retries =
+        deed == Some(Deed::Earned) && study.rescued_from == Some("reliable") && selected(model).is_none();
+    let remark = match selected(model) {
+        Some(event) if asks_for_forgery(model, run) && run.has_wrong_vector(event) => {
+            say!("debris.inherits").to_owned()
+        }
+        Some(event) if asks_for_forgery(model, run) => {
+            say!("debris.follows-rule", sum = sentences::sum(run, event, Clock::Vector))
+        }
+        event if is_found && event == run.first_wrong_vector() => say!("debris.sign-stamps").to_owned(),
+        Some(_) => card::relation(run, pair(model, run)).to_owned(),
+        None if links_retries => say!("debris.hindsight").to_owned(),
+        None if deed == Some(Deed::FlippedInVain) => say!("debris.flip-in-vain").to_owned(),
+        None if deed == Some(Deed::Overreached) => say!("debris.only-neighbours").to_owned(),
+        None if asks_for_forgery(model, run) => say!("debris.vector-rule").to_owned(),
+        None => on_newest(study),
+    };
+    let forgery = forgery(run).filter(|_| is_found);
+    let is_healthy = run.faults().is_empty() && run.plan.partition.is_none();
+    let is_done = is_found || study.rescued_from.is_some_and(|it| model.debris.ticks.contains(&it));
+    let onward = if next_fault(model).is_some() { Onward::NextFault } else { Onward::Harness };
+    Caption {
+        headline: forgery.unwrap_or_else(|| sentences::verdict(study)),
+        is_good: (is_found || study.is_rescued || !run.is_saved()).then(|| run.is_saved()),
+        remark,
+        links_retries,
+        task: String::new(),
+        onward: (is_done || is_healthy && !model.debris.ticks.is_empty()).then_some(onward),
+    }
+}
+
+fn forgery(run: &Run) -> Option<String> {
+    let event = run.first_wrong_vector()?;
+    let send = run.flight_of(event)?.sent;
+    let [sent, got] = [run.events[send.index()].stamp, run.got(event)?].map(|it| logical(it, Clock::Vector));
+    Some(say!(
+        "debris.forgery",
+        from = sentences::node(run, send),
+        sent,
+        to = sentences::node(run, event),
+        got
+    ))
+}
+
+/// What became of the learner's newest message, unless the verdict tells.
+fn on_newest(Study { run, is_rescued, .. }: &Study) -> String {
+    let Some(added) = run.plan.messages.last() else {
+        return if run.is_saved() { say!("debris.timetable").to_owned() } else { String::new() };
+    };
+    let [from, to] = [added.from, added.to].map(|node| run.trace().shown_name(node));
+    match run.newest().map(|flight| (flight, run.miss(flight))) {
+        _ if *is_rescued => String::new(),
+        _ if run.is_saved() => say!("debris.not-needed").to_owned(),
+        None => say!("debris.never-sent", from),
+        Some((flight, _)) if run.failure().is_some_and(|(failed, _)| failed == flight) => String::new(),
+        Some((flight, Some(miss))) => sentences::miss(run, flight, miss),
+        Some((flight, None)) => {
+            let at = flight.received.map_or(flight.comes, |it| run.trace().at(it));
+            say!("debris.not-enough", to, at = seconds(at.0))
+        }
+    }
+}
+
+fn task(model: &Model, study: &Study) -> String {
+    let (run, ticks) = (&study.run, &model.debris.ticks);
+    let is_alone = run.faults().len() == 1 && run.plan.partition.is_none();
+    let lacks_tick = is_alone && !ticks.contains(&run.faults()[0]);
+    match run.allowance() {
+        _ if asks_for_forgery(model, run) => say!("debris.task-forgery").to_owned(),
+        1 if study.has_rescue && run.plan.messages.is_empty() => say!("debris.task-save").to_owned(),
+        1 if study.has_rescue => say!("debris.task-again").to_owned(),
+        n if study.has_rescue => say!("debris.task-save-many", n),
+        _ if !is_whole(model, run) => String::new(),
+        _ if !run.is_saved() => say!("debris.task-none").to_owned(),
+        _ if lacks_tick && study.is_rescued => say!("debris.task-carry").to_owned(),
+        _ if lacks_tick => say!("debris.task-reset").to_owned(),
+        _ if next_fault(model).is_none() => say!("debris.task-harness").to_owned(),
+        _ if is_alone => say!("debris.task-next", n = ticks.len()),
+        _ if run.faults().is_empty() && run.plan.partition.is_none() => say!("debris.task-flip").to_owned(),
+        _ => say!("debris.task-alone").to_owned(),
+    }
+}

@@ -1,0 +1,155 @@
+//! The card beside the picture: how two events are related, and what one clock's stamps alone tell of that.
+
+use std::cmp::Ordering;
+
+use lightcone_course::scenes::debris::harness::{Clock, Stamped};
+use lightcone_course::scenes::debris::run::Run;
+use lightcone_engine::base::{EventId, NodeId, TrueTime};
+use lightcone_words::say;
+
+use super::sentences::{self, joined, node, seconds};
+use super::{clock, pair, study};
+use crate::Model;
+
+/// The card.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Card {
+    /// Its heading.
+    pub question: String,
+    /// The events A and B.
+    pub sides: [Side; 2],
+    /// What lanes and arrows say.
+    pub relation: String,
+    /// The nodes of a vector's entries.
+    pub entries: Vec<String>,
+    /// The indices of the entries that decide.
+    pub lit: Vec<usize>,
+    /// What follows from the stamps.
+    pub reading: String,
+    /// Why that contradicts the arrows, if it does.
+    pub warning: String,
+}
+
+/// One of the two events.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Side {
+    /// What happens in it.
+    pub says: String,
+    /// The numbers of its stamp.
+    pub cells: Vec<String>,
+}
+
+/// The card of what is on screen.
+pub fn card(model: &Model) -> Option<Card> {
+    let study = study(model)?;
+    let (run, (a, b)) = (&study.run, pair(model, &study.run));
+    let question = match (a, b) == (run.sighting, run.meeting) {
+        true => say!("debris.question").to_owned(),
+        false => say!("debris.question-at-b", node = node(run, b)),
+    };
+    let side = |event| Side {
+        says: if event == run.meeting {
+            say!("debris.event-meets").to_owned()
+        } else {
+            sentences::event(run, event)
+        },
+        cells: Vec::new(),
+    };
+    let mut card = Card { question, sides: [a, b].map(side), ..Card::default() };
+    if a.max(b).index() >= model.trace().len() {
+        card.relation = say!("debris.not-yet").to_owned();
+        return Some(card);
+    }
+    card.relation = relation(run, (a, b)).to_owned();
+    let Some(clock) = clock(model) else { return Some(card) };
+    let (one, other) = (&run.events[a.index()], &run.events[b.index()]);
+    let is_close = sentences::stamp(one, clock) == sentences::stamp(other, clock);
+    for (side, event) in card.sides.iter_mut().zip([one, other]) {
+        let micros = event.wall.0 / 1_000;
+        side.cells = match clock {
+            Clock::Vector => event.stamp.vector.map(|it| it.to_string()).into(),
+            Clock::Wall if is_close => vec![format!("{}.{:06}", micros / 1_000_000, micros % 1_000_000)],
+            Clock::Wall | Clock::Lamport => vec![sentences::stamp(event, clock)],
+        };
+    }
+    card.reading = match clock {
+        Clock::Wall => of_wall(run, one, other),
+        Clock::Lamport => match one.stamp.lamport.cmp(&other.stamp.lamport) {
+            Ordering::Less => say!("debris.lamport-lower", low = 'A', high = 'B'),
+            Ordering::Greater => say!("debris.lamport-lower", low = 'B', high = 'A'),
+            Ordering::Equal => say!("debris.lamport-equal").to_owned(),
+        },
+        Clock::Vector => of_vectors(run, one, other, &mut card),
+    };
+    let is_misled = |a: &Stamped, b: &Stamped| match (run.leads(a.event, b.event), clock.is_lower(a, b)) {
+        (true, false) => clock != Clock::Wall,
+        (false, true) => clock == Clock::Vector,
+        _ => false,
+    };
+    if is_misled(one, other) || is_misled(other, one) {
+        card.warning = say!("debris.stamps-lie").to_owned();
+    }
+    Some(card)
+}
+
+/// How A and B are related.
+pub(super) fn relation(run: &Run, (a, b): (EventId, EventId)) -> &'static str {
+    match (run.leads(a, b), run.leads(b, a)) {
+        (true, _) if node(run, a) == node(run, b) => say!("debris.before-on-lane"),
+        (true, _) => say!("debris.before"),
+        (_, true) => say!("debris.after"),
+        _ => say!("debris.concurrent"),
+    }
+}
+
+fn of_wall(run: &Run, a: &Stamped, b: &Stamped) -> String {
+    let order = match a.wall.0.cmp(&b.wall.0) {
+        Ordering::Less => say!("debris.wall-lower", low = 'A'),
+        Ordering::Greater => say!("debris.wall-lower", low = 'B'),
+        Ordering::Equal => String::new(),
+    };
+    let [one, other] = [a, b]
+        .map(|it| (run.trace().wall_at(run.trace().node(it.event), TrueTime::ZERO).0, node(run, it.event)));
+    let (ahead, behind) = (one.max(other), one.min(other));
+    let skew = match one.1 == other.1 {
+        true => say!("debris.wall-same", node = one.1),
+        false => say!(
+            "debris.wall-skew",
+            ahead = ahead.1,
+            behind = behind.1,
+            by = seconds(ahead.0.abs_diff(behind.0))
+        ),
+    };
+    joined(&[&order, &skew])
+}
+
+/// Also names and lights the card's entries.
+fn of_vectors(run: &Run, a: &Stamped, b: &Stamped, card: &mut Card) -> String {
+    let (trace, count) = (run.trace(), a.stamp.vector.len());
+    card.entries = NodeId::first(count).map(|it| trace.shown_name(it).to_owned()).collect();
+    let (is_before, is_after) = (Clock::Vector.is_lower(a, b), Clock::Vector.is_lower(b, a));
+    let mut told = String::new();
+    for (one, other, [first, second], is_told) in
+        [(a, b, ['A', 'B'], !is_after), (b, a, ['B', 'A'], !is_before)]
+    {
+        let own = trace.node(one.event).index();
+        let is_higher = |entry: &usize| one.stamp.vector[*entry] > other.stamp.vector[*entry];
+        // An event's own entry decides, unless a stamp was altered.
+        let entry = std::iter::once(own).chain(0..count).find(is_higher).unwrap_or(own);
+        let (node, n, known) = (&card.entries[entry], one.stamp.vector[entry], other.stamp.vector[entry]);
+        let says = match entry == own {
+            true => say!("debris.vector-own", first, node, n, second, known),
+            false => say!("debris.vector-other", first, node, n, second, known),
+        };
+        if is_told {
+            told = joined(&[&told, &says]);
+            card.lit.push(entry);
+        }
+    }
+    let verdict = match (is_before, is_after) {
+        (true, _) => say!("debris.vector-before", first = 'A', second = 'B'),
+        (_, true) => say!("debris.vector-before", first = 'B', second = 'A'),
+        _ => say!("debris.vector-concurrent").to_owned(),
+    };
+    joined(&[&told, &verdict])
+}

@@ -1,0 +1,262 @@
+//! Turns a drag, two taps or keys on the picture into an added message, a moved partition or a selection.
+
+use lightcone_course::scenes::debris::plan::{
+    Added, DRACO, END, IMPACT, Partition, Plan, TENTH, VEGA, just_after, tenths,
+};
+use lightcone_course::scenes::debris::run::{Run, is_of_harness};
+use lightcone_diagram::timetable::{Grip, Spot};
+use lightcone_engine::base::{EventId, NodeId, TrueTime};
+use lightcone_words::say;
+
+use super::sentences::{self, seconds};
+use super::{Deed, add, clock, note, select, selected, set_plan, study};
+use crate::Model;
+
+/// A drag across so much of the lanes' distance aims a message.
+const ACROSS: f64 = 0.3;
+/// A press that moves along for so many seconds is no tap.
+const ALONG: f64 = 0.4;
+/// The least length of the partition, in tenths of a second, so that its handles stay apart on a phone.
+const SHORTEST: i64 = 9;
+
+/// What the learner does on the picture.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Input {
+    /// The pointer goes down.
+    Press(Spot),
+    /// It moves while it is down.
+    Move(Spot),
+    /// It goes up.
+    Release,
+    /// The browser takes the pointer or the focus away.
+    Cancel,
+    /// A key on the picture.
+    Key(Key),
+    /// A key on a handle of the partition.
+    Nudge(Grip, Key),
+}
+
+/// What a key means.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Key {
+    /// So many tenths of a second later.
+    Later(i64),
+    /// So many lanes down.
+    Down(i64),
+    /// To the next event of the lane, or for -1 to the one before.
+    Event(i64),
+    /// Starts a message, or sends it.
+    Enter,
+    /// Gives up the message and the selection.
+    Escape,
+}
+
+/// A gesture under way.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Gesture {
+    /// Where the pointer went down, and whether it has been dragged since.
+    press: Option<(Spot, bool)>,
+    /// Where a message would start.
+    pub cursor: Option<(NodeId, TrueTime)>,
+    /// Whether a first tap has set the cursor.
+    awaits_tap: bool,
+    /// The message that a release or Enter sends.
+    pub draft: Option<Added>,
+    /// Whether the pointer is beyond that message's receiver.
+    is_beyond: bool,
+    /// The partition under the pointer.
+    pub partition: Option<Partition>,
+}
+
+/// Takes an input.
+pub fn input(model: &mut Model, input: Input) {
+    let Some(study) = study(model) else { return };
+    let (run, gesture) = (&study.run, &mut model.debris.gesture);
+    match input {
+        Input::Press(spot) => (gesture.press, gesture.draft) = (Some((spot, false)), None),
+        Input::Move(to) => drag(gesture, run, to),
+        Input::Release => release(model, run),
+        Input::Cancel => *gesture = Gesture::default(),
+        Input::Key(key) => press_key(model, run, key),
+        Input::Nudge(grip, key) => {
+            let by = match key {
+                Key::Later(tenths) => (tenths, 0),
+                Key::Down(lanes) => (0, lanes),
+                _ => return,
+            };
+            set_plan(
+                model,
+                &Plan { partition: run.plan.partition.map(|it| moved(it, grip, by)), ..run.plan.clone() },
+            );
+        }
+    }
+}
+
+fn lane(nth: i64) -> NodeId {
+    NodeId(nth.clamp(0, DRACO.0.into()) as u16)
+}
+
+/// The nearest instant at which a message can start.
+fn instant(count: i64) -> TrueTime {
+    tenths(count.clamp(1, (IMPACT.0 / TENTH) as i64 - 1).unsigned_abs())
+}
+
+fn in_tenths(at: TrueTime) -> i64 {
+    (at.0 / TENTH) as i64
+}
+
+/// The sender and instant of a spot. A message from an event's dot leaves just after that event.
+fn start(run: &Run, spot: Spot) -> (NodeId, TrueTime) {
+    let (node, mut at) = (lane(spot.lane.round() as i64), instant((10.0 * spot.at).round() as i64));
+    for event in run.lane(node) {
+        let happens = run.trace().at(event);
+        let is_passed = at < happens && happens.0 as f64 <= spot.at * 1e9;
+        if is_passed || spot.is_on_dot && spot.event == Some(event.index()) {
+            at = instant(in_tenths(just_after(happens)));
+        }
+    }
+    (node, at)
+}
+
+/// A message to the neighbour below or above, if there is one. The harness's runs take none.
+fn aimed(run: &Run, (from, at): (NodeId, TrueTime), down: i64) -> Option<Added> {
+    let to = lane(i64::from(from.0) + down.signum());
+    (to != from && !is_of_harness(&run.spec)).then_some(Added { at, from, to })
+}
+
+fn moved(partition: Partition, grip: Grip, (later, down): (i64, i64)) -> Partition {
+    let (from, until, end) = (in_tenths(partition.from), in_tenths(partition.until), in_tenths(END));
+    let (from, until) = match grip {
+        Grip::Start => ((from + later).min(until - SHORTEST).max(0), until),
+        Grip::End => (from, (until + later).max(from + SHORTEST).min(end)),
+        Grip::Whole => [from, until].map(|it| it + later.clamp(-from, end - until)).into(),
+    };
+    let below = lane((i64::from(partition.below.0) + down).min(i64::from(DRACO.0) - 1));
+    Partition { below, from: tenths(from.unsigned_abs()), until: tenths(until.unsigned_abs()) }
+}
+
+fn drag(gesture: &mut Gesture, run: &Run, to: Spot) {
+    let Some((from, was_dragged)) = gesture.press else { return };
+    let (along, across) = (to.at - from.at, to.lane - from.lane);
+    gesture.press = Some((from, was_dragged || across.abs() >= ACROSS || along.abs() >= ALONG));
+    if let Some((grip, partition)) = from.grip.zip(run.plan.partition) {
+        gesture.partition =
+            Some(moved(partition, grip, ((10.0 * along).round() as i64, across.round() as i64)));
+    } else {
+        gesture.draft =
+            aimed(run, start(run, from), across.signum() as i64).filter(|_| across.abs() >= ACROSS);
+        gesture.is_beyond =
+            gesture.draft.is_some_and(|it| lane(to.lane.round() as i64).0.abs_diff(it.from.0) > 1);
+        if let Some(draft) = gesture.draft {
+            (gesture.cursor, gesture.awaits_tap) = (Some((draft.from, draft.at)), false);
+        }
+    }
+}
+
+fn release(model: &mut Model, run: &Run) {
+    let gesture = std::mem::take(&mut model.debris.gesture);
+    match gesture {
+        Gesture { partition: partition @ Some(_), .. } => {
+            set_plan(model, &Plan { partition, ..run.plan.clone() })
+        }
+        Gesture { draft: Some(draft), is_beyond, .. } => send(model, draft, is_beyond),
+        Gesture { press: Some((spot @ Spot { grip: None, .. }, false)), .. } => {
+            tap(model, run, spot, gesture.cursor.filter(|_| gesture.awaits_tap));
+        }
+        Gesture { .. } => {}
+    }
+}
+
+fn send(model: &mut Model, added: Added, is_beyond: bool) {
+    add(model, added);
+    if is_beyond && study(model).is_some_and(|it| !it.is_rescued) {
+        note(model, Deed::Overreached);
+    }
+}
+
+fn tap(model: &mut Model, run: &Run, spot: Spot, first: Option<(NodeId, TrueTime)>) {
+    let (node, at) = start(run, spot);
+    let is_on_lane = (spot.lane - f64::from(node.0)).abs() < ACROSS && spot.at >= 0.0;
+    let down = first.map_or(0, |(from, _)| i64::from(node.0) - i64::from(from.0));
+    // Beside a dot a tap starts a message while one is asked for, since the room for it may be no wider than a finger.
+    let event = spot.event.filter(|_| spot.is_on_dot || run.is_saved() || is_of_harness(&run.spec));
+    if let Some(added) = first.and_then(|first| aimed(run, first, down)) {
+        send(model, added, down.abs() > 1);
+    } else if let Some(event) = event.map(|it| EventId(it as u32)) {
+        select(model, Some(event));
+    } else if selected(model).is_some() {
+        select(model, None);
+    } else if is_on_lane && !is_of_harness(&run.spec) {
+        model.debris.gesture = Gesture { cursor: Some((node, at)), awaits_tap: true, ..Gesture::default() };
+    }
+}
+
+fn press_key(model: &mut Model, run: &Run, key: Key) {
+    let Gesture { cursor, mut draft, .. } = model.debris.gesture;
+    let (mut node, mut at) = cursor.unwrap_or((VEGA, instant(0)));
+    match (key, draft) {
+        (Key::Later(by), _) => at = instant(in_tenths(at) + by),
+        (Key::Down(by), Some(_)) => draft = aimed(run, (node, at), by).or(draft),
+        (Key::Down(by), None) => node = lane(i64::from(node.0) + by),
+        (Key::Event(by), _) => {
+            let here = selected(model).filter(|it| run.trace().node(*it) == node);
+            let is_later = |event: &EventId| here.map_or(run.trace().at(*event) >= at, |here| *event > here);
+            let mut shown = run.lane(node).filter(|it| it.index() < model.trace().len() && Some(*it) != here);
+            let next = if by > 0 { shown.find(is_later) } else { shown.filter(|it| !is_later(it)).last() };
+            if let Some(event) = next {
+                select(model, next);
+                at = instant(in_tenths(just_after(run.trace().at(event))));
+            }
+        }
+        (Key::Enter, None) => draft = aimed(run, (node, at), 1).or(aimed(run, (node, at), -1)),
+        (Key::Enter, Some(added)) => {
+            draft = None;
+            add(model, added);
+        }
+        (Key::Escape, _) => {
+            model.debris.gesture = Gesture::default();
+            return select(model, None);
+        }
+    }
+    let draft = draft.map(|draft| Added { at, ..draft });
+    model.debris.gesture = Gesture { cursor: Some((node, at)), draft, ..Gesture::default() };
+}
+
+/// How to finish the gesture under way.
+pub(super) fn hint(model: &Model, run: &Run) -> Option<String> {
+    let gesture = model.debris.gesture;
+    let (from, at) = gesture.cursor.map(|(node, at)| (run.trace().shown_name(node), seconds(at.0)))?;
+    match gesture.draft.map(|it| run.trace().shown_name(it.to)) {
+        Some(to) if gesture.press.is_some() => Some(say!("debris.hint-release", from, to, at)),
+        Some(to) => Some(say!("debris.hint-enter", from, to, at)),
+        None => gesture.awaits_tap.then(|| say!("debris.hint-tap", from, at)),
+    }
+}
+
+/// For a screen reader: the selected event, and where the cursor and the partition are.
+pub fn cursor_words(model: &Model) -> [String; 3] {
+    let Some(study) = study(model) else { return Default::default() };
+    let (run, trace) = (&study.run, study.run.trace());
+    let event = selected(model).map(|event| {
+        let stamp = clock(model).map(|clock| sentences::stamp(&run.events[event.index()], clock));
+        sentences::joined(&[&sentences::timed_event(run, event), &stamp.unwrap_or_default()])
+    });
+    let cursor = model.debris.gesture.cursor.map(|(node, at)| {
+        let (has_heard, node, at) =
+            (run.hears(node).is_some_and(|it| trace.at(it) <= at), trace.shown_name(node), seconds(at.0));
+        if has_heard {
+            say!("debris.cursor-warned", node, at)
+        } else {
+            say!("debris.cursor-unwarned", node, at)
+        }
+    });
+    let partition = run.plan.partition.map(|it| {
+        say!(
+            "debris.partition-at",
+            node = trace.shown_name(it.below),
+            from = seconds(it.from.0),
+            until = seconds(it.until.0)
+        )
+    });
+    [event, cursor, partition].map(Option::unwrap_or_default)
+}

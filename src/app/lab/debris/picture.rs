@@ -1,0 +1,264 @@
+//! What the picture shows of a run: tones, signs, labels and stamps.
+
+use lightcone_course::scenes::debris::harness::{Clock, Stamped};
+use lightcone_course::scenes::debris::plan::{END, Plan};
+use lightcone_course::scenes::debris::run::{Flight, Run, Trouble};
+use lightcone_course::scenes::debris::{NODES, SCENE};
+use lightcone_diagram::shape::Drawing;
+use lightcone_diagram::theme::Tone;
+use lightcone_diagram::timetable::{Arrow, Dot, Label, Sign, Stretch, Timetable};
+use lightcone_engine::base::{EventId, NodeId, TrueTime};
+use lightcone_words::say;
+
+use super::sentences::{self, joined, seconds};
+use super::{SECURE, asks_for_forgery, clock, is_whole, pair, selected, study};
+use crate::{Model, Msg};
+
+/// How a run is looked at.
+#[derive(Clone, Copy)]
+struct View<'a> {
+    run: &'a Run,
+    /// The event whose future is amber.
+    apex: EventId,
+    /// Whether its past is shown too.
+    has_past: bool,
+    /// The events A and B.
+    pair: (EventId, EventId),
+    clock: Option<Clock>,
+    /// Whether the learner is to find the altered stamp.
+    hides_forgery: bool,
+    /// The event that was stepped to.
+    latest: Option<EventId>,
+}
+
+/// The picture of what is on screen, with the preview of a drag.
+pub fn picture(model: &Model) -> Option<Timetable> {
+    let (study, gesture) = (study(model)?, model.debris.gesture);
+    let parted = gesture
+        .partition
+        .and_then(|it| study.run.with(&Plan { partition: Some(it), ..study.run.plan.clone() }));
+    let run = parted.as_ref().unwrap_or(&study.run);
+    let (is_whole, selected) =
+        (parted.is_some() || is_whole(model, run), selected(model).filter(|_| parted.is_none()));
+    let pair = if parted.is_some() { (run.sighting, run.meeting) } else { pair(model, run) };
+    let view = View {
+        run,
+        apex: selected.filter(|_| model.view.second.is_none()).unwrap_or(pair.0),
+        has_past: selected.is_some(),
+        pair,
+        clock: clock(model),
+        hides_forgery: asks_for_forgery(model, run),
+        latest: model.trace().events().next_back().filter(|_| !is_whole),
+    };
+    let drafted = gesture.draft.and_then(|added| run.with(&run.plan_with(added)));
+    let draft = drafted.as_ref().and_then(|run| {
+        let arrow = View { run, apex: run.sighting, has_past: false, ..view }.arrow(run.newest()?);
+        let received = arrow.received.map(|(at, _)| (at, None));
+        Some(Arrow { sent: (arrow.sent.0, None), received, ..arrow })
+    });
+    Some(Timetable {
+        title: say!("debris.picture").to_owned(),
+        lanes: NodeId::first(NODES).map(|node| run.trace().shown_name(node).to_owned()).collect(),
+        end: secs(END),
+        now: secs(if is_whole { END } else { model.shown_now() }),
+        events: run.events.iter().map(|event| view.dot(event)).collect(),
+        shown: if is_whole { run.events.len() } else { model.trace().len() },
+        arrows: run.flights.iter().map(|flight| view.arrow(flight)).collect(),
+        draft,
+        walls: walls(run),
+        bands: bands(run),
+        cones: view.cones(),
+        remarks: view.remarks(),
+        impact: run.meeting.index(),
+        is_saved: run.is_saved(),
+        outcome: if run.is_saved() { say!("debris.event-dodges") } else { say!("debris.event-hit") }
+            .to_owned(),
+        cursor: gesture.cursor.map(|(node, at)| (node.index(), secs(at))),
+    })
+}
+
+/// The whole run with one switch off or none, and its verdict.
+pub fn poster(fault: Option<&str>, size: (f64, f64)) -> (Drawing, String) {
+    let mut model = Model::new(&SCENE);
+    super::update(&mut model, fault.map_or(Msg::Reset, |fault| Msg::Assume(fault.to_owned(), false)));
+    let drawing = picture(&model).map(|it| it.lay_out(size).draw().drawing());
+    drawing.zip(study(&model).map(|it| sentences::verdict(&it))).unwrap_or_default()
+}
+
+fn secs(at: TrueTime) -> f64 {
+    at.0 as f64 / 1e9
+}
+
+fn harm(sign: Option<Sign>, text: &str) -> Label {
+    Label { sign, text: text.to_owned(), tone: Tone::Lost }
+}
+
+/// The same in every run that has the message.
+fn key(flight: &Flight) -> String {
+    format!("{}>{} {} {} {}", flight.from.0, flight.to.0, flight.due.0, flight.copy, flight.added.is_some())
+}
+
+impl View<'_> {
+    fn tone(self, event: EventId) -> Option<Tone> {
+        match self.run.leads(self.apex, event) {
+            true => Some(Tone::Future),
+            false => (self.has_past && self.run.leads(event, self.apex)).then_some(Tone::Past),
+        }
+    }
+
+    fn cones(self) -> Vec<(Tone, Vec<usize>)> {
+        let cone = |tone| {
+            let events = self.run.events.iter().map(|it| it.event).filter(|it| self.tone(*it) == Some(tone));
+            (tone, std::iter::once(self.apex).chain(events).map(EventId::index).collect())
+        };
+        self.has_past.then_some(Tone::Past).into_iter().chain([Tone::Future]).map(cone).collect()
+    }
+
+    fn remarks(self) -> Vec<Label> {
+        let plain = |text, tone| Label { sign: None, text, tone };
+        let letter = if self.apex == self.pair.0 { 'A' } else { 'B' };
+        let mut remarks = match self.has_past {
+            true => vec![
+                plain(say!("debris.legend-future", letter), Tone::Future),
+                plain(say!("debris.legend-past", letter), Tone::Past),
+            ],
+            false => vec![plain(say!("debris.legend").to_owned(), Tone::Future)],
+        };
+        let has_struck = !self.hides_forgery && self.run.flights.iter().any(|it| self.run.is_altered(it));
+        if self.run.faults().contains(&SECURE) && !has_struck {
+            remarks.push(harm(Some(Sign::Attacker), say!("debris.label-attacker")));
+        }
+        remarks
+    }
+
+    fn dot(self, stamped: &Stamped) -> Dot {
+        let (run, event) = (self.run, stamped.event);
+        let letter =
+            [(self.pair.0, "A"), (self.pair.1, "B")].iter().find(|it| it.0 == event).map_or("", |it| it.1);
+        let is_wrong =
+            self.clock == Some(Clock::Vector) && !self.hides_forgery && run.has_wrong_vector(event);
+        let stamp = self.clock.map(|clock| sentences::stamp(stamped, clock));
+        let lane = run.trace().node(event).index();
+        let sighting = || Label {
+            sign: Some(Sign::Debris),
+            text: say!("debris.label-sees").to_owned(),
+            tone: Tone::Future,
+        };
+        Dot {
+            key: format!("{lane} {}", run.flight_of(event).map(key).unwrap_or_default()),
+            name: joined(&[
+                letter,
+                &sentences::timed_event(run, event),
+                stamp.as_deref().unwrap_or_default(),
+            ]),
+            lane,
+            at: secs(run.trace().at(event)),
+            tone: if self.has_past && event == self.apex { Some(Tone::Accent) } else { self.tone(event) },
+            letter,
+            ring: (self.latest == Some(event)).then_some(Tone::Accent),
+            stamp: stamp.map(|it| (it, if is_wrong { Tone::Lost } else { Tone::Dim })),
+            label: (event == run.sighting).then(sighting),
+        }
+    }
+
+    fn arrow(self, flight: &Flight) -> Arrow {
+        let (run, trace) = (self.run, self.run.trace());
+        let is_past = self.has_past && flight.received.is_some_and(|it| run.leads(it, self.apex));
+        let tone = match self.tone(flight.sent) {
+            Some(Tone::Future) => Tone::Future,
+            _ if is_past => Tone::Past,
+            _ => Tone::Concurrent,
+        };
+        let received = match flight.received {
+            Some(event) => (secs(trace.at(event)), Some(event.index())),
+            None => (
+                secs(trace.first_arrival(flight.message).map_or(END, |it| trace.at(it)).max(flight.comes)),
+                None,
+            ),
+        };
+        Arrow {
+            key: key(flight),
+            name: joined(&[&sentences::timed_event(run, flight.sent), &sentences::trouble(run, flight)]),
+            lanes: (flight.from.index(), flight.to.index()),
+            sent: (secs(trace.at(flight.sent)), Some(flight.sent.index())),
+            leaves: secs(flight.leaves),
+            comes: secs(flight.comes),
+            received: flight.loss.is_none().then_some(received),
+            tone,
+            width: if flight.is_photo {
+                5.0
+            } else if flight.is_warning {
+                3.2
+            } else {
+                2.0
+            },
+            labels: self.labels(flight, tone),
+        }
+    }
+
+    /// A wall and a busy processor have labels of their own. Stamps take the room of all but the faults' labels.
+    fn labels(self, flight: &Flight, tone: Tone) -> Vec<Label> {
+        let takes = seconds(flight.comes.since(flight.leaves).0);
+        let trouble = match flight.loss.or(flight.delay.map(|(trouble, _)| trouble)) {
+            _ if flight.copy > 0 => Some(harm(None, say!("debris.label-copy"))),
+            Some(Trouble::Leak) => Some(harm(Some(Sign::Leak), say!("debris.label-lost"))),
+            Some(Trouble::Latency) if self.clock.is_none() && flight.is_warning => {
+                Some(harm(Some(Sign::Snail), &say!("debris.label-slow", takes)))
+            }
+            Some(Trouble::Queue) => Some(harm(Some(Sign::Queue), say!("debris.label-queued"))),
+            Some(Trouble::OldRadio) => Some(harm(Some(Sign::Radio), say!("debris.label-radio"))),
+            _ => None,
+        };
+        let is_altered = !self.hides_forgery && self.run.is_altered(flight);
+        let altered = is_altered.then(|| harm(Some(Sign::Attacker), say!("debris.label-altered")));
+        let (sign, text, tone) = match flight {
+            Flight { added: Some(_), .. } => (None, say!("debris.label-yours"), Tone::Accent),
+            Flight { is_photo: true, .. } => (Some(Sign::Photo), say!("debris.label-photo"), Tone::Dim),
+            Flight { is_warning: true, .. } => (None, say!("debris.label-warning"), tone),
+            Flight { .. } => (None, say!("debris.label-report"), Tone::Dim),
+        };
+        let is_named = flight.added.is_some() || self.clock.is_none() && trouble.is_none();
+        [trouble, altered, is_named.then(|| Label { sign, text: text.to_owned(), tone })]
+            .into_iter()
+            .flatten()
+            .collect()
+    }
+}
+
+fn walls(run: &Run) -> Vec<Stretch> {
+    let walls = run.walls().map(|(trouble, wall)| Stretch {
+        lane: wall.below.index(),
+        times: (secs(wall.from), secs(wall.until)),
+        label: match trouble {
+            Trouble::Firewall => harm(Some(Sign::Flame), say!("debris.label-firewall")),
+            _ => harm(None, say!("debris.label-partition")),
+        },
+        is_movable: trouble == Trouble::Partition && run.plan.partition.is_some(),
+    });
+    walls.collect()
+}
+
+/// The stale address, and the processor that decodes the photo.
+fn bands(run: &Run) -> Vec<Stretch> {
+    let band = |node: NodeId, from, to, label| Stretch {
+        lane: node.index(),
+        times: (secs(from), secs(to)),
+        label,
+        is_movable: false,
+    };
+    let stale = run.stale_until().map(|(node, until)| {
+        band(node, TrueTime::ZERO, until, harm(Some(Sign::Address), say!("debris.label-stale")))
+    });
+    let busy =
+        run.flights.iter().find(|it| it.is_photo && it.loss.is_none() && run.bill(it) > 0).map(|photo| {
+            let cents = run.bill(photo).div_ceil(10_000);
+            let text = say!("debris.label-busy", bill = format!("{}.{:02}", cents / 100, cents % 100));
+            band(
+                photo.to,
+                photo.comes,
+                photo.received.map_or(END, |it| run.trace().at(it)),
+                harm(Some(Sign::Bill), &text),
+            )
+        });
+    stale.into_iter().chain(busy).collect()
+}

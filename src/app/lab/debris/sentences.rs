@@ -1,0 +1,172 @@
+//! The sentences about a run: its verdict, the fate of a message, an event, and the sum of a stamp.
+
+use lightcone_course::scenes::debris::harness::{Clock, Stamped};
+use lightcone_course::scenes::debris::plan::{DRACO, TENTH};
+use lightcone_course::scenes::debris::rescue::Miss;
+use lightcone_course::scenes::debris::run::{Flight, Run, Trouble};
+use lightcone_course::scenes::debris::{NEGLIGIBLE, Stamp};
+use lightcone_engine::base::EventId;
+use lightcone_words::say;
+
+use super::Study;
+
+/// Nanoseconds as seconds with one decimal.
+pub(super) fn seconds(nanos: u64) -> String {
+    let tenths = (nanos + TENTH / 2) / TENTH;
+    format!("{}.{}", tenths / 10, tenths % 10)
+}
+
+/// The sentences that are not empty, as one text.
+pub(super) fn joined(sentences: &[&str]) -> String {
+    Vec::from_iter(sentences.iter().copied().filter(|it| !it.is_empty())).join(" ")
+}
+
+pub(super) fn node(run: &Run, event: EventId) -> &str {
+    run.trace().shown_name(run.trace().node(event))
+}
+
+fn time(run: &Run, event: EventId) -> String {
+    seconds(run.trace().at(event).0)
+}
+
+/// A message as the subject of a sentence.
+fn subject(run: &Run, flight: &Flight) -> String {
+    let from = node(run, flight.sent);
+    match flight {
+        Flight { copy: 1.., .. } => say!("debris.a-copy", from),
+        Flight { added: Some(_), .. } => say!("debris.your-message").to_owned(),
+        Flight { is_photo: true, .. } => say!("debris.photo-of", from),
+        Flight { is_warning: true, .. } => say!("debris.warning-of", from),
+        Flight { .. } => say!("debris.report-of", from),
+    }
+}
+
+/// Why a message is lost, or else what delays it most. Empty if neither happens.
+pub(super) fn trouble(run: &Run, flight: &Flight) -> String {
+    let (what, from, to) = (subject(run, flight), node(run, flight.sent), run.trace().shown_name(flight.to));
+    let takes = seconds(flight.comes.since(flight.leaves).0);
+    match flight.loss.or(flight.delay.map(|(trouble, _)| trouble)) {
+        None => String::new(),
+        Some(Trouble::Leak) => say!("debris.is-lost", what, to),
+        Some(Trouble::Latency | Trouble::Size) => say!("debris.is-slow", what, takes),
+        Some(Trouble::Queue) => say!("debris.is-queued", what),
+        Some(Trouble::StaleAddress) => say!("debris.is-misaddressed", what, to),
+        Some(Trouble::Firewall) => say!("debris.is-filtered", what),
+        Some(Trouble::BusySender) => say!("debris.is-waiting", what, node = from),
+        Some(Trouble::BusyReceiver) => say!("debris.is-waiting", what, node = to),
+        Some(Trouble::OldRadio) => say!("debris.is-on-old-radio", what, takes),
+        Some(Trouble::Partition) => say!("debris.is-parted", what, to),
+    }
+}
+
+/// Why a message does not save Draco.
+pub(super) fn miss(run: &Run, flight: &Flight, miss: Miss) -> String {
+    let (from, to, why) = (node(run, flight.sent), run.trace().shown_name(flight.to), trouble(run, flight));
+    let what = if why.is_empty() { subject(run, flight) } else { say!("debris.it").to_owned() };
+    match (miss, flight.received.map(|it| time(run, it))) {
+        (Miss::Uninformed, _) => say!("debris.miss-uninformed", from),
+        (Miss::Backwards, _) => say!("debris.miss-backwards", to),
+        (Miss::Lost, _) => why,
+        (Miss::Known, _) => joined(&[&why, &say!("debris.miss-known", what, to)]),
+        (Miss::AfterReport, Some(at)) => joined(&[&why, &say!("debris.miss-after-report", what, to, at)]),
+        (Miss::AfterImpact, Some(at)) => joined(&[&why, &say!("debris.miss-after-impact", what, to, at)]),
+        (_, None) => joined(&[&why, &say!("debris.miss-never", to)]),
+    }
+}
+
+/// Whether Draco dodges, and why.
+pub(super) fn verdict(Study { run, is_rescued, .. }: &Study) -> String {
+    let Some(heard) = run.hears(DRACO).filter(|_| run.is_saved()) else {
+        let why = run.failure().map(|(flight, why)| miss(run, flight, why));
+        return joined(&[say!("debris.hit"), &why.unwrap_or_default()]);
+    };
+    let own = || run.flights.iter().filter(|flight| flight.added.is_some());
+    let lost = own().find(|flight| flight.loss == Some(Trouble::Leak));
+    let [sighting, meeting] = [run.sighting, run.meeting].map(|it| &run.events[it.index()]);
+    match (own().filter(|flight| run.carries(flight)).count(), lost) {
+        (0, Some(lost)) if *is_rescued => say!("debris.saved-by-luck", from = node(run, lost.sent)),
+        (1, _) if *is_rescued => say!("debris.saved-by-you").to_owned(),
+        (2.., _) if *is_rescued => say!("debris.saved-by-yours").to_owned(),
+        _ if !Clock::Vector.is_lower(sighting, meeting) => say!("debris.saved-but-denied").to_owned(),
+        _ if run.first_wrong_vector().is_some() => say!("debris.saved-but-altered").to_owned(),
+        _ => say!("debris.saved", at = time(run, heard)),
+    }
+}
+
+/// What happens in an event, without a full stop.
+pub(super) fn event(run: &Run, event: EventId) -> String {
+    let Some(flight) = run.flight_of(event) else {
+        return match event == run.sighting {
+            true => say!("debris.event-sees"),
+            false if run.is_saved() => say!("debris.event-dodges"),
+            false => say!("debris.event-hit"),
+        }
+        .to_owned();
+    };
+    let (from, to) = (node(run, flight.sent), run.trace().shown_name(flight.to));
+    let what = match flight {
+        Flight { copy: 1.., .. } => say!("debris.object-copy"),
+        Flight { added: Some(_), .. } => say!("debris.object-yours"),
+        Flight { is_photo: true, .. } => say!("debris.object-photo"),
+        Flight { is_warning: true, .. } => say!("debris.object-warning"),
+        Flight { .. } => say!("debris.object-report"),
+    };
+    if flight.sent == event {
+        say!("debris.event-sends", from, what, to)
+    } else {
+        say!("debris.event-gets", to, what, from)
+    }
+}
+
+/// The same with its true time.
+pub(super) fn timed_event(run: &Run, id: EventId) -> String {
+    say!("debris.event-at", at = time(run, id), event = event(run, id))
+}
+
+/// An event, with what befalls its message, and the losses since the event before.
+pub(super) fn step(run: &Run, event: EventId) -> String {
+    let trace = run.trace();
+    let mut told = timed_event(run, event);
+    for flight in run.flights.iter().filter(|flight| flight.copy == 0) {
+        let is_lost_later = flight.loss.is_some() && flight.leaves > trace.at(flight.sent) + NEGLIGIBLE;
+        let more = if flight.sent == event {
+            trouble(run, &Flight { loss: flight.loss.filter(|_| !is_lost_later), ..flight.clone() })
+        } else if is_lost_later && trace.events().find(|it| trace.at(*it) >= flight.leaves) == Some(event) {
+            trouble(run, flight)
+        } else {
+            continue;
+        };
+        let is_unaware =
+            flight.sent == event && !flight.is_warning && flight.to > flight.from && event > run.sighting;
+        let unaware = is_unaware.then(|| say!("debris.has-not-heard", from = node(run, event)));
+        told = joined(&[&told, &unaware.unwrap_or_default(), &more]);
+    }
+    let is_altered = run.flight_of(event).is_some_and(|it| it.sent != event && run.is_altered(it));
+    joined(&[&told, if is_altered { say!("debris.was-altered") } else { "" }])
+}
+
+/// A logical clock's stamp: `3` or `[1 3 0 0]`.
+pub(super) fn logical(stamp: Stamp, clock: Clock) -> String {
+    match clock {
+        Clock::Vector => format!("[{}]", stamp.vector.map(|it| it.to_string()).join(" ")),
+        Clock::Lamport | Clock::Wall => stamp.lamport.to_string(),
+    }
+}
+
+/// An event's stamp.
+pub(super) fn stamp(event: &Stamped, clock: Clock) -> String {
+    if clock == Clock::Wall { seconds(event.wall.0.unsigned_abs()) } else { logical(event.stamp, clock) }
+}
+
+/// How an event came by its stamp.
+pub(super) fn sum(run: &Run, event: EventId, clock: Clock) -> String {
+    let (node, now) = (node(run, event), stamp(&run.events[event.index()], clock));
+    let had = logical(run.had(event), clock);
+    match (clock, run.got(event).map(|it| logical(it, clock))) {
+        (Clock::Wall, _) => say!("debris.sum-wall", node, now),
+        (Clock::Lamport, None) => say!("debris.sum-lamport", had, now),
+        (Clock::Lamport, Some(got)) => say!("debris.sum-lamport-got", had, got, now),
+        (Clock::Vector, None) => say!("debris.sum-vector", had, now, node),
+        (Clock::Vector, Some(got)) => say!("debris.sum-vector-got", had, got, now, node),
+    }
+}

@@ -1,0 +1,269 @@
+//! The shapes of a timetable, up to the instant shown.
+
+use lightcone_engine::sim::Icon;
+use lightcone_words::say;
+
+use super::layout::WALL;
+use super::{Arrow, Layout, Parts, Sign, Stretch, labels};
+use crate::draw::{burst, head};
+use crate::lanes;
+use crate::network::large::inked;
+use crate::shape::{Anchor, Figure, Font, Point, Rect, Shape, Style};
+use crate::stage::chip::{self, centred, written};
+use crate::stage::icons;
+use crate::theme::{Colour, Tone};
+
+/// The height of the time axis's numbers, in pixels.
+pub(super) const RULER: f64 = 18.0;
+
+impl Layout {
+    /// The picture.
+    pub fn draw(&self) -> Parts {
+        let timetable = &self.timetable;
+        let mut parts =
+            Parts { empty: self.lanes.drawing(self.size.0, &timetable.title), figures: Vec::new() };
+        for (tone, events) in &timetable.cones {
+            self.cone(*tone, events).into_iter().for_each(|cone| parts.add(tone.class(), cone));
+        }
+        parts.add("", self.ruler());
+        for band in timetable.bands.iter().filter(|band| band.times.0 <= timetable.now) {
+            let [from, to] =
+                [band.times.0, band.times.1.min(timetable.now)].map(|at| self.point(band.lane, at));
+            let style = Style::line(Tone::Lost, 16.0).faint(0.3);
+            parts.add(
+                &band.label.text,
+                Figure::new("band", "", Tone::Lost).with(Shape::Line(from, to), style),
+            );
+        }
+        for (lane, name) in timetable.lanes.iter().enumerate() {
+            parts.add(name, self.lanes.axis(lane, self.ends));
+            parts.add(name, self.lane_name(lane, name));
+        }
+        for wall in &timetable.walls {
+            parts.add(&format!("{} {}", wall.lane, self.x(wall.times.0) as i32), self.barrier(wall));
+        }
+        for arrow in timetable.arrows.iter().filter(|arrow| self.is_shown(arrow.sent.1)) {
+            self.arrow(arrow, &mut parts);
+        }
+        self.outcome(&mut parts);
+        labels::draw(self, &mut parts);
+        let mut events = Vec::from_iter(0..timetable.shown);
+        // A lettered dot is larger, and would hide its neighbours.
+        let lettered = Vec::from_iter(events.extract_if(.., |it| !timetable.events[*it].letter.is_empty()));
+        for event in lettered.into_iter().chain(events) {
+            parts.add(&timetable.events[event].key, self.event(event));
+        }
+        timetable.draft.iter().for_each(|draft| self.arrow(draft, &mut parts));
+        if let Some((lane, at)) = timetable.cursor {
+            let ring = Shape::Circle { at: self.point(lane, at), radius: 9.0 };
+            parts.add("", Figure::new("cursor", "", Tone::Accent).with(ring, Style::line(Tone::Accent, 3.0)));
+        }
+        parts
+    }
+
+    pub(super) fn is_shown(&self, event: Option<usize>) -> bool {
+        event.is_none_or(|event| event < self.timetable.shown)
+    }
+
+    /// Its outline has three corners for each lane, reached or not, so that it can be animated.
+    fn cone(&self, tone: Tone, events: &[usize]) -> Option<Figure> {
+        let (apex, timetable) = (*events.first().filter(|it| self.is_shown(Some(**it)))?, &self.timetable);
+        let ends = (self.ends.0, (self.x(timetable.now) + 20.0).min(self.ends.1));
+        let edge = if tone == Tone::Past { ends.0 + 0.01 } else { ends.1 - 0.01 };
+        let shown = events
+            .iter()
+            .filter(|it| **it < timetable.shown)
+            .map(|&it| (timetable.events[it].lane, self.dot(it).x));
+        let places = Vec::from_iter(shown.chain((0..self.lanes.count).map(|lane| (lane, edge))));
+        let flare = (0.5 * self.lanes.gap).min(self.lanes.first - 2.0);
+        let outline = |depths: &[Point]| {
+            let corners = |(lane, &depth): (usize, &Point)| {
+                let side =
+                    |other: usize, way: f64| match depths.get(other).filter(|it| it.x > 1.0 && depth.x > 1.0)
+                    {
+                        Some(&next) => depth.toward(next, 0.5),
+                        None => Point::new(0.0, depth.y + way * flare),
+                    };
+                [side(lane.wrapping_sub(1), -1.0), depth, side(lane + 1, 1.0)]
+            };
+            Some(depths.iter().enumerate().flat_map(corners).collect())
+        };
+        let mut cone = self.lanes.outlined_cone(tone, ends, self.dot(apex), &places, &outline)?;
+        // The far end matters most here, so the fill hardly fades.
+        if let Some((Shape::Glow { radius, .. }, _)) = cone.shapes.first_mut() {
+            *radius = 4.0 * self.size.0;
+        }
+        Some(cone)
+    }
+
+    fn ruler(&self) -> Figure {
+        let (mut figure, y) = (Figure::new("ruler", "", Tone::Dim), self.size.1 - RULER / 2.0 - 1.0);
+        figure.shapes.push(written(
+            say!("timetable.time"),
+            Font::Small,
+            Tone::Dim,
+            Point::new(6.0, y),
+            Anchor::Start,
+        ));
+        for second in 1..self.timetable.end as u32 {
+            let x = self.x(second.into());
+            let line =
+                Shape::Line(Point::new(x, self.lanes.first - 14.0), Point::new(x, self.size.1 - RULER));
+            figure.shapes.push((line, Style::line(Tone::Dim, 1.0).faint(0.14)));
+            let text = say!("timetable.second", second);
+            figure.shapes.push(written(&text, Font::Small, Tone::Dim, Point::new(x, y), Anchor::Middle));
+        }
+        figure
+    }
+
+    fn lane_name(&self, lane: usize, name: &str) -> Figure {
+        let (scale, font) = if self.is_compact { (0.55, Font::Bold) } else { (0.95, Font::Value) };
+        let at = self.lanes.on(lane, self.ends.0 / 2.0);
+        let mut figure = icons::figure(Icon::Satellite, at.moved(0.0, -10.0 * scale), scale);
+        figure.shapes.push(written(name, font, Tone::Ink, at.moved(0.0, 6.0 + 16.0 * scale), Anchor::Middle));
+        figure
+    }
+
+    /// A firewall of bricks, or a hatched partition.
+    fn barrier(&self, wall: &Stretch) -> Figure {
+        let (rect, is_firewall) = (self.wall(wall), wall.label.sign == Some(Sign::Flame));
+        let (kind, style) = if is_firewall {
+            ("firewall", inked(Colour::Orange))
+        } else {
+            ("partition", chip::filled(Tone::Lost))
+        };
+        let mut figure =
+            Figure::new("wall", kind, Tone::Lost).with(centred(rect.middle(), rect.width, WALL, 1.0), style);
+        let line = |from: (f64, f64), to: (f64, f64)| {
+            let [from, to] = [from, to].map(|(x, y)| Point::new(rect.x + x, rect.y + y * WALL));
+            (Shape::Line(from, to), Style { fill: None, ..style })
+        };
+        figure.shapes.extend(is_firewall.then(|| line((0.0, 0.5), (rect.width, 0.5))));
+        for nth in 1..=(rect.width / 9.0) as u32 {
+            let (x, row) = (9.0 * f64::from(nth), f64::from(nth % 2) / 2.0);
+            figure.shapes.push(if is_firewall {
+                line((x, row), (x, row + 0.5))
+            } else {
+                line((x - 9.0, 1.0), (x, 0.0))
+            });
+        }
+        for at in self.handles().into_iter().flatten().filter(|_| wall.is_movable) {
+            figure
+                .shapes
+                .push((centred(at, 9.0, 24.0, 4.0), Style::fill(Tone::Accent).edged(Tone::Panel, 1.5)));
+        }
+        figure.named(wall.label.text.clone(), None)
+    }
+
+    /// An arrow that has not arrived is dashed, and has a dot where the message is.
+    fn arrow(&self, arrow: &Arrow, parts: &mut Parts) {
+        let (mut course, now, is_draft) = (self.course(arrow), self.timetable.now, arrow.sent.1.is_none());
+        let (end, mut line) = (course[4], Style::line(arrow.tone, arrow.width));
+        let is_over = is_draft
+            || arrow
+                .received
+                .map_or(arrow.leaves <= now + 0.05, |(at, event)| self.is_shown(event) && at <= now);
+        let tip = match arrow.received {
+            _ if !is_over => {
+                let at = under_way(course, self.x(now));
+                let style = Style::fill(arrow.tone.filling()).edged(arrow.tone, 2.0);
+                Figure::new("packet", "", arrow.tone).with(centred(at, 13.0, 10.0, 2.0), style)
+            }
+            Some((_, event)) => {
+                let bend = course.into_iter().rev().find(|it| it.distance(end) > 1.0).unwrap_or(course[0]);
+                let (reach, size) = (event.map_or(0.0, |it| self.radius(it)), 7.0 + 1.6 * arrow.width);
+                let short = |pixels| lanes::before_end([bend, bend, end], pixels);
+                course
+                    .iter_mut()
+                    .filter(|it| it.distance(end) <= 1.0)
+                    .for_each(|it| *it = short(reach + 0.8 * size));
+                Figure::new("head", "", arrow.tone)
+                    .with(head(bend, short(reach), size), Style::fill(arrow.tone))
+            }
+            None => lanes::loss(end),
+        };
+        if is_draft || !is_over {
+            line = line.dashed(&[6.0, 5.0]).faint(if is_draft { 1.0 } else { 0.6 });
+        }
+        let figure = Figure::new("arrow", "", arrow.tone)
+            .with(Shape::Path { points: course.into(), closed: false }, line);
+        parts.add(&arrow.key, figure.named(arrow.name.clone(), None));
+        parts.add(&arrow.key, tip);
+    }
+
+    fn event(&self, event: usize) -> Figure {
+        let (dot, at, radius) = (&self.timetable.events[event], self.dot(event), self.radius(event));
+        let (style, ink) = match dot.tone {
+            Some(tone) => (Style::fill(tone).edged(Tone::Panel, 1.0), Tone::Stage(Colour::OnLine)),
+            None => (Style::fill(Tone::Panel).edged(Tone::Dim, 2.0), Tone::Ink),
+        };
+        let mut figure =
+            Figure::new("event", "", dot.tone.unwrap_or(Tone::Ink)).with(Shape::Circle { at, radius }, style);
+        figure.shapes.extend(
+            dot.ring.map(|tone| (Shape::Circle { at, radius: radius + 4.0 }, Style::line(tone, 2.5))),
+        );
+        if !dot.letter.is_empty() {
+            figure.shapes.push(written(dot.letter, Font::Bold, ink, at, Anchor::Middle));
+        }
+        figure.named(dot.name.clone(), None)
+    }
+
+    /// The boxes of the satellite below the impact, and of the words beside it.
+    pub(super) fn outcome_boxes(&self) -> (Rect, Rect, Font) {
+        let (side, below, font) =
+            if self.is_compact { (40.0, 29.0, Font::Badge) } else { (68.0, 47.0, Font::Alarm) };
+        let (at, words) =
+            (self.dot(self.timetable.impact).moved(0.0, below), font.extent(&self.timetable.outcome));
+        let beside = at.moved(-0.6 * side - words.0 / 2.0, (side - words.1) / 2.0);
+        (Rect::around(at, (1.2 * side, side)), Rect::around(beside, words), font)
+    }
+
+    /// The debris on its way, and the satellite that it hits or misses.
+    fn outcome(&self, parts: &mut Parts) {
+        let timetable = &self.timetable;
+        let (place, words, font) = self.outcome_boxes();
+        let (at, side, is_over) = (place.middle(), place.height, self.is_shown(Some(timetable.impact)));
+        let deadline = Shape::Line(Point::new(at.x, self.lanes.first - 14.0), self.dot(timetable.impact));
+        parts.add(
+            "",
+            Figure::new("deadline", "", Tone::Dim)
+                .with(deadline, Style::line(Tone::Dim, 1.2).dashed(&[3.0, 5.0])),
+        );
+        let (satellite, rock) = match (is_over, timetable.is_saved) {
+            (false, _) => (at, Point::new(self.x(timetable.now).min(at.x - 0.7 * side), at.y + 0.2 * side)),
+            (true, true) => (at.moved(0.0, -0.22 * side), at.moved(0.62 * side, 0.32 * side)),
+            (true, false) => (at.moved(0.08 * side, 0.0), at.moved(-0.2 * side, 0.12 * side)),
+        };
+        if is_over && timetable.is_saved {
+            let mut escape = Figure::new("escape", "", Tone::Dim).with(
+                Shape::Line(rock.moved(-1.1 * side, 0.0), rock),
+                Style::line(Tone::Dim, 2.0).dashed(&[5.0, 4.0]),
+            );
+            escape.shapes.extend(icons::flame(satellite.moved(0.05 * side, 0.28 * side), -side / 85.0));
+            parts.add("", escape);
+        } else if is_over {
+            let blast =
+                Figure::new("burst", "", Tone::Lost).with(burst(at, 0.58 * side), Style::fill(Tone::Lost));
+            parts.add("", blast.with(burst(at, 0.4 * side), Style::fill(Tone::Stage(Colour::Gold))));
+        }
+        parts.add("target", icons::figure(Icon::Satellite, satellite, side / 75.0));
+        parts.add(
+            "",
+            Figure { shapes: Sign::Debris.shapes(rock, 0.45 * side), ..Figure::new("debris", "", Tone::Ink) },
+        );
+        if is_over {
+            let tone = if timetable.is_saved { Tone::Stage(Colour::Green) } else { Tone::Lost };
+            parts.add(&timetable.outcome, chip::figure(&timetable.outcome, font, tone, words.middle()));
+        }
+    }
+}
+
+/// Where a message is on its course at the instant of this x. One that takes no time is halfway.
+fn under_way(course: [Point; 5], x: f64) -> Point {
+    if course[4].x - course[0].x < 20.0 {
+        return course[0].toward(course[4], 0.5);
+    }
+    let x = x.max(course[0].x + 14.0).min(course[4].x - 6.0);
+    let piece = course.windows(2).find(|piece| piece[0].x <= x && x < piece[1].x);
+    piece.map_or(course[4], |it| it[0].toward(it[1], (x - it[0].x) / (it[1].x - it[0].x)))
+}

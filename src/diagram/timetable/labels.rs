@@ -1,0 +1,165 @@
+//! Places a timetable's stamps and labels beside what they belong to, clear of arrows where there is room.
+
+use super::draw::RULER;
+use super::{Arrow, Label, Layout, Parts};
+use crate::lettered::obstacles::{Obstacles, crosses, ring};
+use crate::shape::{Anchor, Figure, Font, Point, Rect, Shape, Style};
+use crate::stage::chip::{self, centred, written};
+use crate::theme::Tone;
+
+/// The height of a label's words, in pixels.
+const HEIGHT: f64 = 18.0;
+
+struct Placer<'a> {
+    layout: &'a Layout,
+    obstacles: Obstacles,
+    parts: &'a mut Parts,
+}
+
+/// Stamps come first, then what tells of a fault. A plain label is left out where it would touch an arrow.
+pub(super) fn draw(layout: &Layout, parts: &mut Parts) {
+    let timetable = &layout.timetable;
+    let mut placer = Placer { layout, obstacles: obstacles(layout), parts };
+    (0..timetable.events.len()).for_each(|event| placer.stamp(event));
+    for (event, dot) in timetable.events.iter().enumerate() {
+        let above = layout.dot(event).moved(0.0, -layout.radius(event) - 6.0);
+        dot.label.iter().for_each(|label| placer.label(&dot.key, label, &[above], event < timetable.shown));
+    }
+    for is_plain in [false, true] {
+        for arrow in &timetable.arrows {
+            for label in arrow.labels.iter().filter(|label| self::is_plain(label) == is_plain) {
+                placer.label(&arrow.key, label, &anchors(layout, arrow), layout.is_shown(arrow.sent.1));
+            }
+        }
+        if !is_plain {
+            placer.stretches();
+        }
+        for label in timetable.remarks.iter().filter(|label| self::is_plain(label) == is_plain) {
+            let corners =
+                Vec::from_iter((0..8).map(|nth| Point::new(layout.ends.1 - 30.0 * f64::from(nth), 16.0)));
+            placer.label("", label, &corners, true);
+        }
+    }
+}
+
+fn is_plain(label: &Label) -> bool {
+    label.sign.is_none() && label.tone != Tone::Lost
+}
+
+fn obstacles(layout: &Layout) -> Obstacles {
+    let (timetable, (width, height)) = (&layout.timetable, layout.size);
+    let (satellite, words, _) = layout.outcome_boxes();
+    let names = Rect::new(0.0, layout.lanes.first - 14.0, layout.ends.0 - 5.0, 3.0 * layout.lanes.gap + 40.0);
+    // One size for all dots, or a selection would move the labels.
+    let dot = if layout.is_compact { 14.0 } else { 20.0 };
+    let mut boxes = vec![satellite, words, names];
+    for event in 0..timetable.events.len() {
+        boxes.push(Rect::around(layout.dot(event), (dot, dot)));
+    }
+    boxes.extend(
+        (0..layout.lanes.count).map(|lane| Rect::new(0.0, layout.lanes.across(lane) - 1.0, width, 2.0)),
+    );
+    boxes.extend(timetable.walls.iter().map(|wall| layout.wall(wall)));
+    let mut lines = Vec::new();
+    for arrow in &timetable.arrows {
+        let course = layout.course(arrow);
+        lines.extend(course.windows(2).filter(|it| it[0] != it[1]).map(|it| (it[0], it[1])));
+        boxes.extend(arrow.received.is_none().then(|| Rect::around(course[4], (18.0, 18.0))));
+    }
+    Obstacles { size: (width, height - RULER), is_vertical: false, boxes, lines }
+}
+
+/// Points of an arrow for its label: its cross, or else from the middle of its longest straight piece outwards.
+fn anchors(layout: &Layout, arrow: &Arrow) -> Vec<Point> {
+    let [tail, leaves, middle, comes, end] = layout.course(arrow);
+    let is_straight = leaves.distance(middle) + middle.distance(comes) < leaves.distance(comes) + 0.5;
+    let pieces = [(tail, leaves), (if is_straight { leaves } else { middle }, comes), (comes, end)];
+    let longest = pieces.into_iter().max_by(|a, b| a.0.distance(a.1).total_cmp(&b.0.distance(b.1)));
+    match longest.filter(|_| arrow.received.is_some()) {
+        Some((from, to)) => along(from, to),
+        None => vec![end],
+    }
+}
+
+fn along(from: Point, to: Point) -> Vec<Point> {
+    [0.5, 0.65, 0.35, 0.8, 0.2].map(|share| from.toward(to, share)).into()
+}
+
+impl Placer<'_> {
+    fn stretches(&mut self) {
+        let (layout, timetable) = (self.layout, &self.layout.timetable);
+        for wall in &timetable.walls {
+            let rect = layout.wall(wall);
+            let [from, to] = [rect.x, rect.right()].map(|x| Point::new(x, rect.middle().y));
+            self.label(
+                &wall.lane.to_string(),
+                &wall.label,
+                &[along(from, to), vec![from, to]].concat(),
+                true,
+            );
+        }
+        for band in &timetable.bands {
+            let [from, to] =
+                [band.times.0, band.times.1.min(timetable.end)].map(|at| layout.point(band.lane, at));
+            self.label("band", &band.label, &along(from, to), band.times.0 <= timetable.now);
+        }
+    }
+
+    /// The first box near an anchor that covers nothing, with that anchor.
+    fn clear(&self, anchors: &[Point], size: (f64, f64), distances: &[f64]) -> Option<(Rect, Point)> {
+        let is_clear = |rect: &Rect| {
+            let around = Rect::around(rect.middle(), (rect.width + 6.0, rect.height + 4.0));
+            self.obstacles.is_free(*rect) && !self.obstacles.lines.iter().any(|line| crosses(*line, around))
+        };
+        let near =
+            |&away: &f64| anchors.iter().find_map(|&at| Some((ring(at, size, away).find(is_clear)?, at)));
+        distances.iter().find_map(near)
+    }
+
+    fn stamp(&mut self, event: usize) {
+        let (dot, at) = (&self.layout.timetable.events[event], self.layout.dot(event));
+        let Some((text, tone)) = &dot.stamp else { return };
+        let size = Font::Cells.extent(text);
+        let (x, y) = (size.0 / 2.0 + 6.0, if self.layout.is_compact { 19.5 } else { 24.0 });
+        let places =
+            [0.0, -0.5, 0.5, -1.0, 1.0].into_iter().flat_map(|by| [-y, y].map(|y| at.moved(by * x, y)));
+        let near =
+            self.obstacles.best(places.map(|it| self.obstacles.inside(Rect::around(it, size))).collect());
+        let rect = near.unwrap_or_else(|| self.obstacles.nearest(at, size, 10.0));
+        self.obstacles.boxes.push(rect);
+        if event < self.layout.timetable.shown {
+            let mut figure = chip::stamp(text, *tone, rect.middle(), Some(dot.lane));
+            figure.shapes.insert(0, (Shape::Line(at, rect.nearest(at)), Style::line(*tone, 1.5)));
+            self.parts.add(&dot.key, figure);
+        }
+    }
+
+    /// Without room for its words, a label is its sign alone.
+    fn label(&mut self, key: &str, label: &Label, anchors: &[Point], is_shown: bool) {
+        let side = label.sign.map_or(0.0, |_| if self.layout.is_compact { 22.0 } else { 32.0 });
+        let words = Font::Bold.width(&label.text) + 10.0;
+        let distances: &[f64] = if is_plain(label) { &[5.0, 12.0] } else { &[5.0, 12.0, 20.0, 30.0] };
+        let whole = self.clear(anchors, (side + words, HEIGHT.max(side)), distances);
+        let Some((rect, anchor)) =
+            whole.or_else(|| label.sign.and_then(|_| self.clear(anchors, (side, side), distances)))
+        else {
+            return;
+        };
+        self.obstacles.boxes.push(rect);
+        let mut figure = Figure::new("label", "", label.tone);
+        if !key.is_empty() && anchor.distance(rect.nearest(anchor)) > 14.0 {
+            figure.shapes.push((Shape::Line(anchor, rect.nearest(anchor)), Style::line(label.tone, 1.0)));
+        }
+        if let Some(sign) = label.sign {
+            figure.shapes.extend(sign.shapes(Point::new(rect.x + side / 2.0, rect.middle().y), side - 2.0));
+        }
+        if whole.is_some() {
+            let at = rect.middle().moved(side / 2.0, 0.0);
+            figure.shapes.push((centred(at, words, HEIGHT, 6.0), Style::fill(Tone::Panel).faint(0.85)));
+            figure.shapes.push(written(&label.text, Font::Bold, label.tone, at, Anchor::Middle));
+        }
+        if is_shown {
+            self.parts.add(&format!("{key} {}", label.text), figure);
+        }
+    }
+}

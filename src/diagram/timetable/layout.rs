@@ -1,0 +1,225 @@
+//! Where the events, arrows and walls of a timetable are, and what is under a pointer.
+
+use super::{Arrow, Moment, Stretch, Timetable};
+use crate::lanes::Lanes;
+use crate::shape::{Point, Rect};
+
+/// Below this width or height everything is drawn smaller, in pixels.
+const COMPACT: (f64, f64) = (520.0, 320.0);
+/// How far a waiting message is from the lane, as a share of the way.
+const BESIDE: f64 = 0.22;
+/// A shorter wait is not drawn, in seconds.
+const SHORT: f64 = 0.15;
+/// The thickness of a wall, in pixels.
+pub(super) const WALL: f64 = 14.0;
+/// How far from its middle an event or a handle can be hit, in pixels.
+const REACH: f64 = 14.0;
+
+/// A part of the wall that can be dragged.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Grip {
+    /// Its start.
+    Start,
+    /// Its end.
+    End,
+    /// All of it.
+    Whole,
+}
+
+/// What is at a point of the picture.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub struct Spot {
+    /// Lane 0.5 is halfway between the first two.
+    pub lane: f64,
+    /// The instant, which may be outside the axis.
+    pub at: f64,
+    /// The nearest event within a finger's reach.
+    pub event: Option<usize>,
+    /// Whether the point is on that event's dot.
+    pub is_on_dot: bool,
+    /// The part of the movable wall.
+    pub grip: Option<Grip>,
+}
+
+/// A timetable in its room.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Layout {
+    pub(super) timetable: Timetable,
+    pub(super) size: (f64, f64),
+    pub(super) lanes: Lanes,
+    pub(super) is_compact: bool,
+    /// The pixels of the axis's start and end.
+    pub(super) ends: (f64, f64),
+    /// Each event's x.
+    columns: Vec<f64>,
+}
+
+impl Timetable {
+    /// Lays it out in a room of this width and height.
+    pub fn lay_out(self, (width, height): (f64, f64)) -> Layout {
+        let size = (width.max(280.0), height.max(220.0));
+        let is_compact = size.0 < COMPACT.0 || size.1 < COMPACT.1;
+        let (left, right, top, bottom) =
+            if is_compact { (46.0, 10.0, 36.0, 66.0) } else { (84.0, 24.0, 52.0, 98.0) };
+        let count = self.lanes.len();
+        let gap = (size.1 - top - bottom) / (count.max(2) - 1) as f64;
+        let lanes = Lanes { is_upright: false, count, first: top, gap, breadth: size.1 };
+        let mut layout = Layout {
+            timetable: self,
+            size,
+            lanes,
+            is_compact,
+            ends: (left, size.0 - right),
+            columns: Vec::new(),
+        };
+        layout.columns = layout.spread();
+        layout
+    }
+}
+
+impl Layout {
+    /// The x of an instant.
+    pub(super) fn x(&self, at: f64) -> f64 {
+        self.ends.0 + (self.ends.1 - self.ends.0) * at / self.timetable.end
+    }
+
+    pub(super) fn radius(&self, event: usize) -> f64 {
+        match (self.timetable.events[event].letter.is_empty(), self.is_compact) {
+            (true, true) => 5.0,
+            (true, false) => 7.0,
+            (false, true) => 9.0,
+            (false, false) => 12.0,
+        }
+    }
+
+    /// Moves crowded events apart, away from the impact. What is to the right of the last dot of a crowd is then truly later.
+    fn spread(&self) -> Vec<f64> {
+        let Timetable { events, arrows, impact, .. } = &self.timetable;
+        let mut columns = Vec::from_iter(events.iter().map(|dot| self.x(dot.at)));
+        let step = if self.is_compact { 10.0 } else { 16.0 };
+        // The least distance from one event to a later one, if there is any.
+        let apart = |early: usize, late: usize| {
+            let joins = |arrow: &Arrow| {
+                arrow.sent.1 == Some(early) && arrow.received.is_some_and(|it| it.1 == Some(late))
+            };
+            match events[early].lane == events[late].lane {
+                true => Some(if early == *impact || late == *impact { step + 4.0 } else { step }),
+                false => arrows.iter().any(joins).then_some(0.0),
+            }
+        };
+        for early in (0..*impact).rev() {
+            let limits = (early + 1..=*impact).filter_map(|late| Some(columns[late] - apart(early, late)?));
+            columns[early] = limits.fold(columns[early], f64::min).max(self.ends.0);
+        }
+        for late in impact + 1..events.len() {
+            let limits = (0..late).filter_map(|early| Some(columns[early] + apart(early, late)?));
+            columns[late] = limits.fold(columns[late], f64::max).min(self.size.0 - step / 2.0);
+        }
+        columns
+    }
+
+    /// The middle of an event's dot.
+    pub fn dot(&self, event: usize) -> Point {
+        self.lanes.on(self.timetable.events[event].lane, self.columns[event])
+    }
+
+    /// The point of a lane at an instant.
+    pub fn point(&self, lane: usize, at: f64) -> Point {
+        self.lanes.on(lane, self.x(at))
+    }
+
+    fn column(&self, (at, event): Moment) -> f64 {
+        event.map_or_else(|| self.x(at), |event| self.columns[event])
+    }
+
+    /// Where an arrow leaves its sender's side.
+    fn departure(&self, arrow: &Arrow) -> f64 {
+        let x =
+            if arrow.leaves - arrow.sent.0 > SHORT { self.x(arrow.leaves) } else { self.column(arrow.sent) };
+        x.min(arrow.received.map_or(x, |it| self.column(it)))
+    }
+
+    /// A wall's box. It reaches to the arrows that it stops, and keeps clear of those that leave before and after it.
+    pub fn wall(&self, wall: &Stretch) -> Rect {
+        let (mut left, mut right) = (self.x(wall.times.0), self.x(wall.times.1));
+        for arrow in self.timetable.arrows.iter().filter(|it| it.lanes.0.min(it.lanes.1) == wall.lane) {
+            let x = self.departure(arrow);
+            match arrow.leaves {
+                at if at >= wall.times.1 => right = right.min(x - 3.0),
+                at if at >= wall.times.0 => left = left.min(x - 3.0),
+                _ => left = left.max(x + 3.0),
+            }
+        }
+        Rect::new(left, self.lanes.across(wall.lane) + (self.lanes.gap - WALL) / 2.0, right - left, WALL)
+    }
+
+    /// The middles of the movable wall's two handles.
+    pub fn handles(&self) -> Option<[Point; 2]> {
+        let rect = self.wall(self.timetable.walls.iter().find(|wall| wall.is_movable)?);
+        Some([rect.x, rect.right()].map(|x| Point::new(x, rect.middle().y)))
+    }
+
+    /// An arrow's tail, the end of its first wait, its middle, the start of its second wait, and its end.
+    pub fn course(&self, arrow: &Arrow) -> [Point; 5] {
+        let [from, to] = [arrow.lanes.0, arrow.lanes.1].map(|lane| self.lanes.across(lane));
+        let at = |x: f64, share: f64| Point::new(x, from + share * (to - from));
+        let tail = at(self.column(arrow.sent), 0.0);
+        let leaves =
+            at(self.departure(arrow), if arrow.leaves - arrow.sent.0 > SHORT { BESIDE } else { 0.0 });
+        let walls = || self.timetable.walls.iter().filter(|it| it.lane == arrow.lanes.0.min(arrow.lanes.1));
+        let half = (WALL / 2.0 + 1.0) / self.lanes.gap;
+        let mut course = match arrow.received {
+            Some(received) => {
+                let end = at(self.column(received), 1.0);
+                let comes = if received.0 - arrow.comes > SHORT {
+                    at(self.x(arrow.comes).min(end.x), 1.0 - BESIDE)
+                } else {
+                    end
+                };
+                let mut middle =
+                    leaves.toward(comes, (at(0.0, 0.5 + half).y - leaves.y) / (comes.y - leaves.y));
+                // A wall stops only what sets out while it stands, so a message under way is drawn past it before it rises.
+                for wall in walls().filter(|wall| wall.times.0 > arrow.leaves) {
+                    middle.x = middle.x.min(self.wall(wall).x - 3.0).max(leaves.x);
+                }
+                [tail, leaves, middle, comes, end]
+            }
+            None => {
+                let way = self.x(arrow.comes) - self.x(arrow.leaves);
+                let end = at(leaves.x + way / 2.0, if walls().next().is_some() { 0.5 - half } else { 0.55 });
+                [tail, leaves, end, end, end]
+            }
+        };
+        if arrow.received.is_none_or(|it| it.1.is_none()) {
+            for nth in 1..course.len() {
+                let (last, next) = (course[nth - 1], course[nth]);
+                if next.x > self.ends.1.max(last.x) {
+                    course[nth] = last.toward(next, ((self.ends.1 - last.x) / (next.x - last.x)).max(0.0));
+                }
+            }
+        }
+        course
+    }
+
+    /// What is at a point.
+    pub fn spot(&self, point: Point) -> Spot {
+        let away = |event: &usize| self.dot(*event).distance(point);
+        let event = (0..self.timetable.shown)
+            .filter(|it| away(it) <= REACH)
+            .min_by(|a, b| away(a).total_cmp(&away(b)));
+        let grip = self.handles().filter(|[start, _]| (start.y - point.y).abs() <= REACH).and_then(
+            |[start, end]| match point.x {
+                x if (x - start.x).abs() <= REACH => Some(Grip::Start),
+                x if (x - end.x).abs() <= REACH => Some(Grip::End),
+                x => (start.x..end.x).contains(&x).then_some(Grip::Whole),
+            },
+        );
+        Spot {
+            lane: (point.y - self.lanes.first) / self.lanes.gap,
+            at: self.timetable.end * (point.x - self.ends.0) / (self.ends.1 - self.ends.0),
+            event,
+            is_on_dot: event.is_some_and(|event| (self.dot(event).x - point.x).abs() <= self.radius(event)),
+            grip,
+        }
+    }
+}

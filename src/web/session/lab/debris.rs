@@ -1,0 +1,93 @@
+//! What the Lab's first scene puts into the Lab's layout: its caption and picture, its card, and the ticks of the switches.
+
+mod card;
+mod harness;
+mod surface;
+
+use lightcone_app::lab::debris::{self, Caption, Onward, TICKS};
+
+pub use self::card::card;
+pub use self::harness::Testing;
+use crate::kit::el::{El, button, el, follow};
+use crate::kit::memo::Memo;
+use crate::kit::prelude::*;
+use crate::kit::words::say;
+use crate::kit::{restores, storage};
+use crate::session::page::Page;
+use crate::shell::address;
+
+/// The caption and the picture.
+pub fn stage(page: Page, testing: Testing) -> El {
+    keep_ticks(page);
+    el("section").class("debris").children([caption(page, testing), surface::surface(page)])
+}
+
+/// Unites the model's ticks with the stored ones, which another tab or a restored backup may have added to.
+fn keep_ticks(page: Page) {
+    let ticks = page.part(|model| debris::ticks(model).to_vec());
+    follow(move || {
+        restores::track();
+        let (stored, own) = (storage::setting(TICKS).unwrap_or_default(), ticks.get());
+        let known = Vec::from_iter(stored.split_whitespace());
+        let new = Vec::from_iter(own.iter().copied().filter(|it| !known.contains(it)));
+        if !new.is_empty() {
+            storage::set_setting(TICKS, &[&known[..], &new].concat().join(" "));
+        }
+        if known.len() + new.len() > own.len() {
+            queue_microtask(move || page.change(|model| debris::restore_ticks(model, &stored)));
+        }
+    });
+}
+
+fn caption(page: Page, testing: Testing) -> El {
+    let caption = page.part(|model| debris::caption(model).unwrap_or_default());
+    let text =
+        move |tag, of: fn(&Caption) -> &String| el(tag).text_by(move || caption.with(|it| of(it).clone()));
+    let headline = text("p", |it| &it.headline)
+        .class("debris-headline")
+        .class_by("is-good", move || caption.with(|it| it.is_good == Some(true)))
+        .class_by("is-bad", move || caption.with(|it| it.is_good == Some(false)));
+    let retries = move || vec![address::link(page.is_embedded, "#thruster").text(say!("debris.retries"))];
+    let task = el("p")
+        .class("debris-task")
+        .child(text("span", |it| &it.remark))
+        .text(" ")
+        .shows_if(move || caption.with(|it| it.links_retries), retries)
+        .child(text("b", |it| &it.task));
+    let onward = Memo::new(move || caption.with(|it| it.onward));
+    el("div")
+        .class("debris-caption")
+        .child(el("div").attr("role", "status").children([headline, task]))
+        .shows(move || Vec::from_iter(onward.get().map(|to| way_on(page, testing, to))))
+}
+
+fn way_on(page: Page, testing: Testing, to: Onward) -> El {
+    let (name, change): (_, fn(&mut _)) = match to {
+        Onward::Harness => return button("primary", move || testing.open(page)).text(say!("harness.title")),
+        Onward::NextFault => (say!("debris.next-fault"), debris::go_to_next_fault),
+        Onward::OwnRun => (say!("debris.own-run"), debris::leave_counterexample),
+    };
+    let go = move || {
+        // The button goes with the change, and the focus must not.
+        surface::focus();
+        page.change(change);
+    };
+    button("primary", go).text(name)
+}
+
+/// The tick of a fault's switch.
+pub fn tick(page: Page, fault: &'static str) -> El {
+    let has_tick = page.part(move |model| debris::ticks(model).contains(&fault) && debris::is_shown(model));
+    el("span")
+        .class("debris-tick")
+        .attrs(&[("role", "img"), ("aria-label", say!("debris.ticked"))])
+        .has_by("hidden", move || !has_tick.get())
+}
+
+/// The button *Partition*.
+pub fn partition(page: Page) -> El {
+    let is_up = page.part(debris::has_partition);
+    button("debris-partition", move || page.change(debris::toggle_partition))
+        .flag_by("aria-pressed", move || is_up.get())
+        .text(say!("partition.partition"))
+}

@@ -1,0 +1,72 @@
+//! The right column: the two events that are compared, the choice of a clock, and what its stamps tell.
+
+use lightcone_app::lab::debris::{self, Card};
+use lightcone_course::scenes::debris::harness::Clock;
+
+use super::harness::{Testing, name};
+use crate::kit::el::{El, button, el};
+use crate::kit::words::say;
+use crate::session::page::Page;
+
+const LETTERS: [&str; 2] = ["A", "B"];
+
+/// The column.
+pub fn card(page: Page, testing: Testing) -> El {
+    let (card, chosen) =
+        (page.part(|model| debris::card(model).unwrap_or_default()), page.part(debris::clock));
+    let text = move |tag, of: fn(&Card) -> &String| el(tag).text_by(move || card.with(|it| of(it).clone()));
+    let side = |(nth, letter): (usize, &str)| {
+        let says = el("span").text_by(move || card.with(|it| it.sides[nth].says.clone()));
+        el("p").class("debris-side").child(el("b").text(letter)).text(" ").child(says)
+    };
+    let relation = el("div")
+        .class("debris-relation")
+        .child(text("h2", |it| &it.question))
+        .children(LETTERS.into_iter().enumerate().map(side))
+        .child(text("p", |it| &it.relation))
+        .child(el("p").class("muted small").text(say!("debris.tap-event")));
+    let choice = |clock: Clock| {
+        let choose = move || {
+            page.change(|model| {
+                debris::choose_clock(model, (debris::clock(model) != Some(clock)).then_some(clock))
+            })
+        };
+        button("", choose).flag_by("aria-pressed", move || chosen.get() == Some(clock)).text(name(clock))
+    };
+    let reading = el("div").class("debris-reading").attr("aria-live", "polite").shows(move || {
+        card.with(|card| match chosen.get() {
+            None => vec![el("p").class("muted").text(say!("debris.inquiry"))],
+            Some(_) if card.reading.is_empty() => Vec::new(),
+            Some(_) => {
+                vec![stamps(card), el("p").text(&card.reading).text(" ").child(el("b").text(&card.warning))]
+            }
+        })
+    });
+    let clocks = el("div").class("debris-clocks").children([
+        el("h2").attr("id", "debris-clocks").text(say!("debris.clocks")),
+        el("div")
+            .attrs(&[("role", "group"), ("aria-labelledby", "debris-clocks")])
+            .children(Clock::ALL.map(choice)),
+        reading,
+    ]);
+    let test =
+        button("", move || testing.open(page)).attr("aria-haspopup", "dialog").text(say!("harness.title"));
+    el("section").class("debris-card").children([relation, clocks, test, testing.dialog(page)])
+}
+
+/// Both stamps, one above the other.
+fn stamps(card: &Card) -> El {
+    let names = card.entries.iter().map(|name| el("th").attr("scope", "col").text(name));
+    let rows = LETTERS.into_iter().zip(&card.sides).map(|(letter, side)| {
+        let cell = |(nth, text): (usize, &String)| {
+            el("td").child(el(if card.lit.contains(&nth) { "mark" } else { "span" }).text(text))
+        };
+        el("tr")
+            .child(el("th").attr("scope", "row").text(letter))
+            .children(side.cells.iter().enumerate().map(cell))
+    });
+    el("table")
+        .attr("aria-label", say!("debris.stamps"))
+        .maybe((!card.entries.is_empty()).then(|| el("tr").child(el("td")).children(names)))
+        .children(rows)
+}

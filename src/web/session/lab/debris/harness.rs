@@ -1,0 +1,146 @@
+//! The dialog *Test the clocks*: runs the harness in slices, and shows its counts.
+
+use std::time::Duration;
+
+use lightcone_app::lab::debris;
+use lightcone_course::scenes::debris::harness::{Clock, Harness, LAWS, RUNS};
+use lightcone_engine::clocks::{Lamport, Vector};
+
+use crate::kit::el::{El, button, el};
+use crate::kit::memo::Memo;
+use crate::kit::prelude::*;
+use crate::kit::words::say;
+use crate::kit::{dialog, dom, panic};
+use crate::session::page::Page;
+use crate::shell::address;
+
+const ID: &str = "harness";
+/// How long a slice may work, in milliseconds, and how many runs lie between two looks at the clock.
+const SLICE: (f64, u64) = (24.0, 10);
+
+/// The dialog's state. The counts stay while a counterexample is looked at.
+#[derive(Clone, Copy, Default)]
+pub struct Testing {
+    counts: RwSignal<Harness>,
+    is_open: RwSignal<bool>,
+    is_running: RwSignal<bool>,
+}
+
+pub(super) fn name(clock: Clock) -> &'static str {
+    match clock {
+        Clock::Wall => say!("debris.wall"),
+        Clock::Lamport => say!("debris.lamport"),
+        Clock::Vector => say!("debris.vector"),
+    }
+}
+
+impl Testing {
+    pub(super) fn open(self, page: Page) {
+        let has_attacker = page.read(debris::has_attacker);
+        if self.counts.get_untracked().has_attacker != has_attacker {
+            self.counts.set(Harness { has_attacker, ..Harness::default() });
+        }
+        self.is_open.set(true);
+        self.go_on();
+    }
+
+    fn close(self) {
+        self.is_running.set(false);
+        self.is_open.set(false);
+    }
+
+    fn go_on(self) {
+        self.is_running.set(self.counts.get_untracked().runs < RUNS);
+        set_timeout(move || self.count(), Duration::ZERO);
+    }
+
+    fn count(self) {
+        if panic::is_dead() || self.is_running.try_get_untracked() != Some(true) {
+            return;
+        }
+        let (mut counts, start) = (self.counts.get_untracked(), dom::now_millis());
+        while counts.runs < RUNS && dom::now_millis() - start < SLICE.0 {
+            counts.count::<Lamport, Vector>(SLICE.1);
+        }
+        self.counts.set(counts);
+        self.go_on();
+    }
+
+    fn stop_or_start(self) {
+        let Harness { runs, has_attacker, .. } = self.counts.get_untracked();
+        if self.is_running.get_untracked() {
+            return self.is_running.set(false);
+        }
+        if runs == RUNS {
+            self.counts.set(Harness { has_attacker, ..Harness::default() });
+        }
+        self.go_on();
+    }
+
+    pub(super) fn dialog(self, page: Page) -> El {
+        let content = move || vec![dialog::head(ID, say!("harness.title")), self.body(page)];
+        dialog::sheet(ID, move || self.is_open.get(), move || self.close(), content)
+    }
+
+    fn body(self, page: Page) -> El {
+        let runs = move || self.counts.get().runs;
+        let attacker = match self.counts.get_untracked().has_attacker {
+            true => say!("harness.with-attacker"),
+            false => say!("harness.without-attacker"),
+        };
+        let heads = [say!("harness.clock"), say!("harness.law"), say!("harness.converse")];
+        let row = |clock: Clock| {
+            let cells =
+                (0..LAWS.len()).filter(|nth| LAWS[*nth].clock == clock).map(|nth| self.cell(page, nth));
+            el("tr").child(el("th").attr("scope", "row").text(name(clock))).children(cells)
+        };
+        let table = el("table")
+            .child(el("tr").children(heads.map(|it| el("th").attr("scope", "col").text(it))))
+            .children(Clock::ALL.map(row));
+        let action = move || match self.is_running.get() {
+            true => say!("harness.stop"),
+            false if runs() < RUNS => say!("harness.go-on"),
+            false => say!("harness.again"),
+        };
+        let progress = el("div").class("harness-progress").children([
+            el("progress")
+                .attrs(&[("max", &RUNS.to_string()), ("aria-labelledby", "harness-runs")])
+                .attr_by("value", move || Some(runs().to_string())),
+            el("span")
+                .attrs(&[("id", "harness-runs"), ("role", "status")])
+                .flag_by("aria-busy", move || self.is_running.get())
+                .text_by(move || say!("harness.progress", runs = runs(), all = RUNS)),
+            button("", move || self.stop_or_start()).text_by(move || action().to_owned()),
+        ]);
+        el("div").class("sheet-body harness").children([
+            el("p").text(say!("harness.about")).text(" ").text(attacker),
+            progress,
+            table,
+            el("p").class("muted small").text(say!("harness.lower")),
+            el("p").child(address::link(page.is_embedded, "#constellation").text(say!("harness.write"))),
+        ])
+    }
+
+    fn cell(self, page: Page, nth: usize) -> El {
+        let breaches = move || self.counts.get().breaches[nth];
+        let is_broken = Memo::new(move || breaches().is_some());
+        let says = move || match breaches() {
+            Some(breaches) => say!("harness.broken", runs = breaches.runs),
+            None if self.counts.get().runs < RUNS => say!("harness.holds-so-far").to_owned(),
+            None => say!("harness.holds").to_owned(),
+        };
+        let show = move || {
+            let Harness { breaches, has_attacker, .. } = self.counts.get_untracked();
+            self.close();
+            if let Some(breaches) = breaches[nth] {
+                page.change(|model| {
+                    debris::open_counterexample(model, LAWS[nth].clock, breaches, has_attacker)
+                });
+            }
+        };
+        el("td")
+            .class_by("is-broken", move || is_broken.get())
+            .child(el("b").text_by(says))
+            .shows_if(move || is_broken.get(), move || vec![button("link", show).text(say!("harness.show"))])
+    }
+}

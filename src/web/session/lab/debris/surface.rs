@@ -1,0 +1,205 @@
+//! Draws the picture, animates it from one run to the next, and passes on pointer and keys.
+
+use std::rc::Rc;
+
+use lightcone_app::lab::debris::{self, Input, Key};
+use lightcone_diagram::shape::Point;
+use lightcone_diagram::timetable::{Grip, Layout, Parts};
+use lightcone_diagram::{Theme, svg};
+use web_sys::{Event, KeyboardEvent, PointerEvent};
+
+use crate::kit::el::{El, button, el, follow};
+use crate::kit::memo::Memo;
+use crate::kit::prelude::*;
+use crate::kit::words::say;
+use crate::kit::{dom, panic};
+use crate::session::page::Page;
+
+const ID: &str = "debris-picture";
+
+/// How long the change to another run takes, in milliseconds.
+const ANIMATION: f64 = 900.0;
+
+/// The picture on its way from one run to another.
+struct Animation {
+    sheet: El,
+    target: Parts,
+    /// What was on screen at its start, and when that was.
+    start: Option<(Parts, f64)>,
+}
+
+impl Animation {
+    /// What is on screen now.
+    fn frame(&mut self) -> Parts {
+        let now = dom::now_millis();
+        self.start.take_if(|(_, since)| now - *since >= ANIMATION);
+        match &self.start {
+            Some((old, since)) => self.target.since(old, (now - since) / ANIMATION),
+            None => self.target.clone(),
+        }
+    }
+}
+
+/// Paints a frame, and asks for the next while the animation lasts.
+fn paint(animation: StoredValue<Animation, LocalStorage>) {
+    let goes_on = animation.try_update_value(|it| {
+        let drawing = it.frame().drawing();
+        it.sheet.raw().set_inner_html(&svg::write(&drawing, Theme::Page));
+        it.start.is_some()
+    });
+    if goes_on == Some(true) {
+        request_animation_frame(move || {
+            if !panic::is_dead() {
+                paint(animation);
+            }
+        });
+    }
+}
+
+/// Gives the picture the focus.
+pub(super) fn focus() {
+    dom::by_id(ID).iter().for_each(|picture| dom::focus_in_place(picture));
+}
+
+pub(super) fn surface(page: Page) -> El {
+    let frame = el("div").class("debris-picture").attrs(&[
+        ("id", ID),
+        ("tabindex", "0"),
+        ("role", "application"),
+        ("aria-label", say!("debris.surface")),
+        ("aria-description", say!("debris.keys")),
+        ("data-keys", say!("debris.keys")),
+    ]);
+    let (sheet, size) = (el("div").class("debris-sheet"), dom::size_of(&frame));
+    let layout = page.part(move |model| {
+        let (width, height) = size.get();
+        Some(debris::picture(model).filter(|_| width > 0.0)?.lay_out((width.floor(), height.floor())))
+    });
+    let animation =
+        StoredValue::new_local(Animation { sheet: sheet.clone(), target: Parts::default(), start: None });
+    let mut shown = None;
+    follow(move || {
+        let Some(target) = layout.with(|layout| layout.as_ref().map(Layout::draw)) else { return };
+        let run = page.read(|model| (model.spec().seed, model.spec().settings().clone()));
+        let is_other_run = shown.replace(run.clone()).is_some_and(|before| before != run);
+        let is_painting = animation.with_value(|it| it.start.is_some());
+        animation.update_value(|it| {
+            if is_other_run && !dom::matches(dom::CALM) {
+                it.start = Some((it.frame(), dom::now_millis()));
+            }
+            it.target = target;
+        });
+        if !is_painting {
+            paint(animation);
+        }
+    });
+    page.on_screen.set_value(Some(Rc::new(move || animation.try_with_value(|it| it.target.drawing()))));
+    let handles = Memo::new(move || layout.with(|layout| layout.as_ref()?.handles()));
+    let words = page.part(debris::cursor_words);
+    let spoken = (0..3).map(|nth| {
+        let own = Memo::new(move || words.with(|words| words[nth].clone()));
+        el("p").class("visually-hidden").attr("aria-live", "polite").text_by(move || own.get())
+    });
+    listen(page, frame, layout)
+        .child(sheet)
+        .shows_if(
+            move || handles.get().is_some(),
+            move || [Grip::Start, Grip::End].map(|grip| handle(page, grip, handles)).into(),
+        )
+        .children(spoken)
+}
+
+fn listen(page: Page, frame: El, layout: Memo<Option<Layout>>) -> El {
+    let send = move |input| page.change(|model| debris::input(model, input));
+    let (own, pressed) = (StoredValue::new_local(frame.clone()), StoredValue::new(None));
+    let spot = move |event: &PointerEvent| {
+        let (x, y) = dom::point_in(own.get_value().raw(), event);
+        layout
+            .with_untracked(|layout| layout.as_ref().map(|it| it.spot(Point::new(x, y))))
+            .unwrap_or_default()
+    };
+    let is_pressed =
+        move |event: &PointerEvent| pressed.try_get_value().flatten() == Some(event.pointer_id());
+    let end = move |input| {
+        move |event: PointerEvent| {
+            if is_pressed(&event) {
+                pressed.set_value(None);
+                send(input);
+            }
+        }
+    };
+    frame
+        .on("pointerdown", move |event: PointerEvent| {
+            if event.button() == 0 && event.is_primary() {
+                let _ = own.get_value().raw().set_pointer_capture(event.pointer_id());
+                pressed.set_value(Some(event.pointer_id()));
+                send(Input::Press(spot(&event)));
+            }
+        })
+        .on("pointermove", move |event: PointerEvent| {
+            let spot = spot(&event);
+            if is_pressed(&event) {
+                return send(Input::Move(spot));
+            }
+            let cursor = match spot.grip {
+                Some(Grip::Whole) => "move",
+                Some(_) => "ew-resize",
+                None if spot.is_on_dot => "pointer",
+                None => "crosshair",
+            };
+            dom::set_style(own.get_value().raw(), "cursor", cursor);
+        })
+        .on("pointerup", end(Input::Release))
+        .on("pointercancel", end(Input::Cancel))
+        // It may come while the page is being rebuilt.
+        .on("blur", move |_: Event| queue_microtask(move || send(Input::Cancel)))
+        .on("keydown", move |event: KeyboardEvent| {
+            key(&event).into_iter().for_each(|key| send(Input::Key(key)))
+        })
+}
+
+/// What a key means here. The page's own keys get none of these but Escape.
+fn key(event: &KeyboardEvent) -> Option<Key> {
+    let along = if event.shift_key() { Key::Event } else { Key::Later };
+    let key = match event.key().as_str() {
+        _ if event.ctrl_key() || event.meta_key() || event.alt_key() => return None,
+        "Escape" => return Some(Key::Escape),
+        // After a click the arrow keys are still those of a lecturer's clicker.
+        "ArrowLeft" | "ArrowRight"
+            if document()
+                .query_selector(".is-projected .debris-picture:hover")
+                .is_ok_and(|it| it.is_some()) =>
+        {
+            return None;
+        }
+        "ArrowLeft" => along(-1),
+        "ArrowRight" => along(1),
+        "ArrowUp" => Key::Down(-1),
+        "ArrowDown" => Key::Down(1),
+        "Enter" => Key::Enter,
+        _ => return None,
+    };
+    event.prevent_default();
+    event.stop_propagation();
+    Some(key)
+}
+
+/// A handle of the partition, for the keyboard. The pointer goes through it to the picture.
+fn handle(page: Page, grip: Grip, handles: Memo<Option<[Point; 2]>>) -> El {
+    let name =
+        if grip == Grip::Start { say!("debris.partition-start") } else { say!("debris.partition-end") };
+    let handle = button("debris-handle", || {})
+        .attrs(&[("aria-label", name), ("aria-description", say!("debris.partition-keys"))])
+        .on("keydown", move |event: KeyboardEvent| {
+            if let Some(key) = key(&event) {
+                page.change(|model| debris::input(model, Input::Nudge(grip, key)));
+            }
+        });
+    let placed = handle.clone();
+    follow(move || {
+        if let Some(at) = handles.get() {
+            crate::screens::draw::surface::put(&placed, at[usize::from(grip == Grip::End)]);
+        }
+    });
+    handle
+}

@@ -1,0 +1,110 @@
+//! `#home/debris`: the Lab on its opening scene, in a frame and in lecture mode too, and the way back to the run before.
+
+use lightcone_app::lab::opening;
+use lightcone_app::route::{Form, Route};
+use lightcone_app::shell::Screen;
+use lightcone_app::{Model, Msg};
+use lightcone_course::scenes::debris;
+
+use crate::kit::el::{El, button, el, follow};
+use crate::kit::prelude::*;
+use crate::kit::words::say;
+use crate::kit::{interpreter, storage};
+use crate::session::browser::routes;
+use crate::session::dialogs::notices::Remark;
+use crate::session::lesson::guided;
+use crate::session::page::{Page, saving};
+use crate::shell::{address, form};
+
+/// The stored setting that names the run which this scene has replaced, in the format of [`address::BORROWED`].
+const EARLIER: &str = "earlier-in-lab";
+
+/// Shows the scene.
+pub fn open(page: Page, is_lecture: bool) {
+    let is_of_link = page.opened_from.with_untracked(|link| !link.is_empty());
+    if !page.is_embedded && (is_of_link || !form::wants_guided()) {
+        note_earlier(page);
+    }
+    if is_of_link {
+        // What was done in the link may not be stored yet.
+        saving::keep(page, false);
+        page.opened_from.set(String::new());
+    }
+    page.remarks.update(|all| all.retain(|it| !matches!(it, Remark::Left(_) | Remark::Found(_))));
+    page.step_wanted.set(None);
+    page.change(opening::open);
+    guided::show(page, false);
+    page.is_projected.set(is_lecture);
+    window().scroll_to_with_x_and_y(0.0, 0.0);
+}
+
+fn note_earlier(page: Page) {
+    let shown = page.read(|model| model.session().scene().id);
+    // A restored session has its lesson's own scene until the step is loaded.
+    let is_resuming = page.step_wanted.with_untracked(Option::is_some);
+    let borrowed = address::borrowed().filter(|(_, scene)| is_resuming || scene == shown);
+    let (step, scene) = borrowed.unwrap_or_else(|| (String::new(), shown.to_owned()));
+    if scene != debris::ID && (is_resuming || saving::text(page).is_some()) {
+        storage::set_setting(EARLIER, &format!("{step} {scene}"));
+    }
+}
+
+/// The scene of the earlier run, and its saved session.
+fn earlier(model: &Model) -> Option<(String, &str)> {
+    let stored = storage::setting(EARLIER)?;
+    let (_, scene) = stored.split_once(' ')?;
+    Some((scene.to_owned(), opening::left(model, scene)?))
+}
+
+async fn go_back(page: Page) {
+    let found = page.read(|model| earlier(model).map(|(scene, text)| (scene, text.to_owned())));
+    let Some((scene, text)) = found else { return };
+    // After a reload its program has yet to be admitted. If that fails, the editor says why.
+    let _ = interpreter::admitting(|| lightcone_app::restore(&text).is_ok()).await;
+    if page.read(opening::is_shown) {
+        page.send(Msg::Scene(scene));
+        storage::set_setting(address::BORROWED, &storage::setting(EARLIER).unwrap_or_default());
+        storage::forget_setting(EARLIER);
+        routes::resume(page);
+    }
+}
+
+/// Ends lecture mode when the scene is left.
+pub fn watch(page: Page) {
+    let is_shown = page.part(opening::is_shown);
+    follow(move || {
+        // The memo may be one round of effects behind the model.
+        is_shown.with(|_| ());
+        let is_there = page.screen() == Screen::Session(Form::Lab) && page.read(opening::is_shown);
+        if !is_there && page.is_projected.get_untracked() {
+            page.is_projected.set(false);
+        }
+    });
+}
+
+/// The way out of this scene: from lecture mode, from a frame to the whole page, or back to the earlier run.
+pub fn way_out(page: Page) -> impl Fn() -> Vec<El> {
+    let is_shown = page.part(opening::is_shown);
+    move || {
+        let way = if !is_shown.get() {
+            None
+        } else if page.is_projected.get() {
+            let leave = button("link", move || page.is_projected.set(false));
+            Some(leave.attr("title", say!("lecture.leave-key")).text(say!("lecture.leave")))
+        } else if page.is_embedded {
+            let link = page.slow_part(|model| model.link().write());
+            let there = el("a").attrs(&[("target", "_blank"), ("rel", "noopener")]);
+            Some(there.attr_by("href", move || Some(address::base() + &link.get())).text(say!("top.open")))
+        } else {
+            let back = move || wasm_bindgen_futures::spawn_local(go_back(page));
+            let has_earlier = page.read(|model| earlier(model).is_some());
+            has_earlier.then(|| button("link", back).text(say!("lab.earlier")))
+        };
+        Vec::from_iter(way.map(|way| el("p").class("lab-way-out").child(way)))
+    }
+}
+
+/// The scene's address, with its `#`.
+pub fn fragment(is_lecture: bool) -> String {
+    Route::Debris { is_lecture }.to_fragment()
+}

@@ -1,0 +1,231 @@
+//! The Lab's first scene, played as the page plays it: rescues and their ticks, steps, the partition, the clocks.
+
+mod truth;
+
+use lightcone::app::lab::debris::{self, Caption, Input, Key, Onward};
+use lightcone::app::lab::undo;
+use lightcone::app::{Link, Model, Msg, restore, save};
+use lightcone::base::{EventId, NodeId};
+use lightcone::clocks::{Lamport, Vector};
+use lightcone::diagram::shape::Point;
+use lightcone::diagram::timetable::Layout;
+use lightcone::scenes::debris::SCENE;
+use lightcone::scenes::debris::harness::{Clock, Harness, LAWS};
+use lightcone::scenes::debris::plan::{Added, Partition, Plan, tenths};
+use lightcone::scenes::debris::run::{Run, fallacies};
+
+/// The picture in a window of 390 × 664.
+const PHONE: (f64, f64) = (374.0, 282.0);
+
+fn flip(model: &mut Model, fault: &str, is_held: bool) {
+    debris::update(model, Msg::Assume(fault.to_owned(), is_held));
+}
+
+fn with(faults: &[&str]) -> Model {
+    let mut model = Model::new(&SCENE);
+    debris::show_whole(&mut model);
+    faults.iter().for_each(|fault| flip(&mut model, fault, false));
+    model
+}
+
+fn message(from: u16, to: u16, at: u64) -> Added {
+    Added { at: tenths(at), from: NodeId(from), to: NodeId(to) }
+}
+
+fn caption(model: &Model) -> Caption {
+    debris::caption(model).expect("the scene's own caption")
+}
+
+fn plan(model: &Model) -> Plan {
+    Plan::of(model.spec().settings())
+}
+
+fn layout(model: &Model) -> Layout {
+    debris::picture(model).expect("the scene's own picture").lay_out(PHONE)
+}
+
+/// Presses at the first point, moves through the others, and lets go.
+fn stroke(model: &mut Model, points: &[Point]) {
+    for (nth, point) in points.iter().enumerate() {
+        let spot = layout(model).spot(*point);
+        debris::input(model, if nth == 0 { Input::Press(spot) } else { Input::Move(spot) });
+    }
+    debris::input(model, Input::Release);
+}
+
+#[test]
+fn each_switch_has_its_own_verdict() {
+    let verdicts = Vec::from_iter(fallacies().map(|fault| caption(&with(&[fault])).headline));
+    expect_test::expect![""].assert_eq(&verdicts.join("\n"));
+    assert_eq!(with(&[]).trace().len(), 12);
+}
+
+#[test]
+fn each_rescue_has_24_pixels_on_a_phone_and_no_message_rescues_from_three_faults() {
+    let mut rescues = Vec::new();
+    for fault in fallacies().filter(|it| *it != "secure") {
+        let run = Run::of(with(&[fault]).spec()).expect("a readable run");
+        let all = (0..3).flat_map(|from| (1..80).map(move |at| message(from, from + 1, at)));
+        let rescues_it =
+            |it: &Added| run.with(&run.plan_with(*it)).is_some_and(|it| it.rescued_from() == Some(fault));
+        let own = Vec::from_iter(all.filter(rescues_it));
+        let (lane, mut model) = (own[0].from.index(), with(&[fault]));
+        let first = layout(&model).point(lane, own[0].at.0 as f64 / 1e9);
+        let below = layout(&model).point(lane + 1, 0.0).y;
+        for x in [0.0, 8.0, 16.0, 24.0].map(|by| first.x + by) {
+            stroke(&mut model, &[Point::new(x, first.y), Point::new(x + 30.0, below)]);
+            assert_eq!(caption(&model).onward, Some(Onward::NextFault), "{fault} at {x}");
+            undo::undo(&mut model);
+        }
+        assert_eq!(debris::ticks(&model), [fault]);
+        rescues.extend(own);
+    }
+    assert!(rescues.iter().all(|one| rescues.iter().filter(|it| *it == one).count() <= 2));
+}
+
+#[test]
+fn a_tick_needs_a_new_message_that_carries_the_warning_past_one_fault() {
+    let mut model = with(&["reliable"]);
+    debris::add(&mut model, message(2, 3, 50));
+    assert!(caption(&model).remark.contains("Orion had not heard yet"));
+    debris::add(&mut model, message(1, 2, 25));
+    assert_eq!(plan(&model).messages, [message(1, 2, 25)], "it replaces the oldest");
+    assert!(caption(&model).headline.contains("loses your message instead of Lyra's"));
+    flip(&mut model, "reliable", true);
+    flip(&mut model, "homogeneous", false);
+    assert!(caption(&model).task.contains("draw a new message"), "the old one saves Draco");
+    let mut both = with(&["reliable", "secure"]);
+    debris::add(&mut both, message(1, 2, 50));
+    assert_eq!(caption(&both).is_good, Some(true));
+    assert!(debris::ticks(&model).is_empty() && debris::ticks(&both).is_empty());
+
+    flip(&mut both, "secure", true);
+    debris::add(&mut both, message(1, 2, 50));
+    assert!(caption(&both).links_retries);
+    debris::add(&mut both, message(1, 2, 55));
+    assert!(!caption(&both).links_retries, "it is said once");
+    flip(&mut both, "latency", false);
+    assert_eq!(plan(&both), Plan::default(), "the message has earned its tick");
+    undo::undo(&mut both);
+    assert_eq!((plan(&both).messages, debris::ticks(&both)), (vec![message(1, 2, 55)], &["reliable"][..]));
+}
+
+#[test]
+fn only_orions_receive_earns_the_attackers_tick() {
+    for event in 0..12 {
+        let mut model = with(&["secure"]);
+        let picture = debris::picture(&model).expect("a picture");
+        assert_eq!(picture.lanes.len(), 4);
+        assert!(picture.arrows.iter().all(|arrow| arrow.labels.is_empty()), "nothing gives it away");
+        let dot = layout(&model).dot(event);
+        stroke(&mut model, &[dot]);
+        let is_it = picture.events[event].name.contains("Orion gets the warning");
+        assert_eq!(debris::ticks(&model) == ["secure"], is_it);
+        assert_eq!(caption(&model).headline.contains("Lyra sent [3 3 0 0], but Orion got [1 3 0 0]"), is_it);
+    }
+}
+
+#[test]
+fn two_taps_and_keys_add_what_a_drag_previews() {
+    let [mut dragged, mut tapped, mut typed] = [(); 3].map(|()| with(&["latency"]));
+    let [from, to] = [2, 3].map(|lane| layout(&dragged).point(lane, 6.0));
+    for input in [Input::Press(layout(&dragged).spot(from)), Input::Move(layout(&dragged).spot(to))] {
+        debris::input(&mut dragged, input);
+    }
+    let arrival = debris::picture(&dragged).and_then(|it| it.draft?.received).expect("a preview").0;
+    assert!((arrival - 7.6).abs() < 0.001 && plan(&dragged).messages.is_empty());
+    debris::input(&mut dragged, Input::Release);
+    stroke(&mut tapped, &[from, to, from]);
+    assert_eq!(plan(&tapped), Plan::default(), "a drag back to its lane sends nothing");
+    stroke(&mut tapped, &[from]);
+    stroke(&mut tapped, &[to]);
+    for key in
+        [Key::Down(1), Key::Down(1), Key::Event(1), Key::Event(1), Key::Enter, Key::Later(5), Key::Enter]
+    {
+        debris::input(&mut typed, Input::Key(key));
+    }
+    for model in [dragged, tapped, typed] {
+        assert_eq!(plan(&model).messages, [message(2, 3, 60)]);
+    }
+}
+
+#[test]
+fn additions_survive_steps_a_flip_a_reload_and_a_link() {
+    let mut model = with(&[]);
+    debris::toggle_partition(&mut model);
+    let [start, end] = layout(&model).handles().expect("two handles");
+    let above = layout(&model).point(0, 0.0).toward(layout(&model).point(1, 0.0), 0.5).y;
+    let [early, late] = [1.0, 3.0].map(|at| Point::new(layout(&model).point(0, at).x, above));
+    stroke(&mut model, &[start, early]);
+    stroke(&mut model, &[Point::new(end.x, above), late]);
+    debris::add(&mut model, message(0, 1, 32));
+    let partition = Some(Partition { below: NodeId(0), from: tenths(10), until: tenths(30) });
+    let wanted = Plan { messages: vec![message(0, 1, 32)], partition };
+    assert_eq!(plan(&model), wanted);
+    debris::choose_clock(&mut model, Some(Clock::Lamport));
+    let mut told = Vec::new();
+    for count in 1..=7 {
+        debris::update(&mut model, Msg::Step);
+        assert_eq!(model.trace().len(), count);
+        told.push(caption(&model));
+    }
+    assert_eq!(told[1].remark, "Had 0, got 1, now 2: the higher, plus 1.");
+    assert!(told[5].headline.ends_with("is stopped by the partition."), "{told:?}");
+    let linked = Model::open(Link::parse(&model.link().write()).expect("its own link"));
+    let reloaded = restore(&save(&model)).expect("its own session");
+    for mut model in [linked, reloaded, model] {
+        assert_eq!(debris::clock(&model), Some(Clock::Lamport));
+        flip(&mut model, "bandwidth", false);
+        assert_eq!(plan(&model), wanted);
+        assert!(caption(&model).headline.starts_with("Draco is hit."));
+    }
+}
+
+#[test]
+fn the_card_says_only_what_the_stamps_tell() {
+    let read = |faults: &[&str], clock| {
+        let mut model = with(faults);
+        debris::choose_clock(&mut model, Some(clock));
+        debris::card(&model).expect("a card")
+    };
+    for clock in [Clock::Wall, Clock::Lamport] {
+        assert_eq!(read(&[], clock).reading, read(&["reliable"], clock).reading, "{clock:?} cannot tell");
+    }
+    assert!(read(&[], Clock::Wall).reading.contains("Vega's clock is 8.0 s ahead of Draco's"));
+    assert_eq!(read(&[], Clock::Vector).lit, [0]);
+    assert!(!read(&["secure"], Clock::Vector).warning.is_empty());
+    let mut model = with(&["reliable"]);
+    debris::choose_clock(&mut model, Some(Clock::Vector));
+    for event in model.trace().events() {
+        debris::select(&mut model, Some(event));
+        let card = debris::card(&model).expect("a card");
+        for words in ["concurrent", "B could know of A"] {
+            assert_eq!(card.reading.contains(words), card.relation.contains(words), "{card:?}");
+        }
+    }
+}
+
+#[test]
+fn each_broken_law_opens_its_counterexample_and_leads_back() {
+    let mut harness = Harness { has_attacker: true, ..Harness::default() };
+    harness.count::<Lamport, Vector>(500);
+    let mut model = with(&["secure", "topology"]);
+    let own = model.trace().hash();
+    for (law, breaches) in LAWS.into_iter().zip(harness.breaches) {
+        let breaches = breaches.expect("the attacker breaks every law");
+        debris::open_counterexample(&mut model, law.clock, breaches, true);
+        let picture = debris::picture(&model).expect("a picture");
+        let marked =
+            ["A", "B"].map(|it| picture.events.iter().position(|dot| dot.letter == it).expect("a letter"));
+        assert_eq!(marked.map(|it| EventId(it as u32)), <[_; 2]>::from(breaches.pair));
+        assert_eq!(truth::future(&picture, marked[0])[marked[1]], !law.is_converse);
+        assert!(caption(&model).headline.starts_with(if law.is_converse {
+            "A's stamp is lower"
+        } else {
+            "A happened before B, yet"
+        }));
+        truth::check_geometry(&picture);
+    }
+    debris::leave_counterexample(&mut model);
+    assert_eq!(model.trace().hash(), own);
+}

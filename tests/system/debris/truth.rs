@@ -1,0 +1,175 @@
+//! Holds every sentence of the caption against the picture's arrows, in all 256 combinations of the switches.
+
+use std::collections::BTreeSet;
+
+use lightcone::app::Model;
+use lightcone::app::lab::debris;
+use lightcone::diagram::timetable::{Arrow, Timetable};
+use lightcone::scenes::Verdict;
+use lightcone::scenes::debris::run::{Run, fallacies};
+
+use super::{PHONE, caption, message, plan, with};
+
+fn arrival(arrow: &Arrow) -> Option<usize> {
+    arrow.received?.1
+}
+
+/// Which events can be reached from one along lanes and arrows.
+pub fn future(picture: &Timetable, of: usize) -> Vec<bool> {
+    let mut reached: Vec<bool> = Vec::new();
+    for (event, dot) in picture.events.iter().enumerate() {
+        let by_lane = (0..event).any(|it| reached[it] && picture.events[it].lane == dot.lane);
+        let by_arrow = picture
+            .arrows
+            .iter()
+            .any(|it| arrival(it) == Some(event) && it.sent.1.is_some_and(|it| reached[it]));
+        reached.push(event == of || by_lane || by_arrow);
+    }
+    reached
+}
+
+/// Each arrow starts at its send, never runs backwards, and passes no wall.
+pub fn check_geometry(picture: &Timetable) {
+    let layout = picture.clone().lay_out(PHONE);
+    for arrow in &picture.arrows {
+        let course = layout.course(arrow);
+        assert_eq!(Some(course[0]), arrow.sent.1.map(|it| layout.dot(it)));
+        assert!(course.windows(2).all(|it| it[0].x <= it[1].x + 0.5), "{arrow:?}: {course:?}");
+        for wall in picture.walls.iter().map(|it| layout.wall(it)) {
+            let mut points = course
+                .windows(2)
+                .flat_map(|it| (0..20).map(|nth| it[0].toward(it[1], f64::from(nth) / 20.0)));
+            assert!(
+                !points
+                    .any(|it| (wall.x..wall.right()).contains(&it.x)
+                        && (wall.y..wall.bottom()).contains(&it.y)),
+                "{arrow:?}"
+            );
+        }
+    }
+}
+
+/// Checks each sentence, and returns the patterns that they had.
+fn check(model: &Model, faults: &[&str]) -> Vec<&'static str> {
+    let (picture, caption) = (debris::picture(model).expect("a picture"), caption(model));
+    check_geometry(&picture);
+    let amber =
+        future(&picture, picture.events.iter().position(|it| it.letter == "A").expect("the sighting"));
+    let is_saved = amber[picture.impact];
+    assert_eq!([picture.is_saved, model.findings()[0].verdict == Verdict::Holds], [is_saved; 2]);
+    assert!(is_saved || caption.headline.len() > "Draco is hit.".len(), "{faults:?}: no reason");
+    let is_yours = |it: &Arrow| it.labels.iter().any(|label| label.text == "yours");
+    let warns = |it: &Arrow| it.sent.1.is_some_and(|it| amber[it]);
+    let hears = |lane| (0..amber.len()).find(|&it| amber[it] && picture.events[it].lane == lane);
+    let is_first = |it: &Arrow| arrival(it).is_some() && arrival(it) == hears(it.lanes.1);
+    let report = |lane| picture.arrows.iter().rfind(|it| it.lanes == (lane, lane + 1) && !is_yours(it));
+    let photo = picture.arrows.iter().find(|it| it.name.contains("a photo")).expect("the photo");
+    let is_walled = |it: &Arrow, name| {
+        let mut walls =
+            picture.walls.iter().filter(|wall| wall.lane == it.lanes.0 && wall.label.text == name);
+        it.received.is_none() && walls.any(|wall| (wall.times.0..wall.times.1).contains(&it.leaves))
+    };
+    let (mut subjects, mut patterns) = (Vec::from_iter(&picture.arrows), Vec::new());
+    let text = format!("{} {} ", caption.headline, caption.remark).replace("! ", ". ");
+    for sentence in text.split(". ").map(str::trim).filter(|it| !it.is_empty()) {
+        if let Some(lane) =
+            picture.lanes.iter().position(|it| sentence.starts_with(&format!("{it}'s warning")))
+        {
+            subjects = Vec::from_iter(report(lane).filter(|it| warns(it)));
+        } else if sentence.to_lowercase().contains("your message") && !sentence.contains("never leaves") {
+            subjects = picture.arrows.iter().filter(|it| is_yours(it)).collect();
+        }
+        let number = sentence.split(' ').find_map(|word| word.parse::<f64>().ok());
+        let is_about = |value: f64| number.is_some_and(|it| (it - value).abs() < 0.051);
+        let names = |lane: usize| sentence.contains(&picture.lanes[lane]);
+        let reaches = |it: &Arrow| names(it.lanes.1) && it.received.is_some_and(|it| is_about(it.0));
+        let has = |fault| faults.contains(&fault);
+        let rules: [(&'static str, &dyn Fn(&Arrow) -> bool); 29] = [
+            ("by luck", &|it| {
+                is_saved
+                    && it.received.is_none()
+                    && names(it.lanes.0)
+                    && report(it.lanes.0).is_some_and(is_first)
+            }),
+            ("gets there at", &|it| is_saved && it.lanes.1 == 3 && is_first(it) && reaches(it)),
+            ("attacker has altered", &|_| is_saved && has("secure")),
+            ("Draco dodges", &|_| is_saved),
+            ("Draco is hit", &|_| !is_saved),
+            ("the warning through", &|it| is_saved && is_first(it)),
+            ("is lost on the way", &|it| has("reliable") && it.received.is_none() && names(it.lanes.1)),
+            ("over an old radio", &|it| {
+                has("homogeneous") && it.lanes == (1, 2) && is_about(it.comes - it.leaves)
+            }),
+            (" takes ", &|it| has("latency") && is_about(it.comes - it.leaves)),
+            ("behind the photo", &|it| has("bandwidth") && it.lanes == photo.lanes && it.leaves > it.sent.0),
+            ("has moved", &|_| has("topology") && names(1)),
+            ("the old address", &|it| {
+                it.received.is_none() && it.lanes.1 == 1 && it.leaves < picture.bands[0].times.1
+            }),
+            ("its firewall", &|it| is_walled(it, "firewall")),
+            ("by the partition", &|it| is_walled(it, "partition") && names(it.lanes.1)),
+            ("Lyra decodes the photo", &|it| {
+                has("transport-cost") && photo.received.zip(it.received).is_some_and(|(a, b)| a.0 < b.0)
+            }),
+            ("never leaves", &|_| photo.received.is_some_and(|it| it.0 > picture.end)),
+            ("report has left", &|it| {
+                reaches(it) && is_first(it) && report(it.lanes.1).is_some_and(|it| !warns(it))
+            }),
+            ("too late", &|it| reaches(it) && arrival(it) > Some(picture.impact)),
+            ("not get it in time", &|it| names(it.lanes.1) && arrival(it).is_none()),
+            ("had not heard yet", &|it| names(it.lanes.0) && !warns(it)),
+            ("away from Draco", &|it| names(it.lanes.1) && it.lanes.1 < it.lanes.0),
+            ("nothing new", &|it| {
+                names(it.lanes.1) && hears(it.lanes.1).is_some_and(|first| Some(first) < arrival(it))
+            }),
+            ("a later hop fails", &|it| !is_saved && is_first(it) && reaches(it)),
+            ("without your help", &|_| is_saved),
+            ("could not have known", &|_| faults == ["reliable"]),
+            // These say nothing about this run's arrows.
+            ("Vega sees debris", &|_| true),
+            ("by timetable", &|_| true),
+            ("The rule", &|_| true),
+            ("That flip", &|_| true),
+        ];
+        let (pattern, rule) = rules
+            .iter()
+            .find(|(it, _)| sentence.contains(it))
+            .unwrap_or_else(|| panic!("no rule for {sentence:?}"));
+        subjects.retain(|it| rule(it));
+        assert!(
+            !subjects.is_empty(),
+            "{sentence:?} in {text:?} is false with {faults:?} and {:?}",
+            plan(model)
+        );
+        patterns.push(*pattern);
+    }
+    patterns
+}
+
+#[test]
+fn every_sentence_agrees_with_the_arrows() {
+    let mut seen = BTreeSet::new();
+    for bits in 0..256_u64 {
+        let faults =
+            Vec::from_iter(fallacies().enumerate().filter(|(nth, _)| bits >> nth & 1 == 1).map(|it| it.1));
+        let mut model = with(&faults);
+        seen.extend(check(&model, &faults));
+        let rescue = Run::of(model.spec()).and_then(|run| run.rescue()).filter(|it| !it.messages.is_empty());
+        assert_eq!(caption(&model).task.starts_with("Save Draco"), rescue.is_some(), "{faults:?}");
+        for added in rescue.iter().flat_map(|it| &it.messages) {
+            debris::add(&mut model, *added);
+            seen.extend(check(&model, &faults));
+        }
+        assert!(rescue.is_none() || model.findings()[0].verdict == Verdict::Holds, "{faults:?}");
+        for nth in 0..if faults.len() < 2 { 40 } else { 8 } {
+            if nth % 8 == 5 {
+                debris::toggle_partition(&mut model);
+            }
+            let (from, to) =
+                [(0, 1), (1, 2), (2, 3), (0, 1), (1, 2), (2, 1), (3, 2)][(bits + nth) as usize % 7];
+            debris::add(&mut model, message(from, to, 1 + (bits * 31 + nth * 23) % 79));
+            seen.extend(check(&model, &faults));
+        }
+    }
+    assert_eq!(seen.len(), 29, "only these sentences came up: {seen:?}");
+}
