@@ -265,7 +265,7 @@ pageTest("a course's link opens its title, parts and lessons", { guided: true, q
 
 test("the addresses of guides lead to a guide and its section", () => {
   const moved = new Map(readFileSync(join(DIST, "guides/moved.txt"), "utf8").split("\n").map((line) => line.split(" ")));
-  const addresses = ["448f7403", "d223fa9d", "9f7210a0"].flatMap((release) => lines(`${release}/addresses.txt`)).filter((address) => address.startsWith("#teach/guide/"));
+  const addresses = ["448f7403", "d223fa9d", "9f7210a0", "2acc4a78"].flatMap((release) => lines(`${release}/addresses.txt`)).filter((address) => address.startsWith("#teach/guide/"));
   assert.ok(addresses.length > 0);
   for (const address of addresses) {
     const place = address.replace("#teach/guide/", "");
@@ -438,6 +438,30 @@ pageTest("the ladder, the day's record, exams, half-done work and a list of figu
   await go("#play/day:12");
   await button(page, "To the end").click();
   await eventually.deepEqual(async () => (await page.locator(".play-ending li b").allTextContents()).slice(2), ["26", "12"]);
+});
+
+pageTest("rounds, an own cure and an exam for the room open, and the backup is written again", profile(storage("2acc4a78"), BLANK), async ({ context, another }) => {
+  await beside(context, teachersFiles("2acc4a78"));
+  const page = await another({ hash: "#course" });
+  const go = (hash) => page.evaluate((hash) => (location.hash = hash), hash);
+  const text = (await handIn(page)).replaceAll("- >", "- ").split("\n");
+  const released = lines("2acc4a78/page.hand-in.txt").slice(1).map((line) => line.replace("- >", "- "));
+  assert.deepEqual(released.filter((line) => !text.includes(line)), []);
+  await page.keyboard.press("Escape");
+
+  await go("#teach/exam/1/key");
+  await eventually.equal(() => page.locator(".paper-answer").count(), lines("2acc4a78/room-problems.txt").length);
+  await go("#teach/exam");
+  await eventually.equal(() => page.getByLabel("Points for Raft logs").inputValue(), "7");
+
+  await go(lines("2acc4a78/fixes.txt").find((line) => /^#step\/deposit\/.* editor$/.test(line)).split(" ")[0]);
+  await eventually.equal(() => code(page).text(), fixture("2acc4a78/programs/deposit-holds.txt"));
+  await page.getByRole("link", { name: /, broken at par, patch broken, fixed$/ }).waitFor();
+});
+
+pageTest("a puzzle's frame names it to its host page", profile(storage("2acc4a78"), { html: HOST.replace("#thruster/2", "#step/deposit") }), async ({ page }) => {
+  await until(() => page.evaluate(() => globalThis.told.at(-1)?.puzzle), "the puzzle's id");
+  assertContains(await page.evaluate(() => globalThis.told.at(-1)), { ready: true, screen: "step", puzzle: "deposit", done: true }, "won");
 });
 
 const LAUNCH_FILES = Object.fromEntries(readdirSync(new URL("../../www/scorm", import.meta.url)).map((name) => [name, `../../www/scorm/${name}`]));

@@ -1,11 +1,12 @@
-//! The public items that `448f7403` adds to those of `api.rs`, with their signatures. It is compiled and never run.
+//! The public items that later releases add to those of `api.rs`, with their signatures. It is compiled and never run.
 
 use lightcone::app::hand_in::Outcome;
 use lightcone::base::NodeId;
 use lightcone::diagram::Colour;
 use lightcone::diagram::shape::Font;
-use lightcone::sim::{Monitor, Observed};
+use lightcone::sim::{Act, Monitor, Observed};
 
+const _: Act = Act::End;
 const _: Outcome = Outcome::Retired;
 const _: [Colour; 5] = [Colour::Amber, Colour::Azure, Colour::Lime, Colour::Magenta, Colour::Tape];
 const _: [Colour; 4] = [Colour::AmberFill, Colour::AzureFill, Colour::LimeFill, Colour::MagentaFill];

@@ -7,7 +7,8 @@ use std::{fs, process};
 use serde_json::Value;
 
 /// The folders of the releases, oldest first.
-const RELEASES: [&str; 6] = ["a3efe764", "a87a7fd8", "9f2a4489", "448f7403", "d223fa9d", "9f7210a0"];
+const RELEASES: [&str; 7] =
+    ["a3efe764", "a87a7fd8", "9f2a4489", "448f7403", "d223fa9d", "9f7210a0", "2acc4a78"];
 
 /// A release and those after it.
 pub fn since(first: &str) -> &'static [&'static str] {
@@ -28,12 +29,22 @@ pub fn lines(name: &str) -> Vec<String> {
 }
 
 /// The fixtures that a release lacks, since it added nothing to them.
-const NOTHING_ADDED: [&str; 5] = [
+const NOTHING_ADDED: [&str; 15] = [
     "9f7210a0/choices.txt",
     "9f7210a0/dials.txt",
     "9f7210a0/hashes.txt",
     "9f7210a0/ids.txt",
     "9f7210a0/play-links.txt",
+    "2acc4a78/dares.txt",
+    "2acc4a78/days.txt",
+    "2acc4a78/dials.txt",
+    "2acc4a78/exams.txt",
+    "2acc4a78/hashes.txt",
+    "2acc4a78/ids.txt",
+    "2acc4a78/orders.txt",
+    "2acc4a78/personal-problems.txt",
+    "2acc4a78/play-links.txt",
+    "2acc4a78/problems.txt",
 ];
 
 /// The lines of the fixtures of this name in a release and those after it.

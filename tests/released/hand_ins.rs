@@ -94,6 +94,11 @@ fn the_moves_of_every_puzzle_keep_their_point() {
 }
 
 #[test]
+fn each_round_of_every_single_puzzle_keeps_its_point() {
+    check_grades("2acc4a78", "rounds", None);
+}
+
+#[test]
 fn a_hand_in_of_the_page_keeps_its_grades_in_a_teachers_course() {
     for release in since("9f2a4489") {
         check_grades(release, "page", Some("course"));

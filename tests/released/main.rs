@@ -8,6 +8,7 @@
 
 mod api;
 mod api_additions;
+mod backup;
 mod catalogue;
 mod commands;
 mod first_release;

@@ -6,9 +6,10 @@ use lightcone::app::hand_in::sets;
 use lightcone::app::paper::variants;
 use lightcone::app::practice::Address;
 use lightcone::app::practice::exam::{Exam, Sitting};
+use lightcone::app::practice::room::RoomExam;
 use lightcone::app::route::Route;
 
-use crate::fixture::{assert_contains, lines_since, path, run, split};
+use crate::fixture::{assert_contains, lines, lines_since, path, run, split, text};
 use crate::lessons::edition;
 
 #[test]
@@ -66,4 +67,23 @@ fn an_exam_keeps_its_problems_and_stored_answers_keep_their_marks() {
         assert_eq!(Vec::from_iter(exam.addresses().enumerate().map(mark)).join(","), marks, "{address}");
         assert_eq!(sitting.write(), stored);
     }
+}
+
+/// The address, points and key of each problem, variant by variant.
+fn printed(exam: &RoomExam) -> Vec<String> {
+    let mut all = Vec::new();
+    for &seed in &exam.seeds {
+        for &(kind, points) in &exam.problems {
+            let address = exam.address(kind, seed);
+            all.push(format!("{} {points} {}", address.path(), address.problem().key().to_text()));
+        }
+    }
+    all
+}
+
+#[test]
+fn the_file_of_an_exam_for_the_room_keeps_its_problems_points_and_keys() {
+    let exam = RoomExam::read(&text("2acc4a78/room.exam.txt")).expect("an exam");
+    assert_eq!(exam.title, "Final: größer");
+    assert_eq!(printed(&exam), lines("2acc4a78/room-problems.txt"));
 }

@@ -1,11 +1,13 @@
 //! Step: the addresses of games, whose moves a browser also stores, and the budgets of `search --orders`.
 
+use std::sync::LazyLock;
+
 use lightcone::app::puzzle::free::FreePlay;
-use lightcone::app::puzzle::{Address, Game, Group};
+use lightcone::app::puzzle::{Address, Game, Group, Puzzle};
 use lightcone::app::route::Route;
 use lightcone::scenes::lesson::syllabus::puzzle_sets;
 
-use crate::fixture::{lines_since, run_with, split};
+use crate::fixture::{lines_since, run_with, split, text};
 use crate::lessons::built_in;
 
 fn address(fragment: &str) -> Address {
@@ -15,16 +17,24 @@ fn address(fragment: &str) -> Address {
     address
 }
 
+static LADDER: LazyLock<Vec<Puzzle>> =
+    LazyLock::new(|| puzzle_sets::ALL.iter().flat_map(|set| Group::of(built_in(set.id)).puzzles).collect());
+
+/// The game of an address that wins round 1.
+fn won(fragment: &str) -> Game {
+    let Address { puzzle, game: moves } = address(fragment);
+    let found = LADDER.iter().find(|it| it.id == puzzle).unwrap_or_else(|| panic!("{puzzle} is gone"));
+    let mut game = Game::new(&found.spec);
+    assert_eq!((game.resume(&moves), game.won().is_some()), (Ok(()), true), "{fragment}");
+    game
+}
+
 #[test]
 fn a_win_keeps_its_star_and_a_cure_its_number_and_the_moves_that_break_it() {
-    let ladder = Vec::from_iter(puzzle_sets::ALL.iter().flat_map(|set| Group::of(built_in(set.id)).puzzles));
     for line in lines_since("9f7210a0", "games.txt") {
         let [fragment, released] = split(&line);
-        let Address { puzzle, game: moves } = address(fragment);
-        let spec =
-            &ladder.iter().find(|it| it.id == puzzle).unwrap_or_else(|| panic!("{puzzle} is gone")).spec;
-        let mut game = Game::new(spec);
-        assert_eq!((game.resume(&moves), game.won().is_some()), (Ok(()), true), "{fragment}");
+        let game = won(fragment);
+        let spec = game.spec().expect("a puzzle");
         let now = match (game.cure().map(|cure| spec.cures[cure].is_sound), game.board().harm().is_some()) {
             (None, _) if game.has_star() => "par",
             (Some(true), false) => "holds",
@@ -32,6 +42,26 @@ fn a_win_keeps_its_star_and_a_cure_its_number_and_the_moves_that_break_it() {
             _ => "something else",
         };
         assert_eq!(now, released, "{fragment}");
+    }
+}
+
+#[test]
+fn a_fix_opens_with_its_slots_or_its_program() {
+    for line in lines_since("2acc4a78", "fixes.txt") {
+        let [fragment, released] = split(&line);
+        let game = won(fragment);
+        assert!(game.is_defending(), "{fragment}");
+        let choice = Vec::from_iter((0..).map_while(|slot| game.option(slot)));
+        let now = if game.is_writing() {
+            game.own().unwrap_or("editor").to_owned()
+        } else if choice.is_empty() {
+            "slots".to_owned()
+        } else {
+            let cures = &game.spec().expect("a puzzle").cures;
+            let holds = cures.iter().any(|cure| cure.choice == choice && cure.is_sound);
+            format!("{choice:?} {}", if holds { "holds" } else { "fails" })
+        };
+        assert_eq!(now, released.strip_prefix('@').map_or_else(|| released.to_owned(), text), "{fragment}");
     }
 }
 

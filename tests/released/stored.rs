@@ -9,7 +9,7 @@ use crate::fixture::{assert_contains, lines, lines_since, run, since, split, tex
 use crate::state::describe;
 
 /// The releases that added to the acts of a tape or to the format of an exported run.
-const WITH_TAPE_AND_RUN: [&str; 3] = ["a3efe764", "a87a7fd8", "448f7403"];
+const WITH_TAPE_AND_RUN: [&str; 4] = ["a3efe764", "a87a7fd8", "448f7403", "2acc4a78"];
 
 /// Opens a link that must open without a notice.
 pub fn open(link: &str) -> Model {

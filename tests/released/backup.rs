@@ -1,0 +1,45 @@
+//! The backup that follows a hand-in's `end`.
+
+use std::collections::BTreeMap;
+
+use lightcone::app::hand_in::HandIn;
+use lightcone::app::hand_in::backup::Store;
+
+use crate::fixture::{since, text};
+
+#[derive(Default)]
+struct Browser(BTreeMap<String, String>);
+
+impl Store for Browser {
+    fn names(&self, prefix: &str) -> Vec<String> {
+        self.0.keys().filter_map(|key| Some(key.strip_prefix(prefix)?.to_owned())).collect()
+    }
+
+    fn get(&self, key: &str) -> Option<String> {
+        self.0.get(key).cloned()
+    }
+
+    fn set(&mut self, key: &str, value: &str) {
+        self.0.insert(key.to_owned(), value.to_owned());
+    }
+
+    fn attempt(&self) -> String {
+        String::new()
+    }
+}
+
+#[test]
+fn a_backup_restores_each_item_as_its_browser_stored_it() {
+    for release in since("2acc4a78") {
+        let file = text(&format!("{release}/page.hand-in.txt"));
+        let stored: BTreeMap<String, String> =
+            serde_json::from_str(&text(&format!("{release}/local-storage.txt"))).expect("JSON");
+        let (backup, mut browser) = (HandIn::read(&file).expect("a hand-in").backup, Browser::default());
+        backup.restore(&mut browser, u64::MAX);
+        let keys = Vec::from_iter(file.lines().filter_map(|line| line.strip_prefix("item ")));
+        assert!(!backup.is_partial && !keys.is_empty(), "{release}");
+        for key in keys {
+            assert_eq!(browser.0.get(key), Some(&stored[&format!("lightcone-{key}")]), "{key}");
+        }
+    }
+}
