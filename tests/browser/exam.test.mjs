@@ -138,3 +138,36 @@ pageTest("an exam for the room prints without its seeds, and its key apart, also
     assert.equal((await printed()) === sheets.replace(/\/ (2?)7\b/g, (_, tens) => `/ ${tens}9`), keeps);
   }
 });
+
+pageTest("an exam warns that its key can be lost, its first Print saves its file, and each problem has its own margins", { guided: true, hash: "#teach/exam" }, async ({ page }) => {
+  const files = [];
+  const print = async () => {
+    await page.evaluate(() => void (globalThis.print = () => (document.body.dataset.printed = "yes")));
+    await button(page, "Print").click();
+    await page.locator("[data-printed]").waitFor();
+  };
+  const make = async (title) => {
+    await page.getByLabel("Title", { exact: true }).fill(title);
+    await button(page, "Make the exam").click();
+    await print();
+  };
+  page.on("download", (file) => files.push(file));
+  await make("Final");
+  await eventually.equal(() => files.length, 1);
+  assert.equal(readFileSync(await files[0].path(), "utf8"), await page.evaluate(() => localStorage["lightcone-room-exam-1"]));
+  await page.reload();
+  await print();
+  await link(page, "Your exams").click();
+  await make("Resit");
+  await eventually.deepEqual(() => files.map((file) => file.suggestedFilename()), ["Final-exam.txt", "Resit-exam.txt"]);
+
+  const warning = page.getByText(/you may lose the key/);
+  await warning.waitFor();
+  await page.emulateMedia({ media: "print" });
+  await warning.waitFor({ state: "hidden" });
+  const margins = await page.locator(".paper > section").evaluateAll((all) => all.flatMap((it) => {
+    const [whole, first, last] = [it, it.firstElementChild, it.lastElementChild].map((part) => part.getBoundingClientRect());
+    return [first.top - whole.top, whole.bottom - last.bottom].map((pixels) => Math.round((pixels * 25.4) / 96));
+  }));
+  assert.deepEqual([...new Set(margins)], [9], "in millimetres");
+});

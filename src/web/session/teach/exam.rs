@@ -23,6 +23,9 @@ use crate::shell::address;
 /// How the name of an exam's setting begins. Its number follows.
 const ROOM_EXAM: &str = "room-exam-";
 
+/// Likewise for the setting that is there once the exam has a file.
+const ROOM_SAVED: &str = "room-saved-";
+
 /// The largest file that may be an exam, in bytes.
 const MAX_FILE: f64 = 8_192.0;
 
@@ -51,13 +54,14 @@ fn numbers() -> impl DoubleEndedIterator<Item = u32> {
     1..=storage::names(ROOM_EXAM).len() as u32
 }
 
-/// Stores an exam unless it is stored already, and shows its sheets.
-fn open(exam: &RoomExam) {
+/// Stores an exam unless it is stored already, and shows its sheets. Returns its number.
+fn open(exam: &RoomExam) -> Option<u32> {
     let known = numbers().find(|&number| stored(number).as_ref() == Some(exam));
     let is_free = |number: &u32| storage::setting(&format!("{ROOM_EXAM}{number}")).is_none();
-    let Some(number) = known.or_else(|| (1..u32::MAX).find(is_free)) else { return };
+    let number = known.or_else(|| (1..u32::MAX).find(is_free))?;
     storage::set_setting(&format!("{ROOM_EXAM}{number}"), &exam.write());
     address::go(&Route::Teach(Teaching::Exam(number, Print::Worksheet)).to_fragment());
+    Some(number)
 }
 
 fn refuse(why: String) {
@@ -71,7 +75,7 @@ pub async fn take(files: Vec<File>) -> Vec<File> {
     for file in files {
         let text = if file.size() <= MAX_FILE { drops::text(&file).await } else { None };
         match text.filter(|text| RoomExam::recognises(text)).map(|text| RoomExam::read(&text)) {
-            Some(Ok(exam)) => open(&exam),
+            Some(Ok(exam)) => open(&exam).into_iter().for_each(note_file),
             Some(Err(why)) => refuse(why),
             None => others.push(file),
         }
@@ -79,10 +83,23 @@ pub async fn take(files: Vec<File>) -> Vec<File> {
     others
 }
 
-fn save(exam: &RoomExam) -> El {
+fn note_file(number: u32) {
+    storage::set_setting(&format!("{ROOM_SAVED}{number}"), "yes");
+}
+
+fn has_file(number: u32) -> bool {
+    storage::setting(&format!("{ROOM_SAVED}{number}")).is_some()
+}
+
+fn download(number: u32, exam: &RoomExam) {
     let words = exam.title.split(|sign: char| !sign.is_alphanumeric()).filter(|word| !word.is_empty());
-    let (name, text) = (Vec::from_iter(words.chain(["exam.txt"])).join("-"), exam.write());
-    button("link", move || dom::download(&name, "text/plain", &text)).text(say!("room.save"))
+    dom::download(&Vec::from_iter(words.chain(["exam.txt"])).join("-"), "text/plain", &exam.write());
+    note_file(number);
+}
+
+fn save(number: u32, exam: &RoomExam) -> El {
+    let exam = exam.clone();
+    button("link", move || download(number, &exam)).text(say!("room.save"))
 }
 
 /// What a print is called.
@@ -135,5 +152,5 @@ fn row(number: u32, exam: &RoomExam, removed: RwSignal<()>) -> El {
         .children(
             [Print::Worksheet, Print::Key].map(|print| link(Teaching::Exam(number, print)).text(name(print))),
         )
-        .children([save(exam), button("link", remove).text(say!("own.remove"))])
+        .children([save(number, exam), button("link", remove).text(say!("own.remove"))])
 }

@@ -124,7 +124,9 @@ fn make(draft: RoomExam, keeps: bool) {
     let mut kept = earlier(&draft).filter(|_| keeps).unwrap_or_default().seeds.into_iter();
     let seeds = draft.seeds.iter().map(|_| kept.next().or_else(|| getrandom::u64().ok()));
     match seeds.collect::<Option<Vec<u64>>>() {
-        Some(seeds) => super::open(&RoomExam { seeds, ..draft }),
+        Some(seeds) => {
+            super::open(&RoomExam { seeds, ..draft });
+        }
         None => super::refuse(say!("room.no-random").to_owned()),
     }
 }

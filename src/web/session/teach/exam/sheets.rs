@@ -9,7 +9,7 @@ use lightcone_app::route::Teaching;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::Event;
 
-use super::{link, name, save, stored};
+use super::{download, has_file, link, name, save, stored};
 use crate::kit::el::{El, button, el};
 use crate::kit::prelude::*;
 use crate::kit::texts;
@@ -35,18 +35,27 @@ pub fn view(number: u32, print: Print, title: El) -> El {
             letters().map(|letter| el("option").attr("value", letter).text(&say!("paper.variant", letter))),
         )
         .on("change", move |event: Event| only.set(event_target_value(&event)));
-    let start = button("primary", || drop(window().print())).has_by("disabled", move || !is_whole.get());
+    let own = exam.clone();
+    let save_and_print = move || {
+        if !has_file(number) {
+            download(number, &own);
+        }
+        let _ = window().print();
+    };
+    let start = button("primary", save_and_print).has_by("disabled", move || !is_whole.get());
     let bar = bar
         .children([Print::Worksheet, Print::Key].map(tab))
         .maybe((exam.seeds.len() > 1).then_some(variants))
-        .children([save(&exam), start.text(say!("paper.print"))]);
+        .children([save(number, &exam), start.text(say!("paper.print"))]);
     let sheets = Vec::from_iter(letters().map(|letter| {
         let is_hidden = move || only.with(|only| !only.is_empty() && only != letter);
         el("article").class("paper").has_by("hidden", is_hidden).child(head(&exam, letter, print))
     }));
     spawn_local(fill(exam, print, sheets.clone(), is_whole));
     let wait = el("p").attr("role", "status").has_by("hidden", move || is_whole.get());
-    main.child(bar).child(wait.text(say!("paper.wait"))).children(sheets)
+    // Always shown: a download can be cancelled, and the browser's menu prints too.
+    let warning = el("p").class("room-warning").text(say!("room.keep-file"));
+    main.child(bar).child(warning).child(wait.text(say!("paper.wait"))).children(sheets)
 }
 
 /// Such as "Key · Variant B".
