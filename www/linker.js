@@ -48,6 +48,9 @@ export async function __startClass(load, read) {
   return exports;
 }
 
+/** For `src/web/kit/split.rs`, which imports it by this name. @param {string} point */
+export const __isLinked = (point) => linkedPoints.has(point);
+
 /** The imports `__wasm_split_load_POINT`. Each answers at once whether its point is linked, so split functions need not wait. */
 export const __loaders = new Proxy({}, {
   get: (_, name) => (/** @type {number} */ callback, /** @type {number} */ data) =>

@@ -140,3 +140,16 @@ pageTest("a puzzle that has just loaded does not overwrite the address of the ne
   releaseDraw();
   await page.locator(".sketch").waitFor();
 });
+
+pageTest("without init() the class throws an error that names it, and the front page goes on", { guided: true }, async ({ page }) => {
+  const [refusals, turns] = await page.evaluate(async () => {
+    const { default: init, Lightcone } = await import(new URL("lightcone.js", location.href).href);
+    const early = await Promise.allSettled([async () => new Lightcone("crossed-letters"), async () => Lightcone.scenes()].map((call) => call()));
+    await init();
+    return [early.map(({ reason }) => String(reason)), new Lightcone("crossed-letters").step(4)];
+  });
+  for (const refusal of refusals) assert.match(refusal, /^Error: .*init\(\)/);
+  assert.equal(turns, 4);
+  await section(page, "Draw").click();
+  await page.locator(".sketch").waitFor();
+});

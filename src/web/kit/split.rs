@@ -7,6 +7,7 @@ use std::cell::Cell;
 use std::pin::Pin;
 
 use lightcone_course::scenes::{CATALOGUE, loaded};
+use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen_futures::JsFuture;
 
 use crate::kit::loader;
@@ -69,6 +70,13 @@ thread_local! {
     static LOADED: Cell<u8> = const { Cell::new(0) };
 }
 
+#[wasm_bindgen]
+extern "C" {
+    /// Defined by `www/linker.js`, which is part of wasm-bindgen's script.
+    #[wasm_bindgen(js_name = __isLinked)]
+    fn is_linked(point: &str) -> bool;
+}
+
 impl SplitPoint {
     /// Its name in [`split!`], in the loader and in the names of chunks.
     pub fn name(self) -> &'static str {
@@ -83,6 +91,11 @@ impl SplitPoint {
     /// Whether its functions may be called.
     pub fn is_loaded(self) -> bool {
         !cfg!(feature = "split") || LOADED.get() & (1 << self as u8) != 0
+    }
+
+    /// Whether its chunks are instantiated, be it by the page or by a script's `init()`.
+    pub fn is_linked(self) -> bool {
+        !cfg!(feature = "split") || is_linked(self.name())
     }
 
     /// Waits until it is loaded, however many tries that takes.

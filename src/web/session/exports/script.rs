@@ -21,7 +21,7 @@ mod types;
 use wasm_bindgen::prelude::*;
 
 use self::run::{Driven, Run};
-use crate::kit::split::{provide_all_scenes, split};
+use crate::kit::split::{SplitPoint, provide_all_scenes, split};
 
 split! { session:
     fn open(scene_or_link: &JsValue, seed: Option<JsValue>, dials: Option<JsValue>) -> Result<Box<dyn Run>, JsError> {
@@ -33,6 +33,12 @@ split! { session:
     fn scenes() -> Result<types::Scenes, JsError> {
         run::scenes()
     }
+}
+
+/// On the page itself the module runs before the class's code is linked, and calling that would trap.
+fn require_init() -> Result<(), JsError> {
+    let refusal = || JsError::new("Lightcone is not loaded; await init() first");
+    SplitPoint::Session.is_linked().then_some(()).ok_or_else(refusal)
 }
 
 /// A run that a script drives.
@@ -50,12 +56,14 @@ impl Lightcone {
         #[wasm_bindgen(unchecked_optional_param_type = "string | number")] seed: Option<JsValue>,
         #[wasm_bindgen(unchecked_optional_param_type = "Record<string, number>")] dials: Option<JsValue>,
     ) -> Result<Lightcone, JsError> {
+        require_init()?;
         provide_all_scenes();
         open(scene_or_link, seed, dials).map(Self)
     }
 
     /// The scenes that can be opened: `id`, `number`, `title` and `effect` of each.
     pub fn scenes() -> Result<types::Scenes, JsError> {
+        require_init()?;
         scenes()
     }
 
