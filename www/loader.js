@@ -194,15 +194,24 @@
     }
   }
 
-  /** Fetches what the first screen did not need, one module after the other. @param {string} first */
-  async function fetchRest(first) {
+  /** Whether nothing is fetched before it is needed. */
+  let isThrifty = true;
+  /** Few lessons need the judge, but it is on the way from the front page to Step. */
+  let wantsJudge = false;
+
+  /** Fetches what the first screen did not need, one module after the other. Returns whether that includes the judge. */
+  async function rest() {
+    const whenIdle = globalThis.requestIdleCallback ?? setTimeout;
+    await new Promise((done) => whenIdle(done));
     const points = ["play", "step", "draw", "session"];
-    // Few lessons need the judge, but it is on the way from the front page to Step.
-    for (const name of [...points.flatMap(chunksOf), ...(first === "session" ? [] : [judge])]) await moduleOf(name);
+    for (const name of [...points.flatMap(chunksOf), ...(wantsJudge ? [judge] : [])]) await moduleOf(name);
+    return wantsJudge;
   }
 
   const lightconeLoader = {
     came,
+    rest,
+    isThrifty: () => isThrifty,
 
     /**
      * Asks for all that the address needs, and returns the main module when that and the first screen's chunks are there.
@@ -223,10 +232,10 @@
       }
       const [module] = await modules;
       // A course page may have many frames.
-      const isThrifty = isEmbedded || location.protocol === "file:" || Reflect.get(navigator, "connection")?.saveData;
-      const whenIdle = globalThis.requestIdleCallback ?? setTimeout;
-      const rest = () => setTimeout(() => whenIdle(() => fetchRest(point).catch(() => {})), IDLE_AFTER);
-      if (!isThrifty) document.addEventListener("lightcone:ready", rest, { once: true });
+      isThrifty = isEmbedded || location.protocol === "file:" || Reflect.get(navigator, "connection")?.saveData;
+      wantsJudge = point !== "session";
+      const later = () => setTimeout(() => rest().catch(() => {}), IDLE_AFTER);
+      if (!isThrifty) document.addEventListener("lightcone:ready", later, { once: true });
       return module;
     },
 

@@ -100,6 +100,7 @@
         : why.message;
       says.dataset.failed = "yes";
       again.hidden = false;
+      if (!forbidden && !obstacle()) lightconeLoader.checkBuild();
     }
   };
 

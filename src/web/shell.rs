@@ -11,6 +11,7 @@ pub mod library;
 pub mod navigation;
 pub mod next;
 pub mod notices;
+mod prefetch;
 pub mod share;
 pub mod start;
 pub mod theme;

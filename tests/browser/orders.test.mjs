@@ -142,7 +142,7 @@ pageTest("a board is filled by searches, and a row opens its counterexample", { 
   const found = page.getByRole("row", { name: /^vote not persisted/ }).getByRole("button", { name: says });
   await found.getByText(`Shortest found: ${turns} turns.`).waitFor();
   await button(page, "Stop").click();
-  await until(() => page.workers().length === 0, "no worker");
+  await until(() => !page.workers().some((worker) => worker.url().includes("crew.js")), "no worker");
   await expectAccessible();
   await found.click();
   await told(page, narration[0]);

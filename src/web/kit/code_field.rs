@@ -83,6 +83,11 @@ impl CodeField {
     }
 }
 
+/// Loads the editor's script ahead of its first use.
+pub fn preload() {
+    let _ = requested("code-excerpt");
+}
+
 /// Some lines of Rust, in colours once the script is there.
 pub fn excerpt(lines: &str) -> El {
     el("pre").class("excerpt").child(requested("code-excerpt").text(lines))

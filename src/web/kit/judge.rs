@@ -59,6 +59,18 @@ fn start() -> Option<Judge> {
     Some(Judge { worker, ready, has_language: Rc::default() })
 }
 
+/// Starts the worker ahead of its first question. Returns whether one runs.
+pub async fn preload() -> bool {
+    if JUDGE.with_borrow(Option::is_none)
+        && let Some(judge) = start()
+        && JsFuture::from(judge.ready.clone()).await.is_ok()
+    {
+        // A question may have started another meanwhile.
+        JUDGE.set(JUDGE.take().or(Some(judge)));
+    }
+    JUDGE.with_borrow(Option::is_some)
+}
+
 /// The promise of what a worker says next; it fails with `why` if the worker does, or if nothing comes in time.
 fn next_message(worker: &WorkerClient, why: &'static str, limit: Duration) -> Promise {
     let late = Promise::new(&mut |_, failed: Function| {

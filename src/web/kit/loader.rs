@@ -2,6 +2,7 @@
 
 use js_sys::{Array, Function, Promise, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
+use wasm_bindgen_futures::JsFuture;
 
 /// Calls one of its functions. `None` in a document without it, as that of the WebAssembly tests.
 fn call(name: &str, arguments: &[&str]) -> Option<JsValue> {
@@ -33,6 +34,16 @@ pub fn chunks(point: &str) -> JsValue {
 /// The promise of the judge's compiled module.
 pub fn judge() -> Promise {
     Promise::resolve(&call("judge", &[]).unwrap_or_default())
+}
+
+/// Whether nothing is to be fetched before it is needed.
+pub fn is_thrifty() -> bool {
+    call("isThrifty", &[]).is_none_or(|it| it.is_truthy())
+}
+
+/// Waits for the other screens' modules, and returns whether the judge's is among them. `None` after a failure.
+pub async fn rest() -> Option<bool> {
+    JsFuture::from(Promise::resolve(&call("rest", &[])?)).await.ok()?.as_bool()
 }
 
 /// The promise of a response, if this address was requested before the program ran. It is given once.

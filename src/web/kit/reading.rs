@@ -74,6 +74,18 @@ pub fn expect_log() {
     });
 }
 
+/// Starts the worker ahead of its first request. Returns whether one waits.
+pub async fn preload() -> bool {
+    if IDLE.with_borrow(Option::is_none)
+        && let Some(reader) = start()
+        && JsFuture::from(reader.ready.clone()).await.is_ok()
+    {
+        // A request may have left another meanwhile.
+        IDLE.set(IDLE.take().or(Some(reader)));
+    }
+    IDLE.with_borrow(Option::is_some)
+}
+
 /// Starts the worker if none waits.
 fn prepare() {
     IDLE.with_borrow_mut(|idle| {

@@ -17,6 +17,16 @@ use crate::kit::words::say;
 /// How long to wait before a text is asked for again that did not come.
 const RETRY_AFTER: Duration = Duration::from_secs(1);
 
+/// The files whose programs are the sandbox's examples. An edition stands for a lesson whose present programs are cut to its pictures.
+pub const GALLERY: [&str; 6] = [
+    "editions/d223fa9d/gossip.md",
+    "editions/d223fa9d/crdts.md",
+    "lessons/ntp.md",
+    "editions/d223fa9d/chain.md",
+    "editions/d223fa9d/paxos.md",
+    "lessons/zab.md",
+];
+
 thread_local! {
     static KEPT: RefCell<BTreeMap<String, String>> = RefCell::default();
 }
@@ -57,13 +67,14 @@ pub async fn if_there(place: &str) -> Option<String> {
     Some(text)
 }
 
-/// Asks for these texts one by one, so that they are there when the network is gone. It stops at the first that does not come.
-pub async fn prefetch(places: impl Iterator<Item = String>) {
+/// Fetches these texts one by one, up to the first failure. Returns whether all came.
+pub async fn prefetch(places: Vec<String>) -> bool {
     for place in places {
         if fetch(&place).await.is_err() {
-            return;
+            return false;
         }
     }
+    true
 }
 
 async fn translation_of(place: &str) -> Option<String> {

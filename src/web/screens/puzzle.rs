@@ -145,10 +145,14 @@ impl Step {
         let ladder = self.ladder.try_get_untracked().unwrap_or_default();
         let Some(first) = ladder.main().chain(ladder.side()).next() else { return Err(problem) };
         let (named, unfinished) = (ladder.find(&address.puzzle), ladder.unfinished(&storage::setting));
-        if address.puzzle == END || address.puzzle.is_empty() && unfinished.is_none() {
-            return if problem.is_empty() { Ok(Content::End) } else { Err(problem) };
+        // An incomplete ladder would lead to the wrong puzzle.
+        if named.is_none() && !problem.is_empty() {
+            return Err(problem);
         }
-        if named.is_none() && !address.puzzle.is_empty() && problem.is_empty() {
+        if address.puzzle == END || address.puzzle.is_empty() && unfinished.is_none() {
+            return Ok(Content::End);
+        }
+        if named.is_none() && !address.puzzle.is_empty() {
             problem = say!("puzzles.unknown", id = address.puzzle);
         }
         let puzzle = named.or(unfinished).unwrap_or(first);

@@ -1,22 +1,16 @@
 //! The parts of the start that every screen needs: language, address and storage, and the handover from the first picture.
 
-use std::time::Duration;
-
 use lightcone_app::route::{Form, Route};
 use lightcone_app::shell::Screen;
-use lightcone_course::lesson::syllabus::{self, Course};
-use wasm_bindgen_futures::spawn_local;
+use lightcone_course::lesson::syllabus::Course;
 use web_sys::Event;
 
 use crate::kit::prelude::*;
 use crate::kit::storage::{self, Found};
-use crate::kit::{dom, frame, language, scorm, texts};
+use crate::kit::{dom, language, scorm};
 use crate::shell::host::Host;
 use crate::shell::library::{self, dropped};
-use crate::shell::{address, form, next};
-
-/// The lessons are fetched once the first click has had the line and the processor to itself.
-const PREFETCH_AFTER: Duration = Duration::from_secs(10);
+use crate::shell::{address, form, next, prefetch};
 
 /// What the page is opened with.
 pub struct Visit {
@@ -84,13 +78,7 @@ pub fn run(build: impl FnOnce(Owner)) {
     std::mem::forget(owner);
     // The program's picture is painted in the first frame, and seen in the second.
     request_animation_frame(|| request_animation_frame(take_over));
-    // A frame shows one lesson.
-    if !frame::is_embedded() {
-        let lessons = syllabus::topics().chain(syllabus::beside_course());
-        let lessons = lessons.map(|topic| format!("lessons/{}.md", topic.id));
-        let recaps = syllabus::Recap::all().map(|recap| format!("recaps/{}.md", recap.id()));
-        set_timeout(move || spawn_local(texts::prefetch(lessons.chain(recaps))), PREFETCH_AFTER);
-    }
+    prefetch::schedule();
 }
 
 /// Takes away what stood there before the program came. What was clicked or typed until now is done by the script that

@@ -35,16 +35,6 @@ use editor::Editor;
 /// Its id, in place of a lesson's.
 pub const ID: &str = drafts::SANDBOX;
 
-/// The files whose programs are the examples. An edition stands for a lesson whose present programs are cut to its pictures.
-const GALLERY: [&str; 6] = [
-    "editions/d223fa9d/gossip.md",
-    "editions/d223fa9d/crdts.md",
-    "lessons/ntp.md",
-    "editions/d223fa9d/chain.md",
-    "editions/d223fa9d/paxos.md",
-    "lessons/zab.md",
-];
-
 /// The text of *New*.
 const SKELETON: &str = include_str!("sandbox/skeleton.txt");
 
@@ -205,7 +195,7 @@ fn beside_step(page: Page, is_edited: bool) -> Vec<El> {
 fn examples(editor: Editor) -> [El; 2] {
     let all = RwSignal::new(vec![(name_of(sandbox::DEFAULT, ID), sandbox::DEFAULT.to_owned())]);
     spawn_local(async move {
-        for file in GALLERY {
+        for file in texts::GALLERY {
             let Outline { title, programs, .. } = Outline::of(&texts::fetch(file).await.unwrap_or_default());
             all.try_update(|all| all.extend(programs.into_iter().map(|text| (name_of(&text, &title), text))));
         }

@@ -1,0 +1,58 @@
+//! Loads what the other screens need, so that they open without a network. `www/loader.js` fetches their modules.
+
+use std::cell::Cell;
+use std::time::Duration;
+
+use lightcone_course::lesson::syllabus;
+use wasm_bindgen_futures::spawn_local;
+use web_sys::Event;
+
+use crate::kit::el::{el, mount};
+use crate::kit::prelude::*;
+use crate::kit::{code_field, dom, frame, judge, loader, reading, texts};
+
+/// Until then the first click has the network and the processor to itself.
+const DELAY: Duration = Duration::from_secs(10);
+
+/// The texts that screens show beside lessons and recaps.
+const TEXTS: [&str; 6] =
+    ["glossary.md", "notation.md", "reference.md", "topics.txt", "teach.md", "guides/index.md"];
+
+thread_local! {
+    static WAS_INTERRUPTED: Cell<bool> = const { Cell::new(false) };
+}
+
+/// Begins after a delay, and after a failure goes on when the network returns.
+pub fn schedule() {
+    if frame::is_embedded() || loader::is_thrifty() {
+        return;
+    }
+    let begin = || spawn_local(async { WAS_INTERRUPTED.set(!load_all().await) });
+    set_timeout(begin, DELAY);
+    dom::listen(&window(), "online", move |_: Event| {
+        if WAS_INTERRUPTED.take() {
+            begin();
+        }
+    });
+}
+
+/// Returns whether everything came.
+async fn load_all() -> bool {
+    let lessons = syllabus::topics().chain(syllabus::beside_course());
+    let lessons = lessons.map(|topic| format!("lessons/{}.md", topic.id));
+    let recaps = syllabus::Recap::all().map(|recap| format!("recaps/{}.md", recap.id()));
+    let has_lessons = texts::prefetch(lessons.chain(recaps).collect()).await;
+    let Some(has_judge) = loader::rest().await else { return false };
+    (!has_judge || load_tools().await) && has_lessons
+}
+
+/// The content policy lets a worker start only from the server's script, so the workers are started now and kept.
+async fn load_tools() -> bool {
+    code_field::preload();
+    if el("course-maker").raw().matches(":defined") != Ok(true) {
+        mount(&[el("script").attr("src", &format!("maker.js{}", texts::build()))]);
+    }
+    judge::preload().await
+        && reading::preload().await
+        && texts::prefetch(texts::GALLERY.into_iter().chain(TEXTS).map(str::to_owned).collect()).await
+}

@@ -1,0 +1,96 @@
+/*! The page without a network, with a request that fails once, from a stale cache, and where data is to be saved. */
+
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { BLANK, DIST, pageTest } from "./harness.mjs";
+import { MOUNT, serve } from "./serve.mjs";
+import { button, eventually, started } from "./words.mjs";
+
+const VISITOR = { ...BLANK, guided: true, expectProblems: true };
+
+/** An address of each screen, and what it shows once it works. `#paxos` needs the interpreter, and `#crossed-letters` the log reader. */
+const SCREENS = [
+  ["#step", ".game-target"],
+  ["#draw", ".sketch .event"],
+  ["#step/free/thruster", ".game-caption"],
+  ["#paxos", "#step-heading"],
+  ["#course", ".core-path"],
+  ["#crossed-letters", ".answer"],
+  ["#practice/lamport/7", ".problem .lane"],
+  ["#sandbox", ".cm-editor"],
+  ["#challenges", 'main a[href^="#challenge-cas"]'],
+  ["#teach", "body:has(course-maker input) .teach-guides a"],
+  ["#teach/exam", ".room form"],
+  ["#lab", "main canvas"],
+  ["#play", "main .play-world"],
+];
+
+/** Runs in a page: `elapse()` ends the delays of 2 s and 10 s after which the page loads ahead. */
+function holdDelays() {
+  const [set, held] = [setTimeout, []];
+  globalThis.setTimeout = (then, delay, ...rest) => ([2000, 10_000].includes(delay) ? -held.push(then) : set(then, delay, ...rest));
+  globalThis.elapse = () => {
+    globalThis.setTimeout = set;
+    held.forEach((then) => then());
+  };
+}
+
+/** The addresses that have been loaded. @param {import("playwright-core").Page} page */
+const loaded = (page) => page.evaluate(() => performance.getEntriesByType("resource").map(({ name }) => name).join(" "));
+
+pageTest("once the front page has finished loading, every screen opens with the server gone", { ...VISITOR, before: holdDelays }, async ({ page, context, allow, problems, t }) => {
+  const server = await serve(DIST);
+  t.after(server.close);
+  allow(server.origin);
+  await page.goto(server.origin + MOUNT);
+  await started(page);
+  await page.evaluate(() => globalThis.elapse());
+  // The last file of `src/web/shell/prefetch.rs`.
+  await eventually.match(() => loaded(page), /guides\/index\.md/);
+  await page.waitForFunction(() => customElements.get("code-editor") && customElements.get("course-maker"));
+  assert.deepEqual(problems, []);
+  await server.close();
+  await context.setOffline(true);
+
+  const failed = [];
+  context.on("requestfailed", (request) => failed.push(new URL(request.url()).pathname.slice(MOUNT.length)));
+  for (const [hash, shown] of SCREENS) {
+    await page.evaluate((hash) => (location.hash = hash), hash);
+    await page.locator(shown).first().waitFor();
+    assert.doesNotMatch(await page.locator("body").innerText(), /not (be )?load/, hash);
+  }
+  // The page looks for a teacher's lesson with a screen's name, and packing needs the server.
+  assert.deepEqual(failed.filter((file) => file !== "pack.json" && !/^lessons\/(step|practice|challenges|lab|play)\.md/.test(file)), []);
+});
+
+pageTest("a browser that saves data loads nothing ahead", { ...BLANK, guided: true, before: `(${holdDelays})(); Object.defineProperty(navigator, "connection", { value: { saveData: true } });` }, async ({ another }) => {
+  const page = await another({});
+  await page.evaluate(() => globalThis.elapse());
+  await page.evaluate(() => (location.hash = "#draw"));
+  await page.locator(".sketch").waitFor();
+  await page.evaluate(() => fetch("icon.svg").then((answer) => answer.text()));
+  assert.doesNotMatch(await loaded(page), /lessons\/fallacies|judge|chunk-step-\w+\.wasm/);
+});
+
+pageTest("a request that fails opens no other puzzle, and Try again opens the right one", VISITOR, async ({ context, another }) => {
+  for (const [hash, file, times] of [["#step/oven", /\/judge\.js/, 1], ["#step", /\/puzzles-messages\.md/, undefined]]) {
+    await context.route(file, (route) => route.fulfill({ status: 404, body: "no" }), { times });
+    const page = await another({ hash });
+    await page.locator(".puzzles-waiting").getByText(/^The puzzles did not load/).waitFor();
+    assert.equal(new URL(page.url()).hash, hash);
+    await context.unroute(file);
+    await button(page, "Try again").click();
+    await page.locator(".game-place", { hasText: /^Puzzle 1 of 9.*The oven/ }).waitFor();
+    await page.close();
+  }
+});
+
+pageTest("a cached page whose modules a deployment has removed reloads by itself", VISITOR, async ({ context, another }) => {
+  const stale = readFileSync(join(DIST, "index.html"), "utf8").replace(/(lightcone-build" content=")\w+/, "$1old");
+  let loads = 0;
+  await context.route(/lightcone\/\?embed/, (route) => (loads++ ? route.fallback() : route.fulfill({ contentType: "text/html", body: stale })));
+  await context.route(/\.wasm/, (route) => (loads > 1 ? route.fallback() : route.fulfill({ status: 404, body: "no" })));
+  const page = await another({ query: "?embed", hash: "#draw", waitFor: ".sketch" });
+  assert.deepEqual([loads, await page.locator(".loading-card").count()], [2, 0]);
+});
