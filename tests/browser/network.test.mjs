@@ -22,7 +22,7 @@ const SCREENS = [
   ["#challenges", 'main a[href^="#challenge-cas"]'],
   ["#teach", "body:has(course-maker input) .teach-guides a"],
   ["#teach/exam", ".room form"],
-  ["#lab", "main canvas"],
+  ["#home/debris", "main.bench :is(canvas, svg):visible"],
   ["#play", "main .play-world"],
 ];
 
