@@ -8,6 +8,7 @@ mod labels;
 mod layout;
 mod morph;
 mod signs;
+mod stamps;
 
 pub use self::layout::{Grip, Layout, Spot};
 pub use self::morph::Parts;

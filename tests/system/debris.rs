@@ -87,7 +87,7 @@ fn each_rescue_has_24_pixels_on_a_phone_and_no_message_rescues_from_three_faults
 fn a_tick_needs_a_new_message_that_carries_the_warning_past_one_fault() {
     let mut model = with(&["reliable"]);
     debris::add(&mut model, message(2, 3, 50));
-    assert!(caption(&model).remark.contains("Orion had not heard yet"));
+    assert!(caption(&model).headline.contains("Orion had not heard yet"));
     debris::add(&mut model, message(1, 2, 25));
     assert_eq!(plan(&model).messages, [message(1, 2, 25)], "it replaces the oldest");
     assert!(caption(&model).headline.contains("loses your message instead of Lyra's"));
@@ -226,6 +226,6 @@ fn each_broken_law_opens_its_counterexample_and_leads_back() {
         }));
         truth::check_geometry(&picture);
     }
-    debris::leave_counterexample(&mut model);
+    debris::go_on(&mut model, Onward::OwnRun);
     assert_eq!(model.trace().hash(), own);
 }

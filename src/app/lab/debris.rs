@@ -20,7 +20,7 @@ use lightcone_engine::base::EventId;
 use lightcone_engine::sim::Settings;
 
 pub use self::caption::{Caption, Onward, caption};
-pub use self::card::{Card, Side, card};
+pub use self::card::{Card, card};
 pub use self::gesture::{Input, Key, cursor_words, input};
 pub use self::picture::{picture, poster};
 use super::undo::{self, Earlier};
@@ -63,6 +63,10 @@ enum Deed {
     FlippedInVain,
     /// A message earned a tick that the switch did not have.
     Earned,
+    /// Any other message was added.
+    Added,
+    /// The inquiry was opened, which has stamps and no arrows.
+    Inquired,
     FoundForgery,
     /// A message was aimed beyond the sender's neighbour.
     Overreached,
@@ -148,6 +152,7 @@ fn load(model: &mut Model, spec: &RunSpec) {
     let earlier = Earlier::of(model);
     (model.pace, model.effect, model.debris.gesture) = (Pace::Still, None, gesture::Gesture::default());
     (model.view.selection, model.view.second) = (Selection::Nothing, None);
+    model.debris.last = None;
     model.session.cancel_rerun();
     if !model.session.is_run_of(spec) {
         model.change_session(|session| session.load(spec));
@@ -196,9 +201,8 @@ fn flip(model: &mut Model, before: &Study, fault: &str, is_held: bool) {
 pub fn add(model: &mut Model, added: Added) {
     let Some(before) = study(model) else { return };
     set_plan(model, &before.run.plan_with(added));
-    if study(model).and_then(|it| it.rescued_from).is_some_and(|fault| tick(model, fault)) {
-        note(model, Deed::Earned);
-    }
+    let has_earned = study(model).and_then(|it| it.rescued_from).is_some_and(|fault| tick(model, fault));
+    note(model, if has_earned { Deed::Earned } else { Deed::Added });
 }
 
 /// Puts up the partition, or takes it down.
@@ -268,24 +272,35 @@ pub fn has_attacker(model: &Model) -> bool {
     study(model).is_some_and(|it| it.run.faults().contains(&SECURE))
 }
 
-/// Returns from a counterexample to the learner's run.
-pub fn leave_counterexample(model: &mut Model) {
-    set(model, own_settings(model));
-}
-
 /// The first fault without a tick. The attacker comes last, since it needs the clocks.
 fn next_fault(model: &Model) -> Option<&'static str> {
     fallacies().filter(|it| *it != SECURE).chain([SECURE]).find(|it| !model.debris.ticks.contains(it))
 }
 
-/// Switches that fault on alone, and takes the additions away.
-pub fn go_to_next_fault(model: &mut Model) {
-    let (Some(fault), mut settings) = (next_fault(model), Settings::default()) else { return };
-    if fault == SECURE || has_attacker(model) {
-        choose_clock(model, (fault == SECURE).then_some(Clock::Vector));
-    }
-    settings.assume.insert(fault.to_owned(), false);
+/// Follows the caption's button. But for the way back, it leads to a run with one fault or none, and without additions.
+pub fn go_on(model: &mut Model, to: Onward) {
+    let (fault, clock) = match to {
+        Onward::OwnRun => return set(model, own_settings(model)),
+        Onward::Inquiry(clock) => (Some("reliable"), Some(clock)),
+        Onward::NextFault => {
+            (next_fault(model), (next_fault(model) == Some(SECURE)).then_some(Clock::Vector))
+        }
+        Onward::Harness => (None, None),
+    };
+    let mut settings = Settings::default();
+    settings.assume.extend(fault.map(|fault| (fault.to_owned(), false)));
     set(model, settings);
+    choose_clock(model, clock);
+    if matches!(to, Onward::Inquiry(_)) {
+        note(model, Deed::Inquired);
+    }
+}
+
+/// The clock of the inquiry, while that is shown.
+fn inquiry(model: &Model) -> Option<Clock> {
+    let is_undisturbed =
+        undo::is_at_end(model) && selected(model).is_none() && model.debris.gesture.cursor.is_none();
+    clock(model).filter(|_| last_deed(model) == Some(Deed::Inquired) && is_undisturbed)
 }
 
 /// Returns whether the tick is new.

@@ -37,8 +37,12 @@ fn exception(model: &Model, fault: &str) -> Option<String> {
     };
     let staged = || trace.fates().filter(|entry| matches!(entry.fault, "script" | "hand"));
     let has = |outcome: Outcome| staged().any(|entry| entry.outcome == outcome);
+    // In that picture every such span is the firewall, which has a switch of its own.
+    let is_firewall = || crate::lab::debris::is_shown(model);
     match fault {
-        "reliable" if struck(SpanKind::Partition).is_some() => Some(say!("exception.partition").to_owned()),
+        "reliable" if struck(SpanKind::Partition).is_some() && !is_firewall() => {
+            Some(say!("exception.partition").to_owned())
+        }
         "reliable" if struck(SpanKind::Cut).is_some() => Some(say!("exception.cut").to_owned()),
         "reliable" if has(Outcome::Lost) => Some(say!("exception.lost").to_owned()),
         "reliable" if has(Outcome::Copied) => Some(say!("exception.copied").to_owned()),

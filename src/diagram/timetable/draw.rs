@@ -47,6 +47,7 @@ impl Layout {
         }
         self.outcome(&mut parts);
         labels::draw(self, &mut parts);
+        self.draw_stamps(&mut parts);
         let mut events = Vec::from_iter(0..timetable.shown);
         // A lettered dot is larger, and would hide its neighbours.
         let lettered = Vec::from_iter(events.extract_if(.., |it| !timetable.events[*it].letter.is_empty()));
@@ -158,7 +159,7 @@ impl Layout {
     /// An arrow that has not arrived is dashed, and has a dot where the message is.
     fn arrow(&self, arrow: &Arrow, parts: &mut Parts) {
         let (mut course, now, is_draft) = (self.course(arrow), self.timetable.now, arrow.sent.1.is_none());
-        let (end, mut line) = (course[4], Style::line(arrow.tone, arrow.width));
+        let (end, mut line) = (course[5], Style::line(arrow.tone, arrow.width));
         let is_over = is_draft
             || arrow
                 .received
@@ -243,8 +244,8 @@ impl Layout {
             parts.add("", escape);
         } else if is_over {
             let blast =
-                Figure::new("burst", "", Tone::Lost).with(burst(at, 0.58 * side), Style::fill(Tone::Lost));
-            parts.add("", blast.with(burst(at, 0.4 * side), Style::fill(Tone::Stage(Colour::Gold))));
+                Figure::new("burst", "", Tone::Lost).with(burst(at, 0.52 * side), Style::fill(Tone::Lost));
+            parts.add("", blast.with(burst(at, 0.37 * side), Style::fill(Tone::Stage(Colour::Gold))));
         }
         parts.add("target", icons::figure(Icon::Satellite, satellite, side / 75.0));
         parts.add(
@@ -259,11 +260,11 @@ impl Layout {
 }
 
 /// Where a message is on its course at the instant of this x. One that takes no time is halfway.
-fn under_way(course: [Point; 5], x: f64) -> Point {
-    if course[4].x - course[0].x < 20.0 {
-        return course[0].toward(course[4], 0.5);
+fn under_way(course: [Point; 6], x: f64) -> Point {
+    if course[5].x - course[0].x < 20.0 {
+        return course[0].toward(course[5], 0.5);
     }
-    let x = x.max(course[0].x + 14.0).min(course[4].x - 6.0);
+    let x = x.max(course[0].x + 14.0).min(course[5].x - 6.0);
     let piece = course.windows(2).find(|piece| piece[0].x <= x && x < piece[1].x);
-    piece.map_or(course[4], |it| it[0].toward(it[1], (x - it[0].x) / (it[1].x - it[0].x)))
+    piece.map_or(course[5], |it| it[0].toward(it[1], (x - it[0].x) / (it[1].x - it[0].x)))
 }

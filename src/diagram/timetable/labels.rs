@@ -1,10 +1,10 @@
-//! Places a timetable's stamps and labels beside what they belong to, clear of arrows where there is room.
+//! Places a timetable's labels beside what they belong to, clear of arrows where there is room.
 
 use super::draw::RULER;
 use super::{Arrow, Label, Layout, Parts};
 use crate::lettered::obstacles::{Obstacles, crosses, ring};
 use crate::shape::{Anchor, Figure, Font, Point, Rect, Shape, Style};
-use crate::stage::chip::{self, centred, written};
+use crate::stage::chip::{centred, written};
 use crate::theme::Tone;
 
 /// The height of a label's words, in pixels.
@@ -16,11 +16,10 @@ struct Placer<'a> {
     parts: &'a mut Parts,
 }
 
-/// Stamps come first, then what tells of a fault. A plain label is left out where it would touch an arrow.
+/// What tells of a fault comes first. A plain label is left out where it would touch an arrow.
 pub(super) fn draw(layout: &Layout, parts: &mut Parts) {
     let timetable = &layout.timetable;
     let mut placer = Placer { layout, obstacles: obstacles(layout), parts };
-    (0..timetable.events.len()).for_each(|event| placer.stamp(event));
     for (event, dot) in timetable.events.iter().enumerate() {
         let above = layout.dot(event).moved(0.0, -layout.radius(event) - 6.0);
         dot.label.iter().for_each(|label| placer.label(&dot.key, label, &[above], event < timetable.shown));
@@ -46,13 +45,15 @@ fn is_plain(label: &Label) -> bool {
     label.sign.is_none() && label.tone != Tone::Lost
 }
 
-fn obstacles(layout: &Layout) -> Obstacles {
+/// What stamps and labels must not cover.
+pub(super) fn obstacles(layout: &Layout) -> Obstacles {
     let (timetable, (width, height)) = (&layout.timetable, layout.size);
     let (satellite, words, _) = layout.outcome_boxes();
     let names = Rect::new(0.0, layout.lanes.first - 14.0, layout.ends.0 - 5.0, 3.0 * layout.lanes.gap + 40.0);
     // One size for all dots, or a selection would move the labels.
     let dot = if layout.is_compact { 14.0 } else { 20.0 };
     let mut boxes = vec![satellite, words, names];
+    boxes.extend(layout.stamps.iter().flatten());
     for event in 0..timetable.events.len() {
         boxes.push(Rect::around(layout.dot(event), (dot, dot)));
     }
@@ -64,16 +65,16 @@ fn obstacles(layout: &Layout) -> Obstacles {
     for arrow in &timetable.arrows {
         let course = layout.course(arrow);
         lines.extend(course.windows(2).filter(|it| it[0] != it[1]).map(|it| (it[0], it[1])));
-        boxes.extend(arrow.received.is_none().then(|| Rect::around(course[4], (18.0, 18.0))));
+        boxes.extend(arrow.received.is_none().then(|| Rect::around(course[5], (18.0, 18.0))));
     }
     Obstacles { size: (width, height - RULER), is_vertical: false, boxes, lines }
 }
 
 /// Points of an arrow for its label: its cross, or else from the middle of its longest straight piece outwards.
 fn anchors(layout: &Layout, arrow: &Arrow) -> Vec<Point> {
-    let [tail, leaves, middle, comes, end] = layout.course(arrow);
+    let [tail, leaves, middle, comes, waits, end] = layout.course(arrow);
     let is_straight = leaves.distance(middle) + middle.distance(comes) < leaves.distance(comes) + 0.5;
-    let pieces = [(tail, leaves), (if is_straight { leaves } else { middle }, comes), (comes, end)];
+    let pieces = [(tail, leaves), (if is_straight { leaves } else { middle }, comes), (comes, waits)];
     let longest = pieces.into_iter().max_by(|a, b| a.0.distance(a.1).total_cmp(&b.0.distance(b.1)));
     match longest.filter(|_| arrow.received.is_some()) {
         Some((from, to)) => along(from, to),
@@ -109,29 +110,18 @@ impl Placer<'_> {
     fn clear(&self, anchors: &[Point], size: (f64, f64), distances: &[f64]) -> Option<(Rect, Point)> {
         let is_clear = |rect: &Rect| {
             let around = Rect::around(rect.middle(), (rect.width + 6.0, rect.height + 4.0));
-            self.obstacles.is_free(*rect) && !self.obstacles.lines.iter().any(|line| crosses(*line, around))
+            // Beyond a lane it would seem to belong to another arrow.
+            let is_beyond = |lane| {
+                let y = self.layout.lanes.across(lane);
+                (anchors[0].y - y) * (rect.y - y) < 0.0
+            };
+            self.obstacles.is_free(*rect)
+                && !(0..self.layout.lanes.count).any(is_beyond)
+                && !self.obstacles.lines.iter().any(|line| crosses(*line, around))
         };
         let near =
             |&away: &f64| anchors.iter().find_map(|&at| Some((ring(at, size, away).find(is_clear)?, at)));
         distances.iter().find_map(near)
-    }
-
-    fn stamp(&mut self, event: usize) {
-        let (dot, at) = (&self.layout.timetable.events[event], self.layout.dot(event));
-        let Some((text, tone)) = &dot.stamp else { return };
-        let size = Font::Cells.extent(text);
-        let (x, y) = (size.0 / 2.0 + 6.0, if self.layout.is_compact { 19.5 } else { 24.0 });
-        let places =
-            [0.0, -0.5, 0.5, -1.0, 1.0].into_iter().flat_map(|by| [-y, y].map(|y| at.moved(by * x, y)));
-        let near =
-            self.obstacles.best(places.map(|it| self.obstacles.inside(Rect::around(it, size))).collect());
-        let rect = near.unwrap_or_else(|| self.obstacles.nearest(at, size, 10.0));
-        self.obstacles.boxes.push(rect);
-        if event < self.layout.timetable.shown {
-            let mut figure = chip::stamp(text, *tone, rect.middle(), Some(dot.lane));
-            figure.shapes.insert(0, (Shape::Line(at, rect.nearest(at)), Style::line(*tone, 1.5)));
-            self.parts.add(&dot.key, figure);
-        }
     }
 
     /// Without room for its words, a label is its sign alone.

@@ -37,6 +37,8 @@ pub struct Spot {
     pub event: Option<usize>,
     /// Whether the point is on that event's dot.
     pub is_on_dot: bool,
+    /// The event whose stamp is there.
+    pub stamp: Option<usize>,
     /// The part of the movable wall.
     pub grip: Option<Grip>,
 }
@@ -52,6 +54,8 @@ pub struct Layout {
     pub(super) ends: (f64, f64),
     /// Each event's x.
     columns: Vec<f64>,
+    /// The box of each event's stamp.
+    pub(super) stamps: Vec<Option<Rect>>,
 }
 
 impl Timetable {
@@ -71,8 +75,10 @@ impl Timetable {
             is_compact,
             ends: (left, size.0 - right),
             columns: Vec::new(),
+            stamps: Vec::new(),
         };
         layout.columns = layout.spread();
+        layout.stamps = layout.place_stamps();
         layout
     }
 }
@@ -159,8 +165,8 @@ impl Layout {
         Some([rect.x, rect.right()].map(|x| Point::new(x, rect.middle().y)))
     }
 
-    /// An arrow's tail, the end of its first wait, its middle, the start of its second wait, and its end.
-    pub fn course(&self, arrow: &Arrow) -> [Point; 5] {
+    /// An arrow's tail, the end of its first wait, its middle, the start and end of its second wait, and its end.
+    pub fn course(&self, arrow: &Arrow) -> [Point; 6] {
         let [from, to] = [arrow.lanes.0, arrow.lanes.1].map(|lane| self.lanes.across(lane));
         let at = |x: f64, share: f64| Point::new(x, from + share * (to - from));
         let tail = at(self.column(arrow.sent), 0.0);
@@ -171,23 +177,27 @@ impl Layout {
         let mut course = match arrow.received {
             Some(received) => {
                 let end = at(self.column(received), 1.0);
-                let comes = if received.0 - arrow.comes > SHORT {
-                    at(self.x(arrow.comes).min(end.x), 1.0 - BESIDE)
-                } else {
-                    end
-                };
+                let (door, is_waiting) = (self.x(arrow.comes).min(end.x), received.0 - arrow.comes > SHORT);
+                let mut bands = self.timetable.bands.iter();
+                let (comes, waits) =
+                    match bands.any(|it| it.lane == arrow.lanes.1 && it.times.0 == arrow.comes) {
+                        // The message that keeps its receiver busy runs inside that band.
+                        true if is_waiting => (at(door, 0.92), at(door, 0.92)),
+                        false if is_waiting => (at(door, 0.51 + half), at(end.x, 0.51 + half)),
+                        _ => (end, end),
+                    };
                 let mut middle =
                     leaves.toward(comes, (at(0.0, 0.5 + half).y - leaves.y) / (comes.y - leaves.y));
                 // A wall stops only what sets out while it stands, so a message under way is drawn past it before it rises.
                 for wall in walls().filter(|wall| wall.times.0 > arrow.leaves) {
                     middle.x = middle.x.min(self.wall(wall).x - 3.0).max(leaves.x);
                 }
-                [tail, leaves, middle, comes, end]
+                [tail, leaves, middle, comes, waits, end]
             }
             None => {
                 let way = self.x(arrow.comes) - self.x(arrow.leaves);
                 let end = at(leaves.x + way / 2.0, if walls().next().is_some() { 0.5 - half } else { 0.55 });
-                [tail, leaves, end, end, end]
+                [tail, leaves, end, end, end, end]
             }
         };
         if arrow.received.is_none_or(|it| it.1.is_none()) {
@@ -219,6 +229,8 @@ impl Layout {
             at: self.timetable.end * (point.x - self.ends.0) / (self.ends.1 - self.ends.0),
             event,
             is_on_dot: event.is_some_and(|event| (self.dot(event).x - point.x).abs() <= self.radius(event)),
+            stamp: (0..self.timetable.shown)
+                .find(|it| self.stamps[*it].is_some_and(|it| it.nearest(point) == point)),
             grip,
         }
     }

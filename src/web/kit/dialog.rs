@@ -29,7 +29,7 @@ fn sheet_boxed(id: &str, is_open: Memo<bool>, close: Box<dyn Fn()>, content: Box
     };
     let dialog = el("dialog")
         .class(match id {
-            "hand-in" | "help" | "lint" | "presets" => "wide",
+            "hand-in" | "harness" | "help" | "lint" | "presets" => "wide",
             "matrix" | "write" => "widest",
             "assume" => "from-side",
             "map" => "widest from-below",

@@ -81,6 +81,7 @@ pub fn lab(page: Page, menus: Menus, frame: El) -> El {
         .class("app")
         .class_by("is-framed", move || is_framed.get())
         .class_by("is-projected", move || page.is_projected.get())
+        .class_by("is-debris", move || is_debris.get())
         .class_by("has-tools", move || has_tools.get())
         .class_by("is-log", move || !can_run.get())
         .child(el("main").class("bench").children(parts))

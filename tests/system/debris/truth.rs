@@ -122,12 +122,12 @@ fn check(model: &Model, faults: &[&str]) -> Vec<&'static str> {
             ("nothing new", &|it| {
                 names(it.lanes.1) && hears(it.lanes.1).is_some_and(|first| Some(first) < arrival(it))
             }),
-            ("a later hop fails", &|it| !is_saved && is_first(it) && reaches(it)),
+            ("Your message warns", &|it| !is_saved && is_first(it) && reaches(it)),
             ("without your help", &|_| is_saved),
             ("could not have known", &|_| faults == ["reliable"]),
             // These say nothing about this run's arrows.
             ("Vega sees debris", &|_| true),
-            ("by timetable", &|_| true),
+            ("at fixed times", &|_| true),
             ("The rule", &|_| true),
             ("That flip", &|_| true),
         ];

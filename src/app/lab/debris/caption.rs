@@ -6,8 +6,8 @@ use lightcone_words::say;
 
 use super::sentences::{self, logical, seconds};
 use super::{
-    Deed, Study, asks_for_forgery, card, clock, gesture, is_whole, last_deed, next_fault, pair, selected,
-    study,
+    Deed, SECURE, Study, asks_for_forgery, card, clock, gesture, inquiry, is_whole, last_deed, next_fault,
+    pair, selected, study,
 };
 use crate::Model;
 
@@ -33,6 +33,8 @@ pub struct Caption {
 pub enum Onward {
     /// To the first fault without a tick.
     NextFault,
+    /// To the run with the loss, as this clock's stamps alone show it.
+    Inquiry(Clock),
     /// To the harness.
     Harness,
     /// From a counterexample to the learner's run.
@@ -43,6 +45,9 @@ pub enum Onward {
 pub fn caption(model: &Model) -> Option<Caption> {
     let study = study(model)?;
     let run = &study.run;
+    if let Some(clock) = inquiry(model) {
+        return Some(of_inquiry(model, run, clock));
+    }
     let mut caption = match is_whole(model, run) {
         false => of_step(model, run),
         true if is_of_harness(&run.spec) => of_counterexample(model, run),
@@ -57,6 +62,17 @@ pub fn caption(model: &Model) -> Option<Caption> {
         (caption.remark, caption.links_retries, caption.task) = (String::new(), false, hint);
     }
     Some(caption)
+}
+
+fn of_inquiry(model: &Model, run: &Run, clock: Clock) -> Caption {
+    let [a, b] = [run.sighting, run.meeting].map(|it| sentences::stamp(&run.events[it.index()], clock));
+    let (headline, onward) = match clock {
+        Clock::Wall => (say!("debris.inquiry-wall", a, b), Onward::Inquiry(Clock::Lamport)),
+        Clock::Lamport => (say!("debris.inquiry-lamport", a, b), Onward::Inquiry(Clock::Vector)),
+        Clock::Vector => (say!("debris.inquiry-vector").to_owned(), Onward::NextFault),
+    };
+    let remark = card(model).unwrap_or_default().reading;
+    Caption { headline, remark, onward: Some(onward), ..Caption::default() }
 }
 
 fn of_step(model: &Model, run: &Run) -> Caption {
@@ -103,14 +119,24 @@ fn of_verdict(model: &Model, study: &Study) -> Caption {
         None if deed == Some(Deed::FlippedInVain) => say!("debris.flip-in-vain").to_owned(),
         None if deed == Some(Deed::Overreached) => say!("debris.only-neighbours").to_owned(),
         None if asks_for_forgery(model, run) => say!("debris.vector-rule").to_owned(),
-        None => on_newest(study),
+        None if run.is_saved() && run.plan.messages.is_empty() => say!("debris.timetable").to_owned(),
+        None if run.is_saved() && !study.is_rescued => say!("debris.not-needed").to_owned(),
+        None => progress(run).unwrap_or_default(),
     };
-    let forgery = forgery(run).filter(|_| is_found);
+    let headline = match deed {
+        Some(Deed::FoundForgery) => forgery(run),
+        Some(Deed::Added | Deed::Overreached) => miss(run),
+        _ => None,
+    };
     let is_healthy = run.faults().is_empty() && run.plan.partition.is_none();
     let is_done = is_found || study.rescued_from.is_some_and(|it| model.debris.ticks.contains(&it));
-    let onward = if next_fault(model).is_some() { Onward::NextFault } else { Onward::Harness };
+    let onward = match next_fault(model) {
+        Some(SECURE) => Onward::Inquiry(Clock::Wall),
+        Some(_) => Onward::NextFault,
+        None => Onward::Harness,
+    };
     Caption {
-        headline: forgery.unwrap_or_else(|| sentences::verdict(study)),
+        headline: headline.unwrap_or_else(|| sentences::verdict(study)),
         is_good: (is_found || study.is_rescued || !run.is_saved()).then(|| run.is_saved()),
         remark,
         links_retries,
@@ -132,23 +158,24 @@ fn forgery(run: &Run) -> Option<String> {
     ))
 }
 
-/// What became of the learner's newest message, unless the verdict tells.
-fn on_newest(Study { run, is_rescued, .. }: &Study) -> String {
-    let Some(added) = run.plan.messages.last() else {
-        return if run.is_saved() { say!("debris.timetable").to_owned() } else { String::new() };
+/// Why Draco is hit in spite of the learner's newest message. If that does its part, the next hop that fails is named.
+fn miss(run: &Run) -> Option<String> {
+    let added = run.plan.messages.last().filter(|_| !run.is_saved())?;
+    let why = match run.newest() {
+        Some(flight) => sentences::miss(run, flight, run.miss(flight)?),
+        None => say!("debris.never-sent", from = run.trace().shown_name(added.from)),
     };
-    let [from, to] = [added.from, added.to].map(|node| run.trace().shown_name(node));
-    match run.newest().map(|flight| (flight, run.miss(flight))) {
-        _ if *is_rescued => String::new(),
-        _ if run.is_saved() => say!("debris.not-needed").to_owned(),
-        None => say!("debris.never-sent", from),
-        Some((flight, _)) if run.failure().is_some_and(|(failed, _)| failed == flight) => String::new(),
-        Some((flight, Some(miss))) => sentences::miss(run, flight, miss),
-        Some((flight, None)) => {
-            let at = flight.received.map_or(flight.comes, |it| run.trace().at(it));
-            say!("debris.not-enough", to, at = seconds(at.0))
-        }
-    }
+    Some(sentences::joined(&[say!("debris.hit"), &why]))
+}
+
+/// That the newest message does its part, although Draco is hit.
+fn progress(run: &Run) -> Option<String> {
+    let flight = run.newest().filter(|it| !run.is_saved() && run.miss(it).is_none())?;
+    Some(say!(
+        "debris.not-enough",
+        to = run.trace().shown_name(flight.to),
+        at = seconds(run.trace().at(flight.received?).0)
+    ))
 }
 
 fn task(model: &Model, study: &Study) -> String {

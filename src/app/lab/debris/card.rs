@@ -2,13 +2,14 @@
 
 use std::cmp::Ordering;
 
+use lightcone_course::scenes::debris::NODES;
 use lightcone_course::scenes::debris::harness::{Clock, Stamped};
 use lightcone_course::scenes::debris::run::Run;
 use lightcone_engine::base::{EventId, NodeId, TrueTime};
 use lightcone_words::say;
 
 use super::sentences::{self, joined, node, seconds};
-use super::{clock, pair, study};
+use super::{clock, inquiry, pair, study};
 use crate::Model;
 
 /// The card.
@@ -17,9 +18,13 @@ pub struct Card {
     /// Its heading.
     pub question: String,
     /// The events A and B.
-    pub sides: [Side; 2],
+    pub sides: [String; 2],
+    /// Yes or no.
+    pub answer: String,
     /// What lanes and arrows say.
     pub relation: String,
+    /// The stamps of A and B, or those of a step's sum, each with its name.
+    pub rows: Vec<(&'static str, Vec<String>)>,
     /// The nodes of a vector's entries.
     pub entries: Vec<String>,
     /// The indices of the entries that decide.
@@ -30,15 +35,6 @@ pub struct Card {
     pub warning: String,
 }
 
-/// One of the two events.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Side {
-    /// What happens in it.
-    pub says: String,
-    /// The numbers of its stamp.
-    pub cells: Vec<String>,
-}
-
 /// The card of what is on screen.
 pub fn card(model: &Model) -> Option<Card> {
     let study = study(model)?;
@@ -47,30 +43,40 @@ pub fn card(model: &Model) -> Option<Card> {
         true => say!("debris.question").to_owned(),
         false => say!("debris.question-at-b", node = node(run, b)),
     };
-    let side = |event| Side {
-        says: if event == run.meeting {
+    let side = |event| {
+        if event == run.meeting {
             say!("debris.event-meets").to_owned()
         } else {
             sentences::event(run, event)
-        },
-        cells: Vec::new(),
+        }
     };
     let mut card = Card { question, sides: [a, b].map(side), ..Card::default() };
+    if clock(model) == Some(Clock::Vector) {
+        card.entries = NodeId::first(NODES).map(|it| run.trace().shown_name(it).to_owned()).collect();
+    }
     if a.max(b).index() >= model.trace().len() {
         card.relation = say!("debris.not-yet").to_owned();
+        if let Some((event, clock)) = model.trace().events().next_back().zip(clock(model)) {
+            card.rows = sum(run, event, clock);
+        }
         return Some(card);
     }
-    card.relation = relation(run, (a, b)).to_owned();
+    if inquiry(model).is_some() {
+        card.relation = say!("debris.inquiry-card").to_owned();
+    } else {
+        card.answer = if run.leads(a, b) { say!("debris.yes") } else { say!("debris.no") }.to_owned();
+        card.relation = relation(run, (a, b)).to_owned();
+    }
     let Some(clock) = clock(model) else { return Some(card) };
     let (one, other) = (&run.events[a.index()], &run.events[b.index()]);
     let is_close = sentences::stamp(one, clock) == sentences::stamp(other, clock);
-    for (side, event) in card.sides.iter_mut().zip([one, other]) {
+    for (name, event) in [("A", one), ("B", other)] {
         let micros = event.wall.0 / 1_000;
-        side.cells = match clock {
-            Clock::Vector => event.stamp.vector.map(|it| it.to_string()).into(),
-            Clock::Wall if is_close => vec![format!("{}.{:06}", micros / 1_000_000, micros % 1_000_000)],
-            Clock::Wall | Clock::Lamport => vec![sentences::stamp(event, clock)],
+        let stamp = match clock {
+            Clock::Wall if is_close => format!("{}.{:06}", micros / 1_000_000, micros % 1_000_000),
+            _ => sentences::stamp(event, clock),
         };
+        card.rows.push((name, cells(&stamp)));
     }
     card.reading = match clock {
         Clock::Wall => of_wall(run, one, other),
@@ -90,6 +96,21 @@ pub fn card(model: &Model) -> Option<Card> {
         card.warning = say!("debris.stamps-lie").to_owned();
     }
     Some(card)
+}
+
+fn cells(stamp: &str) -> Vec<String> {
+    stamp.trim_matches(['[', ']']).split(' ').map(str::to_owned).collect()
+}
+
+/// What an event's node had, got, and has now.
+fn sum(run: &Run, event: EventId, clock: Clock) -> Vec<(&'static str, Vec<String>)> {
+    let before = [(say!("debris.row-had"), Some(run.had(event))), (say!("debris.row-got"), run.got(event))];
+    let before = before.into_iter().filter(|_| clock != Clock::Wall);
+    let now = (say!("debris.row-now"), cells(&sentences::stamp(&run.events[event.index()], clock)));
+    before
+        .filter_map(|(name, stamp)| Some((name, cells(&sentences::logical(stamp?, clock)))))
+        .chain([now])
+        .collect()
 }
 
 /// How A and B are related.
@@ -123,19 +144,17 @@ fn of_wall(run: &Run, a: &Stamped, b: &Stamped) -> String {
     joined(&[&order, &skew])
 }
 
-/// Also names and lights the card's entries.
+/// Also lights the card's entries.
 fn of_vectors(run: &Run, a: &Stamped, b: &Stamped, card: &mut Card) -> String {
-    let (trace, count) = (run.trace(), a.stamp.vector.len());
-    card.entries = NodeId::first(count).map(|it| trace.shown_name(it).to_owned()).collect();
     let (is_before, is_after) = (Clock::Vector.is_lower(a, b), Clock::Vector.is_lower(b, a));
     let mut told = String::new();
     for (one, other, [first, second], is_told) in
         [(a, b, ['A', 'B'], !is_after), (b, a, ['B', 'A'], !is_before)]
     {
-        let own = trace.node(one.event).index();
+        let own = run.trace().node(one.event).index();
         let is_higher = |entry: &usize| one.stamp.vector[*entry] > other.stamp.vector[*entry];
         // An event's own entry decides, unless a stamp was altered.
-        let entry = std::iter::once(own).chain(0..count).find(is_higher).unwrap_or(own);
+        let entry = std::iter::once(own).chain(0..NODES).find(is_higher).unwrap_or(own);
         let (node, n, known) = (&card.entries[entry], one.stamp.vector[entry], other.stamp.vector[entry]);
         let says = match entry == own {
             true => say!("debris.vector-own", first, node, n, second, known),

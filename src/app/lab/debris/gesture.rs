@@ -182,7 +182,7 @@ fn tap(model: &mut Model, run: &Run, spot: Spot, first: Option<(NodeId, TrueTime
     let event = spot.event.filter(|_| spot.is_on_dot || run.is_saved() || is_of_harness(&run.spec));
     if let Some(added) = first.and_then(|first| aimed(run, first, down)) {
         send(model, added, down.abs() > 1);
-    } else if let Some(event) = event.map(|it| EventId(it as u32)) {
+    } else if let Some(event) = event.or(spot.stamp).map(|it| EventId(it as u32)) {
         select(model, Some(event));
     } else if selected(model).is_some() {
         select(model, None);

@@ -11,7 +11,7 @@ use lightcone_engine::base::{EventId, NodeId, TrueTime};
 use lightcone_words::say;
 
 use super::sentences::{self, joined, seconds};
-use super::{SECURE, asks_for_forgery, clock, is_whole, pair, selected, study};
+use super::{SECURE, asks_for_forgery, clock, inquiry, is_whole, pair, selected, study};
 use crate::{Model, Msg};
 
 /// How a run is looked at.
@@ -56,7 +56,7 @@ pub fn picture(model: &Model) -> Option<Timetable> {
         let received = arrow.received.map(|(at, _)| (at, None));
         Some(Arrow { sent: (arrow.sent.0, None), received, ..arrow })
     });
-    Some(Timetable {
+    let mut timetable = Timetable {
         title: say!("debris.picture").to_owned(),
         lanes: NodeId::first(NODES).map(|node| run.trace().shown_name(node).to_owned()).collect(),
         end: secs(END),
@@ -74,7 +74,15 @@ pub fn picture(model: &Model) -> Option<Timetable> {
         outcome: if run.is_saved() { say!("debris.event-dodges") } else { say!("debris.event-hit") }
             .to_owned(),
         cursor: gesture.cursor.map(|(node, at)| (node.index(), secs(at))),
-    })
+    };
+    if inquiry(model).is_some() {
+        (timetable.arrows, timetable.cones, timetable.remarks) = Default::default();
+        timetable
+            .events
+            .iter_mut()
+            .for_each(|dot| dot.tone = (!dot.letter.is_empty()).then_some(Tone::Accent));
+    }
+    Some(timetable)
 }
 
 /// The whole run with one switch off or none, and its verdict.
@@ -215,6 +223,7 @@ impl View<'_> {
             Flight { added: Some(_), .. } => (None, say!("debris.label-yours"), Tone::Accent),
             Flight { is_photo: true, .. } => (Some(Sign::Photo), say!("debris.label-photo"), Tone::Dim),
             Flight { is_warning: true, .. } => (None, say!("debris.label-warning"), tone),
+            Flight { from, to, .. } if from < to => (None, say!("debris.label-no-news"), Tone::Dim),
             Flight { .. } => (None, say!("debris.label-report"), Tone::Dim),
         };
         let is_named = flight.added.is_some() || self.clock.is_none() && trouble.is_none();

@@ -5,6 +5,8 @@ mod harness;
 mod surface;
 
 use lightcone_app::lab::debris::{self, Caption, Onward, TICKS};
+use lightcone_course::scenes::debris::harness::Clock;
+use web_sys::MouseEvent;
 
 pub use self::card::card;
 pub use self::harness::Testing;
@@ -58,21 +60,29 @@ fn caption(page: Page, testing: Testing) -> El {
     el("div")
         .class("debris-caption")
         .child(el("div").attr("role", "status").children([headline, task]))
-        .shows(move || Vec::from_iter(onward.get().map(|to| way_on(page, testing, to))))
+        .shows_if(move || onward.get().is_some(), move || vec![way_on(page, testing, onward)])
 }
 
-fn way_on(page: Page, testing: Testing, to: Onward) -> El {
-    let (name, change): (_, fn(&mut _)) = match to {
-        Onward::Harness => return button("primary", move || testing.open(page)).text(say!("harness.title")),
-        Onward::NextFault => (say!("debris.next-fault"), debris::go_to_next_fault),
-        Onward::OwnRun => (say!("debris.own-run"), debris::leave_counterexample),
+fn way_on(page: Page, testing: Testing, onward: Memo<Option<Onward>>) -> El {
+    let name = move || match onward.get() {
+        Some(Onward::NextFault) | None => say!("debris.next-fault"),
+        Some(Onward::Inquiry(Clock::Wall)) => say!("debris.next-inquiry"),
+        Some(Onward::Inquiry(_)) => say!("debris.next-clock"),
+        Some(Onward::Harness) => say!("harness.title"),
+        Some(Onward::OwnRun) => say!("debris.own-run"),
     };
-    let go = move || {
-        // The button goes with the change, and the focus must not.
-        surface::focus();
-        page.change(change);
+    let go = move |click: MouseEvent| {
+        // The second click of a double click would skip a clock.
+        let Some(to) = onward.get_untracked().filter(|_| click.detail() != 2) else { return };
+        page.change(|model| debris::go_on(model, to));
+        match to {
+            Onward::Harness => testing.open(page),
+            Onward::Inquiry(_) => {}
+            // The button goes with the change, and the focus must not.
+            Onward::NextFault | Onward::OwnRun => surface::focus(),
+        }
     };
-    button("primary", go).text(name)
+    button("primary", || {}).on("click", go).text_by(move || name().to_owned())
 }
 
 /// The tick of a fault's switch.

@@ -16,14 +16,14 @@ pub fn card(page: Page, testing: Testing) -> El {
         (page.part(|model| debris::card(model).unwrap_or_default()), page.part(debris::clock));
     let text = move |tag, of: fn(&Card) -> &String| el(tag).text_by(move || card.with(|it| of(it).clone()));
     let side = |(nth, letter): (usize, &str)| {
-        let says = el("span").text_by(move || card.with(|it| it.sides[nth].says.clone()));
+        let says = el("span").text_by(move || card.with(|it| it.sides[nth].clone()));
         el("p").class("debris-side").child(el("b").text(letter)).text(" ").child(says)
     };
     let relation = el("div")
         .class("debris-relation")
         .child(text("h2", |it| &it.question))
         .children(LETTERS.into_iter().enumerate().map(side))
-        .child(text("p", |it| &it.relation))
+        .child(el("p").child(text("b", |it| &it.answer)).text(" ").child(text("span", |it| &it.relation)))
         .child(el("p").class("muted small").text(say!("debris.tap-event")));
     let choice = |clock: Clock| {
         let choose = move || {
@@ -36,7 +36,7 @@ pub fn card(page: Page, testing: Testing) -> El {
     let reading = el("div").class("debris-reading").attr("aria-live", "polite").shows(move || {
         card.with(|card| match chosen.get() {
             None => vec![el("p").class("muted").text(say!("debris.inquiry"))],
-            Some(_) if card.reading.is_empty() => Vec::new(),
+            Some(_) if card.rows.is_empty() => Vec::new(),
             Some(_) => {
                 vec![stamps(card), el("p").text(&card.reading).text(" ").child(el("b").text(&card.warning))]
             }
@@ -54,16 +54,14 @@ pub fn card(page: Page, testing: Testing) -> El {
     el("section").class("debris-card").children([relation, clocks, test, testing.dialog(page)])
 }
 
-/// Both stamps, one above the other.
+/// The stamps, one above the other.
 fn stamps(card: &Card) -> El {
     let names = card.entries.iter().map(|name| el("th").attr("scope", "col").text(name));
-    let rows = LETTERS.into_iter().zip(&card.sides).map(|(letter, side)| {
+    let rows = card.rows.iter().map(|(name, cells)| {
         let cell = |(nth, text): (usize, &String)| {
             el("td").child(el(if card.lit.contains(&nth) { "mark" } else { "span" }).text(text))
         };
-        el("tr")
-            .child(el("th").attr("scope", "row").text(letter))
-            .children(side.cells.iter().enumerate().map(cell))
+        el("tr").child(el("th").attr("scope", "row").text(name)).children(cells.iter().enumerate().map(cell))
     });
     el("table")
         .attr("aria-label", say!("debris.stamps"))

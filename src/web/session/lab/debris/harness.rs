@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use lightcone_app::lab::debris;
+use lightcone_app::{Msg, titles};
 use lightcone_course::scenes::debris::harness::{Clock, Harness, LAWS, RUNS};
 use lightcone_engine::clocks::{Lamport, Vector};
 
@@ -11,6 +12,7 @@ use crate::kit::memo::Memo;
 use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::kit::{dialog, dom, panic};
+use crate::session::lab::switches::switch;
 use crate::session::page::Page;
 use crate::shell::address;
 
@@ -84,10 +86,17 @@ impl Testing {
 
     fn body(self, page: Page) -> El {
         let runs = move || self.counts.get().runs;
-        let attacker = match self.counts.get_untracked().has_attacker {
-            true => say!("harness.with-attacker"),
-            false => say!("harness.without-attacker"),
+        let has_attacker = Memo::new(move || self.counts.get().has_attacker);
+        let attacker = move || {
+            if has_attacker.get() { say!("harness.with-attacker") } else { say!("harness.without-attacker") }
         };
+        let secure = lightcone_faults::find("secure").map(|entry| {
+            let flip = move || {
+                page.send(Msg::Assume(entry.id.to_owned(), has_attacker.get_untracked()));
+                self.open(page);
+            };
+            switch(titles::fault(entry), move || !has_attacker.get(), flip)
+        });
         let heads = [say!("harness.clock"), say!("harness.law"), say!("harness.converse")];
         let row = |clock: Clock| {
             let cells =
@@ -113,7 +122,11 @@ impl Testing {
             button("", move || self.stop_or_start()).text_by(move || action().to_owned()),
         ]);
         el("div").class("sheet-body harness").children([
-            el("p").text(say!("harness.about")).text(" ").text(attacker),
+            el("p").text(say!("harness.about")),
+            el("div")
+                .class("harness-attacker")
+                .maybe(secure)
+                .child(el("span").class("muted").text_by(move || attacker().to_owned())),
             progress,
             table,
             el("p").class("muted small").text(say!("harness.lower")),

@@ -1,0 +1,56 @@
+//! The stamps of a timetable's events. They are narrower than the stage's, so that twelve vectors fit on a phone.
+
+use super::{Layout, Parts, labels};
+use crate::shape::{Anchor, Figure, Font, Point, Rect, Shape, Style, cells};
+use crate::stage::chip::{centred, hollow, written};
+use crate::theme::{Colour, Tone};
+
+impl Layout {
+    fn stamp_font(&self) -> Font {
+        if self.is_compact { Font::Small } else { Font::Value }
+    }
+
+    fn cell_width(&self, cell: &str) -> f64 {
+        self.stamp_font().width(cell) + if self.is_compact { 3.5 } else { 6.0 }
+    }
+
+    /// A box for each stamp, if possible just above or below its event and clear of the arrows.
+    pub(super) fn place_stamps(&self) -> Vec<Option<Rect>> {
+        let (mut obstacles, events) = (labels::obstacles(self), &self.timetable.events);
+        let (height, y) = if self.is_compact { (15.0, 18.0) } else { (20.0, 24.0) };
+        let (mut boxes, impact) = (vec![None; events.len()], self.timetable.impact);
+        // The impact's has only one side.
+        for event in std::iter::once(impact).chain((0..events.len()).filter(|it| *it != impact)) {
+            let (Some((text, _)), at) = (&events[event].stamp, self.dot(event)) else { continue };
+            let size = (4.0 + cells(text).iter().map(|cell| self.cell_width(cell)).sum::<f64>(), height);
+            let shifts = [0.0, -0.3, 0.3, -0.6, 0.6, -1.0, 1.0].map(|by| by * (size.0 / 2.0 + 6.0));
+            let places = shifts.into_iter().flat_map(|x| [-y, y].map(|y| Rect::around(at.moved(x, y), size)));
+            let near = obstacles.best(places.map(|it| obstacles.inside(it)).collect());
+            let rect = near.unwrap_or_else(|| obstacles.nearest(at, size, 10.0));
+            obstacles.boxes.push(rect);
+            boxes[event] = Some(rect);
+        }
+        boxes
+    }
+
+    /// A vector's own entry is filled.
+    pub(super) fn draw_stamps(&self, parts: &mut Parts) {
+        for (event, dot) in self.timetable.events.iter().enumerate().take(self.timetable.shown) {
+            let (Some((text, tone)), Some(rect)) = (&dot.stamp, self.stamps[event]) else { continue };
+            let mut figure = Figure::new("stamp", "", *tone)
+                .with(Shape::Line(self.dot(event), rect.nearest(self.dot(event))), Style::line(*tone, 1.5))
+                .with(centred(rect.middle(), rect.width, rect.height, 5.0), hollow(*tone));
+            let (cells, mut left) = (cells(text), rect.x + 2.0);
+            for (nth, cell) in cells.iter().enumerate() {
+                let (width, is_own) = (self.cell_width(cell), cells.len() > 1 && nth == dot.lane);
+                let at = Point::new(left + width / 2.0, rect.middle().y);
+                let ink = if is_own { Tone::Stage(Colour::OnFill) } else { Tone::Ink };
+                let ground = Style::fill(Tone::Stage(Colour::NeutralFill));
+                figure.shapes.extend(is_own.then(|| (centred(at, width, rect.height - 3.0, 3.0), ground)));
+                figure.shapes.push(written(cell, self.stamp_font(), ink, at, Anchor::Middle));
+                left += width;
+            }
+            parts.add(&dot.key, figure);
+        }
+    }
+}
