@@ -54,11 +54,10 @@ pageTest("the header's Lab has a lecture mode, and leads back to the earlier run
   await page.locator("#boot").waitFor({ state: "detached" });
   await address(page, "#home/debris/show");
   const caption = () => page.locator(".debris-caption").innerText();
-  const whole = await caption();
   await page.keyboard.press("PageUp");
-  await eventually.ok(async () => (await caption()) !== whole, "a clicker steps back");
+  await eventually.match(caption, /Event 11 of 12/);
   await page.keyboard.press("PageDown");
-  await eventually.equal(caption, whole);
+  await eventually.match(caption, /Event 12 of 12/);
   await page.keyboard.press("Escape");
   await address(page, "#home/debris");
   await button(page, "Back to your earlier run").click();

@@ -44,6 +44,11 @@ pageTest("the example opens a lesson, steps, and sets a switch", options, async 
   await at("herd/summary");
   await send({ open: "timeouts/start/show" });
   await frame.locator(".is-lecture").waitFor();
+
+  await open.page.evaluate(() => addEventListener("message", ({ data }) => (document.title = data.lightcone.screen)));
+  await send({ open: "home/debris" }, { set: { latency: "broken" } });
+  await frame.locator(".is-framed .debris-caption", { hasText: "Draco is hit." }).waitFor();
+  await until(async () => (await open.page.title()) === "lab", "the host is told of the Lab");
 });
 
 if (ALL) pageTest("a frame that shows an exact state opens a lesson too", options, async (open) => {
