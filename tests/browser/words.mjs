@@ -79,7 +79,7 @@ export async function copied(page, name = "Copy link") {
 /** The hash of all that happened, as the share dialog shows it, and the link beside it. */
 export async function share(page) {
   await settled(page);
-  await button(page, "Share").click();
+  await button(page.getByRole("main"), "Share").click();
   const sheet = dialog(page, /^Share: /);
   const hash = await sheet.locator("#trace-hash").getAttribute("title");
   const link = await sheet.getByRole("textbox", { name: "Link" }).inputValue();
