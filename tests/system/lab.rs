@@ -306,7 +306,7 @@ fn undo_takes_back_each_kind_of_change_and_stays_at_the_instant() {
 #[test]
 fn a_flip_tells_its_messages_and_claims_or_that_it_did_nothing() {
     for (id, fault, says) in [
-        ("clock-sync", "secure", "by the attacker. Now broken: "),
+        ("clock-sync", "secure", "delayed. Now broken: "),
         ("constellation", "administrator", "lost. That hides the failure"),
         ("logical-clocks", "reliable", "1 duplicated"),
         ("logical-clocks", "topology", "no difference to this run"),
@@ -328,9 +328,9 @@ fn the_long_run_shows_one_round_with_slanted_arrows_and_one_kind_of_vector() {
         model.update(Msg::Seek(turn));
         let stage = cache.stage(&model, &model.lab_view(DESKTOP), 0.0);
         let picture = &stage.picture;
-        assert!((1..=12).contains(&picture.arrows.len()), "turn {turn}");
+        assert!((3..=16).contains(&picture.arrows.len()), "turn {turn}");
         assert!(
-            picture.arrows.iter().all(|it| it.received.is_none() || it.to.x - it.from.x > 30.0),
+            picture.arrows.iter().all(|it| it.received.is_none() || it.to.x - it.from.x > 20.0),
             "turn {turn}"
         );
         assert!(picture.dots.iter().all(|dot| model.trace().kind(dot.event) != EventKind::Write));

@@ -2,7 +2,7 @@
 
 use lightcone_diagram::{Staging, View, Window};
 use lightcone_engine::base::{Duration, TrueTime};
-use lightcone_engine::sim::Widget;
+use lightcone_engine::sim::{EventKind, Widget};
 
 use crate::subject::Subject;
 use crate::{Axis, Model, Panel, ViewAs};
@@ -11,12 +11,14 @@ use crate::{Axis, Model, Panel, ViewAs};
 const ROUND: Duration = Duration::secs(1);
 /// How long before its round a window begins.
 const LEAD: Duration = Duration::millis(100);
+/// The round before stays in sight until this one has so many arrivals.
+const MIN_ARRIVALS: usize = 3;
 
 fn is_long_run(model: &Model) -> bool {
     !model.is_guided() && Subject::of(model).scene().is_some_and(|scene| scene.id == "clock-sync")
 }
 
-/// The round of the last event.
+/// The round of the last event, at first with the one before it.
 pub(crate) fn frame(model: &Model) -> Option<(TrueTime, TrueTime)> {
     let is_framed = is_long_run(model)
         && model.view.axis == Axis::TrueTime
@@ -24,13 +26,17 @@ pub(crate) fn frame(model: &Model) -> Option<(TrueTime, TrueTime)> {
         && model.others().is_empty()
         && model.frame().is_none();
     let last = model.trace().events().next_back().filter(|_| is_framed)?;
-    let end = ((model.trace().at(last).0 + LEAD.0) / ROUND.0 + 1) * ROUND.0 - LEAD.0;
-    Some((TrueTime(end.saturating_sub(ROUND.0)), TrueTime(end)))
+    let trace = model.trace();
+    let round = |event| (trace.at(event).0 + LEAD.0) / ROUND.0;
+    let mut arrivals = trace.events().rev().filter(|event| trace.kind(*event) == EventKind::Receive);
+    let first = arrivals.nth(MIN_ARRIVALS - 1).map_or(0, round).max(round(last).saturating_sub(1));
+    let start = |round: u64| TrueTime((round * ROUND.0).saturating_sub(LEAD.0));
+    Some((start(first), start(round(last) + 1)))
 }
 
-/// The same as a window of the axis.
+/// The part of that frame which has happened, and fills the width.
 pub(crate) fn window(model: &Model) -> Option<Window> {
-    frame(model).map(|(from, to)| Window::new(from.0 as f64, to.0 as f64))
+    frame(model).map(|(from, _)| Window::new(from.0 as f64, model.shown_now().max(from + LEAD).0 as f64))
 }
 
 /// Whether timers, disk writes and the program's own vectors are left out.

@@ -3,12 +3,12 @@
 use std::collections::BTreeSet;
 
 use lightcone_course::scenes::{RunSpec, Verdict, harms};
-use lightcone_engine::sim::{FateEntry, FateUnit, Outcome, Position};
+use lightcone_engine::sim::{FateEntry, FateUnit, FaultKind, Outcome, Position};
 use lightcone_words::say;
 
 use super::undo::is_at_end;
 use crate::screen::{self, ClaimRow};
-use crate::{Model, ViewAs, session};
+use crate::{Model, ViewAs, session, titles};
 
 /// The last change. It is told while its run is on screen.
 pub(crate) struct Effect {
@@ -89,6 +89,14 @@ pub fn sentence(model: &Model) -> Option<String> {
         parts.extend(result.map(|(_, says)| says.clone()));
     }
     Some(parts.join(" "))
+}
+
+/// Why a fallacy's switch is struck through although it is on.
+pub fn contradiction(model: &Model) -> Option<String> {
+    screen::exceptions(model).into_iter().find_map(|(id, but)| {
+        let entry = lightcone_faults::find(id).filter(|entry| entry.kind == FaultKind::Fallacy)?;
+        Some(say!("effect.contradicted", assumption = titles::fault(entry), but))
+    })
 }
 
 /// How many messages a fault has lost, copied, faked and delayed, if any.

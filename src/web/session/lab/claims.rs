@@ -21,8 +21,10 @@ type Rows = Memo<Vec<(ClaimRow, bool)>>;
 /// The panel.
 pub fn claims(page: Page) -> El {
     let is_hurrying = move || page.read(|model| matches!(model.pace, Pace::Until(_) | Pace::Towards(_)));
+    let known = std::cell::Cell::new("");
+    let is_other_scene = move || page.read(|model| known.replace(model.scene().id) != model.scene().id);
     let rows = page.slow_part_while(
-        move || !is_hurrying(),
+        move || is_other_scene() || !is_hurrying(),
         |model| {
             let review = Review::of(&model.spec());
             let with_check = |row: ClaimRow| {

@@ -1,5 +1,6 @@
 //! What surrounds the canvas: the caption, the sky, the backdrop, and the world view in the lanes' place.
 
+use lightcone_app::lab::effect;
 use lightcone_app::{Selection, screen};
 use lightcone_diagram::{Theme, svg};
 
@@ -64,7 +65,8 @@ impl Diagram {
 
     /// What the last change did to the Lab's run, or else what there is to do.
     fn effect(self) -> El {
-        let says = self.page.spoken_part(lightcone_app::lab::effect::sentence);
+        let says =
+            self.page.spoken_part(|model| effect::sentence(model).or_else(|| effect::contradiction(model)));
         el("p")
             .class("stage-effect")
             .attr("aria-live", "polite")
