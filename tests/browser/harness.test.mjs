@@ -71,7 +71,7 @@ pageTest("a request to another host is not sent", { html: page(""), expectProble
   await eventually.equal(() => problems.filter((problem) => problem.startsWith("request to another host")).length, 2);
 });
 
-const PROBE = { html: page("<button>a</button>"), guided: true };
+const PROBE = { html: page("<button>a</button>"), guided: true, calm: true };
 
 /** What a test could find of an earlier one. */
 async function traces({ page, context }) {

@@ -44,6 +44,7 @@ for (const [width, height, colorScheme] of [[1366, 657, "light"], [390, 664, "da
     await press(button(page, "Partition"));
     await press(page.getByRole("menuitem", { name: "Isolate Draco" }));
     await page.locator(".claims .broken").getByText("have all notes").waitFor();
+    await page.getByRole("group", { name: "Events and messages" }).press("Enter");
     await page.locator(".event-stop").press("Enter");
     await page.locator(".inspector-title").waitFor();
     assert.deepEqual(await fixed(), before, "with the inspector");

@@ -88,6 +88,7 @@ if (ALL) pageTest("Escape leaves the choice of a group", async ({ page }) => {
 pageTest("an event is selected by keys, and everything counts the same", async ({ page, expectAccessible }) => {
   const { diagram, picture, inspector, table } = await play(page, "clock-sync", 30);
   await tools(page);
+  await diagram.getByRole("button", { name: "Fit", exact: true }).click();
   await picture.focus();
   await page.keyboard.press("ArrowLeft");
   await until(() => page.evaluate(() => document.activeElement.id === "event-stop"), "focus on an event");

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use lightcone::app::lab::{choose, opening};
 use lightcone::app::picture::PictureCache;
 use lightcone::app::shell::{fill_lab, open_switches};
-use lightcone::app::{LessonMsg, Model, Msg, screen};
+use lightcone::app::{LessonMsg, Model, Msg, PageMsg, Panel, screen};
 use lightcone::diagram::instruments::InstrumentKind;
 use lightcone::diagram::{Drawing, Stage};
 use lightcone::scenes::{self, lesson::syllabus};
@@ -16,6 +16,7 @@ use crate::instruments::{DESKTOP, texts};
 fn lab_without(assumptions: &[&str]) -> Model {
     let mut model = Model::new(scenes::OPENING);
     model.update(Msg::Guide(LessonMsg::Calm(true)));
+    model.update(Msg::Page(PageMsg::Open(Panel::Tools)));
     open_switches(&mut model);
     assumptions.iter().for_each(|id| model.update(Msg::Assume((*id).to_owned(), false)));
     model

@@ -161,6 +161,7 @@ impl Diagram {
             nudges: RwSignal::new(0),
         };
         diagram.begin_anew();
+        diagram.return_to_present();
         diagram.follow_run();
         page.on_screen.set_value(Some(anchors::on_screen(diagram)));
         page.seen.set_value(Some(Rc::new(move || {
@@ -194,6 +195,18 @@ impl Diagram {
                 self.stretch.set(Stretch::default());
                 self.scroll.set(0.0);
                 self.stop.set(None);
+                self.is_following.set(true);
+            }
+        });
+    }
+
+    /// Without the Lab's tools there is no button *Follow*, so a pan lasts only until the run moves.
+    fn return_to_present(self) {
+        let position = self.page.part(Model::position);
+        follow(move || {
+            position.get();
+            if untrack(|| !self.is_guided && !self.page.has_tools.get() && !self.is_following.get()) {
+                self.stretch.set(Stretch::default());
                 self.is_following.set(true);
             }
         });
