@@ -307,7 +307,7 @@ fn undo_takes_back_each_kind_of_change_and_stays_at_the_instant() {
 fn a_flip_tells_its_messages_and_claims_or_that_it_did_nothing() {
     for (id, fault, says) in [
         ("clock-sync", "secure", "delayed. Now broken: "),
-        ("constellation", "administrator", "lost. That hides the failure"),
+        ("constellation", "administrator", "Orion's clock 18 s ahead. That hides the failure"),
         ("logical-clocks", "reliable", "1 duplicated"),
         ("logical-clocks", "topology", "no difference to this run"),
     ] {

@@ -83,7 +83,8 @@ pub fn sentence(model: &Model) -> Option<String> {
     let mut parts = vec![effect.says.clone()];
     if model.view.view_as == ViewAs::Outside {
         let result = effect.compared.as_ref().filter(|(at, _)| *at == model.position());
-        let tally = effect.fault.and_then(|fault| tally(model, fault));
+        let tally =
+            effect.fault.and_then(|fault| tally(model, fault).or_else(|| shifted_clock(model, fault)));
         let is_idle = effect.fault.is_some() && tally.is_none() && result.is_none();
         parts.extend(tally.or_else(|| is_idle.then(|| say!("effect.no-message").to_owned())));
         parts.extend(result.map(|(_, says)| says.clone()));
@@ -97,6 +98,14 @@ pub fn contradiction(model: &Model) -> Option<String> {
         let entry = lightcone_faults::find(id).filter(|entry| entry.kind == FaultKind::Fallacy)?;
         Some(say!("effect.contradicted", assumption = titles::fault(entry), but))
     })
+}
+
+/// A second administrator changes a run without touching a message: by the time that its nodes follow.
+fn shifted_clock(model: &Model, fault: &str) -> Option<String> {
+    let dials = screen::assumptions(model).into_iter().find(|it| it.id == fault)?.dials;
+    let gap = dials.into_iter().find(|it| it.name == "administrator.gap" && it.value > 0)?.shown;
+    let node = model.shown_name(*screen::agencies(model).get(1)?.nodes.first()?);
+    Some(say!("effect.shifted-clock", node, gap))
 }
 
 /// How many messages a fault has lost, copied, faked and delayed, if any.
