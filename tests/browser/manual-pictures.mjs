@@ -34,10 +34,7 @@ const PICTURES = {
   }],
   step: ["#step/twice/d0.1.0-t0-d0.1.1", (page) => page.locator(".game .primary:visible").first().waitFor()],
   draw: ["#draw", (page) => page.locator(".sketch .event").nth(3).click({ force: true })],
-  lab: ["#thruster/retry", async (page) => {
-    await page.locator(".answer").first().click();
-    await page.evaluate(() => (location.hash += "/lab"));
-  }],
+  lab: ["#home/debris", (page) => page.getByRole("switch").first().click()],
   practice: ["#practice/raft-logs/21"],
   raft: ["#raft/summary"],
   sandbox: ["#sandbox", async (page) => {

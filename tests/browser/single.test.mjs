@@ -144,3 +144,10 @@ pageTest("the playground runs", { file, guided: true, hash: "#play", reducedMoti
   await page.getByRole("switch", { name: "Latency is zero" }).click();
   await page.getByRole("button", { name: /^Order \d+: late/ }).first().waitFor();
 });
+
+pageTest("the Lab's first scene runs, and so does its harness", { file, guided: true, hash: "#home/debris" }, async ({ page }) => {
+  await page.getByRole("switch").first().click();
+  await page.locator(".debris-sheet .burst").waitFor();
+  await button(page, "Test the clocks").click();
+  await button(page, "Show the first").first().waitFor();
+});

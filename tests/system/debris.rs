@@ -229,3 +229,29 @@ fn each_broken_law_opens_its_counterexample_and_leads_back() {
     debris::go_on(&mut model, Onward::OwnRun);
     assert_eq!(model.trace().hash(), own);
 }
+
+#[test]
+fn the_button_leads_through_seven_rescues_the_clocks_and_the_attacker_to_the_harness() {
+    let (mut model, mut asked) = (with(&["reliable"]), Vec::new());
+    for _ in 0..11 {
+        let run = Run::of(model.spec()).expect("a readable run");
+        if debris::picture(&model).is_some_and(|it| it.arrows.is_empty()) {
+            asked.extend(debris::clock(&model));
+        } else if run.is_saved() {
+            debris::select(&mut model, run.first_wrong_vector());
+        } else {
+            let late = [message(1, 2, 50)].into_iter().filter(|_| run.faults() == ["reliable"]);
+            run.rescue()
+                .expect("a rescue")
+                .messages
+                .into_iter()
+                .chain(late)
+                .for_each(|it| debris::add(&mut model, it));
+        }
+        let onward = caption(&model).onward.expect("a button");
+        debris::go_on(&mut model, onward);
+    }
+    assert_eq!((debris::ticks(&model).len(), asked), (8, Clock::ALL.to_vec()));
+    assert_eq!((caption(&model).onward, debris::has_attacker(&model)), (Some(Onward::Harness), false));
+    assert_eq!(lightcone::app::hand_in::backup::is_carried(debris::TICKS), Some(true));
+}

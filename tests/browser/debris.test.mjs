@@ -1,0 +1,113 @@
+/*! The Lab's first scene by mouse, finger and keys. `tests/system/debris.rs` has its rules and sentences. */
+
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { CLI, pageTest } from "./harness.mjs";
+import { stored } from "./waiting.mjs";
+import { button, eventually, settled, switchOf } from "./words.mjs";
+
+const LAPTOP = { hash: "#home/debris", guided: true, calm: true, waitFor: ".debris-sheet svg", viewport: { width: 1366, height: 657 } };
+const PHONE = { ...LAPTOP, viewport: { width: 390, height: 664 }, touch: true, colorScheme: "dark" };
+
+const says = (page, pattern) => eventually.match(() => page.locator(".debris-caption").innerText(), pattern);
+const ticks = (page) => page.locator(".debris-tick:not([hidden])").count();
+
+/** The point of a lane at an instant, in seconds. */
+const point = (page, lane, at) =>
+  page.evaluate(([lane, at]) => {
+    const box = document.querySelectorAll(".debris-sheet .lane line")[lane].getBoundingClientRect();
+    return { x: box.x + (box.width * at) / 9, y: box.y + box.height / 2 };
+  }, [lane, at]);
+
+pageTest("a flip shrinks the cone, a drag saves Draco, and both outlast a reload", { ...LAPTOP, reducedMotion: "no-preference" }, async ({ page, expectAccessible }) => {
+  const cone = () => page.evaluate(() => document.querySelector(".debris-sheet .cone path").getAttribute("d"));
+  const whole = await cone();
+  // The test sets the animation's clock, so that a slow machine cannot skip its middle.
+  await page.evaluate(() => {
+    const start = performance.now();
+    performance.now = () => start + (globalThis.passed ?? 0);
+  });
+  await switchOf(page, "The network is reliable").click();
+  await says(page, /Draco is hit/);
+  const seen = [whole];
+  for (const passed of [450, 2000]) {
+    await page.evaluate((passed) => (globalThis.passed = passed), passed);
+    await eventually.ok(async () => !seen.includes(await cone()));
+    seen.push(await cone());
+  }
+  await page.evaluate(() => delete performance.now);
+  const [from, to] = [await point(page, 1, 5), await point(page, 2, 5.5)];
+  await page.mouse.move(from.x, from.y);
+  await page.mouse.down();
+  await page.mouse.move(to.x, to.y, { steps: 3 });
+  await says(page, /from Lyra to Orion at 5.0 s/);
+  await page.mouse.up();
+  await page.getByRole("link", { name: "See Retries" }).waitFor();
+  const controls = await page.locator("main :is(button, input, select, a[href], summary):visible").count();
+  assert.ok(controls <= 24, `${controls} controls`);
+  assert.ok(await page.evaluate(() => document.documentElement.scrollHeight <= innerHeight));
+  await expectAccessible();
+  await stored(page);
+  await page.reload();
+  await says(page, /Your message gets the warning through/);
+  await eventually.equal(() => ticks(page), 1);
+  await button(page, "Tools").click();
+  await page.locator(".claims .holds").getByText("Draco has the warning").waitFor();
+  await button(page, "Tools").click();
+  await button(page, "Next fault").click();
+  await says(page, /too late/);
+  for (const key of ["ArrowDown", "ArrowDown", "Shift+ArrowRight", "Shift+ArrowRight", "Enter", "Enter"]) await page.keyboard.press(key);
+  await eventually.equal(() => ticks(page), 2);
+});
+
+pageTest("a finger draws, taps twice and moves the partition, with the picture in sight", PHONE, async ({ page, context, expectAccessible }) => {
+  const session = await context.newCDPSession(page);
+  const swipe = async (from, to) => {
+    for (const [type, ...touchPoints] of [["touchStart", from], ["touchMove", to], ["touchEnd"]]) await session.send("Input.dispatchTouchEvent", { type, touchPoints });
+  };
+  await switchOf(page, "Transport cost is zero").tap();
+  await says(page, /Draco is hit/);
+  const [words, picture] = await Promise.all([".debris-caption > div", ".debris-picture"].map((it) => page.locator(it).boundingBox()));
+  assert.ok(words.y > 0 && words.y + words.height <= picture.y && picture.width >= 374, JSON.stringify([words, picture]));
+  for (const { x, y } of [await point(page, 2, 5), await point(page, 3, 5)]) await page.touchscreen.tap(x, y);
+  await says(page, /Orion had not heard yet/);
+  await swipe(await point(page, 2, 7.5), await point(page, 3, 7.5));
+  await eventually.equal(() => ticks(page), 1);
+  await button(page, "Reset").click();
+  await button(page, "Partition").click();
+  await says(page, /Lyra's warning to Orion is stopped/);
+  const [above, below] = [await point(page, 1, 4.4), await point(page, 2, 4.4)];
+  const wall = { x: above.x, y: (above.y + below.y) / 2 };
+  await swipe(wall, { x: (await point(page, 2, 7)).x, y: wall.y + below.y - above.y });
+  await says(page, /Orion's warning to Draco is stopped/);
+  await expectAccessible();
+  await button(page, "Vector").click();
+  await settled(page);
+  assert.ok((await page.locator(".debris-caption").boundingBox()).y >= 0, "the picture stays above the card");
+  await session.detach();
+});
+
+pageTest("the harness stops, goes on, counts as the manual's command does, and opens a counterexample", LAPTOP, async ({ page, expectAccessible }) => {
+  await page.evaluate(() => {
+    const stop = new MutationObserver(() => {
+      if (!(document.querySelector(".harness progress")?.value > 0)) return;
+      document.querySelector(".harness-progress button").click();
+      stop.disconnect();
+    });
+    stop.observe(document.body, { subtree: true, attributes: true });
+  });
+  await button(page, "Test the clocks").click();
+  await page.getByText("Holds so far").first().waitFor();
+  await button(page, "Continue").click();
+  await button(page, "Run again").waitFor();
+  const [, command] = readFileSync(new URL("../../docs/lab.md", import.meta.url), "utf8").match(/^\$ lightcone (sweep .*)/m);
+  const { claims } = JSON.parse(execFileSync(CLI, [...command.split(" "), "--json"], { encoding: "utf8" }));
+  const cells = await page.locator(".harness td > b").allInnerTexts();
+  assert.deepEqual(cells.map((it) => Number(it.match(/\d+/) ?? 0)), claims.slice(1).map((it) => it.broken));
+  await expectAccessible();
+  await button(page, "Show the first").last().click();
+  await says(page, /A's stamp is lower, yet A did not happen before B/);
+  await button(page, "Your run").click();
+  await says(page, /Draco dodges/);
+});
