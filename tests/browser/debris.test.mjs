@@ -41,7 +41,7 @@ pageTest("a flip shrinks the cone, a drag saves Draco, and both outlast a reload
   await page.mouse.move(from.x, from.y);
   await page.mouse.down();
   await page.mouse.move(to.x, to.y, { steps: 3 });
-  await says(page, /from Lyra to Orion at 5.0 s/);
+  await says(page, /from Lyra to Orion at 5.0/);
   await page.mouse.up();
   await page.getByRole("link", { name: "See Retries" }).waitFor();
   const controls = await page.locator("main :is(button, input, select, a[href], summary):visible").count();
@@ -104,7 +104,7 @@ pageTest("the harness stops, goes on, counts as the manual's command does, and o
   const [, command] = readFileSync(new URL("../../docs/lab.md", import.meta.url), "utf8").match(/^\$ lightcone (sweep .*)/m);
   const { claims } = JSON.parse(execFileSync(CLI, [...command.split(" "), "--json"], { encoding: "utf8" }));
   const cells = await page.locator(".harness td > b").allInnerTexts();
-  assert.deepEqual(cells.map((it) => Number(it.match(/\d+/) ?? 0)), claims.slice(1).map((it) => it.broken));
+  assert.deepEqual(cells.map((it) => Number(it.match(/\d+$/) ?? 0)), claims.slice(1).map((it) => it.broken));
   await expectAccessible();
   await button(page, "Show the first").last().click();
   await says(page, /A's stamp is lower, yet A did not happen before B/);

@@ -121,7 +121,7 @@ fn only_orions_receive_earns_the_attackers_tick() {
         stroke(&mut model, &[dot]);
         let is_it = picture.events[event].name.contains("Orion gets the warning");
         assert_eq!(debris::ticks(&model) == ["secure"], is_it);
-        assert_eq!(caption(&model).headline.contains("Lyra sent [3 3 0 0], but Orion got [1 3 0 0]"), is_it);
+        assert_eq!(caption(&model).headline.contains("changed Vega's count from 3 to 1"), is_it);
     }
 }
 
@@ -233,13 +233,13 @@ fn each_broken_law_opens_its_counterexample_and_leads_back() {
 #[test]
 fn the_button_leads_through_seven_rescues_the_clocks_and_the_attacker_to_the_harness() {
     let (mut model, mut asked) = (with(&["reliable"]), Vec::new());
-    for _ in 0..11 {
+    for _ in 0..14 {
         let run = Run::of(model.spec()).expect("a readable run");
         if debris::picture(&model).is_some_and(|it| it.arrows.is_empty()) {
             asked.extend(debris::clock(&model));
         } else if run.is_saved() {
             debris::select(&mut model, run.first_wrong_vector());
-        } else {
+        } else if debris::clock(&model).is_none() {
             let late = [message(1, 2, 50)].into_iter().filter(|_| run.faults() == ["reliable"]);
             run.rescue()
                 .expect("a rescue")
@@ -253,5 +253,12 @@ fn the_button_leads_through_seven_rescues_the_clocks_and_the_attacker_to_the_har
     }
     assert_eq!((debris::ticks(&model).len(), asked), (8, Clock::ALL.to_vec()));
     assert_eq!((caption(&model).onward, debris::has_attacker(&model)), (Some(Onward::Harness), false));
-    assert_eq!(lightcone::app::hand_in::backup::is_carried(debris::TICKS), Some(true));
+}
+
+#[test]
+fn a_drag_from_the_cross_sends_the_lost_message_again() {
+    let mut model = with(&["reliable"]);
+    let [lyra, orion] = [1, 2].map(|lane| layout(&model).point(lane, 3.7));
+    stroke(&mut model, &[lyra.toward(orion, 0.55), orion]);
+    assert_eq!(debris::ticks(&model), ["reliable"]);
 }

@@ -5,6 +5,7 @@
 mod caption;
 mod card;
 mod gesture;
+mod inquiry;
 mod picture;
 mod sentences;
 
@@ -22,6 +23,7 @@ use lightcone_engine::sim::Settings;
 pub use self::caption::{Caption, Onward, caption};
 pub use self::card::{Card, card};
 pub use self::gesture::{Input, Key, cursor_words, input};
+pub use self::inquiry::Inquiry;
 pub use self::picture::{picture, poster};
 use super::undo::{self, Earlier};
 use crate::subject::Subject;
@@ -65,8 +67,10 @@ enum Deed {
     Earned,
     /// Any other message was added.
     Added,
-    /// The inquiry was opened, which has stamps and no arrows.
-    Inquired,
+    /// A picture of the inquiry was opened.
+    Inquired {
+        has_arrows: bool,
+    },
     FoundForgery,
     /// A message was aimed beyond the sender's neighbour.
     Overreached,
@@ -222,6 +226,7 @@ pub fn select(model: &mut Model, event: Option<EventId>) {
     if study(model).is_some_and(|it| asks_for_forgery(model, &it.run) && it.run.first_wrong_vector() == event)
     {
         tick(model, SECURE);
+        choose_clock(model, Some(Clock::Vector));
         note(model, Deed::FoundForgery);
     }
 }
@@ -233,11 +238,21 @@ fn selected(model: &Model) -> Option<EventId> {
     }
 }
 
+/// The selected event, if it is an answer to the attacker's task. It gets a ring, and the cone and the letters stay.
+fn guess(model: &Model, run: &Run) -> Option<EventId> {
+    let is_found =
+        last_deed(model) == Some(Deed::FoundForgery) && selected(model) == run.first_wrong_vector();
+    selected(model).filter(|_| is_found || asks_for_forgery(model, run))
+}
+
 /// The events A and B that the card compares.
 fn pair(model: &Model, run: &Run) -> (EventId, EventId) {
     let first = model.view.second.filter(|it| it.index() < run.events.len()).unwrap_or(run.sighting);
     let other = if first == run.meeting { run.sighting } else { run.meeting };
-    (first, selected(model).filter(|it| *it != first).unwrap_or(other))
+    (
+        first,
+        selected(model).filter(|_| guess(model, run).is_none()).filter(|it| *it != first).unwrap_or(other),
+    )
 }
 
 /// Whether the task is to find the altered stamp, which the picture then does not give away.
@@ -281,7 +296,7 @@ fn next_fault(model: &Model) -> Option<&'static str> {
 pub fn go_on(model: &mut Model, to: Onward) {
     let (fault, clock) = match to {
         Onward::OwnRun => return set(model, own_settings(model)),
-        Onward::Inquiry(clock) => (Some("reliable"), Some(clock)),
+        Onward::Inquiry(inquiry) => (Some("reliable"), Some(inquiry.clock)),
         Onward::NextFault => {
             (next_fault(model), (next_fault(model) == Some(SECURE)).then_some(Clock::Vector))
         }
@@ -291,16 +306,9 @@ pub fn go_on(model: &mut Model, to: Onward) {
     settings.assume.extend(fault.map(|fault| (fault.to_owned(), false)));
     set(model, settings);
     choose_clock(model, clock);
-    if matches!(to, Onward::Inquiry(_)) {
-        note(model, Deed::Inquired);
+    if let Onward::Inquiry(Inquiry { has_arrows, .. }) = to {
+        note(model, Deed::Inquired { has_arrows });
     }
-}
-
-/// The clock of the inquiry, while that is shown.
-fn inquiry(model: &Model) -> Option<Clock> {
-    let is_undisturbed =
-        undo::is_at_end(model) && selected(model).is_none() && model.debris.gesture.cursor.is_none();
-    clock(model).filter(|_| last_deed(model) == Some(Deed::Inquired) && is_undisturbed)
 }
 
 /// Returns whether the tick is new.

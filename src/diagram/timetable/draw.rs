@@ -7,8 +7,9 @@ use super::layout::WALL;
 use super::{Arrow, Layout, Parts, Sign, Stretch, labels};
 use crate::draw::{burst, head};
 use crate::lanes;
+use crate::lettered::lane_tone;
 use crate::network::large::inked;
-use crate::shape::{Anchor, Figure, Font, Point, Rect, Shape, Style};
+use crate::shape::{Anchor, Figure, Font, Point, Rect, Shape, Style, cells};
 use crate::stage::chip::{self, centred, written};
 use crate::stage::icons;
 use crate::theme::{Colour, Tone};
@@ -121,7 +122,14 @@ impl Layout {
         let (scale, font) = if self.is_compact { (0.55, Font::Bold) } else { (0.95, Font::Value) };
         let at = self.lanes.on(lane, self.ends.0 / 2.0);
         let mut figure = icons::figure(Icon::Satellite, at.moved(0.0, -10.0 * scale), scale);
-        figure.shapes.push(written(name, font, Tone::Ink, at.moved(0.0, 6.0 + 16.0 * scale), Anchor::Middle));
+        let mut stamps = self.timetable.events.iter().filter_map(|dot| dot.stamp.as_ref());
+        let (at, mut ink) = (at.moved(0.0, 6.0 + 16.0 * scale), Tone::Ink);
+        if stamps.any(|(text, _)| cells(text).len() > 1) {
+            let pill = centred(at, font.width(name) + 8.0 * scale - 2.0, font.size() + 3.0, 5.0);
+            figure.shapes.push((pill, Style::fill(lane_tone(lane).filling())));
+            ink = Tone::Stage(Colour::OnFill);
+        }
+        figure.shapes.push(written(name, font, ink, at, Anchor::Middle));
         figure
     }
 
@@ -250,7 +258,7 @@ impl Layout {
         parts.add("target", icons::figure(Icon::Satellite, satellite, side / 75.0));
         parts.add(
             "",
-            Figure { shapes: Sign::Debris.shapes(rock, 0.45 * side), ..Figure::new("debris", "", Tone::Ink) },
+            Figure { shapes: Sign::Debris.shapes(rock, 0.45 * side), ..Figure::new("rock", "", Tone::Ink) },
         );
         if is_over {
             let tone = if timetable.is_saved { Tone::Stage(Colour::Green) } else { Tone::Lost };

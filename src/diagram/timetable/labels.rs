@@ -49,7 +49,7 @@ fn is_plain(label: &Label) -> bool {
 pub(super) fn obstacles(layout: &Layout) -> Obstacles {
     let (timetable, (width, height)) = (&layout.timetable, layout.size);
     let (satellite, words, _) = layout.outcome_boxes();
-    let names = Rect::new(0.0, layout.lanes.first - 14.0, layout.ends.0 - 5.0, 3.0 * layout.lanes.gap + 40.0);
+    let names = Rect::new(0.0, layout.lanes.first - 14.0, layout.ends.0 - 3.0, 3.0 * layout.lanes.gap + 40.0);
     // One size for all dots, or a selection would move the labels.
     let dot = if layout.is_compact { 14.0 } else { 20.0 };
     let mut boxes = vec![satellite, words, names];

@@ -1,6 +1,7 @@
 //! The stamps of a timetable's events. They are narrower than the stage's, so that twelve vectors fit on a phone.
 
 use super::{Layout, Parts, labels};
+use crate::lettered::lane_tone;
 use crate::shape::{Anchor, Figure, Font, Point, Rect, Shape, Style, cells};
 use crate::stage::chip::{centred, hollow, written};
 use crate::theme::{Colour, Tone};
@@ -33,7 +34,7 @@ impl Layout {
         boxes
     }
 
-    /// A vector's own entry is filled.
+    /// Each entry of a vector has the colour of its lane's name.
     pub(super) fn draw_stamps(&self, parts: &mut Parts) {
         for (event, dot) in self.timetable.events.iter().enumerate().take(self.timetable.shown) {
             let (Some((text, tone)), Some(rect)) = (&dot.stamp, self.stamps[event]) else { continue };
@@ -42,11 +43,11 @@ impl Layout {
                 .with(centred(rect.middle(), rect.width, rect.height, 5.0), hollow(*tone));
             let (cells, mut left) = (cells(text), rect.x + 2.0);
             for (nth, cell) in cells.iter().enumerate() {
-                let (width, is_own) = (self.cell_width(cell), cells.len() > 1 && nth == dot.lane);
+                let (width, is_vector) = (self.cell_width(cell), cells.len() > 1);
                 let at = Point::new(left + width / 2.0, rect.middle().y);
-                let ink = if is_own { Tone::Stage(Colour::OnFill) } else { Tone::Ink };
-                let ground = Style::fill(Tone::Stage(Colour::NeutralFill));
-                figure.shapes.extend(is_own.then(|| (centred(at, width, rect.height - 3.0, 3.0), ground)));
+                let ink = if is_vector { Tone::Stage(Colour::OnFill) } else { Tone::Ink };
+                let ground = Style::fill(lane_tone(nth).filling());
+                figure.shapes.extend(is_vector.then(|| (centred(at, width, rect.height - 3.0, 1.0), ground)));
                 figure.shapes.push(written(cell, self.stamp_font(), ink, at, Anchor::Middle));
                 left += width;
             }

@@ -70,7 +70,11 @@ fn check(model: &Model, faults: &[&str]) -> Vec<&'static str> {
         it.received.is_none() && walls.any(|wall| (wall.times.0..wall.times.1).contains(&it.leaves))
     };
     let (mut subjects, mut patterns) = (Vec::from_iter(&picture.arrows), Vec::new());
-    let text = format!("{} {} ", caption.headline, caption.remark).replace("! ", ". ");
+    // The remark on a rescue is a general moral.
+    let is_moral =
+        Run::of(model.spec()).is_some_and(|it| it.rescued_from().is_some()) && !caption.links_retries;
+    let remark = if is_moral { "" } else { caption.remark.trim_end_matches("You can drag it.") };
+    let text = format!("{} {remark} ", caption.headline).replace("! ", ". ");
     for sentence in text.split(". ").map(str::trim).filter(|it| !it.is_empty()) {
         if let Some(lane) =
             picture.lanes.iter().position(|it| sentence.starts_with(&format!("{it}'s warning")))
@@ -84,7 +88,7 @@ fn check(model: &Model, faults: &[&str]) -> Vec<&'static str> {
         let names = |lane: usize| sentence.contains(&picture.lanes[lane]);
         let reaches = |it: &Arrow| names(it.lanes.1) && it.received.is_some_and(|it| is_about(it.0));
         let has = |fault| faults.contains(&fault);
-        let rules: [(&'static str, &dyn Fn(&Arrow) -> bool); 29] = [
+        let rules: [(&'static str, &dyn Fn(&Arrow) -> bool); 33] = [
             ("by luck", &|it| {
                 is_saved
                     && it.received.is_none()
@@ -119,15 +123,24 @@ fn check(model: &Model, faults: &[&str]) -> Vec<&'static str> {
             ("not get it in time", &|it| names(it.lanes.1) && arrival(it).is_none()),
             ("had not heard yet", &|it| names(it.lanes.0) && !warns(it)),
             ("away from Draco", &|it| names(it.lanes.1) && it.lanes.1 < it.lanes.0),
-            ("nothing new", &|it| {
-                names(it.lanes.1) && hears(it.lanes.1).is_some_and(|first| Some(first) < arrival(it))
+            ("sooner anyway", &|it| {
+                names(it.lanes.1)
+                    && hears(it.lanes.1).is_some_and(|first| Some(first) < arrival(it).or(it.sent.1))
             }),
+            ("leaves late", &|it| {
+                it.lanes.0 == 1
+                    && has("transport-cost")
+                    && photo.received.is_some_and(|at| (0.0..0.2).contains(&(it.sent.0 - at.0)))
+            }),
+            ("A wall stops", &|_| !picture.walls.is_empty()),
+            ("That is chance", &|_| caption.headline.contains("by luck")),
+            ("unreliable", &|_| plan(model).partition.is_some()),
             ("Your message warns", &|it| !is_saved && is_first(it) && reaches(it)),
             ("without your help", &|_| is_saved),
             ("could not have known", &|_| faults == ["reliable"]),
             // These say nothing about this run's arrows.
             ("Vega sees debris", &|_| true),
-            ("at fixed times", &|_| true),
+            ("by timetable", &|_| true),
             ("The rule", &|_| true),
             ("That flip", &|_| true),
         ];
@@ -154,6 +167,10 @@ fn every_sentence_agrees_with_the_arrows() {
             Vec::from_iter(fallacies().enumerate().filter(|(nth, _)| bits >> nth & 1 == 1).map(|it| it.1));
         let mut model = with(&faults);
         seen.extend(check(&model, &faults));
+        for _ in 0..2 {
+            debris::toggle_partition(&mut model);
+            seen.extend(check(&model, &faults));
+        }
         let rescue = Run::of(model.spec()).and_then(|run| run.rescue()).filter(|it| !it.messages.is_empty());
         assert_eq!(caption(&model).task.starts_with("Save Draco"), rescue.is_some(), "{faults:?}");
         for added in rescue.iter().flat_map(|it| &it.messages) {
@@ -171,5 +188,5 @@ fn every_sentence_agrees_with_the_arrows() {
             seen.extend(check(&model, &faults));
         }
     }
-    assert_eq!(seen.len(), 29, "only these sentences came up: {seen:?}");
+    assert_eq!(seen.len(), 33, "only these sentences came up: {seen:?}");
 }

@@ -4,9 +4,9 @@ use lightcone_course::scenes::debris::harness::{Clock, Law};
 use lightcone_course::scenes::debris::run::{Run, is_of_harness};
 use lightcone_words::say;
 
-use super::sentences::{self, logical, seconds};
+use super::sentences::{self, seconds};
 use super::{
-    Deed, SECURE, Study, asks_for_forgery, card, clock, gesture, inquiry, is_whole, last_deed, next_fault,
+    Deed, Inquiry, SECURE, Study, asks_for_forgery, card, clock, gesture, is_whole, last_deed, next_fault,
     pair, selected, study,
 };
 use crate::Model;
@@ -33,8 +33,8 @@ pub struct Caption {
 pub enum Onward {
     /// To the first fault without a tick.
     NextFault,
-    /// To the run with the loss, as this clock's stamps alone show it.
-    Inquiry(Clock),
+    /// To a picture of the inquiry.
+    Inquiry(Inquiry),
     /// To the harness.
     Harness,
     /// From a counterexample to the learner's run.
@@ -45,8 +45,8 @@ pub enum Onward {
 pub fn caption(model: &Model) -> Option<Caption> {
     let study = study(model)?;
     let run = &study.run;
-    if let Some(clock) = inquiry(model) {
-        return Some(of_inquiry(model, run, clock));
+    if let Some(inquiry) = Inquiry::of(model) {
+        return Some(inquiry.caption(model, run));
     }
     let mut caption = match is_whole(model, run) {
         false => of_step(model, run),
@@ -62,17 +62,6 @@ pub fn caption(model: &Model) -> Option<Caption> {
         (caption.remark, caption.links_retries, caption.task) = (String::new(), false, hint);
     }
     Some(caption)
-}
-
-fn of_inquiry(model: &Model, run: &Run, clock: Clock) -> Caption {
-    let [a, b] = [run.sighting, run.meeting].map(|it| sentences::stamp(&run.events[it.index()], clock));
-    let (headline, onward) = match clock {
-        Clock::Wall => (say!("debris.inquiry-wall", a, b), Onward::Inquiry(Clock::Lamport)),
-        Clock::Lamport => (say!("debris.inquiry-lamport", a, b), Onward::Inquiry(Clock::Vector)),
-        Clock::Vector => (say!("debris.inquiry-vector").to_owned(), Onward::NextFault),
-    };
-    let remark = card(model).unwrap_or_default().reading;
-    Caption { headline, remark, onward: Some(onward), ..Caption::default() }
 }
 
 fn of_step(model: &Model, run: &Run) -> Caption {
@@ -95,15 +84,17 @@ fn of_counterexample(model: &Model, run: &Run) -> Caption {
     let (headline, is_good) = match (is_broken(false), is_broken(true)) {
         (true, _) => (say!("debris.breaks-law"), Some(false)),
         (_, true) => (say!("debris.breaks-converse"), Some(false)),
-        _ => (card::relation(run, (a, b)), None),
+        _ => (say!("debris.breaks-nothing"), None),
     };
-    let remark = say!("debris.run-of-harness", seed = run.spec.seed.0);
+    let remark =
+        say!("debris.run-of-harness", seed = run.spec.seed.0, relation = card::relation(run, (a, b)));
     Caption { headline: headline.to_owned(), is_good, remark, ..Caption::default() }
 }
 
 fn of_verdict(model: &Model, study: &Study) -> Caption {
     let (run, deed) = (&study.run, last_deed(model));
     let is_found = deed == Some(Deed::FoundForgery);
+    let is_lucky = study.is_rescued && !run.flights.iter().any(|it| it.added.is_some() && run.carries(it));
     let links_retries =
         deed == Some(Deed::Earned) && study.rescued_from == Some("reliable") && selected(model).is_none();
     let remark = match selected(model) {
@@ -119,6 +110,12 @@ fn of_verdict(model: &Model, study: &Study) -> Caption {
         None if deed == Some(Deed::FlippedInVain) => say!("debris.flip-in-vain").to_owned(),
         None if deed == Some(Deed::Overreached) => say!("debris.only-neighbours").to_owned(),
         None if asks_for_forgery(model, run) => say!("debris.vector-rule").to_owned(),
+        None if let Some(fault) = study.rescued_from => moral(fault).to_owned(),
+        None if is_lucky => say!("debris.luck").to_owned(),
+        None if outruns_wall(run) => say!("debris.outruns-wall").to_owned(),
+        None if run.plan.partition.is_some() && run.plan.messages.is_empty() => {
+            say!("debris.partition").to_owned()
+        }
         None if run.is_saved() && run.plan.messages.is_empty() => say!("debris.timetable").to_owned(),
         None if run.is_saved() && !study.is_rescued => say!("debris.not-needed").to_owned(),
         None => progress(run).unwrap_or_default(),
@@ -131,13 +128,13 @@ fn of_verdict(model: &Model, study: &Study) -> Caption {
     let is_healthy = run.faults().is_empty() && run.plan.partition.is_none();
     let is_done = is_found || study.rescued_from.is_some_and(|it| model.debris.ticks.contains(&it));
     let onward = match next_fault(model) {
-        Some(SECURE) => Onward::Inquiry(Clock::Wall),
+        Some(SECURE) => Onward::Inquiry(Inquiry::FIRST),
         Some(_) => Onward::NextFault,
         None => Onward::Harness,
     };
     Caption {
         headline: headline.unwrap_or_else(|| sentences::verdict(study)),
-        is_good: (is_found || study.is_rescued || !run.is_saved()).then(|| run.is_saved()),
+        is_good: (is_found || study.is_rescued && !is_lucky || !run.is_saved()).then(|| run.is_saved()),
         remark,
         links_retries,
         task: String::new(),
@@ -146,16 +143,31 @@ fn of_verdict(model: &Model, study: &Study) -> Caption {
 }
 
 fn forgery(run: &Run) -> Option<String> {
-    let event = run.first_wrong_vector()?;
-    let send = run.flight_of(event)?.sent;
-    let [sent, got] = [run.events[send.index()].stamp, run.got(event)?].map(|it| logical(it, Clock::Vector));
-    Some(say!(
-        "debris.forgery",
-        from = sentences::node(run, send),
-        sent,
-        to = sentences::node(run, event),
-        got
-    ))
+    let flight = run.flight_of(run.first_wrong_vector()?)?;
+    let (entry, sent, got) = sentences::altered_entry(run, flight)?;
+    let [node, from, to] = [entry, flight.from, flight.to].map(|it| run.trace().shown_name(it));
+    Some(say!("debris.forgery", node, from, sent, to, got))
+}
+
+/// What the rescue from a fault shows.
+fn moral(fault: &str) -> &'static str {
+    match fault {
+        "reliable" => say!("debris.moral-reliable"),
+        "latency" => say!("debris.moral-latency"),
+        "bandwidth" => say!("debris.moral-bandwidth"),
+        "topology" => say!("debris.moral-topology"),
+        "administrator" => say!("debris.moral-administrator"),
+        "transport-cost" => say!("debris.moral-transport-cost"),
+        _ => say!("debris.moral-homogeneous"),
+    }
+}
+
+/// Whether a warning arrives although a wall rises on its link while it is under way.
+fn outruns_wall(run: &Run) -> bool {
+    let mut arrived = run.flights.iter().filter(|it| it.is_warning && it.received.is_some());
+    arrived.any(|it| {
+        run.walls().any(|(_, wall)| wall.below == it.from && (it.leaves..it.comes).contains(&wall.from))
+    })
 }
 
 /// Why Draco is hit in spite of the learner's newest message. If that does its part, the next hop that fails is named.

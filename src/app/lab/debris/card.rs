@@ -9,7 +9,7 @@ use lightcone_engine::base::{EventId, NodeId, TrueTime};
 use lightcone_words::say;
 
 use super::sentences::{self, joined, node, seconds};
-use super::{clock, inquiry, pair, study};
+use super::{Inquiry, clock, pair, study};
 use crate::Model;
 
 /// The card.
@@ -31,7 +31,7 @@ pub struct Card {
     pub lit: Vec<usize>,
     /// What follows from the stamps.
     pub reading: String,
-    /// Why that contradicts the arrows, if it does.
+    /// That it contradicts the arrows, if it does.
     pub warning: String,
 }
 
@@ -61,7 +61,7 @@ pub fn card(model: &Model) -> Option<Card> {
         }
         return Some(card);
     }
-    if inquiry(model).is_some() {
+    if Inquiry::of(model).is_some_and(|it| !it.has_arrows) {
         card.relation = say!("debris.inquiry-card").to_owned();
     } else {
         card.answer = if run.leads(a, b) { say!("debris.yes") } else { say!("debris.no") }.to_owned();
@@ -80,6 +80,7 @@ pub fn card(model: &Model) -> Option<Card> {
     }
     card.reading = match clock {
         Clock::Wall => of_wall(run, one, other),
+        Clock::Lamport if node(run, a) == node(run, b) => say!("debris.lamport-same", node = node(run, a)),
         Clock::Lamport => match one.stamp.lamport.cmp(&other.stamp.lamport) {
             Ordering::Less => say!("debris.lamport-lower", low = 'A', high = 'B'),
             Ordering::Greater => say!("debris.lamport-lower", low = 'B', high = 'A'),

@@ -118,6 +118,17 @@ fn start(run: &Run, spot: Spot) -> (NodeId, TrueTime) {
     (node, at)
 }
 
+/// A drag from between two lanes starts on the lane behind it. One from a lost message sends that again.
+fn behind(run: &Run, spot: Spot, across: f64) -> Spot {
+    if (spot.lane - spot.lane.round()).abs() < ACROSS {
+        return spot;
+    }
+    let from = if across > 0.0 { spot.lane.floor() } else { spot.lane.ceil() };
+    let lost = run.flights.iter().filter(|it| it.loss.is_some() && it.from == lane(from as i64));
+    let near = lost.map(|it| it.leaves.0 as f64 / 1e9).find(|at| (at - spot.at).abs() < ALONG);
+    Spot { lane: from, at: near.map_or(spot.at, |at| at + ALONG), ..spot }
+}
+
 /// A message to the neighbour below or above, if there is one. The harness's runs take none.
 fn aimed(run: &Run, (from, at): (NodeId, TrueTime), down: i64) -> Option<Added> {
     let to = lane(i64::from(from.0) + down.signum());
@@ -143,8 +154,8 @@ fn drag(gesture: &mut Gesture, run: &Run, to: Spot) {
         gesture.partition =
             Some(moved(partition, grip, ((10.0 * along).round() as i64, across.round() as i64)));
     } else {
-        gesture.draft =
-            aimed(run, start(run, from), across.signum() as i64).filter(|_| across.abs() >= ACROSS);
+        gesture.draft = aimed(run, start(run, behind(run, from, across)), across.signum() as i64)
+            .filter(|_| across.abs() >= ACROSS);
         gesture.is_beyond =
             gesture.draft.is_some_and(|it| lane(to.lane.round() as i64).0.abs_diff(it.from.0) > 1);
         if let Some(draft) = gesture.draft {

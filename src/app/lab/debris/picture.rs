@@ -11,7 +11,7 @@ use lightcone_engine::base::{EventId, NodeId, TrueTime};
 use lightcone_words::say;
 
 use super::sentences::{self, joined, seconds};
-use super::{SECURE, asks_for_forgery, clock, inquiry, is_whole, pair, selected, study};
+use super::{Inquiry, SECURE, asks_for_forgery, clock, guess, is_whole, pair, selected, study};
 use crate::{Model, Msg};
 
 /// How a run is looked at.
@@ -27,8 +27,8 @@ struct View<'a> {
     clock: Option<Clock>,
     /// Whether the learner is to find the altered stamp.
     hides_forgery: bool,
-    /// The event that was stepped to.
-    latest: Option<EventId>,
+    /// The event that the caption speaks of.
+    ringed: Option<EventId>,
 }
 
 /// The picture of what is on screen, with the preview of a drag.
@@ -38,8 +38,11 @@ pub fn picture(model: &Model) -> Option<Timetable> {
         .partition
         .and_then(|it| study.run.with(&Plan { partition: Some(it), ..study.run.plan.clone() }));
     let run = parted.as_ref().unwrap_or(&study.run);
-    let (is_whole, selected) =
-        (parted.is_some() || is_whole(model, run), selected(model).filter(|_| parted.is_none()));
+    let (inquiry, guess) = (Inquiry::of(model), guess(model, run));
+    let (is_whole, selected) = (
+        parted.is_some() || is_whole(model, run),
+        selected(model).filter(|_| parted.is_none() && guess.is_none()),
+    );
     let pair = if parted.is_some() { (run.sighting, run.meeting) } else { pair(model, run) };
     let view = View {
         run,
@@ -48,7 +51,13 @@ pub fn picture(model: &Model) -> Option<Timetable> {
         pair,
         clock: clock(model),
         hides_forgery: asks_for_forgery(model, run),
-        latest: model.trace().events().next_back().filter(|_| !is_whole),
+        ringed: model
+            .trace()
+            .events()
+            .next_back()
+            .filter(|_| !is_whole)
+            .or(guess)
+            .or_else(|| inquiry?.example(run)),
     };
     let drafted = gesture.draft.and_then(|added| run.with(&run.plan_with(added)));
     let draft = drafted.as_ref().and_then(|run| {
@@ -75,7 +84,7 @@ pub fn picture(model: &Model) -> Option<Timetable> {
             .to_owned(),
         cursor: gesture.cursor.map(|(node, at)| (node.index(), secs(at))),
     };
-    if inquiry(model).is_some() {
+    if inquiry.is_some_and(|it| !it.has_arrows) {
         (timetable.arrows, timetable.cones, timetable.remarks) = Default::default();
         timetable
             .events
@@ -163,7 +172,7 @@ impl View<'_> {
             at: secs(run.trace().at(event)),
             tone: if self.has_past && event == self.apex { Some(Tone::Accent) } else { self.tone(event) },
             letter,
-            ring: (self.latest == Some(event)).then_some(Tone::Accent),
+            ring: (self.ringed == Some(event)).then_some(Tone::Accent),
             stamp: stamp.map(|it| (it, if is_wrong { Tone::Lost } else { Tone::Dim })),
             label: (event == run.sighting).then(sighting),
         }
@@ -173,6 +182,7 @@ impl View<'_> {
         let (run, trace) = (self.run, self.run.trace());
         let is_past = self.has_past && flight.received.is_some_and(|it| run.leads(it, self.apex));
         let tone = match self.tone(flight.sent) {
+            _ if flight.added.is_some() => Tone::Accent,
             Some(Tone::Future) => Tone::Future,
             _ if is_past => Tone::Past,
             _ => Tone::Concurrent,
@@ -218,12 +228,16 @@ impl View<'_> {
             _ => None,
         };
         let is_altered = !self.hides_forgery && self.run.is_altered(flight);
-        let altered = is_altered.then(|| harm(Some(Sign::Attacker), say!("debris.label-altered")));
+        let change = match sentences::altered_entry(self.run, flight) {
+            Some((_, sent, got)) if self.clock == Some(Clock::Vector) => format!("{sent} → {got}"),
+            Some(_) => say!("debris.label-altered").to_owned(),
+            None => say!("debris.label-altered-lamport").to_owned(),
+        };
+        let altered = is_altered.then(|| harm(Some(Sign::Attacker), &change));
         let (sign, text, tone) = match flight {
             Flight { added: Some(_), .. } => (None, say!("debris.label-yours"), Tone::Accent),
             Flight { is_photo: true, .. } => (Some(Sign::Photo), say!("debris.label-photo"), Tone::Dim),
             Flight { is_warning: true, .. } => (None, say!("debris.label-warning"), tone),
-            Flight { from, to, .. } if from < to => (None, say!("debris.label-no-news"), Tone::Dim),
             Flight { .. } => (None, say!("debris.label-report"), Tone::Dim),
         };
         let is_named = flight.added.is_some() || self.clock.is_none() && trouble.is_none();

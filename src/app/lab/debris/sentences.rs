@@ -5,7 +5,7 @@ use lightcone_course::scenes::debris::plan::{DRACO, TENTH};
 use lightcone_course::scenes::debris::rescue::Miss;
 use lightcone_course::scenes::debris::run::{Flight, Run, Trouble};
 use lightcone_course::scenes::debris::{NEGLIGIBLE, Stamp};
-use lightcone_engine::base::EventId;
+use lightcone_engine::base::{EventId, NodeId};
 use lightcone_words::say;
 
 use super::Study;
@@ -52,7 +52,7 @@ pub(super) fn trouble(run: &Run, flight: &Flight) -> String {
         Some(Trouble::Queue) => say!("debris.is-queued", what),
         Some(Trouble::StaleAddress) => say!("debris.is-misaddressed", what, to),
         Some(Trouble::Firewall) => say!("debris.is-filtered", what),
-        Some(Trouble::BusySender) => say!("debris.is-waiting", what, node = from),
+        Some(Trouble::BusySender) => say!("debris.leaves-late", what, from),
         Some(Trouble::BusyReceiver) => say!("debris.is-waiting", what, node = to),
         Some(Trouble::OldRadio) => say!("debris.is-on-old-radio", what, takes),
         Some(Trouble::Partition) => say!("debris.is-parted", what, to),
@@ -67,7 +67,7 @@ pub(super) fn miss(run: &Run, flight: &Flight, miss: Miss) -> String {
         (Miss::Uninformed, _) => say!("debris.miss-uninformed", from),
         (Miss::Backwards, _) => say!("debris.miss-backwards", to),
         (Miss::Lost, _) => why,
-        (Miss::Known, _) => joined(&[&why, &say!("debris.miss-known", what, to)]),
+        (Miss::Known, _) => say!("debris.miss-known", to),
         (Miss::AfterReport, Some(at)) => joined(&[&why, &say!("debris.miss-after-report", what, to, at)]),
         (Miss::AfterImpact, Some(at)) => joined(&[&why, &say!("debris.miss-after-impact", what, to, at)]),
         (_, None) => joined(&[&why, &say!("debris.miss-never", to)]),
@@ -143,6 +143,14 @@ pub(super) fn step(run: &Run, event: EventId) -> String {
     }
     let is_altered = run.flight_of(event).is_some_and(|it| it.sent != event && run.is_altered(it));
     joined(&[&told, if is_altered { say!("debris.was-altered") } else { "" }])
+}
+
+/// The entry of a message's vector that was altered, with the counts that were sent and got.
+pub(super) fn altered_entry(run: &Run, flight: &Flight) -> Option<(NodeId, u8, u8)> {
+    let (sent, got) = (run.events[flight.sent.index()].stamp.vector, run.got(flight.received?)?.vector);
+    NodeId::first(sent.len())
+        .map(|it| (it, sent[it.index()], got[it.index()]))
+        .find(|(_, sent, got)| sent != got)
 }
 
 /// A logical clock's stamp: `3` or `[1 3 0 0]`.

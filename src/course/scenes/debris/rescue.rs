@@ -75,6 +75,7 @@ impl Run {
         match flight.received.filter(|event| *event < self.meeting) {
             _ if flight.to < flight.from => Some(Miss::Backwards),
             _ if !flight.is_warning => Some(Miss::Uninformed),
+            _ if self.hears(flight.to).is_some_and(|heard| heard < flight.sent) => Some(Miss::Known),
             _ if flight.loss.is_some() => Some(Miss::Lost),
             None => Some(Miss::AfterImpact),
             received if received != self.hears(flight.to) => Some(Miss::Known),

@@ -4,8 +4,7 @@ mod card;
 mod harness;
 mod surface;
 
-use lightcone_app::lab::debris::{self, Caption, Onward, TICKS};
-use lightcone_course::scenes::debris::harness::Clock;
+use lightcone_app::lab::debris::{self, Caption, Inquiry, Onward, TICKS};
 use web_sys::MouseEvent;
 
 pub use self::card::card;
@@ -44,7 +43,7 @@ fn keep_ticks(page: Page) {
 fn caption(page: Page, testing: Testing) -> El {
     let caption = page.part(|model| debris::caption(model).unwrap_or_default());
     let text =
-        move |tag, of: fn(&Caption) -> &String| el(tag).text_by(move || caption.with(|it| of(it).clone()));
+        move |tag, of: fn(&Caption) -> &String| el(tag).text_by(move || caption.with(|it| unbroken(of(it))));
     let headline = text("p", |it| &it.headline)
         .class("debris-headline")
         .class_by("is-good", move || caption.with(|it| it.is_good == Some(true)))
@@ -63,16 +62,25 @@ fn caption(page: Page, testing: Testing) -> El {
         .shows_if(move || onward.get().is_some(), move || vec![way_on(page, testing, onward)])
 }
 
+/// With a no-break space behind each digit, so that no line ends inside a vector or before a unit.
+fn unbroken(text: &str) -> String {
+    let before = std::iter::once(' ').chain(text.chars());
+    text.chars()
+        .zip(before)
+        .map(|(it, before)| if it == ' ' && before.is_ascii_digit() { '\u{a0}' } else { it })
+        .collect()
+}
+
 fn way_on(page: Page, testing: Testing, onward: Memo<Option<Onward>>) -> El {
     let name = move || match onward.get() {
         Some(Onward::NextFault) | None => say!("debris.next-fault"),
-        Some(Onward::Inquiry(Clock::Wall)) => say!("debris.next-inquiry"),
-        Some(Onward::Inquiry(_)) => say!("debris.next-clock"),
+        Some(Onward::Inquiry(Inquiry::FIRST)) => say!("debris.next-inquiry"),
+        Some(Onward::Inquiry(_)) => say!("debris.next"),
         Some(Onward::Harness) => say!("harness.title"),
         Some(Onward::OwnRun) => say!("debris.own-run"),
     };
     let go = move |click: MouseEvent| {
-        // The second click of a double click would skip a clock.
+        // The second click of a double click would skip a picture of the inquiry.
         let Some(to) = onward.get_untracked().filter(|_| click.detail() != 2) else { return };
         page.change(|model| debris::go_on(model, to));
         match to {

@@ -38,7 +38,7 @@ pub fn card(page: Page, testing: Testing) -> El {
             None => vec![el("p").class("muted").text(say!("debris.inquiry"))],
             Some(_) if card.rows.is_empty() => Vec::new(),
             Some(_) => {
-                vec![stamps(card), el("p").text(&card.reading).text(" ").child(el("b").text(&card.warning))]
+                vec![stamps(card), el("p").child(el("b").text(&card.warning)).text(" ").text(&card.reading)]
             }
         })
     });

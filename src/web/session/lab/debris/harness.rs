@@ -121,6 +121,12 @@ impl Testing {
                 .text_by(move || say!("harness.progress", runs = runs(), all = RUNS)),
             button("", move || self.stop_or_start()).text_by(move || action().to_owned()),
         ]);
+        let conclusion = move || match self.counts.get().breaches {
+            _ if runs() < RUNS => "",
+            [_, Some(_), _, Some(_), None, None] => say!("harness.only-vector"),
+            all if all.iter().all(Option::is_some) => say!("harness.none"),
+            _ => "",
+        };
         el("div").class("sheet-body harness").children([
             el("p").text(say!("harness.about")),
             el("div")
@@ -129,6 +135,10 @@ impl Testing {
                 .child(el("span").class("muted").text_by(move || attacker().to_owned())),
             progress,
             table,
+            el("p")
+                .class("harness-conclusion")
+                .attr("role", "status")
+                .text_by(move || conclusion().to_owned()),
             el("p").class("muted small").text(say!("harness.lower")),
             el("p").child(address::link(page.is_embedded, "#constellation").text(say!("harness.write"))),
         ])
@@ -140,7 +150,7 @@ impl Testing {
         let says = move || match breaches() {
             Some(breaches) => say!("harness.broken", runs = breaches.runs),
             None if self.counts.get().runs < RUNS => say!("harness.holds-so-far").to_owned(),
-            None => say!("harness.holds").to_owned(),
+            None => say!("harness.holds", runs = RUNS),
         };
         let show = move || {
             let Harness { breaches, has_attacker, .. } = self.counts.get_untracked();
