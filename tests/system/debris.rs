@@ -56,7 +56,15 @@ fn stroke(model: &mut Model, points: &[Point]) {
 #[test]
 fn each_switch_has_its_own_verdict() {
     let verdicts = Vec::from_iter(fallacies().map(|fault| caption(&with(&[fault])).headline));
-    expect_test::expect![""].assert_eq(&verdicts.join("\n"));
+    expect_test::expect![[r#"
+        Draco is hit. Lyra's warning is lost on the way to Orion.
+        Draco is hit. Orion's warning takes 1.6 s. It reaches Draco at 8.3 s, too late.
+        Draco is hit. Vega's warning queues behind the photo. It reaches Lyra at 5.3 s, after Lyra's report has left.
+        Draco dodges, yet the vector stamps say that it could not know: an attacker has altered one.
+        Draco is hit. Lyra has moved. Vega's warning goes to the old address.
+        Draco is hit. Orion's warning is stopped: Draco's agency has closed its firewall.
+        Draco is hit. Lyra's warning waits while Lyra decodes the photo. It reaches Orion at 7.0 s, after Orion's report has left.
+        Draco is hit. Lyra's warning takes 3.8 s over an old radio. It reaches Orion at 7.6 s, after Orion's report has left."#]].assert_eq(&verdicts.join("\n"));
     assert_eq!(with(&[]).trace().len(), 12);
 }
 
