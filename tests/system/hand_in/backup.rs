@@ -104,6 +104,7 @@ fn a_restore_keeps_what_the_browser_has() {
     const EXAM: &str = "exam-7/lamport,cut,vector";
     for (key, own, theirs, merged) in [
         ("dares", "pay-twice day:12", "day:20 pay-twice end-storm", "pay-twice day:12 day:20 end-storm"),
+        ("rescues", "latency", "secure latency", "latency secure"),
         ("practised-cut", "7/small 1/large", "2/small 7/small", "7/small 1/large 2/small"),
         ("tried-cut", "-7/small +1/large", "+7/small -1/large -2/small", "-7/small +1/large -2/small"),
         ("unfinished-cut/7", "1", "0", "1"),

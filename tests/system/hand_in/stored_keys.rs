@@ -24,6 +24,7 @@ const COMPUTED: &[(&str, usize, &str)] = &[
     ("kept_as(scene)", 1, "progress-a"),
     ("SETTINGS[place]", 1, "name student-number"),
     ("LAST_LESSON", 1, "last-lesson"),
+    ("TICKS", 1, lightcone::app::lab::debris::TICKS),
     ("new", 1, "own-lesson-a"),
     ("setting", 2, "unfinished-a/b"),
     ("setting(&exam)", 1, "exam-7"),

@@ -10,7 +10,7 @@ use crate::kit::prelude::*;
 
 /// What takes the room that is left. The first that is shown counts.
 const PICTURES: [&str; 3] =
-    [".playground, .app, .sketch, .step-figure, .game-picture", ".guided-stage > .pic", ".board-place"];
+    [".playground, .sketch, .step-figure, .game-picture, .app", ".guided-stage > .pic", ".board-place"];
 
 /// The screens whose layout is made for a frame.
 const FRAMED: &str = ".forms > :is(.is-embedded:not(.is-lecture), .is-framed)";
