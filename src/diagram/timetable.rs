@@ -91,7 +91,7 @@ pub struct Arrow {
     pub sent: Moment,
     /// Until when it waits beside its sender's lane.
     pub leaves: f64,
-    /// From when it waits beside its receiver's lane.
+    /// From when it waits beside its receiver's lane, or the instant of its cross.
     pub comes: f64,
     /// Its receive, which may be beyond the axis; `None` if it is lost.
     pub received: Option<Moment>,

@@ -107,7 +107,7 @@ pageTest("the harness stops, goes on, counts as the manual's command does, and o
   assert.deepEqual(cells.map((it) => Number(it.match(/\d+$/) ?? 0)), claims.slice(1).map((it) => it.broken));
   await expectAccessible();
   await button(page, "Show the first").last().click();
-  await says(page, /A's stamp is lower, yet A did not happen before B/);
+  await says(page, /A's stamp is lower, .* yet A did not happen before B/);
   await button(page, "Your run").click();
   await says(page, /Draco dodges/);
 });

@@ -129,7 +129,7 @@ fn only_orions_receive_earns_the_attackers_tick() {
         stroke(&mut model, &[dot]);
         let is_it = picture.events[event].name.contains("Orion gets the warning");
         assert_eq!(debris::ticks(&model) == ["secure"], is_it);
-        assert_eq!(caption(&model).headline.contains("changed Vega's count from 3 to 1"), is_it);
+        assert_eq!(caption(&model).headline.contains("turned Vega's 3 into 1"), is_it);
     }
 }
 
@@ -177,7 +177,7 @@ fn additions_survive_steps_a_flip_a_reload_and_a_link() {
         assert_eq!(model.trace().len(), count);
         told.push(caption(&model));
     }
-    assert_eq!(told[1].remark, "Had 0, got 1, now 2: the higher, plus 1.");
+    assert_eq!(told[1].remark, "Orion had 0, got 1, now 2: the higher, plus 1.");
     assert!(told[5].headline.ends_with("is stopped by the partition."), "{told:?}");
     let linked = Model::open(Link::parse(&model.link().write()).expect("its own link"));
     let reloaded = restore(&save(&model)).expect("its own session");

@@ -125,6 +125,9 @@ pub fn show_whole(model: &mut Model) {
 pub fn update(model: &mut Model, msg: Msg) {
     match (study(model), msg) {
         (Some(study), Msg::Assume(fault, is_held)) => flip(model, &study, &fault, is_held),
+        (_, msg @ (Msg::Step | Msg::StepBack)) if let Some(inquiry) = Inquiry::of(model) => {
+            go_on(model, inquiry.onward(if msg == Msg::Step { 1 } else { -1 }));
+        }
         (Some(study), msg @ (Msg::Step | Msg::StepBack | Msg::Run)) => {
             if msg != Msg::StepBack && is_whole(model, &study.run) {
                 model.update(Msg::Seek(0));
@@ -274,10 +277,11 @@ pub fn choose_clock(model: &mut Model, clock: Option<Clock>) {
     clock.map_or(SCENE.clock, Clock::id).clone_into(&mut model.view.clock);
 }
 
-/// Shows the harness's first counterexample to a law of this clock, with its pair marked.
+/// Shows the harness's first counterexample to a law of this clock, up to its pair, which is marked.
 pub fn open_counterexample(model: &mut Model, clock: Clock, breaches: Breaches, has_attacker: bool) {
     model.debris.own = own_settings(model);
     load(model, &harness::spec(breaches.seed, has_attacker));
+    model.update(Msg::GoTo(breaches.pair.0.max(breaches.pair.1)));
     choose_clock(model, Some(clock));
     (model.view.second, model.view.selection) = (Some(breaches.pair.0), Selection::Event(breaches.pair.1));
 }

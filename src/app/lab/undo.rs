@@ -63,6 +63,9 @@ pub fn undo(model: &mut Model) {
         true => earlier.instant,
         false => (!is_at_end(model)).then_some(shown),
     };
+    if earlier.run.seed != model.session.spec().seed {
+        model.view.selection = crate::Selection::Nothing;
+    }
     let selection = StableSelection::of(model.trace(), model.view.selection);
     model.view.second = None;
     model.session.cancel_rerun();

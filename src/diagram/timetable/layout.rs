@@ -196,7 +196,7 @@ impl Layout {
             }
             None => {
                 let way = self.x(arrow.comes) - self.x(arrow.leaves);
-                let end = at(leaves.x + way / 2.0, if walls().next().is_some() { 0.5 - half } else { 0.55 });
+                let end = at(leaves.x + way, if walls().next().is_some() { 0.5 - half } else { 0.55 });
                 [tail, leaves, end, end, end, end]
             }
         };

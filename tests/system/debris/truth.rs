@@ -88,7 +88,7 @@ fn check(model: &Model, faults: &[&str]) -> Vec<&'static str> {
         let names = |lane: usize| sentence.contains(&picture.lanes[lane]);
         let reaches = |it: &Arrow| names(it.lanes.1) && it.received.is_some_and(|it| is_about(it.0));
         let has = |fault| faults.contains(&fault);
-        let rules: [(&'static str, &dyn Fn(&Arrow) -> bool); 33] = [
+        let rules: [(&'static str, &dyn Fn(&Arrow) -> bool); 32] = [
             ("by luck", &|it| {
                 is_saved
                     && it.received.is_none()
@@ -140,8 +140,7 @@ fn check(model: &Model, faults: &[&str]) -> Vec<&'static str> {
             ("could not have known", &|_| faults == ["reliable"]),
             // These say nothing about this run's arrows.
             ("Vega sees debris", &|_| true),
-            ("by timetable", &|_| true),
-            ("The rule", &|_| true),
+            ("its timetable", &|_| true),
             ("That flip", &|_| true),
         ];
         let (pattern, rule) = rules
@@ -188,5 +187,5 @@ fn every_sentence_agrees_with_the_arrows() {
             seen.extend(check(&model, &faults));
         }
     }
-    assert_eq!(seen.len(), 33, "only these sentences came up: {seen:?}");
+    assert_eq!(seen.len(), 32, "only these sentences came up: {seen:?}");
 }

@@ -1,7 +1,8 @@
 //! The words above the picture: what happened, a remark on the learner's last move, and the task.
 
 use lightcone_course::scenes::debris::harness::{Clock, Law};
-use lightcone_course::scenes::debris::run::{Run, is_of_harness};
+use lightcone_course::scenes::debris::run::{Flight, Run, is_of_harness};
+use lightcone_engine::base::EventId;
 use lightcone_words::say;
 
 use super::sentences::{self, seconds};
@@ -48,9 +49,10 @@ pub fn caption(model: &Model) -> Option<Caption> {
     if let Some(inquiry) = Inquiry::of(model) {
         return Some(inquiry.caption(model, run));
     }
+    let has_pair = selected(model).is_some() && last_deed(model) != Some(Deed::Stepped);
     let mut caption = match is_whole(model, run) {
+        is_whole if is_of_harness(&run.spec) && (is_whole || has_pair) => of_counterexample(model, run),
         false => of_step(model, run),
-        true if is_of_harness(&run.spec) => of_counterexample(model, run),
         true => of_verdict(model, &study),
     };
     if is_of_harness(&run.spec) {
@@ -81,14 +83,17 @@ fn of_counterexample(model: &Model, run: &Run) -> Caption {
         let (a, b) = (&run.events[a.index()], &run.events[b.index()]);
         clock(model).is_some_and(|clock| Law { clock, is_converse }.is_broken_by(a, b, &run.causality))
     };
+    let [one, other] =
+        [a, b].map(|it| sentences::stamp(&run.events[it.index()], clock(model).unwrap_or(Clock::Vector)));
     let (headline, is_good) = match (is_broken(false), is_broken(true)) {
-        (true, _) => (say!("debris.breaks-law"), Some(false)),
-        (_, true) => (say!("debris.breaks-converse"), Some(false)),
-        _ => (say!("debris.breaks-nothing"), None),
+        (true, _) => (say!("debris.breaks-law", a = one, b = other), Some(false)),
+        (_, true) => (say!("debris.breaks-converse", a = one, b = other), Some(false)),
+        _ => (say!("debris.breaks-nothing").to_owned(), None),
     };
-    let remark =
-        say!("debris.run-of-harness", seed = run.spec.seed.0, relation = card::relation(run, (a, b)));
-    Caption { headline: headline.to_owned(), is_good, remark, ..Caption::default() }
+    let is_bent = run.flights.iter().any(|it| it.received == Some(a.max(b)) && outruns_wall(run, it));
+    let why = if is_bent { say!("debris.outruns-wall") } else { card::relation(run, (a, b)) };
+    let remark = say!("debris.run-of-harness", n = run.spec.seed.0.saturating_add(1), why);
+    Caption { headline, is_good, remark, ..Caption::default() }
 }
 
 fn of_verdict(model: &Model, study: &Study) -> Caption {
@@ -98,21 +103,15 @@ fn of_verdict(model: &Model, study: &Study) -> Caption {
     let links_retries =
         deed == Some(Deed::Earned) && study.rescued_from == Some("reliable") && selected(model).is_none();
     let remark = match selected(model) {
-        Some(event) if asks_for_forgery(model, run) && run.has_wrong_vector(event) => {
-            say!("debris.inherits").to_owned()
-        }
-        Some(event) if asks_for_forgery(model, run) => {
-            say!("debris.follows-rule", sum = sentences::sum(run, event, Clock::Vector))
-        }
+        _ if asks_for_forgery(model, run) => String::new(),
         event if is_found && event == run.first_wrong_vector() => say!("debris.sign-stamps").to_owned(),
         Some(_) => card::relation(run, pair(model, run)).to_owned(),
         None if links_retries => say!("debris.hindsight").to_owned(),
         None if deed == Some(Deed::FlippedInVain) => say!("debris.flip-in-vain").to_owned(),
         None if deed == Some(Deed::Overreached) => say!("debris.only-neighbours").to_owned(),
-        None if asks_for_forgery(model, run) => say!("debris.vector-rule").to_owned(),
         None if let Some(fault) = study.rescued_from => moral(fault).to_owned(),
         None if is_lucky => say!("debris.luck").to_owned(),
-        None if outruns_wall(run) => say!("debris.outruns-wall").to_owned(),
+        None if run.flights.iter().any(|it| outruns_wall(run, it)) => say!("debris.outruns-wall").to_owned(),
         None if run.plan.partition.is_some() && run.plan.messages.is_empty() => {
             say!("debris.partition").to_owned()
         }
@@ -121,6 +120,7 @@ fn of_verdict(model: &Model, study: &Study) -> Caption {
         None => progress(run).unwrap_or_default(),
     };
     let headline = match deed {
+        _ if asks_for_forgery(model, run) => selected(model).map(|event| wrong_guess(run, event)),
         Some(Deed::FoundForgery) => forgery(run),
         Some(Deed::Added | Deed::Overreached) => miss(run),
         _ => None,
@@ -162,12 +162,27 @@ fn moral(fault: &str) -> &'static str {
     }
 }
 
-/// Whether a warning arrives although a wall rises on its link while it is under way.
-fn outruns_wall(run: &Run) -> bool {
-    let mut arrived = run.flights.iter().filter(|it| it.is_warning && it.received.is_some());
-    arrived.any(|it| {
-        run.walls().any(|(_, wall)| wall.below == it.from && (it.leaves..it.comes).contains(&wall.from))
-    })
+/// Whether a message arrives although a wall rises on its link while it is under way.
+fn outruns_wall(run: &Run, flight: &Flight) -> bool {
+    let (link, way) = (flight.from.min(flight.to), flight.leaves..flight.comes);
+    flight.received.is_some() && run.walls().any(|(_, wall)| wall.below == link && way.contains(&wall.from))
+}
+
+/// Why an event is not the first with a wrong vector.
+fn wrong_guess(run: &Run, event: EventId) -> String {
+    match run.has_wrong_vector(event) {
+        true => say!("debris.inherits").to_owned(),
+        false => say!("debris.follows-rule", sum = sentences::sum(run, event, Clock::Vector)),
+    }
+}
+
+/// With added messages the flipped bit may raise a count, and then the whole rule is needed.
+fn forgery_task(model: &Model, run: &Run) -> &'static str {
+    match run.first_wrong_vector().and_then(|event| sentences::altered_entry(run, run.flight_of(event)?)) {
+        _ if clock(model) != Some(Clock::Vector) => say!("debris.task-vector"),
+        Some((_, sent, got)) if got < sent => say!("debris.task-drop"),
+        _ => say!("debris.task-forgery"),
+    }
 }
 
 /// Why Draco is hit in spite of the learner's newest message. If that does its part, the next hop that fails is named.
@@ -195,7 +210,7 @@ fn task(model: &Model, study: &Study) -> String {
     let is_alone = run.faults().len() == 1 && run.plan.partition.is_none();
     let lacks_tick = is_alone && !ticks.contains(&run.faults()[0]);
     match run.allowance() {
-        _ if asks_for_forgery(model, run) => say!("debris.task-forgery").to_owned(),
+        _ if asks_for_forgery(model, run) => forgery_task(model, run).to_owned(),
         1 if study.has_rescue && run.plan.messages.is_empty() => say!("debris.task-save").to_owned(),
         1 if study.has_rescue => say!("debris.task-again").to_owned(),
         n if study.has_rescue => say!("debris.task-save-many", n),

@@ -112,7 +112,8 @@ fn start(run: &Run, spot: Spot) -> (NodeId, TrueTime) {
         let happens = run.trace().at(event);
         let is_passed = at < happens && happens.0 as f64 <= spot.at * 1e9;
         if is_passed || spot.is_on_dot && spot.event == Some(event.index()) {
-            at = instant(in_tenths(just_after(happens)));
+            // With one fault there is time for a gap, so that the dot need not make room.
+            at = instant(in_tenths(just_after(happens)) + if run.allowance() == 1 { 2 } else { 0 });
         }
     }
     (node, at)

@@ -23,7 +23,7 @@ impl Inquiry {
     /// The first.
     pub const FIRST: Self = Self { clock: Clock::Wall, has_arrows: true };
 
-    /// The one on screen. A step, a selection or a drag suspends it.
+    /// The one on screen. Playback, a selection or a drag suspends it.
     pub(super) fn of(model: &Model) -> Option<Self> {
         let Deed::Inquired { has_arrows } = last_deed(model)? else { return None };
         let is_undisturbed =
@@ -36,23 +36,30 @@ impl Inquiry {
         run.hears(NodeId(VEGA.0 + 1)).filter(|_| self.has_arrows && self.clock != Clock::Wall)
     }
 
-    fn onward(self) -> Onward {
-        match (self.has_arrows, self.clock) {
-            (true, clock) => Onward::Inquiry(Self { clock, has_arrows: false }),
-            (false, Clock::Wall) => Onward::Inquiry(Self { clock: Clock::Lamport, has_arrows: true }),
-            (false, Clock::Lamport) => Onward::Inquiry(Self { clock: Clock::Vector, has_arrows: true }),
-            (false, Clock::Vector) => Onward::NextFault,
+    /// Whether an event's stamp is shown: those that lead to the example, or the two in question.
+    pub(super) fn shows_stamp(self, run: &Run, event: EventId) -> bool {
+        match self.example(run) {
+            Some(example) => run.leads(event, example),
+            None => self.has_arrows || [run.sighting, run.meeting].contains(&event),
         }
+    }
+
+    fn index(self) -> usize {
+        2 * self.clock as usize + usize::from(!self.has_arrows)
+    }
+
+    /// The way to the next picture, or for -1 to the one before.
+    pub(super) fn onward(self, by: isize) -> Onward {
+        let index = self.index().saturating_add_signed(by);
+        let picture = |&clock| Onward::Inquiry(Self { clock, has_arrows: index.is_multiple_of(2) });
+        Clock::ALL.get(index / 2).map_or(Onward::NextFault, picture)
     }
 
     pub(super) fn caption(self, model: &Model, run: &Run) -> Caption {
         let pair = [run.sighting, run.meeting].map(|it| &run.events[it.index()]);
         let [a, b] = pair.map(|it| sentences::stamp(it, self.clock));
         let [n, known] = pair.map(|it| it.stamp.vector[VEGA.index()]);
-        let sum = self
-            .example(run)
-            .map(|it| say!("debris.example", sum = sentences::sum(run, it, self.clock)))
-            .unwrap_or_default();
+        let sum = self.example(run).map(|it| sentences::sum(run, it, self.clock)).unwrap_or_default();
         let reading = card(model).unwrap_or_default().reading;
         let (headline, remark) = match (self.clock, self.has_arrows) {
             (Clock::Wall, true) => {
@@ -68,6 +75,7 @@ impl Inquiry {
                 (say!("debris.inquiry-vector").to_owned(), say!("debris.inquiry-vector-more", n, known))
             }
         };
-        Caption { headline, remark, onward: Some(self.onward()), ..Caption::default() }
+        let task = format!("{}/{}", self.index() + 1, 2 * Clock::ALL.len());
+        Caption { headline, remark, task, onward: Some(self.onward(1)), ..Caption::default() }
     }
 }

@@ -84,6 +84,9 @@ pub fn picture(model: &Model) -> Option<Timetable> {
             .to_owned(),
         cursor: gesture.cursor.map(|(node, at)| (node.index(), secs(at))),
     };
+    for (dot, it) in timetable.events.iter_mut().zip(&run.events) {
+        dot.stamp.take_if(|_| inquiry.is_some_and(|inquiry| !inquiry.shows_stamp(run, it.event)));
+    }
     if inquiry.is_some_and(|it| !it.has_arrows) {
         (timetable.arrows, timetable.cones, timetable.remarks) = Default::default();
         timetable
@@ -108,6 +111,11 @@ fn secs(at: TrueTime) -> f64 {
 
 fn harm(sign: Option<Sign>, text: &str) -> Label {
     Label { sign, text: text.to_owned(), tone: Tone::Lost }
+}
+
+/// Whether it is the photo that is lost, but occupies the narrow link all the same.
+fn holds_link(flight: &Flight) -> bool {
+    flight.loss.is_some() && matches!(flight.delay, Some((Trouble::Size, _)))
 }
 
 /// The same in every run that has the message.
@@ -143,7 +151,9 @@ impl View<'_> {
         };
         let has_struck = !self.hides_forgery && self.run.flights.iter().any(|it| self.run.is_altered(it));
         if self.run.faults().contains(&SECURE) && !has_struck {
-            remarks.push(harm(Some(Sign::Attacker), say!("debris.label-attacker")));
+            let text =
+                if self.hides_forgery { say!("debris.label-attacker") } else { say!("debris.label-idle") };
+            remarks.push(harm(Some(Sign::Attacker), text));
         }
         remarks
     }
@@ -194,13 +204,19 @@ impl View<'_> {
                 None,
             ),
         };
+        let cross = match flight.delay {
+            Some((_, takes)) if holds_link(flight) => {
+                secs(flight.leaves) + 0.9 * secs(TrueTime::ZERO + takes)
+            }
+            _ => secs(flight.leaves).midpoint(secs(flight.comes)),
+        };
         Arrow {
             key: key(flight),
             name: joined(&[&sentences::timed_event(run, flight.sent), &sentences::trouble(run, flight)]),
             lanes: (flight.from.index(), flight.to.index()),
             sent: (secs(trace.at(flight.sent)), Some(flight.sent.index())),
             leaves: secs(flight.leaves),
-            comes: secs(flight.comes),
+            comes: if flight.loss.is_some() { cross } else { secs(flight.comes) },
             received: flight.loss.is_none().then_some(received),
             tone,
             width: if flight.is_photo {
@@ -217,11 +233,14 @@ impl View<'_> {
     /// A wall and a busy processor have labels of their own. Stamps take the room of all but the faults' labels.
     fn labels(self, flight: &Flight, tone: Tone) -> Vec<Label> {
         let takes = seconds(flight.comes.since(flight.leaves).0);
-        let trouble = match flight.loss.or(flight.delay.map(|(trouble, _)| trouble)) {
+        let trouble = match sentences::cause(self.run, flight) {
             _ if flight.copy > 0 => Some(harm(None, say!("debris.label-copy"))),
             Some(Trouble::Leak) => Some(harm(Some(Sign::Leak), say!("debris.label-lost"))),
             Some(Trouble::Latency) if self.clock.is_none() && flight.is_warning => {
                 Some(harm(Some(Sign::Snail), &say!("debris.label-slow", takes)))
+            }
+            Some(Trouble::StaleAddress) if holds_link(flight) => {
+                Some(harm(Some(Sign::Photo), say!("debris.label-misaddressed")))
             }
             Some(Trouble::Queue) => Some(harm(Some(Sign::Queue), say!("debris.label-queued"))),
             Some(Trouble::OldRadio) => Some(harm(Some(Sign::Radio), say!("debris.label-radio"))),

@@ -41,11 +41,20 @@ fn subject(run: &Run, flight: &Flight) -> String {
     }
 }
 
-/// Why a message is lost, or else what delays it most. Empty if neither happens.
+/// Why a message is lost, or else what delays it most. A queue that comes before the busy receiver is named first.
+pub(super) fn cause(run: &Run, flight: &Flight) -> Option<Trouble> {
+    let is_queued = flight.leaves.since(run.trace().at(flight.sent)).0 > TENTH;
+    match flight.loss.or(flight.delay.map(|(trouble, _)| trouble)) {
+        Some(Trouble::BusyReceiver) if is_queued => Some(Trouble::Queue),
+        other => other,
+    }
+}
+
+/// That cause in a sentence, or nothing.
 pub(super) fn trouble(run: &Run, flight: &Flight) -> String {
     let (what, from, to) = (subject(run, flight), node(run, flight.sent), run.trace().shown_name(flight.to));
     let takes = seconds(flight.comes.since(flight.leaves).0);
-    match flight.loss.or(flight.delay.map(|(trouble, _)| trouble)) {
+    match cause(run, flight) {
         None => String::new(),
         Some(Trouble::Leak) => say!("debris.is-lost", what, to),
         Some(Trouble::Latency | Trouble::Size) => say!("debris.is-slow", what, takes),
@@ -172,8 +181,8 @@ pub(super) fn sum(run: &Run, event: EventId, clock: Clock) -> String {
     let had = logical(run.had(event), clock);
     match (clock, run.got(event).map(|it| logical(it, clock))) {
         (Clock::Wall, _) => say!("debris.sum-wall", node, now),
-        (Clock::Lamport, None) => say!("debris.sum-lamport", had, now),
-        (Clock::Lamport, Some(got)) => say!("debris.sum-lamport-got", had, got, now),
+        (Clock::Lamport, None) => say!("debris.sum-lamport", node, had, now),
+        (Clock::Lamport, Some(got)) => say!("debris.sum-lamport-got", node, had, got, now),
         (Clock::Vector, None) => say!("debris.sum-vector", had, now, node),
         (Clock::Vector, Some(got)) => say!("debris.sum-vector-got", had, got, now, node),
     }

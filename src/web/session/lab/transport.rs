@@ -2,7 +2,7 @@
 
 mod length;
 
-use lightcone_app::lab::{pacing, undo};
+use lightcone_app::lab::{debris, pacing, undo};
 use lightcone_app::screen::{self, Transport};
 use lightcone_app::subject::Subject;
 use lightcone_app::{Dialog, Msg, Pace, Speed, Until};
@@ -28,7 +28,9 @@ pub fn transport(page: Page, partition: impl Fn() -> Vec<El> + 'static) -> [El; 
     let can_run = page.can_run();
     let step = move || {
         // Without the tools there is no button that leads to the start.
-        if !page.has_tools.get_untracked() && page.read(undo::is_at_end) {
+        if !page.has_tools.get_untracked()
+            && page.read(|model| undo::is_at_end(model) && !debris::is_shown(model))
+        {
             page.send(Msg::Seek(0));
         }
         page.send(Msg::Step);
