@@ -58,7 +58,9 @@ pub fn lab(page: Page, menus: Menus, frame: El) -> El {
         .child(tab_panel(tab, Tab::Setup, setup::setup(page)))
         .child(tab_panel(tab, Tab::Lesson, lesson::lab::lesson(page)))
         .shows(opening::way_out(page));
-    let (is_debris, testing) = (page.part(lightcone_app::lab::debris::is_shown), debris::Testing::default());
+    // Opening a panel alone recomputes no part.
+    let is_debris = page.part(move |model| !has_tools.get() && lightcone_app::lab::debris::is_shown(model));
+    let testing = debris::Testing::default();
     let partition = move || match is_debris.get() {
         true => vec![untrack(|| debris::partition(page))],
         false => untrack(|| partition::partition(page, menus)).into(),

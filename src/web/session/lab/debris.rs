@@ -5,6 +5,7 @@ mod harness;
 mod surface;
 
 use lightcone_app::lab::debris::{self, Caption, Inquiry, Onward, TICKS};
+use lightcone_app::lab::opening;
 use web_sys::MouseEvent;
 
 pub use self::card::card;
@@ -95,7 +96,7 @@ fn way_on(page: Page, testing: Testing, onward: Memo<Option<Onward>>) -> El {
 
 /// The tick of a fault's switch.
 pub fn tick(page: Page, fault: &'static str) -> El {
-    let has_tick = page.part(move |model| debris::ticks(model).contains(&fault) && debris::is_shown(model));
+    let has_tick = page.part(move |model| debris::ticks(model).contains(&fault) && opening::is_shown(model));
     el("span")
         .class("debris-tick")
         .attrs(&[("role", "img"), ("aria-label", say!("debris.ticked"))])
