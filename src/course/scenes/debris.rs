@@ -133,7 +133,7 @@ fn stage(dials: Dials<'_>) -> Stage {
         script.order(order.at.since_epoch(), order.from, order.what, order.to.0.into());
     }
     let node = |(nth, shows): (usize, i64)| {
-        let mut spec = NodeSpec::new(&format!("S{nth}"), Role::Satellite);
+        let mut spec = NodeSpec::new(format!("S{nth}"), Role::Satellite);
         spec.clock.offset_ns = shows * MS;
         spec
     };

@@ -10,6 +10,9 @@ use lightcone::scenes::debris::run::{Run, fallacies};
 
 use super::{PHONE, caption, message, plan, with};
 
+/// Words of a sentence, and whether that sentence is true of an arrow.
+type Rule<'a> = (&'static str, &'a dyn Fn(&Arrow) -> bool);
+
 fn arrival(arrow: &Arrow) -> Option<usize> {
     arrow.received?.1
 }
@@ -88,7 +91,7 @@ fn check(model: &Model, faults: &[&str]) -> Vec<&'static str> {
         let names = |lane: usize| sentence.contains(&picture.lanes[lane]);
         let reaches = |it: &Arrow| names(it.lanes.1) && it.received.is_some_and(|it| is_about(it.0));
         let has = |fault| faults.contains(&fault);
-        let rules: [(&'static str, &dyn Fn(&Arrow) -> bool); 32] = [
+        let rules: [Rule<'_>; 32] = [
             ("by luck", &|it| {
                 is_saved
                     && it.received.is_none()

@@ -169,7 +169,7 @@ fn release(model: &mut Model, run: &Run) {
     let gesture = std::mem::take(&mut model.debris.gesture);
     match gesture {
         Gesture { partition: partition @ Some(_), .. } => {
-            set_plan(model, &Plan { partition, ..run.plan.clone() })
+            set_plan(model, &Plan { partition, ..run.plan.clone() });
         }
         Gesture { draft: Some(draft), is_beyond, .. } => send(model, draft, is_beyond),
         Gesture { press: Some((spot @ Spot { grip: None, .. }, false)), .. } => {

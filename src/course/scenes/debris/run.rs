@@ -97,7 +97,7 @@ pub struct Run {
     pub meeting: EventId,
     /// Happens-before.
     pub causality: Causality,
-    engine: Engine,
+    trace: Trace,
 }
 
 /// Whether it is one of the harness's runs.
@@ -139,7 +139,16 @@ impl Run {
             flights.extend((0..=copies).map(|copy| flight(trace, (message, copy), event, order)));
         }
         let causality = Causality::of(trace);
-        Some(Self { spec, plan, events, flights, sighting: sighting?, meeting: meeting?, causality, engine })
+        Some(Self {
+            spec,
+            plan,
+            events,
+            flights,
+            sighting: sighting?,
+            meeting: meeting?,
+            causality,
+            trace: trace.clone(),
+        })
     }
 
     /// The same with another plan.
@@ -151,7 +160,7 @@ impl Run {
 
     /// Its trace, which goes on after the end.
     pub fn trace(&self) -> &Trace {
-        self.engine.trace()
+        &self.trace
     }
 
     /// The fallacies whose switches are off.
