@@ -60,10 +60,10 @@ fn each_switch_has_its_own_verdict() {
         Draco is hit. Lyra's warning is lost on the way to Orion.
         Draco is hit. Orion's warning takes 1.6 s. It reaches Draco at 8.3 s, too late.
         Draco is hit. Vega's warning queues behind the photo. It reaches Lyra at 5.3 s, after Lyra's report has left.
-        Draco dodges, yet the vector stamps say that it could not know: an attacker has altered one.
+        Draco dodges, yet its vector says that it could not know. An attacker has altered a stamp.
         Draco is hit. Lyra has moved. Vega's warning goes to the old address.
         Draco is hit. Orion's warning is stopped: Draco's agency has closed its firewall.
-        Draco is hit. Lyra's warning waits while Lyra decodes the photo. It reaches Orion at 7.0 s, after Orion's report has left.
+        Draco is hit. Lyra's warning leaves late, since Lyra first decodes the photo. It reaches Orion at 7.0 s, after Orion's report has left.
         Draco is hit. Lyra's warning takes 3.8 s over an old radio. It reaches Orion at 7.6 s, after Orion's report has left."#]].assert_eq(&verdicts.join("\n"));
     assert_eq!(with(&[]).trace().len(), 12);
 }
@@ -177,7 +177,7 @@ fn additions_survive_steps_a_flip_a_reload_and_a_link() {
         assert_eq!(model.trace().len(), count);
         told.push(caption(&model));
     }
-    assert_eq!(told[1].remark, "Orion had 0, got 1, now 2: the higher, plus 1.");
+    assert_eq!(told[1].remark, "Lyra had 0, got 1, now 2: the higher, plus 1.");
     assert!(told[5].headline.ends_with("is stopped by the partition."), "{told:?}");
     let linked = Model::open(Link::parse(&model.link().write()).expect("its own link"));
     let reloaded = restore(&save(&model)).expect("its own session");

@@ -46,7 +46,7 @@ pub fn transport(page: Page, partition: impl Fn() -> Vec<El> + 'static) -> [El; 
         .child(run(page, part).class("icon"));
     let can_undo = page.part(undo::is_possible);
     let take_back = worded("worded to-undo", say!("lab.undo"), say!("lab.undo-hint"), ANEW, move || {
-        page.change(undo::undo)
+        page.change(undo::undo);
     });
     let reset = button("", move || page.send(Msg::Reset)).attr("title", say!("switches.reset-key"));
     let changes = el("fieldset")
@@ -72,10 +72,10 @@ fn worded(class: &str, name: &str, hint: &str, path: &str, then: impl Fn() + 'st
 fn tools(page: Page, part: Memo<Transport>, can_run: Memo<bool>) -> El {
     let start =
         icon_button("icon", say!("transport.to-start"), say!("transport.to-start"), START, move || {
-            page.send(Msg::Seek(0))
+            page.send(Msg::Seek(0));
         });
     let end = icon_button("icon", say!("transport.to-end"), say!("transport.to-end-key"), END, move || {
-        to_end(page)
+        to_end(page);
     });
     let until = button("", move || page.open(Dialog::Until))
         .attrs(&[("id", "run-until"), ("aria-haspopup", "dialog")])

@@ -28,8 +28,8 @@ pub fn card(page: Page, testing: Testing) -> El {
     let choice = |clock: Clock| {
         let choose = move || {
             page.change(|model| {
-                debris::choose_clock(model, (debris::clock(model) != Some(clock)).then_some(clock))
-            })
+                debris::choose_clock(model, (debris::clock(model) != Some(clock)).then_some(clock));
+            });
         };
         button("", choose).flag_by("aria-pressed", move || chosen.get() == Some(clock)).text(name(clock))
     };

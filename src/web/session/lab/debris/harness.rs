@@ -157,7 +157,7 @@ impl Testing {
             self.close();
             if let Some(breaches) = breaches[nth] {
                 page.change(|model| {
-                    debris::open_counterexample(model, LAWS[nth].clock, breaches, has_attacker)
+                    debris::open_counterexample(model, LAWS[nth].clock, breaches, has_attacker);
                 });
             }
         };

@@ -154,7 +154,7 @@ fn listen(page: Page, frame: El, layout: Memo<Option<Layout>>) -> El {
         // It may come while the page is being rebuilt.
         .on("blur", move |_: Event| queue_microtask(move || send(Input::Cancel)))
         .on("keydown", move |event: KeyboardEvent| {
-            key(&event).into_iter().for_each(|key| send(Input::Key(key)))
+            key(&event).into_iter().for_each(|key| send(Input::Key(key)));
         })
 }
 
