@@ -55,9 +55,9 @@ pageTest("the header's Lab has a lecture mode, and leads back to the earlier run
   await address(page, "#home/debris/show");
   const caption = () => page.locator(".debris-caption").innerText();
   await page.keyboard.press("PageUp");
-  await eventually.match(caption, /Event 11 of 12/);
+  await eventually.match(caption, /Event 11\sof 12/);
   await page.keyboard.press("PageDown");
-  await eventually.match(caption, /Event 12 of 12/);
+  await eventually.match(caption, /Event 12\sof 12/);
   await page.keyboard.press("Escape");
   await address(page, "#home/debris");
   await button(page, "Back to your earlier run").click();
