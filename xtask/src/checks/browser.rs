@@ -204,7 +204,8 @@ fn run(page: Page, size: Size, mut queue: Vec<File>) -> Done<Counts> {
         }
     };
     let cores = std::thread::available_parallelism().map_or(1, usize::from);
-    std::thread::scope(|scope| (0..cores).for_each(|_| drop(scope.spawn(work))));
+    // One file more than cores, since each also waits for frames and timers.
+    std::thread::scope(|scope| (0..=cores).for_each(|_| drop(scope.spawn(work))));
 
     if fs::read_to_string(&opened).is_ok_and(|lines| !lines.is_empty()) {
         Ok(total.into_inner().expect("adding does not panic"))
