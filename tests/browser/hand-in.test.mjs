@@ -124,7 +124,7 @@ pageTest("the ladder, dares, practice, exams and figures are restored in an empt
   const cured = (page) => page.getByRole("link", { name: "The oven, broken at par, fixed" });
   await cured(page).waitFor();
   const { text } = await save(page, "Ada");
-  await dialog(page, "Hand in").getByText(/carries .* ladder, dares, practice, exams and figures\. It leaves out settings, .* a teacher’s drafts/).waitFor();
+  await dialog(page, "Hand in").getByText(/carries .* ladder, dares, the Lab’s ticks, practice, mock exams and figures\. It leaves out settings, .* a teacher’s drafts/).waitFor();
   await screenshot("backup");
 
   const other = await openPage(at("#play"));

@@ -27,7 +27,7 @@ const servers = await Promise.all(folders.map((folder) => serve(folder)));
 const browser = await launch();
 try {
   print("what", ...folders, "bar");
-  for (const part of [spans, judge, changes, taps, handles, playing, searches, keys, sandbox, submissions, million, frames]) {
+  for (const part of [spans, judge, changes, taps, debris, handles, playing, searches, keys, sandbox, submissions, million, frames]) {
     if (!process.env.ONLY || process.env.ONLY.split(",").includes(part.name)) await part();
   }
 } finally {
@@ -41,6 +41,7 @@ async function visitAll({ hash = "", before, reducedMotion = "reduce" }, work) {
   for (const server of servers) {
     const context = await browser.newContext({ viewport: { width: 1440, height: 900 }, reducedMotion });
     await context.addInitScript(skipBeats);
+    await context.addInitScript(() => (sessionStorage["lightcone-tools"] ??= "yes"));
     if (before) await context.addInitScript(before);
     const page = await context.newPage();
     await page.goto(`${server.origin}${MOUNT}${hash}`);
@@ -226,6 +227,30 @@ async function taps() {
     visits.push(times);
   }
   report("a tap on a message, to its picture", visits, 100);
+}
+
+/** The Lab's first scene: from each flip to the end of its first frame, and the harness. */
+async function debris() {
+  const visits = [];
+  const measure = async () => {
+    const time = async (control, isDone = () => true) => {
+      await new Promise((done) => setTimeout(done, 1_000));
+      const start = performance.now();
+      control.click();
+      do await new Promise((done) => requestAnimationFrame(() => setTimeout(done)));
+      while (!isDone());
+      return [performance.now() - start, control.textContent];
+    };
+    const times = [];
+    for (const control of [...document.querySelectorAll(".switch")].slice(0, 8)) times.push(await time(control));
+    const isCounted = () => document.querySelector(".harness progress")?.position === 1;
+    return [times, [await time(document.querySelector(".debris-card > button"), isCounted)]];
+  };
+  for (let visit = 0; visit < VISITS; visit++) {
+    visits.push(await visitAll({ hash: "#home/debris", reducedMotion: "no-preference" }, (page) => page.evaluate(measure)));
+  }
+  report("a flip, to its first frame", visits.map((pages) => pages.map((it) => it[0])), 50);
+  report("the harness", visits.map((pages) => pages.map((it) => it[1])), 2_000);
 }
 
 /** Every handle that a step shows from its beginning: from each move of a dragging pointer to the next picture. */
