@@ -24,6 +24,7 @@ mod ids;
 mod kind;
 mod lint;
 mod markdown;
+mod matrix;
 mod measure;
 mod moment;
 mod names;
@@ -72,6 +73,8 @@ pub use lint::lint_readable;
 #[doc(hidden)]
 pub use lint::mend::lint_mends;
 pub use lint::{lint, words};
+#[doc(hidden)]
+pub use matrix::AnswerMatrix;
 pub use measure::{Fact, Measure, Pick, Said, Value};
 #[doc(hidden)]
 pub use names::{Listing, Name, Names};

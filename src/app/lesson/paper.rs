@@ -9,7 +9,7 @@ mod puzzle;
 pub mod variants;
 mod wording;
 
-use lightcone_course::lesson::{Choice, FOLD, Figure, Moment, Said, StagedLesson, Step};
+use lightcone_course::lesson::{AnswerMatrix, Choice, FOLD, Figure, Moment, Said, StagedLesson, Step};
 use lightcone_course::scenes::Evidence;
 use lightcone_course::scenes::board::Board;
 use lightcone_diagram::{Theme, svg};
@@ -116,6 +116,9 @@ pub struct PrintedStep {
     /// Whether it must begin a page, because its text or picture may answer the step before.
     #[doc(hidden)]
     pub starts_page: bool,
+    /// The headings of the table in which the answers stand.
+    #[doc(hidden)]
+    pub matrix: Option<AnswerMatrix>,
 }
 
 /// The step at this place of a lesson; `None` behind the last one.
@@ -228,6 +231,7 @@ fn as_on_screen(lesson: &StagedLesson, place: usize, print: Print) -> Option<Pri
         reply: String::new(),
     }));
     printed.board = moment.board;
+    printed.matrix = lesson.staging.get(place).and_then(|staging| staging.matrix.clone());
     printed.needs_screen |= !moment.quiz.is_empty() || lesson.kind(place).is_game();
     printed.needs_screen |= model.guide().staging().is_some_and(|it| it.has_search || it.searches.is_some());
     printed.caption = screen::caption(&model).text;

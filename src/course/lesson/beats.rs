@@ -18,7 +18,7 @@ const PARTS: &str =
 
 /// The first words of the keys that belong to a step's task.
 const TASK_KEYS: &str = "scene asked before until caption board search finds searches quiz line pick drag odds button beat lost \
-                         controls range by tap flip answer solved hint miss shows otherwise";
+                         controls range by tap flip matrix answer solved hint miss shows otherwise";
 
 /// The keys that hold for one beat only.
 const POINTERS: [&str; 4] = ["ring", "spotlight", "select", "about"];

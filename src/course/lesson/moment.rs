@@ -11,7 +11,7 @@ use super::reader::Reader;
 use super::sanitize::{inline, marked};
 use super::settings::{self, check_setting, find_dial, named_scene, run_of_readable, run_with};
 use super::source::Legible;
-use super::{Look, Moment, Said, Staging, Until, acts, picture};
+use super::{AnswerMatrix, Look, Moment, Said, Staging, Until, acts, picture};
 use crate::scenes::{RunSpec, board, every_order};
 
 /// What can be changed beside a step's text.
@@ -101,6 +101,7 @@ pub(super) fn moment(
             "searches" => staging.searches = Some(value.to_owned()),
             _ if aids::keyword(key).is_some() => {}
             "quiz" => moment.quiz = quiz(value).map_err(at)?,
+            "matrix" => staging.matrix = Some(AnswerMatrix::read(value).map_err(at)?),
             "pick" => moment.picks.push(reader.pick(value).map_err(at)?),
             "drag" => moment.drag = Some(reader.drag(&run, value).map_err(at)?),
             "before" => moment.before = Some(run_with(&own, &sets, (place, value))?),

@@ -95,6 +95,9 @@ pub struct Staging {
     /// Whether the lanes stand below an instrument or a chart.
     #[doc(hidden)]
     pub has_strip: bool,
+    /// The headings of the table in which the answers stand.
+    #[doc(hidden)]
+    pub matrix: Option<super::AnswerMatrix>,
     pub(super) designs: Vec<DesignLine>,
     /// For an ending, the place of the earlier step whose answered picture it shows.
     #[doc(hidden)]

@@ -277,10 +277,7 @@ static CHOICES: Board = Board {
     id: "choices",
     scene: "two-questions",
     says: say!("board.two-questions"),
-    asks: &[
-        Ask::Breaks("linearizable", say!("board.two-questions.go-stale")),
-        Ask::Holds("all-answered", say!("board.two-questions.answer-all")),
-    ],
+    asks: &[Ask::Holds("all-answered", "")],
     runs: 10,
     rows: &[
         Line::new(
@@ -290,7 +287,9 @@ static CHOICES: Board = Board {
         Line::new(say!("board.two-questions.quorum"), &[SHORT, "two-questions.store = majority"]),
     ],
     columns: &[
-        Line::new(say!("board.two-questions.partition"), &[JITTER, "two-questions.line = cut"]),
+        Line::new(say!("board.two-questions.cut-all-are-answered"), &[JITTER, "two-questions.line = cut"]),
+        Line::new(say!("board.two-questions.cut-keeps"), &[JITTER, "two-questions.line = cut"])
+            .asking(LINEARIZABLE),
         Line::new(say!("board.two-questions.else"), &["two-questions.line = holds"])
             .asking(&[Ask::Reads(|run| read_time(run.trace()).unwrap_or_default())]),
     ],

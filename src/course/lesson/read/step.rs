@@ -13,7 +13,9 @@ use crate::lesson::markdown::{block_length, is_fenced, items_of, take_block, tak
 use crate::lesson::reader::Reader;
 use crate::lesson::sanitize::{Piece, render};
 use crate::lesson::source::{Legible, StepSource};
-use crate::lesson::{DRAWS, Figure, Moment, Problem, Said, Staging, Step, moment, nearest, summary};
+use crate::lesson::{
+    AnswerMatrix, DRAWS, Figure, Moment, Problem, Said, Staging, Step, moment, nearest, summary,
+};
 use crate::scenes::{self, RunSpec};
 
 impl Source<'_> {
@@ -98,6 +100,11 @@ impl Source<'_> {
         for &(place, key, value) in &lines {
             let line = self.line(run_at) + 1 + place;
             source.keys.push((line, key.to_owned()));
+            let cells = shown.staging.matrix.as_ref().filter(|_| key == "matrix").map(AnswerMatrix::cells);
+            if let Some(cells) = cells.filter(|cells| *cells != choices.len()) {
+                let why = format!("the matrix has {cells} cells; list an answer for each, row by row");
+                self.note(Problem::error(line, why));
+            }
             if let Some(nth) = key.strip_prefix("shows").filter(|nth| nth.is_empty() || nth.starts_with(' '))
             {
                 let Some(stated) = self.or_note(stated(line, nth.trim(), value, reader, choices.len()))

@@ -251,11 +251,17 @@ impl Label {
             }
         };
         taken.push(area);
-        instrument.targets.extend(self.message.filter(|_| input.is_network).map(|message| Target {
-            action: Action::Lose(trace.message_ref(message, 0)),
-            name: say!("roles.lose", message = words::message(trace, message)),
-            area,
-        }));
+        let is_offered = |message: &MessageId| {
+            input.spec.option("lose").is_none()
+                || trace.sent(*message).is_some_and(|sent| is_named(input, "lose", sent))
+        };
+        instrument.targets.extend(self.message.filter(|_| input.is_network).filter(is_offered).map(
+            |message| Target {
+                action: Action::Lose(trace.message_ref(message, 0)),
+                name: say!("roles.lose", message = words::message(trace, message)),
+                area,
+            },
+        ));
     }
 
     /// Draws it at the best free place between the rows, if there is one.

@@ -54,7 +54,7 @@ impl<'a> Roles<'a> {
         spec.check_options(&[
             "among", "role", "show", "delay", "pause", "down", "cards", "end", "reach", "shared", "stores",
             "kept", "blocks", "lost", "fence", "raise", "refused", "granted", "timeout", "answer", "probe",
-            "threads", "queued",
+            "threads", "queued", "lose",
         ])?;
         let stores = timeline::nodes(input, "stores")?;
         if spec.fields.is_empty() && stores.is_empty() {

@@ -14,6 +14,7 @@ mod figure;
 mod hand;
 mod hints;
 mod ladder;
+pub mod matrix;
 mod onward;
 mod orders;
 mod path;

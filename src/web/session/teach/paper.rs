@@ -17,6 +17,7 @@ use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::kit::{dom, texts};
 use crate::session::lab::matrix::count::Counting;
+use crate::session::lesson::guided::matrix;
 use crate::shell::{address, library};
 
 /// How often it is checked whether a table has been measured.
@@ -248,8 +249,10 @@ fn step(step: &PrintedStep, print: Print, place: usize, link: &str, counting: Co
         let caption = el("figcaption").child(el("span").text(&step.caption));
         el("figure").html(&step.picture).child(caption.children(step.tally.iter().map(counted)))
     });
-    let choices = (!step.choices.is_empty())
-        .then(|| el("ol").class("paper-choices").children(step.choices.iter().map(choice)));
+    let choices = (!step.choices.is_empty()).then(|| match &step.matrix {
+        Some(headings) => matrix::table(headings, step.choices.iter().map(|it| choice("div", it))),
+        None => el("ol").class("paper-choices").children(step.choices.iter().map(|it| choice("li", it))),
+    });
     let changes = (!step.changes.is_empty()).then(|| {
         let label = match step.task {
             Some(_) => say!("paper.controls"),
@@ -279,12 +282,12 @@ fn step(step: &PrintedStep, print: Print, place: usize, link: &str, counting: Co
         .maybe(step.needs_screen.then(|| note(&say!("paper.more-online", address = link))))
 }
 
-fn choice(choice: &PrintedChoice) -> El {
+fn choice(tag: &str, choice: &PrintedChoice) -> El {
     let text = el(if choice.is_marked { "strong" } else { "span" }).html(&choice.text);
     let mark = el("i").class("paper-box");
     let mark = match choice.is_marked {
         true => mark.attrs(&[("role", "img"), ("aria-label", say!("paper.right"))]).text("✓"),
         false => mark,
     };
-    el("li").child(mark).child(text).child(el("div").class("paper-note").html(&choice.reply))
+    el(tag).child(mark).child(text).child(el("div").class("paper-note").html(&choice.reply))
 }

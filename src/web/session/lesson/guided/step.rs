@@ -7,7 +7,7 @@ use lightcone_course::lesson::sanitize::with_units_joined;
 use lightcone_course::lesson::{DRAWS, FOLD};
 use lightcone_diagram::{Theme, Tone};
 
-use super::{ballot, challenge, hints, onward, orders, terms};
+use super::{ballot, challenge, hints, matrix, onward, orders, terms};
 use crate::kit::el::{El, button, el, follow};
 use crate::kit::memo::Memo;
 use crate::kit::prelude::*;
@@ -245,7 +245,8 @@ fn offers(page: Page, step: &StepView, view: Memo<Option<StepView>>) -> Vec<El> 
         let draws = id == DRAWS;
         let open = move || if draws { page.host.open_draw(None) } else { exercise::open(page, &id) };
         let says = if draws { say!("figure.open") } else { say!("write.open") };
-        el("div").class("row").child(button("primary", open).text(says))
+        let class = if super::path::is_on_path(page) { "link" } else { "primary" };
+        el("div").class("row").child(button(class, open).text(says))
     });
     let (_, fold) = parted(step);
     let fold = (!fold.is_empty()).then(|| terms::prose(page, "prose", fold.to_owned()));
@@ -271,12 +272,17 @@ fn answers(page: Page, step: &StepView, view: Memo<Option<StepView>>) -> El {
     };
     let group = (!step.choices.is_empty()).then(|| {
         let group = el("fieldset").attr("aria-labelledby", "step-heading");
-        group.children(step.choices.iter().enumerate().map(choice))
+        let buttons = step.choices.iter().enumerate().map(choice);
+        match matrix::of_step(page) {
+            Some(headings) => group.child(matrix::table(&headings, buttons)),
+            None => group.children(buttons),
+        }
     });
+    let placed = matrix::result(page, step);
     // Once the step is done, Next is the main button.
     let class = if step.next.is_some() { "" } else { "primary" };
     let run = step.button.as_ref().map(|name| el("div").class("row").child(button(class, commit).text(name)));
-    el("div").class("answers").maybe(group).maybe(ballot::picks(page, step)).maybe(run)
+    el("div").class("answers").maybe(group).maybe(ballot::picks(page, step)).maybe(placed).maybe(run)
 }
 
 /// What the step lets one change: two things at most, or the switches that it is about.
