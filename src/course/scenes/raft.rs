@@ -67,13 +67,13 @@ pub static SCENE: Scene = Scene {
 
 pub(super) static ENTRY: Entry = Entry {
     cast: &[
-        Member::new("S1", "Vega").icon(Icon::Server).labels(&[("alive", "heartbeat ack")]),
-        Member::new("S2", "Lyra").icon(Icon::Server),
-        Member::new("S3", "Orion").icon(Icon::Server),
-        Member::new("S4", "Draco").icon(Icon::Server),
-        Member::new("S5", "Cygnus").icon(Icon::Server),
-        Member::new("S6", "Hydra").icon(Icon::Server),
-        Member::new("S7", "Pavo").icon(Icon::Server),
+        Member::new("S1", "Vega").labels(&[("alive", "heartbeat ack")]),
+        Member::new("S2", "Lyra"),
+        Member::new("S3", "Orion"),
+        Member::new("S4", "Draco"),
+        Member::new("S5", "Cygnus"),
+        Member::new("S6", "Hydra"),
+        Member::new("S7", "Pavo"),
         Member::new("C1", "Alice"),
         Member::new("C2", "Bob").icon(Icon::Man),
     ],

@@ -11,7 +11,7 @@ use crate::theme::{Colour, Tone};
 
 /// Whether a node with this icon is in orbit.
 pub(crate) fn is_in_orbit(icon: Icon) -> bool {
-    matches!(icon, Icon::Satellite | Icon::Astronaut)
+    matches!(icon, Icon::Satellite | Icon::Astronaut | Icon::ManInOrbit)
 }
 
 /// Stars all over a picture of this size.

@@ -113,7 +113,7 @@ fn satellite() -> Vec<(Colour, Outline)> {
     cells.chain(body).collect()
 }
 
-fn parts(icon: Icon) -> Vec<(Colour, Outline)> {
+pub(super) fn parts(icon: Icon) -> Vec<(Colour, Outline)> {
     let shoulders = |paint| (paint, arc((0.0, 20.0), (16.0, 16.0), 1.0, 2.0));
     let head = || (Colour::Skin, disc(0.0, -7.0, 10.0));
     match icon {
@@ -136,6 +136,18 @@ fn parts(icon: Icon) -> Vec<(Colour, Outline)> {
             head(),
             (Colour::Slate, arc((0.0, -10.5), (10.5, 8.5), 1.0, 2.0)),
         ],
+        Icon::Redhead => vec![
+            shoulders(Colour::Pink),
+            head(),
+            (Colour::Orange, disc(-13.5, -8.0, 4.8)),
+            (Colour::Orange, disc(13.5, -8.0, 4.8)),
+            (Colour::Orange, arc((0.0, -10.5), (10.5, 8.5), 1.0, 2.0)),
+        ],
+        Icon::ManInOrbit => {
+            let mut man = parts(Icon::Man);
+            man.insert(1, (Colour::White, disc(0.0, -8.0, 15.0)));
+            man
+        }
         Icon::Astronaut => vec![
             (Colour::NeutralFill, arc((0.0, 21.0), (17.0, 17.0), 1.0, 2.0)),
             (Colour::White, disc(0.0, -6.0, 14.0)),

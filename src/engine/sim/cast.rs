@@ -24,6 +24,29 @@ pub enum Icon {
     Shop,
     /// A bank.
     Bank,
+    /// A person with red bunches.
+    #[doc(hidden)]
+    Redhead,
+    /// [`Self::Man`] in a clear helmet.
+    #[doc(hidden)]
+    ManInOrbit,
+}
+
+impl Icon {
+    /// The icon for a node of this English name. One name has one face: Alice must not look like Ann, nor Bob like Cy.
+    pub(crate) fn worn_by(self, name: &str) -> Self {
+        match (self, name) {
+            (Self::Woman, "Alice") => Self::Redhead,
+            (Self::Astronaut, "Bob") => Self::ManInOrbit,
+            _ => self,
+        }
+    }
+
+    /// Whether it is a person whose face can show a mood.
+    #[doc(hidden)]
+    pub const fn has_face(self) -> bool {
+        matches!(self, Self::Woman | Self::Man | Self::Redhead | Self::ManInOrbit)
+    }
 }
 
 impl From<Role> for Icon {

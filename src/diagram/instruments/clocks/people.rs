@@ -1,7 +1,7 @@
 //! The lanes of two people between two rulers, and each message that leads from the first event to the second.
 
 use lightcone_engine::base::NodeId;
-use lightcone_engine::sim::{Icon, NodeCard};
+use lightcone_engine::sim::NodeCard;
 
 use super::super::pen::Pen;
 use super::super::{Input, Rect};
@@ -15,9 +15,7 @@ use crate::theme::Tone;
 pub(super) fn find<'a>(input: &'a Input<'a>, settings: &Settings) -> Option<[&'a NodeCard; 2]> {
     let has_room = ["carried", "lost", "monotonic"].iter().all(|option| input.spec.option(option).is_none());
     (has_room && settings.nodes.len() == 2).then_some(())?;
-    let is_person = |card: &&NodeCard| {
-        matches!(card.icon, Icon::Woman | Icon::Man) && !settings.nodes.contains(&card.node)
-    };
+    let is_person = |card: &&NodeCard| card.icon.has_face() && !settings.nodes.contains(&card.node);
     input.cards.iter().filter(is_person).collect::<Vec<_>>().try_into().ok()
 }
 

@@ -82,7 +82,7 @@ pub(super) fn draw(card: &PlacedCard, radius: f64, side: Side) -> Shapes {
     let (at, extent) =
         if is_named { (hub.moved(0.0, -0.2 * radius), 1.42 * radius) } else { (hub, 1.8 * radius) };
     icon(card, (at.x - card.at.x, at.y - card.at.y), extent, &mut shapes);
-    if matches!(view.icon, Icon::Woman | Icon::Man) && !view.is_traitor && view.status == NodeStatus::Up {
+    if view.icon.has_face() && !view.is_traitor && view.status == NodeStatus::Up {
         shapes.extend(icons::face(at, extent / icons::SIZE, if view.is_broken { -1 } else { view.mood }));
     }
     if view.status == NodeStatus::Down {

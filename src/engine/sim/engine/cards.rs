@@ -108,10 +108,11 @@ impl Engine {
         let role = spec.map_or(Role::Attacker, |spec| spec.role);
         let member = self.trace.member(id);
         let second_face = card.second_face.map(|first| card.rows.split_off(first));
+        let icon = member.and_then(|member| member.icon).unwrap_or_else(|| role.into());
         NodeCard {
             node: id,
             name: self.trace.shown_name(id).to_owned(),
-            icon: member.and_then(|member| member.icon).unwrap_or_else(|| role.into()),
+            icon: icon.worn_by(self.trace.english_name(id)),
             role: Some(role),
             job: member.and_then(|member| member.job).map(translate),
             status: node.status,
