@@ -1,8 +1,9 @@
 //! A step that is played by hand: the run plays on request, and the learner acts at the instant that is shown.
 //!
 //! An act does not stop a run that plays. In a run that stands, an order or a timeout plays until its messages have arrived.
-//! A goal is played to its moment as soon as it needs no further act.
+//! A goal is played to its moment as soon as it needs no further act. Where one tap solves it, a wrong tap plays out.
 
+mod attempt;
 mod timeline;
 
 use std::sync::{Arc, Mutex, PoisonError};
@@ -289,6 +290,9 @@ impl ByHand {
     fn tap(&self, model: &mut Model, node: NodeId) {
         self.set(|state| state.node = Some(node));
         let Some(msg) = screen::tap_action(model).and_then(|button| button.msg) else { return };
+        if let Some(moment) = self.goal_of_one_tap(model) {
+            return self.attempt(model, &moment, msg);
+        }
         let instant = model.shown_now();
         self.intercept(model, msg);
         // The next move may have to come before the messages arrive.

@@ -1,0 +1,45 @@
+//! A goal that one tap on a node solves. A wrong tap plays out, and the next tap takes its place.
+
+use lightcone_course::lesson::Moment;
+use lightcone_engine::base::Duration;
+use lightcone_engine::sim::Act;
+
+use super::timeline::flights;
+use super::{AFTER_TAP, ByHand, stand_where_asked};
+use crate::lesson::Stop;
+use crate::lesson::kinds::Kind;
+use crate::{Model, Msg, screen};
+
+impl ByHand {
+    /// The step's moment, if it is such a goal and the run is not on its way there.
+    pub(super) fn goal_of_one_tap(&self, model: &Model) -> Option<Moment> {
+        let is_open = self.is_goal && model.is_asking() && self.state().goal.is_none();
+        let moment = model.present_moment().filter(|_| is_open && screen::has_node_buttons(model))?;
+        let moves = moment.solving_actions().into_iter().filter(|it| !matches!(it.act, Act::Idle(_)));
+        (moves.count() == 1).then(|| moment.clone())
+    }
+
+    /// Presses the chosen node's button, whose message this is.
+    pub(super) fn attempt(&self, model: &mut Model, moment: &Moment, msg: Msg) {
+        if model.engine().actions_done() > moment.run.tape.actions().len() {
+            model.stage_own_moment();
+            stand_where_asked(model);
+            self.run_changed(model);
+            // A button such as Reconnect only takes the attempt back.
+            if screen::tap_action(model).and_then(|button| button.msg).as_ref() != Some(&msg) {
+                return;
+            }
+        }
+        let instant = model.shown_now();
+        self.intercept(model, msg);
+        if self.state().goal.is_none() {
+            // Half as long again as the solution takes, since other nodes may be slower.
+            let solved = moment.solution.as_ref().and_then(|run| moment.until.reach(run));
+            let solved = solved.map_or(instant, |reached| Stop::exact(&moment.until, &reached).now);
+            let length =
+                Duration(solved.max(instant).since(instant).0 / 2 * 3).max(flights(model, AFTER_TAP));
+            let end = (instant + length).min(model.engine().setup().horizon);
+            self.play_on_to(model, end.max(model.shown_now()));
+        }
+    }
+}
