@@ -160,6 +160,9 @@ pub struct Coordinator {
     votes: Round<bool>,
     kept: Round<()>,
     decided: Option<bool>,
+    /// How long it waits for the votes; `None` for ever. It never changes, so digests leave it out.
+    #[serde(skip)]
+    patience: Option<Duration>,
 }
 
 impl Coordinator {
@@ -167,7 +170,14 @@ impl Coordinator {
     pub fn new(participants: Vec<NodeId>, doubt: Doubt) -> Self {
         let (all, enough) = (participants.len(), majority(participants.len()));
         let (votes, kept) = (Round::new(0, all), Round::new(FIRST_TERM, enough));
-        Self { participants, doubt, votes, kept, decided: None }
+        Self { participants, doubt, votes, kept, decided: None, patience: None }
+    }
+
+    /// Says after how long it aborts if a vote is missing.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_patience(self, patience: Option<Duration>) -> Self {
+        Self { patience, ..self }
     }
 
     /// Writes the decision down, and tells everyone. P2 is the first to hear it.
@@ -216,6 +226,15 @@ impl Actor for Coordinator {
         if order.what.as_str() == BEGIN && cx.disk::<bool>("asked").is_none() {
             cx.persist("asked", &true);
             self.participants.iter().for_each(|to| tell(*to, &Say::Can, cx));
+            if let Some(patience) = self.patience {
+                cx.set_timer(DOUBT, patience);
+            }
+        }
+    }
+
+    fn timer(&mut self, _: TimerId, cx: &mut Context<'_>) {
+        if self.votes.answers().len() < self.participants.len() {
+            self.decide(false, cx);
         }
     }
 

@@ -248,7 +248,10 @@ pub struct Station {
     /// Whether it will borrow the lease again when its write is refused. It does so once.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     retries: bool,
-    /// The correction that waits for that lease.
+    /// Whether it will send a refused write again, as it was. It does so once.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    resends: bool,
+    /// The correction that waits for the new lease.
     #[serde(skip_serializing_if = "Option::is_none")]
     refused: Option<u32>,
 }
@@ -269,6 +272,7 @@ impl Station {
             token: None,
             job: None,
             retries: false,
+            resends: false,
             refused: None,
         }
     }
@@ -278,6 +282,13 @@ impl Station {
     #[must_use]
     pub fn retrying(self, retries: bool) -> Self {
         Self { retries, ..self }
+    }
+
+    /// Says whether it sends a refused write again, under the old lease.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn resending(self, resends: bool) -> Self {
+        Self { resends, ..self }
     }
 
     fn borrow(&mut self, cx: &mut Context<'_>) {
@@ -391,6 +402,10 @@ impl Actor for Station {
                 (self.retries, self.refused) = (false, self.job.map(|job| job.correction));
                 self.lets_go(cx);
                 self.borrow(cx);
+            }
+            Word::Refused if self.resends && self.job.is_some_and(|job| job.is_written) => {
+                self.resends = false;
+                cx.set_timer(WRITES, WRITING);
             }
             Word::Refused => self.lets_go(cx),
             _ => {}

@@ -2,7 +2,7 @@
 //!
 //! # What it does
 //! The server in charge writes a block every second. The first one also sends heartbeats. When the standby's timeout runs out,
-//! it takes over. It may tell the switch to cut the other's power, and it may wait until the switch confirms that.
+//! it takes over. It may tell the switch to cut the other's power, and it may wait for a fixed time or until the switch confirms that.
 //! In a mutual pair the first server watches and shoots the standby in the same way.
 //!
 //! # The assumption it breaks
@@ -38,6 +38,7 @@ pub const DONE: &str = "done";
 const HEARTBEAT: TimerId = TimerId::new("tick", 0);
 const WRITE: TimerId = TimerId::new("next", 0);
 const TIMEOUT: TimerId = TimerId::new("timeout", 0);
+const GRACE: TimerId = TimerId::new("timeout", 1);
 
 /// What they send.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -94,12 +95,22 @@ enum State {
 pub struct Server {
     setup: Setup,
     state: State,
+    /// How long it lets pass between its timeout and taking over. It never changes, so digests leave it out.
+    #[serde(skip)]
+    grace: Option<Duration>,
 }
 
 impl Server {
     /// One that has not started.
     pub fn new(setup: Setup) -> Self {
-        Self { setup, state: State::Listening }
+        Self { setup, state: State::Listening, grace: None }
+    }
+
+    /// Says how long it waits before it takes over without a confirmation.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_grace(self, grace: Option<Duration>) -> Self {
+        Self { grace, ..self }
     }
 
     fn take_over(&mut self, cx: &mut Context<'_>) {
@@ -144,7 +155,7 @@ impl Actor for Server {
             (Message::Beat, State::InCharge) if cx.me() == self.setup.first => {
                 cx.set_timer(TIMEOUT, self.setup.timeout);
             }
-            (Message::Done, State::TimedOut) => self.take_over(cx),
+            (Message::Done, State::TimedOut) if self.setup.waits => self.take_over(cx),
             (Message::Off, state) if state != State::Off => {
                 cx.persist(OFF, &true);
                 self.switch_off(cx);
@@ -160,13 +171,21 @@ impl Actor for Server {
         } else if timer == WRITE {
             cx.send(self.setup.file, "write", &Message::Write);
             cx.set_timer(timer, Duration::secs(1));
+        } else if timer == GRACE {
+            if self.state == State::TimedOut {
+                self.take_over(cx);
+            }
         } else {
             if self.setup.shoots {
                 cx.send(self.setup.switch, SHOOT, &Message::Shoot);
             }
-            match self.state {
-                State::Listening if self.setup.waits => self.state = State::TimedOut,
-                State::Listening => self.take_over(cx),
+            match (self.state, self.grace) {
+                (State::Listening, _) if self.setup.waits => self.state = State::TimedOut,
+                (State::Listening, Some(grace)) => {
+                    self.state = State::TimedOut;
+                    cx.set_timer(GRACE, grace);
+                }
+                (State::Listening, None) => self.take_over(cx),
                 _ => {}
             }
         }

@@ -87,14 +87,22 @@ const SHOOTS: DialOf<bool> = choices!(
     "no",
 );
 
-/// Whether the standby waits for the switch.
-const TAKES_OVER: DialOf<bool> = choices!(
+/// What the standby waits for before it takes over.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Wait {
+    Nothing,
+    Switch,
+    Second,
+}
+
+const TAKES_OVER: DialOf<Wait> = choices!(
     "takes-over",
     say!("dial.failover.takes-over"),
     say!("dial.failover.takes-over.effect"),
     [
-        ("at-once", say!("dial.failover.takes-over.at-once"), false),
-        ("when-confirmed", say!("dial.failover.takes-over.when-confirmed"), true),
+        ("at-once", say!("dial.failover.takes-over.at-once"), Wait::Nothing),
+        ("when-confirmed", say!("dial.failover.takes-over.when-confirmed"), Wait::Switch),
+        ("after-1-s", say!("dial.failover.takes-over.after-1-s"), Wait::Second),
     ],
     "at-once",
 );
@@ -111,12 +119,16 @@ const WATCH: DialOf<bool> = choices!(
     "one-way",
 );
 
-/// Whether the switch obeys only once.
+/// Whether the switch obeys only once. No server shoots twice, so obeying each once is obeying all.
 const OBEYS: DialOf<bool> = choices!(
     "obeys",
     say!("dial.failover.obeys"),
     say!("dial.failover.obeys.effect"),
-    [("all", say!("dial.failover.obeys.all"), false), ("first", say!("dial.failover.obeys.first"), true),],
+    [
+        ("all", say!("dial.failover.obeys.all"), false),
+        ("first", say!("dial.failover.obeys.first"), true),
+        ("one-each", say!("dial.failover.obeys.one-each"), false),
+    ],
     "all",
 );
 
@@ -142,7 +154,8 @@ const B: NodeId = NodeId(2);
 const W: NodeId = NodeId(3);
 
 fn stage(dials: Dials<'_>) -> Stage {
-    let (timeout, shoots, waits) = (dials.get(TIMEOUT), dials.get(SHOOTS), dials.get(TAKES_OVER));
+    let (timeout, shoots, wait) = (dials.get(TIMEOUT), dials.get(SHOOTS), dials.get(TAKES_OVER));
+    let (waits, grace) = (wait == Wait::Switch, (wait == Wait::Second).then(|| Duration::secs(1)));
     let (is_mutual, obeys_once) = (dials.get(WATCH), dials.get(OBEYS));
     let setup = Setup { first: A, standby: B, file: F, switch: W, timeout, shoots, waits, is_mutual };
     let (at, ms) = (Place::at, Duration::millis);
@@ -164,7 +177,7 @@ fn stage(dials: Dials<'_>) -> Stage {
         match node {
             F => Box::new(File::default()),
             W => Box::new(Switch::new(setup, obeys_once)),
-            _ => Box::new(Server::new(setup)),
+            _ => Box::new(Server::new(setup).with_grace(grace)),
         }
     };
     Stage {

@@ -169,13 +169,22 @@ const FENCE: DialOf<bool> = choices!(
     "at-write",
 );
 
-const REFUSED: DialOf<bool> = choices!(
+/// What a station does when its write is refused.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Refused {
+    GivesUp,
+    Retries,
+    Resends,
+}
+
+const REFUSED: DialOf<Refused> = choices!(
     "refused",
     say!("dial.ghost.refused"),
     say!("dial.ghost.refused.effect"),
     [
-        ("gives-up", say!("dial.ghost.refused.gives-up"), false),
-        ("retries", say!("dial.ghost.refused.retries"), true),
+        ("gives-up", say!("dial.ghost.refused.gives-up"), Refused::GivesUp),
+        ("retries", say!("dial.ghost.refused.retries"), Refused::Retries),
+        ("resends", say!("dial.ghost.refused.resends"), Refused::Resends),
     ],
     "gives-up",
 );
@@ -206,12 +215,16 @@ fn stage(dials: Dials<'_>) -> Stage {
         Remedy::Tokens(tokens) => tokens,
         _ => Tokens::None,
     };
-    let retries = dials.get(REFUSED);
+    let refused = dials.get(REFUSED);
     let spawn = move |node: NodeId| -> Box<dyn Program> {
         match node {
             L => Box::new(Lock::default()),
             A => Box::new(Record::new(tokens)),
-            _ => Box::new(Station::new(L, A, remedy == Remedy::LooksAgain, tokens, clock).retrying(retries)),
+            _ => Box::new(
+                Station::new(L, A, remedy == Remedy::LooksAgain, tokens, clock)
+                    .retrying(refused == Refused::Retries)
+                    .resending(refused == Refused::Resends),
+            ),
         }
     };
     let node = |name, role| NodeSpec::new(name, role);

@@ -44,7 +44,7 @@ pub static SCENE: Scene = Scene {
     seed: Seed(38),
     breaks: &["latency"],
     turns: STEADY,
-    dials: &[DOUBT.dial, CRASH.dial, RETURNS.dial, THIRD.dial, MATTER.dial],
+    dials: &[DOUBT.dial, CRASH.dial, RETURNS.dial, THIRD.dial, MATTER.dial, OVERDUE.dial],
     stage,
     claims: &CLAIMS,
     clock: "lamport",
@@ -142,6 +142,18 @@ const MATTER: DialOf<Option<Matter>> = choices!(
     "of-c"
 );
 
+/// How long C waits for the votes.
+const OVERDUE: DialOf<Option<Duration>> = choices!(
+    "overdue",
+    say!("dial.in-doubt.overdue"),
+    say!("dial.in-doubt.overdue.effect"),
+    [
+        ("waits", say!("dial.in-doubt.overdue.waits"), None),
+        ("aborts", say!("dial.in-doubt.overdue.aborts"), Some(Duration::millis(400))),
+    ],
+    "waits"
+);
+
 const C: NodeId = NodeId(0);
 const PARTICIPANTS: [NodeId; 3] = [NodeId(1), NodeId(2), NodeId(3)];
 
@@ -159,9 +171,10 @@ const MAX_DOUBT: Duration = Duration::secs(2);
 
 fn stage(dials: Dials<'_>) -> Stage {
     let (doubt, third, matter) = (dials.get(DOUBT), dials.get(THIRD), dials.get(MATTER));
+    let overdue = dials.get(OVERDUE);
     let spawn = move |node: NodeId| -> Box<dyn Program> {
         if node == C {
-            return Box::new(Coordinator::new(PARTICIPANTS.to_vec(), doubt));
+            return Box::new(Coordinator::new(PARTICIPANTS.to_vec(), doubt).with_patience(overdue));
         }
         let others = PARTICIPANTS.into_iter().filter(|other| *other != node).collect();
         if let Some(matter) = matter {
@@ -343,6 +356,13 @@ mod tests {
             }
         };
         PARTICIPANTS.map(one).iter().collect()
+    }
+
+    #[test]
+    fn a_coordinator_with_a_timeout_still_commits_on_three_yeses() {
+        for doubt in ["wait", "settle"] {
+            assert_eq!(done(&spec(doubt, "never", &[("in-doubt.overdue", "aborts")])), "ggg", "{doubt}");
+        }
     }
 
     #[test]

@@ -1,20 +1,20 @@
-//! The core path is short, its goals and those of the main lessons are done in the picture, and each step has its caption.
+//! The path is short, its goals and those of the main lessons are done in the picture, and each step has its caption.
 
 use lightcone::diagram::instruments::{Effect, Handle};
+use lightcone::scenes::Evidence;
 use lightcone::scenes::lesson::{Moment, syllabus};
-use lightcone::sim::Act;
+use lightcone::sim::{Act, Settings};
 
 use super::walk::{At, Sight, Stop};
 use crate::players::pictures::{DESKTOP, shown};
 
-/// The lessons beside the core path in which no goal is solved from a menu.
-const MAIN: &str = "telemetry timeouts herd cascade gossip stopwatch ntp phone-call audit constellation antarctica \
-                    raft-votes raft-commit deposed paxos zab models pbft promises";
+/// The lessons beside the path in which no goal is solved from a menu.
+const MAIN: &str = "timeouts herd cascade gossip ntp phone-call audit raft-votes raft-commit deposed paxos zab models pbft promises";
 
 /// The step's moment, if it is a goal of such a lesson, and neither a question nor a mend.
 fn goal(at: At<'_>) -> Option<&Moment> {
     let (topic, moment) = (at.lesson.topic, at.moment());
-    let is_main = topic.is_core || MAIN.split_whitespace().any(|main| main == topic.id);
+    let is_main = topic.is_on_path() || MAIN.split_whitespace().any(|main| main == topic.id);
     let is_goal = moment.solution.is_some() && moment.own_mend().is_none() && at.step.choices.is_empty();
     (is_main && is_goal).then_some(moment)
 }
@@ -62,6 +62,44 @@ pub fn a_goal_changes_no_setting_without_a_handle_or_buttons(sight: &Sight<'_>) 
         .map(|name| format!("{name} has no handle"))
 }
 
+/// Whether a goal is reached in its own run with these settings.
+fn is_solved_with(goal: &Moment, settings: Settings) -> bool {
+    let mut run = goal.run.clone();
+    run.set(settings).ok().and_then(|()| goal.until.reach(&run)).is_some_and(|reached| {
+        let evidence = Evidence::new(&reached.engine, &run, reached.is_over);
+        goal.shows.iter().all(|fact| fact.is_shown(&evidence))
+    })
+}
+
+pub fn no_goal_of_the_path_is_won_by_every_last_button_or_every_switch(at: At<'_>) -> Option<String> {
+    let goal = goal(at).filter(|_| at.lesson.topic.is_on_path())?;
+    let press = |settings: &mut Settings| {
+        for name in &goal.controls {
+            if let Some((_, dial)) = goal.run.find_dial(name).ok().filter(|(_, it)| !it.choices.is_empty()) {
+                settings.dials.insert(name.clone(), dial.most);
+            }
+        }
+    };
+    let flip = |settings: &mut Settings| {
+        for (fault, is_held) in goal.run.all_settings().assume {
+            if goal.controls.contains(&fault) || goal.flips.iter().any(|(id, _)| *id == fault) {
+                settings.assume.insert(fault, !is_held);
+            }
+        }
+    };
+    let ways = [(true, false, "every last button"), (false, true, "every switch"), (true, true, "both")];
+    ways.into_iter().find_map(|(presses, flips, way)| {
+        let mut settings = goal.run.settings().clone();
+        if presses {
+            press(&mut settings);
+        }
+        if flips {
+            flip(&mut settings);
+        }
+        (settings != *goal.run.settings() && is_solved_with(goal, settings)).then(|| format!("won by {way}"))
+    })
+}
+
 /// The moves that solve the lesson's goals so far, each with the id of its step.
 #[derive(Default)]
 struct Moves(Vec<(String, String)>);
@@ -86,11 +124,12 @@ pub fn each_step_with_a_run_has_a_caption(at: At<'_>) -> Option<String> {
 }
 
 #[test]
-fn of_the_course_the_core_path_has_at_most_seven_steps_a_lesson_and_66_in_all() {
-    let steps: Vec<usize> =
-        syllabus::core_path().map(|it| crate::course::lesson(it.id).ids.all().len()).collect();
-    assert!(
-        steps.len() == 10 && steps.iter().all(|it| *it <= 7) && steps.iter().sum::<usize>() <= 66,
-        "{steps:?}"
-    );
+fn the_path_has_at_most_seven_steps_a_lesson_and_the_module_80_in_all() {
+    let lessons = syllabus::path_lessons().map(|it| (it, crate::course::lesson(it.id).ids.all().len()));
+    let mut module = Vec::new();
+    for (topic, steps) in lessons {
+        assert!(steps <= 7, "{}: {steps}", topic.id);
+        module.extend(topic.is_core.then_some(steps));
+    }
+    assert!(module.len() == 12 && module.iter().sum::<usize>() <= 80, "{module:?}");
 }

@@ -108,7 +108,7 @@ pub(super) fn draw(input: &Input<'_>, coordinator: NodeId) -> Instrument {
     for &(one, other) in &collisions {
         let at = board.beside(one, 0.0, 0.0).toward(board.beside(other, 0.0, 0.0), 0.5);
         board.pen.class("cluster-collision");
-        board.pen.burst(at, 2.1 * radius);
+        board.pen.burst(at, (2.1 * radius).min(at.y).min(height - at.y));
     }
     // All discs first, since one that collides reaches below its neighbour's tag.
     for card in &cards {
