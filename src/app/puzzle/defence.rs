@@ -153,7 +153,7 @@ impl Game {
         let Some(defence) = &mut self.defence else { return };
         defence.ruling = Some(ruling.clone());
         match ruling {
-            Ruling::Holds(_) => self.show_replay(0),
+            Ruling::Holds(_) => self.show_replay(usize::from(self.are_replays_alike())),
             Ruling::Broken(attack) => self.show_attack(&attack),
             Ruling::Missed(_) => {
                 // The goal's own program, in which a node may be down.
@@ -193,6 +193,13 @@ impl Game {
         if let Some(defence) = &mut self.defence {
             (defence.part, defence.version) = (part, version);
         }
+    }
+
+    /// Whether both wins come to the same run on the cure, which is then shown once.
+    fn are_replays_alike(&self) -> bool {
+        let wins = self.wins();
+        let (Some(start), [first, second]) = (self.start_of_cure(), &wins[..]) else { return false };
+        replayed(first, &start).0.moves() == replayed(second, &start).0.moves()
     }
 
     fn show_replay(&mut self, nth: usize) {

@@ -180,8 +180,9 @@ impl Game {
 
     /// A name or value of a puzzle's program, for those who read its rules. Other programs keep their own spelling.
     pub(super) fn in_words(&self, code: &str) -> String {
-        if self.spec.is_none() {
-            return code.to_owned();
+        let Some(spec) = &self.spec else { return code.to_owned() };
+        if let Some(words) = spec.reworded(code) {
+            return words;
         }
         let words = code.split([' ', '_']).enumerate().map(|(nth, word)| match word {
             "true" => say!("puzzle.true"),
@@ -263,7 +264,9 @@ impl Game {
     fn waiting(&self, seat: &Seat, messages: &[Message], offers: &[Move]) -> Waiting {
         let message = messages.iter().find(|it| Some(it.name) == seat.taken_by.message());
         let (text, remark) = match (message, seat.taken_by) {
-            (Some(message), _) => (message.text.clone(), self.name(message.name.from).to_owned()),
+            (Some(message), _) => {
+                (message.text.clone(), say!("puzzle.from", node = self.name(message.name.from)))
+            }
             (None, Move::Ring(node)) => {
                 (self.board().timer(node).unwrap_or_default(), say!("puzzle.timer").to_owned())
             }

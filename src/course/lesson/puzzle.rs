@@ -19,7 +19,7 @@ use crate::scenes::{RunSpec, sandbox};
 const MARK: &str = "puzzle ";
 
 /// The pictures that a card may have.
-pub const ICONS: [&str; 16] = [
+pub const ICONS: [&str; 17] = [
     "server",
     "woman",
     "man",
@@ -36,6 +36,7 @@ pub const ICONS: [&str; 16] = [
     "oven",
     "door",
     "van",
+    "photo",
 ];
 
 /// A puzzle. Its goal is the step's heading, and the step's text introduces it. Texts are HTML unless stated.
@@ -69,6 +70,8 @@ pub struct PuzzleSpec {
     pub round: Option<StepRound>,
     /// Whether the next step is a later round.
     pub has_next_round: bool,
+    /// Labels of messages, each with the plain text that is shown for it. A word in braces stands for any word.
+    pub messages: Vec<(String, String)>,
 }
 
 /// A puzzle's program, or that of a cure, with how it is shown.

@@ -22,7 +22,9 @@ impl Harm {
     /// Lying, it is smaller where the columns leave little `spare` room.
     pub(super) fn of(view: &BoardView, lanes: Lanes, spare: f64) -> Option<Self> {
         let victims = view.cards.iter().filter(|card| card.shows_harm);
-        let emblem = victims.map(|card| card.emblem).find_map(emblems::harmed);
+        // The old photo harms whoever sees it, and not the node that holds it.
+        let seen = view.cards.iter().map(|card| card.emblem).find(|emblem| *emblem == "photo");
+        let emblem = victims.map(|card| card.emblem).find_map(|own| emblems::harmed(own).or(seen));
         let is_large = !lanes.is_upright && spare >= 200.0;
         let side = emblem.map_or(0.0, |_| (0.4 * lanes.breadth).min(if is_large { 150.0 } else { 96.0 }));
         let (width, forms): (f64, &[(Font, usize)]) = match (lanes.is_upright, is_large) {

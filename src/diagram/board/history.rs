@@ -1,5 +1,7 @@
 //! Draws the moves that were made: lanes, arrows, marks and cones.
 
+use lightcone_words::say;
+
 use super::clocks::Clocks;
 use super::columns::Columns;
 use super::harm::Harm;
@@ -11,7 +13,8 @@ use super::{BoardView, Deed, Lanes, Origin, Sent, icons};
 use crate::draw::{burst, head};
 use crate::lanes::{before_end, cross};
 use crate::lettered::lane_tone;
-use crate::shape::{Drawing, Figure, Font, Point, Rect, Shape, Style};
+use crate::shape::{Anchor, Drawing, Figure, Font, Point, Rect, Shape, Style};
+use crate::stage::chip::written;
 use crate::theme::{Colour, Tone};
 
 /// The radius of an event, and the length of an arrow's head, in pixels.
@@ -21,6 +24,8 @@ const HEAD: f64 = 12.0;
 const NAMES: f64 = 28.0;
 /// An arrow over more columns stays straight: finding its curve would hold the page.
 const MAX_ROUTED: usize = 60;
+/// The direction of time is named up to so many moves. Later the labels need the room.
+const MAX_WITH_AXIS: usize = 2;
 
 pub(super) struct History<'v> {
     view: &'v BoardView,
@@ -107,6 +112,12 @@ impl<'v> History<'v> {
         if has_names {
             ground.taken.push(Rect::new(0.0, 0.0, lanes.breadth, NAMES));
             texts.extend((0..view.cards.len()).map(|lane| self.name(lane)));
+        }
+        if !view.is_over && view.columns.len() <= MAX_WITH_AXIS {
+            let text = if lanes.is_upright { say!("puzzle.time-down") } else { say!("timetable.time") };
+            let (shape, style) = written(text, Font::Small, Tone::Dim, Point::new(4.0, 10.0), Anchor::Start);
+            ground.taken.push(Rect::new(0.0, 0.0, Font::Small.width(text) + 6.0, 20.0));
+            texts.push(Figure::new("direction", "", Tone::Ink).with(shape, style));
         }
         if let Some((figure, areas)) = self.harm.as_ref().map(|harm| harm.draw(self.columns.end)) {
             ground.taken.extend(areas);

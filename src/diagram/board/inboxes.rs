@@ -1,5 +1,7 @@
 //! The messages and timers that wait. Seats are counted from the card, so a longer inbox moves none of them.
 
+use std::collections::BTreeSet;
+
 use super::text::{Lines, boxed};
 use super::{BoardView, Lanes, Waiting, icons};
 use crate::lettered::lane_tone;
@@ -28,20 +30,28 @@ fn abreast(fitting: f64) -> usize {
     [5, 3, 2].into_iter().find(|count| *count as f64 <= fitting).unwrap_or(1)
 }
 
+/// Upright, the messages of the start are read from the top in the order in which they were sent.
+fn upright_seat(view: &BoardView, it: &Waiting) -> usize {
+    let first = view.messages().filter(|(sent, lane)| sent.origin.moves == 0 && *lane == it.lane);
+    let count = BTreeSet::from_iter(first.map(|(sent, _)| sent.number)).len();
+    count.checked_sub(it.seat + 1).unwrap_or(it.seat)
+}
+
 impl Inboxes {
     pub(super) fn new(view: &BoardView, lanes: Lanes) -> Self {
         let (size, step, abreast) = match lanes.is_upright {
             true => ((lanes.gap.min(WIDTH) - SPACE, HEIGHT - 3.0), HEIGHT, 1),
             false => ((WIDTH - 2.0 * SPACE, HEIGHT - 3.0), WIDTH, abreast(lanes.gap / HEIGHT)),
         };
-        let depth = view.waiting.iter().map(|it| it.seat / abreast + 1).max();
+        let seat = |it: &Waiting| if lanes.is_upright { upright_seat(view, it) } else { it.seat };
+        let depth = view.waiting.iter().map(|it| seat(it) / abreast + 1).max();
         let length = depth.unwrap_or(usize::from(!view.is_over)) as f64 * step + SPACE;
         let place = |it: &Waiting| {
             // From the lane outwards, to either side in turn.
-            let nth = it.seat % abreast;
+            let nth = seat(it) % abreast;
             let side = nth.div_ceil(2) as f64 * if nth % 2 == 1 { 1.0 } else { -1.0 };
             let across = (side - if abreast % 2 == 0 { 0.5 } else { 0.0 }) * HEIGHT;
-            let along = length - ((it.seat / abreast) as f64 + 0.5) * step;
+            let along = length - ((seat(it) / abreast) as f64 + 0.5) * step;
             Rect::around(lanes.at(along, lanes.across(it.lane) + across), size)
         };
         Self { lanes, length, places: view.waiting.iter().map(place).collect() }

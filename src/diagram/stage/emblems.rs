@@ -23,7 +23,7 @@ pub(crate) fn names() -> impl Iterator<Item = &'static str> {
     OF_SCENES
         .into_iter()
         .map(|(name, _)| name)
-        .chain(["store", "cache", "lock", "tent", "cart", "oven", "door", "van"])
+        .chain(["store", "cache", "lock", "tent", "cart", "oven", "door", "van", "photo"])
 }
 
 /// As [`super::emblem`], with the icon of this name.
@@ -56,8 +56,11 @@ pub(crate) fn form<'w>(
     is_harmed: bool,
     mut values: impl Iterator<Item = &'w Widget>,
 ) -> &'static str {
-    let is_open =
-        name == "door" && values.any(|it| matches!(it, Widget::Value(value) if value.text == "open"));
+    let mut has = |text: &str| values.any(|it| matches!(it, Widget::Value(value) if value.text == text));
+    if name == "photo" && has("2") {
+        return "new-photo";
+    }
+    let is_open = name == "door" && has("open");
     harmed(name).filter(|_| is_harmed || is_open).unwrap_or(name)
 }
 
@@ -109,6 +112,12 @@ pub(crate) fn figure(name: &str, usual: Icon, at: Point, side: f64) -> Figure {
             (Colour::Gold, disc(-18.0, 3.0, 2.4)),
         ],
         "van" => van(),
+        "photo" => portrait(Colour::Slate, Colour::NeutralFill),
+        "new-photo" => {
+            let puffs = [(-6.0, -12.0), (6.0, -12.0), (0.0, -15.0)].map(|(x, y)| disc(x, y, 5.5));
+            let hat = puffs.into_iter().chain([rect(-8.0, -10.0, 16.0, 6.5)]).map(|it| (Colour::White, it));
+            [portrait(Colour::Gold, Colour::Blue), hat.collect()].concat()
+        }
         "contested-van" => {
             [shrunk(van(), 0.66, 9.0), driver(-1.0, Colour::VioletFill), driver(1.0, Colour::GreenFill)]
                 .concat()
@@ -128,6 +137,12 @@ fn oven(window: Colour) -> Parts {
     ];
     parts.extend([-11.0, 0.0, 11.0].map(|x| (Colour::Gold, disc(x, -14.0, 2.8))));
     parts
+}
+
+/// Ann in a frame.
+fn portrait(frame: Colour, ground: Colour) -> Parts {
+    let back = vec![(frame, rect(-22.0, -25.0, 44.0, 50.0)), (ground, rect(-19.0, -22.0, 38.0, 44.0))];
+    [back, shrunk(icons::parts(Icon::Woman), 0.8, 6.0)].concat()
 }
 
 fn van() -> Parts {

@@ -7,9 +7,9 @@ use crate::lesson::sanitize::{inline, marked};
 use crate::lesson::{nearest, program};
 use crate::scenes::sandbox::Source;
 
-const PUZZLE: [&str; 15] = [
+const PUZZLE: [&str; 16] = [
     "title", "moves", "par", "healthy", "rule", "card", "harm", "idea", "guilty", "story", "lesson", "slots",
-    "check", "locked", "round",
+    "check", "locked", "round", "message",
 ];
 const CURE: [&str; 15] = [
     "say",
@@ -59,6 +59,12 @@ impl PuzzleSpec {
             "locked" => match quotes(value) {
                 (quotes, "") => self.guards.locked.extend(quotes),
                 _ => return Err("write each locked part of a line in backticks".to_owned()),
+            },
+            "message" => match quotes(value) {
+                (labels, shown) if labels.len() == 1 && !shown.is_empty() => {
+                    self.messages.push((labels.concat(), shown.to_owned()));
+                }
+                _ => return Err("write a label in backticks, and then the words for it".to_owned()),
             },
             "moves" => self.budget = Budget::read(value, nodes)?,
             "par" => {
@@ -113,6 +119,20 @@ impl PuzzleSpec {
         cure.is_hidden |= self.has_slots() && cure.choice.is_empty();
         self.cures.push(cure);
         Ok(())
+    }
+
+    /// What a line `message` shows in place of a label, if one fits it.
+    pub fn reworded(&self, label: &str) -> Option<String> {
+        self.messages.iter().find_map(|(pattern, shown)| {
+            (pattern.split(' ').count() == label.split(' ').count()).then_some(())?;
+            pattern.split(' ').zip(label.split(' ')).try_fold(shown.clone(), |shown, (wanted, word)| {
+                if wanted.starts_with('{') {
+                    Some(shown.replace(wanted, word))
+                } else {
+                    (wanted == word).then_some(shown)
+                }
+            })
+        })
     }
 
     /// Checks that each choice of the slots has its cure. `block` is the `puzzle` block.

@@ -4,12 +4,13 @@ use std::time::Duration;
 
 use lightcone_app::puzzle::{Game, GameMsg, Next, Phase, Round};
 use lightcone_course::board::Verb;
-use web_sys::{Element, Event};
+use web_sys::{Element, Event, HtmlElement};
 
 use super::Table;
 use crate::kit::dom;
 use crate::kit::el::{El, button, el};
 use crate::kit::icons::{ANEW, BACK, STAR, icon};
+use crate::kit::menu::{self, Item};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
 
@@ -44,11 +45,16 @@ fn name(game: &Game) -> Option<String> {
 
 /// The one button that leads on. It stays while a run plays, so that it keeps the focus and a second tap does nothing.
 pub(super) fn primary(table: Table, class: &str) -> El {
+    leading(table, class, to_cures)
+}
+
+/// The same, where `choose` offers the cures.
+fn leading(table: Table, class: &str, choose: impl Fn(&Element) + 'static) -> El {
     let (own, name) = (button(class, || {}), table.part(name));
     let at = own.raw().clone();
     let go_on = move |_: Event| match table.read(Game::next) {
         None | Some(Next::Wait) => {}
-        Some(next) => next.msg().map_or_else(|| to_cures(&at), |msg| table.send(msg)),
+        Some(next) => next.msg().map_or_else(|| choose(&at), |msg| table.send(msg)),
     };
     own.on("click", go_on)
         .text_by(move || name.get().unwrap_or_default())
@@ -86,13 +92,42 @@ pub(super) fn view(table: Table, onward: Option<El>) -> El {
             .class_by("primary", move || next.get() == Some(Next::Onward))
             .has_by("hidden", move || table.get(|game| game.won().is_none()))
     });
+    let cures = cure_menu(table);
+    let offered = cures.clone();
+    let choose = move |at: &Element| match &offered {
+        Some(cures) if !table.read(Game::is_writing) => open_above(cures, at),
+        _ => to_cures(at),
+    };
     bar.child(action("game-undo", say!("puzzles.undo"), BACK, GameMsg::Undo))
         .child(action("game-again", say!("puzzles.again"), ANEW, GameMsg::Start))
         .children([hint, stop, finish])
         .children(tools)
         .child(count(table))
         .maybe(onward)
-        .child(primary(table, "duel-next"))
+        .maybe(cures)
+        .child(leading(table, "duel-next", choose))
+}
+
+/// The cures of a puzzle that lists them.
+fn cure_menu(table: Table) -> Option<El> {
+    let spec = table.read(|game| game.spec().cloned()).filter(|spec| !spec.has_slots())?;
+    let own = menu::menu(say!("puzzles.which-cure"));
+    let offered = spec.cures.iter().enumerate().filter(|(_, cure)| !cure.is_hidden);
+    let items = Vec::from_iter(offered.map(|(nth, cure)| {
+        let name = el("span").html(&cure.sentence).raw().text_content().unwrap_or_default();
+        menu::item(&own, Item::new(name, move || table.send(GameMsg::Cure(nth))))
+    }));
+    (!items.is_empty()).then(|| own.children(items))
+}
+
+/// Opens a menu clear of its button, so that a double tap chooses nothing.
+fn open_above(own: &El, opener: &Element) {
+    let place = opener.get_bounding_client_rect();
+    menu::open(own, 0.0, 0.0);
+    if let Some(own) = own.cast::<HtmlElement>() {
+        let size = own.get_bounding_client_rect();
+        dom::place(&own, place.right() - size.width(), place.top() - size.height() - 6.0);
+    }
 }
 
 /// Moves the focus to where a cure is chosen or written, and flashes it, since it may be in sight already.

@@ -151,7 +151,9 @@ pub(super) fn checklist(table: Table) -> El {
             Some(false) => ("is-missed", say!("rounds.missed")),
             None => ("", say!("rounds.unchecked")),
         };
-        el("li").class(class).child(el("span").class("visually-hidden").text(state).text(" ")).text(&item)
+        // Beside a failed run, the bare sentence would read as a report on it.
+        let shown = if has_passed == Some(false) { "" } else { "visually-hidden" };
+        el("li").class(class).child(el("span").class(shown).text(state).text(" ")).text(&item)
     };
     el("ul")
         .class("duel-checks")

@@ -1,10 +1,11 @@
 //! A board beside its rules, its program and the task of its round.
 
 use lightcone_app::puzzle::{Game, GameMsg, Next, Phase, Round, Stamps};
+use lightcone_app::shell::Screen;
 use lightcone_course::lesson::puzzle::Rule;
 use web_sys::Event;
 
-use super::{Table, duel, own, stage};
+use super::{Table, duel, ladder, own, stage};
 use crate::kit::dom;
 use crate::kit::el::{El, button, el, follow};
 use crate::kit::memo::Memo;
@@ -73,6 +74,7 @@ pub fn view(host: Host, table: Table, head: El, text: &str, onward: Option<El>) 
     follow_ending(table, &stage, is_ending, is_drafting);
     let side = el("div")
         .class("game-side")
+        .attr("data-more", say!("puzzles.more-text"))
         .child(head)
         .maybe(duel::rounds(table))
         .children([text, more(host, table, has_program)]);
@@ -150,8 +152,7 @@ fn with_cues(table: Table, text: El, has_program: RwSignal<bool>) -> El {
         table.get(|_| (size.get(), has_program.get()));
         dom::when_settled(measure.clone());
     });
-    text.attr("data-more", say!("puzzles.more-text"))
-        .class_by("has-above", move || hidden.get().0)
+    text.class_by("has-above", move || hidden.get().0)
         .class_by("has-below", move || hidden.get().1)
         .on("scroll", move |_: Event| on_scroll())
 }
@@ -225,7 +226,7 @@ fn program(table: Table) -> El {
     })
 }
 
-/// The program, the healthy run, the Lab and the stamps.
+/// The program, the healthy run, the Lab and the stamps. In a lesson and on the path the experts' controls are in one menu.
 fn more(host: Host, table: Table, has_program: RwSignal<bool>) -> El {
     let is_cure = move || table.get(|game| game.round() != Round::Break && game.rounds().is_empty());
     // One button, so that it keeps the focus.
@@ -235,7 +236,8 @@ fn more(host: Host, table: Table, has_program: RwSignal<bool>) -> El {
     .text_by(move || if is_cure() { say!("puzzles.no-cure") } else { say!("puzzles.healthy") }.to_owned())
     .has_by("hidden", move || !is_cure() && !table.get(Game::has_healthy_run));
     let to_lab = move || navigation::continue_in_lab(host, table.read(Game::link).write());
-    if table.is_in_lesson() {
+    let is_on_path = matches!(untrack(|| host.screen()), Screen::Step(it) if ladder::is_on_path(&it.puzzle));
+    if table.is_in_lesson() || is_on_path {
         let text = move || if has_program.get() { say!("puzzles.rules") } else { say!("puzzles.program") };
         let items = move || {
             let mut items =

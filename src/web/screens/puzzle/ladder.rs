@@ -1,5 +1,7 @@
 //! The ladder: the main path by name, the side levels folded, and the marks that this browser has stored.
 
+use lightcone_app::next::Thing;
+use lightcone_app::practice::ways::PUZZLES;
 use lightcone_app::puzzle::ladder::{END, Ladder};
 use lightcone_app::puzzle::marks::{HELPED, Marks, moves_key, round_key};
 use lightcone_app::puzzle::{Group, Puzzle, Round};
@@ -13,6 +15,7 @@ use crate::kit::icons::{STAR, TICK, icon};
 use crate::kit::prelude::*;
 use crate::kit::storage;
 use crate::kit::words::say;
+use crate::shell::next;
 
 pub(super) fn marks(puzzle: &Puzzle) -> Marks {
     puzzle.marks(&storage::setting)
@@ -31,10 +34,15 @@ pub(super) fn record_round(id: &str, round: Round, mark: &str) {
     storage::set_setting(&round_key(id, round), mark);
 }
 
+/// Whether the path has led here. The learner then does not climb the ladder.
+pub(super) fn is_on_path(id: &str) -> bool {
+    PUZZLES.iter().any(|drill| drill.id == id && next::has_led_to(Thing::Puzzle(drill.id)))
+}
+
 /// Where a puzzle stands on the ladder, with its title.
 pub(super) fn place(ladder: &Ladder, puzzle: &Puzzle) -> String {
     let title = &puzzle.spec.title;
-    match ladder.main().position(|it| it.id == puzzle.id) {
+    match ladder.main().position(|it| it.id == puzzle.id).filter(|_| !is_on_path(&puzzle.id)) {
         Some(nth) => say!("puzzles.place", number = nth + 1, all = ladder.main().count(), title),
         None => say!("puzzle-ladder.side-level", title),
     }
