@@ -133,25 +133,50 @@ impl Property {
         builder.finish()
     }
 
+    /// The events by which a run has it, the chief one first. A chain through all events has none to single out.
+    #[doc(hidden)]
+    pub fn witness(self, run: &Run) -> Vec<usize> {
+        let figure = &Figure::of(run);
+        let lamport = |event| figure.causality.lamport(id(event));
+        let mut pairs = figure.events().flat_map(|second| (0..second).map(move |first| (first, second)));
+        let broken =
+            |order: Order| order.violations(figure).first().map(|pair| [pair.receives, pair.sends].concat());
+        let found = match self {
+            Self::Concurrent => bystander(figure).map(Vec::from),
+            Self::Relay => pairs
+                .find(|&pair| is_relayed(figure, pair))
+                .map(|(first, second)| figure.chain(first, second)),
+            Self::LowerStamp => {
+                pairs.find(|&pair| is_lower_yet_apart(figure, pair)).map(|it| vec![it.0, it.1])
+            }
+            Self::Vector => {
+                figure.events().find(|&event| figure.causality.vector(id(event)) == VECTOR).map(|it| vec![it])
+            }
+            Self::WidePast => figure
+                .events()
+                .find(|&it| lamport(it) == WIDE_STAMP && figure.causality.past_count(id(it)) >= WIDE_PAST)
+                .map(|it| vec![it]),
+            Self::NotFifo => broken(Order::Fifo),
+            Self::FifoNotCausal | Self::TotalNotCausal => broken(Order::Causal),
+            Self::CausalNotTotal => broken(Order::Total),
+            Self::OneChain => None,
+        };
+        found.unwrap_or_default()
+    }
+
     pub(super) fn mark(self, figure: &Figure) -> Marking {
         if figure.run.events.is_empty() {
             return Mistake::unfinished(translated!("practice.construct.unfinished"));
         }
-        let lamport = |event| figure.causality.lamport(id(event));
         let mut pairs = figure.events().flat_map(|second| (0..second).map(move |first| (first, second)));
         match self {
             Self::Concurrent => mark_concurrent(figure),
             Self::Relay => {
-                let holds = pairs.any(|(first, second)| {
-                    figure.before(first, second)
-                        && is_misleading(&figure.trace, &figure.causality, id(first), id(second))
-                });
+                let holds = pairs.any(|pair| is_relayed(figure, pair));
                 require(holds, translated!("practice.construct.relay.missed"))
             }
             Self::LowerStamp => {
-                let holds = pairs.any(|(first, second)| {
-                    !figure.before(first, second) && lamport(first) != lamport(second)
-                });
+                let holds = pairs.any(|pair| is_lower_yet_apart(figure, pair));
                 require(holds, translated!("practice.construct.lower-stamp.missed"))
             }
             Self::NotFifo => Order::Fifo.mark(figure, false),
@@ -190,19 +215,39 @@ fn require(holds: bool, otherwise: &str) -> Marking {
     if holds { Ok(()) } else { Err(Mistake::new(Slip::Other, otherwise.to_owned(), &[], &[])) }
 }
 
+fn is_relayed(figure: &Figure, (first, second): (usize, usize)) -> bool {
+    figure.before(first, second) && is_misleading(&figure.trace, &figure.causality, id(first), id(second))
+}
+
+fn is_lower_yet_apart(figure: &Figure, (first, second): (usize, usize)) -> bool {
+    let lamport = |event| figure.causality.lamport(id(event));
+    !figure.before(first, second) && lamport(first) != lamport(second)
+}
+
+fn is_apart(figure: &Figure, one: usize, other: usize) -> bool {
+    one != other && !figure.before(one, other) && !figure.before(other, one)
+}
+
+/// An event, and the send and receive with both of which it is concurrent.
+fn bystander(figure: &Figure) -> Option<[usize; 3]> {
+    figure.run.messages.iter().find_map(|message| {
+        let (from, to) = (message.from, message.to);
+        let event = figure.events().find(|&it| is_apart(figure, it, from) && is_apart(figure, it, to))?;
+        Some([event, from, to])
+    })
+}
+
 fn mark_concurrent(figure: &Figure) -> Marking {
-    let is_apart = |one, other| one != other && !figure.before(one, other) && !figure.before(other, one);
-    let has_bystander = |from, to| figure.events().any(|event| is_apart(event, from) && is_apart(event, to));
     let messages = &figure.run.messages;
     require(!messages.is_empty(), translated!("practice.construct.no-message"))?;
-    if messages.iter().any(|message| has_bystander(message.from, message.to)) {
+    if bystander(figure).is_some() {
         return Ok(());
     }
     let (from, to) = (messages[0].from, messages[0].to);
     let Some(third) = figure.events().rfind(|&event| event != from && event != to) else {
         return require(false, translated!("practice.construct.concurrent.alone"));
     };
-    let end = if is_apart(third, from) { to } else { from };
+    let end = if is_apart(figure, third, from) { to } else { from };
     let chain = figure.chain(third, end);
     let says = say!(
         "practice.construct.concurrent.missed",

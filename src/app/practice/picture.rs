@@ -2,7 +2,7 @@
 
 use lightcone_analysis::Causality;
 use lightcone_analysis::lettered::Run;
-use lightcone_analysis::practice::{Answer, Kind, Problem, Property, Task, is_marker, recorded_cut};
+use lightcone_analysis::practice::{Answer, Kind, Problem, Property, Slip, Task, is_marker, recorded_cut};
 use lightcone_diagram::instruments::{Rect, Sheet};
 use lightcone_diagram::lettered::{Arrow, Cell, CutLine, End, Layout, Lettered, Span, Target, Viewport};
 use lightcone_diagram::shape::{Drawing, Point};
@@ -203,9 +203,20 @@ impl Attempt {
                 (dot.tone, dot.stamp) = (Some(CHOSEN), vec![Cell::new(place)]);
             }
         }
+        if let (Feedback::Right, Task::Construct(property), Answer::Run(run)) =
+            (&self.feedback, &self.problem.task, &self.answer)
+        {
+            show_witness(figure, &property.witness(run));
+        }
         let Some(mistake) = self.mistake() else { return };
         let both = [&mistake.evidence[..], &mistake.events].concat();
-        for (events, tone) in [(&both, EVIDENCE), (&mistake.events, WRONG)] {
+        // Without a path to show, the evidence on a relation is a cone, and a future has its own colour everywhere.
+        let column = |event: &usize| figure.events.get(*event).map(|dot| dot.at);
+        let is_future = matches!(self.problem.task, Task::Relation(..))
+            && mistake.slip != Slip::MissedChain
+            && mistake.evidence.iter().any(|event| column(event) > mistake.events.first().and_then(column));
+        let evidence = if is_future { Tone::Future } else { EVIDENCE };
+        for (events, tone) in [(&both, evidence), (&mistake.events, WRONG)] {
             let is_part = |end: End| matches!(end, End::Event(event) if events.contains(&event));
             for arrow in figure.arrows.iter_mut().filter(|arrow| is_part(arrow.from) && is_part(arrow.to)) {
                 (arrow.tone, arrow.is_selected) = (tone, !figure.has_grid);
@@ -217,6 +228,17 @@ impl Attempt {
         if let Some(dot) = mistake.events.first().and_then(|&event| figure.events.get_mut(event)) {
             mistake.entries.iter().for_each(|&entry| dot.stamp[entry].tone = Some(WRONG));
         }
+    }
+}
+
+/// Colours the events that solve a construction, with the arrows between them, and rings the first.
+fn show_witness(figure: &mut Lettered, events: &[usize]) {
+    let is_part = |end: End| matches!(end, End::Event(event) if events.contains(&event));
+    for arrow in figure.arrows.iter_mut().filter(|arrow| is_part(arrow.from) && is_part(arrow.to)) {
+        arrow.tone = CHOSEN;
+    }
+    for (event, dot) in figure.events.iter_mut().enumerate().filter(|(event, _)| events.contains(event)) {
+        (dot.tone, dot.ring) = (Some(CHOSEN), (events.first() == Some(&event)).then_some(CHOSEN));
     }
 }
 
