@@ -43,6 +43,8 @@ pub struct PictureCache {
     fuses: aids::FuseCache,
     rest: aids::RestCache,
     twin: Option<twins::TwinRun>,
+    /// Whether nobody can tap the pictures, so that twins cannot take turns.
+    is_still: bool,
     timers: spotlight::TimerCache,
     /// That of the last picture.
     spotlight: Option<Spotlight>,
@@ -52,6 +54,11 @@ pub struct PictureCache {
 }
 
 impl PictureCache {
+    /// A cache for pictures that nobody can tap.
+    pub(crate) fn still() -> Self {
+        Self { is_still: true, ..Self::default() }
+    }
+
     /// The picture of a model. `cones_closed` is the share by which opening cones are still closed.
     pub fn stage(&mut self, model: &Model, view: &View, cones_closed: f64) -> Stage {
         self.follow(model, view);

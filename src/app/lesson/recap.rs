@@ -62,7 +62,7 @@ impl Ending {
             _ if model.guide().figure().is_some() => None,
             // A card has no room for the strip of lanes.
             _ if model.instrument().is_some() => {
-                PictureCache::default().instrument(model, size).and_then(Result::ok).map(|it| it.drawing)
+                PictureCache::still().instrument(model, size).and_then(Result::ok).map(|it| it.drawing)
             }
             Some(charted) => Some(charted.chart(size.0, size.1).draw()),
             None => model.page().is_open(Panel::World).then(|| model.world(&model.world_view(size)).draw()),

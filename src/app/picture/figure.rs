@@ -94,7 +94,7 @@ pub fn of_lesson(model: &Model, size: (f64, f64), is_vertical: bool) -> String {
     if let Some(figure) = model.guide().figure() {
         return crate::log_figure::of_step(figure, size, is_vertical, model.guide().phase == Phase::Answered);
     }
-    if let Some(drawing) = PictureCache::default().instrument_with_strip(model, size) {
+    if let Some(drawing) = PictureCache::still().instrument_with_strip(model, size) {
         return svg::write(&drawing, Theme::Page);
     }
     let stage = lesson_stage(model, size, is_vertical);

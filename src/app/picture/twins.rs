@@ -68,7 +68,12 @@ impl PictureCache {
     /// The model's twins in a box of so many pixels, if they are shown.
     pub(super) fn twins(&mut self, model: &Model, size: (f64, f64)) -> Option<Result<Instrument, String>> {
         let (aids, twins) = (aids::of(model)?, aids::twins(model)?);
-        let panel = Panel::new(size, aids.outcome_count());
+        let mut panel = Panel::new(size, aids.outcome_count());
+        // In a beat a tap goes on.
+        if !self.is_still && !model.guide().is_in_beats() {
+            let chosen = model.page().instrument.positions.get(twins::OPEN);
+            panel = panel.taking_turns(usize::from(chosen.map_or(!twins.is_own_first, |nth| *nth > 0)));
+        }
         let mut view = View { speaks: !model.is_moving(), ..model.lesson_view(panel.picture_size(), false) };
         let is_final = self.rest.is_at_rest(model);
         // The twin may have more to do than the step's own run.

@@ -1,11 +1,13 @@
 //! Two runs on one scale, one below the other, each on a panel with its title and outcomes.
+//!
+//! In a small box they take turns: one panel is folded to its title and outcomes, and a tap on it opens it.
 
 use lightcone_engine::sim::Icon;
 use lightcone_words::say;
 
 use super::outcome::{self, Outcome, wrapped};
 use crate::draw::move_by;
-use crate::instruments::{Instrument, Twin};
+use crate::instruments::{Effect, Instrument, Twin};
 use crate::shape::{Action, Anchor, Drawing, Figure, Font, Point, Rect, Style, Target};
 use crate::stage::chip::{centred, written};
 use crate::stage::icons;
@@ -14,6 +16,12 @@ use crate::{Hit, Source, Stage, Staging, View, words};
 
 /// Below this width title and outcomes stand above the picture, and not beside it.
 const NARROW: f64 = 600.0;
+/// Below this height two narrow pictures would have no room for labels between their lanes.
+const LOW: f64 = 420.0;
+/// The line of a folded panel that says how to open it.
+const CUE: f64 = 16.0;
+/// The entry of an instrument's positions that says which twin is open: 0 for the upper one, 1 for the lower.
+pub const OPEN: &str = "open-twin";
 /// Around a panel.
 const MARGIN: f64 = 4.0;
 /// The stage's rows for its ruler and its legend, which twins leave out.
@@ -32,9 +40,11 @@ pub struct Half<'a> {
     pub outcomes: Vec<Outcome>,
 }
 
-/// The places on the upper panel.
+/// The places on an open panel at the top.
 pub struct Panel {
     size: (f64, f64),
+    /// The twin that is open, if they take turns.
+    open: Option<usize>,
     whole: Rect,
     title: Rect,
     picture: Rect,
@@ -51,7 +61,8 @@ impl Panel {
             let column = (0.26 * width).clamp(180.0, 260.0);
             let title = Rect::new(whole.right() - column, y + 6.0, column - 8.0, 46.0);
             let outcomes = Rect::new(title.x, title.bottom(), title.width, height - 60.0);
-            return Self { size, whole, title, outcomes, picture: Rect::new(x, y, width - column, height) };
+            let picture = Rect::new(x, y, width - column, height);
+            return Self { size, open: None, whole, title, outcomes, picture };
         }
         let (share, head) = match outcomes {
             0 => (1.0, 28.0),
@@ -60,7 +71,35 @@ impl Panel {
         };
         let title = Rect::new(x + 6.0, y + 2.0, share * width - 12.0, head);
         let outcomes = Rect::new(title.right(), title.y, whole.right() - title.right(), head);
-        Self { size, whole, title, outcomes, picture: Rect::new(x, y + head, width, height - head) }
+        let picture = Rect::new(x, y + head, width, height - head);
+        Self { size, open: None, whole, title, outcomes, picture }
+    }
+
+    /// Folds all but this twin, if the box is too small for both.
+    pub fn taking_turns(mut self, open: usize) -> Self {
+        if self.size.0 < NARROW && self.size.1 < LOW {
+            self.open = Some(open.min(1));
+            self.whole.height = (self.size.1 - self.folded_height() - 2.0 * MARGIN).max(self.title.height);
+            self.picture.height = self.whole.height - self.title.height;
+        }
+        self
+    }
+
+    fn folded_height(&self) -> f64 {
+        self.title.height + CUE
+    }
+
+    fn is_folded(&self, nth: usize) -> bool {
+        self.open.is_some_and(|open| open != nth)
+    }
+
+    /// How far the lower panel stands below the upper one.
+    fn pitch(&self) -> f64 {
+        match self.open {
+            None => self.size.1 / 2.0,
+            Some(0) => self.whole.height + MARGIN,
+            Some(_) => self.folded_height() + MARGIN,
+        }
     }
 
     /// The size of each run's picture.
@@ -73,9 +112,17 @@ impl Panel {
         let (width, height) = self.size;
         let drawing = Drawing { width, height, title: say!("twins.title").to_owned(), ..Drawing::default() };
         let mut both = Instrument { drawing, ..Instrument::default() };
-        for (Half { title, mut picture, outcomes }, down) in halves.into_iter().zip([0.0, height / 2.0]) {
+        for (nth, Half { title, mut picture, outcomes }) in halves.into_iter().enumerate() {
+            let (down, is_folded) = (self.pitch() * nth as f64, self.is_folded(nth));
+            if is_folded {
+                picture.drawing.layers.clear();
+                picture.handles.clear();
+                picture.targets.clear();
+            }
             shift(&mut picture, self.picture.x, self.picture.y);
-            picture.drawing.layers.insert(0, vec![self.ground(title)]);
+            // The open one keeps its target, which may have the focus.
+            picture.targets.extend(self.open.map(|_| self.opener(nth, title)));
+            picture.drawing.layers.insert(0, vec![self.ground(title, is_folded)]);
             picture.drawing.layers.extend(outcome::layers(&outcomes, self.outcomes));
             shift(&mut picture, 0.0, down);
             let Instrument { drawing, handles, targets, twin, .. } = picture;
@@ -98,12 +145,36 @@ impl Panel {
         both
     }
 
-    fn ground(&self, title: &str) -> Figure {
-        let (Rect { width, height, .. }, room) = (self.whole, self.title);
-        let card = centred(self.whole.middle(), width, height, 14.0_f64.min(height / 2.0));
+    fn folded(&self) -> Rect {
+        Rect::new(self.whole.x, self.whole.y, self.whole.width, self.folded_height())
+    }
+
+    fn opener(&self, nth: usize, title: &str) -> Target {
+        Target {
+            action: Action::Set(Effect::View(OPEN.to_owned()), nth as i64),
+            name: say!("twins.show", title),
+            area: if self.is_folded(nth) { self.folded() } else { self.title },
+        }
+    }
+
+    fn ground(&self, title: &str, is_folded: bool) -> Figure {
+        let (whole, room) = (if is_folded { self.folded() } else { self.whole }, self.title);
+        let card = centred(whole.middle(), whole.width, whole.height, 14.0_f64.min(whole.height / 2.0));
+        let edge =
+            if is_folded { Style::line(Tone::Accent, 1.0) } else { Style::line(Tone::Lane, 1.0).faint(0.4) };
         let mut figure = Figure::new("twin", "", Tone::Ink)
             .with(card.clone(), Style::fill(Tone::Panel).faint(0.8))
-            .with(card, Style::line(Tone::Lane, 1.0).faint(0.4));
+            .with(card, edge);
+        if is_folded {
+            let at = Point::new(whole.middle().x, whole.bottom() - CUE / 2.0);
+            figure.shapes.push(written(
+                say!("twins.tap-to-show"),
+                Font::Small,
+                Tone::Accent,
+                at,
+                Anchor::Middle,
+            ));
+        }
         let fits =
             |font: &Font| 1.15 * font.size() * wrapped(title, *font, room.width).len() as f64 <= room.height;
         let largest = if self.size.0 < NARROW { Font::Bold } else { Font::Medium };
