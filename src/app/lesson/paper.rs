@@ -33,6 +33,9 @@ const MARGINS: f64 = 60.0;
 const MIN_HEIGHT: f64 = 380.0;
 const MAX_HEIGHT: f64 = 640.0;
 
+/// The height of large nodes below their program, with which they should share a page, in pixels.
+const BELOW_PROGRAM: f64 = 440.0;
+
 /// The heights of the world view and of a chart, in pixels.
 const WORLD: f64 = 460.0;
 const CHART: f64 = 280.0;
@@ -183,7 +186,7 @@ fn as_on_screen(lesson: &StagedLesson, place: usize, print: Print) -> Option<Pri
     model.begin_lesson(lesson.clone(), Some(place));
     for beat in 0..model.guide().beats().len() {
         model.update(Msg::Guide(LessonMsg::Beat(BeatMsg::Go(beat))));
-        printed.beats.push((model.guide().told.result.clone(), picture(&model)));
+        printed.beats.push((model.guide().told.result.clone(), picture(&model, MAX_HEIGHT)));
     }
     model.update(Msg::Guide(LessonMsg::Beat(BeatMsg::Skip)));
     (printed.program, printed.excerpt) = listing::of_step(lesson, place);
@@ -235,7 +238,9 @@ fn as_on_screen(lesson: &StagedLesson, place: usize, print: Print) -> Option<Pri
     printed.needs_screen |= !moment.quiz.is_empty() || lesson.kind(place).is_game();
     printed.needs_screen |= model.guide().staging().is_some_and(|it| it.has_search || it.searches.is_some());
     printed.caption = screen::caption(&model).text;
-    printed.picture = picture(&model);
+    let instrument = lesson.staging.get(place).and_then(|staging| staging.instrument.as_ref());
+    let is_low = !printed.program.is_empty() && instrument.is_some_and(|it| it.option("seats").is_some());
+    printed.picture = picture(&model, if is_low { BELOW_PROGRAM } else { MAX_HEIGHT });
     printed.tally = screen::tally(&model);
     Some(printed)
 }
@@ -272,21 +277,22 @@ fn reply(model: &Model, moment: &Moment, nth: usize, reply: &Said) -> String {
 }
 
 /// The instrument, the chart, the world view or the lanes, whichever the step opens on, without stars and Earth.
-fn picture(model: &Model) -> String {
-    let drawing =
-        if let Some(drawing) = PictureCache::default().instrument_with_strip(model, (WIDTH, MAX_HEIGHT)) {
-            drawing
-        } else if let Some(charted) = screen::charted(model) {
-            charted.chart(WIDTH, CHART).draw_in_lesson(screen::is_chart_asked(model))
-        } else if model.page().is_open(Panel::World) {
-            model.world(&model.world_view((WIDTH, WORLD))).draw()
-        } else {
-            let lanes = match model.view.drawn_lanes().len() {
-                0 => model.trace().nodes(),
-                count => count,
-            };
-            figure::lesson_stage(model, (WIDTH, height(lanes)), false).draw()
+fn picture(model: &Model, instrument_height: f64) -> String {
+    let drawing = if let Some(drawing) =
+        PictureCache::default().instrument_with_strip(model, (WIDTH, instrument_height))
+    {
+        drawing
+    } else if let Some(charted) = screen::charted(model) {
+        charted.chart(WIDTH, CHART).draw_in_lesson(screen::is_chart_asked(model))
+    } else if model.page().is_open(Panel::World) {
+        model.world(&model.world_view((WIDTH, WORLD))).draw()
+    } else {
+        let lanes = match model.view.drawn_lanes().len() {
+            0 => model.trace().nodes(),
+            count => count,
         };
+        figure::lesson_stage(model, (WIDTH, height(lanes)), false).draw()
+    };
     svg::write(&crate::aids::below_outcomes(model, drawing), Theme::Light)
 }
 

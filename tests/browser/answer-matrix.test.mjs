@@ -1,0 +1,26 @@
+/*! A question whose answers are the cells of a table: on screen, by keys, and on paper. */
+
+import { pageTest } from "./harness.mjs";
+import { button, eventually } from "./words.mjs";
+
+const HEADINGS = ["Else: low latency", "Else: consistent", "Partition: available", "Partition: consistent"];
+
+pageTest("a cell of the matrix is chosen by keys, and the right one is marked", { guided: true, hash: "#two-questions/place" }, async ({ page, expectAccessible }) => {
+  await button(page, "PA/EL").waitFor();
+  await eventually.deepEqual(() => page.locator(".answer-matrix th").allInnerTexts(), HEADINGS);
+  await expectAccessible();
+  await button(page, "PA/EL").focus();
+  await page.keyboard.press("Tab");
+  await page.keyboard.press("Enter");
+  await page.locator(".said.is-right").waitFor();
+  await eventually.match(() => page.locator(".matrix-result .is-right").innerText(), /PA\/EC/);
+  await expectAccessible();
+});
+
+pageTest("a matrix is empty on the worksheet, and has one tick in the key", { hash: "#teach/worksheet/two-questions" }, async ({ page }) => {
+  const boxes = () => page.locator(".answer-matrix .paper-box").allTextContents();
+  await eventually.deepEqual(boxes, ["", "", "", ""]);
+  await eventually.deepEqual(() => page.locator(".answer-matrix th").allInnerTexts(), HEADINGS);
+  await page.getByRole("link", { name: "Key", exact: true }).click();
+  await eventually.deepEqual(boxes, ["", "✓", "", ""]);
+});

@@ -1,0 +1,49 @@
+//! What the lessons on consistency rest on: answers in a matrix, and scissors on some messages only.
+
+use lightcone::app::lesson_file;
+use lightcone::app::paper::{self, Print};
+use lightcone::diagram::instruments::Action;
+
+use crate::instruments::{DESKTOP, asked, shown};
+use crate::players::learner::{lesson, lesson_path, place};
+
+#[test]
+fn a_matrix_is_printed_with_its_headings_and_only_the_key_marks_a_cell() {
+    let (staged, step) = (lesson("two-questions"), place("two-questions", "place"));
+    for (print, marked) in [(Print::Worksheet, None), (Print::Key, Some(1))] {
+        let printed = paper::step(&staged, step, print).expect("a step");
+        let matrix = printed.matrix.expect("a matrix");
+        assert_eq!(matrix.rows, ["Partition: available", "Partition: consistent"]);
+        assert_eq!(matrix.columns, ["Else: low latency", "Else: consistent"]);
+        assert_eq!(printed.choices.iter().position(|choice| choice.is_marked), marked);
+    }
+    assert!(paper::step(&staged, step + 1, Print::Key).expect("the summary").matrix.is_none());
+}
+
+#[test]
+fn the_linter_reports_a_matrix_without_headings_or_with_other_cells_than_answers() {
+    let text = std::fs::read_to_string(lesson_path("two-questions")).expect("a lesson");
+    let line = text.lines().find(|line| line.starts_with("matrix:")).expect("a matrix");
+    for (wrong, said) in [
+        ("matrix: a, b", "needs its headings"),
+        ("matrix: a, b;", "needs its headings"),
+        ("matrix: a; b; c", "needs its headings"),
+        ("matrix: a, b; c, d, e", "has 6 cells"),
+    ] {
+        let report = lesson_file::lint("two-questions.md", &text.replace(line, wrong));
+        assert!(report.has_errors() && report.to_string().contains(said), "{wrong}: {report}");
+    }
+}
+
+#[test]
+fn only_messages_between_replicas_can_be_lost_to_leave_bob_without_an_answer() {
+    let model = asked("two-questions", "cut-off");
+    let trace = model.trace();
+    let losses = shown(&model, DESKTOP).targets.into_iter().filter_map(|target| match target.action {
+        Action::Lose(name) => Some([name.from, name.to].map(|node| trace.name(node).to_owned())),
+        _ => None,
+    });
+    let losses = Vec::from_iter(losses);
+    assert_eq!(losses.len(), 4, "{losses:?}");
+    assert!(losses.iter().flatten().all(|node| node.starts_with('M')), "{losses:?}");
+}
