@@ -26,6 +26,10 @@ const SPOT: f64 = 20.0;
 /// The boxes of the pictures.
 const PICTURES: &str = ".stage-sky";
 
+/// What keeps its height while a pointer is pressed.
+const HELD: [&str; 4] =
+    [".is-above", ".is-below .miss", ".guided-stage", ".guided .stage-sky > .stage-caption"];
+
 /// The taps on the picture.
 #[derive(Default)]
 pub(crate) struct Gesture {
@@ -145,14 +149,21 @@ fn end_double_clicks_with_the_beats(page: Page) {
     });
 }
 
-/// A drag that reaches a goal changes the text above the stage, which must not move the stage under the finger.
+/// A drag changes the texts around the picture, which must not move it or a slider under the finger.
 fn hold_height_while_pressed() {
-    for name in ["pointerdown", "pointerup", "pointercancel"] {
+    // The list of a `select` may swallow the pointer's release.
+    for name in ["pointerdown", "pointerup", "pointercancel", "keydown", "change"] {
         dom::listen::<Event>(&window(), name, move |_| {
-            let Ok(Some(own)) = document().query_selector(".is-above") else { return };
-            let height = own.get_bounding_client_rect().height();
-            let held = if name == "pointerdown" { format!("{height}px") } else { "auto".to_owned() };
-            dom::set_style(&own, "--held", &held);
+            let is_held = name == "pointerdown";
+            let parts = HELD.iter().filter_map(|selector| document().query_selector(selector).ok()?);
+            // All are measured before one is changed, so that the page is laid out once.
+            let height = |part: &Element| is_held.then(|| part.get_bounding_client_rect().height());
+            for (height, part) in Vec::from_iter(parts.map(|part| (height(&part), part))) {
+                if let Some(height) = height {
+                    dom::set_style(&part, "--held", &format!("{height}px"));
+                }
+                let _ = part.class_list().toggle_with_force("is-held", is_held);
+            }
         });
     }
 }

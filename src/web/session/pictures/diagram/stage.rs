@@ -55,8 +55,24 @@ impl Diagram {
             guide.is_shown && guide.kind().is_goal() && guide.phase == lightcone_app::Phase::Answered
         });
         let is_repeated = page.part(screen::repeats_verdict);
+        // Once it has spoken it keeps its room until the step's text changes, so that the picture does not jump to and fro.
+        let text_place = page.part(|model| {
+            let guide = model.guide();
+            let is_answered = guide.phase == lightcone_app::Phase::Answered;
+            (guide.present().is_some() && !guide.is_cluster())
+                .then(|| (model.lesson_id(), guide.step, is_answered))
+        });
+        let spoke_at = std::cell::Cell::new(None);
+        let is_unused = move || {
+            let place = text_place.get();
+            if !is_repeated.get() && caption.with(|it| !it.text.is_empty()) {
+                spoke_at.set(place);
+            }
+            place.is_some() && spoke_at.get() != place
+        };
         el("p")
             .class("stage-caption")
+            .class_by("is-unused", is_unused)
             .class_by("is-repeated", move || is_repeated.get())
             .class_by("is-failure", move || caption.with(|it| it.is_failure))
             .class_by("is-won", move || is_won.get())
