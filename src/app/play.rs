@@ -10,12 +10,14 @@
 //! | `view` | what the stage shows of the order in focus |
 //! | `lanes` | one order as a space-time diagram |
 //! | `dares` | the dare in sight, and those that were met |
+//! | `hurry` | fast-forwarding to the order that meets a dare |
 //! | `day` | the last dare: a fixed run with a score |
 //! | `labels` | the names of switches and outcomes |
 
 mod caption;
 mod dares;
 pub mod day;
+mod hurry;
 pub mod labels;
 mod lanes;
 mod replay;
@@ -100,6 +102,8 @@ pub struct Playground {
     /// The real time for which the topic has been shown with its present outcome.
     topic_age: Duration,
     is_touched: bool,
+    /// The real time that is left for fast-forwarding.
+    hurry: Duration,
     dares: Dares,
     day: Option<Day>,
 }
@@ -117,6 +121,7 @@ impl Playground {
             topic: Topic::Summary,
             topic_age: Duration::ZERO,
             is_touched: false,
+            hurry: Duration::ZERO,
             dares,
             day: None,
         }
@@ -196,7 +201,7 @@ impl Playground {
             PlayMsg::Flip(flip) => {
                 self.close();
                 self.round.flip(flip);
-                self.is_touched = true;
+                (self.is_touched, self.hurry) = (true, hurry::HURRY);
                 self.renew_topic();
             }
             PlayMsg::Lose(message) => self.lose(message),
@@ -221,6 +226,10 @@ impl Playground {
                 self.set_topic(
                     Topic::proof(dare, self.ledger()).unwrap_or_else(|| Topic::latest(&self.round)),
                 );
+                // Only the diagram shows that the retry left before the goods, and a short window has no room for it below.
+                if let Some(number) = self.topic.order().filter(|_| dare == shop::Dare::PayTwice) {
+                    self.open(number);
+                }
             }
         } else if self.round.is_over() {
             self.is_playing = false;
@@ -270,7 +279,8 @@ impl Playground {
         self.renew_round();
         let outcome = |play: &Self| Some(find_order(play.ledger(), play.topic.order()?)?.outcome);
         let before = outcome(self);
-        self.round.seek(self.round.now() + Duration(passed.0 * PACE / 100 * self.speed / 100));
+        let ahead = self.spend(passed);
+        self.round.seek(self.round.now() + ahead);
         self.is_playing = !self.open_order().is_some_and(|order| order.is_settled);
         self.topic_age = if outcome(self) == before { self.topic_age + passed } else { Duration::ZERO };
         let topic = self.topic.after(self.topic_age, &self.round);

@@ -90,6 +90,7 @@ pageTest("with reduced motion it waits; keys meet a dare, which is kept; a link 
   await page.getByText("Dare 1 done").waitFor();
   assert.deepEqual(await page.locator("main .primary:visible").allTextContents(), ["Next dare"]);
   await page.getByRole("button", { name: /paid, no goods/ }).press("Enter");
+  assert.deepEqual(await page.locator("main .primary:visible").allTextContents(), ["Next dare"], "an open order adds no filled button");
   await button(page, "Share").click();
   const { hash } = new URL(await copied(page));
   const shared = await another({ hash });
@@ -101,7 +102,7 @@ pageTest("with reduced motion it waits; keys meet a dare, which is kept; a link 
   await shared.keyboard.press("Escape");
   await shared.locator(".play-world").waitFor();
   await button(shared, "Dare 2 of 8").click();
-  await shared.getByRole("menuitem", { name: "1. Make Ann pay for nothing. ✓" }).waitFor();
+  await shared.getByRole("menuitem", { name: "1. Make Ann pay for goods that never come. ✓" }).waitFor();
   await shared.getByRole("menuitem", { name: /^8\./ }).click();
   await button(shared, "Start").waitFor();
   await fromMenu(shared, "Open in the Lab");

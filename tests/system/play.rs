@@ -357,6 +357,60 @@ fn meet(play: &mut Playground) {
 }
 
 #[test]
+fn the_first_two_dares_are_met_within_fifteen_seconds_whenever_their_switches_are_set() {
+    let cases =
+        [("", &[LOSS][..]), ("pay-for-nothing", &[LATENCY, RETRY]), ("pay-for-nothing", &[RETRY, LATENCY])];
+    let mut hurried = 0;
+    for (met, flips) in cases {
+        // The instants meet all phases of an order, and reach into the second round.
+        for instant in (0..if met.is_empty() { 130 } else { 10 }).map(|nth| Duration::millis(3_700 * nth)) {
+            let mut play = Playground::new(Dares::restore(met), true);
+            play.update(PlayMsg::Tick(instant));
+            for &flip in flips {
+                watch(&mut play, 1);
+                play.update(PlayMsg::Flip(flip));
+            }
+            hurried += usize::from(remark(&play).contains("Fast-forwarding"));
+            let is_met = (0..150).any(|_| {
+                play.update(PlayMsg::Tick(FRAME));
+                play.dares().card(play.ledger()).is_met
+            });
+            assert!(is_met, "{flips:?} after {instant:?}");
+        }
+    }
+    assert!((10..130).contains(&hurried), "{hurried}");
+}
+
+#[test]
+fn fast_forwarding_leaves_the_run_as_it_is() {
+    let [mut hurried, mut slow] = [100, 50].map(|speed| {
+        let mut play = flipped(&[]);
+        watch(&mut play, 20);
+        [PlayMsg::Flip(LOSS), PlayMsg::Speed(speed)].into_iter().for_each(|msg| play.update(msg));
+        play
+    });
+    meet(&mut hurried);
+    meet(&mut slow);
+    assert_eq!(first(&hurried, Outcome::NoGoods), first(&slow, Outcome::NoGoods));
+}
+
+#[test]
+fn a_tile_is_ticked_when_its_parcel_is_seen_to_arrive_and_no_harm_stands_before_its_flag() {
+    let mut play = flipped(&[]);
+    for _ in 0..50 {
+        play.update(PlayMsg::Tick(FRAME));
+        let (tiles, world) = (play.tiles(18).tiles, play.world(WORLD));
+        for parcel in world.messages.iter().filter_map(|drawn| play.ledger().parcel(drawn.0)) {
+            assert!(tiles.iter().any(|tile| (tile.number, tile.outcome) == (parcel.order, Outcome::Open)));
+        }
+    }
+    let mut play = flipped(&[Flip::Fault(5, true)]);
+    watch(&mut play, 6);
+    let row = play.tiles(18);
+    assert_eq!(row.tiles.iter().position(|tile| tile.outcome > Outcome::OnTime), Some(row.flips[0].slot));
+}
+
+#[test]
 fn each_of_the_first_dares_begins_on_a_healthy_network_names_what_is_in_its_way_and_ends_on_its_proof() {
     let mut play = flipped(&[LOSS]);
     meet(&mut play);
@@ -367,11 +421,13 @@ fn each_of_the_first_dares_begins_on_a_healthy_network_names_what_is_in_its_way_
     assert_eq!(remark(&play), "For this dare, switch “The network is reliable” on again.");
     [Flip::Fault(0, false), LATENCY, RETRY].into_iter().for_each(|flip| play.update(PlayMsg::Flip(flip)));
     meet(&mut play);
+    assert_eq!(play.open_order().map(|order| order.outcome), Some(Outcome::PaidTwice), "its cause is shown");
     play.update(PlayMsg::NextDare);
-    assert!(play.ledger().switches().has(Defence::Retry));
+    assert!(play.is_playing() && play.ledger().switches().has(Defence::Retry));
     assert_eq!(remark(&play), "This dare needs “The network is reliable” switched off.");
 
     [LOSS, Flip::Defence(Defence::Key, true)].into_iter().for_each(|flip| play.update(PlayMsg::Flip(flip)));
+    assert!(remark(&play).starts_with("The switches are right"), "{}", remark(&play));
     meet(&mut play);
     let caption = play.caption();
     let numbers = Vec::from_iter(caption.text.split(' ').filter_map(|word| word.parse::<usize>().ok()));

@@ -1,6 +1,6 @@
 //! The dare in sight, and those that the visitor has met.
 
-use lightcone_course::scenes::shop::{Dare, FALLACIES, Ledger, MarkKind, Order, Outcome};
+use lightcone_course::scenes::shop::{Dare, Defence, FALLACIES, Ledger, MarkKind, Order, Outcome};
 use lightcone_words::say;
 
 use super::tally::{current, is_harmed};
@@ -116,7 +116,7 @@ impl Dares {
         !leads_away && (self.failures.len() > 1 || (0..DAY.0).all(|place| self.is_met(place)))
     }
 
-    fn open(&self) -> Option<Dare> {
+    pub(super) fn open(&self) -> Option<Dare> {
         Dare::ALL.get(self.shown).copied().filter(|_| !self.is_met(self.shown))
     }
 
@@ -171,6 +171,15 @@ impl Dares {
         let number =
             row.iter().find(|order| !order.is_settled).map_or(row.last()?.number + 1, |order| order.number);
         Some(say!("playground.dare-waits", number))
+    }
+
+    /// Says that the third dare needs only patience, and how far it is.
+    pub(super) fn under_way(&self, ledger: &Ledger) -> Option<String> {
+        let (dare, switches) = (self.open().filter(|&dare| dare == Dare::SurviveLoss)?, ledger.switches());
+        let is_only_lossy = FALLACIES.iter().all(|&fault| switches.is_broken(fault) == (fault == "reliable"));
+        let (done, all) = dare.progress(ledger);
+        (is_only_lossy && switches.has(Defence::Retry) && switches.has(Defence::Key))
+            .then(|| say!("playground.dare-under-way", done, all))
     }
 
     fn is_met(&self, place: usize) -> bool {

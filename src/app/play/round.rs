@@ -17,7 +17,7 @@ use super::replay::{Comparison, Replay};
 use crate::{FORMAT, Link};
 
 /// Longer than an order with backoff takes at the default timeout.
-const PREVIEW: Duration = Duration::secs(30);
+pub(super) const PREVIEW: Duration = Duration::secs(30);
 /// One replay for each defence, and one for the last flip.
 const MAX_REPLAYS: usize = Defence::ALL.len() + 1;
 

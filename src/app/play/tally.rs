@@ -1,6 +1,7 @@
 //! The row of tiles, and how the orders in it would have ended without the last flip.
 
-use lightcone_course::scenes::shop::{Flip, Ledger, Order, Outcome};
+use lightcone_course::scenes::shop::{Flip, Ledger, Order, Outcome, THINK};
+use lightcone_engine::base::TrueTime;
 use lightcone_words::say;
 
 use super::replay::Comparison;
@@ -117,14 +118,31 @@ pub(super) fn replayed(round: &Round, row: &Tiles, tells_same: bool) -> Option<S
     })
 }
 
-pub(super) fn tiles(ledger: &Ledger, slots: usize, focus: Option<&Order>) -> Tiles {
+/// How many orders stand before a flip's label. A fault's label also goes before an order under way that it has harmed.
+fn orders_before(orders: &[Order], at: TrueTime, flip: Flip) -> usize {
+    let begun = orders.partition_point(|order| order.begun <= at);
+    let is_victim =
+        |order: &Order| is_harmed(order) && order.changed > at && !order.switches.broken.contains(&true);
+    match flip {
+        Flip::Fault(_, true) => orders[..begun].iter().position(is_victim).unwrap_or(begun),
+        _ => begun,
+    }
+}
+
+/// `drawn` is the instant of the world's picture. A tile stays open while that shows its goods on their way.
+pub(super) fn tiles(ledger: &Ledger, slots: usize, focus: Option<&Order>, drawn: Option<TrueTime>) -> Tiles {
     let orders = ledger.orders();
     // The row moves on by several slots at once, so that a tile stays under the finger that aims at it.
     let first = (orders.len() + 1).saturating_sub(slots).next_multiple_of((slots / 3).max(1));
     let pinned = focus.filter(|order| order.number as usize <= first);
     let tile = |order: &Order| Tile {
         number: order.number,
-        outcome: order.outcome,
+        outcome: match order.outcome {
+            Outcome::OnTime | Outcome::Late if drawn.is_some_and(|now| now < order.changed + THINK) => {
+                Outcome::Open
+            }
+            outcome => outcome,
+        },
         cents: order.cents,
         is_counted: order.flips_before == ledger.flips().len(),
         is_pinned: order.number as usize <= first,
@@ -133,10 +151,11 @@ pub(super) fn tiles(ledger: &Ledger, slots: usize, focus: Option<&Order>) -> Til
     let taken = usize::from(pinned.is_some());
     let mut flips: Vec<FlipLabel> = Vec::new();
     for &(at, flip) in &ledger.flips()[ledger.flips().len().saturating_sub(LABELLED)..] {
-        let begun = orders.partition_point(|order| order.begun <= at);
-        let Some(slot) = begun.checked_sub(first).filter(|slot| (taken..slots).contains(slot)) else {
+        let before = orders_before(orders, at, flip);
+        let Some(slot) = before.checked_sub(first).filter(|slot| (taken..slots).contains(slot)) else {
             continue;
         };
+        let slot = flips.last().map_or(slot, |last| slot.max(last.slot));
         let text = labels::flip(flip);
         match flips.last_mut() {
             Some(last) if last.slot == slot => last.text += &format!(" {text}"),

@@ -54,7 +54,9 @@ impl Playground {
     /// The latest orders, in a row of so many slots; or all of the day.
     pub fn tiles(&self, slots: usize) -> Tiles {
         let slots = if self.is_day() { day::ORDERS + 1 } else { slots };
-        tally::tiles(self.ledger(), slots, self.focus())
+        // The day's score counts an order at once, and its tiles must agree.
+        let is_drawn = self.opened.is_none() && !self.round.is_over() && !self.is_day();
+        tally::tiles(self.ledger(), slots, self.focus(), is_drawn.then(|| self.round.now()))
     }
 
     /// What follows the sentence: how the day is scored, what is in the dare's way, or how these tiles would have ended
@@ -63,7 +65,11 @@ impl Playground {
         if self.is_day() {
             return Some(say!("playground.day.scoring", time = labels::seconds(shop::PUNCTUAL)));
         }
-        if let Some(reason) = self.dares.last_step(self.ledger()) {
+        if self.to_skip().is_some() {
+            return Some(say!("playground.dare-hurries").to_owned());
+        }
+        let ledger = self.ledger();
+        if let Some(reason) = self.dares.last_step(ledger).or_else(|| self.dares.under_way(ledger)) {
             return Some(reason);
         }
         let obstacle = || self.dares.obstacle(self.ledger());

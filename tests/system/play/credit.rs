@@ -53,7 +53,7 @@ fn check_remark(play: &Playground, name: &str, with: &[Order], without: &[Order]
     let bill = |run: &[Order]| places.iter().map(|&place| run[place].cents).sum::<u64>() as f64 / all as f64;
     let harms = [
         (Outcome::PaidTwice, "paid twice"),
-        (Outcome::NoGoods, "paid for nothing"),
+        (Outcome::NoGoods, "paid but not delivered"),
         (Outcome::Unserved, "not served"),
         (Outcome::Late, "late"),
     ];

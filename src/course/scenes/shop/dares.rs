@@ -87,22 +87,15 @@ impl Dare {
     /// How many steps are done, and how many there are. They are equal once it is met, and stay so.
     pub fn progress(self, ledger: &Ledger) -> (u32, u32) {
         let orders = ledger.orders();
-        let once = |test: &dyn Fn(&Order) -> bool| {
-            (usize::from(orders.iter().any(|order| order.is_settled && test(order))), 1)
-        };
         let under = |order: &Order, fault: &str| ran_under(ledger, order, fault);
         let stopped = |row: &[Order], kind, attack| {
             let marks = row.iter().flat_map(|order| &order.marks).filter(|mark| mark.kind == kind);
             marks.filter_map(|mark| ledger.parcel(mark.about?)).any(|parcel| parcel.attack == attack)
         };
         let (done, all) = match self {
-            Self::PayForNothing => once(&|order| order.charges > 0 && order.took.is_none()),
-            Self::PayTwice => once(&|order| {
-                order.charges > 1
-                    && ledger
-                        .parcels(order)
-                        .all(|(_, parcel)| parcel.loss.is_none() && parcel.attack.is_none())
-            }),
+            Self::PayForNothing | Self::PayTwice => {
+                (usize::from(orders.iter().any(|order| self.is_met_by(ledger, order))), 1)
+            }
             Self::SurviveLoss => streak(orders, 10, &|order| under(order, "reliable"), &|row| {
                 stopped(row, MarkKind::SeenBefore, None)
             }),
@@ -122,6 +115,19 @@ impl Dare {
             }
         };
         (done as u32, all as u32)
+    }
+
+    /// Whether this one order meets it.
+    #[doc(hidden)]
+    pub fn is_met_by(self, ledger: &Ledger, order: &Order) -> bool {
+        let is_undisturbed =
+            || ledger.parcels(order).all(|(_, parcel)| parcel.loss.is_none() && parcel.attack.is_none());
+        order.is_settled
+            && match self {
+                Self::PayForNothing => order.charges > 0 && order.took.is_none(),
+                Self::PayTwice => order.charges > 1 && is_undisturbed(),
+                _ => false,
+            }
     }
 
     /// Whether the run has met it.

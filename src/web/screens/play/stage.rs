@@ -94,7 +94,7 @@ fn actions(play: Play, caption: Memo<Caption>) -> El {
     el("div")
         .class("play-actions")
         .child(button("", move || close(play)).attr("id", BACK).text(say!("playground.back")))
-        .child(again(play, caption).class("primary"))
+        .child(again(play, caption))
         .children(again_with_any(play, caption))
         .shows(move || lesson.get().and_then(to_lesson).into_iter().collect())
 }
@@ -123,7 +123,7 @@ fn again_with_any(play: Play, caption: Memo<Caption>) -> [El; 2] {
             move || used.get_untracked().into_iter().for_each(|(number, _)| replay(play, number, defence)),
         )
     };
-    let opener = button("primary", || {})
+    let opener = button("", || {})
         .has_by("hidden", move || !caption.with(|caption| caption.hides_remedy))
         .text(say!("playground.again-with-any"));
     menu_button(opener, say!("playground.again-with-any"), Defence::ALL.map(item).into())

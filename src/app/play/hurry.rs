@@ -1,0 +1,60 @@
+//! Fast-forwarding: with the right switches, one of the first two dares waits only for a suitable order, which may be far off.
+//! The run stays the same, and only passes sooner.
+
+use lightcone_course::scenes::shop::{Dare, Defence, Switches};
+use lightcone_engine::base::Duration;
+
+use super::round::PREVIEW;
+use super::{PACE, Playground};
+
+/// The real time after a flip within which that order comes into sight.
+pub(super) const HURRY: Duration = Duration::secs(8);
+/// So much of the order's end plays at the normal speed: all of one on which Ann gives up.
+const WATCHED: Duration = Duration::secs(4);
+
+/// Whether these switches meet a dare with a single order, sooner or later.
+fn is_set(dare: Dare, switches: Switches) -> bool {
+    let breaks = |faults: &[&str]| faults.iter().any(|fault| switches.is_broken(fault));
+    let retries = switches.has(Defence::Retry) && !switches.has(Defence::Key);
+    let is_ready = match dare {
+        // A visitor who tries a defence wants to watch what it does.
+        Dare::PayForNothing => breaks(&["reliable"]) && !switches.defences.contains(&true),
+        Dare::PayTwice => retries && breaks(&["latency"]) && !breaks(&["reliable", "secure"]),
+        _ => false,
+    };
+    is_ready && !breaks(&["topology", "administrator", "homogeneous"])
+}
+
+impl Playground {
+    /// The true time to get through in the rest of the hurry, if the normal speed is too slow for that.
+    pub(super) fn to_skip(&self) -> Option<Duration> {
+        let is_free = self.is_playing && self.opened.is_none() && self.speed >= 100 && !self.is_day();
+        let dare = self.dares.open().filter(|_| is_free && self.hurry > Duration::ZERO)?;
+        if !is_set(dare, self.ledger().switches()) {
+            return None;
+        }
+        let (trace, ledger) = self.round.preview();
+        let proofs = ledger.orders().iter().filter(|order| dare.is_met_by(ledger, order));
+        let end = proofs.filter_map(|order| Some(trace.at(*order.events.last()?))).min();
+        let ahead = end.map_or(PREVIEW.0, |end| end.0.saturating_sub((self.round.now() + WATCHED).0));
+        (ahead > self.at_speed(self.hurry).0).then_some(Duration(ahead))
+    }
+
+    fn at_speed(&self, real: Duration) -> Duration {
+        Duration(real.0 * PACE / 100 * self.speed / 100)
+    }
+
+    /// The true time that passes in this real time, which the hurry then has less.
+    pub(super) fn spend(&mut self, real: Duration) -> Duration {
+        let hurried = real.min(self.hurry);
+        let passed = match self.to_skip() {
+            Some(ahead) => {
+                let share = u128::from(ahead.0) * u128::from(hurried.0) / u128::from(self.hurry.0);
+                Duration(share as u64) + self.at_speed(Duration(real.0 - hurried.0))
+            }
+            None => self.at_speed(real),
+        };
+        self.hurry = Duration(self.hurry.0 - hurried.0);
+        passed
+    }
+}
