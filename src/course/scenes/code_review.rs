@@ -3,9 +3,10 @@
 //! # What it does
 //! The set-up is that of the customer, the shop and the bank, of which these lines could be a part. The lesson shows some lines
 //! and asks what they take for granted; then that assumption alone is broken, and the run shows what becomes of a purchase.
+//! The dial `code` gives the shop a listing of remote calls, after each of which stands `?` or `.unwrap()`.
 //!
 //! # The assumption it breaks
-//! Seven of the eight fallacies, one at a time. The first, that the network is reliable, has a lesson of its own beside this one.
+//! Any of the eight fallacies, one at a time.
 //!
 //! # What to look for
 //! The purchase that goes wrong, and that the other assumptions could have been broken without it.
@@ -13,10 +14,18 @@
 //! # Sources
 //! L. Peter Deutsch and J. Gosling, *The Eight Fallacies of Distributed Computing* (1994–1997).
 
+mod handler;
+
+use std::sync::Arc;
+
+use lightcone_engine::base::NodeId;
+use lightcone_engine::sim::Program;
 use lightcone_words::say;
 
+use super::dials::choices;
 use super::extras::{Entry, breach};
-use super::{Question, Scene, fallacies};
+use super::{DialOf, Dials, Question, Scene, Stage, fallacies};
+use handler::{Call, Handler, Kind};
 
 /// The scene.
 pub static SCENE: Scene = Scene {
@@ -26,6 +35,8 @@ pub static SCENE: Scene = Scene {
     title: say!("scene.code-review"),
     effect: say!("scene.code-review.effect"),
     doc: lightcone_engine::module_doc!("code_review.rs"),
+    dials: &[fallacies::CARE.dial, fallacies::TIMEOUT.dial, fallacies::ORDERS.dial, CODE.dial],
+    stage,
     ..fallacies::SCENE
 };
 
@@ -38,3 +49,29 @@ pub(super) static ENTRY: Entry = Entry {
     ],
     ..Entry::of(&SCENE)
 };
+
+const UNWRAP: &[Call] = &[Call::Unwrap(Kind::Charge)];
+const SERIES: &[Call] = &[Call::Try(Kind::Charge); 3];
+const RECEIPT: &[Call] = &[Call::Try(Kind::Charge), Call::Unwrap(Kind::Receipt)];
+
+/// The shop's calls; `None` for the programs of the scene `fallacies`.
+const CODE: DialOf<Option<&[Call]>> = choices!(
+    "code",
+    say!("dial.code-review.code"),
+    say!("dial.code-review.code.effect"),
+    [
+        ("plain", say!("dial.code-review.code.plain"), None),
+        ("unwrap", say!("dial.code-review.code.unwrap"), Some(UNWRAP)),
+        ("series", say!("dial.code-review.code.series"), Some(SERIES)),
+        ("receipt", say!("dial.code-review.code.receipt"), Some(RECEIPT)),
+    ],
+    "plain",
+);
+
+fn stage(dials: Dials<'_>) -> Stage {
+    let mut stage = fallacies::stage(dials);
+    if let Some(listing) = dials.get(CODE) {
+        stage.spawn = Arc::new(move |_: NodeId| -> Box<dyn Program> { Box::new(Handler::new(listing)) });
+    }
+    stage
+}

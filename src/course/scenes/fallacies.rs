@@ -107,7 +107,7 @@ pub(super) static ENTRY: Entry = Entry {
 };
 
 /// Whether purchases can be asked for again.
-const CARE: DialOf<bool> = choices!(
+pub(super) const CARE: DialOf<bool> = choices!(
     "care",
     say!("dial.fallacies.care"),
     say!("dial.fallacies.care.effect"),
@@ -118,7 +118,7 @@ const CARE: DialOf<bool> = choices!(
     "none",
 );
 
-const TIMEOUT: DialOf<Duration> = DialOf::time(Dial::nanos(
+pub(super) const TIMEOUT: DialOf<Duration> = DialOf::time(Dial::nanos(
     "timeout",
     say!("dial.fallacies.timeout"),
     say!("dial.fallacies.timeout.effect"),
@@ -126,7 +126,7 @@ const TIMEOUT: DialOf<Duration> = DialOf::time(Dial::nanos(
     1_100_000_000,
 ));
 
-const ORDERS: DialOf<u64> = DialOf::count(Dial::number(
+pub(super) const ORDERS: DialOf<u64> = DialOf::count(Dial::number(
     "orders",
     say!("dial.fallacies.orders"),
     say!("dial.fallacies.orders.effect"),
@@ -135,9 +135,9 @@ const ORDERS: DialOf<u64> = DialOf::count(Dial::number(
     4,
 ));
 
-const ANN: NodeId = NodeId(0);
-const SHOP: NodeId = NodeId(1);
-const BANK: NodeId = NodeId(2);
+pub(super) const ANN: NodeId = NodeId(0);
+pub(super) const SHOP: NodeId = NodeId(1);
+pub(super) const BANK: NodeId = NodeId(2);
 
 /// One way between any two of them, if there is latency.
 const WAY: Duration = Duration::millis(60);
@@ -146,7 +146,7 @@ const THINKS: Duration = Duration::millis(200);
 /// What Ann calls at once.
 const SOON: Duration = Duration::millis(600);
 
-fn stage(dials: Dials<'_>) -> Stage {
+pub(super) fn stage(dials: Dials<'_>) -> Stage {
     let (is_careful, timeout, orders) = (dials.get(CARE), dials.get(TIMEOUT), dials.get(ORDERS));
     let spawn = move |node: NodeId| -> Box<dyn Program> {
         let part = match node {

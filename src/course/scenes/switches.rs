@@ -13,10 +13,11 @@
 //! # Sources
 //! L. Peter Deutsch and J. Gosling, *The Eight Fallacies of Distributed Computing* (1994–1997).
 
+use lightcone_engine::sim::FateUnit;
 use lightcone_words::say;
 
 use super::extras::{Entry, breach};
-use super::{Scene, fallacies};
+use super::{Evidence, Scene, fallacies};
 
 /// The scene.
 pub static SCENE: Scene = Scene {
@@ -43,7 +44,14 @@ pub static SCENE: Scene = Scene {
 pub(super) static ENTRY: Entry = Entry {
     cast: fallacies::ENTRY.cast,
     breaches: &[breach!("switches.gets-everything"), breach!("switches.pays-once", again)],
+    figures: &[("cents", cents)],
     harms: fallacies::ENTRY.harms,
     lesson: Some("fallacies"),
     ..Entry::of(&SCENE)
 };
+
+/// The bill for transport so far, to the nearest cent.
+fn cents(run: &Evidence<'_>) -> Option<u32> {
+    let bills = run.trace().fates().filter(|fate| fate.unit == FateUnit::MicroEuros);
+    u32::try_from((bills.map(|fate| fate.size).sum::<u64>() + 5_000) / 10_000).ok()
+}

@@ -65,7 +65,8 @@ pub static SCENE: Scene = Scene {
 };
 
 pub(super) static ENTRY: Entry = Entry {
-    cast: &[Member::new("G", "Kourou"), Member::new("S", "Vega")],
+    // Command n sets the thrust to n times `STEP`.
+    cast: &[Member::new("G", "Kourou"), Member::new("S", "Vega").labels(&[(SET, "thrust {n}0")])],
     breaches: &[breach!("thruster.burns-once", again), breach!("thruster.all-done")],
     ..Entry::of(&SCENE)
 };

@@ -1,0 +1,152 @@
+//! Ann, a bank, and a shop that makes the remote calls of a listing one after the other.
+
+use std::collections::BTreeMap;
+
+use lightcone_engine::base::{Duration, NodeId};
+use lightcone_engine::sim::{Actor, Context, Order, TimerId};
+use lightcone_programs::trade::{BUY, CHARGED, HAS};
+use serde::{Deserialize, Serialize};
+
+use crate::scenes::fallacies::{ANN, BANK, SHOP};
+
+/// How long a node takes before it sends.
+const THINKS: Duration = Duration::millis(70);
+/// A call returns an error if its reply has not come by then.
+const TIMEOUT: Duration = Duration::millis(450);
+
+const THINKING: &str = "thinks";
+const WAITING: &str = "timeout";
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) enum Kind {
+    Buy,
+    Charge,
+    Paid,
+    Receipt,
+    Thanks,
+    Goods,
+}
+
+impl Kind {
+    const fn label(self) -> &'static str {
+        match self {
+            Self::Buy => BUY,
+            Self::Charge => "charge",
+            Self::Paid => "paid",
+            Self::Receipt => "receipt",
+            Self::Thanks => "thanks",
+            Self::Goods => "goods",
+        }
+    }
+}
+
+/// A remote call of the shop's, by what follows it in the listing.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Call {
+    /// `?`: an error ends this order.
+    Try(Kind),
+    /// `.unwrap()`: an error ends the program.
+    Unwrap(Kind),
+}
+
+#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
+pub(super) struct Message {
+    kind: Kind,
+    order: u32,
+    /// The number on its label. Calls of one kind are counted through all orders.
+    nth: u32,
+    /// The place of its call in the listing.
+    line: usize,
+}
+
+/// The program of all three.
+#[derive(Clone, Debug, Serialize)]
+pub(super) struct Handler {
+    #[serde(skip)]
+    listing: &'static [Call],
+    /// The call at which each open order waits.
+    lines: BTreeMap<u32, usize>,
+    /// What leaves when the timer of that number runs out.
+    outbox: BTreeMap<u32, (NodeId, Message)>,
+    queued: u32,
+    has_panicked: bool,
+}
+
+impl Handler {
+    pub(super) const fn new(listing: &'static [Call]) -> Self {
+        Self { listing, lines: BTreeMap::new(), outbox: BTreeMap::new(), queued: 0, has_panicked: false }
+    }
+
+    fn send_soon(&mut self, to: NodeId, message: Message, cx: &mut Context<'_>) {
+        self.queued += 1;
+        self.outbox.insert(self.queued, (to, message));
+        cx.set_timer(TimerId::new(THINKING, self.queued), THINKS);
+    }
+
+    /// Makes the call at this place, or after the last one sends the goods.
+    fn go_to(&mut self, line: usize, order: u32, cx: &mut Context<'_>) {
+        let Some(&call) = self.listing.get(line) else {
+            self.lines.remove(&order);
+            return self.send_soon(ANN, Message { kind: Kind::Goods, order, nth: order, line }, cx);
+        };
+        let (Call::Try(kind) | Call::Unwrap(kind)) = call;
+        let alike = |calls: &[Call]| calls.iter().filter(|other| **other == call).count() as u32;
+        let earlier = order.saturating_sub(1).saturating_mul(alike(self.listing));
+        let nth = earlier.saturating_add(alike(&self.listing[..=line]));
+        self.lines.insert(order, line);
+        self.send_soon(if kind == Kind::Charge { BANK } else { ANN }, Message { kind, order, nth, line }, cx);
+        cx.set_timer(TimerId::new(WAITING, order), THINKS + TIMEOUT);
+    }
+}
+
+impl Actor for Handler {
+    type Message = Message;
+
+    fn order(&mut self, order: &Order, cx: &mut Context<'_>) {
+        if let Ok(nth) = u32::try_from(order.number)
+            && order.what == BUY
+            && cx.me() == ANN
+        {
+            cx.send_nth(SHOP, BUY, nth, &Message { kind: Kind::Buy, order: nth, nth, line: 0 });
+        }
+    }
+
+    fn message(&mut self, from: NodeId, message: Message, cx: &mut Context<'_>) {
+        let Message { kind, order, nth, line } = message;
+        match kind {
+            _ if self.has_panicked => {}
+            Kind::Buy => self.go_to(0, order, cx),
+            Kind::Charge => {
+                cx.local_nth(CHARGED, nth);
+                self.send_soon(from, Message { kind: Kind::Paid, ..message }, cx);
+            }
+            Kind::Receipt => self.send_soon(from, Message { kind: Kind::Thanks, ..message }, cx),
+            Kind::Paid | Kind::Thanks if self.lines.get(&order) == Some(&line) => {
+                cx.cancel_timer(TimerId::new(WAITING, order));
+                self.go_to(line + 1, order, cx);
+            }
+            Kind::Paid | Kind::Thanks => {}
+            Kind::Goods => cx.decide_nth(HAS, order),
+        }
+    }
+
+    fn timer(&mut self, timer: TimerId, cx: &mut Context<'_>) {
+        if self.has_panicked {
+            return;
+        }
+        if timer.name == THINKING {
+            if let Some((to, message)) = self.outbox.remove(&timer.nth) {
+                cx.send_nth(to, message.kind.label(), message.nth, &message);
+            }
+            return;
+        }
+        match self.lines.remove(&timer.nth).and_then(|line| self.listing.get(line)) {
+            Some(Call::Try(_)) => cx.local("gives up"),
+            Some(Call::Unwrap(_)) => {
+                self.has_panicked = true;
+                cx.local("panics");
+            }
+            None => {}
+        }
+    }
+}
