@@ -44,13 +44,16 @@ struct Placed {
     size: (f64, f64),
     name: String,
     badge: Option<Badge>,
+    /// Whether it has no text, so that its badge may stand in its middle.
+    is_bare: bool,
 }
 
 fn cards(stage: &Stage) -> impl Iterator<Item = Placed> {
     stage.cards.iter().filter(|_| stage.cards.len() <= MAX_CARDS).map(|card| {
         let size = card.extent();
         let middle = Point::new(card.at.x + size.0 / 2.0, card.at.y + size.1 / 2.0);
-        Placed { kind: Kind::Card(card.view.node), middle, size, name: card.view.says(), badge: None }
+        let (kind, name) = (Kind::Card(card.view.node), card.view.says());
+        Placed { kind, middle, size, name, badge: None, is_bare: false }
     })
 }
 
@@ -87,6 +90,7 @@ fn messages(stage: &Stage, model: &Model) -> Vec<Placed> {
                 size: (GRIP, GRIP),
                 name: String::new(),
                 badge: None,
+                is_bare: true,
             });
         }
         let chip =
@@ -115,7 +119,8 @@ fn messages(stage: &Stage, model: &Model) -> Vec<Placed> {
             (None, _) => say!("stage.message", what, from, to),
             (Some(_), _) => say!("stage.lose", what, from, to),
         };
-        all.push(Placed { kind: Kind::Message(name), middle, size: (width, SIDE), name: says, badge });
+        let (size, is_bare) = ((width, SIDE), chip.is_none());
+        all.push(Placed { kind: Kind::Message(name), middle, size, name: says, badge, is_bare });
     }
     all
 }
@@ -183,7 +188,7 @@ impl Diagram {
                 let own = button();
                 own.clone()
                     .class("of-message")
-                    .class_by("is-bare", move || row.with(|it| it.size.0 <= SIDE))
+                    .class_by("is-bare", move || row.with(|it| it.is_bare))
                     .attr_by("aria-haspopup", move || {
                         row.with(|it| it.badge.is_none()).then(|| "menu".to_owned())
                     })
