@@ -47,10 +47,11 @@ fn harmless<'t>(pieces: impl Iterator<Item = Piece<'t>>) -> Vec<Piece<'t>> {
         .collect()
 }
 
-/// Whether an address within the page is a name, such as `#thruster/retry`, and holds neither a run nor a program.
+/// Whether an address within the page is a name, such as `#thruster/retry` or `#write=vector`, and holds neither a run nor
+/// a program.
 fn is_name(address: &str) -> bool {
-    address.len() > 1
-        && address.bytes().skip(1).all(|it| matches!(it, b'a'..=b'z' | b'0'..=b'9' | b'-' | b'/'))
+    let name = address.strip_prefix("#write=").or_else(|| address.strip_prefix('#')).unwrap_or_default();
+    !name.is_empty() && name.bytes().all(|it| matches!(it, b'a'..=b'z' | b'0'..=b'9' | b'-' | b'/'))
 }
 
 /// As HTML. A link within the page is kept only if it leads to a name.

@@ -44,8 +44,13 @@ impl Check<'_> {
             }
         }
         let Some((twins, line)) = aids.twins.as_ref().zip(source.lines_of_aid("twin").next()) else { return };
-        let hash = |run: &RunSpec| Until::End.reach(run).map(|reached| reached.engine.trace().hash());
-        if own.iter().all(|run| hash(run) == hash(&twins.of(run))) {
+        // The hash leaves out labels, in which alone two runs may differ.
+        let seen = |run: &RunSpec| {
+            let reached = Until::End.reach(run)?;
+            let trace = reached.engine.trace();
+            Some((trace.hash(), Vec::from_iter(trace.events().map(|event| trace.label(event)))))
+        };
+        if own.iter().all(|run| seen(run) == seen(&twins.of(run))) {
             self.warn(line, "the twins are the same run; write their difference behind `with`");
         }
         if twins.titles.iter().any(|title| title.chars().count() > MAX_TITLE) {

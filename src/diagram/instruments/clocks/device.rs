@@ -1,4 +1,4 @@
-//! The thing that the two events control, drawn large: a valve above a tank, or a satellite.
+//! The thing that the two events control, drawn large: a valve above a tank, a satellite, or a satellite's beam.
 
 use lightcone_engine::sim::Icon;
 use lightcone_words::say;
@@ -51,15 +51,18 @@ pub(super) fn make_room(scale: &Scale, card: &mut Rect) -> Rect {
 
 /// Returns its state in words.
 pub(super) fn draw(pen: &mut Pen, input: &Input<'_>, marks: &[Mark], room: Rect) -> &'static str {
-    let (state, is_valve) = (state(marks), input.spec.option("drives") == Some("valve"));
-    let (text, tone) = match (is_valve, state) {
-        (true, State::Idle) => (say!("clocks.tank-empty"), Tone::Dim),
-        (true, State::Started) => (say!("clocks.tank-fills"), Tone::Ink),
-        (true, State::Done) => (say!("clocks.valve-closed"), Tone::Stage(Colour::Green)),
-        (true, State::Harmed) => (say!("clocks.tank-overflows"), Tone::Lost),
-        (false, State::Idle | State::Started) => (say!("clocks.steady"), Tone::Dim),
-        (false, State::Done) => (say!("clocks.turned"), Tone::Stage(Colour::Green)),
-        (false, State::Harmed) => (say!("clocks.torn"), Tone::Lost),
+    let (state, device) = (state(marks), input.spec.option("drives").unwrap_or_default());
+    let (text, tone) = match (device, state) {
+        ("valve", State::Idle) => (say!("clocks.tank-empty"), Tone::Dim),
+        ("valve", State::Started) => (say!("clocks.tank-fills"), Tone::Ink),
+        ("valve", State::Done) => (say!("clocks.valve-closed"), Tone::Stage(Colour::Green)),
+        ("valve", State::Harmed) => (say!("clocks.tank-overflows"), Tone::Lost),
+        ("beam", State::Idle | State::Started) => (say!("clocks.turning"), Tone::Dim),
+        ("beam", State::Done) => (say!("clocks.on-target"), Tone::Stage(Colour::Green)),
+        ("beam", State::Harmed) => (say!("clocks.off-target"), Tone::Lost),
+        (_, State::Idle | State::Started) => (say!("clocks.steady"), Tone::Dim),
+        (_, State::Done) => (say!("clocks.turned"), Tone::Stage(Colour::Green)),
+        (_, State::Harmed) => (say!("clocks.torn"), Tone::Lost),
     };
     let is_narrow = room.width <= NARROW;
     let size = if is_narrow { 64.0 } else { room.height };
@@ -69,10 +72,10 @@ pub(super) fn draw(pen: &mut Pen, input: &Input<'_>, marks: &[Mark], room: Rect)
         Point::new(room.x + 0.9 * size, room.middle().y)
     };
     pen.class("device");
-    if is_valve {
-        valve(pen, at, size / SIDE, state);
-    } else {
-        satellite(pen, at, size / SIDE, state);
+    match device {
+        "valve" => valve(pen, at, size / SIDE, state),
+        "beam" => beam(pen, at, size / SIDE, state, tone),
+        _ => satellite(pen, at, size / SIDE, state),
     }
     let (place, width, anchor) = match is_narrow {
         true => (at.moved(0.0, 48.0), room.width, Anchor::Middle),
@@ -135,6 +138,23 @@ fn valve(pen: &mut Pen, at: Point, scale: f64, state: State) {
     };
     pen.circle(area(lever).middle(), 11.0 * scale, Style::fill(Tone::Panel).edged(Tone::Ink, 2.0));
     pen.rect(area(lever), 4.0 * scale, Style::fill(tone.filling()).edged(Tone::Ink, 2.0));
+}
+
+/// A satellite whose beam reaches a dish only once the second event has had the last word.
+fn beam(pen: &mut Pen, at: Point, scale: f64, state: State, tone: Tone) {
+    let point = |x: f64, y: f64| at.moved(x * scale, y * scale);
+    let (source, dish) = (point(-46.0, -16.0), point(56.0, 26.0));
+    let (upper, lower) = match state {
+        State::Idle => (point(70.0, -50.0), point(74.0, -30.0)),
+        State::Started | State::Harmed => (point(76.0, -42.0), point(78.0, -14.0)),
+        State::Done => (point(64.0, 8.0), point(50.0, 44.0)),
+    };
+    pen.path(vec![source, upper, lower], Style::fill(tone).faint(0.45));
+    if state == State::Harmed {
+        pen.burst(dish, 27.0 * scale);
+    }
+    pen.icon(Icon::Satellite, source, 62.0 * scale);
+    pen.icon(Icon::Station, dish, 40.0 * scale);
 }
 
 fn satellite(pen: &mut Pen, at: Point, scale: f64, state: State) {

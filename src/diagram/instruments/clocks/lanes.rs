@@ -189,7 +189,7 @@ impl<'a> Lanes<'a> {
         let wait = first.and_then(|mark| bound::draw_wait(pen, self.input, (scale, ruler), mark));
         busy.1 = wait.as_ref().map_or(busy.1, |(end, _)| busy.1.max(end + 6.0));
         let stamp = |mark: &&Mark| {
-            (mark.stamp.is_some() || mark.outcome == Outcome::Open).then_some(())?;
+            (mark.is_stamped() || mark.outcome == Outcome::Open).then_some(())?;
             // A stamp that is not the reading stands where the ruler reads as much.
             let wall = mark.stamp.map_or(mark.reading, |(wall, _)| wall);
             let is_reading = wall.abs_diff(mark.reading) < 1_000;
@@ -333,7 +333,8 @@ impl<'a> Lanes<'a> {
     fn description(&self) -> String {
         let sentence = |mark: &Mark| {
             let (node, event) = (self.name(self.rulers[mark.lane].node), &mark.label);
-            let stamp = format!("{} {}", mark.stamp_text(&self.scale), self.scale.unit_name());
+            let reading = || format!("{} {}", mark.stamp_text(&self.scale), self.scale.unit_name());
+            let stamp = mark.vector.clone().unwrap_or_else(reading);
             say!("clocks.says-event", node, event, stamp)
         };
         let result = self.result().map(|event| format!("{}.", self.input.trace().spoken_label(event)));

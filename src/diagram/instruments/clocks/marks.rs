@@ -1,6 +1,7 @@
 //! The two events that the instrument compares, with their stamps and what became of them; and the flight of a message.
 
-use lightcone_engine::base::{EventId, MessageId};
+use lightcone_analysis::Relation;
+use lightcone_engine::base::{EventId, MessageId, NodeId};
 use lightcone_engine::sim::{EventKind, MessageState};
 use lightcone_words::say;
 
@@ -37,6 +38,8 @@ pub(super) struct Mark {
     pub(super) reading: i64,
     /// Its stamp, and the counter that a hybrid clock appends; `None` if the program gives it none.
     pub(super) stamp: Option<(i64, u32)>,
+    /// With the option `vectors`, the vector that stands in the place of its stamp.
+    pub(super) vector: Option<String>,
     pub(super) outcome: Outcome,
     /// Whether it came to harm by its stamp: it was lost, or ran before the earlier event.
     pub(super) is_harmed: bool,
@@ -45,7 +48,14 @@ pub(super) struct Mark {
 }
 
 impl Mark {
+    pub(super) fn is_stamped(&self) -> bool {
+        self.stamp.is_some() || self.vector.is_some()
+    }
+
     pub(super) fn stamp_text(&self, scale: &Scale) -> String {
+        if let Some(vector) = &self.vector {
+            return vector.clone();
+        }
         match self.stamp.unwrap_or((self.reading, 0)) {
             (wall, 0) => scale.written(wall),
             (wall, counter) => format!("{}+{counter}", scale.written(wall)),
@@ -83,6 +93,7 @@ pub(super) fn find(input: &Input<'_>, settings: &Settings, scale: &Scale) -> Vec
                 tone: Tone::conversation(marks.len() as u32 + 1),
                 reading: trace.wall(event).0,
                 stamp: stamp(input, event),
+                vector: input.spec.option("vectors").map(|_| vector(input, settings, event)),
                 outcome: Outcome::Open,
                 is_harmed: false,
                 is_picked: false,
@@ -113,6 +124,20 @@ fn stamp(input: &Input<'_>, event: EventId) -> Option<(i64, u32)> {
     let text = settings::value(input, node, label)?.rsplit(' ').next().filter(|it| it.contains('.'))?;
     let (wall, counter) = text.split_once('+').unwrap_or((text, "0"));
     settings::nanos(wall, SECOND).zip(counter.parse().ok())
+}
+
+/// For each ruler, how many events of this one's name and kind it knows of there, itself included: `[1 0]`.
+fn vector(input: &Input<'_>, settings: &Settings, event: EventId) -> String {
+    let trace = input.trace();
+    let is_counted = |other: &EventId| {
+        trace.kind(*other) == trace.kind(event)
+            && settings::field_of(input, *other) == settings::field_of(input, event)
+            && matches!(input.source.causality.relation(*other, event), Relation::Before | Relation::Same)
+    };
+    let count = |node: &NodeId| {
+        trace.events().filter(|it| trace.node(*it) == *node).filter(is_counted).count().to_string()
+    };
+    format!("[{}]", Vec::from_iter(settings.nodes.iter().map(count)).join(" "))
 }
 
 /// Reads the outcomes from the events that follow: those of the options `kept` and `lost`, and decisions.

@@ -26,8 +26,9 @@ pub(super) fn draw(pen: &mut Pen, input: &Input<'_>, scale: &Scale, marks: &[Mar
         Some(node) => say!("clocks.runs", node),
         None => scale.either(say!("clocks.order"), say!("clocks.order-across")).to_owned(),
     };
+    let title = input.spec.option("title").map_or(title, str::to_owned);
     let mut sorted: Vec<&Mark> =
-        marks.iter().filter(|mark| mark.stamp.is_some() || mark.outcome != Outcome::Open).collect();
+        marks.iter().filter(|mark| mark.is_stamped() || mark.outcome != Outcome::Open).collect();
     if let Some(node) = owner.filter(|_| !is_store) {
         sorted.retain(|mark| input.source.causality.first_to_know(node, mark.event).is_some());
     }
@@ -113,12 +114,14 @@ fn draw_tile(pen: &mut Pen, scale: &Scale, mark: &Mark, area: Rect) {
         pen.rect(area, 9.0, chip::filled(mark.tone));
     }
     let font = if area.height > 64.0 { Font::Huge } else { Font::Value };
-    let (label, y) =
-        (font.cut(&mark.label, area.width - 6.0), middle.y - mark.stamp.map_or(0.0, |_| area.height * 0.19));
+    let (label, y) = (
+        font.cut(&mark.label, area.width - 6.0),
+        middle.y - if mark.is_stamped() { area.height * 0.19 } else { 0.0 },
+    );
     pen.text(Point::new(middle.x, y), &label, font, ink, Anchor::Middle);
     pen.class("order-stamp");
     let stamp = say!("clocks.stamp", stamp = mark.stamp_text(scale));
-    if mark.stamp.is_some() {
+    if mark.is_stamped() {
         let font = if area.height > 64.0 { Font::Large } else { Font::Body };
         pen.text(middle.moved(0.0, area.height * 0.24), &stamp, font, ink, Anchor::Middle);
     }

@@ -11,7 +11,7 @@ pub(super) const SECOND: i64 = 1_000_000_000;
 
 /// The options that tie a ruler to a dial: `offset G1 = scene.ahead`.
 pub(super) const HANDLES: [&str; 4] = ["offset", "since", "rate", "jump"];
-const OTHERS: [&str; 17] = [
+const OTHERS: [&str; 19] = [
     "drives",
     "picked",
     "at",
@@ -29,6 +29,8 @@ const OTHERS: [&str; 17] = [
     "wait",
     "monotonic",
     "result",
+    "title",
+    "vectors",
 ];
 
 /// The checked settings. Options that are plain words are read from the spec where they are used.
@@ -71,11 +73,13 @@ impl Settings {
             Some("s") => Some(SECOND),
             Some(other) => return Err(format!("{other:?} is no unit of `clocks`; use `ms` or `s`")),
         };
-        if spec.option("monotonic").is_some_and(|value| value != "shown") {
-            return Err("write `monotonic = shown`, or delete the option".to_owned());
+        for option in ["monotonic", "vectors"] {
+            if spec.option(option).is_some_and(|value| value != "shown") {
+                return Err(format!("write `{option} = shown`, or delete the option"));
+            }
         }
-        if spec.option("drives").is_some_and(|device| !["valve", "satellite"].contains(&device)) {
-            return Err("write `drives = valve` or `drives = satellite`, or delete the option".to_owned());
+        if spec.option("drives").is_some_and(|device| !["valve", "satellite", "beam"].contains(&device)) {
+            return Err("write `drives = valve`, `satellite` or `beam`, or delete the option".to_owned());
         }
         let window = window(input, &nodes)?;
         Ok(Self { nodes, is_exchange, window, unit })

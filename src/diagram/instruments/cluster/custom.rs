@@ -21,9 +21,9 @@ use crate::shape::{Font, Style};
 use crate::stage::emblems;
 use crate::theme::{Colour, Tone};
 
-const OPTIONS: [&str; 17] = [
+const OPTIONS: [&str; 18] = [
     "seats", "icons", "colours", "fill", "says", "crown", "keeps", "replies", "hearts", "eyes", "draws",
-    "looks", "cart", "code", "tiles", "dawn", "spread",
+    "looks", "cart", "code", "tiles", "dawn", "spread", "pipes",
 ];
 const MAX_ROWS: usize = 3;
 /// A larger ring has pipes only where a message is.
@@ -71,6 +71,9 @@ fn check(input: &Input<'_>) -> Result<(), String> {
     let mut drawn = input.spec.options.iter().filter(|(name, _)| name.starts_with("draws"));
     if let Some((_, name)) = drawn.find(|(_, name)| drawings::find(name).is_none()) {
         return Err(say!("protocol.no-icon", name, known = Vec::from_iter(drawings::names()).join(", ")));
+    }
+    if input.spec.option("pipes").is_some_and(|value| value != "all") {
+        return Err(say!("protocol.all-pipes").to_owned());
     }
     if input.spec.fields.len() > MAX_ROWS {
         return Err(say!("protocol.many-rows", most = MAX_ROWS));
@@ -127,7 +130,8 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
         for other in &cards[nth + 1..] {
             let ends = [one.node, other.node];
             let is_used = flights.iter().any(|it| ends.contains(&it.name.from) && ends.contains(&it.name.to));
-            let is_meshed = groups.len() == 1 && seated.len() <= MAX_MESHED;
+            let is_meshed =
+                groups.len() == 1 && seated.len() <= MAX_MESHED || input.spec.option("pipes").is_some();
             if is_used || is_meshed || group(one).abs_diff(group(other)) == 1 {
                 match eyes {
                     Some(_) => board.open_pipe(one, other),
