@@ -53,6 +53,7 @@ mod herd;
 pub mod history;
 mod in_doubt;
 mod inquiry;
+mod last_write_wins;
 mod legacy;
 #[doc(hidden)]
 pub mod loaded;
@@ -132,7 +133,7 @@ pub static CATALOGUE: &[&Entry] = &[
     &queue_limit::ENTRY,
     &chaos_day::ENTRY,
     &stopwatch::ENTRY,
-    &legacy::last_write_wins::ENTRY,
+    &last_write_wins::ENTRY,
     &two_clocks::ENTRY,
     &inquiry::ENTRY,
     &phone_call::ENTRY,

@@ -41,7 +41,7 @@ fn demand(address: &str) -> Option<&'static str> {
     Some(match address {
         "chain/confirm-last" => say!("fix.chain"),
         "constellation/stamp-notes" | "constellation/recover-count" => say!("fix.stamps"),
-        "constellation/stamp-rule" => say!("fix.order"),
+        "constellation/stamp-rule" | "constellation/rising-stamps" => say!("fix.order"),
         "crdts/late-count" => say!("fix.gifts"),
         "crdts/merge" => say!("fix.counter"),
         "crdts/tombstone" => say!("fix.cart"),

@@ -65,7 +65,7 @@ pub static SCENE: Scene = Scene {
     lanes: &[],
 };
 
-pub(crate) static ENTRY: Entry = Entry {
+pub(super) static ENTRY: Entry = Entry {
     cast: &[
         Member::new("G1", "Kourou"),
         Member::new("G2", "Svalbard"),
