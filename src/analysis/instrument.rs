@@ -29,11 +29,13 @@ pub enum InstrumentKind {
     Rounds,
     /// Logical timestamps, stacked in columns.
     Stamps,
+    /// A constellation over the Earth, with some nodes marked.
+    Map,
 }
 
 impl InstrumentKind {
     /// All of them.
-    pub const ALL: [Self; 11] = [
+    pub const ALL: [Self; 12] = [
         Self::Logs,
         Self::Clocks,
         Self::Queue,
@@ -45,6 +47,7 @@ impl InstrumentKind {
         Self::Cluster,
         Self::Rounds,
         Self::Stamps,
+        Self::Map,
     ];
 
     /// Its word in a lesson's file.
@@ -61,6 +64,7 @@ impl InstrumentKind {
             Self::Cluster => "cluster",
             Self::Rounds => "rounds",
             Self::Stamps => "stamps",
+            Self::Map => "map",
         }
     }
 }

@@ -9,6 +9,7 @@ mod cut;
 mod flight;
 mod history;
 mod logs;
+mod map;
 mod pen;
 mod queue;
 mod roles;
@@ -177,6 +178,7 @@ pub fn draw(input: &Input<'_>) -> Result<Instrument, String> {
         InstrumentKind::Cluster => cluster::draw(input),
         InstrumentKind::Rounds => rounds::draw(input),
         InstrumentKind::Stamps => stamps::draw(input),
+        InstrumentKind::Map => map::draw(input),
         InstrumentKind::Clocks => clocks::draw(input),
         InstrumentKind::Queue => queue::draw(input),
         InstrumentKind::Roles => roles::draw(input),
@@ -191,9 +193,11 @@ pub fn fits(kind: InstrumentKind, trace: &Trace, cards: &[NodeCard]) -> bool {
     match kind {
         InstrumentKind::Logs => logs::fits(trace, cards),
         // Only a lesson asks for these.
-        InstrumentKind::Votes | InstrumentKind::Cluster | InstrumentKind::Rounds | InstrumentKind::Stamps => {
-            false
-        }
+        InstrumentKind::Votes
+        | InstrumentKind::Cluster
+        | InstrumentKind::Rounds
+        | InstrumentKind::Stamps
+        | InstrumentKind::Map => false,
         InstrumentKind::Clocks => clocks::fits(trace, cards),
         InstrumentKind::Queue => queue::fits(trace, cards),
         InstrumentKind::Roles => roles::fits(trace, cards),
@@ -211,6 +215,7 @@ pub fn title(kind: InstrumentKind) -> &'static str {
         InstrumentKind::Cluster => say!("instrument.cluster"),
         InstrumentKind::Rounds => say!("instrument.rounds"),
         InstrumentKind::Stamps => say!("instrument.stamps"),
+        InstrumentKind::Map => say!("instrument.map"),
         InstrumentKind::Clocks => say!("instrument.clocks"),
         InstrumentKind::Queue => say!("instrument.queue"),
         InstrumentKind::Roles => say!("instrument.roles"),

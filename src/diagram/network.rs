@@ -5,6 +5,7 @@
 //! A constellation is drawn as a map of the ground below it, each satellite over the point that it is above.
 
 mod arrange;
+pub(crate) mod coasts;
 mod draw;
 #[doc(hidden)]
 pub mod large;

@@ -6,7 +6,7 @@
 //! | `lightcone-HASH.js`, `lightcone-HASH.wasm` | the program; in a release only its main module |
 //! | `chunk-POINTS-HASH.wasm` | in a release, the code that these split points need |
 //! | `style-HASH.css` | the style sheets in the order of `www/index.html` |
-//! | `lessons/`, `recaps/`, `faults/`, `coasts.txt`, `course.txt`, `glossary.md`, `notation.md`, `matrix.txt`, `teach.md`, `topics.txt` | texts that the page fetches when it shows them |
+//! | `lessons/`, `recaps/`, `faults/`, `course.txt`, `glossary.md`, `notation.md`, `matrix.txt`, `teach.md`, `topics.txt` | texts that the page fetches when it shows them |
 //! | `words/en.txt` | the page's own texts, without comments |
 //! | `reference.md` | the sandbox's reference, cut from the manual |
 //! | `editor.js` | the code editor, which is loaded at first use |

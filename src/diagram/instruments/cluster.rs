@@ -10,6 +10,7 @@ mod custom;
 mod detour;
 mod election;
 mod parking;
+mod pass;
 mod raft;
 mod seats;
 mod shelf;
@@ -19,13 +20,14 @@ use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::Widget;
 use lightcone_words::say;
 
-use super::{Input, Instrument};
+use super::{Input, Instrument, timeline};
 
 pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
     if input.spec.option("seats").is_some() {
         return custom::draw(input);
     }
-    input.spec.check_options(&["leaders", "logs", "fields"])?;
+    input.spec.check_options(&["leaders", "logs", "fields", "pass", "heartbeats"])?;
+    let pass = input.spec.option("pass").map(timeline::duration).transpose()?;
     let nodes = || input.cards.iter().map(|card| card.node);
     let is_server = |node: &NodeId| {
         matches!(input.row(*node, "log"), Some(Widget::Log(_)))
@@ -33,7 +35,7 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
     };
     let servers = nodes().take_while(is_server).count();
     if servers > 0 {
-        return Ok(raft::draw(input, servers));
+        return Ok(raft::draw(input, servers, pass));
     }
     let coordinator = nodes().find(|node| input.row(*node, commit::VOTES).is_some());
     coordinator.map(|node| commit::draw(input, node)).ok_or_else(|| say!("protocol.unknown").to_owned())

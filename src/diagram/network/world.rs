@@ -8,7 +8,7 @@ use lightcone_engine::sim::{Icon, Place};
 
 use super::large::{Layers, Pipe};
 use super::place::MAX_LATITUDE;
-use super::{NetworkPicture, NetworkView, Sheet};
+use super::{NetworkPicture, NetworkView, Sheet, coasts};
 use crate::hit::Hit;
 use crate::shape::{Drawing, Figure, Font, Point, Shape, Style};
 use crate::stage::{PlacedCard, backdrop};
@@ -134,15 +134,15 @@ impl World {
         Some(Drawing { width, height, layers, ..Drawing::default() })
     }
 
-    /// The land of a map, to stand on its backdrop. Each coast is a ring of points in degrees east and north.
+    /// The land of a map, to stand on its backdrop.
     #[doc(hidden)]
-    pub fn land(&self, coasts: &[Vec<Point>]) -> Option<Figure> {
+    pub fn land(&self) -> Option<Figure> {
         let Scenery::Map(from, to) = self.details.scenery else { return None };
         let project = |at: &Point| {
             let down = (0.5 - at.y / (2.0 * MAX_LATITUDE)).clamp(0.0, 1.0);
             from.moved((to.x - from.x) * (at.x / 360.0 + 0.5), (to.y - from.y) * down)
         };
-        let shapes = coasts.iter().map(|coast| {
+        let shapes = coasts::rings().map(|coast| {
             let points = coast.iter().map(project).collect();
             (Shape::Path { points, closed: true }, Style::fill(Tone::Stage(Colour::Land)))
         });

@@ -15,8 +15,8 @@ use crate::kit::{code_field, dom, frame, judge, loader, reading, texts};
 const DELAY: Duration = Duration::from_secs(10);
 
 /// The texts that screens show beside lessons and recaps.
-const TEXTS: [&str; 7] =
-    ["coasts.txt", "glossary.md", "notation.md", "reference.md", "topics.txt", "teach.md", "guides/index.md"];
+const TEXTS: [&str; 6] =
+    ["glossary.md", "notation.md", "reference.md", "topics.txt", "teach.md", "guides/index.md"];
 
 thread_local! {
     static WAS_INTERRUPTED: Cell<bool> = const { Cell::new(false) };

@@ -324,7 +324,6 @@ impl<'a> Plan<'a> {
                 self.modules("system", &["teaching"]);
                 self.browser_file("teach");
             }
-            ["coasts.txt"] => self.browser_file("lab"),
             ["single", _] => self.downloads(),
             ["notation.md"] => self.modules("system", &["importers"]),
             ["opening.svg" | "opening-tall.svg"] => self.modules("system", &["play"]),

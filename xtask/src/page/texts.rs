@@ -31,16 +31,9 @@ pub fn put_all(files: &mut Files) -> Done {
     for (id, text) in about_faults()? {
         files.put(&format!("faults/{id}.md"), text);
     }
-    for text in [
-        "coasts.txt",
-        "course.txt",
-        "glossary.md",
-        "notation.md",
-        "matrix.txt",
-        "teach.md",
-        "topics.txt",
-        "icon.svg",
-    ] {
+    for text in
+        ["course.txt", "glossary.md", "notation.md", "matrix.txt", "teach.md", "topics.txt", "icon.svg"]
+    {
         files.put(text, source(text)?);
     }
     files.put(CATALOGUE, catalogue()?);

@@ -56,10 +56,12 @@ pub(super) struct Board<'a> {
     pub amid: Vec<NodeId>,
     /// Whether the nodes stand in a ring, whose many pipes are thin.
     pub is_ring: bool,
+    /// Whether one wall crosses all the cut links.
+    pub has_wall: bool,
     /// The pipes drawn so far.
     pub pipes: Vec<Pipe>,
     pub targets: Vec<Target>,
-    rows: Vec<Vec<String>>,
+    pub rows: Vec<Vec<String>>,
 }
 
 impl<'a> Board<'a> {
@@ -71,6 +73,7 @@ impl<'a> Board<'a> {
             radius,
             amid: Vec::new(),
             is_ring: false,
+            has_wall: false,
             pipes: Vec::new(),
             targets: Vec::new(),
             rows: Vec::new(),
@@ -195,8 +198,10 @@ impl<'a> Board<'a> {
             (is_forth, _) => (LinkState::OneWay, if is_forth { '→' } else { '←' }),
         };
         self.pen.figure(pipe.figure(state, 0.0));
-        let reach = (0.6 * self.radius).max(23.0);
-        self.pen.figure(wall(&zigzag(pipe.point(0.5, -reach), pipe.point(0.5, reach))));
+        if !self.has_wall {
+            let reach = (0.6 * self.radius).max(23.0);
+            self.pen.figure(wall(&zigzag(pipe.point(0.5, -reach), pipe.point(0.5, reach))));
+        }
         self.rows.push(vec![format!("{} {sign} {}", one.name, other.name), say!("logs.cut-off").to_owned()]);
     }
 
@@ -242,8 +247,13 @@ impl<'a> Board<'a> {
     }
 
     /// A row of dots across a node's icon: so many votes in favour of a total, and so many against.
-    pub(super) fn ballots(&mut self, node: NodeId, (count, total): (usize, usize), against: usize) {
-        let (at, pitch) = (self.beside(node, 0.0, 0.1), self.radius * (1.6 / total as f64).min(0.44));
+    pub(super) fn ballots(&mut self, node: NodeId, votes: (usize, usize), against: usize) {
+        self.ballots_at(self.beside(node, 0.0, 0.1), votes, against);
+    }
+
+    /// The same around a point.
+    pub(super) fn ballots_at(&mut self, at: Point, (count, total): (usize, usize), against: usize) {
+        let pitch = self.radius * (1.6 / total as f64).min(0.44);
         let plate = Rect::around(at, (pitch * (total as f64 + 0.2), 1.2 * pitch));
         self.pen.rect(plate, pitch, Style::fill(Tone::Panel).edged(Tone::Lane, 1.0));
         for nth in 0..total {

@@ -1,16 +1,17 @@
 //! Raft in `cluster`: crowns, messages, and clients who wait for their answers.
 
-use lightcone_engine::base::NodeId;
-use lightcone_engine::sim::{EntryState, Icon, Item, NodeCard, NodeStatus, NoteKind};
+use lightcone_engine::base::{Duration, NodeId};
+use lightcone_engine::sim::{EntryState, Item, NodeCard, NodeStatus, NoteKind};
 use lightcone_words::say;
 
 use super::board::{Board, GOOD, Paint, WAITING};
 use super::election::{self, ASKS, GRANTS, REFUSES, led_term, reigns};
-use super::seats::Seats;
+use super::seats::{Seats, Side};
 use super::shelf::{self, is_whole, is_write, log};
-use super::traffic;
+use super::{pass, traffic};
 use crate::instruments::{Input, Instrument};
 use crate::network::large::{Cargo, Packing};
+use crate::network::{wall, zigzag};
 use crate::shape::Point;
 use crate::stage::widgets;
 use crate::theme::{Colour, Tone};
@@ -20,16 +21,24 @@ const LEADERS: f64 = 48.0;
 /// More refusals than this are drawn as dots, and so are those that cross requests for votes in a ring.
 const MAX_REFUSALS: usize = 6;
 
-/// The first so many nodes are servers.
-pub(super) fn draw(input: &Input<'_>, count: usize) -> Instrument {
+/// The first so many nodes are servers. With `pass_ends` they are over Antarctica until then.
+pub(super) fn draw(input: &Input<'_>, count: usize, pass_ends: Option<Duration>) -> Instrument {
     let has_leaders = input.spec.option("leaders") == Some("shown");
     let room = (input.view.width, input.view.height - if has_leaders { LEADERS } else { 0.0 });
     let clients = input.cards.iter().filter(|card| input.row(card.node, "wrote").is_some()).count();
+    let has_logs = input.row(NodeId(0), "log").is_some();
     // Three without logs are seated as for whole logs, in a ring, so that they keep their sides as servers are added.
-    let is_bare_trio = count == 3 && input.row(NodeId(0), "log").is_none();
+    let is_bare_trio = count == 3 && !has_logs;
     let seats = Seats::new(count, clients, room, is_whole(input) || is_bare_trio);
     let mut board = Board::new(input, seats.points.clone(), seats.radius);
     board.is_ring = seats.is_ring;
+    if let Some(end) = pass_ends {
+        pass::ground(&mut board);
+        pass::window(&mut board, end);
+    }
+    // In a ring, the walls of single links would lie on healthy ones.
+    let divide = pass::divide(&board).filter(|_| seats.is_ring && !has_logs);
+    board.has_wall = divide.is_some();
     let (servers, clients): (Vec<_>, Vec<_>) =
         board.cards().into_iter().partition(|card| card.node.index() < count);
     // Among many pipes, those of a crashed server would hide the ones that matter.
@@ -43,8 +52,11 @@ pub(super) fn draw(input: &Input<'_>, count: usize) -> Instrument {
     // Where pipes cross, none may cover a wall.
     links.sort_by_key(|(one, other)| seats.is_ring && board.is_cut(one.node, other.node));
     links.into_iter().for_each(|(one, other)| board.pipe(one, other));
+    if let Some((from, to)) = divide {
+        board.pen.figure(wall(&zigzag(from, to)));
+    }
     for card in &servers {
-        let mut states = server(&mut board, card, servers.len() > 1);
+        let mut states = server(&mut board, card, servers.len() > 1, seats.sides[card.node.index()]);
         states.extend(shelf::draw(&mut board, card, &servers, &seats));
         board.describe(card, &states, 1.17);
     }
@@ -74,6 +86,11 @@ pub(super) fn draw(input: &Input<'_>, count: usize) -> Instrument {
     flights.sort_by_key(|it| !(are_dots && is_refusal(label(it))));
     traffic::draw(&mut board, &flights, |label, chip| match chip.text.as_str() {
         _ if are_dots && is_refusal(label) => Cargo::plain("", Packing::Reply, Tone::Ink),
+        // A heart takes no tap.
+        _ if label == "beat" && input.spec.option("heartbeats") == Some("labelled") => {
+            let word = chip.text.trim_end_matches(|it: char| it.is_ascii_digit()).trim_end();
+            Cargo::plain(word, Packing::Chip, Tone::Stage(Colour::Magenta))
+        }
         // No-ops before the first write are left out.
         "no-op" if !has_writes && !is_whole(input) => look(label, &Item::new("heartbeat"), seats.is_ring),
         _ => look(label, chip, seats.is_ring),
@@ -112,7 +129,7 @@ fn contact(input: &Input<'_>, client: NodeId) -> Option<NodeId> {
 }
 
 /// A server's disc; one that is shown without peers has nobody to lead. Returns its state in words.
-fn server(board: &mut Board<'_>, card: &NodeCard, has_peers: bool) -> Vec<String> {
+fn server(board: &mut Board<'_>, card: &NodeCard, has_peers: bool, side: Side) -> Vec<String> {
     let (node, led) = (card.node, led_term(board.input, card.node));
     let term = election::term(board, node).filter(|_| board.shows("term"));
     let role = match (card.status, election::role(board, card)) {
@@ -126,13 +143,20 @@ fn server(board: &mut Board<'_>, card: &NodeCard, has_peers: bool) -> Vec<String
         }
         _ => Some((role.clone(), Paint::Solid, Tone::Lost)),
     };
-    board.disc(card, Icon::Server, 0);
+    board.disc(card, card.icon, 0);
     if let Some((text, paint, tone)) = &line {
         board.tag(board.beside(node, 0.0, -0.95), text, board.small(), *paint, *tone);
     }
     if let Some(votes) = election::votes(board, node).filter(|_| has_peers) {
         let against = if role == "candidate" { election::answers(board, node, REFUSES) } else { 0 };
-        board.ballots(node, votes, against.min(votes.1 - votes.0));
+        // Where a log would stand, if there is none.
+        let at = match board.input.row(node, "log") {
+            Some(_) => Some(board.beside(node, 0.0, 0.1)),
+            None => (!board.shows("log")).then(|| shelf::middle(board, node, side, 2.0, 0.6)),
+        };
+        if let Some(at) = at {
+            board.ballots_at(at, votes, against.min(votes.1 - votes.0));
+        }
     }
     if led.is_some() && has_peers && card.status != NodeStatus::Down {
         board.crown(board.beside(node, -0.1, if line.is_some() { -1.55 } else { -1.2 }));

@@ -47,7 +47,7 @@ pub(super) fn reached(board: &Board<'_>, node: NodeId, servers: &[&NodeCard]) ->
 }
 
 /// The middle of something so many radii wide on a side of a server, and so many radii lower.
-fn middle(board: &Board<'_>, node: NodeId, side: Side, width: f64, lower: f64) -> Point {
+pub(super) fn middle(board: &Board<'_>, node: NodeId, side: Side, width: f64, lower: f64) -> Point {
     let (x, y) = match side {
         Side::Left => (-1.35 - width / 2.0, 0.0),
         Side::Right => (1.35 + width / 2.0, 0.0),

@@ -1,6 +1,5 @@
 //! The world view: its picture on a canvas, the targets above that, and the controls for partitions.
 
-mod coasts;
 mod keys;
 mod partition;
 mod targets;
@@ -70,11 +69,11 @@ impl Network {
     fn canvas(self) -> El {
         let canvas = el("canvas").attr("aria-hidden", "true");
         let (own, colours) = (canvas.cast::<HtmlCanvasElement>(), self.page.host.colour_changes());
-        let (mut painter, coasts) = (Painter::default(), coasts::coasts(self.page));
+        let mut painter = Painter::default();
         follow(move || {
             let drawing = self.world.with(|world| {
                 let mut drawing = world.draw();
-                drawing.layers.splice(..0, coasts.with(|coasts| world.land(coasts)).map(|land| vec![land]));
+                drawing.layers.splice(..0, world.land().map(|land| vec![land]));
                 drawing.layers.splice(..0, world.backdrop().into_iter().flat_map(|it| it.layers));
                 drawing
             });

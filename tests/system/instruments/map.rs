@@ -1,0 +1,67 @@
+//! The instrument `map` and the pass of `cluster`, on the two incidents that they draw.
+
+use lightcone::app::beats::BeatMsg;
+use lightcone::app::{LessonMsg, Model, Msg};
+
+use super::{DESKTOP, PHONE, asked, faults, shown, solved, texts};
+use crate::players::learner::wait;
+
+fn words(model: &Model, size: (f64, f64), class: &str) -> Vec<String> {
+    texts(&shown(model, size).drawing, class).into_iter().map(|(text, _)| text).collect()
+}
+
+fn count(model: &Model, class: &str) -> usize {
+    shown(model, DESKTOP).drawing.layers.iter().flatten().filter(|figure| figure.class == class).count()
+}
+
+#[test]
+fn every_station_is_named_and_on_a_phone_only_the_marked_nodes() {
+    let model = asked("telemetry", "mss-23");
+    assert_eq!(faults(&model), [""; 0]);
+    assert_eq!(words(&model, DESKTOP, "map-legend"), ["48 satellites, 12 ground stations"]);
+    assert_eq!([DESKTOP, PHONE].map(|size| words(&model, size, "map-station").len()), [11, 0]);
+    assert_eq!(words(&model, PHONE, "map-name"), ["Hawaii", "Vega", "MSS-23"]);
+    assert!(count(&model, "earth") > 50 && count(&model, "map-route") > 0);
+}
+
+#[test]
+fn each_cause_leaves_the_same_record_and_is_drawn_only_with_the_answer() {
+    let record = words(&asked("telemetry", "mss-23"), DESKTOP, "map-silence");
+    assert_eq!(record, ["48 s of silence", "03:47:01", "03:47:49"]);
+    for (answer, state) in ["crashed", "paused", "running"].into_iter().enumerate() {
+        let mut model = asked("telemetry", "mss-23");
+        assert_eq!(count(&model, "map-loss"), 0);
+        model.update(Msg::Guide(LessonMsg::Choose(answer)));
+        model.update(Msg::Guide(LessonMsg::Commit));
+        wait(&mut model);
+        assert_eq!(words(&model, DESKTOP, "map-silence"), record);
+        assert_eq!(words(&model, DESKTOP, "map-name").last().map(String::as_str), Some(state));
+        assert_eq!(count(&model, "map-loss") > 0, state == "running");
+    }
+}
+
+#[test]
+fn the_lessons_time_of_day_is_the_scenes() {
+    let model = asked("telemetry", "mss-23");
+    let epoch = model.scene().epoch.expect("a time of day");
+    let time = format!("{:02}:{:02}:{:02}", epoch / 3_600, epoch / 60 % 60, epoch % 60);
+    assert_eq!(model.instrument().and_then(|spec| spec.option("begins")), Some(time.as_str()));
+}
+
+#[test]
+fn a_locator_names_its_place_and_the_nodes_above_it() {
+    let mut model = asked("antarctica", "pass-window");
+    model.update(Msg::Guide(LessonMsg::Beat(BeatMsg::Go(0))));
+    for size in [DESKTOP, PHONE] {
+        assert_eq!(words(&model, size, "map-legend"), ["Antarctica"]);
+        assert_eq!(words(&model, size, "map-name"), ["Vega", "Lyra", "Orion", "Draco", "Cygnus"]);
+    }
+}
+
+#[test]
+fn a_partition_is_one_wall_and_the_pass_window_closes() {
+    let (open, closed) = (asked("antarctica", "pass-window"), solved("antarctica", "pass-window"));
+    assert_eq!(count(&open, "partition"), 1);
+    assert_eq!(words(&open, DESKTOP, "cluster-window"), ["Pass window", "9.8 s left"]);
+    assert_eq!(words(&closed, DESKTOP, "cluster-window"), ["Pass window", "closed"]);
+}
