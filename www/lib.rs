@@ -32,6 +32,7 @@ pub const LESSONS: &[(&str, &str)] = lessons! {
     "practice-lamport" "practice-vector" "practice-relation" "practice-arrows" "practice-cut" "practice-snapshot"
     "practice-delivery" "practice-construct" "practice-broadcast" "practice-holdback" "practice-history" "practice-raft-logs"
     "puzzles-messages" "puzzles-data" "puzzles-leaders" "puzzles-agreement" "puzzles-finale"
+    "five-outcomes"
 };
 
 #[cfg(not(target_arch = "wasm32"))]

@@ -7,6 +7,7 @@
 // | `data-list` | the course as a `course.txt` of title, parts and ids. After a change the element sends the event `listed` |
 // | a child `data` | an own lesson: `value` is the id, and the content its text |
 // | `input[data-term]` in its parent | a lesson's checkbox: `value` is the id, and `data-term` the name |
+// | `button[data-course]` in its parent | a ready course, as in `data-list`; a click makes it the draft |
 // | a `select` in its row | how far a puzzle goes: each option has a lesson's id and `data-minutes` |
 
 /** @typedef {"html" | "scorm" | "zip"} Format */
@@ -115,9 +116,8 @@
         const at = line.indexOf(": ");
         this.#words.set(line.slice("maker.".length, at), line.slice(at + 2));
       }
-      const [title, ...lines] = this.dataset.list?.trimEnd().split("\n") ?? [""];
-      this.#lines = lines;
-      Object.assign(this.#title, { value: title.slice(TITLE.length), placeholder: this.#say("title-hint"), ariaLabel: this.#say("title") });
+      this.#read(this.dataset.list);
+      Object.assign(this.#title, { placeholder: this.#say("title-hint"), ariaLabel: this.#say("title") });
       this.#foot.append(
         el("button", { className: "link", onclick: () => save("course.txt", this.#list(this.#name())) }, this.#say("save-list")),
         el("button", { className: "link", onclick: () => this.#clear() }, this.#say("clear")),
@@ -129,8 +129,30 @@
         // Choosing how far a puzzle goes also ticks it.
         if (box) this.#tick(box, box.checked || box !== target);
       });
+      const ready = [.../** @type {NodeListOf<HTMLElement>} */ (this.parentElement?.querySelectorAll("button[data-course]") ?? [])];
+      const lists = ready.map(({ dataset }) => dataset.course);
+      for (const button of ready) button.onclick = () => this.#replace(button.dataset.course, lists);
       this.#show();
       this.#loadKit().then(() => this.#showFormats(), () => {});
+    }
+
+    /** @param {string | undefined} list */
+    #read(list) {
+      const [title, ...lines] = list?.trimEnd().split("\n") ?? [""];
+      [this.#lines, this.#title.value] = [lines, title.slice(TITLE.length)];
+    }
+
+    /**
+     * Makes a ready course the draft. Asks first if that would discard the teacher's own work.
+     * @param {string | undefined} list
+     * @param {(string | undefined)[]} ready
+     */
+    #replace(list, ready) {
+      const isOwn = this.#lines.length > 0 && !ready.includes(this.#list(this.#title.value));
+      if (isOwn && !confirm(this.#say("replace-asks"))) return;
+      this.#read(list);
+      this.#changed();
+      this.#title.focus();
     }
 
     /** @param {string} name @param {Record<string, string>} parts */

@@ -24,7 +24,7 @@
 //! |---|---|
 //! | [`link`], `saved` | a run as a link, and a session as stored text |
 //! | `route`, `shell` | the page's addresses, and its screens |
-//! | `next` | the next thing to do, from the stored progress |
+//! | `next` | the path, and the next thing to do on it |
 //! | `play` | the playground, which has a run of its own |
 //! | `badge` | the sign for what a tap on a message does |
 //! | `subject` | what a session shows: a scene, the sandbox or a log |

@@ -2,19 +2,23 @@
 //!
 //! The front page calls this before the session is loaded, so it must not reach `Model`, the scenes or a lesson's text.
 
+pub mod path;
+
 use lightcone_analysis::practice::{Kind, Size};
 use lightcone_course::lesson::syllabus::{self, Recap};
 use lightcone_course::scenes::shop::Dare;
 
+use crate::lab::debris::TICKS;
 use crate::route::{Form, LessonRoute, OwnLessons, PlayRoute, Route};
 use crate::{Progress, practice, puzzle};
 
 /// The setting that holds the id of the lesson that was shown last. It is empty if the session has shown no lesson yet.
 pub const LAST_LESSON: &str = "last-lesson";
 
-const PATH: &str = include_str!("next.txt");
+/// How many ticks complete the Lab: one for each fallacy.
+const RESCUES: usize = 8;
 
-/// An entry of the path, or its end.
+/// An entry of the path, or the end of one of its parts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Thing {
     /// A dare of the playground.
@@ -25,8 +29,10 @@ pub enum Thing {
     Problem(Kind),
     /// The lesson of this id.
     Lesson(&'static str),
-    /// The recap of the core path.
-    Ending,
+    /// The rescues in the Lab's first scene.
+    Lab,
+    /// The page on which a part of the module ends.
+    Recap(Recap),
     /// The course map, when nothing is left.
     Map,
 }
@@ -44,8 +50,8 @@ pub struct Learner<'a> {
 
 impl Thing {
     fn parse(line: &'static str) -> Option<Self> {
-        let mut words = line.split(' ');
-        match (words.next()?, words.next()?) {
+        match line.split_once(' ').unwrap_or((line, "")) {
+            ("lab", _) => Some(Self::Lab),
             ("dare", id) => Dare::ALL.into_iter().find(|dare| dare.id() == id).map(Self::Dare),
             ("puzzle", id) => Some(Self::Puzzle(id)),
             ("problem", id) => Kind::named(id).map(Self::Problem),
@@ -64,7 +70,8 @@ impl Thing {
                 Route::Practice(Some(practice::Address { kind, size, seed: 1 }))
             }
             Self::Lesson(id) => Route::Lesson(LessonRoute { id, step: None, run: None, form: Form::Guided }),
-            Self::Ending => Route::Course(Some(Recap::ENDING)),
+            Self::Lab => Route::Debris { is_lecture: false },
+            Self::Recap(recap) => Route::Course(Some(recap)),
             Self::Map => Route::Course(None),
         }
     }
@@ -73,16 +80,20 @@ impl Thing {
 impl Learner<'_> {
     /// The path, in order.
     pub fn path(&self) -> Vec<Thing> {
+        self.things_of(path::parts())
+    }
+
+    fn things_of(&self, parts: Vec<path::PathPart>) -> Vec<Thing> {
         match self.listed {
-            [] => PATH.lines().filter_map(Thing::parse).collect(),
+            [] => parts.into_iter().flat_map(|part| part.things).collect(),
             listed => listed.iter().copied().map(Thing::Lesson).collect(),
         }
     }
 
-    /// How many things of the path are done, and how many it has.
+    /// How many things of the module or of a teacher's course are done, and how many it has.
     pub fn how_far(&self) -> (usize, usize) {
-        let path = self.path();
-        (path.iter().filter(|thing| self.is_done(**thing)).count(), path.len())
+        let things = self.things_of(path::module());
+        (things.iter().filter(|thing| self.is_done(**thing)).count(), things.len())
     }
 
     /// The next thing: after one that has just `ended`, or else for a learner who comes back.
@@ -93,45 +104,51 @@ impl Learner<'_> {
         if let Some(under_way) = last.filter(|last| ended.is_none() && !self.is_done(*last)) {
             return under_way;
         }
-        let place = |thing: Option<Thing>| path.iter().position(|it| Some(*it) == thing);
+        // The dares are a way in, which a learner with a finished lesson no longer needs.
+        let wants_dares = || {
+            matches!(ended, Some(Thing::Dare(_)))
+                || !syllabus::topics().any(|topic| self.is_done(Thing::Lesson(topic.id)))
+        };
+        let is_open = |it: &Thing| {
+            Some(*it) != ended && !self.is_done(*it) && (!matches!(it, Thing::Dare(_)) || wants_dares())
+        };
+        let mut from = path.iter().position(|it| Some(*it) == ended);
+        let mut passed = 0;
+        for part in if self.listed.is_empty() { path::module() } else { Vec::new() } {
+            let (recap, rest) = (part.recap().map(Thing::Recap), part.things.iter());
+            let mut rest = rest.skip_while(|it| Some(**it) != ended).peekable();
+            if let Some(recap) = recap.filter(|_| rest.peek().is_some() && !rest.any(is_open)) {
+                return recap;
+            }
+            passed += part.things.len();
+            from = from.or((recap == ended).then_some(passed));
+        }
+        let from = from.or_else(|| self.place_of_return(&path, last)).unwrap_or(0);
+        path[from..].iter().chain(&path[..from]).copied().find(is_open).unwrap_or(Thing::Map)
+    }
+
+    /// Where on the path a learner was last: at the `last` lesson, or else at the furthest that is done.
+    ///
+    /// *Going further* counts only after the ending, so that one of its lessons does not skip the module.
+    fn place_of_return(&self, path: &[Thing], last: Option<Thing>) -> Option<usize> {
+        let ending = Thing::Lesson(syllabus::ENDING.id);
+        let module =
+            path.iter().position(|it| *it == ending && self.listed.is_empty() && !self.is_done(ending));
+        let path = &path[..module.unwrap_or(path.len())];
         // A teacher's course may list a lesson that was done elsewhere.
         let is_passed =
             |it: &Thing| self.listed.is_empty() && matches!(it, Thing::Lesson(_)) && self.is_done(*it);
-        let furthest = || path.iter().rposition(is_passed);
-        let from = place(ended).or_else(|| place(last)).or_else(furthest).unwrap_or(0);
-        if ended.is_some() && ended == path.last().copied() && self.listed.is_empty() {
-            return Thing::Ending;
-        }
-        let ahead = path[from..].iter().chain(&path[..from]);
-        ahead.copied().find(|it| Some(*it) != ended && !self.is_done(*it)).unwrap_or(Thing::Map)
+        path.iter().position(|it| Some(*it) == last).or_else(|| path.iter().rposition(is_passed))
     }
 
-    /// Where this learner takes up a thing.
+    /// The address at which this learner goes on with a thing.
     pub fn route(&self, thing: Thing) -> Route {
         let Thing::Lesson(id) = thing else { return thing.route() };
         let progress = self.progress(id);
         let steps = progress.steps(id);
-        let step = match self.place_in(id) {
-            Some((n, _)) if n - 1 == progress.way(id).at => None,
-            Some((n, _)) => steps.get(n - 1).map(String::as_str),
-            None => self.entry(id).filter(|_| !progress.has_work(id)),
-        };
+        let moved = self.place_in(id).filter(|(n, _)| n - 1 != progress.way(id).at);
+        let step = moved.and_then(|(n, _)| steps.get(n - 1));
         step.map_or_else(|| thing.route(), |step| Route::step(id, step, Form::Guided))
-    }
-
-    /// How many of a lesson's first steps the dares have taught this learner.
-    pub fn covered(&self, lesson: &str) -> usize {
-        let place = |entry| self.progress(lesson).stored_steps(lesson).iter().position(|step| step == entry);
-        self.entry(lesson).and_then(place).unwrap_or(0)
-    }
-
-    /// The step at which a lesson begins once the dares are met.
-    fn entry(&self, lesson: &str) -> Option<&'static str> {
-        let entry = PATH
-            .lines()
-            .find_map(|it| it.strip_prefix("lesson ")?.strip_prefix(lesson)?.strip_prefix(' '))?;
-        let mut dares = self.path().into_iter().filter(|thing| matches!(thing, Thing::Dare(_)));
-        (self.listed.is_empty() && dares.all(|dare| self.is_done(dare))).then_some(entry)
     }
 
     /// Whether anything on the path is done, or a lesson was opened.
@@ -159,7 +176,8 @@ impl Learner<'_> {
                 progress.way(id).is_done()
                     || last.is_some_and(|step| step.is_done && (step.is_current || step.id == "summary"))
             }
-            Thing::Ending | Thing::Map => false,
+            Thing::Lab => stored([TICKS, ""]).split_whitespace().count() >= RESCUES,
+            Thing::Recap(_) | Thing::Map => false,
         }
     }
 

@@ -43,8 +43,6 @@ pub use controls::{
 };
 pub use cut::{CutLane, CutView, cut};
 pub use exceptions::exceptions;
-#[doc(hidden)]
-pub use guided::next_on_main_way;
 pub use guided::{
     BoardView, FlipRow, Handles, LessonRow, Next, Outcome, Searched, StepView, abilities, board, flips,
     handles, is_told_of_another_run, map, miss, next, search, step,

@@ -44,7 +44,7 @@ pub(crate) struct Order {
     /// The id of a built-in lesson, a lesson's file, a folder of them, or a course.txt; without any, the whole catalogue
     #[arg(value_name = "LESSON")]
     lessons: Vec<PathBuf>,
-    /// Add the lessons of the core path
+    /// Add the lessons of the module
     #[arg(long)]
     core: bool,
     /// Leave out the lines that this language's folder has already

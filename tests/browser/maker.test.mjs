@@ -134,3 +134,19 @@ if (ALL) pageTest("a course's single file opens on its map, is played, and makes
   await eventually.deepEqual(() => tiles(second.page), ["#paxos", "#übung-1"]);
   assert.deepEqual([...first.problems, ...second.problems], []);
 });
+
+pageTest("a ready course becomes the draft, replaces own work only after asking, and its link opens", TEACH, async ({ page }) => {
+  await page.getByRole("checkbox", { name: /^Paxos/ }).check();
+  page.once("dialog", (asked) => asked.dismiss());
+  await button(page, "The project").click();
+  await eventually.deepEqual(() => order(page), ["Paxos"]);
+  page.once("dialog", (asked) => asked.accept());
+  await button(page, "The project").click();
+  await eventually.deepEqual(() => order(page), ["The project", "Clocks on four satellites", "The module's ending"]);
+  await button(page, "Distributed systems fundamentals").click();
+  await page.locator(".maker-length", { hasText: /^18 lessons.* points/ }).waitFor();
+  await format(page, "Link").click();
+  await page.goto(await page.getByRole("textbox", { name: "Link" }).inputValue());
+  await page.getByRole("heading", { name: "CAP, PACELC and consistency" }).waitFor();
+  await eventually.equal(async () => (await tiles(page)).length, 18);
+});

@@ -1,11 +1,14 @@
 /*! The wiring of the next thing. `tests/system/next.rs` follows the whole path. */
 
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { pageTest } from "./harness.mjs";
+import { ENDING } from "./syllabus.mjs";
 import { started } from "./waiting.mjs";
-import { button, eventually, toLab } from "./words.mjs";
+import { button, eventually, settled, toLab } from "./words.mjs";
 
-pageTest("the next thing leads from a summary through a puzzle, and a later visit goes on from there", { guided: true, hash: "#fallacies/summary" }, async ({ page, another, expectAccessible }) => {
-  await page.getByText("You have done 1 of the 23 things").waitFor();
+pageTest("the next thing leads from a summary through a puzzle, and a later visit goes on from there", { guided: true, hash: "#thruster/summary" }, async ({ page, another, expectAccessible }) => {
+  await page.getByText("You have done 1 of the 21 things").waitFor();
   await eventually.equal(() => button(page, "Hand in").count(), 0);
   await button(page, "Next").click();
   await button(page, "Your turn").click();
@@ -14,19 +17,19 @@ pageTest("the next thing leads from a summary through a puzzle, and a later visi
     await button(page, "Hint").click();
     await page.locator(".game .is-hinted").click();
   }
-  await button(page, /^Up next: Retries and idempotency/).click();
-  await page.locator(".answer").first().waitFor();
-  await page.evaluate(() => (location.hash = "#thruster/keys"));
-  await page.getByRole("heading", { name: /^How should Vega answer/ }).waitFor();
+  await button(page, /^Up next: Code review/).click();
+  await page.waitForURL(/#code-review\//);
+  await page.evaluate(() => (location.hash = "#telemetry/ask-perth"));
+  await page.getByRole("heading", { name: /What tells them apart/ }).waitFor();
   const bare = page.url().split("#")[0];
   await page.goto(bare);
   await page.locator(".play-world[role=img]").waitFor();
 
   await page.getByRole("link", { name: "Course", exact: true }).click();
-  await page.getByText(/^Up next: Retries and idempotency, step 3 of/).waitFor();
+  await page.getByText(/^Up next: Timeouts and silence, step \d of/).waitFor();
   await expectAccessible({ include: ".up-next" });
   await button(page, "Continue").click();
-  await page.getByText(/^Who is who: .*Vega \(satellite\)/).waitFor();
+  await page.getByText(/^Who is who: .*\(satellite\)/).waitFor();
 
   await toLab(page);
   await page.getByRole("combobox", { name: "Scene" }).waitFor();
@@ -34,4 +37,80 @@ pageTest("the next thing leads from a summary through a puzzle, and a later visi
   await started(page);
   await page.getByRole("combobox", { name: "Scene" }).waitFor();
   await (await another({})).locator(".play-world[role=img]").waitFor();
+});
+
+const read = (path) => readFileSync(new URL(`../../${path}`, import.meta.url), "utf8");
+const go = (page, hash) => page.evaluate((hash) => (location.hash = hash), hash);
+const filled = (page) => page.locator(".primary:visible");
+
+/** The path after the dares, as pairs of a kind and an id. Each part is followed by the page on which it ends. */
+function path() {
+  const lines = read("src/app/next.txt").split("\n").filter((line) => /^(part|puzzle|problem|lesson|lab)\b/.test(line));
+  const [[, first], ...things] = lines.map((line) => line.split(" "));
+  let part = first;
+  return things.map(([kind, id]) => {
+    if (kind !== "part") return [kind, id];
+    const ended = part === "project" ? "ending" : part;
+    part = id;
+    return ["course", ended];
+  });
+}
+
+pageTest("the one filled button leads along the whole path, and the ending marks the first answers", { guided: true, hash: "#course", viewport: { width: 1366, height: 657 } }, async ({ page, expectAccessible }) => {
+  const press = async (where) => {
+    await eventually.equal(() => filled(page).count(), 1, where);
+    await filled(page).click();
+  };
+  const upNext = button(page, /^Up next/);
+  await page.locator(".module .is-played", { hasText: "a puzzle" }).first().click();
+  for (const [kind, id] of path()) {
+    const hash = { lesson: `#${id}/`, puzzle: `#step/${id}`, problem: `#practice/${id}/`, course: `#course/${id}`, lab: "#home/debris" }[kind];
+    await eventually.ok(() => new URL(page.url()).hash.startsWith(hash), `the button leads to ${hash}`);
+    if (id === ENDING) {
+      // The first question gets a wrong answer.
+      for (const [nth, step] of read(`www/lessons/${id}.md`).split(/^## /m).slice(1).entries()) {
+        await page.waitForURL(new RegExp(`/${/\{#([\w-]+)\}/.exec(step)[1]}$`));
+        const answers = step.replace(/^```[^]*?^```$/gm, "").match(/^- .*/gm);
+        await page.locator(".answer").nth(answers.findIndex((answer) => answer.startsWith("- **") === nth > 0)).click();
+        await page.locator(".said").waitFor();
+        const before = page.url();
+        while (page.url() === before) await press(id).then(() => settled(page));
+      }
+    } else if (kind === "lesson") {
+      const steps = read(`www/lessons/${id}.md`).split(/^## /m);
+      for (const step of steps.slice(0, -1).filter((step) => /^```write$/m.test(step))) {
+        await go(page, `#${id}/${/\{#([\w-]+)\}/.exec(step)[1]}`);
+        await settled(page);
+        assert.equal(await filled(page).getByText("Write it in Rust").count(), 0, id);
+      }
+      await go(page, `#${id}/summary`);
+      await page.locator(".how-far .share-bar").waitFor({ state: "attached" });
+      await press(id);
+    } else if (kind === "lab") {
+      await upNext.waitFor();
+      await button(page, "Test the clocks").click();
+      await page.locator(".harness .primary").click();
+    } else if (kind === "course") {
+      if (id === "ending") {
+        await page.getByText("You got 4 of the 5").waitFor();
+        await page.reload();
+        await eventually.equal(() => page.locator(".ending-outcomes .is-met").count(), 4);
+        await eventually.match(() => page.getByRole("link", { name: /^Revisit/ }).getAttribute("href"), /^#code-review\//);
+        await button(page, "Going further").waitFor();
+        await expectAccessible();
+      } else await page.getByText(/^Part \d ends here/).waitFor();
+      await press(id);
+    } else await upNext.click();
+  }
+});
+
+pageTest("the ending's address asks its questions first, and a learner with a lesson done gets Continue", { guided: true, hash: "#gossip/summary" }, async ({ page }) => {
+  await page.locator(".how-far").waitFor({ state: "attached" });
+  await go(page, "#home");
+  await page.getByText(/^Up next: .*, a puzzle/).waitFor();
+  await button(page, "Continue").waitFor();
+  await go(page, "#course/ending");
+  await page.waitForURL(/#five-outcomes\/fallacy$/);
+  await page.goBack();
+  await button(page, "Continue").waitFor();
 });

@@ -7,13 +7,17 @@ import { settled } from "./words.mjs";
 const source = (path) => new URL(`../../${path}`, import.meta.url);
 
 /** The ids of the course's lessons, which the challenges and problem sets are not among. */
-export const LESSONS = readdirSync(source("www/lessons")).map((file) => file.replace(/\.md$/, "")).filter((id) => !/^(challenge|practice|puzzles)-/.test(id));
+export const LESSONS = readdirSync(source("www/lessons")).map((file) => file.replace(/\.md$/, "")).filter((id) => !/^(challenge-|practice-|puzzles-|five-outcomes$)/.test(id));
 
 const SYLLABUS = readFileSync(source("src/course/lesson/syllabus.rs"), "utf8");
 
-/** The ids of the lessons on the core path. */
-export const CORE = LESSONS.filter((id) => SYLLABUS.includes(`core("${id}"`));
-assert.ok(CORE.length > 0, "the syllabus marks its core lessons in another way");
+const listed = (name) => new RegExp(`const ${name}: &str = "([^"]+)"`).exec(SYLLABUS)?.[1].split(/[\s\\]+/) ?? assert.fail(`the syllabus has no list ${name}`);
+
+/** The ids of the module's lessons, of its ending, of *Going further*, and of all these. */
+export const CORE = listed("MODULE");
+export const ENDING = "five-outcomes";
+export const FURTHER = listed("FURTHER");
+export const PATH_LESSONS = [...CORE, ENDING, ...FURTHER];
 
 /** Opens a lesson by its address in a page that has started. The page adds a step to the address once the text is there. */
 export async function openLesson(page, id) {

@@ -74,20 +74,23 @@ fn the_syllabus_has_the_steps_and_terms_of_every_lesson() {
 
 #[test]
 fn a_lesson_links_to_names_within_the_page_and_to_no_run() {
-    let text = "# T\n\n## Last\n\n[a](#ghost/numbered), [b](#write=lease), [c](#), [d](#v1.Ab_c)\n";
+    let text = "# T\n\n## Last\n\n[a](#ghost/numbered), [b](#write=lease.abc), [c](#), [d](#v1.Ab_c), \
+                [e](#write=lease), [f](#write=)\n";
     let lesson = Lesson::parse("t", text, scene("thruster")).expect("a lesson");
-    assert_eq!(lesson.steps[0].text, "<p><a href=\"#ghost/numbered\">a</a>, b, c, d</p>");
+    assert_eq!(
+        lesson.steps[0].text,
+        "<p><a href=\"#ghost/numbered\">a</a>, b, c, d, <a href=\"#write=lease\">e</a>, f</p>"
+    );
 }
 
 #[test]
-fn the_map_tells_the_length_of_the_core_path() {
-    assert_eq!(syllabus::core_path().filter(|topic| topic.emblem().is_some()).count(), 10);
-    assert_eq!(syllabus::core_path().count(), 10);
-    assert!(read("www/words/en.txt").contains("These ten take about {minutes} minutes"));
+fn the_module_has_the_core_lessons() {
+    let core = syllabus::PARTS.iter().flat_map(|part| part.topics).filter(|topic| topic.is_core).count();
+    assert_eq!((syllabus::core_path().filter(|topic| topic.is_core).count(), core), (12, 12));
 }
 
 #[test]
-fn next_follows_the_core_path_the_main_way_or_the_shelf() {
+fn next_follows_the_path_the_other_lessons_or_the_shelf() {
     let at_end = |id: &str| {
         let lesson = lesson(id);
         let (mut model, last) = (opening(&lesson), lesson.lesson.steps.len() - 1);
@@ -99,13 +102,12 @@ fn next_follows_the_core_path_the_main_way_or_the_shelf() {
         Next::Recap(recap) => recap.id(),
         Next::Step(..) | Next::All => "",
     };
-    let ids = ["fallacies", "real-causes", "delivery", "timeouts", "batch", "ntp"];
-    assert_eq!(
-        ids.map(after),
-        ["thruster", "crossed-letters", "gossip", "delivery", "real-causes", "inquiry"]
-    );
-    assert_eq!(["code-review", "chaos-day", "inquiry"].map(after), ["heartbeats", "", "phone-call"]);
-    let last = ["cascade", "constellation", "vendor", "two-questions"];
+    let on_path = ["fallacies", "code-review", "vendor", "constellation", "real-causes", "in-doubt"];
+    assert_eq!(on_path.map(after), ["telemetry", "stopwatch", "constellation", "five-outcomes", "ghost", ""]);
+    let others = ["delivery", "timeouts", "batch", "ntp", "inquiry"];
+    assert_eq!(others.map(after), ["gossip", "delivery", "herd", "inquiry", "phone-call"]);
+    assert_eq!(["local-and-remote", "chaos-day"].map(after), ["heartbeats", ""]);
+    let last = ["cascade", "audit", "chain", "five-outcomes"];
     assert_eq!(last.map(after), ["networks", "time", "agreement", "ending"]);
 }
 
@@ -125,7 +127,7 @@ fn a_recap_asks_about_every_lesson_that_it_closes_and_links_those_of_the_shelf()
         }
         for link in links {
             assert!(
-                syllabus::find(link).is_some() || ["course", "draw"].contains(&link),
+                syllabus::find(link).is_some() || ["course", "play"].contains(&link),
                 "{}: {link}",
                 recap.id()
             );
@@ -157,9 +159,9 @@ fn on_the_front_page_both_say_they_were_first_and_only_the_rings_can_be_picked()
 }
 
 #[test]
-fn one_key_leads_a_lecture_through_every_answer_of_the_core_path() {
-    for topic in syllabus::core_path() {
-        let mut model = begun(topic.id, &read(&format!("www/lessons/{}.md", topic.id)), true, None);
+fn one_key_leads_a_lecture_through_every_answer_of_the_path() {
+    for topic in syllabus::path_lessons() {
+        let mut model = crate::players::learner::learner(topic.id);
         for _ in 0..2 * topic.steps() {
             guide(&mut model, LessonMsg::Advance);
         }

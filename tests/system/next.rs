@@ -1,23 +1,40 @@
 //! The next thing: a learner who follows only it, and one who comes back.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
-use lightcone::app::{LessonMsg, Model, Msg, lesson_file};
-use lightcone::scenes::{self, lesson::syllabus};
+use lightcone::app::hand_in::derived;
+use lightcone::app::lab::debris::{self, Onward};
+use lightcone::app::{LessonMsg, Model, Msg};
+use lightcone::base::{EventId, NodeId};
+use lightcone::scenes::debris::SCENE;
+use lightcone::scenes::debris::plan::{Added, tenths};
+use lightcone::scenes::debris::run::{Run, fallacies};
+use lightcone::scenes::lesson::syllabus::{self, ENDING, List, Recap};
+use lightcone_app::next::path::{self, OUTCOMES};
 use lightcone_app::next::{LAST_LESSON, Learner, Thing};
 use lightcone_app::practice::ways::{self, PUZZLES};
+use lightcone_app::puzzle::{Game, GameMsg, Puzzle};
 use lightcone_app::route::Route;
+
+use crate::course::{lesson, opening};
+use crate::games;
 
 #[derive(Default)]
 struct Profile {
     stored: BTreeMap<String, String>,
     listed: Vec<&'static str>,
+    /// The puzzles that are played move by move. The others are only marked as won.
+    puzzles: Vec<Puzzle>,
+    /// The assumptions that were switched off, the messages that were drawn, and the moves that were stepped.
+    switched: BTreeSet<&'static str>,
+    drawn: usize,
+    stepped: usize,
 }
 
 impl Profile {
     fn of(stored: &[(&str, &str)]) -> Self {
         let stored = stored.iter().map(|(name, value)| ((*name).to_owned(), (*value).to_owned()));
-        Self { stored: stored.collect(), listed: Vec::new() }
+        Self { stored: stored.collect(), ..Self::default() }
     }
 
     fn ask<T>(&self, ask: impl FnOnce(Learner<'_>) -> T) -> T {
@@ -42,21 +59,30 @@ impl Profile {
             }
             (_, Route::Step(address)) => {
                 assert!(PUZZLES.iter().any(|drill| drill.id == address.puzzle), "{thing:?}");
+                for puzzle in self.puzzles.iter().filter(|puzzle| puzzle.id == address.puzzle) {
+                    let mut game = Game::new(&puzzle.spec);
+                    games::settle(&mut game);
+                    game.update(GameMsg::Start);
+                    self.stepped += games::follow_hints(&mut game, &mut |_| {}).expect("a win").len();
+                }
                 (format!("puzzle-{}", address.puzzle), "4".to_owned())
             }
+            (_, Route::Debris { .. }) => (debris::TICKS.to_owned(), self.rescue()),
             (_, Route::Practice(Some(address))) => {
                 assert!(ways::kinds().any(|(kind, _)| kind == address.kind), "{thing:?}");
                 (format!("practised-{}", address.kind.id()), "1/small".to_owned())
             }
             (_, Route::Lesson(route)) => {
-                let file = format!("www/lessons/{}.md", route.id);
-                let text = std::fs::read_to_string(&file).expect("a file");
-                let lesson = lesson_file::read(&file, &text).expect("a lesson");
+                let lesson = lesson(route.id);
                 assert!(route.step.is_none_or(|step| lesson.ids.all().contains(&step)), "{thing:?}");
-                let (mut model, last) = (Model::new(scenes::OPENING), lesson.ids.all().len() - 1);
+                let (mut model, last) = (opening(&lesson), lesson.ids.all().len() - 1);
                 model.update(Msg::Guide(LessonMsg::Show(true)));
-                model.open_lesson(route.id);
+                model.update(Msg::Guide(LessonMsg::Calm(true)));
                 model.begin_lesson(lesson, Some(last));
+                if route.id == ENDING.id {
+                    model.update(Msg::Guide(LessonMsg::Choose(0)));
+                    model.update(Msg::Guide(LessonMsg::Commit));
+                }
                 self.stored.insert(LAST_LESSON.to_owned(), route.id.to_owned());
                 (
                     format!("progress-{}", route.id),
@@ -68,39 +94,166 @@ impl Profile {
         self.stored.insert(name, value);
     }
 
-    /// What the button leads through, and where it ends. A later visit agrees with it at each point.
-    fn follow(&mut self) -> (Vec<Thing>, Thing) {
-        let (mut met, mut next) = (Vec::new(), self.next(None));
-        while !matches!(next, Thing::Ending | Thing::Map) {
-            assert!(!met.contains(&next), "{next:?} comes twice");
-            assert_eq!(self.next(None), next, "a later visit");
-            self.finish(next);
+    /// Follows the Lab's button and does each task, until the button leads to the harness. Returns the ticks.
+    fn rescue(&mut self) -> String {
+        let mut model = Model::new(&SCENE);
+        debris::show_whole(&mut model);
+        debris::update(&mut model, Msg::Assume("reliable".to_owned(), false));
+        for _ in 0..40 {
+            match debris::caption(&model).expect("a caption").onward {
+                Some(Onward::Harness) => return debris::ticks(&model).join(" "),
+                Some(onward) => debris::go_on(&mut model, onward),
+                None => self.earn_tick(&mut model),
+            }
+        }
+        panic!("the Lab's button does not lead to the harness");
+    }
+
+    fn earn_tick(&mut self, model: &mut Model) {
+        let run = Run::of(model.spec()).expect("a readable run");
+        let [fault] = run.faults()[..] else { panic!("one switch is off") };
+        self.switched.insert(fault);
+        let mut all = (0..3).flat_map(|from| {
+            (1..80).map(move |at| Added { at: tenths(at), from: NodeId(from), to: NodeId(from + 1) })
+        });
+        match all.find(|it| run.with(&run.plan_with(*it)).is_some_and(|it| it.rescued_from() == Some(fault)))
+        {
+            Some(rescue) if fault != "secure" => {
+                debris::add(model, rescue);
+                self.drawn += 1;
+            }
+            _ => {
+                for event in Vec::<EventId>::from_iter(model.trace().events()) {
+                    if !debris::ticks(model).contains(&fault) {
+                        debris::select(model, Some(event));
+                    }
+                }
+            }
+        }
+    }
+
+    /// What the button leads through, up to `end`. A later visit agrees with it at each thing.
+    fn follow(&mut self, mut next: Thing, end: Thing) -> Vec<Thing> {
+        let mut met = Vec::new();
+        while next != end {
+            assert!(!met.contains(&next) && next != Thing::Map, "{next:?} after {met:?}");
+            if !matches!(next, Thing::Recap(_)) {
+                assert_eq!(self.next(None), next, "a later visit");
+                self.finish(next);
+            }
             met.push(next);
             next = self.next(Some(next));
         }
-        (met, next)
+        met
+    }
+}
+
+/// A word for each thing.
+fn names(things: &[Thing]) -> String {
+    let name = |thing: &Thing| match *thing {
+        Thing::Dare(dare) => dare.id().to_owned(),
+        Thing::Puzzle(id) | Thing::Lesson(id) => id.to_owned(),
+        Thing::Problem(kind) => kind.id().to_owned(),
+        Thing::Recap(recap) => format!("({})", recap.id()),
+        Thing::Lab | Thing::Map => format!("{thing:?}"),
+    };
+    Vec::from_iter(things.iter().map(name)).join(" ")
+}
+
+#[test]
+fn the_button_leads_through_the_module_in_which_the_learner_switches_draws_and_steps() {
+    let puzzles = games::puzzles().into_iter().filter(|puzzle| puzzle.id == "oven").collect();
+    let mut profile = Profile { puzzles, ..Profile::default() };
+    assert!(!profile.ask(|learner| learner.has_begun()));
+    let ending = Thing::Recap(Recap::ENDING);
+    let module = profile.follow(profile.next(None), ending);
+    assert_eq!(
+        names(&module),
+        "pay-for-nothing pay-twice oven fallacies telemetry thruster door code-review (networks) \
+         stopwatch chat crossed-letters construct clock-sync last-write-wins (time) \
+         antarctica two-questions photo vendor (agreement) Lab constellation five-outcomes"
+    );
+    assert_eq!(profile.switched, fallacies().collect());
+    assert_eq!((profile.switched.len(), profile.drawn, profile.stepped), (8, 7, 2));
+    assert!(OUTCOMES.iter().all(|outcome| module.contains(&Thing::Lesson(outcome.lesson))));
+    assert_eq!(profile.ask(|learner| learner.how_far()), (21, 21));
+
+    let further = profile.follow(ending, Thing::Map);
+    assert_eq!(names(&further), "(ending) real-causes deposit ghost cache vote raft in-doubt commit");
+    let met = module.iter().chain(&further).copied().filter(|thing| matches!(thing, Thing::Lesson(_)));
+    assert!(met.eq(syllabus::path_lessons().map(|topic| Thing::Lesson(topic.id))));
+    assert_eq!(profile.next(None), Thing::Map);
+}
+
+#[test]
+fn the_lab_needs_eight_ticks_and_can_be_passed() {
+    let mut profile = Profile::of(&[(debris::TICKS, &Vec::from_iter(fallacies().skip(1)).join(" "))]);
+    profile.finish(Thing::Lesson("vendor"));
+    assert_eq!(profile.next(None), Thing::Lab);
+    assert_eq!(profile.next(Some(Thing::Lab)), Thing::Lesson("constellation"));
+}
+
+#[test]
+fn each_incident_is_a_question_under_its_name_after_three_beats_at_most() {
+    let incidents = Vec::from_iter(path::parts().into_iter().filter_map(|part| part.incident));
+    assert_eq!(incidents.len(), 3);
+    for ((id, step), name) in incidents.into_iter().zip(["MSS-23", "MSS-17", "Antarctica"]) {
+        let staged = lesson(id);
+        let place = staged.ids.all().iter().position(|own| own == step).expect("the incident's step");
+        let step = &staged.lesson.steps[place];
+        assert!(step.heading.contains(name) && !step.choices.is_empty() && step.moment.is_some(), "{name}");
+        assert!(staged.staging[place].beats.len() <= 3, "{name}");
     }
 }
 
 #[test]
-fn the_next_thing_leads_from_an_empty_profile_to_the_end_of_the_core_path() {
-    let mut profile = Profile::default();
-    assert!(!profile.ask(|learner| learner.has_begun()));
-    let (met, end) = profile.follow();
-    let lines = include_str!("../../src/app/next.txt").lines().filter(|line| !line.starts_with('#'));
-    assert_eq!((met.len(), end), (lines.count(), Thing::Ending));
-    assert!(matches!(met[..4], [Thing::Dare(_), Thing::Dare(_), Thing::Dare(_), Thing::Puzzle("oven")]));
-    let is_core = |thing: &&Thing| matches!(thing, Thing::Lesson(id) if syllabus::find(id).is_some_and(|it| it.is_core));
-    assert_eq!(met[4..].iter().step_by(2).filter(is_core).count(), 10);
-    assert_eq!(profile.ask(|learner| learner.how_far()), (met.len(), met.len()));
-    assert_eq!(profile.next(None), Thing::Map);
+fn an_outcome_is_met_by_a_right_first_answer_and_names_a_step_to_revisit() {
+    let ending = lesson(ENDING.id);
+    assert_eq!(Vec::from_iter(OUTCOMES.iter().map(|outcome| outcome.question)), ending.ids.all());
+    assert_eq!(ENDING.steps(), OUTCOMES.len());
+    for (place, outcome) in OUTCOMES.iter().enumerate() {
+        let has_step = lesson(outcome.lesson).ids.all().iter().any(|id| id == outcome.step);
+        assert!(has_step, "{outcome:?}");
+        for (nth, choice) in ending.lesson.steps[place].choices.iter().enumerate() {
+            let mut model = crate::players::learner::learner_at(ENDING.id, place);
+            assert_eq!(outcome.is_met(&model.guide().progress, &ending), None);
+            // Next records the right answer after a wrong one.
+            for msg in [LessonMsg::Choose(nth), LessonMsg::Commit, LessonMsg::Correct] {
+                model.update(Msg::Guide(msg));
+            }
+            assert_eq!(outcome.is_met(&model.guide().progress, &ending), Some(choice.is_right));
+        }
+    }
+}
+
+#[test]
+fn the_ready_courses_are_the_module_and_its_parts_in_built_in_lessons() {
+    let ids = |(title, text): (String, String)| {
+        let list = List::parse(&text);
+        assert_eq!((&list.title, &list.problems[..], list.write()), (&title, &[][..], text));
+        assert!(list.entries.iter().all(|entry| derived::is_built_in(entry.id)), "{title}");
+        Vec::from_iter(list.entries.iter().map(|entry| entry.id)).join(" ")
+    };
+    let courses = Vec::from_iter(path::ready_courses().into_iter().map(ids));
+    assert_eq!(courses[0], courses[1..].join(" "));
+    assert_eq!(
+        courses[1..],
+        [
+            "puzzle-oven-fix fallacies telemetry thruster puzzle-door-fix code-review",
+            "stopwatch puzzle-chat-break crossed-letters practice-construct clock-sync last-write-wins",
+            "antarctica two-questions puzzle-photo-break vendor",
+            "constellation five-outcomes",
+        ]
+    );
+    let steps = lesson("constellation").lesson.steps;
+    assert!(steps.iter().any(|step| step.text.contains("href=\"#home/debris\"")), "a link to the Lab");
 }
 
 #[test]
 fn in_a_teachers_course_the_next_thing_follows_the_list() {
     let mut profile = Profile::of(&[(LAST_LESSON, "raft"), ("progress-batch", "one+ >two+")]);
     profile.listed = vec!["gossip", "batch", "fallacies"];
-    assert_eq!(profile.follow(), (vec![Thing::Lesson("gossip"), Thing::Lesson("fallacies")], Thing::Map));
+    assert_eq!(names(&profile.follow(profile.next(None), Thing::Map)), "gossip fallacies");
 }
 
 #[test]
@@ -114,17 +267,25 @@ fn a_later_visit_goes_on_with_the_work_under_way() {
     assert_eq!(solved.ask(|learner| learner.place_in("gossip")), Some((4, 5)));
     // Neither a skipped step nor the skipped dares lead back.
     let ended = Profile::of(&[(LAST_LESSON, "fallacies"), ("progress-fallacies", "break >summary+")]);
-    assert_eq!(ended.address(), "#step/chat");
+    assert_eq!(ended.address(), "#telemetry");
     let released = Profile::of(&[("steps-thruster", "1/2 0 1"), ("puzzle-door", "5+hint")]);
-    assert_eq!(released.address(), "#real-causes");
+    assert_eq!(released.address(), "#code-review");
 }
 
 #[test]
-fn after_the_dares_lesson_1_begins_where_the_shop_ends() {
-    let mut profile =
-        Profile::of(&[("dares", "pay-for-nothing pay-twice survive-loss"), ("puzzle-oven", "3")]);
-    assert_eq!(profile.address(), "#fallacies/spare-copy");
-    profile.finish(Thing::Lesson("fallacies"));
-    assert_eq!(profile.ask(|learner| learner.covered("fallacies")), 2);
-    assert_eq!(Profile::of(&[(LAST_LESSON, "fallacies")]).address(), "#fallacies");
+fn a_learner_with_a_finished_lesson_is_not_sent_to_the_dares_nor_past_the_module() {
+    for done in ["gossip", "raft"] {
+        let progress = format!("progress-{done}");
+        assert_eq!(
+            Profile::of(&[(LAST_LESSON, done), (&progress, "one+ >summary+")]).address(),
+            "#step/oven"
+        );
+    }
+    let mut profile = Profile::default();
+    let rest = profile
+        .ask(|learner| learner.path())
+        .into_iter()
+        .filter(|it| !matches!(it, Thing::Dare(_) | Thing::Lab));
+    rest.for_each(|thing| profile.finish(thing));
+    assert_eq!(profile.next(None), Thing::Lab, "what was passed over comes last, but for the dares");
 }

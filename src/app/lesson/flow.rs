@@ -52,9 +52,6 @@ pub enum LessonMsg {
     /// Something about the beats with which a step opens.
     #[doc(hidden)]
     Beat(BeatMsg),
-    /// The lesson of this id is about to be reached along the main way, so that its Next stays on that way. `None` leaves it.
-    #[doc(hidden)]
-    MainWay(Option<&'static str>),
     /// Record the right answer in place of a refuted one, and play its run if that is another.
     #[doc(hidden)]
     Correct,
@@ -117,7 +114,6 @@ impl Model {
             }
             LessonMsg::Step(step) => beats::open_step(self, step),
             LessonMsg::Beat(msg) => beats::update(self, msg),
-            LessonMsg::MainWay(lesson) => self.lesson.visits_mut().on_main_way = lesson,
             LessonMsg::Visit(step) => self.visit(step),
             LessonMsg::Choose(nth) => choose(self, nth),
             LessonMsg::Commit => self.step_kind().commit(self),

@@ -124,10 +124,11 @@ pub(super) fn patterns(lesson: &StagedLesson) -> Vec<String> {
     all.iter().flat_map(|patterns| patterns.split_whitespace()).map(str::to_owned).collect()
 }
 
-/// The patterns for the puzzle or problem that follows a lesson on the path.
+/// The patterns for what follows a lesson on the path, unless that is a lesson.
 fn next_thing(lesson: &'static str) -> Option<String> {
-    let path = Learner { stored: &|_| None, listed: &[], own: &|_| None }.path();
-    match path.into_iter().skip_while(|thing| *thing != Thing::Lesson(lesson)).nth(1)? {
+    let (learner, own) = (Learner { stored: &|_| None, listed: &[], own: &|_| None }, Thing::Lesson(lesson));
+    match learner.path().contains(&own).then(|| learner.next(Some(own)))? {
+        Thing::Recap(recap) => Some(format!("recap.of recap.ending part.{}", recap.id())),
         Thing::Puzzle(id) => Some(format!("next.puzzle drill.puzzle.{id}")),
         Thing::Problem(kind) => Some(format!("next.problem practice.{}.title", kind.id())),
         _ => None,

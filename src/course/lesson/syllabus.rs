@@ -1,4 +1,4 @@
-//! The syllabus: the list of built-in lessons in three parts, each under the field's term, the core path, and the shelf.
+//! The syllabus: the list of built-in lessons in three parts, each under the field's term, the module, and the shelf.
 //!
 //! `syllabus/contents.txt` holds each lesson's number of steps and its italic terms, so that the course map needs no lesson
 //! file. A test writes it from the lessons.
@@ -50,9 +50,9 @@ pub struct Topic {
     pub id: &'static str,
     /// The field's term for what it teaches.
     pub term: &'static str,
-    /// Whether it is on the core path.
+    /// Whether it is one of the module's lessons.
     pub is_core: bool,
-    /// Whether it stands on the shelf for more practice, beside the main way.
+    /// Whether it stands on the shelf for more practice.
     is_shelved: bool,
     /// Its title, where that is not the title of a scene with its id.
     title: Option<&'static str>,
@@ -80,11 +80,11 @@ pub static PARTS: &[Part] = &[
         topics: &[
             core("fallacies", say!("term.fallacies")),
             shelved("local-and-remote", say!("term.local-and-remote")),
-            extra("telemetry", say!("term.telemetry")),
+            core("telemetry", say!("term.telemetry")),
             extra("six-worlds", say!("term.six-worlds")),
             extra("calls", say!("term.calls")),
             extra("code-reading", say!("term.code-reading")),
-            shelved("code-review", say!("term.code-review")),
+            core("code-review", say!("term.code-review")),
             core("thruster", say!("term.thruster")),
             extra("timeouts", say!("term.timeouts")),
             extra("delivery", say!("term.delivery")),
@@ -95,7 +95,7 @@ pub static PARTS: &[Part] = &[
             shelved("addresses", say!("term.addresses")),
             shelved("versions", say!("term.versions")),
             shelved("circuit", say!("term.circuit")),
-            core("real-causes", say!("term.real-causes")),
+            extra("real-causes", say!("term.real-causes")),
             extra("herd", say!("term.herd")),
             extra("cascade", say!("term.cascade")),
             shelved("chaos-day", say!("term.chaos-day")),
@@ -106,7 +106,7 @@ pub static PARTS: &[Part] = &[
         title: say!("part.time"),
         topics: &[
             core("crossed-letters", say!("term.crossed-letters")),
-            extra("stopwatch", say!("term.stopwatch")),
+            core("stopwatch", say!("term.stopwatch")),
             core("last-write-wins", say!("term.last-write-wins")),
             extra("ntp", say!("term.ntp")).titled(say!("title.ntp")),
             extra("inquiry", say!("term.inquiry")),
@@ -115,16 +115,16 @@ pub static PARTS: &[Part] = &[
             extra("answer-first", say!("term.answer-first")),
             extra("crdts", say!("term.crdts")).titled(say!("title.crdts")),
             extra("audit", say!("term.audit")),
-            extra("constellation", say!("term.constellation")).titled(say!("title.constellation")),
+            core("constellation", say!("term.constellation")).titled(say!("title.constellation")),
         ],
     },
     Part {
         id: "agreement",
         title: say!("part.agreement"),
         topics: &[
-            core("ghost", say!("term.ghost")),
-            extra("antarctica", say!("term.antarctica")),
-            core("raft", say!("term.raft")),
+            extra("ghost", say!("term.ghost")),
+            core("antarctica", say!("term.antarctica")),
+            extra("raft", say!("term.raft")),
             extra("raft-votes", say!("term.raft-votes")).titled(say!("title.raft-votes")),
             extra("raft-commit", say!("term.raft-commit")).titled(say!("title.raft-commit")),
             extra("raft-bugs", say!("term.raft-bugs")).titled(say!("title.raft-bugs")),
@@ -136,11 +136,11 @@ pub static PARTS: &[Part] = &[
             extra("models", say!("term.models")),
             extra("traitor", say!("term.traitor")),
             extra("pbft", say!("term.pbft")).titled(say!("title.pbft")),
-            core("in-doubt", say!("term.in-doubt")),
+            extra("in-doubt", say!("term.in-doubt")),
             core("two-questions", say!("term.two-questions")),
             extra("promises", say!("term.promises")),
             extra("chain", say!("term.chain")).titled(say!("title.chain")),
-            extra("vendor", say!("term.vendor")),
+            core("vendor", say!("term.vendor")),
         ],
     },
 ];
@@ -150,15 +150,41 @@ pub fn topics() -> impl Iterator<Item = &'static Topic> {
     PARTS.iter().flat_map(|part| part.topics)
 }
 
-/// The lessons of the core path, in order.
+/// The ids of the module's lessons, in order. [`PARTS`] keeps its own order, which is that of a report's columns.
+const MODULE: &str = "fallacies telemetry thruster code-review stopwatch crossed-letters clock-sync last-write-wins \
+                      antarctica two-questions vendor constellation";
+
+/// The ids of the lessons that follow the module on the path.
+const FURTHER: &str = "real-causes ghost raft in-doubt";
+
+/// The module's ending: a question for each outcome.
+#[doc(hidden)]
+pub static ENDING: Topic = Topic {
+    contents: Some("5"),
+    ..extra("five-outcomes", say!("term.five-outcomes")).titled(say!("title.five-outcomes"))
+};
+
+/// The module's lessons, in order.
 pub fn core_path() -> impl Iterator<Item = &'static Topic> {
-    topics().filter(|topic| topic.is_core)
+    MODULE.split(' ').filter_map(find)
 }
 
-/// The built-in lessons that belong to no part: challenges, problem sets and puzzles.
+/// The lessons of *Going further*, in order.
+#[doc(hidden)]
+pub fn going_further() -> impl Iterator<Item = &'static Topic> {
+    FURTHER.split(' ').filter_map(find)
+}
+
+/// The lessons of the whole path, in order: the module, its ending, and *Going further*.
+#[doc(hidden)]
+pub fn path_lessons() -> impl Iterator<Item = &'static Topic> {
+    core_path().chain([&ENDING]).chain(going_further())
+}
+
+/// The built-in lessons that belong to no part: challenges, problem sets, puzzles and the module's ending.
 #[doc(hidden)]
 pub fn beside_course() -> impl Iterator<Item = &'static Topic> {
-    challenges().chain(problem_sets::all()).chain(&puzzle_sets::ALL)
+    challenges().chain(problem_sets::all()).chain(&puzzle_sets::ALL).chain([&ENDING])
 }
 
 /// The entry of the built-in lesson, challenge, problem set or set of puzzles of this id.
@@ -171,7 +197,7 @@ pub fn minutes<'t>(topics: impl IntoIterator<Item = &'t Topic>) -> usize {
     topics.into_iter().map(Topic::half_minutes).sum::<usize>().div_ceil(2)
 }
 
-/// A page between lessons: the recap of a part, or the ending of the core path.
+/// A page between lessons: the recap of a part, or the module's outcomes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Recap {
     /// The place of its part; `None` for the ending.
@@ -179,7 +205,7 @@ pub struct Recap {
 }
 
 impl Recap {
-    /// The ending of the core path.
+    /// The module's outcomes.
     pub const ENDING: Self = Self { part: None };
 
     /// The recaps of the parts in order, then the ending.
@@ -197,13 +223,12 @@ impl Recap {
         PARTS.get(self.part?)
     }
 
-    /// The lessons that it looks back on, in order: those of its part on the main way, or the core path.
+    /// The lessons that it looks back on: its part's lessons of the module, then the others beside the shelf.
     #[doc(hidden)]
     pub fn topics(self) -> Vec<&'static Topic> {
-        match self.part() {
-            Some(part) => part.topics.iter().filter(|topic| !topic.is_shelved).collect(),
-            None => core_path().collect(),
-        }
+        let own = self.part().map_or(&[][..], |part| part.topics);
+        let others = own.iter().filter(|topic| !topic.is_core && !topic.is_shelved);
+        core_path().filter(|topic| own.contains(topic)).chain(others).collect()
     }
 
     /// The first lesson of the next part.
@@ -223,15 +248,22 @@ impl Topic {
         self.title.or_else(|| Some(scenes::heading(self.id)?.title))
     }
 
-    /// Whether it stands on the map's shelf for more practice, which the main way passes over.
+    /// Whether it stands on the map's shelf for more practice, which *Next* passes over.
     #[doc(hidden)]
     pub fn is_shelved(&self) -> bool {
         self.is_shelved
     }
 
-    /// The recap after this lesson, if it is the last of its part on the main way, or of the core path.
+    /// Whether it is a lesson of the module, its ending, or one of *Going further*.
+    #[doc(hidden)]
+    pub fn is_on_path(&self) -> bool {
+        path_lessons().any(|topic| topic == self)
+    }
+
+    /// The recap after this lesson, if it is the last that the recap looks back on, or the module's ending.
     pub fn recap(&self) -> Option<Recap> {
-        Recap::all().find(|recap| recap.topics().last() == Some(&self))
+        let of_part = || Recap::all().find(|recap| recap.topics().last() == Some(&self));
+        if *self == ENDING { Some(Recap::ENDING) } else { of_part() }
     }
 
     /// How many steps the lesson has.
@@ -244,7 +276,7 @@ impl Topic {
         self.contents().skip(1)
     }
 
-    /// The icon and the widget on the tile of a core lesson or a challenge. They show a state before the lesson's surprise.
+    /// The icon and the widget on the tile of a challenge, and of some lessons. They show a state before the lesson's surprise.
     pub fn emblem(&self) -> Option<(Icon, Widget)> {
         let key = |text: &str, colour| Some(Item::new(text).coloured(colour));
         Some(match self.id {

@@ -9,6 +9,7 @@ pub mod own_lessons;
 mod paper;
 
 use lightcone_app::hand_in::derived::round_name;
+use lightcone_app::next::path;
 use lightcone_app::planning::{self, Row};
 use lightcone_app::route::{Form, Route, Teaching};
 use lightcone_app::{Model, tiles, titles};
@@ -66,11 +67,13 @@ fn plan(page: Page, title: El) -> El {
     let [problems_heading, puzzles_heading, challenges_heading] = headings;
     let lessons = el("div")
         .class("maker-lessons")
+        .child(ready_courses())
         .child(jumps)
         .children(group(say!("teach.own"), own.collect()))
         .child(el("h3").text(say!("teach.topics")))
         .child(el("p").text(say!("teach.book")))
         .child(table.clone())
+        .children(group(say!("teach.ending"), vec![lesson(course, &syllabus::ENDING)]))
         .child(problems_heading)
         .child(el("p").text(say!("teach.problems-says")))
         .child(
@@ -107,6 +110,16 @@ fn plan(page: Page, title: El) -> El {
         .child(exam::invitation())
         .child(maker)
         .child(aside)
+}
+
+/// Buttons that make the module, or one of its parts, the draft. The panel's script handles them.
+fn ready_courses() -> El {
+    let offer = |(title, list): (String, String)| el("button").attr("data-course", &list).text(&title);
+    el("div")
+        .class("maker-ready")
+        .child(el("h3").text(say!("teach.ready")))
+        .child(el("p").text(say!("teach.ready-says")))
+        .children(path::ready_courses().into_iter().map(offer))
 }
 
 /// A button that scrolls the list, and not the page, to one of its headings.

@@ -67,23 +67,56 @@ pub fn after(host: Host, ended: Option<Thing>) -> Next {
     with_learner(host, |learner| {
         let thing = learner.next(ended);
         let title = match thing {
-            Thing::Dare(dare) => dare.text(),
-            Thing::Puzzle(id) => {
-                let title = PUZZLES.iter().find(|drill| drill.id == id).map_or(id, |drill| drill.says());
-                say!("next.puzzle", title)
-            }
-            Thing::Problem(kind) => say!("next.problem", title = kind.title()),
             Thing::Lesson(id) => {
                 let title =
-                    host.course.get().find(id).or_else(|| syllabus::find(id)).map_or(id, titles::term);
-                let under_way = |(n, all): (usize, usize)| say!("next.step", title, n, all);
-                learner.place_in(id).map_or_else(|| title.to_owned(), under_way)
+                    host.course.get().find(id).map_or_else(|| title(thing), |it| titles::term(it).to_owned());
+                learner
+                    .place_in(id)
+                    .map_or_else(|| title.clone(), |(n, all)| say!("next.step", title, n, all))
             }
-            Thing::Ending => say!("recap.ending").to_owned(),
-            Thing::Map => say!("map.title").to_owned(),
+            _ => title(thing),
         };
         Next { thing, title, fragment: learner.route(thing).to_fragment() }
     })
+}
+
+/// A thing's name in the built-in course.
+pub fn title(thing: Thing) -> String {
+    match thing {
+        Thing::Dare(dare) => dare.text(),
+        Thing::Puzzle(id) => {
+            let title = PUZZLES.iter().find(|drill| drill.id == id).map_or(id, |drill| drill.says());
+            say!("next.puzzle", title)
+        }
+        Thing::Problem(kind) => say!("next.problem", title = kind.title()),
+        Thing::Lesson(id) => syllabus::find(id).map_or(id, titles::term).to_owned(),
+        Thing::Lab => say!("next.lab").to_owned(),
+        Thing::Recap(recap) => match recap.part() {
+            Some(part) => say!("recap.of", part = titles::part(part)),
+            None => say!("recap.ending").to_owned(),
+        },
+        Thing::Map => say!("map.title").to_owned(),
+    }
+}
+
+/// A link to a thing of the path, whose screen then leads on along the path.
+pub fn link(thing: Thing) -> El {
+    let fragment = thing.route().to_fragment();
+    el("a")
+        .attr("href", &fragment)
+        .on("click", move |_: web_sys::Event| storage::set_of_tab(FOLLOWED, &fragment))
+}
+
+/// What follows the Lab, for a learner whom the path or a teacher's course has brought there.
+pub fn after_lab(host: Host) -> Option<Next> {
+    let (next, lesson) = (after(host, None), Thing::Lesson("constellation"));
+    let next = match next.thing {
+        Thing::Lab => after(host, Some(Thing::Lab)),
+        thing if thing == lesson => next,
+        _ if has_led_to(Thing::Lab) => after(host, Some(Thing::Lab)),
+        _ => return None,
+    };
+    (!host.is_embedded).then_some(next)
 }
 
 /// Whether the path has this thing.
@@ -106,14 +139,14 @@ pub fn has_resumed(lesson: &str, step: usize) -> bool {
     RESUMED.get().is_some_and(|resumed| resumed == (lesson, step))
 }
 
-/// How many things of the path are done, and how many it has.
+/// How many things of the module or of a listed course are done, and how many it has.
 pub fn how_far(host: Host) -> (usize, usize) {
     with_learner(host, |learner| learner.how_far())
 }
 
-/// How many of a lesson's first steps the dares have taught.
-pub fn covered(host: Host, lesson: &str) -> usize {
-    with_learner(host, |learner| learner.covered(lesson))
+/// How many of these things are done.
+pub fn done_of(host: Host, things: &[Thing]) -> usize {
+    with_learner(host, |learner| things.iter().filter(|thing| learner.is_done(**thing)).count())
 }
 
 /// Notes that the session is shown, and its lesson if it has one.
@@ -185,7 +218,12 @@ impl Next {
 
     /// The primary button beside a heading that has the title: "Continue →".
     pub fn continue_button(&self, host: Host) -> El {
-        self.labelled(host, say!("next.continue")).class_by("primary", || true)
+        self.named_button(host, say!("next.continue"))
+    }
+
+    /// The primary button with another label.
+    pub fn named_button(&self, host: Host, label: &str) -> El {
+        self.labelled(host, label).class_by("primary", || true)
     }
 
     fn labelled(&self, host: Host, label: &str) -> El {

@@ -15,8 +15,6 @@ pub(crate) struct Visits {
     pub(super) is_resumed: bool,
     /// Where the run stood when the present step was answered.
     pub(super) answered_at: Option<Position>,
-    /// The lesson that was reached along the main way, and not along the core path.
-    pub(in crate::lesson) on_main_way: Option<&'static str>,
 }
 
 /// A step in which the learner has answered, or changed the run.

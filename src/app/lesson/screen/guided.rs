@@ -9,7 +9,7 @@ use lightcone_course::scenes::every_order::{self, EveryOrder};
 use lightcone_course::scenes::{self, Evidence, Question, RunSpec, Scene};
 use lightcone_engine::base::EventId;
 use lightcone_words as words;
-use lightcone_words::{english, translate};
+use lightcone_words::translate;
 
 use crate::lesson::{Phase, Way, plain, verdict};
 use crate::subject::Subject;
@@ -193,7 +193,7 @@ pub enum Next {
     Lesson(&'static str, &'static str),
     /// The course map: the lesson is the last of its course, or not in it.
     All,
-    /// A recap: this was the last lesson of a part, or of the core path.
+    /// A recap: this was the last lesson of a part, or the module's ending.
     Recap(syllabus::Recap),
 }
 
@@ -271,23 +271,10 @@ pub fn next(model: &Model) -> Next {
     if let Some(after) = guide.lesson(id).and_then(|lesson| lesson.steps.get(guide.step + 1)) {
         return Next::Step(guide.step + 1, plain(&after.heading));
     }
-    let on_main_way = next_on_main_way(model);
-    // The main way goes on where the core path ends.
-    if let Some(recap) =
-        model.course().recap(id).filter(|recap| recap.part().is_some() || on_main_way.is_none())
-    {
+    if let Some(recap) = model.course().recap(id) {
         return Next::Recap(recap);
     }
-    let following = on_main_way.or_else(|| model.course().following(id));
-    following.map_or(Next::All, |topic| Next::Lesson(topic.id, titles::term(topic)))
-}
-
-/// The next lesson of the main way, if the learner is on that, and not on the core path or the shelf.
-#[doc(hidden)]
-pub fn next_on_main_way(model: &Model) -> Option<&'static syllabus::Topic> {
-    let mut later = model.course().topics().filter(|topic| !topic.is_shelved());
-    let own = later.find(|topic| topic.id == model.lesson_id())?;
-    later.next().filter(|_| !own.is_core || model.guide().visits.on_main_way == Some(own.id))
+    model.course().following(id).map_or(Next::All, |topic| Next::Lesson(topic.id, titles::term(topic)))
 }
 
 /// A lesson on the map.
@@ -323,22 +310,13 @@ pub fn map(model: &Model) -> Vec<(&'static str, Vec<LessonRow>)> {
     groups.filter(|(_, rows): &(_, Vec<LessonRow>)| !rows.is_empty()).collect()
 }
 
-/// What one can do after the course, each with the lesson whose questions or exercise try it.
-const ABILITIES: [(&str, &str); 5] = [
-    (english!("ability.code"), "code-review"),
-    (english!("ability.clock"), "stopwatch"),
-    (english!("ability.order"), "clock-sync"),
-    (english!("ability.store"), "two-questions"),
-    (english!("ability.vendor"), "vendor"),
-];
-
 /// What one can do after the course: the words, the lesson that tries it, and how far that is.
 pub fn abilities(model: &Model) -> Vec<(&'static str, &'static Scene, Way)> {
-    let row = |(words, scene): (&'static str, &str)| {
-        let scene = scenes::find(model.course().find(scene)?.id)?;
-        Some((translate(words), scene, model.guide().progress.credited_way(scene.id)))
+    let row = |outcome: &crate::next::path::Outcome| {
+        let scene = scenes::find(model.course().find(outcome.lesson)?.id)?;
+        Some((translate(outcome.says), scene, model.guide().progress.credited_way(scene.id)))
     };
-    ABILITIES.into_iter().filter_map(row).collect()
+    crate::next::path::OUTCOMES.iter().filter_map(row).collect()
 }
 
 /// What can be pointed at or moved in the picture: the events that are answers, each with its words, and the event that

@@ -18,7 +18,7 @@ const MAX_TITLE: usize = 200;
 pub struct Course {
     /// Its parts.
     pub parts: &'static [Part],
-    /// Whether a list chose its lessons. Such a course has no core path and no recaps.
+    /// Whether a list chose its lessons. Such a course has no module and no recaps.
     pub is_listed: bool,
     /// The title that its list gives, or nothing.
     #[doc(hidden)]
@@ -188,15 +188,19 @@ impl Course {
 
     /// The recap that follows a lesson.
     pub fn recap(self, id: &str) -> Option<Recap> {
-        self.find(id).filter(|_| !self.is_listed)?.recap()
+        super::find(id).filter(|_| !self.is_listed)?.recap()
     }
 
-    /// The lesson after this one: the next on the core path or on the shelf if it is there, and else the next on the main way.
+    /// The lesson after this one: the next on the path, on the shelf, or among the others, whichever has this one.
     /// A challenge outside the course leads up the ladder.
     pub fn following(self, id: &str) -> Option<&'static Topic> {
+        let is_on_path = |topic: &Topic| !self.is_listed && super::path_lessons().any(|it| it.id == topic.id);
+        if super::find(id).is_some_and(is_on_path) {
+            return super::path_lessons().skip_while(|topic| topic.id != id).nth(1);
+        }
         let Some(own) = self.find(id) else { return super::challenges().skip_while(|it| it.id != id).nth(1) };
         let mut later = self.topics().skip_while(|topic| topic.id != id).skip(1);
-        later.find(|topic| topic.is_shelved == own.is_shelved && (topic.is_core || !own.is_core))
+        later.find(|topic| topic.is_shelved == own.is_shelved && !is_on_path(topic))
     }
 }
 

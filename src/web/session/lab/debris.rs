@@ -6,6 +6,7 @@ mod surface;
 
 use lightcone_app::lab::debris::{self, Caption, Inquiry, Onward, TICKS};
 use lightcone_app::lab::opening;
+use lightcone_app::next::Thing;
 use web_sys::MouseEvent;
 
 pub use self::card::card;
@@ -16,7 +17,7 @@ use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::kit::{restores, storage};
 use crate::session::page::Page;
-use crate::shell::address;
+use crate::shell::{address, next};
 
 /// The caption and the picture.
 pub fn stage(page: Page, testing: Testing) -> El {
@@ -50,11 +51,13 @@ fn caption(page: Page, testing: Testing) -> El {
         .class_by("is-good", move || caption.with(|it| it.is_good == Some(true)))
         .class_by("is-bad", move || caption.with(|it| it.is_good == Some(false)));
     let retries = move || vec![address::link(page.is_embedded, "#thruster").text(say!("debris.retries"))];
+    // For a learner who has done that lesson, the way on along the path takes this link's place among the controls.
+    let is_new = !untrack(|| next::is_done(page.host, Thing::Lesson("thruster")));
     let task = el("p")
         .class("debris-task")
         .child(text("span", |it| &it.remark))
         .text(" ")
-        .shows_if(move || caption.with(|it| it.links_retries), retries)
+        .shows_if(move || is_new && caption.with(|it| it.links_retries), retries)
         .child(text("b", |it| &it.task));
     let onward = Memo::new(move || caption.with(|it| it.onward));
     el("div")

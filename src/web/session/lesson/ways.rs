@@ -14,7 +14,7 @@ use crate::screens::practice::{exam, link, to_kind};
 use crate::session::page::Page;
 use crate::shell::next;
 
-/// How many links a summary has beside its button, with those to challenges.
+/// How many links a summary has beside its button, with those to challenges and to an exercise.
 const MAX_LINKS: usize = 2;
 
 fn to_exam() -> El {
@@ -46,7 +46,9 @@ fn after_step(page: Page) -> [Vec<El>; 2] {
     let ended = page
         .read(|model| (model.guide().step + 1 == model.guide().ids().all().len()).then(|| model.lesson_id()));
     let [mut kinds, mut puzzles] = after(page, ended.as_slice());
-    let room = MAX_LINKS.saturating_sub(ended.map_or(0, |id| challenges_after(id).len()));
+    let has_exercise = page.read(|model| model.guide().present().is_some_and(|step| step.exercise.is_some()));
+    let taken = usize::from(has_exercise) + ended.map_or(0, |id| challenges_after(id).len());
+    let room = MAX_LINKS.saturating_sub(taken);
     kinds.truncate(room.saturating_sub(usize::from(room > 1 && !puzzles.is_empty())));
     puzzles.truncate(room - kinds.len());
     [kinds, puzzles]

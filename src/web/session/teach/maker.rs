@@ -22,7 +22,7 @@ use crate::shell::library::{self, dropped, made};
 const SCRIPT: &str = "maker.js";
 
 /// The texts that the script shows.
-const WORDS: [&str; 31] = [
+const WORDS: [&str; 32] = [
     "maker.title",
     "maker.title-hint",
     "maker.empty",
@@ -54,6 +54,7 @@ const WORDS: [&str; 31] = [
     "maker.save-list",
     "maker.clear",
     "maker.clear-asks",
+    "maker.replace-asks",
 ];
 
 /// The built-in lesson of an id, or the problem set that it repeats.

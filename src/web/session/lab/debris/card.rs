@@ -7,6 +7,7 @@ use super::harness::{Testing, name};
 use crate::kit::el::{El, button, el};
 use crate::kit::words::say;
 use crate::session::page::Page;
+use crate::shell::next;
 
 const LETTERS: [&str; 2] = ["A", "B"];
 
@@ -51,7 +52,9 @@ pub fn card(page: Page, testing: Testing) -> El {
     ]);
     let test =
         button("", move || testing.open(page)).attr("aria-haspopup", "dialog").text(say!("harness.title"));
-    el("section").class("debris-card").children([relation, clocks, test, testing.dialog(page)])
+    // Primary only in the harness, since the caption's button leads through the rescues.
+    let onward = move || Vec::from_iter(next::after_lab(page.host).map(|next| next.plain_button(page.host)));
+    el("section").class("debris-card").children([relation, clocks, test, testing.dialog(page)]).shows(onward)
 }
 
 /// The stamps, one above the other.

@@ -14,7 +14,7 @@ use crate::kit::words::say;
 use crate::kit::{dialog, dom, panic};
 use crate::session::lab::switches::switch;
 use crate::session::page::Page;
-use crate::shell::address;
+use crate::shell::{address, next};
 
 const ID: &str = "harness";
 /// How long a slice may work, in milliseconds, and how many runs lie between two looks at the clock.
@@ -127,6 +127,10 @@ impl Testing {
             all if all.iter().all(Option::is_some) => say!("harness.none"),
             _ => "",
         };
+        let onward = match untrack(|| next::after_lab(page.host)) {
+            Some(next) => next.button(page.host).on("click", move |_: web_sys::Event| self.close()),
+            None => address::link(page.is_embedded, "#constellation").text(say!("harness.write")),
+        };
         el("div").class("sheet-body harness").children([
             el("p").text(say!("harness.about")),
             el("div")
@@ -140,7 +144,7 @@ impl Testing {
                 .attr("role", "status")
                 .text_by(move || conclusion().to_owned()),
             el("p").class("muted small").text(say!("harness.lower")),
-            el("p").child(address::link(page.is_embedded, "#constellation").text(say!("harness.write"))),
+            el("p").child(onward),
         ])
     }
 

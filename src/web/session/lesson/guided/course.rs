@@ -1,12 +1,15 @@
-//! The course map: the core path as tiles, the lessons in their parts with minutes and progress, a folded shelf, and a search.
+//! The course map: the module, the other lessons in their parts with minutes and progress, a folded shelf, and a search.
 //! A listed course has a tile for each of its lessons, and nothing else.
 
+mod module;
+
+use lightcone_app::next::{Thing, path};
 use lightcone_app::practice::ways::matching;
 use lightcone_app::route::Route;
-use lightcone_app::{LessonMsg, Model, Msg, Way, screen, tiles, titles};
+use lightcone_app::{Model, Way, tiles, titles};
 use lightcone_course::lesson::FIRST_STEP;
 use lightcone_course::lesson::syllabus::{self, Course, PARTS, Part, Recap, Topic};
-use lightcone_course::scenes::{self, RunSpec, Scene, sandbox};
+use lightcone_course::scenes::{self, RunSpec, sandbox};
 use lightcone_diagram::{Theme, emblem, icon, svg};
 use lightcone_engine::base::TrueTime;
 use lightcone_engine::sim::Icon;
@@ -20,6 +23,7 @@ use crate::session::code::exercise;
 use crate::session::lesson::ways;
 use crate::session::page::Page;
 use crate::session::teach::own_lessons;
+use crate::shell::next;
 
 /// The size of a tile's picture, in pixels.
 const TILE: (f64, f64) = (128.0, 92.0);
@@ -27,9 +31,6 @@ const TILE: (f64, f64) = (128.0, 92.0);
 /// On a tile without an emblem: the side of a node's icon in pixels, and the most nodes.
 const ICON: f64 = 72.0;
 const MAX_ICONS: usize = 3;
-
-/// How many lessons of the core path make a first sitting.
-const FIRST_SITTING: usize = 3;
 
 /// The course map.
 pub fn course(page: Page) -> El {
@@ -45,10 +46,6 @@ pub fn course(page: Page) -> El {
         .on("input", move |event: web_sys::Event| query.set(event_target_value(&event)));
     let title = el("h1").attr("tabindex", "-1").text(title(course));
     let summary = el("p").attr("role", "status").text_by(move || query.with(|query| summary(page, query)));
-    let path = || {
-        let path = el("ol").class("core-path").attr("aria-label", say!("map.core"));
-        path.children((1..).zip(syllabus::core_path()).map(|(nth, topic)| core_tile(page, nth, topic)))
-    };
     let parts = move || {
         query.with(|query| {
             let parts = course.parts.iter().enumerate().filter_map(|(nth, it)| match it.id {
@@ -64,7 +61,7 @@ pub fn course(page: Page) -> El {
         .child(el("div").class("course-head").child(title.clone()).child(summary).child(search))
         .maybe(super::path::heading(page).map(|head| head.has_by("hidden", move || !is_whole())))
         .child(super::points::of_course(page))
-        .maybe((!course.is_listed).then(|| path().has_by("hidden", move || !is_whole())))
+        .maybe((!course.is_listed).then(|| module::view(page).has_by("hidden", move || !is_whole())))
         .maybe(
             ways::of_map().filter(|_| !course.is_listed).map(|row| row.has_by("hidden", move || !is_whole())),
         )
@@ -93,9 +90,11 @@ fn summary(page: Page, query: &str) -> String {
             n => format!("{says} {}", say!("map.found-practice", n)),
         };
     }
-    let minutes = syllabus::minutes(syllabus::core_path());
-    let first = syllabus::minutes(syllabus::core_path().take(FIRST_SITTING));
-    let summary = if course.is_listed { length(course) } else { say!("map.summary", all, minutes, first) };
+    if !course.is_listed {
+        let minutes: usize = path::module().iter().map(path::PathPart::minutes).sum();
+        return say!("map.module", minutes);
+    }
+    let summary = length(course);
     match course.topics().filter(|topic| way(page, topic).is_done()).count() {
         // An assignment shows its points, which a lesson that is done may still lack.
         done if done == 0 || course.is_assignment() => summary,
@@ -119,18 +118,18 @@ pub fn length_of(topics: &[&Topic]) -> String {
 }
 
 fn way(page: Page, topic: &Topic) -> Way {
-    let mut way = page.read(|model| model.guide().progress.credited_way(topic.id));
-    if !super::points::has_teacher(page) {
-        way.done.extend(0..untrack(|| crate::shell::next::covered(page.host, topic.id)));
-    }
-    way
+    page.read(|model| model.guide().progress.credited_way(topic.id))
 }
 
 /// The second line of a lesson that has all words of the query: its subtitle, or else the terms that hold them.
 fn found(topic: &Topic, query: &str) -> Option<String> {
     let subtitle = tiles::subtitle(topic);
     let titles = format!("{} {subtitle}", titles::term(topic));
-    let terms = matching(query, &titles, &Vec::from_iter(topic.terms()))?;
+    let terms = matching(
+        query,
+        &titles,
+        &Vec::from_iter(module::incident_of(topic.id).into_iter().chain(topic.terms())),
+    )?;
     Some(if terms.is_empty() { subtitle } else { terms.join(", ") })
 }
 
@@ -153,11 +152,6 @@ fn link(id: &str, class: &str, way: &Way) -> El {
     if way.is_passed() { link.attr("data-passed", "") } else { link }
 }
 
-/// Next goes on along the list for a lesson that was opened from there, and otherwise along the core path.
-fn choose_way(page: Page, listed: Option<&'static str>) -> impl Fn(web_sys::Event) {
-    move |_| page.send(Msg::Guide(LessonMsg::MainWay(listed)))
-}
-
 /// The lesson's minutes, or how far the learner is once it is begun.
 fn state(topic: &Topic, way: &Way) -> El {
     let says = match (way.is_passed(), way.is_done()) {
@@ -169,19 +163,8 @@ fn state(topic: &Topic, way: &Way) -> El {
     el("small").class("state").text(&says)
 }
 
-/// A lesson's number on the core path; empty for the others.
-fn number(topic: &Topic) -> El {
-    let number = syllabus::core_path().position(|core| core == topic).map(|place| (place + 1).to_string());
-    el("span").class("number").text(&number.unwrap_or_default())
-}
-
-fn core_tile(page: Page, nth: usize, topic: &Topic) -> El {
-    let part = PARTS.iter().position(|part| part.topics.contains(topic)).unwrap_or(0);
-    el("li").child(tile(page, nth, topic, None).attr("data-part", &part.to_string()))
-}
-
-/// A lesson's tile, with its number and perhaps a second line.
-fn tile(page: Page, nth: usize, topic: &Topic, second: Option<&str>) -> El {
+/// A lesson's tile, with its number and a second line.
+fn tile(page: Page, nth: usize, topic: &Topic, second: &str) -> El {
     let way = way(page, topic);
     let picture = match topic.emblem() {
         Some((icon, mut widget)) => {
@@ -195,12 +178,12 @@ fn tile(page: Page, nth: usize, topic: &Topic, second: Option<&str>) -> El {
             nodes(page, topic.id).into_iter().map(|it| svg::write(&icon(it, ICON), Theme::Page)).collect()
         }
     };
-    let tile = link(topic.id, "tile", &way).on("click", choose_way(page, None));
+    let tile = link(topic.id, "tile", &way);
     dom::set_style(tile.raw(), "--done", &(way.done.len() as f64 / way.steps.max(1) as f64).to_string());
     tile.child(el("span").class("number").text(&nth.to_string()))
         .child(el("span").class("emblem").attr("aria-hidden", "true").html(&picture))
         .child(el("b").text(titles::term(topic)))
-        .maybe(second.map(|second| el("small").text(second)))
+        .child(el("small").text(second))
         .child(state(topic, &way))
 }
 
@@ -220,20 +203,19 @@ fn listed_part(page: Page, nth: usize, part: &Part, query: &str) -> Option<El> {
     let course = page.read(Model::course);
     let numbered = |topic: &Topic| {
         let (second, place) = (found(topic, query)?, course.topics().position(|it| it.id == topic.id)?);
-        Some(el("li").child(tile(page, place + 1, topic, Some(&second))))
+        Some(el("li").child(tile(page, place + 1, topic, &second)))
     };
     let tiles: Vec<El> = part.topics.iter().filter_map(numbered).collect();
     let section = el("section").attr("data-part", &(nth % PARTS.len()).to_string());
     let section = section.child(el("h2").text(titles::part(part)));
-    (!tiles.is_empty()).then(|| section.child(el("ol").class("core-path").children(tiles)))
+    (!tiles.is_empty()).then(|| section.child(el("ol").class("lesson-tiles").children(tiles)))
 }
 
 /// A lesson's row, if the query finds it.
 fn row(page: Page, topic: &Topic, query: &str) -> Option<El> {
     let (second, way) = (found(topic, query)?, way(page, topic));
     let link = link(topic.id, if topic.is_core { "topic is-core" } else { "topic" }, &way)
-        .on("click", choose_way(page, Some(topic.id)))
-        .child(number(topic))
+        .child(el("span").class("number"))
         .child(el("b").text(titles::term(topic)))
         .child(el("small").text(&second))
         .child(state(topic, &way));
@@ -251,7 +233,7 @@ fn shelf(page: Page, course: Course, query: &str) -> Option<El> {
     (!rows.is_empty()).then(|| shelf.child(el("ul").children(rows)))
 }
 
-/// A part with those of its lessons on the main way that the query finds, if there are any.
+/// A part with those of its lessons that the query finds, if there are any. Without a query, those of the path stand above.
 fn part(page: Page, nth: usize, part: &Part, query: &str) -> Option<El> {
     let with_remove = |topic: &Topic| {
         let (row, id) = (row(page, topic, query)?, topic.id);
@@ -261,32 +243,31 @@ fn part(page: Page, nth: usize, part: &Part, query: &str) -> Option<El> {
         });
         Some(row.maybe(remove))
     };
-    let rows: Vec<El> =
-        part.topics.iter().filter(|topic| !topic.is_shelved()).filter_map(with_remove).collect();
-    // Only the built-in parts have a numeral and a recap.
+    let is_above = |topic: &Topic| part.id != Part::DROPPED && query.trim().is_empty() && topic.is_on_path();
+    let shown = part.topics.iter().filter(|topic| !topic.is_shelved() && !is_above(topic));
+    let rows: Vec<El> = shown.filter_map(with_remove).collect();
+    // Only the built-in parts have a recap.
     let recap = Recap::all().find(|recap| recap.id() == part.id);
-    let numeral = recap.map(|_| el("i").text(&"I".repeat(nth + 1)));
-    let title = el("h2").maybe(numeral).text(" ").text(titles::part(part));
+    let title = el("h2").text(match part.id {
+        _ if !query.trim().is_empty() => titles::part(part),
+        "networks" => say!("map.more-networks"),
+        "time" => say!("map.more-time"),
+        "agreement" => say!("map.more-agreement"),
+        _ => titles::part(part),
+    });
     let section = el("section").attr("data-part", &(nth % PARTS.len()).to_string()).child(title);
     let section = if part.id == Part::DROPPED { section.class("is-dropped") } else { section };
     let recap = recap.filter(|_| query.trim().is_empty()).map(|recap| {
         el("a")
             .class("to-recap")
             .attr("href", &Route::Course(Some(recap)).to_fragment())
-            .text(&super::recap::title(recap))
+            .text(&next::title(Thing::Recap(recap)))
     });
     (!rows.is_empty()).then(|| section.child(el("ul").children(rows)).maybe(recap))
 }
 
-/// What one can do after the course, and the exercises in Rust.
+/// The free cluster, and the exercises in Rust.
 fn extras(page: Page) -> El {
-    let ability = |(says, scene, way): (&str, &'static Scene, Way)| {
-        let term = syllabus::find(scene.id).map_or("", titles::term);
-        let link = link(scene.id, "topic", &way).child(el("span").class("number")).child(el("b").text(says));
-        let done =
-            way.is_passed().then(|| el("small").class("state").text(&format!("✓ {}", say!("map.done"))));
-        el("li").child(link.child(el("small").text(term)).maybe(done))
-    };
     let exercise = |(id, title): (&'static str, &'static str)| {
         let open = move |event: web_sys::MouseEvent| {
             if !event.ctrl_key() && !event.meta_key() && !event.shift_key() {
@@ -302,9 +283,6 @@ fn extras(page: Page) -> El {
         el("li").child(link.child(el("span").class("number")).child(name))
     };
     let section = |title: &str| el("section").child(el("h2").text(title));
-    let abilities: Vec<El> = page.read(screen::abilities).into_iter().map(ability).collect();
-    let abilities =
-        (!abilities.is_empty()).then(|| section(say!("map.abilities")).child(el("ul").children(abilities)));
     let cluster = el("a")
         .class("topic")
         .attr("href", &format!("#{}", lightcone_app::CLUSTER))
@@ -314,7 +292,6 @@ fn extras(page: Page) -> El {
     let exercises = el("ul").children(lightcone_exercises::TITLES.into_iter().map(exercise));
     el("div")
         .class("course-extras")
-        .maybe(abilities)
         .child(section(say!("map.free")).child(el("ul").child(el("li").child(cluster))))
         .child(section(say!("write.open")).child(el("p").text(say!("map.exercises"))).child(exercises))
 }

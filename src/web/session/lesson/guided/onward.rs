@@ -18,7 +18,7 @@ use crate::shell;
 const FALLACIES: usize = 8;
 
 /// So many bars are wide enough for a finger between Back and Next on a phone.
-const MAX_BETWEEN: usize = 6;
+const MAX_BETWEEN: usize = 7;
 
 /// The foot.
 pub fn onward(page: Page, step: &StepView) -> El {
@@ -44,7 +44,7 @@ pub fn onward(page: Page, step: &StepView) -> El {
         _ if page.read(|model| model.guide().is_right_run_due()) => None,
         _ if let Some(next) = &on_path => Some(say!("lesson.next-is", what = next.title)),
         Next::Lesson(_, term) => Some(say!("lesson.next-is", what = term)),
-        Next::Recap(recap) => Some(say!("lesson.next-is", what = super::recap::title(*recap))),
+        Next::Recap(recap) => Some(say!("lesson.next-is", what = shell::next::title(Thing::Recap(*recap)))),
         Next::All => Some(say!("lesson.next-is", what = say!("map.title"))),
     };
     let place = say!("lesson.place", n = step.step + 1, all = step.steps);
@@ -115,7 +115,8 @@ fn next(page: Page, step: &StepView, to: Next, on_path: Option<shell::next::Next
     let class = match step.next {
         None => "skips",
         // A goal that was solved before may be missed by the run on screen.
-        Some(_) if step.exercise.is_some() || step.phase != Phase::Answered => "next",
+        Some(_) if step.phase != Phase::Answered => "next",
+        Some(_) if step.exercise.is_some() && !super::path::is_on_path(page) => "next",
         Some(_) => "primary next",
     };
     button(class, press).child(next_label())
@@ -130,21 +131,13 @@ fn follow_path(page: Page, next: &shell::next::Next) {
 }
 
 fn lead_on(page: Page, to: &Next) {
-    let keep_way = move || {
-        let lesson = page.read(screen::next_on_main_way).map(|topic| topic.id);
-        page.send(Msg::Guide(LessonMsg::MainWay(lesson)));
-    };
     match to {
         Next::Step(step, _) => go(page, LessonMsg::Visit(*step)),
         Next::Lesson(id, _) => {
-            keep_way();
             page.change(|model| model.open_lesson(id));
             dom::when_settled(super::step::focus_heading);
         }
-        Next::Recap(recap) => {
-            keep_way();
-            page.show(Screen::Recap(*recap));
-        }
+        Next::Recap(recap) => page.show(Screen::Recap(*recap)),
         Next::All => page.show(Screen::Course),
     }
 }

@@ -6,10 +6,10 @@ use lightcone_app::route::Form;
 use lightcone_app::screen;
 use lightcone_app::shell::Screen;
 use lightcone_app::subject::Subject;
+use lightcone_course::lesson::syllabus;
 
 use super::points::share_bar;
 use crate::kit::el::{El, el, follow};
-use crate::kit::prelude::untrack;
 use crate::kit::words::say;
 use crate::session::page::Page;
 use crate::shell::next::{self, Next};
@@ -29,14 +29,15 @@ pub fn watch(page: Page) {
     });
 }
 
-/// What follows the present lesson, if it is on the path and the learner did not come along the map's whole list.
+/// Whether the present lesson is on the built-in path, whose button must not lead off it.
+pub fn is_on_path(page: Page) -> bool {
+    page.read(|model| syllabus::find(model.lesson_id()).is_some_and(syllabus::Topic::is_on_path))
+}
+
+/// What follows the present lesson, if it is on the path.
 pub fn after_lesson(page: Page) -> Option<Next> {
-    let (lesson, is_on_main_way) = page.read(|model| {
-        let is_on_main_way = !model.course().is_listed && screen::next_on_main_way(model).is_some();
-        (Thing::Lesson(model.lesson_id()), is_on_main_way)
-    });
-    (!page.is_embedded && !is_on_main_way && next::is_on_path(page.host, lesson))
-        .then(|| next::after(page.host, Some(lesson)))
+    let lesson = Thing::Lesson(page.read(Model::lesson_id));
+    (!page.is_embedded && next::is_on_path(page.host, lesson)).then(|| next::after(page.host, Some(lesson)))
 }
 
 /// The head of the map: the next thing, and *Continue*.
@@ -47,18 +48,14 @@ pub fn heading(page: Page) -> Option<El> {
     Some(el("div").class("up-next").child(says).child(next.continue_button(page.host)))
 }
 
-/// How much of the path is done, as a sentence and a bar; nothing before the first thing.
+/// How much of the module is done, as a sentence and a bar; nothing before the first thing.
 pub fn how_far(page: Page) -> Vec<El> {
     let (n, all) = next::how_far(page.host);
     if n == 0 { Vec::new() } else { vec![el("span").text(&say!("next.how-far", n, all)), share_bar(n, all)] }
 }
 
-/// Who is who, in the step at which *Continue* has resumed a lesson; or why the lesson begins at this step.
+/// Who is who, in the step at which *Continue* has resumed a lesson.
 pub fn cast(page: Page) -> Option<El> {
-    let (lesson, step) = page.read(|model| (model.lesson_id(), model.guide().step));
-    if step > 0 && !page.is_embedded && untrack(|| next::covered(page.host, lesson)) == step {
-        return Some(el("p").class("muted cast").text(say!("next.covered")));
-    }
     let is_resumed = |model: &Model| next::has_resumed(model.lesson_id(), model.guide().step);
     let names = page.read(|model| is_resumed(model).then(|| screen::cast(model)))?;
     (!names.is_empty()).then(|| el("p").class("muted cast").text(&say!("next.cast", names)))

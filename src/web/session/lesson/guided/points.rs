@@ -76,7 +76,8 @@ pub fn at_end(page: Page) -> impl Fn() -> Vec<El> {
         let (guide, id) = (model.guide(), model.lesson_id());
         guide.lesson(id).filter(|lesson| guide.step + 1 == lesson.steps.len())?;
         let is_asking = guide.phase != Phase::Answered && Task::of(guide.present()?).is_some();
-        let is_uncounted = model.present_challenge().is_some() && model.course().find(id).is_none();
+        let is_beside = model.present_challenge().is_some() || id == syllabus::ENDING.id;
+        let is_uncounted = is_beside && model.course().find(id).is_none();
         if is_asking || is_uncounted || page.is_embedded || !guide.is_shown {
             return None;
         }

@@ -1,10 +1,12 @@
-//! The recap of a part of the course, or the ending of the core path: its lessons' pictures with questions, and the way on.
+//! The recap of a part of the course: how far the learner is, the way on, and its lessons' pictures with questions.
 //!
 //! A lesson is fetched and run only when its card comes near the window, and only one at a time.
 
+mod outcomes;
+
 use std::time::Duration;
 
-use lightcone_app::next::Thing;
+use lightcone_app::next::{Thing, path};
 use lightcone_app::recap::{self, Ending, Section};
 use lightcone_app::titles;
 use lightcone_course::lesson::FIRST_STEP;
@@ -19,7 +21,7 @@ use crate::kit::{dom, texts};
 use crate::session::lesson::ways;
 use crate::session::page::Page;
 use crate::shell::library;
-use crate::shell::next::{self, Next};
+use crate::shell::next;
 
 /// How long the page rests before it looks for the next card to draw.
 const POLL: Duration = Duration::from_millis(60);
@@ -33,33 +35,30 @@ struct Waiting {
 
 /// The page.
 pub fn recap(page: Page, recap: Recap) -> El {
-    let title = el("h1").attr("tabindex", "-1").text(&title(recap));
+    let title = el("h1").attr("tabindex", "-1").text(&next::title(Thing::Recap(recap)));
+    dom::start_at(title.raw());
     let text = el("div").text(say!("lesson.loading"));
     spawn_local(fill(page, recap, text.clone(), Owner::current().unwrap_or_default(), RwSignal::new(())));
-    let onward = match recap.following() {
-        Some(topic) => Next {
-            thing: Thing::Lesson(topic.id),
-            title: titles::term(topic).to_owned(),
-            fragment: format!("#{}", topic.id),
-        },
-        None => next::after(page.host, None),
-    };
-    let main = el("main")
+    if recap == Recap::ENDING {
+        return outcomes::view(page, title, text);
+    }
+    el("main")
         .class("course-main recap")
-        .child(title.clone())
+        .child(title)
+        .maybe(way_on(page, recap))
         .child(text)
         .children(ways::of_recap(page, &Vec::from_iter(recap.topics().iter().map(|topic| topic.id))))
         .child(super::points::of_course(page))
-        .child(onward.button(page.host));
-    dom::start_at(title.raw());
-    main
 }
 
-/// Its title.
-pub fn title(recap: Recap) -> String {
-    recap
-        .part()
-        .map_or_else(|| say!("recap.ending").to_owned(), |part| say!("recap.of", part = titles::part(part)))
+/// Says that the sitting is over if the learner has reached the part's end, and leads on.
+fn way_on(page: Page, recap: Recap) -> Option<El> {
+    let (n, part) = (1..).zip(path::module()).find(|(_, part)| part.recap() == Some(recap))?;
+    let is_over = next::is_done(page.host, *part.things.last()?);
+    let onward = next::after(page.host, is_over.then_some(Thing::Recap(recap)));
+    let says = el("p").maybe(is_over.then(|| el("b").text(&say!("recap.sitting", n))));
+    let says = says.children(super::path::how_far(page));
+    Some(el("div").class("up-next").child(says).child(onward.button(page.host)))
 }
 
 /// Puts in the recap's text, and draws its cards for as long as the page `is_there`.

@@ -1,0 +1,103 @@
+//! The top of the built-in course's map: the module's parts with their incidents, its outcomes, and *Going further*.
+
+use lightcone_app::next::Thing;
+use lightcone_app::next::path::{self, PathPart};
+use lightcone_app::route::{Form, Route};
+use lightcone_app::{screen, tiles, titles};
+use lightcone_course::lesson::syllabus;
+use lightcone_diagram::{Theme, svg};
+
+use super::{TILE, link, state, way};
+use crate::kit::dom;
+use crate::kit::el::{El, el};
+use crate::kit::words::say;
+use crate::session::page::Page;
+use crate::shell::next;
+
+/// The three sections.
+pub(super) fn view(page: Page) -> El {
+    let mut parts = path::parts();
+    let further = parts.pop().map(|part| {
+        let title = el("h2").text(part.title()).text(" ").child(el("small").text(say!("map.further-says")));
+        el("section").class("further").child(title).child(things(page, &part))
+    });
+    let parts = parts.iter().enumerate().map(|(nth, it)| part(page, nth, it));
+    el("div").child(el("div").class("module").children(parts)).child(outcomes(page)).maybe(further)
+}
+
+/// The name of a part's incident and a line on it, or the same for the project.
+fn story(part: &PathPart) -> [&'static str; 2] {
+    match part.id {
+        "networks" => [say!("incident.networks"), say!("incident.networks-says")],
+        "time" => [say!("incident.time"), say!("incident.time-says")],
+        "agreement" => [say!("incident.agreement"), say!("incident.agreement-says")],
+        _ => [say!("incident.project"), say!("incident.project-says")],
+    }
+}
+
+/// The name of the incident that a lesson has, for the search.
+pub(super) fn incident_of(lesson: &str) -> Option<&'static str> {
+    let parts = path::parts();
+    parts.iter().find(|part| part.incident.is_some_and(|(own, _)| own == lesson)).map(|part| story(part)[0])
+}
+
+fn part(page: Page, nth: usize, part: &PathPart) -> El {
+    let number = part.incident.map(|_| el("i").text(&(nth + 1).to_string()));
+    let to = match part.incident {
+        Some((lesson, step)) => el("a").attr("href", &Route::step(lesson, step, Form::Guided).to_fragment()),
+        None => next::link(Thing::Lab),
+    };
+    let picture = tiles::picture(&["part-", part.id].concat(), TILE).map(|it| svg::write(&it, Theme::Page));
+    let [name, says] = story(part);
+    let incident = to
+        .class("incident")
+        .child(el("span").attr("aria-hidden", "true").html(&picture.unwrap_or_default()))
+        .child(el("b").text(name))
+        .child(el("small").text(says));
+    let length = match next::done_of(page.host, &part.things) {
+        0 => say!("map.minutes", n = part.minutes()),
+        done => say!("map.begun", done, all = part.things.len()),
+    };
+    let summary = el("summary").attr("aria-label", &[part.title(), &length].join(", ")).text(&length);
+    let list = el("details").child(summary).child(things(page, part));
+    // A phone's first screen has no room for the lists.
+    let list = if dom::matches(super::super::PHONE) { list } else { list.attr("open", "") };
+    el("section")
+        .attr("data-part", &nth.to_string())
+        .child(el("h2").maybe(number).text(" ").text(part.title()))
+        .child(incident)
+        .child(list)
+}
+
+fn things(page: Page, part: &PathPart) -> El {
+    let row = |thing: &Thing| {
+        let (link, title, state) = match *thing {
+            Thing::Lesson(id) if let Some(topic) = syllabus::find(id) => {
+                let way = way(page, topic);
+                (link(id, "topic is-core", &way), titles::term(topic).to_owned(), state(topic, &way))
+            }
+            Thing::Dare(dare) => played(page, *thing, say!("map.dare", n = dare as usize + 1)),
+            _ => played(page, *thing, next::title(*thing)),
+        };
+        el("li").child(link.child(el("span").class("number")).child(el("b").text(&title)).child(state))
+    };
+    el("ol").children(part.things.iter().map(row))
+}
+
+/// The link, title and state of a thing that is no lesson.
+fn played(page: Page, thing: Thing, title: String) -> (El, String, El) {
+    let (link, state) = (next::link(thing).class("topic is-played"), el("small").class("state"));
+    match next::is_done(page.host, thing) {
+        true => (link.attr("data-passed", ""), title, state.text(&format!("✓ {}", say!("map.done")))),
+        false => (link, title, state.text(&say!("map.minutes", n = path::minutes(thing)))),
+    }
+}
+
+fn outcomes(page: Page) -> El {
+    let outcomes = page.read(screen::abilities).into_iter();
+    let items = outcomes.map(|(says, scene, way)| el("li").child(link(scene.id, "outcome", &way).text(says)));
+    el("section")
+        .class("outcomes")
+        .child(el("h2").text(say!("map.abilities")))
+        .child(el("ol").children(items))
+}
