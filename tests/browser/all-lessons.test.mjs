@@ -1,5 +1,5 @@
-/*! Every lesson, played to its end through its own buttons, on a phone and on a screen. The small size has only the core
- * path on the screen.
+/*! Every lesson, played to its end through its own buttons, on a phone and on a laptop. The small size has only the
+ * path's lessons on the laptop. These must also fit both windows without scrolling.
  *
  * Each goal is solved by hand, with a finger on the phone. What each step's picture holds is checked natively; here nothing
  * of the page may lie on that picture.
@@ -10,11 +10,18 @@ import { resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { ALL, pageTest, sharedPageTests } from "./harness.mjs";
 import { FINGER, MOUSE, isSolved, play, stamp, steps, win } from "./player.mjs";
-import { CORE, LESSONS, openLesson } from "./syllabus.mjs";
+import { LAPTOP, PHONE, stepOutOfSight } from "./sight.mjs";
+import { CORE, LESSONS, PATH_LESSONS, openLesson } from "./syllabus.mjs";
 import { MAX_CONTROLS, controls, eventually, pictureShare } from "./words.mjs";
 
 const ROOT = resolve(fileURLToPath(import.meta.url), "../../..");
-const SIZES = { 360: 740, 1440: 900 };
+const OTHERS = LESSONS.filter((id) => !PATH_LESSONS.includes(id));
+/** The windows, each with its lessons. */
+const PASSES = [
+  [{ width: 360, height: 740 }, OTHERS],
+  [PHONE, PATH_LESSONS],
+  [LAPTOP, ALL ? [...PATH_LESSONS, ...OTHERS] : PATH_LESSONS],
+];
 
 /** Points of the picture on which something else lies, or which are out of sight. */
 const covered = (page) =>
@@ -78,22 +85,23 @@ const moving = (page) =>
     return [...running.map((it) => it.animationName ?? it.transitionProperty), ...(paints() === before ? [] : ["the picture"])];
   });
 
-for (const [width, height] of Object.entries(SIZES)) {
-  const viewport = { width: Number(width), height };
+for (const [viewport, lessons] of PASSES) {
+  const { width } = viewport;
   // Each width has one of the themes, so that no page is opened for a theme alone.
   const colorScheme = width < 700 ? "dark" : "light";
   const options = { guided: true, viewport, colorScheme, touch: width < 700, before: watchTexts };
   // The full size loads each lesson afresh. The small one goes from lesson to lesson by address.
   const sharedTest = sharedPageTests({ ...options, hash: "#course" });
-  for (const id of ALL || width < 700 ? LESSONS : CORE) {
+  for (const id of lessons) {
     const lessonTest = ALL ? (name, body) => pageTest(name, { ...options, hash: `#${id}` }, body) : sharedTest;
     lessonTest(`${id} is played to its end at ${width} px`, async ({ page, expectAccessible }) => {
       await (ALL ? page.locator("#step-heading").waitFor() : openLesson(page, id));
       const all = steps(ROOT, id);
       await eventually.equal(() => page.locator(".steps button").count(), all.length);
       const missed = [];
-      const measure = async (where) => {
+      const measure = async (where, isAnswered) => {
         missed.push(...(await unreadable(page)).map((what) => `${where}: ${what}`));
+        if (PATH_LESSONS.includes(id)) missed.push(...(await stepOutOfSight(page, isAnswered)).map((what) => `${where}: ${what}`));
         const [points, share, count] = await Promise.all([covered(page), pictureShare(page), controls(page)]);
         if (points.length) missed.push(`${where}: something lies on the picture at ${points.join("; ")}`);
         if (share < 0.45) missed.push(`${where}: the picture has ${share.toFixed(3)} of the screen`);
@@ -104,15 +112,18 @@ for (const [width, height] of Object.entries(SIZES)) {
         await page.locator(`.steps button:nth-child(${place + 1})[aria-current=step]`).waitFor({ state: "attached" });
         missed.push(...(await belowFirstScreen(page)).map((text) => `${where}: "${text}" is below the first screen`));
         // `step.test.mjs` measures a puzzle's board.
-        await (step.win ? win(page, step.win) : measure(where));
+        await (step.win ? win(page, step.win) : measure(where, false));
         await eventually.equal(() => new URL(page.url()).hash, `#${id}/${step.id}`);
-        if (step.stamps) await stamp(page, step.stamps);
+        if (step.stamps) {
+          await stamp(page, step.stamps);
+          if (PATH_LESSONS.includes(id)) missed.push(...(await stepOutOfSight(page, true)).map((what) => `${where}, answered: ${what}`));
+        }
         // A game is won in `guided.test.mjs`. `problem.test.mjs` has problems of taps and drags.
         if (step.hasRun && !step.isGame) {
           if (!(await page.locator(".next").count())) await play(page, width < 700 ? FINGER : MOUSE, step);
           if (step.isGoal) assert.ok(await isSolved(page, 600), `${where} is not solved`);
           await page.locator(".next").waitFor().catch(() => assert.fail(`${where} does not lead on`));
-          await measure(`${where}, answered`);
+          await measure(`${where}, answered`, true);
         }
         if (place === 0 || (place + 1 === all.length && id === "thruster")) {
           missed.push(...(await moving(page)).map((what) => `${where}: ${what} moves although motion is reduced`));

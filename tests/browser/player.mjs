@@ -1,6 +1,6 @@
 /*! Plays a lesson's step as a learner does, by mouse or finger. A goal is solved as its `solved by` line or its `mend` block says. */
 
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { code } from "./editor.mjs";
 import { perform } from "./hand.mjs";
@@ -42,7 +42,9 @@ export async function middle(locator) {
 /** The steps of a lesson of the repository at `root`. The golden file names the messages that solve a goal. */
 export function steps(root, lesson) {
   const read = (file) => readFileSync(join(root, file), "utf8");
-  const golden = read(`tests/golden/lessons/${lesson}.txt`).split(/^#/m);
+  // A lesson that is being written has none yet.
+  const goldenFile = `tests/golden/lessons/${lesson}.txt`;
+  const golden = existsSync(join(root, goldenFile)) ? read(goldenFile).split(/^#/m) : [];
   const work = read("tests/golden/whole-course.hand-in.txt").split(`\nlesson ${lesson}\n`)[1];
   const answerOf = (id) => new RegExp(`^- >?${id}\\+ run (?:is|moves)=(.*)$`, "m").exec(work)[1];
   const flips = [];

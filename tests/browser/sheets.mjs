@@ -1,4 +1,4 @@
-/*! `cargo xtask sheets`: every resting frame of the lessons as contact sheets, for an author to read. */
+/*! `cargo xtask sheets`: every resting frame of the lessons as contact sheets, for an author to read. It also prints what a frame has out of sight. */
 
 import { mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -7,7 +7,8 @@ import { parseArgs } from "node:util";
 import { steps } from "./player.mjs";
 import { playStep } from "./resting-frames.mjs";
 import { MOUNT, launch, serve } from "./serve.mjs";
-import { LESSONS } from "./syllabus.mjs";
+import { LAPTOP, PHONE, stepOutOfSight } from "./sight.mjs";
+import { ENDING, LESSONS } from "./syllabus.mjs";
 import { started } from "./waiting.mjs";
 
 /** @typedef {{ name: string, words: string, image: Buffer }} Frame */
@@ -16,9 +17,12 @@ const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 
 /** By the window's width: its height, and a sheet's columns, frames and width of a frame. */
 const LAYOUTS = {
+  1366: { height: LAPTOP.height, columns: 2, frames: 6, cell: 840 },
   1440: { height: 900, columns: 2, frames: 4, cell: 840 },
-  390: { height: 844, columns: 4, frames: 8, cell: 390 },
+  390: { height: PHONE.height, columns: 4, frames: 8, cell: 390 },
 };
+
+const KNOWN = [...LESSONS, ENDING];
 
 /** The options, and the steps of each chosen lesson. */
 function readArguments() {
@@ -27,14 +31,14 @@ function readArguments() {
     options: {
       page: { type: "string", default: join(ROOT, "target/dist") },
       out: { type: "string", default: join(ROOT, "target/sheets") },
-      width: { type: "string", default: "1440" },
+      width: { type: "string", default: "1366" },
       brief: { type: "boolean", default: false },
     },
   });
-  if (!Object.hasOwn(LAYOUTS, values.width)) throw new Error("--width is 1440 or 390");
-  const chosen = (positionals.length ? positionals : LESSONS).map((name) => {
+  if (!Object.hasOwn(LAYOUTS, values.width)) throw new Error("--width is 1366, 1440 or 390");
+  const chosen = (positionals.length ? positionals : KNOWN).map((name) => {
     const [lesson, id] = name.split("/");
-    if (!LESSONS.includes(lesson)) throw new Error(`there is no lesson "${lesson}". There are: ${LESSONS.join(", ")}`);
+    if (!KNOWN.includes(lesson)) throw new Error(`there is no lesson "${lesson}". There are: ${KNOWN.join(", ")}`);
     const texts = readFileSync(join(ROOT, `www/lessons/${lesson}.md`), "utf8").split(/^## /m).slice(1);
     const all = steps(ROOT, lesson).map((step, place) => ({ ...step, place, text: texts[place] }));
     const some = all.filter((step) => !id || step.id === id);
@@ -96,7 +100,9 @@ async function main(options) {
       for (const step of steps) {
         const take = async (/** @type {string} */ name) => {
           const words = await page.evaluate(() => document.querySelector("main").innerText.replace(/\s+/g, " "));
-          frames.push({ name: `${lesson}/${step.id}, ${name}`, words, image: await page.screenshot({ type: "jpeg", fullPage: isPhone }) });
+          const faults = step.win ? [] : await stepOutOfSight(page, !/^(asked|quiz \d+)$/.test(name));
+          for (const fault of faults) console.log(`${lesson}/${step.id}, ${name}: ${fault}`);
+          frames.push({ name: `${lesson}/${step.id}, ${name}`, words, image: await page.screenshot({ type: "jpeg" }) });
         };
         await playStep(page, lesson, step, take, options.brief).catch((error) => {
           console.error(`${lesson}/${step.id} was not played to its end: ${error.message}`);

@@ -9,12 +9,25 @@ use lightcone::base::{EventId, MessageId};
 use lightcone::diagram::instruments::{Instrument, Rect};
 use lightcone::diagram::shape::{Drawing, Shape};
 use lightcone::diagram::{Hit, Label, Spotlight, Stage, View};
+use lightcone::scenes::lesson::syllabus;
 use lightcone::sim::{EventKind, Trace};
 
-/// The picture on pages of 1,440 and 390 pixels, in its own pixels.
-pub const SIZES: [((f64, f64), &str); 2] = [((860.0, 590.0), "wide"), ((378.0, 384.0), "phone")];
+/// The picture below its caption in a window of 1366 × 657, and on a tall phone.
+pub const SIZES: [((f64, f64), &str); 2] = [((942.0, 516.0), "wide"), ((378.0, 384.0), "phone")];
 
-/// The stage on a page of 1,440 pixels, and on one of 390.
+/// The same in a window of 390 × 664, which the lessons of the path must fit.
+const LOW_PHONE: (f64, f64) = (378.0, 320.0);
+
+/// The sizes at which the laws look at the model's lesson.
+pub fn sizes(model: &Model) -> [((f64, f64), &'static str); 2] {
+    if is_on_path(model) { [SIZES[0], (LOW_PHONE, "phone")] } else { SIZES }
+}
+
+fn is_on_path(model: &Model) -> bool {
+    syllabus::path_lessons().any(|topic| topic.id == model.lesson_id())
+}
+
+/// The stage on a large screen, and on a tall phone.
 pub const DESKTOP: (f64, f64) = (1_036.0, 720.0);
 pub const PHONE: (f64, f64) = (378.0, 460.0);
 
@@ -29,7 +42,7 @@ pub struct Layout {
 
 impl Layout {
     pub fn of(cache: &mut PictureCache, model: &Model, size: (f64, f64)) -> Self {
-        let view = model.lesson_view(size, size.0 < size.1);
+        let view = model.lesson_view(size, size.0 <= PHONE.0 || size.0 < size.1);
         let stage = cache.stage(model, &view, 0.0);
         Self { size, view, stage, spotlight: cache.spotlight().cloned(), drawing: OnceCell::new() }
     }
@@ -119,7 +132,7 @@ pub fn texts(drawing: &Drawing, class: &str) -> Vec<(String, Rect)> {
 /// What is wrong with the model's instrument at either size.
 pub fn faults(model: &Model) -> Vec<String> {
     let mut faults = Vec::new();
-    for size in [DESKTOP, PHONE] {
+    for size in [SIZES[0].0, if is_on_path(model) { LOW_PHONE } else { PHONE }] {
         let Instrument { drawing, handles, targets, twin, strip } = shown(model, size);
         let mut check =
             |holds: bool, fault: String| faults.extend((!holds).then(|| format!("{} px: {fault}", size.0)));

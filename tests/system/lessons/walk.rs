@@ -19,7 +19,7 @@ use lightcone::scenes::lesson::syllabus::Topic;
 use lightcone::scenes::lesson::{Moment, StagedLesson, Staging, Step, StepKind};
 
 use crate::players::learner::{answer, learner, lesson, lesson_path, show_lanes, wait};
-use crate::players::pictures::{Layout, SIZES};
+use crate::players::pictures::{Layout, SIZES, sizes};
 
 /// Where in a step the walk calls a law.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -128,9 +128,9 @@ impl Sight<'_> {
         self.pictures.cache.borrow_mut().instrument_with_strip(self.model, size)
     }
 
-    /// The lanes at the size with this place in [`SIZES`].
+    /// The lanes at the size with this place in [`sizes`].
     pub fn layout(&self, size: usize) -> &Layout {
-        self.pictures.layouts[size].get_or_init(|| self.lay_out(SIZES[size].0))
+        self.pictures.layouts[size].get_or_init(|| self.lay_out(sizes(self.model)[size].0))
     }
 
     /// The lanes at a size that no other law needs.
