@@ -14,10 +14,6 @@ use crate::theme::Tone;
 
 /// A duration that a wall clock gives is wrong if it is off by more than this part.
 const TOLERANCE: f64 = 0.05;
-/// The room that the axis's legend takes above the rulers of a narrow picture, in pixels.
-const LEGEND: f64 = 20.0;
-/// If two rulers above a card have less room than this, in pixels, they move up into the legend's.
-const CRAMPED: f64 = 156.0;
 
 struct Lanes<'a> {
     input: &'a Input<'a>,
@@ -44,9 +40,7 @@ pub(super) fn draw(input: &Input<'_>, settings: &Settings) -> Instrument {
     let bottom = if has_order && scale.is_narrow { card.y - 4.0 } else { height - 10.0 };
     let room =
         input.spec.option("drives").filter(|_| has_order).map(|_| device::make_room(&scale, &mut card));
-    let top = scale.either(34.0 + room.map_or(0.0, Rect::bottom), LEGEND);
-    let rise = if has_order && scale.is_narrow && bottom - top < CRAMPED { LEGEND / 2.0 } else { 0.0 };
-    let (top, bottom) = (top - rise, bottom - rise);
+    let top = scale.either(34.0 + room.map_or(0.0, Rect::bottom), 20.0);
     let (mut lanes, people) =
         (Lanes::new(input, settings, scale, (top, bottom)), people::find(input, settings));
     if people.is_some() {
@@ -128,9 +122,6 @@ impl<'a> Lanes<'a> {
         let now = self.input.now().0 as f64;
         if scale.contains(now) && self.marks.len() < 2 {
             upright(now, Style::line(Tone::Dim, 1.5).dashed(&[4.0, 4.0]));
-        }
-        if top < LEGEND {
-            return;
         }
         let (at, text) = (Point::new(scale.left, top - 11.0), say!("clocks.axis", unit = scale.unit_name()));
         pen.text(at, &text, scale.either(Font::Body, Font::Small), Tone::Dim, Anchor::Start);
