@@ -108,7 +108,9 @@ impl Sheet<'_> {
         for popup in &dressing.popups {
             let (hub, extent) = (self.plan.point(popup.node), paint::tag_extent(&popup.text, font));
             let rise = radius + extent.1 * (0.65 + 0.35 * popup.age);
-            let at = hub.moved(0.0, -rise).inside((extent.0 + 10.0, extent.1 + 2.0), self.room());
+            let inside = |at: Point| at.inside((extent.0 + 10.0, extent.1 + 2.0), self.room());
+            // It gives way to the messages that pass.
+            let at = inside(self.swerved(inside(hub.moved(0.0, -rise)), extent));
             if !taken.has_room(Area::around(at, extent)) {
                 continue;
             }

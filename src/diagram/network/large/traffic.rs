@@ -287,7 +287,7 @@ impl Sheet<'_> {
     }
 
     /// A chip's place once it has swerved round those already laid: gradually, and upwards, since what sinks looks lost.
-    fn swerved(&self, own: Point, (width, height): (f64, f64)) -> Point {
+    pub(super) fn swerved(&self, own: Point, (width, height): (f64, f64)) -> Point {
         let mut at = own;
         // From the bottom up, so that it does not swerve onto one that it has passed.
         let mut marks = Vec::from_iter(&self.picture.packets);
