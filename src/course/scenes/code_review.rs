@@ -71,7 +71,8 @@ const CODE: DialOf<Option<&[Call]>> = choices!(
 fn stage(dials: Dials<'_>) -> Stage {
     let mut stage = fallacies::stage(dials);
     if let Some(listing) = dials.get(CODE) {
-        stage.spawn = Arc::new(move |_: NodeId| -> Box<dyn Program> { Box::new(Handler::new(listing)) });
+        stage.spawn =
+            Arc::new(move |node: NodeId| -> Box<dyn Program> { Box::new(Handler::new(node, listing)) });
     }
     stage
 }

@@ -165,8 +165,8 @@ fn misread(sheet: &mut Sheet<'_>, arrows: &[Arrow]) {
             Codec::Json => say!("sign.misread-json"),
             Codec::Compact => say!("sign.misread-compact"),
         };
-        // The receive has happened, so the sign stands before it.
-        let place = arrow.to.toward(arrow.from, (1.8 * SIGN / arrow.to.distance(arrow.from)).min(0.5));
+        // The receive has happened, so the sign stands beyond it.
+        let place = arrow.to.toward(arrow.from, -1.8 * SIGN / arrow.to.distance(arrow.from).max(1.0));
         let at = sheet.frame.turned(place);
         let disc = (Shape::Circle { at, radius: SIGN }, Style::fill(Tone::Panel).edged(Tone::Lost, 3.0));
         add(
@@ -175,9 +175,10 @@ fn misread(sheet: &mut Sheet<'_>, arrows: &[Arrow]) {
             says.to_owned(),
             vec![disc, written("?", Font::Larger, Tone::Lost, at, Anchor::Middle)],
         );
+        sheet.block(arrow.to, SIGN);
         sheet.block(place, SIGN);
         if !said.contains(&says) {
-            explain(sheet, says, place);
+            explain(sheet, says, arrow.to);
             said.push(says);
         }
     }

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use lightcone_engine::base::{Duration, NodeId};
-use lightcone_engine::sim::{Actor, Context, Order, TimerId};
+use lightcone_engine::sim::{Actor, Card, Context, Order, TimerId};
 use lightcone_programs::trade::{BUY, CHARGED, HAS};
 use serde::{Deserialize, Serialize};
 
@@ -62,6 +62,7 @@ pub(super) struct Message {
 /// The program of all three.
 #[derive(Clone, Debug, Serialize)]
 pub(super) struct Handler {
+    me: NodeId,
     #[serde(skip)]
     listing: &'static [Call],
     /// The call at which each open order waits.
@@ -69,12 +70,15 @@ pub(super) struct Handler {
     /// What leaves when the timer of that number runs out.
     outbox: BTreeMap<u32, (NodeId, Message)>,
     queued: u32,
+    /// How many goods it has received or shipped, or how many charges it has taken.
+    handled: u32,
     has_panicked: bool,
 }
 
 impl Handler {
-    pub(super) const fn new(listing: &'static [Call]) -> Self {
-        Self { listing, lines: BTreeMap::new(), outbox: BTreeMap::new(), queued: 0, has_panicked: false }
+    pub(super) fn new(me: NodeId, listing: &'static [Call]) -> Self {
+        let (lines, outbox) = (BTreeMap::new(), BTreeMap::new());
+        Self { me, listing, lines, outbox, queued: 0, handled: 0, has_panicked: false }
     }
 
     fn send_soon(&mut self, to: NodeId, message: Message, cx: &mut Context<'_>) {
@@ -87,6 +91,7 @@ impl Handler {
     fn go_to(&mut self, line: usize, order: u32, cx: &mut Context<'_>) {
         let Some(&call) = self.listing.get(line) else {
             self.lines.remove(&order);
+            self.handled += 1;
             return self.send_soon(ANN, Message { kind: Kind::Goods, order, nth: order, line }, cx);
         };
         let (Call::Try(kind) | Call::Unwrap(kind)) = call;
@@ -105,7 +110,7 @@ impl Actor for Handler {
     fn order(&mut self, order: &Order, cx: &mut Context<'_>) {
         if let Ok(nth) = u32::try_from(order.number)
             && order.what == BUY
-            && cx.me() == ANN
+            && self.me == ANN
         {
             cx.send_nth(SHOP, BUY, nth, &Message { kind: Kind::Buy, order: nth, nth, line: 0 });
         }
@@ -117,6 +122,7 @@ impl Actor for Handler {
             _ if self.has_panicked => {}
             Kind::Buy => self.go_to(0, order, cx),
             Kind::Charge => {
+                self.handled += 1;
                 cx.local_nth(CHARGED, nth);
                 self.send_soon(from, Message { kind: Kind::Paid, ..message }, cx);
             }
@@ -126,8 +132,20 @@ impl Actor for Handler {
                 self.go_to(line + 1, order, cx);
             }
             Kind::Paid | Kind::Thanks => {}
-            Kind::Goods => cx.decide_nth(HAS, order),
+            Kind::Goods => {
+                self.handled += 1;
+                cx.decide_nth(HAS, order);
+            }
         }
+    }
+
+    fn card(&self, card: &mut Card) {
+        let row = match self.me {
+            ANN => HAS,
+            SHOP => "shipped",
+            _ => CHARGED,
+        };
+        card.count(row, self.handled);
     }
 
     fn timer(&mut self, timer: TimerId, cx: &mut Context<'_>) {
