@@ -34,8 +34,8 @@ async function playDares(page) {
   /** @type {string[]} */
   const missed = [];
   const look = async (/** @type {string} */ when, /** @type {string[]} */ ...needed) => {
-    const stage = [".play-world", ".play-tiles", ".play-caption [role=status]", ".play-bar > button"];
-    missed.push(...(await outOfSight(page, [...stage, ...needed], [".switch"])).map((what) => `${when}: ${what}`));
+    const stage = [":is(.play-world, .has-order .play-lanes)", ".play-caption [role=status]", ".play-bar > button"];
+    missed.push(...(await outOfSight(page, [...stage, ...needed], [".switch", ".play-tiles"])).map((what) => `${when}: ${what}`));
   };
   const flip = (/** @type {string} */ name) => press(page, `[role=switch][aria-label="${name}"]`);
   const finish = async (/** @type {string} */ dare) => {
@@ -44,8 +44,9 @@ async function playDares(page) {
       speed.dispatchEvent(new Event("change", { bubbles: true }));
     });
     await page.getByRole("button", { name: "Play", exact: true }).dispatchEvent("click");
-    await page.locator(".play-dare.is-met").waitFor();
-    await page.getByRole("button", { name: "Pause", exact: true }).dispatchEvent("click");
+    await page.locator(".play-dare.is-met").waitFor({ state: "attached" });
+    // A dare that opens its order has paused the shop.
+    await page.getByRole("button", { name: "Pause", exact: true }).evaluateAll((all) => all.forEach((/** @type {HTMLElement} */ pause) => pause.click()));
     await settled(page);
     await look(`${dare}, met`, ".play-dare.is-met > .primary");
   };
@@ -87,8 +88,8 @@ async function playPuzzle(page, id) {
   // It ends the healthy run.
   if (await page.locator(".game-undo[hidden]").count()) await press(page, ".game-bar .primary:visible");
   // A laptop has room for all rules.
-  const rules = page.viewportSize().width > 900 ? ".game-rules li" : ".game-rules li:first-child";
-  await look("asked", rules);
+  const isLaptop = page.viewportSize().width > 900;
+  await look("asked", isLaptop ? ".game-rules li" : ".game-rules li:first-child");
   while (!(await page.locator(".game.is-won").count())) {
     if (!(await page.locator(".is-hinted").count())) {
       await press(page, ".game-hint");
@@ -99,7 +100,8 @@ async function playPuzzle(page, id) {
   }
   await look("won", ".game-bar .primary");
   await press(page, ".game-bar .primary:visible");
-  missed.push(...(await outOfSight(page, [".game-head h1"])).map((what) => `${id}, next round: ${what}`));
+  const task = isLaptop ? [".game-cures", ".duel-patch", ".game-rules .is-lit"] : [];
+  missed.push(...(await outOfSight(page, [".game-head h1"], task)).map((what) => `${id}, next round: ${what}`));
   return missed;
 }
 
