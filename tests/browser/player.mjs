@@ -103,13 +103,17 @@ async function slide(control, value) {
   await input.fill(String(low));
 }
 
+/** The name of a fault's switch. @param {string} id */
+const assumption = (id) => new RegExp(`^fault\\.${id}: (.*)$`, "m").exec(readFileSync(new URL("../../src/faults/words.txt", import.meta.url), "utf8"))[1];
+
 export async function set(page, hand, { controls, flips, dragged }, [name, value]) {
   if (name === dragged && !controls.includes(name)) return dragOn(page, hand, page.locator(".pick.drag"));
   const control = flips.includes(name) ? page.locator(".flips") : page.locator(".controls > *").nth(controls.indexOf(name));
   if (await control.locator("select").count()) return control.locator("select").selectOption({ label: value });
   if (await control.locator("legend").count()) return control.getByText(value, { exact: true }).or(control.locator(`[value="${value}"]`)).click();
   if (await control.locator("input").count()) return slide(control, value);
-  const toggle = control.locator("[role=switch]").nth(Math.max(0, flips.indexOf(name)));
+  // A step may also show the switches of earlier steps, so its own are found by name.
+  const toggle = flips.includes(name) ? control.getByRole("switch", { name: assumption(name) }) : control.locator("[role=switch]").first();
   return hand === FINGER ? toggle.tap() : toggle.click();
 }
 
