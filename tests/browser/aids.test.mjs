@@ -36,7 +36,7 @@ async function shorten(page, share) {
 for (const [width, height] of firstUnlessAll([[390, 844], [1440, 900]])) {
   const options = { guided: true, viewport: { width, height } };
 
-  pageTest(`a choice and a drag bring both twins on target, at ${width} px`, { ...options, hash: "#thruster/on-target" }, async ({ page, expectAccessible }) => {
+  pageTest(`a choice and a drag bring both twins on target, at ${width} px`, { ...options, hash: "#thruster/on-target", released: ["2acc4a78/thruster"] }, async ({ page, expectAccessible }) => {
     const text = () => page.locator(".instrument-twin caption").textContent();
     await page.locator(".controls").getByText("say “done”").click();
     await eventually.match(text, /command is lost: 2 burns ✓.*answer is lost: 3 burns ✕/);

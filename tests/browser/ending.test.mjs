@@ -29,13 +29,14 @@ pageTest("Share names the puzzle, and copies its link, the game and a frame with
   }
 });
 
-pageTest("the cue for more text stands beside the rules, at both widths", { guided: true, hash: "#step/orders", waitFor: ".game-rules li" }, async ({ page }) => {
+pageTest("the cue for more text has a line of its own below the rules, at both widths", { guided: true, hash: "#step/orders", waitFor: ".game-rules li" }, async ({ page }) => {
   for (const width of [1440, 390]) {
     await page.setViewportSize({ width, height: 500 });
     const room = () => page.locator(".game-text:is(.has-above, .has-below)").evaluate((text) => {
-      const cue = getComputedStyle(text, text.matches(".has-below") ? "::after" : "::before");
-      const end = text.getBoundingClientRect().left + text.clientWidth - parseFloat(getComputedStyle(text).paddingRight);
-      return end - parseFloat(cue.marginRight) - parseFloat(cue.width) - text.querySelector(".game-rules").getBoundingClientRect().right;
+      const cue = getComputedStyle(text.parentElement, "::after");
+      if (!/[▾▴]/.test(cue.content)) return -1;
+      const below = [...text.closest(".game").querySelectorAll(".game-more, .game-stage")].map((it) => it.getBoundingClientRect().top - text.getBoundingClientRect().bottom);
+      return Math.min(...below.filter((gap) => gap >= 0)) - parseFloat(cue.height);
     });
     await eventually.ok(async () => (await room()) >= 0, `a cue covers a rule at ${width} px`);
   }

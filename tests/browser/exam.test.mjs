@@ -61,7 +61,7 @@ pageTest("an exam outlives a reload and a second tab, is marked at its end, and 
   await button(page, "1. Lamport clocks").waitFor();
 });
 
-const MAP = { guided: true, hash: "#course", waitFor: ".core-path", viewport: { width: 390, height: 844 }, touch: true };
+const MAP = { guided: true, hash: "#course", waitFor: ".module", viewport: { width: 390, height: 844 }, touch: true };
 
 pageTest("the map, its search, a recap and a summary lead to Practice, and an exam is chosen on a phone", MAP, async ({ page, expectAccessible }) => {
   await link(page, "Practice problems").waitFor();

@@ -12,7 +12,7 @@ const visitor = (more = {}) => ({ guided: true, ...more });
 const link = (page, name) => page.getByRole("link", { name });
 const front = (page) => page.locator("main").getByRole("heading", { name: /^See why/ });
 
-for (const [colorScheme, viewport] of [["light", { width: 1440, height: 900 }], ["dark", { width: 390, height: 844 }]]) {
+for (const [colorScheme, viewport] of [["light", { width: 1366, height: 657 }], ["dark", { width: 390, height: 664 }]]) {
   pageTest(`the front page leads into the course, ${colorScheme}`, visitor({ colorScheme, viewport }), async ({ page, expectAccessible }) => {
     await page.locator("#boot").waitFor({ state: "detached" });
     await expectAccessible();
@@ -22,18 +22,21 @@ for (const [colorScheme, viewport] of [["light", { width: 1440, height: 900 }], 
     await page.goBack();
     await front(page).waitFor();
     await section(page, "Course").click();
-    await eventually.equal(() => page.locator(".tile").first().getAttribute("href"), lesson);
-    await page.locator(".tile").first().waitFor();
-    await page.getByText(/These ten take about \d+ minutes/).waitFor();
-    await eventually.deepEqual(async () => [await page.locator(".tile:has(svg)").count(), await page.locator(".parts .topic").count()], [10, LESSONS]);
+    await eventually.equal(() => page.locator(".module .is-core").first().getAttribute("href"), lesson);
+    await page.getByText(/three parts and a project, in about \d+ minutes/).waitFor();
+    // The module's ending is no lesson of a part.
+    await eventually.equal(() => page.locator(":is(.module, .further, .parts) .topic:not(.is-played)").count(), LESSONS + 1);
+    await eventually.deepEqual(() => page.locator(".incident:has(svg) b").allTextContents(), ["MSS-23", "MSS-17", "Antarctica", "Constellation Clock Sync"]);
+    await eventually.ok(() => page.locator(".outcome").evaluateAll((all) => all.length === 5 && all.every((it) => it.getBoundingClientRect().bottom <= innerHeight)), "the outcomes are on the first screen");
     await expectAccessible();
     await eventually.ok(() => page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), "nothing reaches out of the window");
-    await page.locator(".tile", { hasText: "Retries and idempotency" }).click();
+    if (viewport.width < 700) await page.locator(".module summary").first().click();
+    await page.locator(".topic", { hasText: "Retries and idempotency" }).click();
     await page.locator(".answer").last().click();
     await page.locator(".said.is-right").waitFor();
     await eventually.doesNotMatch(async () => (await page.locator(".guided-main").textContent()) + (await page.title()), /One command, two burns/);
     await page.goBack();
-    await page.locator(".tile", { hasText: "Retries and idempotency" }).getByText(/^1 of \d+$/).waitFor();
+    await page.locator(".topic", { hasText: "Retries and idempotency" }).getByText(/^1 of \d+$/).waitFor({ state: "attached" });
     await page.goBack();
     await front(page).waitFor();
   });
@@ -55,7 +58,7 @@ pageTest("the shelf is folded until it is opened, or the search finds a lesson o
   await page.getByText("More lessons").waitFor();
   await eventually.equal(shown, 0);
   await page.getByText("More lessons").click();
-  await eventually.equal(shown, 7);
+  await eventually.equal(shown, 6);
   await page.getByText("More lessons").click();
   await page.getByRole("searchbox").fill("chaos engineering");
   await page.locator(".shelf").getByRole("link", { name: /^Chaos engineering/ }).click();
@@ -138,7 +141,7 @@ pageTest("a lesson can be left for the course while its table is measured", visi
   await until(async () => page.workers().length === 0, "the workers have ended");
   // The table's timer comes once more.
   await page.waitForTimeout(1000);
-  await page.locator(".tile").first().click();
+  await page.locator(".incident").first().click();
   await page.locator("#step-heading").waitFor();
 });
 

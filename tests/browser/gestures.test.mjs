@@ -193,7 +193,7 @@ for (const [width, height] of [[390, 844], [1440, 900]]) {
   }
 
   if (ALL || !isFinger) test(`a tap on the same spot brings a message back whose label has moved, at ${width} px`, async ({ page }) => {
-    await open(page, "fallacies/break");
+    await open(page, "code-review/weak-line");
     const [pointer, label] = [await pointerOf(page, isFinger), page.locator(".of-message[aria-label*='buy 1']").first()];
     const spot = await middle(label);
     await taps(page, pointer, [spot]);
@@ -209,7 +209,7 @@ for (const [width, height] of [[390, 844], [1440, 900]]) {
     await page.locator(".miss p").waitFor();
     await page.evaluate(() => scrollTo(0, 0));
     const [controls, miss] = [await page.locator(".controls").boundingBox(), await page.locator(".miss").boundingBox()];
-    assert.ok(controls.y + controls.height <= miss.y);
+    assert.ok(miss.y + miss.height <= controls.y);
   });
 
   if (ALL || !isFinger) test(`a run that plays stands while its picture is held, at ${width} px`, async ({ page }) => {

@@ -50,10 +50,10 @@ pageTest("answers, goals and code are saved, graded, and restored beside what an
   await go(page, "#crossed-letters/write-later");
   await page.locator(".controls input").press("End");
   await page.getByText("Goal reached").waitFor();
-  await go(page, "#fallacies/break");
+  await go(page, "#fallacies/long-wait");
   await button(page, "Give me a hint").click();
   while (await button(page, "Another hint").count()) await button(page, "Another hint").click();
-  await page.getByText("Seeing a solution costs this step’s point.").waitFor();
+  await page.getByText("If you see a solution, this step does not count as solved.").waitFor();
   await button(page, "Show a solution").click();
   await page.getByText(/gives no point in a hand-in/).waitFor();
   await screenshot("hand-in-shown");
@@ -121,7 +121,7 @@ pageTest("the ladder, dares, practice, exams and figures are restored in an empt
   await go(page, "#step/oven");
   for (const move of ["d0.1.1", "d0.1.0"]) await page.locator(`[data-move="${move}"][aria-disabled="false"]`).click();
   for (const name of ["Now fix it", "leave", "highest", "Let the network try"]) await button(page, name).first().click();
-  const cured = (page) => page.getByRole("link", { name: "The oven, broken at par, fixed" });
+  const cured = (page) => page.getByRole("link", { name: "The oven, broken with a star, fixed" });
   await cured(page).waitFor();
   const { text } = await save(page, "Ada");
   await dialog(page, "Hand in").getByText(/carries .* ladder, dares, the Lab’s ticks, practice, mock exams and figures\. It leaves out settings, .* a teacher’s drafts/).waitFor();

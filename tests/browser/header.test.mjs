@@ -14,8 +14,8 @@ const SECTIONS = ["Play", "Step", "Draw", "Lab", "Course", "Practice", "Code", "
 const ADDRESSES = [
   ["#home", "main.play-main", "Play"],
   ["#play", "main.play-main", "Play"],
-  ["#course", ".core-path", "Course"],
-  ["#course/ending", ".recap-card", "Course"],
+  ["#course", ".module", "Course"],
+  ["#course/time", ".recap-card", "Course"],
   ["#lab", ".lab-stage", "Lab"],
   ["#challenges", ".rung", "Code"],
   ["#home/switches", ".lab-stage", "Lab"],
@@ -79,7 +79,7 @@ pageTest("the header leads to each section, and Back returns through them", { gu
     [() => section(page, "Lab").click(), "#home/debris", ".debris-picture"],
     [() => section(page, "Teach").click(), "#teach", ".teach"],
     [() => fromCode(page, "Challenges"), "#challenges", ".ladder"],
-    [() => section(page, "Course").click(), "#course", ".core-path"],
+    [() => section(page, "Course").click(), "#course", ".module"],
   ];
   await page.locator(".answer").first().waitFor();
   for (const [visit, hash, shown] of visits) {

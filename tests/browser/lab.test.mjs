@@ -51,10 +51,10 @@ for (const [width, height, colorScheme] of [[1366, 657, "light"], [390, 664, "da
   });
 }
 
-pageTest("the map loads its coastlines, and says where the stamps are", { calm: true }, async ({ page }) => {
+pageTest("the map says where the stamps are", { calm: true }, async ({ page }) => {
   await page.getByRole("combobox", { name: "Scene" }).selectOption("telemetry");
   await page.getByRole("combobox", { name: "Clock" }).selectOption("lamport");
-  await Promise.all([page.waitForResponse(/coasts\.txt/), button(page, "World").click()]);
+  await button(page, "World").click();
   await page.getByText("Stamps are drawn in the view “Lanes”.").waitFor();
 });
 

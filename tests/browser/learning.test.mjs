@@ -44,28 +44,30 @@ pageTest("on a phone a tap explains a term inside the window", at("#thruster/sum
   assert.ok(x >= 0 && y >= 0 && x + width <= 390 && y + height <= 844, `${x} ${y} ${width} ${height}`);
 });
 
-pageTest("a lesson's card unfolds its claim and sources, and the core path has an ending", at("#two-questions/summary"), async ({ page, expectAccessible }) => {
+pageTest("a lesson's card unfolds its claim and sources, and a part ends on its recap", at("#code-review/summary"), async ({ page, expectAccessible }) => {
   await page.locator(".moral").waitFor();
   await eventually.equal(() => page.locator(".summary").isVisible(), false);
   await unfoldCard(page);
   await eventually.deepEqual(() => page.locator(".summary dt").allInnerTexts(), ["Claim", "Assumes", "Our model", "Sources"]);
   await eventually.match(() => page.locator(".summary a").last().getAttribute("href"), /^https?:/);
   await button(page, "Next").click();
-  await page.waitForURL(/#course\/ending$/);
+  await page.waitForURL(/#course\/networks$/);
   await page.reload();
-  await page.getByRole("heading", { name: "The end of the core path" }).waitFor();
+  await page.getByRole("heading", { name: "Recap: The unreliable network" }).waitFor();
+  await page.getByText(/^Part 1 ends here/).waitFor();
+  await page.locator(".recap-card").nth(2).scrollIntoViewIfNeeded();
   const card = (name) => page.locator(".recap-card", { hasText: name });
   await card("Retries and idempotency").locator("svg").waitFor();
   await card("Retries and idempotency").getByText("Answer", { exact: true }).click();
   await card("Retries and idempotency").locator("details p").waitFor();
-  await eventually.equal(() => card("CAP and PACELC").locator("svg").count(), 0, "a card far below the window waits");
-  await card("CAP and PACELC").scrollIntoViewIfNeeded();
-  await card("CAP and PACELC").locator("svg").waitFor();
+  await eventually.equal(() => card("Cascading failure").locator("svg").count(), 0, "a card far below the window waits");
+  await card("Cascading failure").scrollIntoViewIfNeeded();
+  await card("Cascading failure").locator("svg").waitFor();
   await expectAccessible();
-  await page.getByRole("link", { name: "course map", exact: true }).click();
-  await page.getByRole("link", { name: "Recap: Time and order" }).click();
-  await page.getByRole("button", { name: /Leases and fencing tokens/ }).click();
-  await page.waitForURL(/#ghost\/[a-z]/);
+  await page.getByRole("link", { name: "Course", exact: true }).click();
+  await page.getByRole("link", { name: "Recap: Clocks, ordering and causality" }).click();
+  await page.getByRole("button", { name: /Wall and monotonic clocks/ }).click();
+  await page.waitForURL(/#stopwatch\/[a-z]/);
 });
 
 pageTest("a released step number becomes the step's id", at("#thruster/2"), async ({ page }) => {

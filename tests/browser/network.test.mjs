@@ -15,7 +15,7 @@ const SCREENS = [
   ["#draw", ".sketch .event"],
   ["#step/free/thruster", ".game-caption"],
   ["#paxos", "#step-heading"],
-  ["#course", ".core-path"],
+  ["#course", ".module"],
   ["#crossed-letters", ".answer"],
   ["#practice/lamport/7", ".problem .lane"],
   ["#sandbox", ".cm-editor"],

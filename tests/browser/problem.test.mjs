@@ -26,7 +26,7 @@ pageTest("the problems of crossed-letters are solved by taps and drags", at("#cr
   await MOUSE.tap(page, await spot(page, "b"));
   await button(page, "Check").click();
   await page.locator(".problem.is-wrong").waitFor();
-  await page.getByText("Seeing a solution costs this step’s point.").waitFor();
+  await page.getByText("If you see a solution, this step does not count as solved.").waitFor();
   await expectAccessible();
   await MOUSE.tap(page, await spot(page, "f"));
   await expectRight(page);
@@ -163,7 +163,7 @@ pageTest("a puzzle keeps half a game, warns before a hint, and its moves are gra
   await page.locator(".back").click();
   await page.getByRole("heading", { name: /oven/ }).waitFor();
   await button(page, "Hint").click();
-  await page.getByText("A hint costs this step’s point.").waitFor();
+  await page.getByText("With a hint, this round earns no point.").waitFor();
   await expectAccessible();
   await button(page, "Keep trying").click();
   await play("d0.1.0");

@@ -17,7 +17,7 @@ const isAt = (page, round) => page.locator('[aria-current="step"]', { hasText: r
 pageTest("on a phone a win earns its mark and names its bug, and the puzzle goes on at its next round", { ...OVEN, viewport: { width: 390, height: 844 }, touch: true, colorScheme: "dark" }, async ({ page, expectAccessible }) => {
   for (const move of ["d0.1.1", "d0.1.0"]) await page.locator(`[data-move="${move}"][aria-disabled="false"]`).tap();
   await page.getByRole("button", { name: /^Puzzle 1 of 9/ }).tap();
-  await link(page, "The oven, broken at par").waitFor();
+  await link(page, "The oven, broken with a star").waitFor();
   await link(page, "Bugs found").tap();
   await page.getByRole("heading", { name: "You have found 1 of 9 bugs, and fixed 0." }).waitFor();
   assert.deepEqual(await page.locator(".puzzles-end li b").allTextContents(), ["Reordering", ...Array(8).fill("Not found yet")]);

@@ -404,7 +404,7 @@ pageTest("the ladder, the day's record, exams, half-done work and a list of figu
   const page = await another({ hash: "#step/oven" });
   const go = (hash) => page.evaluate((hash) => (location.hash = hash), hash);
   const moves = () => page.locator(".game-event").count();
-  for (const name of [/^The oven, broken at par, fixed$/, /^The payment, broken$/]) await page.getByRole("link", { name }).waitFor();
+  for (const name of [/^The oven, broken with a star, fixed$/, /^The payment, broken$/]) await page.getByRole("link", { name }).waitFor();
   await eventually.equal(moves, 2);
   const text = (await handIn(page)).replaceAll("- >", "- ").split("\n");
   const released = lines("9f7210a0/page.hand-in.txt").slice(1).map((line) => line.replace("- >", "- "));
@@ -456,7 +456,7 @@ pageTest("rounds, an own cure and an exam for the room open, and the backup is w
 
   await go(lines("2acc4a78/fixes.txt").find((line) => /^#step\/deposit\/.* editor$/.test(line)).split(" ")[0]);
   await eventually.equal(() => code(page).text(), fixture("2acc4a78/programs/deposit-holds.txt"));
-  await page.getByRole("link", { name: /, broken at par, patch broken, fixed$/ }).waitFor();
+  await page.getByRole("link", { name: /, broken with a star, patch broken, fixed$/ }).waitFor();
 });
 
 pageTest("a puzzle's frame names it to its host page", profile(storage("2acc4a78"), { html: HOST.replace("#thruster/2", "#step/deposit") }), async ({ page }) => {

@@ -111,7 +111,7 @@ const scoreOf = (points) => ({ core }) => core.score.raw !== "" && Math.abs(core
 test("progress, score and place are reported, resumed in another browser, and kept from the next learner", async () => {
   const profile = await newProfile();
   const first = await attend(profile, "ada");
-  await first.course.locator("a.tile[href='#thruster']").click();
+  await first.course.locator("a.topic[href='#thruster']").click();
   await answer(first.course, "The ground can't tell");
   await first.course.locator(".next").click();
   await first.reported((record) => scoreOf(1)(record) && record.core.lesson_location === "#thruster/retry", "one point and the place");
@@ -129,7 +129,7 @@ test("progress, score and place are reported, resumed in another browser, and ke
   await next.reported(({ core }) => core.score.raw === "", "no score for another learner in the same browser");
   assert.deepEqual(await next.notices(), []);
   await next.page.evaluate(() => (globalThis.API.LMSCommit = () => "false"));
-  await next.course.locator("a.tile[href='#thruster']").click();
+  await next.course.locator("a.topic[href='#thruster']").click();
   await next.launcher.getByText(/has not stored your latest progress/).waitFor();
 });
 
@@ -159,7 +159,7 @@ test("the whole course is completed, and resumed from 4,096 characters", async (
   // Without the stored score, so that it must follow from the resumed progress.
   const second = await attend(await newProfile(), "ada", { core: { lesson_location: "#course" }, suspend_data: record.suspend_data });
   await second.reported(scoreOf(POINTS), "all points again");
-  await eventually.equal(() => second.course.locator(".parts a.topic[data-passed]").count(), WHOLE_COURSE.match(/^lesson /gm).length);
+  await eventually.equal(() => second.course.locator("a.topic[data-passed]").count(), WHOLE_COURSE.match(/^lesson /gm).length);
   assert.equal((await second.leave()).core.lesson_status, "completed");
 });
 

@@ -36,7 +36,7 @@ pageTest("a lesson step is played, and is still there after a reload", { file, g
 pageTest("a puzzle gives a hint, and takes the move", { file, guided: true, hash: "#step/oven" }, async ({ page }) => {
   await button(page, "Hint").click({ clickCount: 2 });
   await page.locator(".game-target.is-hinted").click();
-  await page.getByText("1 move · par 2").waitFor();
+  await page.getByText("1 move · win in 2").waitFor();
 });
 
 pageTest("an own cure is searched", { file, guided: true, hash: "#step/commit/d1.0.0-d1.2.0-d0.1.0-d2.1.0-d1.0.1-t2/own" }, async ({ page }) => {

@@ -46,12 +46,12 @@ pageTest("on a phone a message is lost by touch, the win outlives a reload, and 
   await page.locator(".game-undelivered").getByText("2 still waiting").waitFor();
   assert.equal(await page.locator(".game-star").count(), 0);
   await expectAccessible();
-  await button(page, "Now break the patch").tap();
+  await button(page, "See how they patch it").tap();
   await button(page, "Find that run").tap();
   await page.getByRole("heading", { name: "Leave the bill unpaid." }).waitFor();
   await page.evaluate(() => (location.hash = "#step/chat/d0.1.0-d1.2.0-d0.2.0-d1.0.0"));
   await button(page, "Choose a cure").tap();
-  await page.locator(".game-cure button:focus").tap();
+  await page.getByRole("menuitem", { name: /^A phone holds a reply back/ }).tap();
   await page.locator(".game-cure.is-sound").waitFor();
 });
 
@@ -66,7 +66,7 @@ pageTest("by keys the first puzzle is won, a cure is judged with motion on, and 
   await eventually.equal(() => page.locator(".game-target:focus").count(), 1);
   await page.keyboard.press("Enter");
   await eventually.equal(() => focused(page), "Now fix it");
-  await page.getByRole("link", { name: "The oven, broken at par" }).waitFor();
+  await page.getByRole("link", { name: "The oven, broken with a star" }).waitFor();
   assert.equal(await page.locator(".game-bug").isVisible(), false);
   await page.keyboard.press("Enter");
   await eventually.equal(() => focused(page), "Fill the slots");
@@ -77,7 +77,7 @@ pageTest("by keys the first puzzle is won, a cure is judged with motion on, and 
   await page.keyboard.press("Enter");
   await eventually.equal(() => focused(page), "Next puzzle");
   await page.getByRole("heading", { name: "Reordering" }).waitFor();
-  await page.getByRole("link", { name: "The oven, broken at par, fixed" }).waitFor();
+  await page.getByRole("link", { name: "The oven, broken with a star, fixed" }).waitFor();
   await page.locator(".game-rules .is-changed").first().waitFor();
   await button(page, "Program").click();
   await page.locator(".game-program .is-lit").first().waitFor();

@@ -38,7 +38,7 @@ for (const [nth, [width, height]] of [[360, 740], [768, 1024], [1024, 768], [144
       assert.ok(picture.x + picture.width <= drawer.x || picture.y + picture.height <= drawer.y, "the drawer covers nothing of it");
       await page.keyboard.press("Escape");
       await page.getByRole("link", { name: "Course", exact: true }).click();
-      await page.locator(".tile").first().waitFor();
+      await page.locator(".module").waitFor();
       await expectAccessible();
     });
   }

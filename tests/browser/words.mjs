@@ -15,7 +15,7 @@ export const switchOf = (page, name) => page.getByRole("switch", { name, exact: 
 export const dialog = (page, name) => page.getByRole("dialog", { name, exact: true });
 
 /** The scenes that only a link opens. */
-export const LEGACY_SCENES = ["delivery", "last-write-wins", "real-causes", "vendor"];
+export const LEGACY_SCENES = ["delivery", "real-causes", "vendor"];
 
 async function sceneByLink(page, id) {
   await page.evaluate(async (id) => {

@@ -77,7 +77,7 @@ fn a_number_leads_to_the_same_kind_of_step_or_near_a_deleted_one() {
             kept += 1;
         }
     }
-    assert!(kept > 100, "only {kept} released steps are left");
+    assert_eq!(kept, 90, "released steps that are left; only retiring one may lower this");
 }
 
 fn kind(step: &Step) -> String {

@@ -43,6 +43,7 @@ fn in_words(ruling: Ruling) -> String {
 #[test]
 fn the_primary_button_leads_through_every_duel_and_each_choice_gets_its_ruling() {
     let (mut duels, mut patches, mut found) = (0, 0, std::collections::BTreeSet::new());
+    let mut second_runs = 0;
     for Puzzle { id, spec, .. } in puzzles().into_iter().filter(|puzzle| puzzle.spec.has_slots()) {
         let mut game = Game::new(&spec);
         follow_hints(&mut game, &mut |_| {});
@@ -75,7 +76,10 @@ fn the_primary_button_leads_through_every_duel_and_each_choice_gets_its_ruling()
             let (mut said, name) = (vec![game.caption()], format!("{id}: {}", cure.sentence));
             while game.next().and_then(Next::msg).is_some() {
                 assert!(!game.is_bug_known() && !game.shown().rules.is_empty(), "{name}");
+                let first = (game.next() == Some(Next::SecondRun)).then(|| game.board().moves());
                 press(&mut game);
+                assert!(first != Some(game.board().moves()), "{name}: the second run is the first");
+                second_runs += usize::from(first.is_some());
                 said.push(game.caption());
             }
             found.extend(flaws(&game.shown().view).into_iter().map(|it| format!("{name} {it}")));
@@ -83,13 +87,18 @@ fn the_primary_button_leads_through_every_duel_and_each_choice_gets_its_ruling()
             assert_eq!((game.is_cured(), game.is_bug_known()), (is_cured, cure.is_sound), "{name}");
             assert_eq!(game.defence_reason(), Some(cure.why.as_str()), "{name}");
             assert_eq!(game.checklist().iter().all(|it| it.1 == Some(true)), cure.is_sound, "{name}");
-            assert_eq!(said.iter().any(|it| it.text.contains(" states)")), cure.is_sound, "{name}");
+            assert_eq!(
+                said.iter().any(|it| it.text.contains(" different states in all)")),
+                cure.is_sound,
+                "{name}"
+            );
             let is_explained = said.iter().any(|it| !it.html.is_empty() && !it.html.contains('{'));
             assert_eq!(is_explained, cure.is_sound || game.board().harm().is_some(), "{name}");
         }
         found.extend((!has_surprise).then(|| format!("{id}: no wrong cure survives the player's runs")));
         duels += 1;
     }
+    assert!(second_runs > 0);
     assert!(found.is_empty() && duels == 9 && patches >= 5, "{duels} duels, {patches} patches: {found:#?}");
 }
 
@@ -176,7 +185,7 @@ fn an_address_brings_back_each_round_and_earns_no_mark() {
     assert!(!game.is_searching() && !game.is_cured());
     press(&mut game);
     is_kept(&mut game);
-    assert!(game.is_cured() && game.next() == Some(Next::SecondRun));
+    assert!(game.is_cured() && game.next() == Some(Next::Onward), "both wins replay alike");
     game.set_own(&spec.given.text);
     assert!(game.checklist().iter().all(|it| it.1.is_none()) && game.write().ends_with("/own"));
     for bad in ["fix-1", "fix-0", "fix-9", "fixed", "own.!", "own.AAAA"] {

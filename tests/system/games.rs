@@ -366,3 +366,20 @@ fn a_card_on_a_phone_shows_the_whole_of_a_short_list() {
         assert!(texts(&front).iter().any(|(text, _)| *text == list), "{id}: {:?}", texts(&front));
     }
 }
+
+#[test]
+fn on_a_phone_the_oven_s_commands_stand_in_the_order_of_sending() {
+    let view = puzzle("oven").shown().view;
+    let picture = view.picture(ROOMS[1].0, ROOMS[1].1);
+    assert_eq!(Vec::from_iter(view.waiting.iter().map(|it| it.text.as_str())), ["Turn on", "Turn off"]);
+    assert!(picture.waiting[0].y < picture.waiting[1].y);
+    assert!(texts(&picture.history).iter().any(|(text, _)| *text == "time ↓"));
+}
+
+#[test]
+fn a_line_message_rewords_only_the_labels_that_fit_it() {
+    let game = puzzle("deposit");
+    let spec = game.spec().expect("a puzzle");
+    assert_eq!(spec.reworded("Set 100 110").as_deref(), Some("Set 110 if 100"));
+    assert_eq!(["Set 110", "Get 100 110", ""].map(|label| spec.reworded(label)), [None, None, None]);
+}

@@ -5,6 +5,7 @@ mod cluster;
 mod cut;
 mod history;
 pub mod logs;
+mod map;
 mod queue;
 mod roles;
 mod rounds;
@@ -99,7 +100,7 @@ fn an_open_step_keeps_back_what_its_answer_shows() {
         assert!(!has(&asked(lesson, step), part), "{lesson}/{step}");
         assert!(has(&solved(lesson, step), part), "{lesson}/{step}");
     }
-    let queue = asked("telemetry", "stale-requests");
+    let queue = asked("2acc4a78/telemetry", "stale-requests");
     let abandoned = shown(&queue, DESKTOP).twin.rows.iter().filter(|row| row[3] == "nobody waits").count();
     assert_eq!((abandoned, has(&queue, "wasted")), (21, false));
 }

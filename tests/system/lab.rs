@@ -345,7 +345,10 @@ fn the_long_run_shows_one_round_with_slanted_arrows_and_one_kind_of_vector() {
 #[test]
 fn a_lessons_program_is_told_in_the_lessons_terms_and_gets_the_chosen_stamps() {
     let mut model = chosen("constellation", true);
-    assert_eq!((menu::title(&model), clock::choices(&model).chosen.as_str()), ("Ordering a shared log", ""));
+    assert_eq!(
+        (menu::title(&model), clock::choices(&model).chosen.as_str()),
+        ("Clocks on four satellites", "")
+    );
     assert!(screen::exceptions(&model).iter().any(|(_, says)| says.contains("Orion's clock")));
     clock::choose(&mut model, "vector".to_owned());
     let labels = PictureCache::default().stage(&model, &model.lab_view(DESKTOP), 0.0).picture.labels;

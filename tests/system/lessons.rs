@@ -10,6 +10,7 @@ mod camera;
 mod captions;
 mod causes;
 mod commit_marks;
+mod consistency;
 mod endings;
 mod evidence;
 mod fairness;

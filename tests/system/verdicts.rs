@@ -85,7 +85,11 @@ fn at_end_is_judged_on_endless_runs_and_beyond_a_spent_budget() {
 
 #[test]
 fn right_programs_with_heartbeats_and_retries_are_proved() {
-    says(&format!("// links: fifo\n{LAMP}"), "", &["Proved within these bounds", "Endless runs were judged"]);
+    says(
+        &format!("// links: fifo\n{LAMP}"),
+        "",
+        &["Proved by trying every order", "Endless runs were judged"],
+    );
     let answers = with(RETRY, "if !self.seen {", "{");
     says(&answers, "lose 2", &["Proved", "8 timers, 2 lost messages", "set the limit on timers itself"]);
     says(DETECTOR, "lose 1, ring 4", &["Proved", "4 timers"]);

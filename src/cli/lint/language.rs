@@ -17,7 +17,13 @@ pub(super) const CATALOGUE: &str = "words.txt";
 
 /// Names of released texts that are no longer used. A catalogue may still have them.
 const RETIRED: &[&str] = &[
+    "board.two-questions.answer-all",
+    "board.two-questions.go-stale",
+    "board.two-questions.partition",
     "own.full",
+    "map.summary",
+    "map.core",
+    "next.covered",
     "puzzles.to-course",
     "sandbox.not-stored",
     "sandbox.header.faults",

@@ -87,7 +87,7 @@ fn every_order_of_a_program_is_searched_within_a_budget() {
 
     let report = json(&[&["search", "--json"], &lock[..], &["ring 2, lose 1"]].concat());
     assert_eq!((word(&report, "result"), &report["proved"]), ("proven", &Value::Bool(true)));
-    assert!(word(&report, "says").starts_with("Proved within these bounds"), "{report}");
+    assert!(word(&report, "says").starts_with("Proved by trying every order"), "{report}");
     assert_eq!(word(&report, "bounds"), "with at most 2 timers, 1 lost message, and no other fault");
     refused(&[&["search"], &lock[..], &["drop 1"]].concat(), &["--moves", "lose"]);
     refused(&["search", "ghost", "--orders"], &["--orders"]);

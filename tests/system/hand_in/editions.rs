@@ -155,14 +155,16 @@ fn an_earlier_result_counts_until_the_present_lesson_matches_it() {
         - break-again\n- remedy! answer 1\n- >summary";
     let mut progress = opened(&HandIn::read(&file(begun)).expect("a hand-in").progress, &lessons);
     assert!(!progress.credited_way("fallacies").is_done());
-    let golden = fs::read_to_string("tests/golden/whole-course.hand-in.txt").expect("a golden file");
-    let right = HandIn::read(&golden).expect("a hand-in").progress;
+    let solved = "lesson fallacies\n- impatient+ answer 2\n- long-wait+ run bandwidth=broken latency=broken\n\
+        - wasted-bill+ run homogeneous=broken transport-cost=broken\n\
+        - two-orders+ run administrator=broken topology=broken\n- two-faults+ run reliable=broken secure=broken";
+    let right = HandIn::read(&file(solved)).expect("a hand-in").progress;
     let mut seen = vec![points(&progress, &lessons[0])];
-    for step in ["spare-copy", "impatient", "break", "lost-or-slow", "two-faults"] {
+    for step in ["impatient", "long-wait", "wasted-bill", "two-orders", "two-faults"] {
         progress.set_evidence("fallacies", step, right.evidence("fallacies", step));
         seen.push(points(&progress, &lessons[0]));
     }
-    assert_eq!(seen, [(2, 6), (2, 6), (2, 3), (3, 3), (3, 3), (5, 5)]);
+    assert_eq!(seen, [(2, 6), (2, 6), (2, 5), (3, 5), (4, 5), (5, 5)]);
 }
 
 #[test]

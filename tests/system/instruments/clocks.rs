@@ -188,7 +188,7 @@ fn the_write_is_lost_once_the_ruler_is_dragged_past_the_20_ms_between_the_writes
 
 #[test]
 fn no_clock_keeps_both_of_two_concurrent_writes_but_version_vectors_do() {
-    let mut model = asked("last-write-wins", "keep-both");
+    let mut model = asked("2acc4a78/last-write-wins", "keep-both");
     for (dial, value, expected, tank) in [
         ("ahead", 60_000_000, ["✓ kept", "✕ lost"], "Tank overflows"),
         ("ahead", 0, ["✓ kept", "replaced"], "Valve closed"),
@@ -203,6 +203,19 @@ fn no_clock_keeps_both_of_two_concurrent_writes_but_version_vectors_do() {
         assert_eq!(texts(&shown(&model, PHONE).drawing, "device")[0].0, tank);
         assert_eq!(model.guide().phase == Phase::Answered, dial == "picks");
     }
+}
+
+#[test]
+fn the_vectors_on_screen_explain_what_the_store_keeps() {
+    let words = |model: &Model, class| {
+        Vec::from_iter(texts(&shown(model, DESKTOP).drawing, class).into_iter().map(|(text, _)| text))
+    };
+    let mut model = solved("last-write-wins", "vectors");
+    assert_eq!(words(&model, "order-stamp"), ["stamp [1 0]", "stamp [0 1]"]);
+    assert_eq!(words(&model, "verdict"), ["✓ kept", "✓ picked"]);
+    model = solved("last-write-wins", "mss-17");
+    assert_eq!(words(&model, "device"), ["Off target"]);
+    assert_eq!(words(&model, "verdict"), ["✓ kept", "✕ lost"]);
 }
 
 #[test]

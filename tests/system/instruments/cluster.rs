@@ -53,7 +53,7 @@ fn crowns_and_cells_are_those_of_the_servers_at_every_turn() {
 fn goals_are_solved_by_their_last_tap_and_no_earlier() {
     let commits = ["Vega", "Lyra", "Orion"].map(|name| format!("“commit” from Coordinator to {name}"));
     let cases: [(&str, &str, &[&str]); 9] = [
-        ("antarctica", "cause-split", &["“vote?” from Lyra to Orion", "“vote?” from Lyra to Cygnus"]),
+        ("antarctica", "elect-in-time", &["“heartbeat” from Vega to Lyra", "“heartbeat” from Vega to Draco"]),
         ("raft", "elect", &["Isolate: Vega"]),
         ("raft", "lose-write", &["Isolate: Orion", "Reconnect: Vega"]),
         (
@@ -61,7 +61,7 @@ fn goals_are_solved_by_their_last_tap_and_no_earlier() {
             "step-down",
             &["Time out: Vega", "Time out: Orion", "Time out: Draco", "Time out: Lyra"],
         ),
-        ("in-doubt", "finish", &["Time out: Orion"]),
+        ("2acc4a78/in-doubt", "finish", &["Time out: Orion"]),
         ("raft", "crown-orion", &["Time out: Orion", "Time out: Lyra", "Time out: Orion"]),
         ("raft-partial", "middle", &["Time out: Orion", "Time out: Lyra"]),
         ("in-doubt", "freeze", &["Crash: Coordinator"]),
@@ -73,7 +73,7 @@ fn goals_are_solved_by_their_last_tap_and_no_earlier() {
             assert_eq!(model.guide().phase, Phase::Asked, "{step}, before {name}");
             tap(&mut model, name);
         }
-        assert!(model.guide().progress.has_point(lesson, step), "{step}: {taps:?}");
+        assert!(model.guide().progress.has_point(model.lesson_id(), step), "{step}: {taps:?}");
     }
 }
 
@@ -92,7 +92,7 @@ fn satellites_collide_only_when_their_decisions_differ() {
         let rows = shown(&model, DESKTOP).twin.rows;
         assert!(rows.iter().any(|row| row[1] == format!("commits, collides with {name}")), "{rows:?}");
     }
-    for step in ["votes", "freeze", "trap", "finish"] {
+    for step in ["votes", "freeze", "trap", "take-over"] {
         assert_eq!(count(&solved("in-doubt", step), "cluster-collision"), 0, "{step}");
     }
 }
@@ -125,7 +125,7 @@ fn a_leader_tells_the_copies_that_exist_from_those_that_it_knows_of() {
     let mut model = free(false);
     press(&mut model, "Write");
     wait_for(&mut model, 30);
-    assert_eq!(words(&model, "cluster-count"), ["5 copies, 1 known"]);
+    assert_eq!(words(&model, "cluster-count"), ["5 copies, 1 reported"]);
 }
 
 #[test]
@@ -186,5 +186,5 @@ fn whole_logs_keep_off_each_other_and_the_servers_in_every_setting() {
 fn the_commands_of_a_deposed_leader_are_counted_as_undone() {
     assert_eq!(words(&asked("antarctica", "why-vote"), "cluster-count"), ["13 confirmed", "11 confirmed"]);
     assert_eq!(words(&solved("antarctica", "why-vote"), "cluster-count"), ["12 undone", "11 confirmed"]);
-    assert_eq!(words(&solved("antarctica", "leader-cut-off"), "cluster-split"), ["split vote"]);
+    assert_eq!(words(&solved("2acc4a78/antarctica", "leader-cut-off"), "cluster-split"), ["split vote"]);
 }

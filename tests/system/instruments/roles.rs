@@ -144,7 +144,7 @@ fn the_fence_dragged_to_the_read_refuses_the_old_write_and_a_retry_adds_it() {
 
 #[test]
 fn a_read_of_one_replica_is_stale_and_one_of_all_three_gets_no_answer() {
-    let mut model = asked("two-questions", "ask-enough");
+    let mut model = asked("2acc4a78/two-questions", "ask-enough");
     for (choice, call) in [(2, "waits…"), (0, "reads 0"), (1, "reads 1")] {
         model.update(Msg::Dial("two-questions.reads".to_owned(), choice));
         wait(&mut model);

@@ -11,9 +11,24 @@ pub struct Answers {
     pub wrong: &'static [&'static str],
 }
 
-pub const ALL: [Answers; 17] = [
+pub const ALL: [Answers; 18] = [
     Answers {
         lesson: "constellation",
+        step: "rising-stamps",
+        old: "let stamp = clock;",
+        right: &["self.highest += 1; let stamp = self.highest;", "let stamp = clock.max(self.highest + 1);"],
+        wrong: &[
+            "let stamp = self.highest;",
+            "let stamp = clock + 1;",
+            "let stamp = net.now as i64;",
+            "let stamp = clock.max(self.highest);",
+            "let stamp = if net.me == 2 { clock + 10 } else { clock };",
+            "let stamp = net.me as i64 + 1;",
+            "let stamp = self.notes.len() as i64 + 1;",
+        ],
+    },
+    Answers {
+        lesson: "2acc4a78/constellation",
         step: "stamp-rule",
         old: "let stamp = clock;",
         right: &["self.highest += 1; let stamp = self.highest;", "let stamp = clock.max(self.highest + 1);"],

@@ -149,8 +149,8 @@ fn a_satellite_stands_below_on_or_beyond_its_orbit() {
 #[test]
 fn a_fuse_s_dial_is_offered_only_after_the_answer() {
     let controls = |model: Model| screen::step(&model).expect("a step").controls;
-    assert!(controls(asked("thruster", "retry")).is_empty());
-    assert_eq!(controls(solved("thruster", "retry")), ["thruster.timeout"]);
+    assert!(controls(asked("2acc4a78/thruster", "retry")).is_empty());
+    assert_eq!(controls(solved("2acc4a78/thruster", "retry")), ["thruster.timeout"]);
 }
 
 #[test]
@@ -183,6 +183,27 @@ fn a_goal_is_judged_in_the_twin_of_the_learners_run() {
     assert_eq!(model.guide().phase, Phase::Asked);
     send(&mut model, Msg::Dial("thruster.remedy".to_owned(), 4));
     assert_eq!(model.guide().phase, Phase::Answered);
+}
+
+#[test]
+fn in_a_small_picture_twins_take_turns_and_keep_both_outcomes() {
+    let (mut model, small) = (opened(&[TWINS, BURNS, FUSE]), (378.0, 300.0));
+    let said = |model: &Model, size, wanted: &str| {
+        texts(&shown(model, size).drawing, "").iter().filter(|(text, _)| text == wanted).count()
+    };
+    assert_eq!(said(&model, PHONE, "Vega"), 2);
+    // Only the step's own run, the lower one, has the fuse's handle.
+    for (handles, other) in [(1, "Command lost"), (0, "Answer lost"), (1, "Command lost")] {
+        let both = shown(&model, small);
+        assert_eq!(both.handles.len(), handles);
+        assert_eq!(both.twin, shown(&model, PHONE).twin);
+        assert_eq!(["Vega", "✓ on target", "✕ too far"].map(|text| said(&model, small, text)), [1; 3]);
+        let opener = both.targets.iter().find(|it| it.name.ends_with(other)).expect("a target");
+        let lightcone::diagram::shape::Action::Set(effect, value) = &opener.action else {
+            panic!("{opener:?}")
+        };
+        send(&mut model, message(effect, *value));
+    }
 }
 
 #[test]
@@ -293,14 +314,14 @@ fn ribbons_split_the_wait_into_travel_and_bytes() {
 
 #[test]
 fn both_twins_have_the_deadline_and_arrivals_have_knobs_only_where_a_drag_is_asked_for() {
-    assert_eq!(count_of(&shown(&asked("fallacies", "lost-or-slow"), PHONE).drawing, "deadline"), 2);
-    let knobs = |step| count_of(&staged(&asked("fallacies", step), DESKTOP).draw(), "arrival-grip");
+    assert_eq!(count_of(&shown(&asked("2acc4a78/fallacies", "lost-or-slow"), PHONE).drawing, "deadline"), 2);
+    let knobs = |step| count_of(&staged(&asked("2acc4a78/fallacies", step), DESKTOP).draw(), "arrival-grip");
     assert_eq!(["spare-copy", "break"].map(knobs), [4, 0]);
 }
 
 #[test]
 fn a_tapped_message_is_never_under_way_in_the_replay() {
-    let (mut model, mut frames) = (asked("fallacies", "break"), 0);
+    let (mut model, mut frames) = (asked("2acc4a78/fallacies", "break"), 0);
     let goods = model.trace().message_ref(MessageId(3), 0);
     model.update(Msg::Guide(LessonMsg::Calm(false)));
     model.update(Msg::Network(NetworkMsg::Toggle(goods)));

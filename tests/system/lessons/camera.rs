@@ -145,7 +145,12 @@ pub fn a_card_shows_the_instant_at_which_the_lanes_end(sight: &Sight<'_>) -> Vec
     for card in stage.cards.iter().map(|card| &card.view) {
         let own = &cards[card.node.index()];
         let rows = || own.rows.iter().chain(own.second_face.iter().flatten());
-        let is_right = |row: &diagram::RowView| rows().any(|it| it.widget == row.widget);
+        // The picture adds up a bill from the whole trace, so that must have no later cost.
+        let is_billed = model.trace().fates().all(|it| it.fault != "transport-cost" || it.at <= end);
+        let is_right = |row: &diagram::RowView| match row.label.as_str() {
+            "bill" | "CPU time" => is_billed,
+            _ => rows().any(|it| it.widget == row.widget),
+        };
         if card.status != own.status || !card.rows.iter().all(is_right) {
             wrong.push(format!("{} is not so at {end}", card.says()));
         }

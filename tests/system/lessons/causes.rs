@@ -7,7 +7,7 @@ use lightcone::sim::{Act, EventKind, Trace, Widget};
 
 use super::walk::{Sight, Visit};
 use crate::players::learner::{network_msg, solve_by_hand, wait};
-use crate::players::pictures::{SIZES, staged};
+use crate::players::pictures::{sizes, staged};
 
 /// The wide stage, unless the step shows a chart or the world instead of lanes.
 fn lanes<'s>(sight: &'s Sight<'_>) -> Option<&'s Stage> {
@@ -87,7 +87,7 @@ pub fn a_goal_is_solved_by_its_controls_and_by_messages_that_are_drawn(visit: &m
     }
     for action in solve_by_hand(model) {
         let (Act::Drop(wanted) | Act::Delay(wanted, _)) = action.act else { continue };
-        for (size, width) in SIZES {
+        for (size, width) in sizes(model) {
             let arrows = staged(model, size).picture.arrows;
             if !arrows.iter().any(|arrow| model.trace().message_ref(arrow.message, 0) == wanted) {
                 failed.push(format!("{width}: the message {wanted} is not drawn"));

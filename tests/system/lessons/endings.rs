@@ -171,7 +171,7 @@ fn the_linter_reports_an_ending_on_no_earlier_picture() {
 
 #[test]
 fn only_the_summary_shows_its_board_and_the_linter_reports_an_unknown_one() {
-    let lesson = crate::course::lesson("two-questions");
+    let lesson = crate::course::lesson("2acc4a78/two-questions");
     let board = |step| screen::board(&at(&lesson, step, true)).map(|view| view.board);
     assert_eq!([0, lesson.staging.len() - 1].map(board), [None, Some("choices")]);
     let report = lesson_file::lint("burns.md", &text("ends on: ask\nboard: choices")).to_string();

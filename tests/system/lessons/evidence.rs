@@ -42,12 +42,26 @@ fn the_leader_of_the_starting_term_has_its_votes() {
 }
 
 #[test]
-fn the_reply_to_isolating_a_follower_tells_of_no_election() {
-    let mut model = asked("raft", "elect");
-    send(&mut model, Msg::Hand(HandMsg::Tap(NodeId(1))));
-    assert_eq!(words(&model, "").iter().filter(|text| *text == "term 1").count(), 3);
-    let miss = screen::miss(&model);
-    assert!(miss.starts_with("No new leader") && !miss.contains("vote"), "{miss}");
+fn a_wrong_tap_plays_out_and_the_next_tap_takes_its_place() {
+    for (lesson, step, result) in [("raft", "elect", "term 2"), ("in-doubt", "freeze", "aborts")] {
+        for wrong in [NodeId(1), NodeId(2)] {
+            let mut model = asked(lesson, step);
+            let start = model.spec().tape;
+            send(&mut model, Msg::Hand(HandMsg::Tap(wrong)));
+            let drawn = words(&model, "");
+            assert!(
+                drawn.iter().any(|it| it == result) && !screen::miss(&model).is_empty(),
+                "{step}: {drawn:?}"
+            );
+            send(&mut model, Msg::Hand(HandMsg::Tap(wrong)));
+            assert!(model.spec().tape == start, "{step}: a second tap takes the first back");
+            for node in [wrong, NodeId(0)] {
+                assert!(!model.guide().progress.has_point(lesson, step), "{step}");
+                send(&mut model, Msg::Hand(HandMsg::Tap(node)));
+            }
+            assert!(model.guide().progress.has_point(lesson, step), "{step}");
+        }
+    }
 }
 
 #[test]
@@ -98,7 +112,7 @@ fn the_write_back_is_drawn_at_its_replica() {
 
 #[test]
 fn goods_that_are_called_slow_travel_far_longer_than_the_order() {
-    let model = solved("fallacies", "lost-or-slow");
+    let model = solved("2acc4a78/fallacies", "lost-or-slow");
     let trace = model.trace();
     let travel = |word| {
         let mut receives = trace.events().filter(|it| trace.kind(*it) == EventKind::Receive);

@@ -10,7 +10,7 @@ use lightcone::base::TrueTime;
 use super::walk::{Sight, Stop};
 
 /// The lessons and steps that ask which fault does the harm.
-const FAULT_IS_THE_ANSWER: [&str; 2] = ["code-review/", "code-reading/power-cut"];
+const FAULT_IS_THE_ANSWER: [&str; 3] = ["code-review/", "code-reading/power-cut", "telemetry/mss-23"];
 
 /// The faults of a run so far, each with its beginning.
 #[derive(Default)]

@@ -12,7 +12,7 @@ use lightcone::sim::Act;
 
 use super::walk::{At, Sight, Visit};
 use crate::guided::{self, seen};
-use crate::players::learner::{learner, network_msg, wait};
+use crate::players::learner::{network_msg, wait};
 use crate::players::pictures::{SIZES, staged};
 
 fn guide(model: &mut Model, msgs: &[LessonMsg]) {
@@ -258,23 +258,4 @@ pub fn a_tenth_of_a_sliders_travel_solves_its_goal_and_a_tenth_does_not(sight: &
     let travel: String = positions.iter().map(|(_, solves)| if *solves { '+' } else { '-' }).collect();
     let is_fair = ['+', '-'].iter().all(|sign| 10 * travel.matches(*sign).count() >= travel.len());
     (!is_fair).then(|| format!("{dial} solves at {travel}; give it a `range`"))
-}
-
-#[test]
-fn of_the_course_next_stays_on_the_way_that_the_learner_came_by() {
-    let next = |id: &str, came_from: Option<&str>| {
-        let mut model = learner(id);
-        let way =
-            came_from.and_then(|before| screen::next_on_main_way(&learner(before))).map(|topic| topic.id);
-        guide(&mut model, &[LessonMsg::MainWay(way), LessonMsg::Step(crate::course::place(id, "summary"))]);
-        match screen::next(&model) {
-            screen::Next::Lesson(id, _) => id,
-            screen::Next::Recap(recap) => recap.id(),
-            other => panic!("{other:?}"),
-        }
-    };
-    assert_eq!(next("thruster", Some("code-reading")), "timeouts");
-    assert_eq!(next("thruster", Some("fallacies")), "real-causes");
-    assert_eq!(next("two-questions", None), "ending");
-    assert_eq!(next("ntp", None), "inquiry");
 }

@@ -14,6 +14,9 @@ const MAX_CARD_WORDS: usize = 115;
 /// The most words of the sentence above the card, which is set large.
 const MAX_SENTENCE_WORDS: usize = 30;
 
+/// The lessons that need two goals. The others need one.
+const TWO_GOALS: &str = "fallacies thruster crossed-letters clock-sync last-write-wins two-questions real-causes ghost raft in-doubt";
+
 fn is_goal(step: &Step) -> bool {
     practice::is_problem(step)
         || step.moment.as_ref().is_some_and(|moment| moment.solution.is_some() || moment.beat.is_some())
@@ -44,7 +47,7 @@ pub fn rust_is_announced_before_it_is_shown(sight: &Sight<'_>) -> Option<String>
 }
 
 pub fn every_lesson_has_its_goals(Walked { topic, staged, .. }: &Walked) -> Option<String> {
-    let wanted = if topic.is_core { 2 } else { 1 };
+    let wanted = if TWO_GOALS.split(' ').any(|id| id == topic.id) { 2 } else { 1 };
     let puzzles = staged.staging.iter().filter(|staging| staging.puzzle.is_some()).count();
     let goals = puzzles + staged.lesson.steps.iter().filter(|step| is_goal(step)).count();
     (goals < wanted).then(|| format!("it needs {wanted} goals"))
@@ -134,9 +137,9 @@ fn of_the_course_every_italic_term_is_in_the_glossary_once() {
 }
 
 #[test]
-fn of_the_course_a_term_is_explained_in_the_step_where_the_core_path_first_uses_it() {
+fn of_the_course_a_term_is_explained_in_the_step_where_the_path_first_uses_it() {
     let (glossary, mut known, mut failed) = (glossary(), Vec::new(), Vec::new());
-    for topic in syllabus::core_path() {
+    for topic in syllabus::path_lessons() {
         // A card may name what lies beyond the path; the tooltip explains that.
         for step in source(topic.id).split("\n## ").skip(1).filter(|step| !step.contains("```summary")) {
             let beats =

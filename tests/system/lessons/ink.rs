@@ -14,7 +14,7 @@ use lightcone::diagram::{ArrowKind, Hit, Theme, svg};
 use lightcone::sim::Act;
 
 use super::walk::Sight;
-use crate::players::pictures::{SIZES, shown};
+use crate::players::pictures::{SIZES, shown, sizes};
 
 /// By so many pixels two boxes may overlap, since widths of texts are estimates from above.
 const SLACK: f64 = 1.0;
@@ -26,7 +26,7 @@ const MAX_LABELS: usize = 40;
 
 /// What the page paints at the size with this place in [`SIZES`].
 pub fn painted<'s>(sight: &'s Sight<'_>, place: usize) -> Cow<'s, Drawing> {
-    let (model, size) = (sight.model, SIZES[place].0);
+    let (model, size) = (sight.model, sizes(sight.model)[place].0);
     match (sight.instrument(size), screen::charted(model)) {
         (Some(drawing), _) => Cow::Owned(drawing),
         (_, Some(chart)) => {

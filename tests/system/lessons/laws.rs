@@ -33,6 +33,7 @@ fn laws() -> Vec<Law> {
         Law::of_step(grammar::a_fix_offers_three_or_four_lines).counting(|_| 9),
         Law::of_step(grammar::a_waiting_message_wears_the_badge_of_its_tap).also_without_run().counting(|_| 10),
         Law::of_step(hands::no_two_goals_of_a_lesson_are_solved_by_the_same_move),
+        Law::of_step(hands::no_goal_of_the_path_is_won_by_every_last_button_or_every_switch),
         Law::of_step(hands::each_step_with_a_run_has_a_caption),
         Law::of_step(paper::no_worksheet_holds_an_answer_and_every_key_holds_them_all).also_without_run(),
         Law::of_lesson(paper::the_sheets_have_every_line_of_a_program),
@@ -104,6 +105,16 @@ fn every_lesson_keeps_every_law() {
         failed.extend(outcome.shortfalls(&laws, lessons));
     }
     report(&failed);
+}
+
+/// The ending has only questions: no introduction, goal or card.
+#[test]
+fn the_modules_ending_keeps_the_laws_of_steps() {
+    let of_lessons =
+        ["a_lesson_opens_with_beats", "every_lesson_ends_on_its_card", "every_lesson_has_its_goals"];
+    let mut laws = laws();
+    laws.retain(|law| !of_lessons.iter().any(|name| law.name.ends_with(name)));
+    report(&walk(vec![&syllabus::ENDING], &laws).breaches());
 }
 
 /// A puzzle has no run for the other laws to look at.
@@ -181,7 +192,8 @@ fn only_calls_that_list_the_course_are_counted() {
 
 /// The numbers of the lines that call a function which lists the course.
 fn course_loops(source: &str) -> Vec<usize> {
-    const LISTS: [&str; 5] = ["topics()", "chosen_topics()", "core_path()", "lessons()", "staged_lessons()"];
+    const LISTS: [&str; 6] =
+        ["topics()", "chosen_topics()", "core_path()", "path_lessons()", "lessons()", "staged_lessons()"];
     if !LISTS.iter().any(|list| source.contains(list)) {
         return Vec::new();
     }

@@ -127,7 +127,7 @@ fn the_sandbox_the_lab_the_cluster_and_a_lesson_show_nothing_of_the_screen_befor
         ("constellation", |model| {
             model.open_lesson("constellation");
             show(model, true);
-            model.begin_lesson(lesson("constellation"), Some(place("constellation", "stamp-rule")));
+            model.begin_lesson(lesson("constellation"), Some(place("constellation", "rising-stamps")));
         }),
     ];
     let mut found = Vec::new();

@@ -236,7 +236,7 @@ pub fn the_point_of_each_step_lies_in_its_picture(sight: &Sight<'_>) -> Vec<Stri
         });
         if let Some(point) = point
             && dot.is_none()
-            && !(is_in_pile && layout.size == SIZES[1].0)
+            && !(is_in_pile && layout.size != SIZES[0].0)
         {
             let trace = model.trace();
             says(&format!("{} at {} can't be seen", trace.label(point), trace.name(trace.node(point))));

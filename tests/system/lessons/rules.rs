@@ -16,7 +16,7 @@ use lightcone::scenes::lesson::{Fact, Measure};
 use super::captions::{one_step, with_lines, with_text};
 use super::walk::{Sight, Stop, Visit};
 use crate::players::learner::{answered, learner, wait};
-use crate::players::pictures::{Layout, SIZES, staged, texts};
+use crate::players::pictures::{Layout, SIZES, sizes, staged, texts};
 
 fn figures(drawing: &Drawing) -> impl Iterator<Item = &Figure> {
     drawing.layers.iter().flatten()
@@ -165,7 +165,7 @@ pub fn every_step_keeps_the_rules_of_the_picture(sight: &Sight<'_>) -> Vec<Strin
     }
     let mut wrong = Vec::from_iter(miscaptioned(model));
     sight.at.lesson.recall(|Steady { colours, unit: first_unit }| {
-        for (place, (size, _)) in SIZES.into_iter().enumerate() {
+        for (place, (size, _)) in sizes(model).into_iter().enumerate() {
             let lanes = has_lanes(model).then(|| sight.layout(place));
             let picture = match lanes {
                 // Twins take the place of the lanes.

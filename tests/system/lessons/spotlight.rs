@@ -5,7 +5,7 @@ use lightcone::app::{LessonMsg, Model, Msg};
 
 use super::walk::Sight;
 use crate::players::learner::learner;
-use crate::players::pictures::{Layout, SIZES, spotlight_faults};
+use crate::players::pictures::{Layout, SIZES, sizes, spotlight_faults};
 
 /// The page keeps one cache from picture to picture, and what it holds of the last must not reach the next.
 #[derive(Default)]
@@ -13,7 +13,7 @@ struct PageCache(PictureCache);
 
 pub fn each_step_lights_its_triggers_and_labels_what_it_names(sight: &Sight<'_>) -> Vec<String> {
     let mut wrong = Vec::new();
-    for (size, name) in SIZES {
+    for (size, name) in sizes(sight.model) {
         let layout = sight.at.lesson.recall(|PageCache(cache)| Layout::of(cache, sight.model, size));
         wrong.extend(spotlight_faults(sight.model, &layout).iter().map(|what| format!("{name}: {what}")));
     }

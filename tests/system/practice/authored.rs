@@ -2,6 +2,7 @@
 
 use lightcone::analysis::practice::{Answer, Kind, Problem, Size};
 use lightcone::app::lesson_file;
+use lightcone::diagram::Tone;
 use lightcone_app::practice::{Attempt, Feedback, authored};
 
 /// Sam receives the reply before the call.
@@ -13,6 +14,54 @@ fn lint(kind: &str, figure: &str) -> String {
     let text =
         format!("# T\n\n## A {{#a}}\n\n```figure\n{}\n```\n\n```problem\nkind: {kind}\n```\n", figure.trim());
     lesson_file::lint("t.md", &text).to_string()
+}
+
+/// The problem on the figure of a built-in lesson's step.
+fn of_step(lesson: &str, step: &str, kind: Kind, ask: &str) -> Problem {
+    let text = std::fs::read_to_string(crate::course::lesson_path(lesson)).expect("the lesson");
+    let (_, rest) = text.split_once(&format!("{{#{step}}}")).expect("the step");
+    let figure = rest.split("```").find_map(|block| block.strip_prefix("figure\n")).expect("its figure");
+    authored::problem(kind, figure, ask).expect("a problem")
+}
+
+#[test]
+fn only_lamports_rule_passes_the_lessons_problem() {
+    // From what a receiver had, and what its message brings.
+    type Rule = fn(u32, u32) -> u32;
+    let rules: [(&str, Rule); 5] = [
+        ("the higher + 1", |had, brings| had.max(brings) + 1),
+        ("message + 1", |_, brings| brings + 1),
+        ("own + 1", |had, _| had + 1),
+        ("the higher", u32::max),
+        ("sum + 1", |had, brings| had + brings + 1),
+    ];
+    let problem = of_step("clock-sync", "lamport-stamps", Kind::Lamport, "");
+    for (name, rule) in rules {
+        let (mut clocks, mut stamps) = (vec![0; problem.run.lanes.len()], Vec::new());
+        for (place, event) in problem.run.events.iter().enumerate() {
+            let had = clocks[event.lane];
+            let message = problem.run.messages.iter().find(|message| message.to == place);
+            clocks[event.lane] = message.map_or(had + 1, |message| rule(had, stamps[message.from]));
+            stamps.push(clocks[event.lane]);
+        }
+        let mut attempt = Attempt::new(problem.clone());
+        attempt.set_answer(Answer::Stamps(stamps.into_iter().map(|stamp| vec![Some(stamp)]).collect()));
+        attempt.check();
+        assert_eq!(attempt.verdict(), Some(name == "the higher + 1"), "{name}");
+    }
+}
+
+#[test]
+fn rings_on_a_missed_events_cone_have_that_cones_colour() {
+    let problem = of_step("crossed-letters", "find-concurrent", Kind::Relation, "concurrent g");
+    let event = |name: &str| problem.run.events.iter().position(|it| it.name == name).expect("an event");
+    for (chosen, ringed, tone, word) in [("f", "c", Tone::Future, "Amber"), ("b", "e", Tone::Past, "Blue")] {
+        let mut attempt = Attempt::new(problem.clone());
+        attempt.set_answer(Answer::Events(vec![event(chosen)]));
+        attempt.check();
+        assert_eq!(attempt.figure().events[event(ringed)].ring, Some(tone));
+        assert!(attempt.mistake().is_some_and(|mistake| mistake.says.contains(word)), "{chosen}");
+    }
 }
 
 #[test]
@@ -89,4 +138,17 @@ fn total_order_without_causal_order_comes_with_the_reason() {
         assert_eq!(has_remark(&rung), seed == 10);
     }
     assert!(remarks > 0);
+}
+
+#[test]
+fn a_right_drawing_colours_the_events_that_show_its_property() {
+    for seed in 1..=10 {
+        let mut attempt = Attempt::new(Problem::generate(Kind::Construct, Size::Medium, seed));
+        let coloured =
+            |attempt: &Attempt| attempt.figure().events.iter().filter(|it| it.tone.is_some()).count();
+        attempt.set_answer(attempt.problem.key());
+        assert_eq!(coloured(&attempt), 0, "{seed}");
+        attempt.check();
+        assert!(attempt.feedback == Feedback::Right && coloured(&attempt) > 0, "{seed}");
+    }
 }
