@@ -195,7 +195,8 @@ fn no_english_escapes_in_the_pictures_of_lessons() {
             let options =
                 staged.staging.iter().flat_map(|step| &step.instrument).flat_map(|spec| &spec.options);
             let named = options.filter(|(name, _)| {
-                ["names", "carried", "keys", "values", "titles", "spread"].contains(&name.as_str())
+                ["names", "carried", "keys", "values", "title", "titles", "note", "spread"]
+                    .contains(&name.as_str())
             });
             let named: Vec<String> =
                 named.flat_map(|(_, text)| english_words(text)).map(str::to_owned).collect();

@@ -89,13 +89,13 @@ fn a_lesson_finished_in_any_release_stays_finished_with_full_marks() {
 fn a_lesson_of_the_last_release_stays_finished_when_it_gains_a_step() {
     let release = RELEASES[RELEASES.len() - 1];
     let stored = HandIn::read(&perfect(release)).expect("a hand-in").progress;
-    let text = fs::read_to_string(format!("www/editions/{release}/thruster.md")).expect("an edition");
+    let text = fs::read_to_string(format!("www/editions/{release}/raft.md")).expect("an edition");
     let [same, longer] = [text.clone(), text + "\n## One more {#added}\n"]
-        .map(|text| opened(&stored, &[lesson_file::read("thruster.md", &text).expect("a lesson")]));
-    assert_eq!(same.store("thruster"), stored.store("thruster"));
+        .map(|text| opened(&stored, &[lesson_file::read("raft.md", &text).expect("a lesson")]));
+    assert_eq!(same.store("raft"), stored.store("raft"));
     for progress in [HandIn::read(&work(&longer).write()).expect("a hand-in").progress, longer] {
-        assert!(progress.store("thruster").is_some_and(|line| line.ends_with(&format!("@{release}"))));
-        assert!(!progress.way("thruster").is_done() && progress.credited_way("thruster").is_passed());
+        assert!(progress.store("raft").is_some_and(|line| line.ends_with(&format!("@{release}"))));
+        assert!(!progress.way("raft").is_done() && progress.credited_way("raft").is_passed());
     }
 }
 
