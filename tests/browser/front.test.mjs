@@ -6,7 +6,7 @@ import { BLANK, pageTest } from "./harness.mjs";
 import { tab } from "./lab.mjs";
 import { at, button, eventually, section, step, toLab, until } from "./words.mjs";
 
-const LESSONS = readdirSync(new URL("../../www/lessons", import.meta.url)).filter((file) => !/^(challenge|practice|puzzles)-/.test(file)).length;
+const LESSONS = readdirSync(new URL("../../www/lessons", import.meta.url)).filter((file) => !/^(challenge-|practice-|puzzles-|five-outcomes)/.test(file)).length;
 
 const visitor = (more = {}) => ({ guided: true, ...more });
 const link = (page, name) => page.getByRole("link", { name });

@@ -144,7 +144,7 @@ pageTest("a ready course becomes the draft, replaces own work only after asking,
   await button(page, "The project").click();
   await eventually.deepEqual(() => order(page), ["The project", "Clocks on four satellites", "The module's ending"]);
   await button(page, "Distributed systems fundamentals").click();
-  await page.locator(".maker-length", { hasText: /^18 lessons.* points/ }).waitFor();
+  await page.locator(".maker-length", { hasText: /^18 lessons.* Points: \d+/ }).waitFor();
   await format(page, "Link").click();
   await page.goto(await page.getByRole("textbox", { name: "Link" }).inputValue());
   await page.getByRole("heading", { name: "CAP, PACELC and consistency" }).waitFor();

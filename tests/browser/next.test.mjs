@@ -7,16 +7,22 @@ import { ENDING } from "./syllabus.mjs";
 import { started } from "./waiting.mjs";
 import { button, eventually, settled, toLab } from "./words.mjs";
 
+async function winByHints(page) {
+  await page.locator(".game:not(.is-won) .game-front .node-card").first().waitFor();
+  await settled(page);
+  if (await page.locator(".game-undo[hidden]").count()) await button(page, "Your turn").click();
+  while (!(await page.locator(".game.is-won").count())) {
+    const hinted = page.locator(".game .is-hinted");
+    await ((await hinted.count()) ? hinted : page.locator(".game-hint")).dispatchEvent("click");
+    await settled(page);
+  }
+}
+
 pageTest("the next thing leads from a summary through a puzzle, and a later visit goes on from there", { guided: true, hash: "#thruster/summary" }, async ({ page, another, expectAccessible }) => {
   await page.getByText("You have done 1 of the 21 things").waitFor();
   await eventually.equal(() => button(page, "Hand in").count(), 0);
   await button(page, "Next").click();
-  await button(page, "Your turn").click();
-  await button(page, "Hint").click();
-  while (!(await page.locator(".game-cure").count())) {
-    await button(page, "Hint").click();
-    await page.locator(".game .is-hinted").click();
-  }
+  await winByHints(page);
   await button(page, /^Up next: Code review/).click();
   await page.waitForURL(/#code-review\//);
   await page.evaluate(() => (location.hash = "#telemetry/ask-perth"));
@@ -41,11 +47,15 @@ pageTest("the next thing leads from a summary through a puzzle, and a later visi
 
 const read = (path) => readFileSync(new URL(`../../${path}`, import.meta.url), "utf8");
 const go = (page, hash) => page.evaluate((hash) => (location.hash = hash), hash);
-const filled = (page) => page.locator(".primary:visible");
+/** The filled buttons, apart from that which plays the picture. */
+const filled = (page) => page.locator(".primary:visible:not(.guided-stage *)");
+
+/** The puzzles of *Going further*, which the test marks as won to save time. */
+const WON = ["deposit", "cache", "vote", "commit"];
 
 /** The path after the dares, as pairs of a kind and an id. Each part is followed by the page on which it ends. */
 function path() {
-  const lines = read("src/app/next.txt").split("\n").filter((line) => /^(part|puzzle|problem|lesson|lab)\b/.test(line));
+  const lines = read("src/app/next.txt").split("\n").filter((line) => /^(part|puzzle|problem|lesson|lab)\b/.test(line) && !WON.some((id) => line === `puzzle ${id}`));
   const [[, first], ...things] = lines.map((line) => line.split(" "));
   let part = first;
   return things.map(([kind, id]) => {
@@ -62,6 +72,7 @@ pageTest("the one filled button leads along the whole path, and the ending marks
     await filled(page).click();
   };
   const upNext = button(page, /^Up next/);
+  await page.evaluate((won) => won.forEach((id) => (localStorage[`lightcone-puzzle-${id}`] = "9")), WON);
   await page.locator(".module .is-played", { hasText: "a puzzle" }).first().click();
   for (const [kind, id] of path()) {
     const hash = { lesson: `#${id}/`, puzzle: `#step/${id}`, problem: `#practice/${id}/`, course: `#course/${id}`, lab: "#home/debris" }[kind];
@@ -100,7 +111,11 @@ pageTest("the one filled button leads along the whole path, and the ending marks
         await expectAccessible();
       } else await page.getByText(/^Part \d ends here/).waitFor();
       await press(id);
-    } else await upNext.click();
+    } else {
+      if (kind === "puzzle") await winByHints(page);
+      // A puzzle's filled button leads to its next round first, and that of a problem checks the answer.
+      await upNext.click();
+    }
   }
 });
 

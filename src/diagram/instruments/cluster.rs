@@ -26,7 +26,7 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
     if input.spec.option("seats").is_some() {
         return custom::draw(input);
     }
-    input.spec.check_options(&["leaders", "logs", "fields", "pass", "heartbeats"])?;
+    input.spec.check_options(&["leaders", "logs", "fields", "pass"])?;
     let pass = input.spec.option("pass").map(timeline::duration).transpose()?;
     let nodes = || input.cards.iter().map(|card| card.node);
     let is_server = |node: &NodeId| {

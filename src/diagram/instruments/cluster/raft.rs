@@ -86,11 +86,6 @@ pub(super) fn draw(input: &Input<'_>, count: usize, pass_ends: Option<Duration>)
     flights.sort_by_key(|it| !(are_dots && is_refusal(label(it))));
     traffic::draw(&mut board, &flights, |label, chip| match chip.text.as_str() {
         _ if are_dots && is_refusal(label) => Cargo::plain("", Packing::Reply, Tone::Ink),
-        // A heart takes no tap.
-        _ if label == "beat" && input.spec.option("heartbeats") == Some("labelled") => {
-            let word = chip.text.trim_end_matches(|it: char| it.is_ascii_digit()).trim_end();
-            Cargo::plain(word, Packing::Chip, Tone::Stage(Colour::Magenta))
-        }
         // No-ops before the first write are left out.
         "no-op" if !has_writes && !is_whole(input) => look(label, &Item::new("heartbeat"), seats.is_ring),
         _ => look(label, chip, seats.is_ring),
