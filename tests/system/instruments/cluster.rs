@@ -53,7 +53,7 @@ fn crowns_and_cells_are_those_of_the_servers_at_every_turn() {
 fn goals_are_solved_by_their_last_tap_and_no_earlier() {
     let commits = ["Vega", "Lyra", "Orion"].map(|name| format!("“commit” from Coordinator to {name}"));
     let cases: [(&str, &str, &[&str]); 9] = [
-        ("antarctica", "elect-in-time", &["Time out: Vega", "Time out: Lyra", "Time out: Draco"]),
+        ("antarctica", "elect-in-time", &["Time out: Lyra", "Time out: Draco"]),
         ("raft", "elect", &["Isolate: Vega"]),
         ("raft", "lose-write", &["Isolate: Orion", "Reconnect: Vega"]),
         (
