@@ -66,7 +66,7 @@ pageTest("each lesson is an entry of the history, and a step can be written by h
   const heading = page.getByRole("heading", { level: 1 });
   await page.getByRole("heading", { name: /The retry is on its way/ }).waitFor();
   await page.getByRole("link", { name: "Course", exact: true }).click();
-  await page.getByRole("link", { name: /Letters crossed/ }).click();
+  await page.getByRole("link", { name: /^Happens-before/ }).click();
   await page.getByRole("heading", { name: "Which letter came first?" }).waitFor();
   assert.match(page.url(), /#crossed-letters\/which-first$/);
   await page.goBack();

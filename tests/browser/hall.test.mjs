@@ -12,7 +12,7 @@ import { eventually, settled } from "./waiting.mjs";
 
 const source = (path) => new URL(`../../${path}`, import.meta.url);
 
-/** Lanes with cards, and logs. The full size adds the core path, and the other instruments, a chart and a program. */
+/** Lanes with cards, and logs. The full size adds the module, and the other instruments, a chart and a program. */
 const LESSONS = ALL ? [...CORE, "timeouts", "audit", "cascade", "chaos-day", "chain"] : ["thruster", "raft"];
 /** The present lesson shows no code. */
 const released = ["d223fa9d/chain"];

@@ -198,8 +198,8 @@ pageTest("the learner sees points and what is missing, and a first answer outlas
   await answer(page, "Vega did not burn");
   await go(page, "#thruster/summary");
   const points = page.locator("main .points");
-  await points.getByText("Lesson points: 0 of 6").waitFor();
-  await points.getByText("Missing: 6").click();
+  await points.getByText("Lesson points: 0 of 5").waitFor();
+  await points.getByText("Missing: 5").click();
   await points.locator("li li").filter({ hasText: "wrong answer" }).getByRole("link").click();
   await button(page, "Vega did not burn").waitFor();
   await page.waitForURL(/#thruster\/silence$/);
@@ -207,7 +207,7 @@ pageTest("the learner sees points and what is missing, and a first answer outlas
   await answer(page, "The ground can't tell");
   await go(page, "#course");
   const [, all] = /1 of (\d+)/.exec(await points.getByText(/^Your points: 1 of/).innerText());
-  await eventually.equal(() => points.locator("li a[href^='#thruster/']").count(), 5);
+  await eventually.equal(() => points.locator("li a[href^='#thruster/']").count(), 4);
   await expectAccessible({ include: ".points" });
   await button(points, "Hand in").click();
   const sheet = dialog(page, /^(Hand in|Grading report)$/);

@@ -60,7 +60,7 @@ const PANELS: [&str; 21] = [
     "worlds",
 ];
 
-/// The width at which the small size of [`ALL_LESSONS`] plays the core path. `cargo xtask test` runs these plays.
+/// The width at which the small size of [`ALL_LESSONS`] plays the path's lessons. `cargo xtask test` runs these plays.
 const CORE_WIDTH: u32 = 1366;
 
 /// A test file's name, with a pattern for test names if only some of its tests run.
