@@ -54,7 +54,7 @@ pageTest("steps and links in a frame add nothing to the host's history, and it h
   await frame.locator(".skips").click();
   await frame.getByRole("heading", { name: /The retry is on its way/ }).waitFor();
   await frame.getByRole("link", { name: "Course", exact: true }).click();
-  await frame.getByRole("link", { name: /Letters crossed/ }).click();
+  await frame.getByRole("link", { name: /^Happens-before/ }).click();
   await frame.getByRole("heading", { name: "Which letter came first?" }).waitFor();
   await frame.getByRole("button", { name: "Bob's", exact: true }).click();
   await frame.locator(".next").click();

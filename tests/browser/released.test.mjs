@@ -503,7 +503,7 @@ pageTest("a released catalogue translates the page", TRANSLATED, async ({ contex
   const page = await another({ query: "?lang=qps", hash: "#course" });
   await page.locator(".site-header > button.icon").last().click();
   // One of the page's own texts, which is in the header's menu, and one that is compiled in.
-  for (const name of ["top.lab", "scene.thruster"]) {
+  for (const name of ["top.lab", "scene.herd"]) {
     const text = lines("9f2a4489/translation.txt").find((line) => line.startsWith(`${name}: `)).split(": ")[1];
     await page.getByText(new RegExp(`${text}(?!\\d)`)).first().waitFor();
   }
