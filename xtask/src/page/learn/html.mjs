@@ -62,7 +62,7 @@ function description(html) {
 }
 
 /**
- * What differs between the pages of the Lab, a lesson, a challenge, a kind of problem, a puzzle and a set of puzzles. `group` and `kind` are plain text, and the other texts are HTML.
+ * What differs between the pages of the Lab, a lesson, the ending, a challenge, a kind of problem, a puzzle and a set of puzzles. `group` and `kind` are plain text, and the other texts are HTML.
  *
  * @param {Lesson} lesson
  */
@@ -117,6 +117,16 @@ export function about(lesson) {
       way: [`step/${steps[0].id}`, "Play the puzzles"],
       after: [],
       sources: lesson.bugs.flatMap(linked),
+    };
+  }
+  if (id === "five-outcomes") {
+    return {
+      group: "Lessons",
+      kind: `The module's ending · ${minutes} min`,
+      subtitle: title,
+      claim: "A new case for each outcome of the module: a fallacy in code, the choice of a clock, vector stamps, PACELC, and a vendor's claim.",
+      way: [id, "Answer the questions"],
+      after: ["code-review", "stopwatch", "clock-sync", "two-questions", "vendor"],
     };
   }
   // A teacher may have edited the card away.
