@@ -70,7 +70,8 @@ const CODE: DialOf<Option<&[Call]>> = choices!(
 
 fn stage(dials: Dials<'_>) -> Stage {
     let mut stage = fallacies::stage(dials);
-    if let Some(listing) = dials.get(CODE) {
+    // The listings have no order numbers, so with those the plain code runs.
+    if let Some(listing) = dials.get(CODE).filter(|_| !dials.get(fallacies::CARE)) {
         stage.spawn =
             Arc::new(move |node: NodeId| -> Box<dyn Program> { Box::new(Handler::new(node, listing)) });
     }
