@@ -52,8 +52,12 @@ for (const [width, height, hand, axis, later, earlier] of [[1440, 900, MOUSE, "x
     await expectDelivered(page);
     const from = await middle(arrival(page));
     const to = { ...from, [axis]: from[axis] + 40 };
+    // On a phone the miss then takes some of the picture's height, so places are compared within the picture.
+    const [picture, length] = [() => page.locator(".pic").boundingBox(), axis === "y" ? "height" : "width"];
+    const before = await picture();
+    const inPicture = (at, box) => ((at - box[axis]) / box[length]) * before[length];
     await hand.drag(page, from, to);
-    await until(async () => Math.abs((await arrives(page)) - to[axis]) < 6, "it arrives where it was let go");
+    await until(async () => Math.abs(inPicture(await arrives(page), await picture()) - inPicture(to[axis], before)) < 6, "it arrives where it was let go");
     await expectDelivered(page);
   });
 

@@ -118,14 +118,9 @@ fn node_button(model: &Model, node: NodeId) -> Option<HandButton> {
     match tap_word(model)?.as_str() {
         "cut" => Some(isolation(model, node, &others)),
         // A leader has no election timeout.
-        "timeout" if open.any(|note| is_leading(&note.words)) => None,
+        "timeout" if open.any(|note| note.words.starts_with("leads")) => None,
         word => Some(action(model, node, status, word)),
     }
-}
-
-/// Whether a node's state says that it leads. A follower's may be "leader is …".
-fn is_leading(state: &str) -> bool {
-    state.starts_with("lead") && !state.starts_with("leader is")
 }
 
 /// The words on those buttons.
@@ -184,7 +179,7 @@ pub(crate) fn timeouts(model: &Model) -> Vec<Act> {
     let follows = |node: &NodeId| {
         engine.setup().nodes[node.index()].role != Role::Client
             && engine.status(*node) == NodeStatus::Up
-            && !open().any(|note| note.node == *node && is_leading(&note.words))
+            && !open().any(|note| note.node == *node && note.words.starts_with("leads"))
     };
     let acts = NodeId::first(engine.setup().nodes.len()).filter(follows).map(Act::Timeout);
     acts.filter(|act| engine.check(act).is_ok()).collect()
