@@ -22,7 +22,7 @@ impl Harm {
     /// Lying, it is smaller where the columns leave little `spare` room.
     pub(super) fn of(view: &BoardView, lanes: Lanes, spare: f64) -> Option<Self> {
         let victims = view.cards.iter().filter(|card| card.shows_harm);
-        // The old photo harms whoever sees it, and not the node that holds it.
+        // The harm is drawn at the reader of the old photo, not at the node that stores it.
         let seen = view.cards.iter().map(|card| card.emblem).find(|emblem| *emblem == "photo");
         let emblem = victims.map(|card| card.emblem).find_map(|own| emblems::harmed(own).or(seen));
         let is_large = !lanes.is_upright && spare >= 200.0;
