@@ -205,7 +205,12 @@ impl Solver<'_> {
             match search(&builder.for_one(level, client), self.texts, &initial, max_steps, budget) {
                 Found::Nothing => return Outcome::Broken(Vec::new()),
                 Found::Undecided => return Outcome::Undecided(Doubt::Limit),
-                Found::Order(order) => lines.push(Line { client: Some(client), order }),
+                Found::Order(mut order) => {
+                    // The reads of others only pass on causes. Their values need not fit this order.
+                    let all = self.operations;
+                    order.retain(|&it| all[it].client == client || all[it].action.writes());
+                    lines.push(Line { client: Some(client), order });
+                }
             }
         }
         Outcome::Kept(lines)

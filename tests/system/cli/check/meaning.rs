@@ -362,3 +362,14 @@ fn a_value_that_is_too_deep_is_refused_with_the_limit() {
     let deep = write_and_read("1", "1").repeat(2) + &edn(&[&format!("0 invoke write {}", "[".repeat(70))]);
     refused(&["check", &file("deep.edn", &deep)], &["more than 64 deep"]);
 }
+
+#[test]
+fn a_causal_order_has_no_read_of_another_process() {
+    let history = file("causal-order.txt", "A: W(x)5 R(y)0\nB: W(y)6 R(x)0\n");
+    let out = lightcone(&["check", &history, "--level", "causal"]).out;
+    for (own, other) in [("A", "B"), ("B", "A")] {
+        let order = out.lines().find(|line| line.contains(&format!("order for {own}:"))).expect(&out);
+        let has = |node: &str, action: &str| order.contains(&format!("{node} {action}"));
+        assert!(has(own, "read") && has(other, "write") && !has(other, "read"), "{order}");
+    }
+}
