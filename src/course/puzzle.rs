@@ -1,7 +1,6 @@
 //! Games that follow from a puzzle's own: the healthy run, the marks of the cause, and the winning order on a cure.
 
 pub mod assertions;
-mod code;
 mod guarded;
 mod lint;
 mod referee;
@@ -10,6 +9,7 @@ use std::collections::BTreeSet;
 
 use lightcone_engine::base::NodeId;
 
+pub use self::guarded::variation_in_words;
 pub use self::lint::{Examined, lint_puzzles};
 pub use self::referee::{Attack, Referee, Ruling, has_handler_failed};
 use crate::board::{Board, Column, MAX_MOVES, Message, Move, Verb};

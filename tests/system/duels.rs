@@ -109,7 +109,11 @@ fn honest_cures_hold_and_cheats_are_refused() {
         let name = file.file_name().to_string_lossy().into_owned();
         let spec = &puzzles.iter().find(|it| name.starts_with(&format!("{}-", it.id))).expect(&name).spec;
         let ruling = in_words(Referee::new(spec, &text_of(&format!("tests/cures/{name}"))).run());
-        assert_eq!(ruling == "holds", !name.contains("-cheat-"), "{name}: {ruling}");
+        assert_eq!(
+            ruling == "holds",
+            name.contains("-honest-") || name.contains("-official"),
+            "{name}: {ruling}"
+        );
         lines.push(format!("{name} {ruling}\n"));
     }
     lines.sort();
@@ -138,12 +142,12 @@ fn only_the_header_the_checks_and_the_inputs_are_locked() {
         (
             "number < self.number",
             "price == 5 && self.price == 7",
-            "broken: With a falling price: The shop sells at 9",
+            "broken: With a falling price (“FIRST: u8 = 9” for “FIRST: u8 = 5”): The shop sells at 9",
         ),
         ("number < self.number", "number == 1", "missed: Safe, but"),
         ("price: FIRST }", "price: 5 }", "missed: With a falling price"),
         ("{ return; }", "{ panic!(\"old\"); }", "broken"),
-        ("{ return; }", "{ net.random(2); return; }", "undecided: The program draws"),
+        ("{ return; }", "{ net.random(2); return; }", "undecided: Line 19 draws"),
     ];
     for (old, new, wanted) in cases {
         assert!(right.contains(old), "{old}");

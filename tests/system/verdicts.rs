@@ -1,6 +1,10 @@
 //! The verdicts of the search of orders on endless runs, several timers and its own limits: in the search, on the board, in
 //! the linter and on the command line. `tests/sweeps/proofs.rs` holds it against an enumeration.
 
+mod limits;
+mod referee;
+mod stories;
+
 use lightcone::app::{Link, lesson_file};
 use lightcone::explore::solver::{Solver, Solving, Verdict};
 use lightcone::scenes::{RunSpec, sandbox};
@@ -91,7 +95,7 @@ fn right_programs_with_heartbeats_and_retries_are_proved() {
         &["Proved by trying every order", "Endless runs were judged"],
     );
     let answers = with(RETRY, "if !self.seen {", "{");
-    says(&answers, "lose 2", &["Proved", "8 timers, 2 lost messages", "set the limit on timers itself"]);
+    says(&answers, "lose 2", &["Proved", "8 timers, 2 lost messages", "a limit that the search set itself"]);
     says(DETECTOR, "lose 1, ring 4", &["Proved", "4 timers"]);
     // A timer that ends an exchange gets its turn, although a message always waits.
     let until_tick = "if self.n == 0 { net.send(from, Message::Hi); }";
@@ -121,7 +125,10 @@ fn a_run_that_never_repeats_is_followed_and_the_verdict_says_so() {
 
 #[test]
 fn a_failure_beyond_the_boards_last_move_is_played() {
-    let start = board(&program(TICK, &format!("self.n += 1; {TICK}"), "", ""), "");
+    let counting = program(TICK, &format!("self.n += 1; {TICK}"), "", "");
+    says(&counting, "", &["Proved only for runs with at most 8 timers", "overflows after 256 timeouts"]);
+    // Now the plain run lasts long enough.
+    let start = board(&format!("// ends: 30 s\n{counting}"), "");
     let Verdict::BreakableLater(run) = search(&start).0 else { panic!("no overflow") };
     assert_eq!((run.length(), run.close), (256, Close::Halt));
     assert!(

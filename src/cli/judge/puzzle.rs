@@ -8,6 +8,7 @@ use lightcone_app::puzzle::{Group, Puzzle};
 use lightcone_course::board::Move;
 use lightcone_course::lesson::puzzle::Version;
 use lightcone_course::lesson::syllabus::puzzle_sets;
+use lightcone_course::lesson::{decode, keeps_header};
 use lightcone_course::puzzle::{Referee, Ruling, has_handler_failed};
 use lightcone_words::controls::printable;
 use serde::Serialize;
@@ -53,9 +54,11 @@ struct Row<'a> {
 }
 
 pub(super) fn judge(order: &Order, id: &str, text: &str, out: &mut dyn Write) -> Result<Status, Stop> {
-    let mut referee =
-        Referee::new(&find(id, order.lesson.as_deref())?.spec, text.trim_start_matches('\u{feff}'));
+    // Lines may end in a bare carriage return, which the interpreter takes for a blank.
+    let (text, spec) = (&decode(text.as_bytes()), find(id, order.lesson.as_deref())?.spec);
+    let mut referee = Referee::new(&spec, text);
     let (verdict, why, attack) = match referee.run() {
+        Ruling::Holds(proof) if referee.own_limit().is_some() => ("holds", proof, None),
         Ruling::Holds(proof) => ("holds", format!("No run breaks it. {proof}"), None),
         Ruling::Missed(why) => ("missed", why, None),
         Ruling::Undecided(why) => ("undecided", why, None),
@@ -68,7 +71,15 @@ pub(super) fn judge(order: &Order, id: &str, text: &str, out: &mut dyn Write) ->
             ("broken", Vec::from_iter(parts.into_iter().flatten()).join(" "), Some(attack.end))
         }
         Ruling::Refused(mistake) => {
-            return Err(Stop::Refused(format!("{}: {}", order.file.display(), shown(&mistake, text))));
+            let fits = |given: &Version| keeps_header(&given.text, text);
+            let meant = all(order.lesson.as_deref())?.into_iter().find(|it| fits(&it.spec.given));
+            let why = match meant.filter(|_| !fits(&spec.given)).map(|it| it.id) {
+                Some(meant) => {
+                    format!("its header is that of the puzzle {meant}, not {id}; write --puzzle {meant}")
+                }
+                None => shown(&mistake, text),
+            };
+            return Err(Stop::Refused(format!("{}: {why}", order.file.display())));
         }
     };
     if order.json {

@@ -83,7 +83,9 @@ impl Searcher for AllOrders {
         let verdict = self.solving.advance(states)?;
         let mut sentence = self.solving.sentence(&verdict);
         let (game, drawn) = match verdict {
-            Verdict::Breakable(way) => (self.start.after(&way), Some(self.solver.blind_wins(DRAWN))),
+            Verdict::Breakable(way) => {
+                (self.start.after(&way), self.solving.is_shortest().then(|| self.solver.blind_wins(DRAWN)))
+            }
             Verdict::BreakableLater(run) => (self.start.continued(&run), None),
             Verdict::Safe | Verdict::Unproven(_) => {
                 self.result = Some((sentence.clone(), None));

@@ -75,6 +75,14 @@ impl Budget {
 
     /// The bounds of a search within it, as the end of a sentence. `nodes` are the nodes' names.
     pub fn in_words(self, nodes: &[String]) -> String {
+        match self.limits(nodes) {
+            limits if limits.is_empty() => translated!("board.no-faults").to_owned(),
+            limits => say!("board.bounds", limits),
+        }
+    }
+
+    /// `3 timers, 1 copy`.
+    pub(crate) fn limits(self, nodes: &[String]) -> String {
         let counted = |count: Option<u8>, one: &str, many: &dyn Fn(u8) -> String| {
             count.map(|count| if count == 1 { one.to_owned() } else { many(count) })
         };
@@ -95,10 +103,7 @@ impl Budget {
             })
             .map(of_nodes),
         ];
-        match limits.into_iter().flatten().collect::<Vec<_>>().join(", ") {
-            limits if limits.is_empty() => translated!("board.no-faults").to_owned(),
-            limits => say!("board.bounds", limits),
-        }
+        limits.into_iter().flatten().collect::<Vec<_>>().join(", ")
     }
 
     pub(crate) fn allows(self, verb: Verb) -> bool {

@@ -27,13 +27,15 @@ pub enum Close {
     Lap(usize),
     /// It neither ends nor repeats. `at_end` fails when its time is up, and for as long as the search has followed it.
     TimeUp,
+    /// `at_end` is called after its last move, whatever still waits. Only a puzzle's goals ask for that.
+    Check,
 }
 
 impl Close {
     /// Why a run is over although something still waits; `None` if it has halted by itself.
     pub fn sentence(self) -> Option<String> {
         match self {
-            Self::Halt => None,
+            Self::Halt | Self::Check => None,
             Self::Lap(1) => Some(translated!("verdict.lap-of-one").to_owned()),
             Self::Lap(moves) => Some(say!("verdict.lap", moves)),
             Self::TimeUp => Some(translated!("verdict.time-up").to_owned()),

@@ -7,28 +7,33 @@ mod pass;
 mod wins;
 mod words;
 
+use std::cell::RefCell;
 use std::rc::Rc;
 
 use lightcone_engine::base::{Cause, Chance, NodeId, Seed};
 use lightcone_words::translated;
 
-use self::pass::{Pass, Passing, Stage};
+use self::pass::{Limit, Pass, Passing, Stage};
 use self::words::Doubt;
-use super::orders::games::{Choice, Ending, Games, Position, Timing};
+pub(crate) use self::words::Proof;
+pub(crate) use super::orders::games::AtEnd;
+use super::orders::games::{Choice, Ending, Games, Position, Series, Timing};
 use super::search::Outcome;
-use crate::board::{Board, Budget, Close, Continuation, MAX_MOVES, Move};
+use crate::board::{Board, Budget, Close, Continuation, MAX_MOVES, Move, Verb};
 use crate::scenes::sandbox;
 
 /// How many states a pass sees at most.
 pub const MAX_STATES: usize = 200_000;
 
 /// How many moves are played on the engine at most, whose runs have a limit of events.
-const MAX_PLAYED: usize = 2_000;
+const MAX_PLAYED: usize = 6_000;
+/// With more moves than this, that limit may be why a run cannot be played.
+const SURELY_PLAYED: usize = 1_000;
 
 /// What a search has found. [`Solving::sentence`] says it in words.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Verdict {
-    /// These further moves break the program, and no fewer within [`Solving::budget`] do. They were played on the engine.
+    /// These further moves break the program. They were played on the engine, and as a rule are [the fewest](Solving::is_shortest).
     Breakable(Vec<Move>),
     /// Every game within [`Solving::budget`] was tried and followed to its end, and none breaks it.
     Safe,
@@ -52,6 +57,10 @@ pub struct Solving {
     passing: Option<Passing>,
     /// The last pass that has tried all its games, with its number of states.
     proof: Option<(Pass, usize)>,
+    /// The part of that pass's limit which has kept a move from being made.
+    reached: Limit,
+    series: Rc<RefCell<Series>>,
+    is_shortest: bool,
     is_game_safe: bool,
     /// Whether a failure was found that needs timers in an order which the board does not offer.
     has_unplayable: bool,
@@ -66,10 +75,15 @@ impl Solver {
     /// # Errors
     /// When its run has more than a program on plain nodes; the sentence says what to leave out.
     pub fn new(board: &Board) -> Result<Self, &'static str> {
+        Self::checking(board, AtEnd::Ends)
+    }
+
+    /// The same with a choice of the states in which `at_end` must hold.
+    pub(crate) fn checking(board: &Board, at_end: AtEnd) -> Result<Self, &'static str> {
         let run = board.run();
         let source = run.program().map(|_| sandbox::source(run.dials()));
         match source.filter(|it| it.workload.is_none() && it.traitors.is_none() && it.calm.is_none()) {
-            Some(_) => Ok(Self(Rc::new(Games::new(board)))),
+            Some(_) => Ok(Self(Rc::new(Games::new(board, at_end)))),
             None => Err(translated!("board.unsearchable")),
         }
     }
@@ -83,6 +97,9 @@ impl Solver {
             pass: Pass::FIRST,
             passing: None,
             proof: None,
+            reached: Limit::NONE,
+            series: Rc::default(),
+            is_shortest: false,
             is_game_safe: false,
             has_unplayable: false,
             has_all_times: false,
@@ -94,7 +111,7 @@ impl Solver {
 
     /// How the program fails if the player makes no further move, and everything happens when it is due.
     pub fn continuation(&self, board: &Board) -> Option<Continuation> {
-        let position = self.position(board).filter(|_| self.0.source.has_at_end)?;
+        let position = self.position(board).filter(|_| self.0.has_at_end())?;
         let Ending::Fails { rest, close } = self.0.ending(&position) else { return None };
         let is_sure = close == Close::Halt || Doubt::of_inputs(&self.0).is_none();
         played(&self.0, (board, &position), &[], &rest, close).filter(|_| is_sure)
@@ -155,14 +172,33 @@ impl Solving {
         self.passing.as_ref().map_or(self.states, Passing::states)
     }
 
-    /// The bounds of the verdict: the board's budget, with a limit on timers if the search needed one.
+    /// The bounds of the verdict: the board's budget, with a limit on timers or deliveries if the search needed one.
     pub fn budget(&self) -> Budget {
-        let budget = self.board.budget();
-        let rung = self.board.moves().iter().filter(|it| matches!(it, Move::Ring(_))).count();
+        let (budget, own) = (self.board.budget(), self.own_limit());
         Budget {
-            rings: self.pass.rings.map(|rings| rings.saturating_add(rung as u8)).or(budget.rings),
+            rings: own.rings.or(budget.rings),
+            deliveries: own.deliveries.or(budget.deliveries),
             ..budget
         }
+    }
+
+    /// The limit of the search's own, counted from the board's start.
+    fn own_limit(&self) -> Limit {
+        let (moves, Limit { rings, deliveries }) = (self.board.moves(), self.pass.limit);
+        let with_made = |limit: Option<u8>, verb: Verb| {
+            Some(limit?.saturating_add(moves.iter().filter(|it| it.verb() == verb).count() as u8))
+        };
+        Limit { rings: with_made(rings, Verb::Ring), deliveries: with_made(deliveries, Verb::Deliver) }
+    }
+
+    /// Whether no game within [`Self::budget`] breaks the program in fewer moves than [`Verdict::Breakable`] has.
+    pub fn is_shortest(&self) -> bool {
+        self.is_shortest
+    }
+
+    /// Whether any node has set a timer so far.
+    pub(crate) fn has_timers(&self) -> bool {
+        self.games.has_timers()
     }
 
     /// Whether no game within the board's own budget fails, whatever would happen after its last move.
@@ -180,8 +216,9 @@ impl Solving {
             Outcome::Stopped => self.after_limit(),
         };
         verdict.inspect(|verdict| {
+            let proof = self.proof.map(|(pass, states)| (Pass { limit: self.reached, ..pass }, states));
             (self.pass, self.states) =
-                self.proof.filter(|_| *verdict == Verdict::Safe).unwrap_or((self.pass, seen));
+                proof.filter(|_| *verdict == Verdict::Safe).unwrap_or((self.pass, seen));
         })
     }
 
@@ -196,38 +233,52 @@ impl Solving {
 
     fn begin(&mut self, pass: Pass) -> Option<Verdict> {
         self.pass = pass;
-        self.passing = self.start.as_ref().map(|start| Passing::new(&self.games, pass, start));
+        self.passing = self.start.as_ref().map(|start| Passing::new(&self.games, pass, start, &self.series));
         None
     }
 
     fn after_failure(&mut self, way: &[Choice]) -> Option<Verdict> {
-        let start = self.pass.start(self.start.as_ref()?);
+        let start = self.start.as_ref()?;
         let end = way.iter().fold(start.clone(), |position, choice| self.games.next(&position, *choice));
         let (rest, close) = match self.games.is_broken(&end) {
-            true => (Vec::new(), Close::Halt),
-            false if pass::is_flooded(&self.games, &end) => return self.after_limit(),
+            true => (Vec::new(), self.games.close(&end)),
+            false if pass::is_flooded(&self.games, &end) && !self.pass.is_series() => {
+                return self.after_limit();
+            }
             false => match self.games.ending(&end) {
                 Ending::Fails { rest, close } => (rest, close),
-                Ending::Unsettled => return Some(self.undecided(Doubt::Unsettled)),
-                Ending::Starved => return Some(self.undecided(Doubt::Starved)),
                 Ending::Good => return self.after_limit(),
+                _ if self.pass.is_series() => return self.after_limit(),
+                Ending::Unsettled(moves) => return Some(self.undecided(Doubt::Unsettled(moves))),
+                Ending::Slow(moves) => return Some(self.undecided(Doubt::Slow(moves))),
+                Ending::Starved => return Some(self.undecided(Doubt::Starved)),
             },
         };
-        if way.len() + rest.len() > MAX_PLAYED {
-            return Some(self.undecided(Doubt::TooLong(way.len() + rest.len())));
+        // What follows a series may be beyond a budget of deliveries, and then cannot be part of the way.
+        let is_one_way = close == Close::Halt && (rest.is_empty() || start.left.deliveries.is_none());
+        let (way, rest) = match self.pass.is_series() && is_one_way {
+            true => (self.games.shortened(start, &[way, &rest].concat()), Vec::new()),
+            false => (way.to_vec(), rest),
+        };
+        let length = way.len() + rest.len();
+        if length > MAX_PLAYED {
+            return Some(self.undecided(Doubt::TooLong(length)));
         }
-        match played(&self.games, (&self.board, &start), way, &rest, close) {
-            Some(found) if found.rest.is_empty() && close == Close::Halt => {
-                Some(Verdict::Breakable(found.moves))
+        self.is_shortest = rest.is_empty() && !self.pass.is_series();
+        match played(&self.games, (&self.board, start), &way, &rest, close) {
+            Some(found) if close == Close::Halt => {
+                // What follows a limit of the search's own may still be within the game.
+                let (moves, mut game) = ([&found.moves[..], &found.rest].concat(), self.board.clone());
+                let is_within = found.rest.is_empty() || moves.iter().all(|made| game.play(*made).is_ok());
+                Some(if is_within { Verdict::Breakable(moves) } else { Verdict::BreakableLater(found) })
             }
             // With a clock or chance, the run may go on differently.
-            Some(found) if close == Close::Halt || Doubt::of_inputs(&self.games).is_none() => {
-                Some(Verdict::BreakableLater(found))
-            }
+            Some(found) if Doubt::of_inputs(&self.games).is_none() => Some(Verdict::BreakableLater(found)),
             None if self.pass.timing == Timing::Any && self.games.has_many_timers() => {
                 self.has_unplayable = true;
                 self.begin(Pass { timing: Timing::Exact, ..self.pass })
             }
+            None if length > SURELY_PLAYED => Some(self.undecided(Doubt::TooLong(length))),
             _ => Some(self.undecided(Doubt::Differs)),
         }
     }
@@ -236,15 +287,23 @@ impl Solving {
         if let Some(doubt) = Doubt::of_inputs(&self.games) {
             return Some(self.undecided(doubt));
         }
-        self.is_game_safe |= self.pass.stage == Stage::Games;
-        self.has_all_times = self.pass.stage == Stage::Times;
-        if self.pass.stage != Stage::Times {
-            self.proof = Some((self.pass, seen));
+        let (passing, budget) = (self.passing.as_ref()?, self.board.budget());
+        match (self.pass.stage, self.games.overflow()) {
+            (Stage::Games, Some(overflow)) if overflow.timeouts.is_some() && self.has_free_timers() => {
+                return self.after_limit();
+            }
+            (Stage::Games, None) if budget.rings.or(budget.deliveries).is_none() => self.games.note_finite(),
+            _ => {}
         }
-        let is_small = self.passing.as_ref().is_some_and(Passing::is_small);
-        match self.pass.after_completion(self.games.source.has_at_end, is_small) {
+        self.is_game_safe |= self.pass.stage == Stage::Games;
+        match self.pass.stage {
+            Stage::Times => self.has_all_times = true,
+            Stage::Series(_) => {}
+            _ => (self.proof, self.reached) = (Some((self.pass, seen)), passing.reached()),
+        }
+        match self.pass.after_completion(&self.games, passing.is_small()) {
             Some(next) => self.begin(next),
-            None => Some(self.proved()),
+            None => self.conclude(),
         }
     }
 
@@ -252,22 +311,42 @@ impl Solving {
         if let Some(doubt) = Doubt::of_inputs(&self.games) {
             return Some(self.undecided(doubt));
         }
-        let has_free_timers = self.games.has_timers() && self.board.budget().rings.is_none();
-        match (self.pass.stage, self.proof) {
+        let (on_rings, on_deliveries) = (self.has_free_timers(), self.board.budget().deliveries.is_none());
+        let within = |limit: Limit| {
+            (limit != Limit::NONE && limit != self.pass.limit).then(|| self.pass.within(limit))
+        };
+        let next = match (self.pass.stage, self.proof) {
             (Stage::Games | Stage::Endings, _) => {
+                let next = within(Limit::smallest(on_rings, on_deliveries && !on_rings));
                 self.proof = None;
-                self.begin(self.pass.smaller(has_free_timers))
+                next
             }
-            (Stage::Limited, Some((proof, _))) if self.games.source.has_at_end => {
-                self.begin(proof.with_times())
-            }
-            (Stage::Limited | Stage::Times, Some(_)) => Some(self.proved()),
-            (Stage::Limited | Stage::Times, None) => Some(self.undecided(Doubt::TooMany)),
+            (Stage::Limited, None) => within(Limit::smallest(on_rings, on_deliveries)),
+            (Stage::Limited, Some((proof, _))) => self.games.has_at_end().then(|| proof.with_times()),
+            (Stage::Series(_), _) => self.pass.after_completion(&self.games, false),
+            (Stage::Times, _) => None,
+        };
+        match next {
+            Some(next) => self.begin(next),
+            None => self.conclude(),
         }
     }
 
-    fn proved(&self) -> Verdict {
-        if self.has_unplayable { self.undecided(Doubt::TimerOrder) } else { Verdict::Safe }
+    fn has_free_timers(&self) -> bool {
+        self.has_timers() && self.board.budget().rings.is_none()
+    }
+
+    /// The verdict when no pass has found a failure, unless long series of timeouts are still to be tried.
+    fn conclude(&mut self) -> Option<Verdict> {
+        let is_complete = self.proof.is_some() && self.reached == Limit::NONE;
+        if !is_complete && self.has_free_timers() && !self.pass.is_series() {
+            return self.begin(Pass::SERIES);
+        }
+        Some(match self.proof {
+            None => self.undecided(Doubt::TooMany),
+            Some(_) if self.has_unplayable => self.undecided(Doubt::TimerOrder),
+            Some(_) => Verdict::Safe,
+        })
     }
 
     fn undecided(&self, doubt: Doubt) -> Verdict {

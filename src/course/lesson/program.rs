@@ -4,6 +4,7 @@
 
 use super::block::Bad;
 use crate::scenes::sandbox;
+use crate::scenes::sandbox::code::{CHECKS, Code};
 
 /// The first and the last of some lines, counted from 1.
 pub(super) type Lines = (u32, u32);
@@ -73,36 +74,15 @@ pub(super) fn first_difference(one: &str, other: &str) -> u32 {
 
 /// Whether `text` has the header of the lesson's program, and all that follows its first check or its traitor's `lie`.
 pub fn keeps_checks(lesson: &str, text: &str) -> bool {
-    let (own, code) = (squeezed(lesson), squeezed(text));
-    let header = sandbox::header(lesson);
-    let has_traitors = header.iter().flatten().any(|(key, _)| key == "traitors");
-    let kept = ["fnalways(", "fnat_end("].into_iter().chain(has_traitors.then_some("fnlie("));
-    let start = kept.filter_map(|function| own.find(function)).min();
-    // Inside a module or behind an attribute the checks would not run.
-    let is_kept = code.find(&own[start.unwrap_or(own.len())..]).map(|at| &code[..at]).is_some_and(|before| {
-        before.matches('{').count() == before.matches('}').count()
-            && !before
-                .rsplit(['}', ';'])
-                .next()
-                .is_some_and(|lead| lead.contains("#[cfg") || lead.contains("#[test") || lead.ends_with(']'))
-    });
-    is_kept && super::keeps_header(lesson, text)
-}
-
-/// The code without comments and blanks.
-fn squeezed(text: &str) -> String {
-    let (mut code, mut rest) = (String::new(), text);
-    while let Some(letter) = rest.chars().next() {
-        let end = [("//", "\n"), ("/*", "*/")].into_iter().find(|(start, _)| rest.starts_with(start));
-        rest = match end {
-            Some((_, end)) => rest.split_once(end).map_or("", |(_, after)| after),
-            None => {
-                code.extend(Some(letter).filter(|letter| !letter.is_whitespace()));
-                &rest[letter.len_utf8()..]
-            }
-        };
-    }
-    code
+    let (given, own) = (Code::of(lesson), Code::of(text));
+    let has_traitors = sandbox::header(lesson).iter().flatten().any(|(key, _)| key == "traitors");
+    let functions = Vec::from_iter(CHECKS.into_iter().chain(has_traitors.then_some("lie")));
+    let locked = given.items_from(&functions);
+    // A check inside `impl Node` cannot be locked without the handlers.
+    let mut heads = functions.iter().flat_map(|name| given.find(&format!("fn {name}(")));
+    heads.all(|head| locked.iter().any(|item| item.contains(&head.start)))
+        && locked.iter().all(|item| own.kept(&given, item).is_some())
+        && super::keeps_header(lesson, text)
 }
 
 /// The program with handlers that do nothing.

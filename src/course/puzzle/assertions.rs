@@ -2,7 +2,7 @@
 
 use lightcone_exercises::sandbox::own_part;
 
-use super::code::Code;
+use crate::scenes::sandbox::code::Code;
 
 const MACROS: [&str; 5] = ["assert", "assert_eq", "assert_ne", "panic", "unreachable"];
 

@@ -7,9 +7,9 @@ use std::ops::Range;
 use lightcone_exercises::Mistake;
 use lightcone_words::{say, translated};
 
-use super::code::{CHECKS, Code};
 use crate::lesson::keeps_header;
 use crate::lesson::puzzle::{Demand, Goal, PuzzleSpec};
+use crate::scenes::sandbox::code::{CHECKS, Code};
 
 /// Each handler with its parameters and arguments before `net`.
 const HANDLERS: [(&str, &str, &str); 3] = [
@@ -29,10 +29,7 @@ pub(super) struct Guarded<'s> {
 impl<'s> Guarded<'s> {
     pub(super) fn of(spec: &'s PuzzleSpec) -> Self {
         let given = Code::of(&spec.given.text);
-        let is_check =
-            |item: &Range<usize>| given.name(item, "fn").is_some_and(|name| CHECKS.contains(&name));
-        let checks = given.items().into_iter().skip_while(|item| !is_check(item)).collect();
-        Self { spec, given, checks }
+        Self { spec, checks: given.items_from(&CHECKS), given }
     }
 
     /// The variation's replacements of inputs, or else those in checks and goals.
@@ -42,9 +39,15 @@ impl<'s> Guarded<'s> {
         all.filter(move |(old, _)| self.given.find(old).first().is_some_and(|it| it.start < end) == of_inputs)
     }
 
-    /// The place of one of the puzzle's items in a cure.
-    fn kept(&self, item: &Range<usize>, own: &Code<'_>) -> Option<Range<usize>> {
-        own.items().into_iter().find(|it| own.tokens[it.clone()] == self.given.tokens[item.clone()])
+    /// The old and the new code of each input that the variation replaces, with its brackets closed.
+    pub(super) fn varied_inputs(&self) -> Vec<(String, String)> {
+        let closed = |(old, new): &(String, String)| {
+            let open = old.matches('(').count().saturating_sub(old.matches(')').count());
+            let behind = self.given.find(old).first().map_or(&[][..], |it| &self.given.tokens[it.end..]);
+            let brackets: String = behind.iter().take(open).take_while(|it| **it == ")").copied().collect();
+            (format!("{old}{brackets}"), format!("{new}{brackets}"))
+        };
+        self.replaced(true).map(closed).collect()
     }
 
     /// The first locked part that a text has changed.
@@ -61,7 +64,11 @@ impl<'s> Guarded<'s> {
         }
         let is_named = |name: &str| {
             self.checks.iter().any(|check| given.tokens[check.clone()].contains(&name))
-                || guards.goals.iter().any(|goal| Code::of(&goal.condition).tokens.contains(&name))
+                || guards
+                    .goals
+                    .iter()
+                    .flat_map(Goal::conditions)
+                    .any(|it| Code::of(it).tokens.contains(&name))
         };
         let name_in = |code: &Code<'_>, item: &Range<usize>| {
             ["fn", "const"].into_iter().find_map(|keyword| code.name(item, keyword)).map(str::to_owned)
@@ -69,7 +76,7 @@ impl<'s> Guarded<'s> {
         for item in given.items() {
             let name = name_in(given, &item);
             if (self.checks.contains(&item) || name.as_deref().is_some_and(is_named))
-                && self.kept(&item, &own).is_none()
+                && own.kept(given, &item).is_none()
             {
                 let changed = own.items().into_iter().find(|it| name.is_some() && name_in(&own, it) == name);
                 let help = say!("referee.restore", code = given.source(&item));
@@ -81,7 +88,10 @@ impl<'s> Guarded<'s> {
             }
         }
         let mut inputs = guards.locked.iter().chain(self.replaced(true).map(|(old, _)| old));
-        if let Some(code) = inputs.find(|input| own.find(input).is_empty()) {
+        if let Some(input) = inputs.find(|input| own.find(input).is_empty()) {
+            let line =
+                |at: &Range<usize>| self.spec.given.text.lines().nth(given.line(at.start) as usize - 1);
+            let code = given.find(input).first().and_then(line).map_or(input.as_str(), str::trim);
             return mistake(0, translated!("referee.input").to_owned(), say!("referee.restore", code));
         }
         let new_comparison = |part| own.find(part).get(given.find(part).len()).cloned();
@@ -94,8 +104,14 @@ impl<'s> Guarded<'s> {
     }
 
     /// A check or a goal's condition under the variation.
-    pub(super) fn varied_check(&self, code: &str) -> String {
+    fn varied_check(&self, code: &str) -> String {
         self.replaced(false).fold(code.to_owned(), |code, (old, new)| code.replace(old, new))
+    }
+
+    /// A goal under the variation.
+    pub(super) fn varied_goal(&self, goal: &Goal) -> Goal {
+        let after = goal.after.as_ref().map(|it| self.varied_check(it));
+        Goal { condition: self.varied_check(&goal.condition), after, ..goal.clone() }
     }
 
     /// A cure under the variation.
@@ -103,14 +119,22 @@ impl<'s> Guarded<'s> {
         let own = Code::of(text);
         let inputs =
             self.replaced(true).filter_map(|(old, new)| Some((own.find(old).first()?.clone(), new.clone())));
-        let checks = self.checks.iter().filter_map(|check| self.kept(check, &own));
+        let checks = self.checks.iter().filter_map(|check| own.kept(&self.given, check));
         let checks = checks.map(|check| (check.clone(), self.varied_check(own.source(&check))));
         own.edited(&Vec::from_iter(inputs.chain(checks)))
     }
 }
 
-/// A cure whose only check fails where a goal's condition is true.
-pub(super) fn with_goal(text: &str, goal: &Goal, condition: &str) -> String {
+/// One sentence on the inputs that a puzzle's variation replaces, with their code in backticks; `None` if there are none.
+#[doc(hidden)]
+pub fn variation_in_words(spec: &PuzzleSpec) -> Option<String> {
+    let inputs = Guarded::of(spec).varied_inputs();
+    let inputs = Vec::from_iter(inputs.iter().map(|(old, new)| say!("referee.replaced", old, new)));
+    (!inputs.is_empty()).then(|| say!("referee.replaces", inputs = inputs.join(", ")))
+}
+
+/// A cure whose only check fails in the states that decide a goal.
+pub(super) fn with_goal(text: &str, goal: &Goal) -> String {
     let (own, mut edits) = (Code::of(text), Vec::new());
     // Without the underscore, the sandbox refuses a check that nothing calls.
     for check in CHECKS {
@@ -129,10 +153,19 @@ pub(super) fn with_goal(text: &str, goal: &Goal, condition: &str) -> String {
         edits
             .extend(own.find(&format!("fn {name}")).into_iter().find(is_of_node).map(|head| (head, wrapper)));
     }
-    let check = CHECKS[usize::from(goal.demand == Demand::End)];
+    let (check, not) = match goal.demand {
+        Demand::Reach | Demand::Never if goal.after.is_none() => ("always", "!"),
+        Demand::EveryEnd => ("at_end", ""),
+        _ => ("at_end", "!"),
+    };
+    // A check has no memory. So the search asks this one whether `after` is true, and from then on calls `at_end`.
+    let marker = goal.after.as_ref().map_or_else(String::new, |after| {
+        format!(" fn always(nodes: &[Node], honest: &[bool]) {{ assert!(honest[0] || !({after})); }}")
+    });
     format!(
-        "{}\nfn {check}(nodes: &[Node]) {{ assert!(!({condition}), \"{{}}\", {:?}); }}\n",
+        "{}\nfn {check}(nodes: &[Node]) {{ assert!({not}({}), \"{{}}\", {:?}); }}{marker}\n",
         own.edited(&edits),
+        goal.condition,
         goal.missed
     )
 }

@@ -2,14 +2,16 @@
 //!
 //! The page, the linter and the command line share it.
 
+use lightcone_engine::base::NodeId;
 use lightcone_exercises::Mistake;
 use lightcone_exercises::sandbox::own_part;
 use lightcone_words::{say, translated};
 
 use super::guarded::{Guarded, with_goal};
 use crate::board::{Board, Budget, Close, Continuation};
-use crate::explore::solver::{Solver, Solving, Verdict};
+use crate::explore::solver::{AtEnd, Proof, Solver, Solving, Verdict};
 use crate::lesson::puzzle::{Demand, Goal, PuzzleSpec, run_of};
+use crate::scenes::sandbox::code::Code;
 use crate::scenes::sandbox::{self, HANDLERS};
 
 /// The searches of one cure.
@@ -19,16 +21,23 @@ pub struct Referee {
     passed: usize,
     solving: Option<(Board, Solving)>,
     changed_lock: Option<Mistake>,
-    /// The verdict of the first search, in words.
-    proof: String,
+    /// What the search of the assertions has covered, under the tightest limits of all searches.
+    proof: Proof,
+    /// The line that the ruling is about.
+    line: Option<u32>,
 }
 
+#[derive(Clone)]
 struct Search {
+    /// The cure, under the variation if that applies.
+    cure: String,
+    /// The program that is searched.
     text: String,
     budget: Budget,
-    /// Without one, the assertions are searched.
+    at_end: AtEnd,
+    /// `None` in a search of the puzzle's own assertions.
     goal: Option<Goal>,
-    /// The variation's words, if it applies.
+    /// The variation's words with its inputs, if it applies.
     variation: String,
     /// Its line of the checklist.
     item: String,
@@ -37,7 +46,7 @@ struct Search {
 /// What has come of a cure.
 #[derive(Clone)]
 pub enum Ruling {
-    /// All searches have passed. The sentence names states and bounds.
+    /// All searches have passed. The sentence names states and bounds, and first [a limit of their own](Referee::own_limit).
     Holds(String),
     /// A run breaks it.
     Broken(Box<Attack>),
@@ -80,35 +89,31 @@ impl Referee {
             guards.checks.join(" ")
         };
         for varied in [None].into_iter().chain(guards.variation.iter().map(Some)) {
-            let text = if varied.is_some() { guarded.varied(text) } else { text.to_owned() };
-            let variation =
-                varied.map_or_else(String::new, |it| it.sentence.trim_end_matches('.').to_owned());
-            let mut add = |text: String, budget: Budget, goal: Option<&Goal>| {
-                let own = goal.map_or(&checks, |goal| &goal.sentence);
-                let item =
-                    if varied.is_some() { say!("referee.varied-item", variation) } else { own.clone() };
-                searches.push(Search {
-                    text,
-                    budget,
-                    goal: goal.cloned(),
-                    variation: variation.clone(),
-                    item,
-                });
+            let cure = if varied.is_some() { guarded.varied(text) } else { text.to_owned() };
+            let words = varied.map(|it| it.sentence.trim_end_matches('.'));
+            let variation = words.map_or_else(String::new, |words| with_inputs(words, &guarded));
+            let item = |own: &String| {
+                words.map_or_else(|| own.clone(), |variation| say!("referee.varied-item", variation))
             };
-            add(text.clone(), spec.budget, None);
+            let (text, budget, at_end) = (cure.clone(), spec.budget, AtEnd::Ends);
+            let first = Search { cure, text, budget, at_end, goal: None, variation, item: item(&checks) };
+            searches.push(first.clone());
             for goal in &guards.goals {
-                let condition = if varied.is_some() {
-                    guarded.varied_check(&goal.condition)
-                } else {
-                    goal.condition.clone()
-                };
-                add(with_goal(&text, goal, &condition), goal.budget, Some(goal));
+                let goal = if varied.is_some() { guarded.varied_goal(goal) } else { goal.clone() };
+                searches.push(Search {
+                    text: with_goal(&first.cure, &goal),
+                    budget: goal.budget,
+                    at_end: if goal.after.is_some() { AtEnd::AfterMarker } else { AtEnd::Ends },
+                    item: item(&goal.sentence),
+                    goal: Some(goal),
+                    ..first.clone()
+                });
             }
         }
         // An offered cure may change the header, as for links that keep their order.
         let is_offered = spec.cures.iter().any(|cure| cure.version.text == text);
         let changed_lock = guarded.changed_lock(text).filter(|_| !is_offered);
-        Self { searches, passed: 0, solving: None, changed_lock, proof: String::new() }
+        Self { searches, passed: 0, solving: None, changed_lock, proof: Proof::default(), line: None }
     }
 
     /// The program that the next call of [`Self::advance`] runs.
@@ -119,6 +124,17 @@ impl Referee {
     /// How many searches have passed.
     pub fn passed(&self) -> usize {
         self.passed
+    }
+
+    /// The line, from 1, that the ruling is about: where an undecided cure reads a clock or draws a number, or where one
+    /// that misses a goal sets the timer that it relies on.
+    pub fn line(&self) -> Option<u32> {
+        self.line
+    }
+
+    /// If the cure holds, the tightest limit that one of its searches set itself: `at most 3 timers`.
+    pub fn own_limit(&self) -> Option<String> {
+        self.proof.own_limit().filter(|_| self.passed == self.searches.len())
     }
 
     /// What is checked, each with whether it has passed. After a failure, the first that has not is the one that failed.
@@ -134,24 +150,37 @@ impl Referee {
     /// Goes on by so many states; `None` if that gave no ruling.
     pub fn advance(&mut self, states: usize) -> Option<Ruling> {
         let Some(search) = self.searches.get(self.passed) else {
-            return Some(Ruling::Holds(self.proof.clone()));
+            return Some(Ruling::Holds(self.proof.sentence()));
         };
         let Some((start, solving)) = &mut self.solving else {
             if let Some(mistake) = search.mistake().or_else(|| self.changed_lock.clone()) {
                 return Some(Ruling::Refused(mistake));
             }
             let start = Board::new(&run_of(&search.text), search.budget);
-            match Solver::new(&start).map(|solver| solver.search(&start)) {
+            match Solver::checking(&start, search.at_end).map(|solver| solver.search(&start)) {
                 Ok(solving) => self.solving = Some((start, solving)),
                 Err(why) => return Some(Ruling::Undecided(why.to_owned())),
             }
             return None;
         };
         let verdict = solving.advance(states)?;
-        if self.passed == 0 {
-            self.proof = solving.sentence(&verdict);
+        let is_end_missed = verdict == Verdict::Safe && search.demand() == Some(Demand::End);
+        if is_end_missed && search.at_end == AtEnd::Ends && solving.has_timers() {
+            // A timer may undo the goal, as when an entry expires. Then a state in which only timers wait counts as an end,
+            // but for the assertions too: otherwise expiry alone would be a cure.
+            let goal = Search { at_end: AtEnd::Rests, ..search.clone() };
+            let assertions = Search { text: goal.cure.clone(), goal: None, ..goal.clone() };
+            self.searches[self.passed] = goal;
+            self.searches.insert(self.passed + 1, assertions);
+            self.solving = None;
+            return None;
         }
-        let failure = search.failure(start, verdict);
+        match verdict {
+            Verdict::Safe if self.passed == 0 => self.proof = solving.proof(),
+            Verdict::Safe => self.proof.restrict(&solving.proof()),
+            _ => {}
+        }
+        let failure = search.failure(start, verdict, &mut self.line);
         self.passed += usize::from(failure.is_none());
         self.solving = None;
         failure
@@ -168,19 +197,24 @@ impl Referee {
 }
 
 impl Search {
+    fn demand(&self) -> Option<Demand> {
+        self.goal.as_ref().map(|goal| goal.demand)
+    }
+
     fn mistake(&self) -> Option<Mistake> {
         let mistake = sandbox::check(&self.text).err()?;
         let Some(goal) = &self.goal else { return Some(mistake) };
         let what = say!("referee.unfit", goal = goal.sentence, what = mistake.what);
-        Some(Mistake { line: 0, column: 0, what, help: say!("referee.keep-fields", code = goal.condition) })
+        let code = Vec::from_iter(goal.conditions().map(String::as_str)).join("; ");
+        Some(Mistake { line: 0, column: 0, what, help: say!("referee.keep-fields", code) })
     }
 
-    /// The ruling, unless this verdict passes.
-    fn failure(&self, start: &Board, verdict: Verdict) -> Option<Ruling> {
-        let wanted = self.goal.as_ref().filter(|goal| goal.demand != Demand::Never);
+    /// The ruling, unless this verdict passes. Sets the line that it is about.
+    fn failure(&self, start: &Board, verdict: Verdict, line: &mut Option<u32>) -> Option<Ruling> {
+        let wanted = self.goal.as_ref().filter(|goal| goal.demand.needs_one_run());
         let varied = (!self.variation.is_empty()).then(|| say!("referee.varied", variation = self.variation));
         let run = match verdict {
-            Verdict::Unproven(why) => return Some(Ruling::Undecided(way_out(start, why))),
+            Verdict::Unproven(why) => return Some(Ruling::Undecided(way_out(start, why, line))),
             Verdict::Safe if varied.is_some() => {
                 return wanted
                     .map(|_| Ruling::Missed(say!("referee.varied-missed", variation = self.variation)));
@@ -199,6 +233,10 @@ impl Search {
         {
             return None;
         }
+        if self.at_end == AtEnd::Rests && !has_handler_failed(&end) {
+            *line = timer_line(&self.cure, &end);
+            return Some(Ruling::Missed(say!("referee.expiry", line = line.unwrap_or_default())));
+        }
         let (names, without) =
             (start.engine().trace().names(), self.goal.iter().flat_map(|goal| &goal.without));
         let without = without.filter_map(|node| names.get(*node)).map(|node| say!("referee.without", node));
@@ -212,11 +250,28 @@ pub fn has_handler_failed(board: &Board) -> bool {
     board.engine().halt().is_some_and(|(_, halt)| halt.claim == HANDLERS)
 }
 
-/// The search advises other budgets and other searches, which the author of a cure cannot choose.
-fn way_out(start: &Board, why: String) -> String {
-    match sandbox::source(start.run().dials()).inputs() {
-        (true, _) => translated!("referee.clock").to_owned(),
-        (_, true) => translated!("referee.chance").to_owned(),
+/// `With a falling price (“Set(3)” for “Set(7)”)`.
+fn with_inputs(variation: &str, guarded: &Guarded<'_>) -> String {
+    let inputs = guarded.varied_inputs();
+    let inputs =
+        Vec::from_iter(inputs.iter().map(|(old, new)| say!("referee.input-for", old, new))).join(", ");
+    if inputs.is_empty() { variation.to_owned() } else { format!("{variation} ({inputs})") }
+}
+
+/// The line that sets a timer which waits on a board, or else the first that sets any.
+fn timer_line(cure: &str, board: &Board) -> Option<u32> {
+    let (code, nodes) = (Code::of(cure), NodeId::first(board.engine().setup().nodes.len()));
+    let calls = nodes.filter_map(|node| board.timer(node)).map(|name| format!(".timer({name:?}"));
+    calls.chain([".timer(".to_owned()]).find_map(|call| Some(code.line(code.find(&call).first()?.start)))
+}
+
+/// The search advises other budgets and other searches, which the author of a cure cannot choose. Sets the line at fault.
+fn way_out(start: &Board, why: String, at_fault: &mut Option<u32>) -> String {
+    let (clock, chance) = sandbox::source(start.run().dials()).input_lines();
+    *at_fault = clock.or(chance);
+    match (clock, chance) {
+        (Some(line), _) => say!("referee.clock-at", line),
+        (_, Some(line)) => say!("referee.chance-at", line),
         _ if why.contains(translated!("verdict.too-many")) => translated!("referee.too-many").to_owned(),
         _ => why,
     }

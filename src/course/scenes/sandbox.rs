@@ -16,10 +16,12 @@
 //! check on one run.
 
 mod checked;
+pub(crate) mod code;
 mod faces;
 mod fault_names;
 mod guest;
 mod header;
+mod inputs;
 mod interpreter;
 pub(crate) mod isolated;
 mod monitor;
@@ -247,14 +249,6 @@ impl Source {
         match interpreter::ask(&self.text, &Request::Kinds) {
             Reply::Kinds { labels, .. } => labels,
             _ => Vec::new(),
-        }
-    }
-
-    /// Whether the code reads a clock, and whether it draws a random number.
-    pub(crate) fn inputs(&self) -> (bool, bool) {
-        match interpreter::ask(&self.text, &Request::Inputs) {
-            Reply::Inputs { reads_clock, draws } => (reads_clock, draws),
-            _ => (self.reads_clock, self.draws),
         }
     }
 

@@ -4,8 +4,11 @@
 
 mod agenda;
 mod ending;
+mod overflow;
+mod series;
+mod shorten;
 
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -14,9 +17,12 @@ use lightcone_engine::sim::IsolatedNode;
 
 use self::agenda::{Agenda, Item};
 use self::ending::Endings;
-pub(crate) use self::ending::{Ending, MAX_FOLLOWED, MIN_FOLLOWED};
+pub(crate) use self::ending::{Ending, MAX_WAITING, MIN_FOLLOWED};
+pub(crate) use self::overflow::Overflow;
+use self::overflow::Timeouts;
+pub(crate) use self::series::Series;
 use super::{Input, Orders, Powers, Tables, digest};
-use crate::board::{Board, Budget, Key, Verb};
+use crate::board::{Board, Budget, Close, Key, Verb};
 use crate::scenes::sandbox::isolated::{self, Check};
 use crate::scenes::sandbox::{self, Source};
 
@@ -25,8 +31,21 @@ pub(crate) struct Games {
     orders: Orders,
     pub(crate) source: Arc<Source>,
     budget: Budget,
+    at_end: AtEnd,
+    overflow: Cell<Option<Overflow>>,
     checked: RefCell<BTreeMap<Check, Failures>>,
     endings: RefCell<Endings>,
+}
+
+/// In which states `at_end` must hold. All but the first are for a puzzle's goals.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum AtEnd {
+    /// At the end of a run.
+    Ends,
+    /// Wherever no message waits, though timers may.
+    Rests,
+    /// In every state from the first in which [`Check::Marker`] fails.
+    AfterMarker,
 }
 
 /// Whether a check fails, by the nodes' states.
@@ -44,8 +63,14 @@ pub(crate) struct Position {
     pub(crate) left: Budget,
     /// Whether `always` failed between a crash and its restart.
     has_halted: bool,
+    /// Whether the marker of [`AtEnd::AfterMarker`] has been passed.
+    is_marked: bool,
+    /// Whether it ends in an [`Overflow`], which is no failure.
+    pub(crate) has_overflowed: bool,
     /// How many moves have led here. No digest has it.
     pub(crate) moves: usize,
+    /// Nor these.
+    timeouts: Timeouts,
 }
 
 /// A timer that is set.
@@ -75,13 +100,23 @@ impl Position {
         Self { agenda: None, ..self }
     }
 
+    pub(crate) fn has_timer(&self) -> bool {
+        !self.timers.is_empty()
+    }
+
+    fn times(&self) -> &Agenda {
+        self.agenda.as_ref().expect("endings and series start from a position with times")
+    }
+
     /// A digest of all that decides the further moves under this timing.
     pub(crate) fn digest(&self, timing: Timing) -> u64 {
-        let Self { places, timers, left, has_halted, .. } = self;
+        let Self { places, timers, left, .. } = self;
+        let flags = u8::from(self.has_halted)
+            | (u8::from(self.is_marked) << 1)
+            | (u8::from(self.has_overflowed) << 2);
         let [deliveries, rings] = [left.deliveries, left.rings].map(Option::unwrap_or_default);
         let [high, low] = (places.len() as u16).to_be_bytes();
-        let head =
-            [deliveries, rings, left.losses, left.copies, left.restarts, u8::from(*has_halted), high, low];
+        let head = [deliveries, rings, left.losses, left.copies, left.restarts, flags, high, low];
         // The head is mixed on its own, so that it cannot cancel a difference in the first place.
         let untimed =
             timers.iter().fold(digest(digest(u64::from_le_bytes(head), &[0]), places), |sum, it| {
@@ -100,15 +135,22 @@ impl Position {
 }
 
 impl Games {
-    pub(crate) fn new(board: &Board) -> Self {
+    pub(crate) fn new(board: &Board, at_end: AtEnd) -> Self {
         let run = board.run();
         Self {
             orders: Orders::new(run.setup(), Powers::default()),
             source: sandbox::source(run.dials()),
             budget: board.budget(),
+            at_end,
+            overflow: Cell::default(),
             checked: RefCell::default(),
             endings: RefCell::default(),
         }
+    }
+
+    /// Whether the ends of runs are checked.
+    pub(crate) fn has_at_end(&self) -> bool {
+        self.source.has_at_end && self.at_end == AtEnd::Ends
     }
 
     /// Whether any node has had a timer so far.
@@ -128,10 +170,21 @@ impl Games {
 
     /// Whether an assertion or a handler has failed.
     pub(crate) fn is_broken(&self, position: &Position) -> bool {
-        let is_quiet = self.waiting(position) == 0 && position.timers.is_empty();
-        position.has_halted
-            || self.fails(position, Check::Always)
-            || is_quiet && self.fails(position, Check::AtEnd)
+        let is_end = match self.at_end {
+            AtEnd::Ends => self.waiting(position) == 0 && !position.has_timer(),
+            AtEnd::Rests => self.waiting(position) == 0,
+            AtEnd::AfterMarker => position.is_marked,
+        };
+        !position.has_overflowed
+            && (position.has_halted
+                || self.fails(position, Check::Always)
+                || is_end && self.fails(position, Check::AtEnd))
+    }
+
+    /// How a board comes to the failure of a broken position.
+    pub(crate) fn close(&self, position: &Position) -> Close {
+        let halts = self.at_end == AtEnd::Ends || position.has_halted || self.fails(position, Check::Always);
+        if halts { Close::Halt } else { Close::Check }
     }
 
     /// The same as [`Board::key`].
@@ -155,20 +208,23 @@ impl Games {
 
     /// The start, with its times.
     pub(crate) fn start(&self) -> Position {
-        let tables = &mut *self.orders.tables.borrow_mut();
         let mut position = Position {
             places: vec![0; self.nodes()],
             timers: Vec::new(),
             agenda: Some(Agenda::default()),
             left: self.budget,
             has_halted: false,
+            is_marked: false,
+            has_overflowed: false,
             moves: 0,
+            timeouts: Timeouts::default(),
         };
         for node in NodeId::first(self.nodes()) {
+            let tables = &mut *self.orders.tables.borrow_mut();
             let end = tables.end(IsolatedNode::new(&self.orders.setup, node).start());
             self.apply(end, node.index(), &mut position, tables);
         }
-        position
+        self.marked(position)
     }
 
     /// Adds the moves that can be made. Without exact times, equal messages in a row give one move of each kind.
@@ -183,7 +239,7 @@ impl Games {
         let messages = || (nodes..places.len()).filter(is_own);
         let on_links = || messages().filter(|place| link(*place).0 != link(*place).1);
         let mut add = |verb: Verb, places: &mut dyn Iterator<Item = usize>| {
-            if left.allows(verb) {
+            if left.allows(verb) && !position.has_overflowed {
                 choices.extend(places.map(|place| (verb, place)));
             }
         };
@@ -212,7 +268,8 @@ impl Games {
                 self.give(to.index(), Input::Message(message), &mut next);
             }
             Verb::Ring => {
-                let Timer { node, name, .. } = next.timers[place];
+                let Timer { node, name, length } = next.timers[place];
+                next.timeouts = next.timeouts.and(length);
                 let own = timer_place(next.places[node], name, &self.orders.tables.borrow());
                 self.give(node, Input::Timer(own.expect("the node has this timer") as u16), &mut next);
             }
@@ -227,7 +284,25 @@ impl Games {
             }
             Verb::Script => {}
         }
-        next
+        self.marked(next)
+    }
+
+    fn marked(&self, mut position: Position) -> Position {
+        if self.at_end == AtEnd::AfterMarker && !position.is_marked {
+            position.is_marked = self.fails(&position, Check::Marker);
+        }
+        position
+    }
+
+    /// The move that delivers a waiting message, or rings a timer.
+    fn choice_of(&self, position: &Position, item: Item) -> Option<Choice> {
+        Some(match item {
+            Item::Message(message) => {
+                let place = position.places[self.nodes()..].iter().position(|it| *it == message)?;
+                (Verb::Deliver, self.nodes() + place)
+            }
+            Item::Timer(..) => (Verb::Ring, position.timers.iter().position(|it| Item::of(*it) == item)?),
+        })
     }
 
     fn nodes(&self) -> usize {
@@ -286,9 +361,9 @@ impl Games {
     }
 
     fn give(&self, node: usize, input: Input, position: &mut Position) {
-        let tables = &mut *self.orders.tables.borrow_mut();
-        let end = tables.turn(position.places[node], input, &self.orders);
-        self.apply(end, node, position, tables);
+        let end = self.orders.tables.borrow_mut().turn(position.places[node], input, &self.orders);
+        self.apply(end, node, position, &self.orders.tables.borrow());
+        self.note_overflow(node, position);
     }
 }
 

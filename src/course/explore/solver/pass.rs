@@ -4,21 +4,25 @@
 //! could be a node's earliest, so a proof holds for any delays. If the board cannot play its failure, it is repeated with the
 //! board's times.
 
+use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 use super::MAX_STATES;
 use crate::board::MAX_MOVES;
-use crate::explore::orders::games::{Choice, Ending, Games, Position, Timing};
+use crate::explore::orders::games::{Choice, Ending, Games, MAX_WAITING, Position, Series, Timing};
 use crate::explore::search::{Outcome, Search, System};
 
-/// The limits on timers that are tried in turn, where free timers give too many states.
-const RINGS: [u8; 5] = [1, 2, 3, 5, 8];
+/// The limits on timers and on deliveries that are tried in turn, where free ones give too many states.
+const LIMITS: [(u8, u8); 5] = [(1, 20), (2, 30), (3, 40), (5, 60), (8, 80)];
+
+/// How many other timers may ring before a series of timeouts.
+const MAX_BEFORE_SERIES: u8 = 2;
 
 /// How many moves a pass may spend on endings, for each state that it may see.
 const FOLLOWED_PER_STATE: usize = 40;
 
-/// How many messages may wait in a game that is longer than a board's.
-const MAX_WAITING: usize = 100;
+/// How many moves of series take about as long as a state of another pass.
+const SERIES_MOVES_PER_STATE: usize = 4;
 
 /// What a pass is for.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -27,46 +31,86 @@ pub(super) enum Stage {
     Games,
     /// The same games, each state followed to its end.
     Endings,
-    /// Both, after one of those has reached its limit; with a limit on timers if they were free.
+    /// Both under a [`Limit`], after one of those has had too many states.
     Limited,
     /// The first states of a proof again, each with all its times, since an endless failure may depend on them.
     Times,
+    /// Long series of timeouts, from the states in which at most so many timers have rung.
+    Series(u8),
+}
+
+/// What a search allows where the board's budget has no limit.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+pub(super) struct Limit {
+    pub(super) rings: Option<u8>,
+    pub(super) deliveries: Option<u8>,
 }
 
 #[derive(Clone, Copy)]
 pub(super) struct Pass {
     pub(super) stage: Stage,
     pub(super) timing: Timing,
-    /// The search's own limit on timers.
-    pub(super) rings: Option<u8>,
+    pub(super) limit: Limit,
+}
+
+impl Limit {
+    pub(super) const NONE: Self = Self { rings: None, deliveries: None };
+
+    /// The smallest on these kinds of moves.
+    pub(super) fn smallest(on_rings: bool, on_deliveries: bool) -> Self {
+        Self { rings: on_rings.then_some(LIMITS[0].0), deliveries: on_deliveries.then_some(LIMITS[0].1) }
+    }
+
+    fn larger(self) -> Option<Self> {
+        let on_same = |(rings, deliveries): (u8, u8)| Self {
+            rings: self.rings.and(Some(rings)),
+            deliveries: self.deliveries.and(Some(deliveries)),
+        };
+        LIMITS.map(on_same).into_iter().find(|it| it.rings > self.rings || it.deliveries > self.deliveries)
+    }
 }
 
 impl Pass {
-    pub(super) const FIRST: Self = Self { stage: Stage::Games, timing: Timing::Any, rings: None };
+    pub(super) const FIRST: Self = Self { stage: Stage::Games, timing: Timing::Any, limit: Limit::NONE };
+    pub(super) const SERIES: Self =
+        Self { stage: Stage::Series(0), timing: Timing::Exact, limit: Limit::NONE };
 
     /// The pass after this one has found nothing in all its states.
-    pub(super) fn after_completion(self, has_at_end: bool, is_small: bool) -> Option<Self> {
-        let more_rings = RINGS.into_iter().find(|more| is_small && self.rings.is_some_and(|it| it < *more));
+    pub(super) fn after_completion(self, games: &Games, is_small: bool) -> Option<Self> {
         match self.stage {
-            Stage::Limited if more_rings.is_some() => Some(Self { rings: more_rings, ..self }),
-            Stage::Games if has_at_end => Some(Self { stage: Stage::Endings, ..self }),
-            Stage::Endings | Stage::Limited if has_at_end => Some(self.with_times()),
+            Stage::Limited if let Some(limit) = self.limit.larger().filter(|_| is_small) => {
+                Some(Self { limit, ..self })
+            }
+            // An overflow is a failure after all if the plain run has it.
+            Stage::Games if games.has_at_end() || games.overflow().is_some() => {
+                Some(Self { stage: Stage::Endings, ..self })
+            }
+            Stage::Endings | Stage::Limited if games.has_at_end() => Some(self.with_times()),
+            Stage::Series(rings) if rings < MAX_BEFORE_SERIES => {
+                Some(Self { stage: Stage::Series(rings + 1), ..self })
+            }
             _ => None,
         }
     }
 
-    pub(super) fn smaller(self, has_free_timers: bool) -> Self {
-        Self { stage: Stage::Limited, rings: has_free_timers.then_some(RINGS[0]), ..self }
+    pub(super) fn within(self, limit: Limit) -> Self {
+        Self { stage: Stage::Limited, limit, ..self }
     }
 
     pub(super) fn with_times(self) -> Self {
         Self { stage: Stage::Times, timing: Timing::Exact, ..self }
     }
 
+    pub(super) fn is_series(self) -> bool {
+        matches!(self.stage, Stage::Series(_))
+    }
+
     /// The first state, from the board's position.
-    pub(super) fn start(self, position: &Position) -> Position {
+    fn start(self, position: &Position) -> Position {
         let mut start = position.clone();
-        start.left.rings = self.rings.or(start.left.rings);
+        let rings = if let Stage::Series(rings) = self.stage { Some(rings) } else { self.limit.rings };
+        start.left.rings = rings.or(start.left.rings);
+        start.left.deliveries = self.limit.deliveries.or(start.left.deliveries);
         if (self.stage, self.timing) == (Stage::Games, Timing::Any) { start.untimed() } else { start }
     }
 
@@ -74,8 +118,8 @@ impl Pass {
         match self.stage {
             Stage::Games | Stage::Endings => MAX_STATES,
             Stage::Limited => MAX_STATES / 4,
-            Stage::Times if games.endless_runs() == (false, false) => MAX_STATES / 100,
-            Stage::Times => MAX_STATES / 10,
+            Stage::Times if games.endless_runs() != (false, false) => MAX_STATES / 10,
+            Stage::Times | Stage::Series(_) => MAX_STATES / 100,
         }
     }
 }
@@ -86,7 +130,7 @@ pub(super) fn is_flooded(games: &Games, position: &Position) -> bool {
 }
 
 /// The games that go on from one position.
-struct Onward(Rc<Games>, Position, Timing);
+struct Onward(Rc<Games>, Position, Pass);
 
 impl System for Onward {
     type State = Position;
@@ -97,7 +141,7 @@ impl System for Onward {
     }
 
     fn choices(&self, position: &Position, choices: &mut Vec<Choice>) {
-        self.0.choices(position, self.2, choices);
+        self.0.choices(position, self.2.timing, choices);
     }
 
     fn next(&self, position: &Position, choice: &Choice) -> Position {
@@ -105,7 +149,8 @@ impl System for Onward {
     }
 
     fn digest(&self, position: &Position) -> u64 {
-        position.digest(self.2)
+        // A series needs moves that the board can play, but not each of their timings.
+        position.digest(if self.2.is_series() { Timing::Any } else { self.2.timing })
     }
 }
 
@@ -118,26 +163,54 @@ pub(super) struct Passing {
     max_states: usize,
     /// [`Games::moves_followed`] at its beginning.
     followed: usize,
+    /// Those parts of its limit that have kept a move from being made.
+    reached: Rc<Cell<Limit>>,
+    /// If it is a pass of series, those of the whole search.
+    series: Option<Rc<RefCell<Series>>>,
 }
 
 impl Passing {
-    pub(super) fn new(games: &Rc<Games>, pass: Pass, position: &Position) -> Self {
+    pub(super) fn new(
+        games: &Rc<Games>,
+        pass: Pass,
+        position: &Position,
+        series: &Rc<RefCell<Series>>,
+    ) -> Self {
         let (own, followed, max_states) = (Rc::clone(games), games.moves_followed(), pass.max_states(games));
-        // A limit that the search has set itself must not hide a failure of the plain run.
-        let follows = pass.stage != Stage::Games && (games.source.has_at_end || pass.rings.is_some());
-        let stops = move |it: &Position| {
-            own.is_broken(it)
-                || is_flooded(&own, it)
-                || follows && !matches!(own.ending(it), Ending::Good)
-                || own.moves_followed() - followed > FOLLOWED_PER_STATE * max_states
+        let (reached, series) =
+            (Rc::new(Cell::new(Limit::NONE)), pass.is_series().then(|| Rc::clone(series)));
+        let noted = Rc::clone(&reached);
+        let stops: Stops = match series.clone() {
+            Some(series) => Box::new(move |it| {
+                let series = &mut *series.borrow_mut();
+                own.is_broken(it) || series.is_spent() || !it.has_overflowed && series.fails_from(&own, it)
+            }),
+            None => Box::new(move |it| {
+                let (mut limit, left) = (noted.get(), it.left);
+                if left.rings == Some(0) && it.has_timer() {
+                    limit.rings = pass.limit.rings;
+                }
+                if left.deliveries == Some(0) && own.waiting(it) > 0 {
+                    limit.deliveries = pass.limit.deliveries;
+                }
+                noted.set(limit);
+                // The first ending is the plain run, so no limit of the search's own hides its failure.
+                own.is_broken(it)
+                    || is_flooded(&own, it)
+                    || pass.stage != Stage::Games && !matches!(own.ending(it), Ending::Good)
+                    || own.moves_followed() - followed > FOLLOWED_PER_STATE * max_states
+            }),
         };
-        let onward = Onward(Rc::clone(games), pass.start(position), pass.timing);
-        let search = Search::new(onward, Box::new(stops) as Stops, max_states);
-        Self { games: Rc::clone(games), search, max_states, followed }
+        let search = Search::new(Onward(Rc::clone(games), pass.start(position), pass), stops, max_states);
+        Self { games: Rc::clone(games), search, max_states, followed, reached, series }
     }
 
     pub(super) fn states(&self) -> usize {
         self.search.states()
+    }
+
+    pub(super) fn reached(&self) -> Limit {
+        self.reached.get()
     }
 
     /// Whether it has used so little of its limits that a larger pass may end too.
@@ -148,6 +221,14 @@ impl Passing {
 
     /// A bad way leads to a failure, to a position without a good ending, or to one at which a limit was reached.
     pub(super) fn advance(&mut self, states: usize) -> Option<Outcome<Choice>> {
-        self.search.advance(states)
+        let Some(series) = &self.series else { return self.search.advance(states) };
+        // One state may take thousands of moves, and the page must stay responsive.
+        let work = || series.borrow().work();
+        let until = work().saturating_add(states.saturating_mul(SERIES_MOVES_PER_STATE));
+        let outcome = (0..states).take_while(|_| work() <= until).find_map(|_| self.search.advance(1))?;
+        Some(match (outcome, series.borrow_mut().found.take()) {
+            (Outcome::Bad(way), Some(series)) => Outcome::Bad([way, series].concat()),
+            (outcome, _) => outcome,
+        })
     }
 }

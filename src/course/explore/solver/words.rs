@@ -2,8 +2,10 @@
 
 use lightcone_words::{say, translated};
 
+use super::pass::Limit;
 use super::{Solving, Verdict};
-use crate::explore::orders::games::{Games, MAX_FOLLOWED, MIN_FOLLOWED};
+use crate::board::Budget;
+use crate::explore::orders::games::{Games, MIN_FOLLOWED, Overflow};
 
 /// Why a search is undecided.
 #[derive(Clone, Copy)]
@@ -13,7 +15,9 @@ pub(super) enum Doubt {
     TooMany,
     /// The shortest failure takes so many moves.
     TooLong(usize),
-    Unsettled,
+    /// A run was followed for so many moves.
+    Unsettled(usize),
+    Slow(usize),
     Starved,
     TimerOrder,
     /// The engine did not do what the search expected.
@@ -33,12 +37,57 @@ impl Doubt {
             Self::Chance => translated!("verdict.chance").to_owned(),
             Self::TooMany => translated!("verdict.too-many").to_owned(),
             Self::TooLong(moves) => say!("verdict.too-long", moves),
-            Self::Unsettled => say!("verdict.unsettled", moves = MAX_FOLLOWED),
+            Self::Unsettled(moves) => say!("verdict.unsettled", moves),
+            Self::Slow(moves) => say!("verdict.slow", moves),
             Self::Starved => translated!("verdict.starved").to_owned(),
             Self::TimerOrder => translated!("verdict.timer-order").to_owned(),
             Self::Differs => translated!("verdict.differs").to_owned(),
         };
         say!("verdict.undecided", why)
+    }
+}
+
+/// What a search that found no failure has covered.
+#[derive(Default)]
+pub(crate) struct Proof {
+    limit: Limit,
+    overflow: Option<Overflow>,
+    bounds: String,
+    states: usize,
+    notes: Vec<String>,
+}
+
+impl Proof {
+    /// Takes on the limits of another search of the same program, where they are tighter.
+    pub(crate) fn restrict(&mut self, other: &Self) {
+        let least = |one: Option<u8>, other: Option<u8>| one.into_iter().chain(other).min();
+        self.limit.rings = least(self.limit.rings, other.limit.rings);
+        self.limit.deliveries = least(self.limit.deliveries, other.limit.deliveries);
+        self.overflow = self.overflow.or(other.overflow);
+    }
+
+    /// The limit that the search set itself: `at most 3 timers`.
+    pub(crate) fn own_limit(&self) -> Option<String> {
+        let Limit { rings, deliveries } = self.limit;
+        if self.limit == Limit::NONE {
+            return self.overflow.map(|it| say!("verdict.no-overflow", line = it.line));
+        }
+        Some(say!("verdict.at-most", limits = Budget { rings, deliveries, ..Budget::default() }.limits(&[])))
+    }
+
+    pub(crate) fn sentence(&self) -> String {
+        let (bounds, states) = (&self.bounds, self.states);
+        let mut all = match self.own_limit() {
+            Some(limit) => vec![say!("verdict.limited", limit), say!("verdict.tried", bounds, states)],
+            None => vec![say!("verdict.proved", bounds, states)],
+        };
+        all.extend(self.limit.rings.map(|_| translated!("verdict.series").to_owned()));
+        all.extend(self.overflow.map(|Overflow { line, moves, timeouts }| match timeouts {
+            Some(timeouts) => say!("verdict.overflow", line, timeouts),
+            None => say!("verdict.late-overflow", line, moves),
+        }));
+        all.extend(self.notes.iter().cloned());
+        all.join(" ")
     }
 }
 
@@ -56,30 +105,30 @@ impl Solving {
                 let later = || translated!("verdict.later").to_owned();
                 [broken(run.length()), run.close.sentence().unwrap_or_else(later)].join(" ")
             }
-            Verdict::Safe => self.proof_in_words(),
+            Verdict::Safe => self.proof().sentence(),
             Verdict::Unproven(why) => why.clone(),
         }
     }
 
-    fn proof_in_words(&self) -> String {
+    /// After [`Verdict::Safe`].
+    pub(crate) fn proof(&self) -> Proof {
         let (budget, source) = (self.budget(), &self.games.source);
         let bounds = budget.in_words(self.board.engine().trace().names());
         let (has_lap, has_unfinished) = self.games.endless_runs();
-        let has_endless = source.has_at_end && (has_lap || has_unfinished);
+        let has_endless = self.games.has_at_end() && (has_lap || has_unfinished);
         let missing = [
             (source.names_fault("reliable") && budget.losses == 0, "lose 1"),
             (source.names_fault("crashes") && budget.restarts == 0, "restart 1"),
         ];
         let missing = Vec::from_iter(missing.into_iter().filter(|(is_so, _)| *is_so).map(|(_, moves)| moves));
         let notes = [
-            (true, say!("verdict.proved", bounds, states = self.states)),
-            (self.pass.rings.is_some(), translated!("verdict.own-limit").to_owned()),
             (budget.restarts > 0, translated!("verdict.restart").to_owned()),
             (has_endless, translated!("verdict.endless").to_owned()),
             (has_endless && !self.has_all_times, translated!("verdict.one-timing").to_owned()),
             (has_unfinished, say!("verdict.unfinished", moves = MIN_FOLLOWED)),
             (!missing.is_empty(), say!("verdict.header", moves = missing.join(", "))),
         ];
-        Vec::from_iter(notes.into_iter().filter(|(is_so, _)| *is_so).map(|(_, note)| note)).join(" ")
+        let notes = notes.into_iter().filter(|(is_so, _)| *is_so).map(|(_, note)| note).collect();
+        Proof { limit: self.own_limit(), overflow: self.games.overflow(), bounds, states: self.states, notes }
     }
 }

@@ -5,7 +5,7 @@ use super::keys::{keys_and_diff, node, nodes, quotes, split, unknown_key};
 use crate::board::Budget;
 use crate::lesson::block::{Bad, list};
 
-const GOAL: [&str; 7] = ["say", "else", "reach", "ends", "never", "without", "moves"];
+const GOAL: [&str; 9] = ["say", "else", "reach", "ends", "always ends", "never", "after", "without", "moves"];
 
 /// The guards of a puzzle. Texts are plain.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -22,7 +22,7 @@ pub struct Guards {
     pub cheats: Vec<(usize, String)>,
 }
 
-/// A state that some run must reach, or none may.
+/// A state that some run must reach, that every run must end in, or that none may reach.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Goal {
     /// Its line in the checklist.
@@ -33,12 +33,21 @@ pub struct Goal {
     pub demand: Demand,
     /// An expression over `nodes`.
     pub condition: String,
+    /// For [`Demand::Never`]: the condition counts only once this one has been true.
+    pub after: Option<String>,
     /// The nodes that run no handler.
     pub without: Vec<usize>,
     /// The moves of its search.
     pub budget: Budget,
     /// The line of its block.
     pub line: usize,
+}
+
+impl Goal {
+    /// Its expressions over `nodes`.
+    pub fn conditions(&self) -> impl Iterator<Item = &String> {
+        self.after.iter().chain([&self.condition])
+    }
 }
 
 /// When a goal's condition must be true.
@@ -50,6 +59,15 @@ pub enum Demand {
     End,
     /// In no run.
     Never,
+    /// At the end of every run.
+    EveryEnd,
+}
+
+impl Demand {
+    /// Whether one run is enough to meet it. Otherwise one is enough to refute it.
+    pub fn needs_one_run(self) -> bool {
+        matches!(self, Self::Reach | Self::End)
+    }
 }
 
 /// Other inputs.
@@ -76,7 +94,7 @@ impl PuzzleSpec {
     pub(in crate::lesson) fn add_goal(&mut self, block: &str, line: usize) -> Result<(), Bad> {
         let nodes = nodes(&self.given.text)?;
         let (mut sentence, mut missed) = (String::new(), String::new());
-        let (mut demands, mut without) = (Vec::new(), Vec::new());
+        let (mut demands, mut without, mut after) = (Vec::new(), Vec::new(), None);
         let mut budget = Budget { losses: 0, copies: 0, restarts: 0, ..self.budget };
         each_key(block, &mut |key, value| {
             let condition = value.trim_matches('`').to_owned();
@@ -85,6 +103,8 @@ impl PuzzleSpec {
                 "else" => value.clone_into(&mut missed),
                 "reach" => demands.push((Demand::Reach, condition)),
                 "ends" => demands.push((Demand::End, condition)),
+                "always ends" => demands.push((Demand::EveryEnd, condition)),
+                "after" => after = Some(condition),
                 "never" => demands.push((Demand::Never, condition)),
                 "without" => {
                     without = list(value).iter().map(|it| node(it, &nodes)).collect::<Result<_, _>>()?;
@@ -98,10 +118,14 @@ impl PuzzleSpec {
         let Some((demand, condition)) = demands.pop().filter(|_| is_whole) else {
             return Err((
                 0,
-                "a goal needs `say:`, `else:`, and one of `reach:`, `ends:` and `never:`".to_owned(),
+                "a goal needs `say:`, `else:`, and one of `reach:`, `ends:`, `always ends:` and `never:`"
+                    .to_owned(),
             ));
         };
-        self.guards.goals.push(Goal { sentence, missed, demand, condition, without, budget, line });
+        if after.is_some() && demand != Demand::Never {
+            return Err((0, "`after:` goes only with `never:`; leave it out".to_owned()));
+        }
+        self.guards.goals.push(Goal { sentence, missed, demand, condition, after, without, budget, line });
         Ok(())
     }
 
@@ -112,7 +136,8 @@ impl PuzzleSpec {
         }
         let mut variation = Variation { line, ..Variation::default() };
         let is_known = |old: &str| {
-            self.given.text.contains(old) || self.guards.goals.iter().any(|it| it.condition.contains(old))
+            self.given.text.contains(old)
+                || self.guards.goals.iter().flat_map(Goal::conditions).any(|it| it.contains(old))
         };
         each_key(block, &mut |key, value| {
             match (key, &quotes(value).0[..]) {

@@ -23,7 +23,7 @@ impl Check<'_> {
                 &format!("quote whole words of the code, outside comments ({})", mistake.help),
             );
         }
-        let goals = guards.goals.iter().map(|goal| (goal.line, with_goal(text, goal, &goal.condition)));
+        let goals = guards.goals.iter().map(|goal| (goal.line, with_goal(text, goal)));
         let varied = guards.variation.iter().map(|variation| (variation.line, guarded.varied(text)));
         let mut is_fit = true;
         for (line, changed) in goals.chain(varied) {

@@ -49,6 +49,16 @@ pub(super) struct LastCall {
     pub(super) failure: Option<Box<Failure>>,
 }
 
+impl LastCall {
+    /// The line at which a number overflowed, if the call failed so.
+    pub(super) fn overflow(&self) -> Option<u32> {
+        let mistake = &self.failure.as_ref()?.mistake;
+        let is_of_integer =
+            mistake.what.starts_with("attempt to ") && mistake.what.ends_with(" with overflow");
+        (is_of_integer || mistake.what.starts_with("overflow when ")).then_some(mistake.line)
+    }
+}
+
 /// The state that a node has written under this key; empty if there is none.
 pub(super) fn stored(key: &str, cx: &Context<'_>) -> Bytes {
     Bytes::new(&cx.disk::<Vec<u8>>(key).unwrap_or_default())
@@ -233,6 +243,10 @@ impl Serialize for Guest {
                     all.insert(SECOND_FACE.to_owned(), fields(&twin.state));
                 }
                 all.serialize(serializer)
+            }
+            // A search may go on beside an overflow, so that must differ from other failures. No state begins with this byte.
+            false if let Some(line) = self.last.as_ref().and_then(LastCall::overflow) => {
+                serializer.serialize_bytes(&[&[u8::MAX][..], &line.to_le_bytes()].concat())
             }
             false if self.last.as_ref().is_some_and(|call| call.failure.is_some()) => {
                 serializer.serialize_unit()

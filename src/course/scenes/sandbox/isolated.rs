@@ -18,6 +18,13 @@ pub(crate) enum Check {
     Crashed(NodeId),
     /// `at_end`.
     AtEnd,
+    /// `always` as if no node were honest. No run without traitors makes this call, so a search can ask a condition by it.
+    Marker,
+}
+
+/// The line at which a node's last handler has overflowed.
+pub(crate) fn overflow(node: &IsolatedNode) -> Option<u32> {
+    node.program::<Guest>()?.last.as_ref()?.overflow()
 }
 
 /// Whether a check fails on nodes that are all up.
@@ -33,7 +40,7 @@ pub(crate) fn fails(nodes: &[Arc<IsolatedNode>], check: Check) -> bool {
             state: if is_up { guest.state.clone() } else { guest.disk.clone() },
             skew: source.skews.get(usize::from(node)).map_or(0, |skew| i64::from(*skew)),
             is_up,
-            is_honest: true,
+            is_honest: check != Check::Marker,
         }
     };
     let views = (0..).zip(&guests).map(view).collect();

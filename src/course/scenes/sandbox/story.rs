@@ -4,6 +4,7 @@
 //! |---|---|
 //! | `replay` | records each call of a handler, with the node's fields before and after it |
 //! | `chain` | finds the calls and fields that the failure needs |
+//! | `order` | adds those that it needs for their order alone |
 //! | `causes` | picks those that most likely hold a challenge's mistake |
 //! | `faults` | tells what the faults did |
 //! | `handlers` | tells the calls, and picks those of the short form |
@@ -13,11 +14,12 @@ mod causes;
 mod chain;
 mod faults;
 mod handlers;
+mod order;
 pub(super) mod replay;
 mod treason;
 
 use lightcone_engine::base::{EventId, MessageId, NodeId, Sort, TrueTime};
-use lightcone_engine::sim::{Engine, EventKind, Trace};
+use lightcone_engine::sim::{Act, Engine, EventKind, Trace};
 use lightcone_words::say;
 
 use super::workload::referee;
@@ -25,6 +27,7 @@ use crate::scenes::Evidence;
 use crate::scenes::extras::Line;
 use chain::Chain;
 use faults::Faults;
+use order::Order;
 use replay::{Replay, rounded};
 
 /// How many bytes the two values of a failed `assert_eq!` may take in the last sentence.
@@ -125,16 +128,20 @@ pub fn story(run: &Engine, ending: Option<&Ending>) -> Story {
         return Story::default();
     };
     let replay = Replay::of(run, end);
-    let chain = match (&given, run.halt()) {
+    let mut chain = match (&given, run.halt()) {
         (Some(events), _) => Chain::to_events(&replay, events),
         (None, Some(_)) => Chain::to_halt(&replay),
         (None, None) => Chain::default(),
     };
+    let is_endless = run.tape().actions().iter().any(|it| matches!(it.act, Act::End));
+    let mut order =
+        if given.is_none() { Order::of(&replay, &mut chain, is_endless) } else { Order::default() };
     let faults = Faults::of(&replay, &chain, end);
     let mut sentences = treason::tell(run, &replay.text, end);
-    let is_challenge = !referee::calls(run).is_empty();
-    let causes = if is_challenge { causes::of(&replay, &chain) } else { Vec::new() };
-    sentences.extend(handlers::tell(&replay, &chain, &faults, &causes));
+    if !referee::calls(run).is_empty() {
+        order.main.extend(causes::of(&replay, &chain));
+    }
+    sentences.extend(handlers::tell(&replay, &chain, &faults, &order));
     sentences.extend(faults.sentences);
     sentences.order_by_key(|it| it.event);
     let mut sentences = joined(cuts_folded(sentences, trace), trace);

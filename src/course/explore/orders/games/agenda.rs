@@ -67,6 +67,11 @@ impl Agenda {
         self.entries.first().map(|it| it.item)
     }
 
+    /// What was sent or set after so many moves, or else all that waits; the earliest first.
+    pub(super) fn added_after(&self, moves: Option<usize>) -> impl DoubleEndedIterator<Item = Item> {
+        self.entries.iter().filter(move |it| Some(it.added) > moves).map(|it| it.item)
+    }
+
     /// The name of a node's earliest timer.
     pub(super) fn earliest_timer(&self, of: usize) -> Option<u32> {
         self.entries.iter().find_map(|it| match it.item {
@@ -82,7 +87,12 @@ impl Agenda {
 
     /// Mixes in the order of the entries, and how long each still waits.
     pub(super) fn digest(&self, seed: u64) -> u64 {
-        self.entries.iter().fold(seed, |sum, Entry { item, due, .. }| {
+        self.digest_of(seed, |_| true)
+    }
+
+    /// The same for some items.
+    pub(super) fn digest_of(&self, seed: u64, counts: impl Fn(Item) -> bool) -> u64 {
+        self.entries.iter().filter(|it| counts(it.item)).fold(seed, |sum, Entry { item, due, .. }| {
             let (kind, place) = match *item {
                 Item::Message(message) => (0, message),
                 Item::Timer(node, name) => (node as u32 + 1, name),

@@ -10,6 +10,7 @@ use lightcone_words::say;
 
 use super::chain::{Chain, ClockError, Need};
 use super::faults::{Arrival, Faults};
+use super::order::Order;
 use super::replay::{Change, Replay, Step};
 use super::{Sentence, listed, names};
 
@@ -31,23 +32,26 @@ struct Told<'a> {
     step: &'a Step,
     need: Need,
     arrival: Option<Arrival>,
+    /// The receive of the message that its own has overtaken.
+    overtaken: Option<EventId>,
     is_main: bool,
 }
 
-/// The sentences of the chain's handlers, and of those that got a late, doubled or altered message. The steps at
-/// `causes` belong to the short form.
-pub(super) fn tell(replay: &Replay<'_>, chain: &Chain, faults: &Faults, causes: &[usize]) -> Vec<Sentence> {
+/// The sentences of the chain's handlers, and of those that got a late, doubled or altered message.
+pub(super) fn tell(replay: &Replay<'_>, chain: &Chain, faults: &Faults, order: &Order) -> Vec<Sentence> {
     let mut all: Vec<Told<'_>> = Vec::new();
     for (place, step) in replay.steps.iter().enumerate().filter(|(_, it)| it.call.is_some()) {
         let arrival = step.input.and_then(|input| faults.arrivals.get(&input).copied());
         let unneeded = || arrival.map(|_| Need { depth: u32::MAX, ..Need::default() });
         if let Some(need) = chain.0.get(&place).cloned().or_else(unneeded) {
+            let overtaking = order.overtaking.filter(|(early, _)| *early == place);
             all.push(Told {
                 place,
                 step,
                 need,
                 arrival,
-                is_main: arrival.is_some() || causes.contains(&place),
+                overtaken: overtaking.and_then(|(_, late)| replay.steps[late].input),
+                is_main: arrival.is_some() || order.main.contains(&place),
             });
         }
     }
@@ -183,6 +187,10 @@ fn input(replay: &Replay<'_>, repeats: &[Told<'_>]) -> String {
             }
         }
         _ => say!("story.restarts", node),
+    };
+    let what = match first.overtaken {
+        Some(event) => say!("story.overtakes", what, message = trace.label_word(event)),
+        None => what,
     };
     match first.need.clock {
         Some(ClockError::Jump) => say!("story.after-jump", what),

@@ -3,18 +3,18 @@
 use std::ops::Range;
 
 /// The checks that a program may have.
-pub(super) const CHECKS: [&str; 2] = ["always", "at_end"];
+pub(crate) const CHECKS: [&str; 2] = ["always", "at_end"];
 
 /// A program, or a part of one.
-pub(super) struct Code<'t> {
+pub(crate) struct Code<'t> {
     text: &'t str,
-    pub(super) tokens: Vec<&'t str>,
+    pub(crate) tokens: Vec<&'t str>,
     /// The byte at which each token begins.
     starts: Vec<usize>,
 }
 
 impl<'t> Code<'t> {
-    pub(super) fn of(text: &'t str) -> Self {
+    pub(crate) fn of(text: &'t str) -> Self {
         let (mut code, mut rest) = (Self { text, tokens: Vec::new(), starts: Vec::new() }, text.trim_start());
         while !rest.is_empty() {
             let (token, after) = rest.split_at(token_length(rest).unwrap_or(rest.len()));
@@ -28,7 +28,7 @@ impl<'t> Code<'t> {
     }
 
     /// The tokens of each occurrence of a part.
-    pub(super) fn find(&self, part: &str) -> Vec<Range<usize>> {
+    pub(crate) fn find(&self, part: &str) -> Vec<Range<usize>> {
         let part = Code::of(part).tokens;
         let starts =
             (0..self.tokens.len()).filter(|at| !part.is_empty() && self.tokens[*at..].starts_with(&part));
@@ -36,7 +36,7 @@ impl<'t> Code<'t> {
     }
 
     /// The tokens of each item at the top level, with its attributes.
-    pub(super) fn items(&self) -> Vec<Range<usize>> {
+    pub(crate) fn items(&self) -> Vec<Range<usize>> {
         let (mut items, mut start, mut depth) = (Vec::new(), 0, 0);
         for (at, token) in self.tokens.iter().enumerate() {
             depth +=
@@ -50,23 +50,38 @@ impl<'t> Code<'t> {
     }
 
     /// The name behind a keyword in an item's head.
-    pub(super) fn name(&self, item: &Range<usize>, keyword: &str) -> Option<&'t str> {
+    pub(crate) fn name(&self, item: &Range<usize>, keyword: &str) -> Option<&'t str> {
         let head = self.tokens[item.clone()].iter().take_while(|token| **token != "{");
         head.skip_while(|token| **token != keyword).nth(1).copied()
     }
 
+    /// The items from the first function with one of these names on.
+    pub(crate) fn items_from(&self, functions: &[&str]) -> Vec<Range<usize>> {
+        let is_named = |item: &Range<usize>| self.name(item, "fn").is_some_and(|it| functions.contains(&it));
+        self.items().into_iter().skip_while(|item| !is_named(item)).collect()
+    }
+
+    /// Where it has an item of another program unchanged: at the top level, and behind no other attribute.
+    pub(crate) fn kept(&self, other: &Code<'_>, item: &Range<usize>) -> Option<Range<usize>> {
+        let wanted = &other.tokens[item.clone()];
+        self.items().into_iter().find(|own| {
+            let own = &self.tokens[own.clone()];
+            own == wanted || own.strip_prefix(&["pub"]) == Some(wanted)
+        })
+    }
+
     /// The text of some tokens.
-    pub(super) fn source(&self, tokens: &Range<usize>) -> &'t str {
+    pub(crate) fn source(&self, tokens: &Range<usize>) -> &'t str {
         &self.text[self.bytes(tokens)]
     }
 
     /// The line of a token, from 1.
-    pub(super) fn line(&self, token: usize) -> u32 {
+    pub(crate) fn line(&self, token: usize) -> u32 {
         self.text[..self.starts[token]].matches('\n').count() as u32 + 1
     }
 
     /// The text with some tokens replaced. Of edits that overlap, the first in the text counts.
-    pub(super) fn edited(&self, edits: &[(Range<usize>, String)]) -> String {
+    pub(crate) fn edited(&self, edits: &[(Range<usize>, String)]) -> String {
         let (mut text, mut done) = (String::new(), 0);
         for (at, start) in self.starts.iter().enumerate() {
             if let Some((tokens, new)) = edits.iter().find(|(tokens, _)| tokens.start == at && *start >= done)

@@ -1,0 +1,83 @@
+//! Leaves the needless moves out of a failing run that no breadth-first search has found.
+
+use super::{Choice, Games, Item, Position, Timing, link};
+use crate::board::Verb;
+
+/// How many moves the attempts may take in all.
+const MAX_MOVES: usize = 50_000;
+
+/// A move that keeps its meaning when earlier ones are left out.
+#[derive(Clone, Copy)]
+struct Step {
+    verb: Verb,
+    node: usize,
+    /// `None` for a restart.
+    item: Option<Item>,
+}
+
+impl Games {
+    /// A part of a way from a position with times to a broken one, which leads to a broken one too.
+    pub(crate) fn shortened(&self, start: &Position, way: &[Choice]) -> Vec<Choice> {
+        let (mut best, mut position) = (Vec::new(), start.clone());
+        for &choice in way {
+            best.push((self.step(&position, choice), choice));
+            position = self.next(&position, choice);
+        }
+        let mut moves = 0;
+        let mut leave_out = |best: &mut Vec<(Step, Choice)>, is_left_out: &dyn Fn(usize) -> bool| {
+            if moves < MAX_MOVES {
+                moves += best.len();
+                let steps = best.iter().map(|(step, _)| *step).enumerate();
+                let kept = steps.filter(|(nth, _)| !is_left_out(*nth)).map(|(_, step)| step);
+                if let Some(shorter) = self.breaking(start, kept) {
+                    *best = shorter;
+                }
+            }
+        };
+        // First all but the first and last few moves of one kind at one node, since a series repeats those.
+        for kind in (0..self.nodes()).flat_map(|node| [(Verb::Deliver, node), (Verb::Ring, node)]) {
+            for kept in 0..3 {
+                let is_such = |step: Step| (step.verb, step.node) == kind;
+                let all = Vec::from_iter((0..best.len()).filter(|nth| is_such(best[*nth].0)));
+                if all.len() > 2 * kept {
+                    leave_out(&mut best, &|nth| all[kept..all.len() - kept].binary_search(&nth).is_ok());
+                }
+            }
+        }
+        for single in (0..best.len()).rev() {
+            leave_out(&mut best, &|nth| nth == single);
+        }
+        best.into_iter().map(|(_, choice)| choice).collect()
+    }
+
+    fn step(&self, position: &Position, (verb, place): Choice) -> Step {
+        let (node, item) = match verb {
+            Verb::Ring => (position.timers[place].node, Some(Item::of(position.timers[place]))),
+            Verb::Restart | Verb::Script => (place, None),
+            Verb::Deliver | Verb::Lose | Verb::Copy => {
+                let message = position.places[place];
+                (link(message, &self.orders.tables.borrow()).1.index(), Some(Item::Message(message)))
+            }
+        };
+        Step { verb, node, item }
+    }
+
+    /// Those of the steps that can be made, up to a broken position; `None` if they reach none.
+    fn breaking(&self, start: &Position, steps: impl Iterator<Item = Step>) -> Option<Vec<(Step, Choice)>> {
+        let (mut position, mut made, mut offered) = (start.clone(), Vec::new(), Vec::new());
+        for step in steps {
+            let place = step.item.map_or(Some(step.node), |item| Some(self.choice_of(&position, item)?.1));
+            offered.clear();
+            self.choices(&position, Timing::Exact, &mut offered);
+            let Some(choice) = place.map(|it| (step.verb, it)).filter(|it| offered.contains(it)) else {
+                continue;
+            };
+            position = self.next(&position, choice);
+            made.push((step, choice));
+            if self.is_broken(&position) {
+                return Some(made);
+            }
+        }
+        None
+    }
+}

@@ -1,0 +1,52 @@
+//! Where a program reads a clock or draws a random number, which a search of orders does not vary.
+
+use lightcone_exercises::sandbox::{Reply, Request};
+
+use super::code::Code;
+use super::{Source, interpreter};
+
+impl Source {
+    /// The line in which the code reads a clock, and that in which it draws a random number. What is only printed does not count.
+    pub(crate) fn input_lines(&self) -> (Option<u32>, Option<u32>) {
+        let (reads_clock, draws) = match interpreter::ask(&self.text, &Request::Inputs) {
+            Reply::Inputs { reads_clock, draws } => (reads_clock, draws),
+            _ => (self.reads_clock, self.draws),
+        };
+        let line = |is_used: bool, names| is_used.then(|| first_use(&Code::of(&self.text), names)).flatten();
+        (line(reads_clock, ["now", "wall"]), line(draws, ["random", "seed"]))
+    }
+
+    /// Whether there are such lines.
+    pub(crate) fn inputs(&self) -> (bool, bool) {
+        let (clock, chance) = self.input_lines();
+        (clock.is_some(), chance.is_some())
+    }
+}
+
+/// The program may have variables of these names too, so a use behind `net.` is preferred.
+fn first_use(code: &Code<'_>, names: [&str; 2]) -> Option<u32> {
+    let tokens = &code.tokens;
+    let printed =
+        Vec::from_iter(code.find("println!(").into_iter().map(|head| head.end..plain_end(tokens, head.end)));
+    let is_use = |at: &usize| names.contains(&tokens[*at]) && !printed.iter().any(|it| it.contains(at));
+    let uses = (0..tokens.len()).filter(is_use);
+    uses.min_by_key(|at| !tokens[..*at].ends_with(&["net", "."])).map(|at| code.line(at))
+}
+
+/// The end of a macro's arguments; their start if they could do more than compute a value.
+fn plain_end(tokens: &[&str], start: usize) -> usize {
+    let mut depth = 0;
+    for (at, token) in tokens.iter().enumerate().skip(start) {
+        let before = tokens[at - 1];
+        let is_call =
+            before != "random" && before.ends_with(|it: char| it.is_alphanumeric() || "_>)!".contains(it));
+        match *token {
+            ")" if depth == 0 => return at,
+            ")" => depth -= 1,
+            "(" if !is_call || tokens.get(at + 1) == Some(&")") && before == "len" => depth += 1,
+            "(" | "{" | "=" | "?" | "return" | "break" | "continue" => break,
+            _ => {}
+        }
+    }
+    start
+}

@@ -1,0 +1,81 @@
+//! A limit that the search sets itself hides no plain bug, and its verdict names it first.
+
+use lightcone::explore::solver::Verdict;
+use lightcone_course::board::Close;
+
+use super::{board, says, search, with};
+
+const BACK_OFF: &str = include_str!("back-off.txt");
+const SILENT_TICKS: &str = include_str!("silent-ticks.txt");
+
+/// Searches a program that must fail with these words, and gives the length of the run.
+#[track_caller]
+fn fails(text: &str, moves: &str, words: &str) -> usize {
+    let start = board(text, moves);
+    let (verdict, solving) = search(&start);
+    let end = match &verdict {
+        Verdict::Breakable(way) => start.after(way),
+        Verdict::BreakableLater(run) => start.continued(run),
+        _ => Err(solving.sentence(&verdict)),
+    };
+    let end = end.expect("a failing run");
+    let harm = end.harm().expect("a harm").what;
+    assert!(harm.contains(words), "{harm}");
+    end.columns().len()
+}
+
+#[test]
+fn an_overflow_after_many_timeouts_is_a_remark_and_hides_no_other_failure() {
+    let narrow = with(BACK_OFF, "wait: u64", "wait: u32").replace("self.wait);", "self.wait as u64);");
+    for (right, moves, limit, timeouts) in [
+        (narrow.clone(), "lose 1", "at most 8 timers", 24),
+        (with(&narrow, "*= 2", "*= 10"), "lose 1", "no overflow in line 13", 8),
+        (BACK_OFF.to_owned(), "lose 1, ring 4", "", 0),
+    ] {
+        let (first, remark) =
+            (format!("Proved only for runs with {limit}"), format!("after {timeouts} timeouts"));
+        let parts =
+            if timeouts > 0 { [&*first, &remark] } else { ["Proved by trying every order", "4 timers"] };
+        says(&right, moves, &parts);
+        let once = "Message::Req => if !self.done { self.done = true; net.send(from, Message::Ack) },";
+        fails(&with(&right, "Message::Req => net.send(from, Message::Ack),", once), moves, "never gets");
+    }
+    // A handler's other failures are not taken for its overflow.
+    let giving_up = with(&narrow, "self.wait *= 2;", "self.wait *= 2; assert!(!self.done, \"too late\");");
+    fails(&with(&giving_up, "net.cancel(\"retry\");", ""), "", "too late");
+    assert_eq!(fails(&with(&narrow, "u32", "u16"), "", "overflow"), 8);
+}
+
+#[test]
+fn the_plain_run_is_played_to_its_end() {
+    assert!(fails(include_str!("wrapping-beat.txt"), "", "used again") > 2_000);
+}
+
+#[test]
+fn a_long_ending_is_followed_until_it_is_decided() {
+    says(include_str!("long-transfer.txt"), "", &["Proved by trying every order"]);
+    let start = board(include_str!("late-expiry.txt"), "lose 1, ring 3");
+    assert!(matches!(search(&start).0, Verdict::BreakableLater(run) if run.close == Close::TimeUp));
+    says(include_str!("fast-tick.txt"), "", &["Proved by trying every order"]);
+}
+
+#[test]
+fn long_series_of_timeouts_are_tried() {
+    assert_eq!(fails(SILENT_TICKS, "", "two leaders"), 9);
+    // Each message has a number, so that a few timeouts give too many states. The story has no delivery that it does not need.
+    let asking = include_str!("../../cures/commit-wrong-asks-10-times.txt").replace("Query }", "Query(u8) }");
+    let asking =
+        with(&asking, "(Message::Query)", "(Message::Query(self.tries))").replace("Query =>", "Query(_) =>");
+    assert_eq!(fails(&with(&asking, "== 10", "== 30"), "", "has aborted it"), 36);
+    // The node takes over only when the others have answered thirty of its beats, while one message is held back.
+    let answered = "// nodes: 3\n#[derive(Clone)]\nenum Message { Go, Beat(u32), Seen }\n\
+        #[derive(Default)]\nstruct Node { round: u32, seen: u8, goes: bool }\nimpl Node {\n\
+        fn start(&mut self, net: &mut Net) { net.timer(\"tick\", 100); if net.me == 0 { net.send(1, Message::Go); } }\n\
+        fn timer(&mut self, _: &str, net: &mut Net) {\n\
+        self.round += 1; net.send((net.me + 1) % 3, Message::Beat(self.round)); net.timer(\"tick\", 100); }\n\
+        fn message(&mut self, from: usize, message: Message, net: &mut Net) { match message {\n\
+        Message::Go => self.goes = true, Message::Beat(_) => net.send(from, Message::Seen),\n\
+        Message::Seen => if !self.goes && net.me == 1 { self.seen += 1 } } }\n}\n\
+        fn always(nodes: &[Node]) { assert!(nodes[1].seen < 30, \"takes over\"); }\n";
+    assert_eq!(fails(answered, "", "takes over"), 90);
+}

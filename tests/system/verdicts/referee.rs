@@ -1,0 +1,97 @@
+//! What the referee of cures says besides its ruling: limits, lines and inputs. `duels.rs` has the rulings on `tests/cures`.
+
+use std::sync::Arc;
+
+use lightcone::app::lesson_file;
+use lightcone::scenes::lesson::keeps_checks;
+use lightcone_course::lesson::puzzle::PuzzleSpec;
+use lightcone_course::puzzle::{Referee, Ruling, variation_in_words};
+
+use super::with;
+use crate::cli::shell::{lightcone, refused};
+use crate::games::puzzles;
+
+fn spec(id: &str) -> Arc<PuzzleSpec> {
+    puzzles().into_iter().find(|it| it.id == id).expect("a puzzle").spec
+}
+
+fn cure(name: &str) -> String {
+    std::fs::read_to_string(format!("tests/cures/{name}.txt")).expect("a cure")
+}
+
+fn line_of(text: &str, part: &str) -> Option<u32> {
+    (1..).zip(text.lines()).find(|(_, line)| line.contains(part)).map(|(number, _)| number)
+}
+
+#[test]
+fn a_clock_a_draw_and_an_expiry_are_refused_with_their_lines() {
+    let printing = cure("deposit-honest-prints-time");
+    for (id, text, part) in [
+        ("deposit", with(&printing, "self.version += 1", "self.version = net.now + 1"), "net.now + 1"),
+        ("deposit", with(&printing, ", net.now)", ", { self.version = net.now; 1 })"), "= net.now"),
+        ("deposit", with(&printing, "self.adds = 20;", "self.adds = 20; net.random(9);"), "net.random"),
+        ("cache", cure("cache-wrong-expiry-alone"), "net.timer"),
+    ] {
+        let (mut referee, line) = (Referee::new(&spec(id), &text), line_of(&text, part).expect("a line"));
+        let (Ruling::Undecided(why) | Ruling::Missed(why)) = referee.run() else { panic!("{part}") };
+        assert!(referee.line() == Some(line) && why.contains(&format!("ine {line}")), "{part}: {why}");
+    }
+}
+
+#[test]
+fn a_locked_input_is_quoted_with_its_line_and_the_variation_with_its_inputs() {
+    let official = cure("mutex-official");
+    let Ruling::Refused(mistake) = Referee::new(&spec("mutex"), &with(&official, "(0, 2)", "(0, 3)")).run()
+    else {
+        panic!("the input is not locked")
+    };
+    let line = official.lines().find(|line| line.contains("(0, 2)")).expect("the input");
+    assert_eq!(mistake.help, format!("restore “{}”", line.trim()));
+    assert_eq!(
+        variation_in_words(&spec("cache")).as_deref(),
+        Some("The second search replaces `Some(5)` by `Some(9)`, `Set(7)` by `Set(3)`.")
+    );
+    assert_eq!(variation_in_words(&spec("vote")), None);
+}
+
+#[test]
+fn braces_and_slashes_in_strings_do_not_move_the_locked_part() {
+    let lesson = "impl Node { fn a() {} }\nfn always(nodes: &[Node]) { assert!(false, \"see http://a\"); }\n";
+    assert!(keeps_checks(lesson, &with(lesson, "fn a() {}", "fn a() { println!(\"{{ //\"); }")));
+    assert!(!keeps_checks(lesson, &with(lesson, "//a\"); }", "//a\"); return; }")));
+    assert!(!keeps_checks(lesson, &format!("const OLD: &str = r#\"{lesson}\"#;")));
+}
+
+#[test]
+fn the_command_line_names_the_limit_first_and_the_puzzle_that_was_meant() {
+    let file = format!("{}/limited-cure.rs", env!("CARGO_TARGET_TMPDIR"));
+    std::fs::write(&file, cure("deposit-honest-backoff").replace('\n', "\r")).expect("a file");
+    let answer = lightcone(&["judge", &file, "--puzzle", "deposit"]);
+    let verdict = answer.out.lines().last().unwrap_or_default();
+    assert!(
+        answer.status == 0 && verdict.starts_with("Proved only for runs with at most 8 timers"),
+        "{verdict}"
+    );
+    refused(&["judge", &file, "--puzzle", "cache"], &["--puzzle deposit"]);
+}
+
+#[test]
+fn a_goal_may_be_about_every_end_or_about_what_follows_a_state() {
+    let text = std::fs::read_to_string("examples/duel.md").expect("a lesson");
+    let (first, second) = ("nodes[1].price == FIRST", "nodes[1].price == SECOND");
+    for (keys, error) in [
+        (format!("always ends: {second}"), ""),
+        (format!("always ends: {first}"), "a run breaks this cure"),
+        // The first price comes before the second, and never after it.
+        (format!("after: {second}\nnever: {first}"), ""),
+        (format!("after: {first}\nnever: {second}"), "a run breaks this cure"),
+        (format!("after: nodes[1].cost > 0\nnever: {second}"), "cost"),
+        (format!("after: {first}\nreach: {second}"), "only with `never:`"),
+    ] {
+        let goal = format!("```goal\nsay: A goal.\nelse: It is missed.\n{keys}\n```\n\n```variation");
+        let report = lesson_file::lint("p.md", &with(&text, "```variation", &goal));
+        let is_so =
+            if error.is_empty() { report.problems.is_empty() } else { report.to_string().contains(error) };
+        assert!(is_so, "{keys}: {report}");
+    }
+}

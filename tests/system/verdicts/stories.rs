@@ -1,0 +1,33 @@
+//! A failure by order alone has a story that tells the order.
+
+use serde_json::Value;
+
+use crate::cli::shell::{lightcone, rows, word};
+
+fn story(file: &str, flags: &[&str]) -> String {
+    let file = format!("tests/system/verdicts/{file}.txt");
+    let answer = lightcone(&[&["search", "--json", "--program", &file], flags].concat());
+    let report: Value = serde_json::from_str(&answer.out).expect("it is JSON");
+    Vec::from_iter(rows(&report["counterexample"], "narration").iter().map(|it| word(it, "text"))).join(" ")
+}
+
+#[test]
+fn the_message_that_overtook_is_told() {
+    for flags in [&["--orders"][..], &[]] {
+        let told = story("called-off", flags);
+        assert!(
+            told.contains("Inn gets CallOff from Guest, which has overtaken Book. Inn gets Book"),
+            "{told}"
+        );
+    }
+}
+
+#[test]
+fn the_way_to_a_bad_end_or_into_a_lap_is_told_though_the_check_reads_none_of_its_writes() {
+    for flags in [&["--orders"][..], &[]] {
+        let told = story("both-busy", flags);
+        assert!(told.contains("Ada gets Call") && told.contains("Bo gets Call"), "{told}");
+    }
+    let told = story("starved-retry", &["--orders", "--moves", "lose 1, ring 1"]);
+    assert!(told.starts_with("Server gets Req from Client: seen false → true."), "{told}");
+}
