@@ -4,10 +4,12 @@
 //! drives it by [`Game::update`], and by [`Game::tick`] and [`Game::search`] while those have work.
 
 mod address;
+mod bands;
 mod caption;
 mod continuation;
 mod defence;
 mod duel;
+mod ending;
 pub mod free;
 mod hints;
 pub mod ladder;
@@ -18,15 +20,16 @@ mod picture;
 mod played;
 mod rules;
 mod step;
+mod trial;
 mod withheld;
 
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
-use lightcone_course::board::{Board, MAX_MOVES, Move, Verb};
-use lightcone_course::explore::solver::{Solver, Solving, Verdict};
+use lightcone_course::board::{Board, Move, Verb};
+use lightcone_course::explore::solver::{Solver, Solving};
 use lightcone_course::lesson::puzzle::{PuzzleSpec, Version};
-use lightcone_course::puzzle::{healthy, replayed};
+use lightcone_course::puzzle::{Referee, healthy};
 pub use lightcone_diagram::board::Stamps;
 use lightcone_words::say;
 
@@ -41,6 +44,8 @@ pub use self::ladder::{Group, Puzzle};
 pub use self::msg::GameMsg;
 pub use self::picture::{Shown, Spot, Target};
 use self::played::Played;
+pub use self::rules::Light;
+pub use self::trial::{Proof, Trial};
 
 /// How many messages [`GameMsg::DeliverRest`] delivers at most, since they may never end.
 const MAX_REST: usize = 40;
@@ -56,14 +61,14 @@ pub struct Game {
     cure: Option<(usize, Board)>,
     /// Whether each move of that game could be made on the cure, in its turn.
     order_fits: bool,
+    /// If so, the column of its last move.
+    order_end: Option<usize>,
     /// What is known of each cure.
     trials: Vec<Option<Trial>>,
-    /// The verdict of the search on each cure, in words; empty before there is one.
-    verdicts: Vec<String>,
     /// For the given program and then each cure, once it was needed.
     solvers: Vec<Option<Solver>>,
-    /// The search of a cure from its start.
-    judging: Option<Solving>,
+    /// The searches of the listed cure on the board.
+    judging: Option<Referee>,
     /// The search from the present position, and whether the player asked for it.
     looking: Option<(Solving, bool)>,
     /// What that search has found.
@@ -85,6 +90,8 @@ pub struct Game {
     is_calm: bool,
     /// Whether a hint on the given program was asked for since its start.
     is_helped: bool,
+    /// Whether free play goes on beyond its goal.
+    plays_on: bool,
 }
 
 /// Who makes the moves.
@@ -100,23 +107,6 @@ pub enum Phase {
     Continuation,
 }
 
-/// What has come of a cure.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Trial {
-    /// The winning order breaks it too.
-    SameOrder,
-    /// Another order breaks it, which the player has yet to find.
-    Open,
-    /// The player has found one.
-    OtherOrder,
-    /// No order breaks it, by a search of so many states.
-    Holds(usize),
-    /// The search proves nothing, for this reason.
-    Unproven(String),
-    /// A run breaks it that is too long for the board.
-    LongRun,
-}
-
 impl Game {
     /// A game without rules or a goal, from a board's present position.
     pub fn bare(board: &Board) -> Self {
@@ -127,8 +117,8 @@ impl Game {
             script: VecDeque::new(),
             cure: None,
             order_fits: true,
+            order_end: None,
             trials: Vec::new(),
-            verdicts: Vec::new(),
             solvers: vec![Solver::new(board).ok()],
             judging: None,
             looking: None,
@@ -146,6 +136,7 @@ impl Game {
             is_fresh: false,
             is_calm: false,
             is_helped: false,
+            plays_on: false,
         }
     }
 
@@ -153,7 +144,6 @@ impl Game {
     pub fn new(spec: &Arc<PuzzleSpec>) -> Self {
         let mut game = Self::bare(&spec.board(None));
         game.trials.resize(spec.cures.len(), None);
-        game.verdicts.resize(spec.cures.len(), String::new());
         game.solvers.resize(spec.cures.len() + 1, None);
         game.duel.choice.resize(spec.slots.slots.len(), None);
         Self { spec: Some(Arc::clone(spec)), ..game }
@@ -210,6 +200,7 @@ impl Game {
             GameMsg::Write => self.draft(true),
             GameMsg::Try if self.is_defending() => self.try_defence(),
             GameMsg::Stop if self.is_refereeing() => self.draft(self.is_writing()),
+            GameMsg::GoOn if self.spec.is_none() => self.plays_on = true,
             GameMsg::GoOn => self.go_on(),
             GameMsg::Finish => self.finish(),
             GameMsg::DeliverRest if self.phase == Phase::Playing && self.spec.is_none() => {
@@ -243,6 +234,9 @@ impl Game {
         for _ in 0..MAX_REST {
             let Some(&oldest @ Move::Deliver(_)) = self.board().offers().first() else { break };
             self.play(oldest);
+            if self.reached_goal().is_some() {
+                break;
+            }
         }
     }
 
@@ -254,16 +248,10 @@ impl Game {
             if !self.referee(states) {
                 return false;
             }
-        } else if let Some((solving, (cure, _))) = self.judging.as_mut().zip(self.cure.as_ref()) {
-            let Some(verdict) = solving.advance(states) else { return false };
-            self.verdicts[*cure] = solving.sentence(&verdict);
-            self.trials[*cure].get_or_insert(match verdict {
-                Verdict::BreakableLater(run) if run.length() > MAX_MOVES => Trial::LongRun,
-                Verdict::Breakable(_) | Verdict::BreakableLater(_) => Trial::Open,
-                Verdict::Safe => Trial::Holds(solving.states()),
-                Verdict::Unproven(why) => Trial::Unproven(why),
-            });
-            self.judging = None;
+        } else if self.judging.is_some() {
+            if !self.judge(states) {
+                return false;
+            }
         } else if self.seeks_dead_end() {
             return self.seek_dead_end(states);
         }
@@ -281,20 +269,10 @@ impl Game {
 
     fn forget_position(&mut self) {
         (self.looking, self.outlook, self.selected, self.tool) = (None, None, None, Verb::Deliver);
-        self.is_idea_shown = false;
+        (self.is_idea_shown, self.dead_end.is_asked) = (false, false);
         let goes_on = |offer: &Move| matches!(offer.verb(), Verb::Deliver | Verb::Ring | Verb::Script);
         if self.spec.is_some() && self.can_hint() && !self.board().offers().iter().any(goes_on) {
             self.look(false);
-        }
-    }
-
-    fn note_harm(&mut self) {
-        if let Some(cure) = self.cure().filter(|_| self.board().harm().is_some()) {
-            match (self.phase_of_order(), &mut self.trials[cure]) {
-                (Phase::Replay, trial) => *trial = Some(Trial::SameOrder),
-                (_, Some(Trial::SameOrder)) => {}
-                (_, trial) => *trial = Some(Trial::OtherOrder),
-            }
         }
     }
 
@@ -307,6 +285,7 @@ impl Game {
 
     fn enter(&mut self, phase: Phase, script: Vec<Move>) {
         (self.phase, self.script, self.dead_end) = (phase, script.into(), DeadEnd::default());
+        self.plays_on = self.plays_on && !self.breaches().is_empty();
         self.continued.take_if(|_| phase != Phase::Continuation);
         self.forget_position();
         while self.is_calm && self.is_running() {
@@ -317,27 +296,6 @@ impl Game {
 
     fn solver(&self) -> Option<&Solver> {
         self.solvers[self.cure().map_or(0, |cure| cure + 1)].as_ref()
-    }
-
-    fn try_cure(&mut self, cure: usize) {
-        let spec = self.spec.as_ref().filter(|spec| cure < spec.cures.len());
-        let Some((spec, won)) = spec.zip(self.won().cloned()) else { return };
-        let start = spec.board(Some(cure));
-        let (replay, order_fits) = replayed(&won, &start);
-        let solver = self.solvers[cure + 1].take().map_or_else(|| Solver::new(&start), Ok);
-        (self.judging, self.defence, self.order_fits) = (None, None, order_fits);
-        if replay.harm().is_none() && self.trials[cure].is_none() {
-            match &solver {
-                Ok(solver) => self.judging = Some(solver.search(&start)),
-                Err(why) => self.trials[cure] = Some(Trial::Unproven((*why).to_owned())),
-            }
-        }
-        (self.solvers[cure + 1], self.cure, self.played) =
-            (solver.ok(), Some((cure, won)), Played::of(&start));
-        self.enter(Phase::Replay, replay.moves());
-        if replay.columns().is_empty() {
-            self.continue_cure();
-        }
     }
 
     /// The board as it is shown.
@@ -370,22 +328,6 @@ impl Game {
     pub fn won(&self) -> Option<&Board> {
         let own = (self.phase == Phase::Playing && self.board().harm().is_some()).then(|| self.board());
         self.cure.as_ref().map(|(_, won)| won).or(self.defence.as_ref().map(|defence| &defence.won)).or(own)
-    }
-
-    /// What has come of a cure. Nothing is told before its replay has ended.
-    pub fn trial(&self, cure: usize) -> Option<&Trial> {
-        self.trials.get(cure)?.as_ref().filter(|_| self.cure() != Some(cure) || !self.is_running())
-    }
-
-    /// Why a cure holds or fails, as HTML, once that gives nothing away. `None` if its lesson claims the opposite.
-    pub fn reason(&self, cure: usize) -> Option<&str> {
-        let holds = match self.trial(cure)? {
-            Trial::Holds(_) => true,
-            Trial::SameOrder | Trial::OtherOrder | Trial::LongRun => false,
-            Trial::Open | Trial::Unproven(_) => return None,
-        };
-        let cure = &self.spec.as_ref()?.cures[cure];
-        (cure.is_sound == holds).then_some(&cure.why)
     }
 
     /// Whether [`Self::tick`] has a move to make.

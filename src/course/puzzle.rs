@@ -4,15 +4,15 @@ pub mod assertions;
 mod guarded;
 mod lint;
 mod referee;
-
-use std::collections::BTreeSet;
+mod replay;
 
 use lightcone_engine::base::NodeId;
 
 pub use self::guarded::variation_in_words;
 pub use self::lint::{Examined, lint_puzzles};
 pub use self::referee::{Attack, Referee, Ruling, has_handler_failed};
-use crate::board::{Board, Column, MAX_MOVES, Message, Move, Verb};
+pub use self::replay::Replay;
+use crate::board::{Board, Column, Verb};
 use crate::lesson::puzzle::{Version, run_of};
 
 /// The run in which nothing is overtaken: the oldest message arrives, and a timer rings only when none waits.
@@ -37,80 +37,19 @@ pub fn causes(version: &Version, game: &Board) -> Vec<(usize, String)> {
     columns.flat_map(added).collect()
 }
 
-/// The index of a game's last move that ran the guilty rule.
+/// The index of the move that a game's failure is blamed on: the last that ran the guilty rule, unless `blame` names another.
 pub fn guilty_move(version: &Version, game: &Board) -> Option<usize> {
-    let rule = version.guilty?;
+    let is_by_node = |column: &usize| {
+        version.blame.node.is_none_or(|it| game.columns()[*column].node.map(NodeId::index) == Some(it))
+    };
     (0..game.columns().len())
         .rev()
-        .find(|column| version.rules_that_ran(&game.lines(*column)).contains(&rule))
+        .filter(is_by_node)
+        .find(|column| version.has_run_guilty(&game.lines(*column)))
 }
 
-/// The order of a game on another program, played to its end, and whether each move could be made in its turn.
-///
-/// A message is known by its link, its variant and how many such were sent before, since a cure may add fields and messages.
-/// Where a move has to wait for variants or timers that the game never had, those come first. A move that still cannot be
-/// made follows once it can. After the order, the run goes on as a [`healthy`] one.
+/// The end of a [`Replay`], and whether its moves fit.
 pub fn replayed(game: &Board, start: &Board) -> (Board, bool) {
-    let (trace, timers) = (game.engine().trace(), timers(game));
-    let is_new = |board: &Board, offer: Move| match offer {
-        Move::Deliver(name) => board.waiting().iter().filter(|it| it.name == name).any(|message| {
-            let mut sends = trace.message_ids().filter_map(|id| trace.sent(id));
-            sends.all(|sent| trace.label_word(sent) != message.kind)
-        }),
-        Move::Ring(node) => board.timer(node).is_some_and(|name| !timers.contains(&name)),
-        _ => false,
-    };
-    let play = |board: &mut Board, column: &Column| {
-        let wanted = column.message.as_ref().map(|message| identity(game, message));
-        let same = board.waiting().into_iter().find(|it| Some(identity(board, it)) == wanted);
-        wanted.is_some() == same.is_some()
-            && board.play(same.map_or(column.made, |it| column.made.on(it.name))).is_ok()
-    };
-    let reach = |board: &Board, column: &Column| {
-        let mut ahead = board.clone();
-        while !play(&mut ahead, column) {
-            let next = ahead.offers().into_iter().find(|offer| is_new(&ahead, *offer))?;
-            ahead.play(next).ok()?;
-        }
-        Some(ahead)
-    };
-    let (mut board, mut skipped, mut fits) = (start.clone(), Vec::new(), true);
-    for column in game.columns() {
-        fits &= skipped.is_empty() || board.harm().is_some();
-        skipped.push(column);
-        while let Some((nth, ahead)) =
-            skipped.iter().enumerate().find_map(|(nth, column)| Some((nth, reach(&board, column)?)))
-        {
-            skipped.remove(nth);
-            board = ahead;
-        }
-    }
-    fits &= skipped.is_empty() || board.harm().is_some();
-    let ended = healthy(&board);
-    // A program may run for ever.
-    (if ended.columns().len() < MAX_MOVES { ended } else { board }, fits)
-}
-
-/// The names of the timers that could have rung in a game.
-fn timers(game: &Board) -> BTreeSet<String> {
-    let (mut board, mut moves) = (Board::new(&game.run(), game.budget()), game.moves().into_iter());
-    let mut names = BTreeSet::new();
-    loop {
-        names.extend(NodeId::first(board.engine().setup().nodes.len()).filter_map(|node| board.timer(node)));
-        if moves.next().is_none_or(|made| board.play(made).is_err()) {
-            return names;
-        }
-    }
-}
-
-/// A message's name with the count of its variant on its link in place of its number, and that variant.
-fn identity(board: &Board, message: &Message) -> (lightcone_engine::sim::MessageRef, String) {
-    let (trace, mut name) = (board.engine().trace(), message.name);
-    let earlier = trace.message_ids().filter(|id| {
-        (trace.sender(*id), trace.receiver(*id)) == (name.from, name.to)
-            && trace.nth(*id) < name.nth
-            && trace.sent(*id).is_some_and(|sent| trace.label_word(sent) == message.kind)
-    });
-    name.nth = earlier.count() as u32;
-    (name, message.kind.clone())
+    let Replay { end, fits, .. } = Replay::of(game, start);
+    (end, fits)
 }

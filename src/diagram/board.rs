@@ -3,20 +3,22 @@
 //! It is two drawings. The history may be longer than its room and then scrolls, while the inboxes and cards stay in sight.
 //! Within this module a point's `x` runs along time and its `y` across, until it is turned.
 
+mod bands;
 mod cards;
 mod clocks;
 mod columns;
-mod harm;
 mod history;
 mod icons;
 mod inboxes;
 mod labels;
+mod outcome;
 mod routes;
 mod text;
 mod whole;
 
 use lightcone_engine::sim::{Icon, Widget};
 
+pub use self::outcome::outcome_picture;
 use crate::lanes::Lanes;
 use crate::shape::{Drawing, Point, Rect};
 use crate::stage::widgets;
@@ -45,7 +47,13 @@ pub struct BoardView {
     pub is_over: bool,
     /// The words that are drawn large behind the last column.
     pub harm: Option<String>,
-    /// The lanes whose cards are framed for it. The words stand on the last of them.
+    /// The same of a good outcome. The notes are then green.
+    pub good: Option<String>,
+    /// The name of the picture above those words.
+    pub picture: Option<&'static str>,
+    /// The states that are drawn along the lanes.
+    pub bands: Vec<Band>,
+    /// The lanes whose cards are framed for the outcome. The words stand on the last of them.
     pub harmed: Vec<usize>,
     /// The stamps of the events.
     pub stamps: Stamps,
@@ -85,6 +93,23 @@ pub struct Row {
     pub is_lit: bool,
 }
 
+/// A state of a node, from one move to another.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Band {
+    /// The node's lane.
+    pub lane: usize,
+    /// After how many moves it begins.
+    pub from: usize,
+    /// After how many it has ended; `None` while it lasts.
+    pub to: Option<usize>,
+    /// Whether another value follows it.
+    pub is_replaced: bool,
+    /// Whether it says that the node is down.
+    pub is_down: bool,
+    /// Its text.
+    pub text: String,
+}
+
 /// Where a message was sent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Origin {
@@ -101,6 +126,8 @@ pub struct Sent {
     pub origin: Origin,
     /// Its place among all sendings of the run. Copies share it.
     pub number: usize,
+    /// For a copy, the index of the column that has made it.
+    pub copied_in: Option<usize>,
 }
 
 /// A message that has caused the harm by not arriving.

@@ -50,10 +50,15 @@ pub(crate) fn parse(text: &str, build: Build) -> Result<syn::File, Diagnostic> {
                 return Diagnostic::reading(end, what).help(help);
             }
             let help = way_out(text, at, &what);
+            let foreign = FOREIGN_WORDS.into_iter().find(|(_, own)| *own == help);
+            let what = foreign.map_or(what, |(word, _)| format!("Rust has no `{word}`"));
             Diagnostic::reading(at, what).help(help)
         },
     )
 }
+
+/// Python's operators with their advice. What the parser expects in their place would mislead.
+const FOREIGN_WORDS: [(&str, &str); 3] = [("and", "write `&&`"), ("or", "write `||`"), ("not", "write `!`")];
 
 fn is_sign(token: &TokenTree, sign: char) -> bool {
     matches!(token, TokenTree::Punct(punct) if punct.as_char() == sign)
@@ -95,9 +100,9 @@ fn way_out(text: &str, at: Spot, what: &str) -> String {
         _ if before.ends_with('?') || rest.starts_with(':') && before.contains('?') => {
             "Rust has no `? :`: write `if … { … } else { … }`"
         }
-        (_, "and") => "write `&&`",
-        (_, "or") => "write `||`",
-        ("not", _) => "write `!`",
+        (_, "and") => FOREIGN_WORDS[0].1,
+        (_, "or") => FOREIGN_WORDS[1].1,
+        ("not", _) => FOREIGN_WORDS[2].1,
         ("elif" | "elsif" | "elseif", _) => "write `else if`",
         (word, _) if !next.is_empty() && Int::named(word).is_some() || word == "bool" => {
             return format!("write the type behind the name: `let {next}: {word} = …`");

@@ -43,11 +43,11 @@ pageTest("on a phone a message is lost by touch, the win outlives a reload, and 
     const [cards, bar] = await edges();
     return cards.bottom <= bar.top + 1 && bar.bottom <= PHONE.viewport.height;
   }, "the cards stand above the bar, and both are in sight");
-  await page.locator(".game-undelivered").getByText("2 still waiting").waitFor();
+  await page.locator(".game-undelivered").getByText("Not yet delivered: “Done”").waitFor();
   assert.equal(await page.locator(".game-star").count(), 0);
   await expectAccessible();
   await button(page, "See how they patch it").tap();
-  await button(page, "Find that run").tap();
+  await button(page, "Your turn: break it").tap();
   await page.getByRole("heading", { name: "Leave the bill unpaid." }).waitFor();
   await page.evaluate(() => (location.hash = "#step/chat/d0.1.0-d1.2.0-d0.2.0-d1.0.0"));
   await button(page, "Choose a cure").tap();
@@ -74,7 +74,7 @@ pageTest("by keys the first puzzle is won, a cure is judged with motion on, and 
   await page.locator(".duel-slot button:focus").waitFor();
   for (const name of ["leave", "highest", "Let the network try"]) await button(page, name).press("Enter");
   await says(page, /^No run breaks it/);
-  await page.keyboard.press("Enter");
+  await page.locator(".game-history .good").waitFor();
   await eventually.equal(() => focused(page), "Next puzzle");
   await page.getByRole("heading", { name: "Reordering" }).waitFor();
   await page.getByRole("link", { name: "The oven, broken with a star, fixed" }).waitFor();

@@ -3,12 +3,13 @@
 use std::sync::Arc;
 
 use lightcone::app::lesson_file;
-use lightcone_app::puzzle::{Game, GameMsg, Group, Mood, Next, Puzzle, Round};
+use lightcone_app::puzzle::{Game, GameMsg, Group, Mood, Next, Puzzle, Round, Trial};
 use lightcone_course::board::Move;
 use lightcone_course::lesson::puzzle::PuzzleSpec;
 use lightcone_course::puzzle::{Referee, Ruling};
 
 use crate::cli::shell::{json, lightcone, refused};
+use crate::endings::{ending_flaws, marks};
 use crate::games::{flaws, follow_hints, puzzle, puzzles, settle};
 
 const EXAMPLE: &str = "examples/duel.md";
@@ -43,7 +44,7 @@ fn in_words(ruling: Ruling) -> String {
 #[test]
 fn the_primary_button_leads_through_every_duel_and_each_choice_gets_its_ruling() {
     let (mut duels, mut patches, mut found) = (0, 0, std::collections::BTreeSet::new());
-    let mut second_runs = 0;
+    let mut forks = Vec::new();
     for Puzzle { id, spec, .. } in puzzles().into_iter().filter(|puzzle| puzzle.spec.has_slots()) {
         let mut game = Game::new(&spec);
         follow_hints(&mut game, &mut |_| {});
@@ -52,6 +53,7 @@ fn the_primary_button_leads_through_every_duel_and_each_choice_gets_its_ruling()
         if game.round() == Round::Patch {
             assert!(game.board().harm().is_none() && !game.has_broken_patch(), "{id}");
             press(&mut game);
+            forks.push(format!("{id} {}", game.board().columns().len()));
             follow_hints(&mut game, &mut |_| {});
             assert!(game.has_broken_patch() && game.caption().mood == Mood::Won, "{id}");
             press(&mut game);
@@ -59,7 +61,7 @@ fn the_primary_button_leads_through_every_duel_and_each_choice_gets_its_ruling()
         }
         assert!(game.next() == Some(Next::Fill) && !game.is_bug_known(), "{id}");
         let (mut is_cured, mut has_surprise) = (false, false);
-        for cure in spec.cures.iter().filter(|cure| !cure.choice.is_empty()) {
+        for (nth, cure) in spec.cures.iter().enumerate().filter(|(_, cure)| !cure.choice.is_empty()) {
             for (slot, option) in cure.choice.iter().enumerate() {
                 game.update(GameMsg::Fill(slot, *option));
             }
@@ -74,15 +76,25 @@ fn the_primary_button_leads_through_every_duel_and_each_choice_gets_its_ruling()
             has_surprise |= game.caption().lead.starts_with("It survives");
             settle(&mut game);
             let (mut said, name) = (vec![game.caption()], format!("{id}: {}", cure.sentence));
+            let paused = marks(&game);
             while game.next().and_then(Next::msg).is_some() {
                 assert!(!game.is_bug_known() && !game.shown().rules.is_empty(), "{name}");
-                let first = (game.next() == Some(Next::SecondRun)).then(|| game.board().moves());
+                if game.next() == Some(Next::Price) {
+                    found.extend(ending_flaws(&game, cure, &format!("{id}-fix-{}", nth + 1)));
+                }
                 press(&mut game);
-                assert!(first != Some(game.board().moves()), "{name}: the second run is the first");
-                second_runs += usize::from(first.is_some());
                 said.push(game.caption());
             }
             found.extend(flaws(&game.shown().view).into_iter().map(|it| format!("{name} {it}")));
+            if cure.price_run.is_empty() {
+                found.extend(ending_flaws(&game, cure, &format!("{id}-fix-{}", nth + 1)));
+            }
+            if !cure.is_sound {
+                let words = Vec::from_iter(paused.iter().map(|(_, words)| words));
+                assert_eq!((words, &marks(&game)), (vec![&cure.version.blame.words], &paused), "{name}");
+                let missed = game.checklist().into_iter().filter(|it| it.1 == Some(false));
+                assert!(matches!(&Vec::from_iter(missed)[..], [(one, _)] if !one.contains(". ")), "{name}");
+            }
             is_cured |= cure.is_sound;
             assert_eq!((game.is_cured(), game.is_bug_known()), (is_cured, cure.is_sound), "{name}");
             assert_eq!(game.defence_reason(), Some(cure.why.as_str()), "{name}");
@@ -93,13 +105,15 @@ fn the_primary_button_leads_through_every_duel_and_each_choice_gets_its_ruling()
                 "{name}"
             );
             let is_explained = said.iter().any(|it| !it.html.is_empty() && !it.html.contains('{'));
+            let is_explained = is_explained || game.price().is_some();
             assert_eq!(is_explained, cure.is_sound || game.board().harm().is_some(), "{name}");
         }
         found.extend((!has_surprise).then(|| format!("{id}: no wrong cure survives the player's runs")));
         duels += 1;
     }
-    assert!(second_runs > 0);
     assert!(found.is_empty() && duels == 9 && patches >= 5, "{duels} duels, {patches} patches: {found:#?}");
+    // In the cache only the last move of round 1 is taken back.
+    assert_eq!(forks, ["twice 0", "deposit 4", "cache 7", "commit 4", "orders 2"]);
 }
 
 #[test]
@@ -189,7 +203,7 @@ fn an_address_brings_back_each_round_and_earns_no_mark() {
     assert!(!game.is_searching() && !game.is_cured());
     press(&mut game);
     is_kept(&mut game);
-    assert!(game.is_cured() && game.next() == Some(Next::Onward), "both wins replay alike");
+    assert!(game.is_cured() && game.next() == Some(Next::Onward));
     game.set_own(&spec.given.text);
     assert!(game.checklist().iter().all(|it| it.1.is_none()) && game.write().ends_with("/own"));
     for bad in ["fix-1", "fix-0", "fix-9", "fixed", "own.!", "own.AAAA"] {
@@ -199,7 +213,7 @@ fn an_address_brings_back_each_round_and_earns_no_mark() {
 }
 
 #[test]
-fn a_dead_end_is_announced_two_moves_later_with_the_way_back() {
+fn a_dead_end_is_announced_two_moves_later_and_only_a_hint_tells_the_way_back() {
     let mut game = puzzle("handshake");
     // The fourth move delivers *Pay* before it is copied.
     let moves = Move::read("c0.1.0-d0.1.0-d1.0.0-d0.1.1-d1.0.1-d0.1.2").expect("moves");
@@ -208,6 +222,9 @@ fn a_dead_end_is_announced_two_moves_later_with_the_way_back() {
         game.update(GameMsg::Play(made));
         settle(&mut game);
     }
+    assert!(game.is_dead_end() && game.next().is_none() && !game.caption().text.contains("move 4"));
+    game.update(GameMsg::Hint);
+    settle(&mut game);
     assert_eq!(game.next(), Some(Next::WayBack(3)));
     press(&mut game);
     assert!(game.board().columns().len() == 3 && follow_hints(&mut game, &mut |_| {}).is_some());
@@ -231,6 +248,17 @@ fn the_linter_checks_patch_slots_and_guards() {
             "```cure",
             "breaks this patch too",
         ),
+        (
+            "fails: The old price can be later than both.\n",
+            "fails: Late.\nrule 1: `= (number, price)` The shop keeps the price with the highest number.\n",
+            "```cure",
+            "also a rule of a cure that holds",
+        ),
+        ("blame: takes", "blame: Bob = takes", "blame:", "no node \"Bob\""),
+        ("{Shop.price}", "{Shop.cost}", "```puzzle", "names no row"),
+        ("price {price}", "price {cost}", "```puzzle", "no row \"cost\""),
+        ("price {price}", "price", "band:", "in braces"),
+        ("picture: price", "picture: prize", "picture:", "is no picture"),
         ("unknown:", "idea:", "```cure", "explains nothing"),
         ("fails: Prices", "holds: Prices", "```cure", "With a falling price"),
         ("holds: The", "fails: The", "```cure", "no run breaks"),
@@ -277,4 +305,35 @@ fn the_command_line_prints_a_puzzle_and_ends_with_0_only_if_a_cure_holds() {
     assert_eq!(json(&judge)["verdict"], "holds");
     refused(&["judge", &file, "--puzzle", "comit"], &["comit", "commit"]);
     refused(&["judge", &file, "--puzzle", "commit", "--lesson", EXAMPLE], &["prices"]);
+}
+
+#[test]
+fn a_listed_cure_has_the_judge_of_a_written_one() {
+    let mut game = Game::new(&example());
+    // It keeps the assertion, and fails only under the variation.
+    game.resume(&format!("{WIN}/cure-2")).expect("a cure");
+    settle(&mut game);
+    assert!(matches!(game.trial(1), Some(Trial::Refuted(why)) if why.starts_with("With a falling price")));
+    assert!(!game.is_cured() && game.shown().view.good.is_none());
+}
+
+#[test]
+fn the_editor_states_the_model_and_a_cure_outside_it_is_told_its_line() {
+    let mut game = puzzle("vote");
+    follow_hints(&mut game, &mut |_| {});
+    game.update(GameMsg::Write);
+    let model = game.model().join(" ");
+    assert!(["take effect together", "no clock", "expiry", "one term"].iter().all(|it| model.contains(it)));
+    let right = game.spec().expect("a puzzle").cures[0].version.text.clone();
+    for (text, part, words) in [
+        (include_str!("verdicts/two-terms.txt").to_owned(), "term", "one term"),
+        (right.replace("300 * net.me as u64", "net.random(300) as u64"), "net.random", "no chance"),
+    ] {
+        game.set_own(&text);
+        game.update(GameMsg::Try);
+        settle(&mut game);
+        let mistake = game.mistake().expect(part);
+        let line = text.lines().nth(mistake.line as usize - 1).expect("a line");
+        assert!(line.contains(part) && mistake.what.contains(words), "{line}: {}", mistake.what);
+    }
 }

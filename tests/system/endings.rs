@@ -5,13 +5,13 @@
 use std::sync::Arc;
 
 use lightcone::app::lesson_file;
-use lightcone::diagram::board::BoardView;
+use lightcone::diagram::board::{BoardView, Deed};
 use lightcone::diagram::instruments::Rect;
 use lightcone::diagram::shape::{Drawing, Figure, Point, Shape};
 use lightcone::diagram::{Theme, svg};
-use lightcone_app::puzzle::{Game, GameMsg};
+use lightcone_app::puzzle::{Game, GameMsg, Light};
 use lightcone_course::board::{Board, Move};
-use lightcone_course::lesson::puzzle::PuzzleSpec;
+use lightcone_course::lesson::puzzle::{Cure, PuzzleSpec};
 use lightcone_course::puzzle::Examined;
 
 /// The picture's room on a desk and on a phone.
@@ -95,12 +95,21 @@ fn flaws(name: &str, view: &BoardView, (width, height): (f64, f64)) -> Vec<Strin
     let names = said(if is_upright { "lane-name" } else { "name" });
     law(names.iter().eq(view.cards.iter().map(|card| &card.name)), "a lane has no name");
 
-    let origins = view
-        .columns
-        .iter()
-        .map(|it| it.deed.origin())
-        .chain(view.withheld.iter().map(|it| Some(it.sent.origin)));
-    let ends = Vec::from_iter((1..).zip(origins).filter_map(|(to, from)| Some([from?.moves, to])));
+    law(said("band").len() == view.bands.len(), "a band is not drawn");
+    // A short band that another follows may have no room for its text.
+    let mut kept = view.bands.iter().filter(|band| !band.is_replaced);
+    law(kept.all(|band| said("band-text").contains(&band.text)), "a band has no text");
+
+    let sent = |deed: Deed| match deed {
+        Deed::Delivery(sent) | Deed::Loss(sent) | Deed::Copy(sent) => Some(sent),
+        _ => None,
+    };
+    let sents =
+        view.columns.iter().map(|it| sent(it.deed)).chain(view.withheld.iter().map(|it| Some(it.sent)));
+    let ends = (1..).zip(sents).filter_map(|(to, sent)| {
+        sent.map(|sent| [sent.copied_in.map_or(sent.origin.moves, |column| column + 1), to])
+    });
+    let ends = Vec::from_iter(ends);
     let (arrows, mut uncovered) = (figures(&whole, "arrow"), marks.clone());
     law(arrows.len() == ends.len(), "a message has no arrow");
     for (arrow, ends) in arrows.into_iter().zip(ends) {
@@ -113,7 +122,8 @@ fn flaws(name: &str, view: &BoardView, (width, height): (f64, f64)) -> Vec<Strin
         }
         uncovered.extend(arrow.shapes[1..].iter().flat_map(|(head, _)| trail(head)));
     }
-    for label in ["chip", "cause", "note", "withheld", "harm"].into_iter().flat_map(|it| figures(&whole, it))
+    for label in
+        ["chip", "cause", "note", "withheld", "harm", "good"].into_iter().flat_map(|it| figures(&whole, it))
     {
         let Shape::Rect { at, width, height, .. } = label.shapes[0].0 else { panic!("no box: {label:?}") };
         let is_covered =
@@ -123,17 +133,43 @@ fn flaws(name: &str, view: &BoardView, (width, height): (f64, f64)) -> Vec<Strin
     found
 }
 
+/// The red marks, each with its column.
+pub fn marks(game: &Game) -> Vec<(usize, String)> {
+    let causes = game.shown().view.columns.into_iter().map(|column| column.cause);
+    causes.enumerate().filter(|(_, cause)| !cause.is_empty()).collect()
+}
+
+/// What is wrong with the last frame of a cure. A wrong one must be blamed, and a right one have its good outcome.
+pub fn ending_flaws(game: &Game, cure: &Cure, name: &str) -> Vec<String> {
+    let (shown, spec) = (game.shown(), game.spec().expect("a puzzle"));
+    let mut found = Vec::from_iter(ROOMS.into_iter().flat_map(|room| flaws(name, &shown.view, room)));
+    let mut law = |holds: bool, flaw: &str| found.extend((!holds).then(|| format!("{name}: {flaw}")));
+    law(shown.view.is_over, "the run is not over");
+    if cure.is_sound {
+        law(shown.view.good.is_some() && shown.light == Light::Cure, "no good outcome is drawn");
+        law(spec.picture.is_none() || shown.view.picture == spec.picture, "the good outcome has no picture");
+        law(marks(game).is_empty(), "a move is marked red");
+        return found;
+    }
+    let right = Vec::from_iter(spec.cures.iter().filter(|it| it.is_sound).flat_map(|it| &it.version.rules));
+    let lit = Vec::from_iter(shown.rules.iter().map(|rule| &cure.version.rules[*rule]));
+    let is_own =
+        matches!(lit[..], [rule] if rule.is_changed && right.iter().all(|it| it.sentence != rule.sentence));
+    law(is_own && shown.light == Light::Guilty, "the guilty rule is not the cure's own");
+    let blame = cure.version.blame.words.as_str();
+    law(marks(game).iter().any(|(_, words)| words.contains(blame)), "the guilty move has no mark");
+    law(shown.view.good.is_none(), "a failure has a good outcome");
+    found
+}
+
 #[test]
 fn every_win_attack_and_victory_is_whole_and_no_arrow_or_label_misleads() {
     let mut found = Vec::new();
     for (id, spec) in puzzles() {
-        let mut look = |name: &str, game: &Game| {
-            let view = game.shown().view;
-            assert!(view.is_over, "{name}");
-            found.extend(ROOMS.into_iter().flat_map(|room| flaws(name, &view, room)));
-        };
         let win = won(&spec);
-        look(&id, &win);
+        let view = win.shown().view;
+        assert!(view.is_over && (spec.picture.is_none() || view.picture == spec.picture), "{id}");
+        found.extend(ROOMS.into_iter().flat_map(|room| flaws(&id, &view, room)));
         for (nth, cure) in spec.cures.iter().enumerate() {
             let mut game = Game::new(&spec);
             game.set_calm(true);
@@ -147,7 +183,13 @@ fn every_win_attack_and_victory_is_whole_and_no_arrow_or_label_misleads() {
                     game.update(GameMsg::Play(made));
                 }
             }
-            look(&format!("{id}-cure-{}", nth + 1), &game);
+            // `duels.rs` has the verdict on a right cure of the slots.
+            if cure.is_sound && cure.choice.is_empty() {
+                crate::games::settle(&mut game);
+            } else if cure.is_sound {
+                continue;
+            }
+            found.extend(ending_flaws(&game, cure, &format!("{id}-cure-{}", nth + 1)));
         }
     }
     assert!(found.is_empty(), "{found:#?}");
@@ -180,6 +222,50 @@ fn an_overtaking_arrow_crosses_and_the_poster_has_goal_and_harm() {
     assert!(tails[0] > tails[1] + 40.0, "the first to arrive has left last: {tails:?}");
     let poster = svg::write(&game.poster("Leave it on.").expect("a win"), Theme::Light);
     assert!([">Leave it on.<", ">Still on<", "The oven stays on."].iter().all(|text| poster.contains(text)));
+    assert!(!poster.contains("Turn o") && !poster.contains("obeyed last"), "the poster shows the solution");
+}
+
+#[test]
+fn the_paths_puzzles_and_the_duels_draw_their_harm() {
+    for (id, spec) in puzzles() {
+        let is_on_path =
+            include_str!("../../src/app/next.txt").lines().any(|it| it == format!("puzzle {id}"));
+        assert!(
+            spec.picture.is_some() && !spec.given.good.is_empty() || !is_on_path && !spec.has_slots(),
+            "{id}"
+        );
+    }
+}
+
+#[test]
+fn the_state_that_explains_a_harm_is_a_band_that_ends_at_the_guilty_move() {
+    let cases = [
+        ("twice", 4, "Bank", "keys: a"),
+        ("vote", 3, "Lyra", "vote for Vega"),
+        ("vote", 4, "Lyra", "Vega on disk"),
+    ];
+    for (id, number, node, text) in cases {
+        let mut game = Game::new(&puzzle(id));
+        game.resume(&format!("{}/fix-{number}", won(&puzzle(id)).write())).expect("a cure");
+        crate::games::settle(&mut game);
+        let (view, guilty) = (game.shown().view, marks(&game)[0].0);
+        let ended = view.bands.iter().filter(|band| band.to == Some(guilty + 1) && !band.is_replaced);
+        let ended =
+            Vec::from_iter(ended.map(|band| (view.cards[band.lane].name.as_str(), band.text.as_str())));
+        assert_eq!(ended, [(node, text)], "{id} {number}");
+    }
+}
+
+#[test]
+fn a_patch_is_seen_to_work_before_the_withheld_message_arrives() {
+    let mut game = Game::new(&puzzle("commit"));
+    game.resume("d1.0.0-d1.2.0-d0.1.0-d2.1.0-d1.0.1-t2/cure-3").expect("a patch");
+    let senders = game.board().columns()[6..].iter().filter_map(|it| Some(it.made.message()?.from.0));
+    assert_eq!(
+        Vec::from_iter(senders),
+        [2, 0, 1],
+        "South asks, North answers, and then the Chief's Commit arrives"
+    );
 }
 
 #[test]

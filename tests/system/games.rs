@@ -347,7 +347,7 @@ fn a_replay_says_whether_the_order_still_fits() {
     for (id, cure, lead) in [
         ("oven", 0, "The cure survives your run"),
         ("chat", 1, "The same run"),
-        ("twice", 0, "Your moves no longer fit"),
+        ("twice", 0, "The patch stops your attack"),
     ] {
         let mut game = puzzle(id);
         follow_hints(&mut game, &mut |_| {});
@@ -359,7 +359,8 @@ fn a_replay_says_whether_the_order_still_fits() {
 
 #[test]
 fn a_card_on_a_phone_shows_the_whole_of_a_short_list() {
-    for (id, moves, list) in [("chat", "d0.1.0", "Lunch?, Yes!"), ("vans", "", "A: B, B: C, C: –")] {
+    for (id, moves, list) in [("chat", "d0.1.0", "Lunch?, Yes!"), ("vans", "", "A → B, B → C, C → –")]
+    {
         let mut game = puzzle(id);
         game.resume(moves).expect("moves");
         let front = game.shown().view.picture(ROOMS[1].0, ROOMS[1].1).front;

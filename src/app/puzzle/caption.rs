@@ -5,7 +5,7 @@ use lightcone_course::explore::solver::Verdict;
 use lightcone_engine::base::NodeId;
 use lightcone_words::say;
 
-use super::{Game, Phase, Round, Trial};
+use super::{Game, Next, Phase, Proof, Round, Trial};
 
 /// What stands above the board.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -38,6 +38,12 @@ pub(super) fn plain(lead: impl Into<String>, text: impl Into<String>) -> Caption
     Caption { lead: lead.into(), text: text.into(), ..Caption::default() }
 }
 
+impl Proof {
+    pub(super) fn caption(&self) -> Caption {
+        Caption { mood: Mood::Safe, ..plain(&self.lead, &self.bounds) }
+    }
+}
+
 impl Game {
     /// What stands above the board.
     pub fn caption(&self) -> Caption {
@@ -47,7 +53,12 @@ impl Game {
         let columns = self.board().columns();
         if let Some(column) = self.selected.and_then(|column| columns.get(column)) {
             let is_event = !matches!(column.made, Move::Lose(_) | Move::Copy(_));
-            return plain(self.told(column), if is_event { say!("puzzle.cones") } else { "" });
+            let text = match self.next() {
+                Some(Next::Rewind(_)) => say!("duel.may-rewind"),
+                _ if is_event => say!("puzzle.cones"),
+                _ => "",
+            };
+            return plain(self.told(column), text);
         }
         if let Some(defence) = &self.defence {
             return self.of_defence(defence);
@@ -84,7 +95,6 @@ impl Game {
     }
 
     fn of_replay(&self) -> Caption {
-        let verdict = || self.cure().map_or("", |cure| &self.verdicts[cure]);
         let unharmed = if self.order_fits { say!("puzzle.survives") } else { say!("puzzle.nearest") };
         match self.cure().and_then(|cure| self.trial(cure)) {
             _ if self.is_running() && self.round() == Round::Patch => {
@@ -93,15 +103,13 @@ impl Game {
                 Caption { html: patch.unwrap_or_default(), ..plain(say!("duel.patch-replay"), "") }
             }
             Some(Trial::Open | Trial::OtherOrder) if self.round() == Round::Patch => {
-                let lead =
-                    if self.order_fits { say!("duel.patch-survives") } else { say!("duel.patch-nearest") };
-                plain(lead, say!("duel.rewind"))
+                plain(say!("duel.patch-stops"), say!("duel.another-breaks"))
             }
             _ if self.is_running() => plain(say!("puzzle.replay"), self.last_told()),
             None => plain(unharmed, say!("puzzle.searching-all")),
             Some(Trial::Unproven(why)) => plain(unharmed, why),
-            Some(Trial::Holds(_)) => Caption { mood: Mood::Safe, ..plain(say!("puzzle.holds"), verdict()) },
-            Some(Trial::LongRun) => plain(unharmed, verdict()),
+            Some(Trial::Holds(proof)) => proof.caption(),
+            Some(Trial::Refuted(why)) => plain(unharmed, say!("puzzle.yet-fails", why)),
             Some(Trial::Open | Trial::OtherOrder | Trial::SameOrder) => {
                 plain(unharmed, say!("puzzle.another-order"))
             }
@@ -124,10 +132,15 @@ impl Game {
             return Caption { html: idea.to_owned(), ..plain(say!("puzzle.hint"), "") };
         }
         if let Some(moves) = self.way_back() {
-            return plain(
-                say!("puzzle.no-win"),
-                say!("duel.lost-at", number = moves + 1, told = self.told(&board.columns()[moves])),
-            );
+            let told = self.told(&board.columns()[moves]);
+            return plain(say!("puzzle.no-win"), say!("duel.last-chance", number = moves + 1, told));
+        } else if self.is_dead_end() {
+            return plain(say!("puzzle.no-win"), say!("puzzle.way-out"));
+        }
+        let is_fork =
+            self.round() == Round::Patch && !self.is_fresh && self.duel.shared.starts_with(&board.moves());
+        if is_fork && !board.columns().is_empty() && self.outlook.is_none() && self.looking.is_none() {
+            return plain(say!("duel.find-other"), say!("duel.from-fork"));
         }
         let Some(last) = board.columns().last() else {
             let is_open = self.cure().and_then(|cure| self.trial(cure)) == Some(&Trial::Open);
@@ -155,7 +168,10 @@ impl Game {
         match outlook.verdict {
             Verdict::Breakable(_) => None,
             Verdict::Safe if is_puzzle && outlook.is_game_safe => Some(plain(say!("puzzle.safe"), way_out)),
-            Verdict::Safe => Some(plain(say!("puzzle.holds-from-here"), &outlook.sentence)),
+            Verdict::Safe => {
+                let proof = Proof::of(outlook.is_limited, &outlook.sentence, say!("puzzle.holds-from-here"));
+                Some(plain(proof.lead, proof.bounds))
+            }
             _ if is_puzzle && self.cure.is_none() && outlook.is_game_safe => {
                 Some(plain(say!("puzzle.no-win"), way_out))
             }

@@ -1,14 +1,15 @@
 //! Round 3: a cure from slots or of the player's own, its ruling, and the runs that show that.
 
 mod caption;
+mod checklist;
 
 use lightcone_course::board::{Board, Move};
 use lightcone_course::lesson::puzzle::{Cure, Version};
-use lightcone_course::puzzle::{Attack, Referee, Ruling, guilty_move, has_handler_failed, healthy, replayed};
-use lightcone_exercises::Mistake;
+use lightcone_course::puzzle::{Attack, Referee, Replay, Ruling, guilty_move, healthy, replayed};
 
+use super::bands::value_of;
 use super::played::Played;
-use super::{Game, Next, Phase};
+use super::{Game, Next, Phase, Trial};
 
 /// How many moves of a healthy run show that a goal is missed. It may never end.
 const MAX_SHOWN: usize = 16;
@@ -26,6 +27,16 @@ pub(super) struct Defence {
     text: String,
     pub(super) ruling: Option<Ruling>,
     part: Part,
+    /// The column of an attack's guilty move, if the cure is an offered one.
+    pub(super) guilty: Option<usize>,
+    /// The nodes that run no handler in the run on the board.
+    pub(super) down: Vec<usize>,
+}
+
+impl Defence {
+    pub(super) fn shows_replay(&self) -> bool {
+        self.part == Part::Replay
+    }
 }
 
 /// What the board shows of a ruling.
@@ -33,15 +44,13 @@ pub(super) struct Defence {
 enum Part {
     /// Nothing, or the healthy run.
     Plain,
-    /// The attack, up to the guilty move if it has one; and whether the player's own runs do no harm.
-    Attack {
-        guilty: Option<usize>,
-        is_surprise: bool,
-    },
+    /// The attack, up to the guilty move if that is explained; and whether the player's own runs do no harm.
+    Attack { is_surprise: bool },
     /// The rest of the attack.
     Harm,
-    /// One of the player's wins.
-    Replay(usize),
+    /// The player's win of round 1.
+    Replay,
+    /// The run that shows the cure's price.
     Price,
 }
 
@@ -50,17 +59,18 @@ impl Game {
     pub(super) fn draft(&mut self, is_writing: bool) {
         let Some((spec, won)) = self.spec.clone().zip(self.won().cloned()) else { return };
         let is_writing = is_writing && spec.has_guards();
-        let version = match self.defence.take() {
+        let (version, down) = match self.defence.take() {
             // The last attack stays beside the editor.
-            Some(old) if is_writing && old.is_writing => old.version,
+            Some(old) if is_writing && old.is_writing => (old.version, old.down),
             _ => {
                 let cure = self.assembled().filter(|_| !is_writing);
                 self.played = Played::of(&if cure.is_some() { spec.board(cure) } else { won.clone() });
-                spec.version(cure).clone()
+                (spec.version(cure).clone(), Vec::new())
             }
         };
-        let (referee, text, ruling) = Default::default();
-        self.defence = Some(Defence { won, version, is_writing, referee, text, ruling, part: Part::Plain });
+        let (referee, text, ruling, guilty) = Default::default();
+        let part = Part::Plain;
+        self.defence = Some(Defence { won, version, is_writing, referee, text, ruling, part, guilty, down });
         (self.cure, self.judging) = (None, None);
         self.enter(Phase::Replay, Vec::new());
     }
@@ -130,13 +140,17 @@ impl Game {
 
     /// The program that the next [`Self::search`] runs, if the page may not have admitted it yet.
     pub fn program_to_search(&self) -> Option<&str> {
-        self.defence.as_ref().filter(|_| self.is_refereeing())?.referee.as_ref()?.program()
+        let of_defence =
+            self.defence.as_ref().filter(|_| self.is_refereeing()).and_then(|it| it.referee.as_ref());
+        of_defence.or(self.judging.as_ref())?.program()
     }
 
     /// Ends the search without a verdict, if it waits for this program, which cannot run.
     pub fn give_up(&mut self, program: &str, why: String) {
-        if self.program_to_search() == Some(program) {
-            self.show_ruling(Ruling::Undecided(why));
+        match self.cure() {
+            _ if self.program_to_search() != Some(program) => {}
+            Some(cure) => (self.trials[cure], self.judging) = (Some(Trial::Unproven(why)), None),
+            None => self.show_ruling(Ruling::Undecided(why)),
         }
     }
 
@@ -152,8 +166,11 @@ impl Game {
     fn show_ruling(&mut self, ruling: Ruling) {
         let Some(defence) = &mut self.defence else { return };
         defence.ruling = Some(ruling.clone());
+        let has_failed = matches!(ruling, Ruling::Broken(_) | Ruling::Missed(_));
+        defence.down =
+            defence.referee.iter().filter(|_| has_failed).flat_map(Referee::down).copied().collect();
         match ruling {
-            Ruling::Holds(_) => self.show_replay(usize::from(self.are_replays_alike())),
+            Ruling::Holds(_) => self.show_replay(),
             Ruling::Broken(attack) => self.show_attack(&attack),
             Ruling::Missed(_) => {
                 // The goal's own program, in which a node may be down.
@@ -184,8 +201,9 @@ impl Game {
     /// Plays moves on the cure.
     fn show(&mut self, part: Part, moves: &dyn Fn(&Board) -> Vec<Move>) {
         let Some(start) = self.start_of_cure() else { return };
-        self.lay(part, &start, self.version_on(&start));
-        self.enter(Phase::Replay, moves(&start));
+        let moves = moves(&start);
+        self.lay(part, &start, self.version_on(&start.after(&moves).unwrap_or_else(|_| start.clone())));
+        self.enter(Phase::Replay, moves);
     }
 
     fn lay(&mut self, part: Part, start: &Board, version: Version) {
@@ -195,22 +213,19 @@ impl Game {
         }
     }
 
-    /// Whether both wins come to the same run on the cure, which is then shown once.
-    fn are_replays_alike(&self) -> bool {
-        let wins = self.wins();
-        let (Some(start), [first, second]) = (self.start_of_cure(), &wins[..]) else { return false };
-        replayed(first, &start).0.moves() == replayed(second, &start).0.moves()
-    }
-
-    fn show_replay(&mut self, nth: usize) {
-        let Some(win) = self.wins().get(nth).copied().cloned() else { return };
-        self.show(Part::Replay(nth), &|start| replayed(&win, start).0.moves());
+    fn show_replay(&mut self) {
+        let Some(replay) = self.won().zip(self.start_of_cure()).map(|(won, start)| Replay::of(won, &start))
+        else {
+            return;
+        };
+        self.order_end = replay.order_end;
+        self.show(Part::Replay, &|_| replay.end.moves());
     }
 
     fn show_attack(&mut self, attack: &Attack) {
         let version = self.version_on(&attack.end);
-        let has_reason = self.authored().is_some_and(|cure| !cure.unknown.is_empty());
-        let guilty = guilty_move(&version, &attack.end).filter(|_| has_reason);
+        let guilty = self.authored().and_then(|_| guilty_move(&version, &attack.end));
+        let pause = guilty.filter(|_| self.authored().is_some_and(|cure| !cure.unknown.is_empty()));
         // A replay that never ends has not been seen to do no harm.
         let survives = |end: Board| end.harm().is_none() && end.is_quiet();
         // The win of round 2 may be from an earlier visit.
@@ -219,10 +234,11 @@ impl Game {
             && self
                 .start_of_cure()
                 .is_some_and(|start| self.wins().iter().all(|win| survives(replayed(win, &start).0)));
-        self.lay(Part::Attack { guilty, is_surprise }, &attack.start, version);
+        self.lay(Part::Attack { is_surprise }, &attack.start, version);
+        self.defence.iter_mut().for_each(|defence| defence.guilty = guilty);
         self.played.lift_limits();
         let mut moves = attack.end.moves();
-        moves.truncate(guilty.map_or(usize::MAX, |guilty| guilty + 1));
+        moves.truncate(pause.map_or(usize::MAX, |guilty| guilty + 1));
         self.enter(Phase::Replay, moves);
     }
 
@@ -235,16 +251,20 @@ impl Game {
             (None, Some(spec)) => {
                 let mut own = spec.given.rewritten(&text);
                 let (given, all) = (self.won().map(row_labels).unwrap_or_default(), row_labels(board));
+                let added = Vec::from_iter(all.into_iter().filter(|label| !given.contains(label)));
                 for rows in own.cards.iter_mut().filter_map(|card| card.rows.as_mut()) {
-                    rows.extend(all.iter().filter(|label| !given.contains(label)).cloned());
+                    rows.extend(added.iter().cloned());
                 }
+                own.band_first_change(&added, &|node, row| has_changed(board, node, row));
                 own
             }
             (None, None) => Version::default(),
         };
         let harm = |board: &Board| board.harm().map(|harm| harm.what);
         let is_known = self.won().and_then(harm) == harm(board);
-        version.harms.retain(|(words, _)| is_known || !words.is_empty());
+        let is_given =
+            |harm: &(String, String)| self.spec.as_ref().is_some_and(|spec| spec.given.harms.contains(harm));
+        version.harms.retain(|harm| is_known || !harm.0.is_empty() || !is_given(harm));
         Version { text, noted: None, ..version }
     }
 
@@ -269,12 +289,9 @@ impl Game {
                 self.defence.iter_mut().for_each(|defence| defence.part = Part::Harm);
                 self.enter(Phase::Replay, rest.unwrap_or_default());
             }
-            Some(Next::SecondRun) => self.show_replay(1),
             Some(Next::Price) => {
-                match self.authored().map(|cure| cure.price_run.clone()).filter(|run| !run.is_empty()) {
-                    Some(moves) => self.show(Part::Price, &|_| moves.clone()),
-                    None => self.defence.iter_mut().for_each(|defence| defence.part = Part::Price),
-                }
+                let moves = self.authored().map(|cure| cure.price_run.clone()).unwrap_or_default();
+                self.show(Part::Price, &|_| moves.clone());
             }
             _ => {}
         }
@@ -290,56 +307,17 @@ impl Game {
             (Some(Ruling::Broken(attack)), _) if self.board().columns().len() < attack.run.length() => {
                 Next::Harm
             }
-            (_, Part::Replay(nth)) if nth + 1 < self.wins().len() => Next::SecondRun,
-            (_, Part::Replay(_)) if self.authored().is_some_and(|cure| !cure.price.is_empty()) => Next::Price,
+            (_, Part::Replay) if self.authored().is_some_and(|cure| !cure.price_run.is_empty()) => {
+                Next::Price
+            }
             (Some(Ruling::Holds(_)), _) => Next::Onward,
             (Some(_), _) => Next::Change,
         }
     }
 
     /// Whether the cure of round 3 holds.
-    pub(super) fn is_defended(&self) -> bool {
+    pub fn is_defended(&self) -> bool {
         self.defence.as_ref().is_some_and(|defence| matches!(defence.ruling, Some(Ruling::Holds(_))))
-    }
-
-    /// Whether the board has shown the whole of the ruling.
-    fn is_ruling_shown(&self) -> bool {
-        let is_price = self.defence.as_ref().is_some_and(|defence| defence.part == Part::Price);
-        is_price || matches!(self.next(), Some(Next::Price | Next::Onward | Next::Change))
-    }
-
-    /// What a cure must do, each with whether it does, once that is known and shown.
-    pub fn checklist(&self) -> Vec<(String, Option<bool>)> {
-        let Some((spec, defence)) = self.spec.as_ref().zip(self.defence.as_ref()) else { return Vec::new() };
-        let items = match defence.referee.as_ref().filter(|_| self.is_ruling_shown()) {
-            Some(referee) => referee.checklist(),
-            None => Referee::new(spec, "").checklist(),
-        };
-        let mut has_failed =
-            self.is_ruling_shown() && matches!(defence.ruling, Some(Ruling::Broken(_) | Ruling::Missed(_)));
-        let marked = |(item, has_passed): (String, bool)| {
-            (item, (has_passed || std::mem::take(&mut has_failed)).then_some(has_passed))
-        };
-        items.into_iter().map(marked).collect()
-    }
-
-    /// Why the assembled cure holds or fails, as HTML, once that is shown. `None` if its lesson claims the opposite.
-    pub fn defence_reason(&self) -> Option<&str> {
-        let holds = match self.defence.as_ref()?.ruling.as_ref().filter(|_| self.is_ruling_shown())? {
-            Ruling::Holds(_) => true,
-            Ruling::Broken(_) | Ruling::Missed(_) => false,
-            Ruling::Undecided(_) | Ruling::Refused(_) => return None,
-        };
-        self.authored().filter(|cure| cure.is_sound == holds).map(|cure| cure.why.as_str())
-    }
-
-    /// What is wrong at a line of the player's own cure.
-    pub fn mistake(&self) -> Option<Mistake> {
-        match self.defence.as_ref()?.ruling.as_ref()? {
-            Ruling::Refused(mistake) => Some(mistake.clone()),
-            Ruling::Broken(_) if has_handler_failed(self.board()) => self.board().harm(),
-            _ => None,
-        }
     }
 
     /// Whether the board shows a run of the cure as it is now.
@@ -352,4 +330,13 @@ impl Game {
 fn row_labels(board: &Board) -> Vec<String> {
     let cards = board.engine().cards(board.engine().now());
     cards.iter().take(1).flat_map(|card| &card.rows).map(|row| row.label.to_string()).collect()
+}
+
+/// Whether a row of a node has had another value during a game than at its start.
+fn has_changed(game: &Board, node: usize, row: &str) -> bool {
+    let played = Played::of(game);
+    let mut values =
+        played.positions().iter().map(|it| it.cards.get(node).and_then(|card| value_of(card, row)));
+    let first = values.next();
+    values.any(|value| Some(value) != first)
 }

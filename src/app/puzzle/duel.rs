@@ -1,6 +1,6 @@
 //! The rounds of a puzzle, and the one button that leads through them.
 
-use lightcone_course::board::Board;
+use lightcone_course::board::{Board, Move};
 
 use super::played::Played;
 use super::{Game, GameMsg, Phase, Trial};
@@ -25,7 +25,9 @@ pub enum Next {
     Begin,
     /// The same on a cure that has survived the replay.
     FindOrder,
-    /// Gives the player that replay after so many moves.
+    /// Gives the player a patch's replay where the runs part, after so many moves.
+    Fork(usize),
+    /// The same before the move that they have selected.
     Rewind(usize),
     /// The same out of a dead end.
     WayBack(usize),
@@ -45,10 +47,10 @@ pub enum Next {
     Wait,
     /// Plays the rest of an attack.
     Harm,
-    /// Replays the win of round 2 on the cure.
-    SecondRun,
-    /// Shows the cure's price.
+    /// Plays the run that shows the cure's price.
     Price,
+    /// Goes on with free play beyond its goal.
+    PlayOn,
     /// Leaves the puzzle.
     Onward,
 }
@@ -58,10 +60,10 @@ impl Next {
     pub fn msg(self) -> Option<GameMsg> {
         match self {
             Self::Skip | Self::Begin | Self::FindOrder => Some(GameMsg::Start),
-            Self::Rewind(moves) | Self::WayBack(moves) => Some(GameMsg::Rewind(moves)),
+            Self::Fork(moves) | Self::Rewind(moves) | Self::WayBack(moves) => Some(GameMsg::Rewind(moves)),
             Self::Round(round) => Some(GameMsg::Round(round)),
             Self::Try => Some(GameMsg::Try),
-            Self::Harm | Self::SecondRun | Self::Price => Some(GameMsg::GoOn),
+            Self::Harm | Self::Price | Self::PlayOn => Some(GameMsg::GoOn),
             Self::Cure | Self::OtherCure | Self::Fill | Self::Change | Self::Wait | Self::Onward => None,
         }
     }
@@ -72,6 +74,8 @@ impl Next {
 pub(super) struct Duel {
     /// The game that has broken the patch.
     pub(super) patch_win: Option<Board>,
+    /// The moves with which the replay on a listed cure begins as the player's win did.
+    pub(super) shared: Vec<Move>,
     /// The chosen option of each slot.
     pub(super) choice: Vec<Option<usize>>,
     /// The player's own cure.
@@ -148,7 +152,8 @@ impl Game {
 
     /// What the primary button does; `None` while the player has the moves.
     pub fn next(&self) -> Option<Next> {
-        let (spec, round) = (self.spec.as_ref()?, self.round());
+        let Some(spec) = &self.spec else { return self.reached_goal().map(|_| Next::PlayOn) };
+        let round = self.round();
         if let Some(defence) = &self.defence {
             return Some(self.next_in(defence));
         }
@@ -160,7 +165,12 @@ impl Game {
             (Phase::Healthy, _) => Next::Begin,
             (Phase::Replay | Phase::Continuation, Some(None)) => Next::Wait,
             (Phase::Replay, Some(Some(Trial::Open | Trial::OtherOrder))) if !is_over => {
-                self.selected.map_or(Next::FindOrder, Next::Rewind)
+                match (self.selected, self.fork()) {
+                    (Some(column), _) => Next::Rewind(column),
+                    (None, None) => Next::Wait,
+                    (None, Some(0)) => Next::FindOrder,
+                    (None, Some(moves)) => Next::Fork(moves),
+                }
             }
             (Phase::Playing, _) if !is_over => Next::WayBack(self.way_back()?),
             _ if is_cured || spec.round.is_some() => Next::Onward,

@@ -193,20 +193,27 @@ impl Game {
             .collect()
     }
 
+    /// The goal and rules of a listed run.
+    pub(super) fn listed(&self) -> Option<&'static goals::Listed> {
+        self.spec.is_none().then(|| goals::listed(&self.board().run())).flatten()
+    }
+
+    /// The same from the move that reaches a scene's goal until the player goes on.
+    pub(super) fn reached_goal(&self) -> Option<&'static goals::Listed> {
+        self.listed().filter(|_| !self.plays_on && !self.breaches().is_empty())
+    }
+
     /// The caption of a goal that is reached, of a move that breaks a claim, or of the last move that a game may have.
     pub(super) fn of_free_play(&self) -> Option<Caption> {
         let columns = self.board().columns();
         let nth = self.selected.or(columns.len().checked_sub(1)).filter(|_| self.tool == Verb::Deliver)?;
         let breaches = self.breaches();
-        if !breaches.is_empty()
-            && self.selected.is_none()
-            && nth + 1 < MAX_MOVES
-            && goals::listed(&self.board().run()).is_some()
-        {
-            let (lead, text) = (say!("free.reached").to_owned(), self.told(&columns[nth]));
+        if let Some(listed) = self.reached_goal().filter(|_| self.selected.is_none() && nth + 1 < MAX_MOVES) {
+            let (lead, text) = (say!("free.reached").to_owned(), translate(listed.ending).to_owned());
             return Some(Caption { lead, text, mood: Mood::Won, ..Caption::default() });
         }
         let (text, mood) = match breaches.into_iter().find(|(column, _)| *column == nth) {
+            Some(_) if let Some(listed) = self.listed() => (translate(listed.ending).to_owned(), Mood::Plain),
             Some((_, claim)) => (say!("free.breaks", claim), Mood::Harm),
             None if self.selected.is_none() && nth + 1 == MAX_MOVES && self.board().harm().is_none() => {
                 (say!("free.full", most = MAX_MOVES), Mood::Plain)

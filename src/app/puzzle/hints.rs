@@ -1,9 +1,10 @@
-//! Hints, which begin with an idea, and dead ends, which are announced a few moves later.
+//! Hints, which begin with an idea, and dead ends, which are announced a few moves later. The same search finds where round 2
+//! begins.
 
 use lightcone_course::board::{Move, Verb};
 use lightcone_course::explore::solver::{Solving, Verdict};
 
-use super::{Game, Phase};
+use super::{Game, Phase, Round, Trial};
 
 /// How many moves after the last chance a dead end is announced. At once, that would be a hint for each move.
 const PATIENCE: usize = 2;
@@ -14,6 +15,8 @@ pub(super) struct Outlook {
     pub(super) sentence: String,
     /// Whether no game within the board's own budget fails.
     pub(super) is_game_safe: bool,
+    /// Whether a proof rests on a limit that the search has set itself.
+    pub(super) is_limited: bool,
 }
 
 /// The search for the move that has lost a game, from its start onwards.
@@ -23,6 +26,8 @@ pub(super) struct DeadEnd {
     open: usize,
     /// Whether the next move has ruled it out.
     is_found: bool,
+    /// Whether a hint was asked for in the present position. Only then is that move named.
+    pub(super) is_asked: bool,
     /// The last win that was found. No position on it needs a search.
     win: Vec<Move>,
     solving: Option<Solving>,
@@ -31,8 +36,9 @@ pub(super) struct DeadEnd {
 impl Game {
     pub(super) fn give_hint(&mut self) {
         self.is_helped |= self.cure.is_none();
-        self.is_idea_shown =
-            self.version().is_some_and(|it| !it.idea.is_empty()) && !self.ideas_given.contains(&self.cure());
+        let has_idea = self.version().is_some_and(|it| !it.idea.is_empty());
+        self.is_idea_shown = has_idea && !self.ideas_given.contains(&self.cure()) && !self.is_dead_end();
+        self.dead_end.is_asked = !self.is_idea_shown;
         if self.is_idea_shown {
             self.ideas_given.push(self.cure());
             (self.selected, self.tool) = (None, Verb::Deliver);
@@ -58,7 +64,8 @@ impl Game {
         let Some(verdict) = solving.advance(states) else { return false };
         let (sentence, is_game_safe) = (solving.sentence(&verdict), solving.is_game_safe());
         if *is_asked || verdict == Verdict::Safe || is_game_safe && self.cure.is_none() {
-            self.outlook = Some(Outlook { verdict, sentence, is_game_safe });
+            self.outlook =
+                Some(Outlook { verdict, sentence, is_game_safe, is_limited: solving.is_limited() });
         }
         self.looking = None;
         self.continue_hint();
@@ -95,7 +102,21 @@ impl Game {
     }
 
     pub(super) fn seeks_dead_end(&self) -> bool {
-        !self.dead_end.is_found && self.may_announce()
+        !self.dead_end.is_found && (self.may_announce() || self.seeks_fork())
+    }
+
+    /// Whether the replay on a patch has further moves that the player may keep.
+    fn seeks_fork(&self) -> bool {
+        let is_open =
+            matches!(self.cure().and_then(|cure| self.trial(cure)), Some(Trial::Open | Trial::OtherOrder));
+        let is_replay =
+            self.phase == Phase::Replay && self.round() == Round::Patch && self.board().harm().is_none();
+        is_open && is_replay && self.dead_end.open < self.duel.shared.len()
+    }
+
+    /// After that replay, how many of the moves that it shares with the player's win leave the patch open to attack.
+    pub(super) fn fork(&self) -> Option<usize> {
+        (!self.seeks_dead_end()).then_some(self.dead_end.open)
     }
 
     /// Returns whether that has ended the search.
@@ -121,8 +142,13 @@ impl Game {
         !self.seeks_dead_end()
     }
 
-    /// In a dead end, after how many moves the game could still be won.
+    /// Whether the player is told that no win is left.
+    pub fn is_dead_end(&self) -> bool {
+        self.dead_end.is_found && self.may_announce()
+    }
+
+    /// After a hint in a dead end, after how many moves the game could still be won.
     pub fn way_back(&self) -> Option<usize> {
-        (self.dead_end.is_found && self.may_announce()).then_some(self.dead_end.open)
+        (self.is_dead_end() && self.dead_end.is_asked).then_some(self.dead_end.open)
     }
 }

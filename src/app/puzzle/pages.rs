@@ -21,10 +21,10 @@ pub(super) struct More {
 }
 
 impl Game {
-    /// The seats that are shown, and one more for each inbox that has other pages. After a harm the run needs their room.
+    /// The seats that are shown, and one more for each inbox that has other pages. At an ending the run needs their room.
     pub(super) fn seats_in_sight(&self) -> (Vec<Seat>, Vec<More>) {
         let (mut seats, mut more) = (Vec::new(), Vec::new());
-        if self.board().harm().is_some() {
+        if self.board().harm().is_some() || self.reached_goal().is_some() {
             return (seats, more);
         }
         for inbox in self.played.now().seats.chunk_by(|one, other| one.lane == other.lane) {

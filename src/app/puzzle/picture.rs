@@ -2,15 +2,13 @@
 
 use lightcone_course::board::{self, Message, Move, Verb};
 use lightcone_course::lesson::puzzle;
-use lightcone_course::puzzle::{causes, guilty_move};
-use lightcone_diagram::Drawing;
 use lightcone_diagram::board::{BoardView, Card, Column, Deed, Origin, Row, Sent, Waiting, Withheld};
 use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::{self, NodeCard, NodeStatus, Position, Widget};
 use lightcone_words::{say, translate_formatted};
 
 use super::played::Seat;
-use super::{Game, GameMsg, Phase, withheld};
+use super::{Game, GameMsg, Light, Phase, withheld};
 use crate::badge::Badge;
 use crate::link::NO_HASH;
 use crate::picture::cast;
@@ -34,6 +32,8 @@ pub struct Shown {
     pub cards: Vec<String>,
     /// The places of the rules that the selected or the last move ran.
     pub rules: Vec<usize>,
+    /// Why they are lit.
+    pub light: Light,
     /// The numbers of the lines that it ran.
     pub lines: Vec<u32>,
 }
@@ -73,30 +73,10 @@ impl Game {
     /// What the page shows.
     pub fn shown(&self) -> Shown {
         let (board, (seats, more)) = (self.board(), self.seats_in_sight());
-        let (messages, offers, harm) = (board.waiting(), board.offers(), board.harm());
-        let mut marks =
-            self.version().filter(|_| harm.is_some()).map_or_else(Vec::new, |it| causes(it, board));
-        marks.extend(self.breaches().into_iter().map(|(column, _)| (column, say!("free.breach").to_owned())));
-        marks.extend(board.lap_start().map(|first| (first, say!("puzzle.lap").to_owned())));
-        if self.next() == Some(super::Next::Harm) {
-            marks.push((board.columns().len().saturating_sub(1), say!("duel.guilty-move").to_owned()));
-        }
-        marks.dedup();
-        if marks.is_empty() && harm.is_some() && self.is_defending() {
-            // A note is green, unless it tells the guilty move.
-            let guilty = self.version().and_then(|version| guilty_move(version, board));
-            marks.extend(guilty.and_then(|nth| Some((nth, board.columns()[nth].notes.last()?.clone()))));
-        }
-        if marks.is_empty() && harm.is_some() && self.cure.is_some() {
-            let last = board.columns().len().checked_sub(1);
-            marks.extend(last.map(|last| (last, say!("puzzle.harm-here").to_owned())));
-        }
-        let large = |what: &str| {
-            self.version().and_then(|it| it.large(what)).unwrap_or(say!("puzzle.broken")).to_owned()
-        };
+        let (messages, offers, marks) = (board.waiting(), board.offers(), self.marks());
         let in_program = || board.run().program().map_or_else(Vec::new, cast::read);
         let cards = self.version().map_or_else(in_program, |version| version.cards.clone());
-        let view = BoardView {
+        let mut view = BoardView {
             title: say!("puzzle.picture").to_owned(),
             cards: self
                 .played
@@ -113,14 +93,16 @@ impl Game {
                 .collect(),
             waiting: seats.iter().map(|seat| self.waiting(seat, &messages, &offers)).collect(),
             withheld: self.withheld(),
-            is_over: harm.is_some()
+            is_over: board.harm().is_some()
+                || self.reached_goal().is_some()
                 || !(matches!(self.phase, Phase::Playing | Phase::Healthy) || self.is_running()),
-            harmed: harm.as_ref().map_or_else(Vec::new, |harm| self.harmed(&harm.what)),
-            harm: harm.map(|harm| large(&harm.what)),
+            bands: self.bands(),
             stamps: self.stamps,
             selected: self.selected,
             is_fresh: self.is_fresh && !self.is_calm,
+            ..BoardView::default()
         };
+        self.add_outcome(&mut view);
         let of_seat = |(nth, seat): (usize, &Seat)| {
             self.target(Spot::Waiting(nth), seat.taken_by, self.with_tool(seat.taken_by), &offers)
         };
@@ -137,12 +119,13 @@ impl Game {
             let rows = Vec::from_iter(card.rows.iter().map(|row| [row.label.clone(), row.says()].join(" ")));
             if rows.is_empty() { card.name.clone() } else { [card.name.clone(), rows.join("; ")].join(": ") }
         };
-        let (rules, lines) = self.lit();
+        let (rules, light, lines) = self.lit();
         let mut shown = Shown {
             targets: seats.iter().enumerate().map(of_seat).chain(restarts.map(of_card)).collect(),
             columns: board.columns().iter().zip(&view.columns).map(told).collect(),
             cards: view.cards.iter().map(spoken).collect(),
             rules,
+            light,
             lines,
             view,
         };
@@ -150,23 +133,17 @@ impl Game {
         shown
     }
 
-    /// The picture of the puzzle's win below its goal, to send to others.
-    pub fn poster(&self, goal: &str) -> Option<Drawing> {
-        let (mut game, won) = (Self::new(self.spec()?), self.won()?);
-        game.resume(&Move::write(&won.moves())).ok()?;
-        Some(game.shown().view.poster(
-            goal,
-            &won.harm()?.what,
-            &say!("puzzle.poster", moves = won.columns().len()),
-        ))
-    }
-
     fn sent(&self, message: &Message) -> Sent {
         let (trace, name) = (self.board().engine().trace(), message.name);
         let is_own =
             |id| (trace.sender(id), trace.receiver(id), trace.nth(id)) == (name.from, name.to, name.nth);
         let origin = Origin { lane: name.from.index(), moves: message.sent_at };
-        Sent { origin, number: trace.message_ids().position(is_own).unwrap_or(0) }
+        let is_copying = |made: Move| matches!(made, Move::Copy(it) if (it.from, it.to, it.nth) == (name.from, name.to, name.nth));
+        let mut copyings =
+            self.board().columns().iter().enumerate().filter(|(_, column)| is_copying(column.made));
+        let copied_in =
+            (name.copy as usize).checked_sub(1).and_then(|nth| copyings.nth(nth)).map(|(column, _)| column);
+        Sent { origin, number: trace.message_ids().position(is_own).unwrap_or(0), copied_in }
     }
 
     fn withheld(&self) -> Vec<Withheld> {
@@ -191,29 +168,6 @@ impl Game {
             _ => word,
         });
         Vec::from_iter(words).join(" ")
-    }
-
-    /// Whether the harm names a node, and is the puzzle's first. A cure may fail in a way that no emblem shows.
-    fn shows_harm(&self, node: NodeId) -> bool {
-        let Some(harm) = self.board().harm() else { return false };
-        let first = self.spec().and_then(|spec| spec.given.harms.first()).map(|(_, large)| large.as_str());
-        first == self.version().and_then(|version| version.large(&harm.what))
-            && cast::named_in(&harm.what, self.board().engine().trace()).contains(&node)
-    }
-
-    /// The lanes of the nodes that a harm's sentence names, in its order, or else that of the last move.
-    fn harmed(&self, sentence: &str) -> Vec<usize> {
-        let mut named = cast::named_in(sentence, self.board().engine().trace());
-        if named.is_empty() {
-            named.extend(self.board().columns().last().and_then(|column| column.node));
-        }
-        named.into_iter().map(NodeId::index).collect()
-    }
-
-    /// After a harm, how many messages are undelivered, in words.
-    pub fn undelivered(&self) -> Option<String> {
-        let count = self.board().harm().map(|_| self.board().waiting().len()).filter(|count| *count > 0)?;
-        Some(say!("puzzle.undelivered", count))
     }
 
     /// The run on the board, for the Lab. A puzzle's program takes its cast along, and after a harm the marks of the cause.
@@ -305,8 +259,12 @@ impl Game {
             },
             widget: {
                 let mut widget = row.widget.clone();
-                if let Widget::Value(value) = &mut widget {
-                    value.text = self.in_words(&value.text);
+                match &mut widget {
+                    Widget::Value(value) => value.text = self.in_words(&value.text),
+                    Widget::Keys(keys) => {
+                        keys.iter_mut().flatten().for_each(|it| it.text = self.in_words(&it.text))
+                    }
+                    _ => {}
                 }
                 widget
             },
@@ -321,7 +279,8 @@ impl Game {
             emblem: own.and_then(|own| own.icon).unwrap_or_default(),
             shows_harm: self.shows_harm(card.node),
             is_crowned: rows.iter().any(leads),
-            is_out: card.status != NodeStatus::Up,
+            is_out: card.status != NodeStatus::Up
+                || self.defence.as_ref().is_some_and(|it| it.down.contains(&card.node.index())),
             rows: rows.iter().map(row).collect(),
         }
     }

@@ -99,6 +99,11 @@ impl Played {
         &self.positions[self.positions.len() - 1]
     }
 
+    /// From the start to now.
+    pub(super) fn positions(&self) -> &[Position] {
+        &self.positions
+    }
+
     /// The position before the last move.
     pub(super) fn before(&self) -> Option<&Position> {
         self.positions.iter().nth_back(1)

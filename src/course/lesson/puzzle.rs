@@ -6,10 +6,12 @@ mod guards;
 pub(super) mod keys;
 mod rounds;
 mod slots;
+mod staging;
 
 pub use self::guards::{Demand, Goal, Guards, Variation};
 pub use self::rounds::StepRound;
 pub use self::slots::Slots;
+pub use self::staging::{Band, Blame};
 use super::Step;
 use crate::board::{Board, Budget, Move};
 use crate::scenes::sandbox::turns::Lines;
@@ -38,6 +40,10 @@ pub const ICONS: [&str; 17] = [
     "van",
     "photo",
 ];
+
+/// The large pictures of an outcome. Each has a form for the harm, and one for the good outcome.
+pub const PICTURES: [&str; 11] =
+    ["oven", "bread", "door", "van", "photo", "chat", "payment", "transfer", "purse", "price", "crown"];
 
 /// A puzzle. Its goal is the step's heading, and the step's text introduces it. Texts are HTML unless stated.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -72,6 +78,12 @@ pub struct PuzzleSpec {
     pub has_next_round: bool,
     /// Labels of messages, each with the plain text that is shown for it. A word in braces stands for any word.
     pub messages: Vec<(String, String)>,
+    /// One of [`PICTURES`]; `None` for that of its cards.
+    pub picture: Option<&'static str>,
+    /// For each of [`Guards::checks`], words of its assertion's message; may be empty.
+    pub check_words: Vec<String>,
+    /// What a written cure may not assume, as plain text, each with parts of lines that suggest that it does.
+    pub model: Vec<(Vec<String>, String)>,
 }
 
 /// A puzzle's program, or that of a cure, with how it is shown.
@@ -91,6 +103,12 @@ pub struct Version {
     pub guilty: Option<usize>,
     /// The first hint; may be empty.
     pub idea: String,
+    /// The move that a cure's failure is blamed on.
+    pub blame: Blame,
+    /// The states that are drawn along the lanes.
+    pub bands: Vec<Band>,
+    /// The plain text that is drawn large once a cure holds; may be empty. See [`Self::good_with`].
+    pub good: String,
 }
 
 /// A sentence about the program.
@@ -184,18 +202,26 @@ impl PuzzleSpec {
 impl Version {
     /// The places of the rules whose code ran.
     pub fn rules_that_ran(&self, lines: &Lines) -> Vec<usize> {
-        let has_run = |quote: &String| {
-            let ran = (1..).zip(self.text.lines()).filter(|(number, _)| lines.ran.contains(number));
-            ran.into_iter().any(|(number, line)| {
-                line.match_indices(quote.as_str()).any(|(at, _)| {
-                    // Of `if stale { return; }`, the condition runs either way. So the last word decides.
-                    let words = line[..at + quote.len()].trim_end_matches(|it: char| !it.is_alphanumeric());
-                    let column = words.chars().count() as u32;
-                    !lines.skipped.iter().any(|it| it.line == number && it.columns.contains(&column))
-                })
+        (0..self.rules.len()).filter(|rule| self.has_run(&self.rules[*rule].quotes, lines)).collect()
+    }
+
+    /// Whether the code ran that `blame` quotes, or else the guilty rule.
+    pub(crate) fn has_run_guilty(&self, lines: &Lines) -> bool {
+        let of_rule = self.guilty.map_or(&[][..], |rule| &self.rules[rule].quotes);
+        self.has_run(if self.blame.quotes.is_empty() { of_rule } else { &self.blame.quotes }, lines)
+    }
+
+    fn has_run(&self, quotes: &[String], lines: &Lines) -> bool {
+        let mut ran = (1..).zip(self.text.lines()).filter(|(number, _)| lines.ran.contains(number));
+        ran.any(|(number, line)| {
+            let mut found = quotes.iter().flat_map(|quote| line.match_indices(quote.as_str()));
+            found.any(|(at, quote)| {
+                // Of `if stale { return; }`, the condition runs either way. So the last word decides.
+                let words = line[..at + quote.len()].trim_end_matches(|it: char| !it.is_alphanumeric());
+                let column = words.chars().count() as u32;
+                !lines.skipped.iter().any(|it| it.line == number && it.columns.contains(&column))
             })
-        };
-        (0..self.rules.len()).filter(|rule| self.rules[*rule].quotes.iter().any(has_run)).collect()
+        })
     }
 
     /// The same for a learner's cure. Its one rule has no words, and is the new lines and the guilty ones.

@@ -132,6 +132,15 @@ impl Check<'_> {
         for finding in Review::of(&run_of(&spec.given.text)).warnings {
             self.warn("program", &format!("line {} of the program: {}", finding.line, finding.what));
         }
+        let sound = || spec.cures.iter().filter(|cure| cure.is_sound).flat_map(|cure| &cure.version.rules);
+        for cure in spec.cures.iter().filter(|cure| !cure.is_sound) {
+            let guilty = cure.version.guilty.map(|rule| &cure.version.rules[rule].sentence);
+            if sound().any(|rule| Some(&rule.sentence) == guilty) {
+                let why =
+                    "the guilty rule is also a rule of a cure that holds; name this cure's own in `guilty:`";
+                self.report.add(Problem::warning(cure.line, why.to_owned()));
+            }
+        }
         let noted =
             spec.given.noted.as_deref().and_then(compile_error).map(|why| ((self.line)("cause"), why));
         let given = refusal(spec, None).map(|why| ((self.line)("puzzle"), why));
@@ -186,7 +195,7 @@ impl Check<'_> {
         }
         let spec = self.spec;
         for (nth, cure) in spec.cures.iter().enumerate() {
-            let is_defence = !cure.choice.is_empty() || cure.is_sound && spec.has_guards();
+            let is_defence = !cure.choice.is_empty() || spec.has_guards();
             if is_defence { self.defence(nth) } else { self.cure(nth, &won) }
         }
         self.duel(&given, &won);
@@ -254,10 +263,15 @@ fn refusal(spec: &PuzzleSpec, cure: Option<usize>) -> Option<String> {
     }
     let cards = board.engine().cards(board.engine().now());
     let labels: Vec<&str> = cards.first()?.rows.iter().map(|row| row.label.as_str()).collect();
-    let unknown = version
-        .cards
-        .iter()
-        .flat_map(|card| card.rows.iter().flatten())
+    let has_row = |node: &str, row: &str| {
+        (cards.iter().any(|it| it.name == node) && labels.contains(&row)).then(String::new)
+    };
+    if version.good_with(&has_row).is_none() {
+        return Some("`good:` names no row of a node; write it in braces, as in `{Bank.paid}`".to_owned());
+    }
+    let shown = version.cards.iter().flat_map(|card| card.rows.iter().flatten());
+    let unknown = shown
+        .chain(version.bands.iter().map(|band| &band.row))
         .find(|row| !labels.contains(&row.as_str()))?;
     Some(format!("a card has no row {unknown:?}; choose one of {}", labels.join(", ")))
 }

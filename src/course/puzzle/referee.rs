@@ -137,6 +137,14 @@ impl Referee {
         self.proof.own_limit().filter(|_| self.passed == self.searches.len())
     }
 
+    /// The nodes that run no handler in the search that is under way, or has failed.
+    pub fn down(&self) -> &[usize] {
+        self.searches
+            .get(self.passed)
+            .and_then(|search| search.goal.as_ref())
+            .map_or(&[], |goal| &goal.without)
+    }
+
     /// What is checked, each with whether it has passed. After a failure, the first that has not is the one that failed.
     pub fn checklist(&self) -> Vec<(String, bool)> {
         let mut items: Vec<(String, bool)> = Vec::new();

@@ -58,8 +58,8 @@ pub(super) fn layers(view: &BoardView, lanes: Lanes, places: &[Rect]) -> Vec<Vec
     let (mut grounds, mut contents, mut crowns) = (Vec::new(), Vec::new(), Vec::new());
     for (lane, (card, place)) in view.cards.iter().zip(places).enumerate() {
         let (tone, is_narrow) = (lane_tone(lane), place.width < MIN_WIDE);
-        let edge = match view.harm {
-            Some(_) if view.harmed.contains(&lane) => Style::line(Tone::Lost, 3.0),
+        let edge = match view.outcome_tone() {
+            Some(outcome) if view.harmed.contains(&lane) => Style::line(outcome, 3.0),
             None if active == Some(lane) => Style::line(tone, 3.0),
             _ => Style::line(tone, 1.2).dashed(if card.is_out { &[4.0, 4.0] } else { &[] }),
         };

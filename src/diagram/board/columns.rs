@@ -1,12 +1,12 @@
 //! Places the moves along time, and behind them the ends of the withheld messages.
 
 use super::labels::Label;
-use super::{BoardView, Lanes, Origin, Sent, Stamps};
+use super::{BoardView, Deed, Lanes, Origin, Sent, Stamps};
 use crate::shape::Point;
 
 /// The least distance of two marks on one lane, so that each can be tapped, in pixels.
 const MIN_APART: f64 = 26.0;
-/// How far short of its receiver's lane a message is lost, copied or withheld.
+/// How far short of its receiver's lane a message is lost or withheld, and how far from its sender's it is copied.
 const SHORT: f64 = 24.0;
 /// The distance of two departures of one event, where their order cannot be overtaken.
 const FAN: f64 = 9.0;
@@ -55,7 +55,7 @@ impl<'v> Columns<'v> {
                 false => need.max(width + 4.0),
             };
         }
-        for (sent, lane) in view.messages() {
+        for (sent, lane) in view.messages().filter(|(sent, _)| sent.copied_in.is_none()) {
             if !messages.contains(&(sent, lane)) {
                 let is_race = messages.iter().any(|(other, to)| (other.origin, *to) == (sent.origin, lane));
                 races[sent.origin.moves] += f64::from(is_race);
@@ -104,6 +104,7 @@ impl<'v> Columns<'v> {
         let mut ends = vec![(time, time + self.needs[0] / 2.0); self.lanes.count];
         (self.pitch, self.times, self.end) = (pitch, vec![time], time + pitch / 2.0);
         for (before, (lane, _)) in self.view.stops().enumerate() {
+            let lane = self.copied_from(before).unwrap_or(lane);
             let (need, (mark, label)) = (share * self.needs[before + 1], ends[lane]);
             let step = if before > self.view.columns.len() { pitch.min(16.0) } else { pitch };
             // An outer lane has no room beside it, so its label stands between its marks.
@@ -128,19 +129,38 @@ impl<'v> Columns<'v> {
         self.lanes.on(at.lane, self.times[at.moves])
     }
 
-    /// The mark of each stop.
-    pub(super) fn marks(&self) -> Vec<Point> {
-        let mark = |(nth, (lane, sent)): (usize, (usize, Option<Sent>))| {
-            let is_event = self.view.columns.get(nth).is_some_and(|column| column.deed.is_event());
-            let short =
-                sent.filter(|_| !is_event).map(|it| if it.origin.lane < lane { -SHORT } else { SHORT });
-            self.lanes.at(self.times[nth + 1], self.lanes.across(lane) + short.unwrap_or(0.0))
-        };
-        self.view.stops().enumerate().map(mark).collect()
+    /// The sender's lane, if a column is a copy.
+    fn copied_from(&self, nth: usize) -> Option<usize> {
+        let Deed::Copy(sent) = self.view.columns.get(nth)?.deed else { return None };
+        Some(sent.origin.lane)
     }
 
-    /// Where a message leaves its lane: those of one event in their order, and all before the next column.
+    fn mark(&self, nth: usize, (lane, sent): (usize, Option<Sent>)) -> Point {
+        let is_event = self.view.columns.get(nth).is_some_and(|column| column.deed.is_event());
+        let short =
+            sent.filter(|_| !is_event).map_or(0.0, |it| if it.origin.lane < lane { -SHORT } else { SHORT });
+        let across = match self.copied_from(nth) {
+            Some(sender) => self.lanes.across(sender) - short,
+            None => self.lanes.across(lane) + short,
+        };
+        self.lanes.at(self.times[nth + 1], across)
+    }
+
+    /// The mark of each stop.
+    pub(super) fn marks(&self) -> Vec<Point> {
+        self.view.stops().enumerate().map(|(nth, stop)| self.mark(nth, stop)).collect()
+    }
+
+    /// Where a message leaves its lane: those of one event in their order, and all before the next column. A copy leaves
+    /// from the mark of its copying.
     pub(super) fn departure(&self, sent: Sent) -> Point {
+        if let Some((nth, column)) = sent.copied_in.and_then(|nth| Some((nth, self.view.columns.get(nth)?))) {
+            return self.mark(nth, (column.lane, column.deed.sent()));
+        }
+        // Threads that left in their order would cross on their way to the seats.
+        if self.view.stops().all(|(_, other)| other.is_none_or(|it| it.origin != sent.origin)) {
+            return self.point(sent.origin);
+        }
         let Origin { lane, moves } = sent.origin;
         let all = || self.messages.iter().filter(|(other, _)| other.origin == sent.origin);
         let room = self.times.get(moves + 1).unwrap_or(&self.end) - self.times[moves];

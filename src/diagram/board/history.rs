@@ -2,11 +2,12 @@
 
 use lightcone_words::say;
 
+use super::bands::Strip;
 use super::clocks::Clocks;
 use super::columns::Columns;
-use super::harm::Harm;
 use super::inboxes::thread;
 use super::labels::{Ground, Label};
+use super::outcome::Outcome;
 use super::routes::route;
 use super::text::Lines;
 use super::{BoardView, Deed, Lanes, Origin, Sent, icons};
@@ -33,7 +34,7 @@ pub(super) struct History<'v> {
     clocks: Clocks,
     columns: Columns<'v>,
     labels: Vec<Label>,
-    harm: Option<Harm>,
+    outcome: Option<Outcome>,
     length: f64,
     /// Of each stop.
     pub(super) marks: Vec<Point>,
@@ -46,15 +47,15 @@ impl<'v> History<'v> {
         let clocks = Clocks::of(view);
         let labels = Label::all(view, lanes, &clocks);
         let mut columns = Columns::new(view, lanes, &labels);
-        let harm = Harm::of(view, lanes, room - columns.end);
-        let behind = harm.as_ref().map_or(0.0, Harm::length);
+        let outcome = Outcome::of(view, lanes, room - columns.end);
+        let behind = outcome.as_ref().map_or(0.0, Outcome::length);
         columns.fit(room - behind);
         let (length, marks) = (room.max(columns.end + behind), columns.marks());
         let apex = view.selected.and_then(|nth| {
             let column = view.columns.get(nth).filter(|column| column.deed.is_event())?;
             Some(Origin { lane: column.lane, moves: nth + 1 })
         });
-        Self { view, lanes, clocks, columns, labels, harm, length, marks, apex }
+        Self { view, lanes, clocks, columns, labels, outcome, length, marks, apex }
     }
 
     /// The length at which every label has its own room.
@@ -115,18 +116,34 @@ impl<'v> History<'v> {
         }
         if !view.is_over && view.columns.len() <= MAX_WITH_AXIS {
             let text = if lanes.is_upright { say!("puzzle.time-down") } else { say!("timetable.time") };
-            let (shape, style) = written(text, Font::Small, Tone::Dim, Point::new(4.0, 10.0), Anchor::Start);
-            ground.taken.push(Rect::new(0.0, 0.0, Font::Small.width(text) + 6.0, 20.0));
+            let (shape, style) = written(text, Font::Small, Tone::Dim, Point::new(12.0, 10.0), Anchor::Start);
+            ground.taken.push(Rect::new(0.0, 0.0, Font::Small.width(text) + 14.0, 20.0));
             texts.push(Figure::new("direction", "", Tone::Ink).with(shape, style));
         }
-        if let Some((figure, areas)) = self.harm.as_ref().map(|harm| harm.draw(self.columns.end)) {
+        if let Some((figure, areas)) =
+            self.outcome.as_ref().map(|outcome| outcome.draw(self.outcome_from(outcome)))
+        {
             ground.taken.extend(areas);
             texts.push(Figure { kind: self.fresh(true), ..figure });
         }
-        texts.extend(self.texts(&mut ground));
+        let strips = Vec::from_iter(
+            view.bands.iter().map(|band| Strip::new(band, lanes, &self.columns.times, length)),
+        );
+        ground.taken.extend(strips.iter().filter_map(Strip::bar));
+        texts.extend(self.texts(&strips, &mut ground));
         let cones = [Tone::Past, Tone::Future].into_iter().filter_map(|tone| self.cone(tone)).collect();
-        let lines = (0..lanes.count).map(lane).chain(threads).chain(ground.ties).collect();
-        Drawing { layers: vec![cones, lines, arrows, events, texts], ..lanes.drawing(length, &view.title) }
+        let (lane_lines, bands) =
+            ((0..lanes.count).map(lane).collect(), strips.iter().map(Strip::figure).collect());
+        let lines = threads.chain(ground.ties).collect();
+        Drawing {
+            layers: vec![lane_lines, bands, cones, lines, arrows, events, texts],
+            ..lanes.drawing(length, &view.title)
+        }
+    }
+
+    /// Without moves, as on a poster, the outcome stands at the end of the empty lanes.
+    fn outcome_from(&self, outcome: &Outcome) -> f64 {
+        if self.view.columns.is_empty() { self.length - outcome.length() } else { self.columns.end }
     }
 
     fn fresh(&self, is_new: bool) -> &'static str {
@@ -149,8 +166,20 @@ impl<'v> History<'v> {
     }
 
     /// The labels have the first choice of places, unless the tags might then find none.
-    fn texts(&self, ground: &mut Ground) -> Vec<Figure> {
-        let (mut figures, is_crowded) = (Vec::new(), self.columns.is_crowded());
+    /// A band's text stands on the band, or else takes what place is left.
+    fn texts(&self, strips: &[Strip<'_>], ground: &mut Ground) -> Vec<Figure> {
+        let (mut figures, is_crowded, mut beside) = (Vec::new(), self.columns.is_crowded(), Vec::new());
+        for strip in strips {
+            let label = Label::of_band(strip.band);
+            let (width, height) = label.size();
+            match strip.inner_place((width - 6.0, height - 4.0), &ground.taken) {
+                Some(place) => {
+                    ground.taken.push(place);
+                    figures.push(label.bare_figure(place, self.lanes.is_upright));
+                }
+                None => beside.push(label),
+            }
+        }
         for are_tags in [is_crowded, !is_crowded] {
             for label in self.labels.iter().filter(|label| label.is_tag() == are_tags) {
                 let Some(place) = ground.place(label, self.mark(label.at)) else { continue };
@@ -159,6 +188,7 @@ impl<'v> History<'v> {
                 figures.push(Figure { kind: self.fresh(is_late), ..figure });
             }
         }
+        figures.extend(beside.iter().filter_map(|it| Some(it.figure(ground.place(it, self.mark(it.at))?))));
         figures
     }
 
@@ -173,9 +203,9 @@ impl<'v> History<'v> {
     /// The arrow to a stop, around the dots of other events. It is added to what labels avoid.
     fn arrow(&self, sent: Sent, to: Origin, dots: &[(Origin, Point)], ground: &mut Ground) -> Figure {
         let (from, tail, end) = (sent.origin, self.columns.departure(sent), self.mark(to));
-        let foreign = dots
-            .iter()
-            .filter(|(event, _)| ![from, to].contains(event) && to.moves <= from.moves + MAX_ROUTED);
+        let foreign = dots.iter().filter(|(event, at)| {
+            ![from, to].contains(event) && *at != tail && to.moves <= from.moves + MAX_ROUTED
+        });
         let mut points = route(self.lanes, tail, end, &Vec::from_iter(foreign.map(|(_, at)| *at)));
         ground.add_line(&points);
         let (column, own) = (self.view.columns.get(to.moves - 1), lane_tone(from.lane));
@@ -207,8 +237,8 @@ impl<'v> History<'v> {
 
     /// Whether a column is a cause. Where none is known, the last one counts if it is a victim's.
     fn is_guilty(&self, nth: usize) -> bool {
-        let BoardView { columns, harmed, .. } = self.view;
-        let is_last = nth + 1 == columns.len() && harmed.contains(&columns[nth].lane);
+        let BoardView { columns, harm, harmed, .. } = self.view;
+        let is_last = harm.is_some() && nth + 1 == columns.len() && harmed.contains(&columns[nth].lane);
         !columns[nth].cause.is_empty() || is_last && columns.iter().all(|it| it.cause.is_empty())
     }
 

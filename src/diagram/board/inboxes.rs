@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use super::bands::Strip;
 use super::text::{Lines, boxed};
 use super::{BoardView, Lanes, Waiting, icons};
 use crate::lettered::lane_tone;
@@ -69,8 +70,13 @@ impl Inboxes {
                     .with(from_edge(end.x, end.y), thread(it.sent?.origin.lane)),
             )
         });
+        let lasting = view.bands.iter().filter(|band| band.to.is_none());
+        let band =
+            |band| Figure { class: "band-rest", ..Strip::continued(band, lanes, self.length + 8.0).figure() };
         vec![
-            (0..lanes.count).map(lane).chain(threads).collect(),
+            (0..lanes.count).map(lane).collect(),
+            lasting.map(band).collect(),
+            threads.collect(),
             all().map(|(it, place)| figure(it, *place, view.is_fresh && it.is_new)).collect(),
         ]
     }

@@ -2,7 +2,7 @@
 
 use super::clocks::Clocks;
 use super::text::{Lines, boxed};
-use super::{BoardView, Deed, Lanes, Origin};
+use super::{BoardView, Deed, Lanes, Origin, bands};
 use crate::lettered::lane_tone;
 use crate::shape::{Figure, Font, Point, Rect, Shape, Style};
 use crate::stage::chip;
@@ -50,8 +50,9 @@ impl Label {
             let lines = Lines::new(&column.label, Font::Bold, width, 1);
             all.push(Self { at, content: Content::Boxed("chip", lines, ground, ink) });
             all.extend(stamp(at).filter(|_| column.deed.is_event()));
-            let tags =
-                [("cause", &column.cause, Tone::Lost), ("note", &column.note, Tone::Stage(Colour::Green))];
+            // A refusal may be the harm itself, so it is green only beside a good outcome.
+            let note = if view.good.is_some() { Tone::Stage(Colour::Green) } else { Tone::Dim };
+            let tags = [("cause", &column.cause, Tone::Lost), ("note", &column.note, note)];
             for (class, text, tone) in tags.into_iter().filter(|(_, text, _)| !text.is_empty()) {
                 let content =
                     Content::Boxed(class, wrapped(text), Style::fill(tone), Tone::Stage(Colour::OnLine));
@@ -66,6 +67,18 @@ impl Label {
         all
     }
 
+    /// The text of a band. It has the band's colour, so that it can also stand beside it.
+    pub(super) fn of_band(band: &super::Band) -> Self {
+        let tone = if band.is_down { Tone::Dim } else { lane_tone(band.lane) };
+        let content = Content::Boxed(
+            "band-text",
+            bands::lines(band),
+            Style::fill(Tone::Panel).edged(tone, 1.0),
+            Tone::Ink,
+        );
+        Self { at: Origin { lane: band.lane, moves: band.from }, content }
+    }
+
     pub(super) fn size(&self) -> (f64, f64) {
         match &self.content {
             Content::Boxed(_, lines, ..) => (lines.size().0 + PADDING.0, lines.size().1 + PADDING.1),
@@ -76,6 +89,13 @@ impl Label {
     /// Whether it explains, where the others name.
     pub(super) fn is_tag(&self) -> bool {
         matches!(self.content, Content::Boxed(class, ..) if class != "chip")
+    }
+
+    /// The figure on its band. A lying band is ground enough.
+    pub(super) fn bare_figure(&self, rect: Rect, has_ground: bool) -> Figure {
+        let mut figure = self.figure(rect);
+        figure.shapes.drain(..usize::from(!has_ground));
+        figure
     }
 
     pub(super) fn figure(&self, rect: Rect) -> Figure {

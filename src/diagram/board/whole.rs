@@ -3,17 +3,29 @@
 use super::text::Lines;
 use super::{BoardPicture, BoardView};
 use crate::draw::move_by;
-use crate::shape::{Drawing, Figure, Font, Point};
+use crate::shape::{Drawing, Figure, Font, Point, Shape, Style};
 use crate::theme::Tone;
 
 /// The room of a poster's board, and the margin around it, in pixels.
-const POSTER: (f64, f64) = (1060.0, 460.0);
+const POSTER: (f64, f64) = (760.0, 380.0);
 const MARGIN: f64 = 24.0;
 
 impl BoardView {
     /// The whole board below its goal, its harm's sentence and a remark.
     pub fn poster(&self, goal: &str, harm: &str, remark: &str) -> Drawing {
         let mut poster = self.picture(POSTER.0, POSTER.1).whole();
+        if self.columns.is_empty() {
+            let middle = Point::new(0.22 * poster.width, poster.height / 2.0);
+            let ground = (
+                Shape::Circle { at: middle, radius: 64.0 },
+                Style::fill(Tone::Panel).edged(Tone::Accent, 3.0),
+            );
+            let sign = Lines::new("?", Font::Colossal, poster.width, 1).shapes(middle, Tone::Accent);
+            poster.layers.push(vec![Figure {
+                shapes: [vec![ground], sign].concat(),
+                ..Figure::new("unknown", "", Tone::Ink)
+            }]);
+        }
         let (mut heading, mut top) = (Figure::new("heading", "", Tone::Ink), MARGIN);
         for (text, font, tone) in
             [(goal, Font::Huge, Tone::Ink), (harm, Font::Large, Tone::Lost), (remark, Font::Value, Tone::Dim)]

@@ -1,5 +1,7 @@
 //! Icons by the names that lessons give them, with those that no scene has.
 
+pub(crate) mod outcomes;
+
 use lightcone_engine::sim::{Icon, Widget};
 
 use super::icons::{self, Outline, arc, disc, rect, rounded};
@@ -41,7 +43,7 @@ pub(crate) fn icon(name: &str) -> Option<Icon> {
 }
 
 /// The form of an icon that shows a harm, if it has one.
-pub(crate) fn harmed(name: &str) -> Option<&'static str> {
+fn harmed(name: &str) -> Option<&'static str> {
     match name {
         "oven" => Some("smoking-oven"),
         "door" => Some("open-door"),

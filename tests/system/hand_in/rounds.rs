@@ -73,7 +73,7 @@ fn each_round_gives_a_point_that_survives_a_reload_and_a_platforms_record() {
             assert_eq!(game.evidence(), None, "{id} {place}");
             game.solve();
             settle(&mut game);
-            while matches!(game.next(), Some(Next::SecondRun | Next::Price)) {
+            if game.next() == Some(Next::Price) {
                 game.update(GameMsg::GoOn);
             }
             assert_eq!((game.next(), game.is_bug_known()), (Some(Next::Onward), place == last), "{id}");

@@ -49,7 +49,7 @@ fn a_locked_input_is_quoted_with_its_line_and_the_variation_with_its_inputs() {
     assert_eq!(mistake.help, format!("restore “{}”", line.trim()));
     assert_eq!(
         variation_in_words(&spec("cache")).as_deref(),
-        Some("The second search replaces `Some(5)` by `Some(9)`, `Set(7)` by `Set(3)`.")
+        Some("The second search replaces “Some(5)” by “Some(9)”, “Set(7)” by “Set(3)”.")
     );
     assert_eq!(variation_in_words(&spec("vote")), None);
 }

@@ -11,6 +11,12 @@ pub struct Listed {
     pub claim: &'static str,
     /// That as a task.
     pub goal: &'static str,
+    /// The few words that are drawn large once it is reached.
+    pub reached: &'static str,
+    /// The same in a sentence.
+    pub ending: &'static str,
+    /// Whether that is a failure of the protocol.
+    pub is_harm: bool,
     /// What the nodes do.
     pub rules: &'static [&'static str],
 }
@@ -21,6 +27,9 @@ pub static LISTED: [Listed; 6] = [
         scene: "thruster",
         claim: "burns-once",
         goal: english!("free.thruster.goal"),
+        reached: english!("free.thruster.reached"),
+        ending: english!("free.thruster.ending"),
+        is_harm: true,
         rules: &[
             english!("free.thruster.rule-1"),
             english!("free.thruster.rule-2"),
@@ -31,6 +40,9 @@ pub static LISTED: [Listed; 6] = [
         scene: "answer-first",
         claim: "causes-first",
         goal: english!("free.answer-first.goal"),
+        reached: english!("free.answer-first.reached"),
+        ending: english!("free.answer-first.ending"),
+        is_harm: true,
         rules: &[
             english!("free.answer-first.rule-1"),
             english!("free.answer-first.rule-2"),
@@ -41,18 +53,27 @@ pub static LISTED: [Listed; 6] = [
         scene: "two-generals",
         claim: "both-or-neither",
         goal: english!("free.two-generals.goal"),
+        reached: english!("free.two-generals.reached"),
+        ending: english!("free.two-generals.ending"),
+        is_harm: true,
         rules: &[english!("free.two-generals.rule-1"), english!("free.two-generals.rule-2")],
     },
     Listed {
         scene: "raft",
         claim: "stable-leader",
         goal: english!("free.raft.goal"),
+        reached: english!("free.raft.reached"),
+        ending: english!("free.raft.ending"),
+        is_harm: false,
         rules: &[english!("free.raft.rule-1"), english!("free.raft.rule-2"), english!("free.raft.rule-3")],
     },
     Listed {
         scene: "ghost",
         claim: "one-writes",
         goal: english!("free.ghost.goal"),
+        reached: english!("free.ghost.reached"),
+        ending: english!("free.ghost.ending"),
+        is_harm: true,
         rules: &[
             english!("free.ghost.rule-1"),
             english!("free.ghost.rule-2"),
@@ -64,6 +85,10 @@ pub static LISTED: [Listed; 6] = [
         scene: "sandbox",
         claim: "always",
         goal: english!("free.sandbox.goal"),
+        // A program's assertion says this itself.
+        reached: "",
+        ending: "",
+        is_harm: true,
         rules: &[english!("free.sandbox.rule-1"), english!("free.sandbox.rule-2")],
     },
 ];

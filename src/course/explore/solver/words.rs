@@ -110,6 +110,11 @@ impl Solving {
         }
     }
 
+    /// After [`Verdict::Safe`], whether that rests on a limit of the search's own.
+    pub fn is_limited(&self) -> bool {
+        self.proof().own_limit().is_some()
+    }
+
     /// After [`Verdict::Safe`].
     pub(crate) fn proof(&self) -> Proof {
         let (budget, source) = (self.budget(), &self.games.source);

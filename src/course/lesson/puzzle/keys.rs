@@ -1,17 +1,17 @@
 //! Reads the lines of the blocks `puzzle` and `cure`.
 
-use super::{Card, Cure, ICONS, PuzzleSpec, Rule, Slots, StepRound, Version};
+use super::{Blame, Card, Cure, ICONS, PICTURES, PuzzleSpec, Rule, Slots, StepRound, Version};
 use crate::board::{Budget, Move};
 use crate::lesson::block::{Bad, list};
 use crate::lesson::sanitize::{inline, marked};
 use crate::lesson::{nearest, program};
 use crate::scenes::sandbox::Source;
 
-const PUZZLE: [&str; 16] = [
+const PUZZLE: [&str; 20] = [
     "title", "moves", "par", "healthy", "rule", "card", "harm", "idea", "guilty", "story", "lesson", "slots",
-    "check", "locked", "round", "message",
+    "check", "locked", "round", "message", "picture", "good", "band", "model",
 ];
-const CURE: [&str; 15] = [
+const CURE: [&str; 18] = [
     "say",
     "holds",
     "fails",
@@ -27,6 +27,9 @@ const CURE: [&str; 15] = [
     "unknown",
     "price",
     "price run",
+    "blame",
+    "good",
+    "band",
 ];
 
 impl PuzzleSpec {
@@ -55,7 +58,21 @@ impl PuzzleSpec {
             "story" => self.story = html(value),
             "lesson" => value.trim_start_matches('#').clone_into(&mut self.lesson),
             "slots" => self.slots = Slots::read(value)?,
-            "check" => self.guards.checks.push(value.to_owned()),
+            "check" => {
+                // A sentence that is wholly code has no words to find its assertion by.
+                let (words, sentence) = self.given.quoted(value).unwrap_or((Vec::new(), value));
+                self.check_words.push(words.concat());
+                self.guards.checks.push(sentence.to_owned());
+            }
+            "picture" => {
+                let found = PICTURES.into_iter().find(|known| *known == value);
+                let why = || format!("{value:?} is no picture; {}", advice(value, &PICTURES));
+                self.picture = Some(found.ok_or_else(why)?);
+            }
+            "model" => match quotes(value) {
+                (_, "") => return Err("the words are missing; write them behind the quoted code".to_owned()),
+                (signs, sentence) => self.model.push((signs, sentence.to_owned())),
+            },
             "locked" => match quotes(value) {
                 (quotes, "") => self.guards.locked.extend(quotes),
                 _ => return Err("write each locked part of a line in backticks".to_owned()),
@@ -94,7 +111,8 @@ impl PuzzleSpec {
         let new_line = |(number, _): &(u32, u32)| text.lines().nth(*number as usize - 1);
         let new_lines = changed.iter().filter_map(new_line).map(|line| line.trim().to_owned());
         let new_lines: Vec<String> = new_lines.filter(|line| line.contains(char::is_alphanumeric)).collect();
-        let version = Version { text, noted: None, guilty: None, idea: String::new(), ..self.given.clone() };
+        let (idea, blame) = (String::new(), Blame::default());
+        let version = Version { text, noted: None, guilty: None, idea, blame, ..self.given.clone() };
         let mut cure = Cure { version, line, ..Cure::default() };
         for (place, line) in keys.iter().enumerate() {
             cure.set(line, self, &nodes).map_err(|why| (place, why))?;
@@ -154,6 +172,7 @@ impl Cure {
             "goal" => self.goal = html(value),
             "holds" | "fails" => (self.is_sound, self.why) = (key == "holds", html(value)),
             "unknown" => self.unknown = html(value),
+            "blame" => self.version.set_blame(value, nodes)?,
             "price" => self.price = html(value),
             "price run" => {
                 self.price_run =
@@ -208,6 +227,8 @@ impl Version {
     fn show(&mut self, key: &str, value: &str, nodes: &[String], known: &[&str]) -> Result<(), String> {
         match key {
             "idea" => self.idea = html(value),
+            "good" => value.clone_into(&mut self.good),
+            "band" => self.set_bands(value, nodes)?,
             "guilty" => {
                 let rule = value.parse::<usize>().ok().and_then(|number| number.checked_sub(1));
                 self.guilty =
@@ -236,7 +257,7 @@ impl Version {
     }
 
     /// The parts of the program in backticks with which a value begins, and the words behind them.
-    fn quoted<'v>(&self, value: &'v str) -> Result<(Vec<String>, &'v str), String> {
+    pub(super) fn quoted<'v>(&self, value: &'v str) -> Result<(Vec<String>, &'v str), String> {
         let (quotes, value) = quotes(value);
         if let Some(quote) =
             quotes.iter().find(|quote| quote.is_empty() || !self.text.contains(quote.as_str()))

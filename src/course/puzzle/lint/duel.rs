@@ -80,7 +80,9 @@ impl Check<'_> {
                 if attack.setting.is_empty() {
                     self.ending(&cure.version, &attack.end, cure.line);
                 }
-                if cure.unknown.is_empty() || guilty_move(&cure.version, &attack.end).is_none() {
+                let is_explained =
+                    !cure.unknown.is_empty() && guilty_move(&cure.version, &attack.end).is_some();
+                if !is_explained && !cure.choice.is_empty() {
                     let why = "the attack explains nothing; name a rule that it runs in `guilty:`, and write `unknown:`";
                     self.report.add(Problem::warning(cure.line, why.to_owned()));
                 }

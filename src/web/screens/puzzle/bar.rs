@@ -23,7 +23,7 @@ fn name(game: &Game) -> Option<String> {
     let name = match game.next()? {
         Next::Skip => say!("puzzles.skip"),
         Next::Begin => say!("puzzles.begin"),
-        Next::FindOrder => say!("puzzles.find-order"),
+        Next::FindOrder | Next::Fork(_) => say!("puzzles.find-order"),
         Next::Rewind(_) => say!("rounds.rewind"),
         Next::WayBack(moves) => return Some(say!("rounds.way-back", number = moves + 1)),
         Next::Cure => say!("puzzles.choose-cure"),
@@ -36,7 +36,7 @@ fn name(game: &Game) -> Option<String> {
         Next::Change => say!("rounds.change-slot"),
         Next::Wait => say!("rounds.wait"),
         Next::Harm => say!("rounds.harm"),
-        Next::SecondRun => say!("rounds.second-run"),
+        Next::PlayOn => say!("free-play.play-on"),
         Next::Price => say!("rounds.price"),
         Next::Onward => return None,
     };

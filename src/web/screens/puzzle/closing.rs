@@ -1,8 +1,10 @@
-//! The card that closes the main path: the bugs found and fixed, each with its usual name and its lesson.
+//! The card that closes the main path: the bugs found and fixed, each with its picture, its usual name and its lesson.
 
-use lightcone_app::puzzle::ladder::Ladder;
+use lightcone_app::puzzle::ladder::{END, Ladder};
 use lightcone_app::puzzle::{Puzzle, Round};
 use lightcone_app::titles;
+use lightcone_diagram::board::outcome_picture;
+use lightcone_diagram::{Theme, svg};
 
 use super::ladder::{marks, rung};
 use super::{fragment, heading};
@@ -10,6 +12,9 @@ use crate::kit::el::{El, button, el};
 use crate::kit::words::say;
 use crate::shell::host::Host;
 use crate::shell::{address, next};
+
+/// The side of a bug's picture, in pixels.
+const PICTURE: f64 = 64.0;
 
 fn is_found(puzzle: &Puzzle) -> bool {
     marks(puzzle).has(Round::Break)
@@ -29,6 +34,12 @@ pub(super) fn view(host: Host, ladder: &Ladder) -> El {
     };
     let open = ladder.main().find(|it| !is_found(it)).cloned();
     let moral = if open.is_none() { say!("puzzle-ladder.moral") } else { say!("puzzle-ladder.names-later") };
+    let left = Vec::from_iter(ladder.side().filter(|it| !is_found(it)));
+    let more = (open.is_none() && !left.is_empty())
+        .then(|| el("p").text(&say!("puzzle-ladder.side-left", count = left.len())));
+    let open = open.or(left.first().map(|it| (*it).clone()));
+    let shared = title.clone();
+    let share = button("", move || host.share(&shared, fragment(END))).text(say!("share.open"));
     let onward = move || match open.clone() {
         Some(Puzzle { id, spec, .. }) => button("primary to-next", move || address::go(&fragment(&id)))
             .text(&say!("lesson.next-is", what = spec.title))
@@ -44,7 +55,12 @@ pub(super) fn view(host: Host, ladder: &Ladder) -> El {
         .then(|| [el("h2").text(say!("puzzle-ladder.side-levels")), el("ul").children(side)]);
     el("div")
         .class("puzzles-end")
-        .child(el("header").child(head.child(el("p").text(moral))).shows(move || vec![onward()]))
+        .child(
+            el("header")
+                .child(head.child(el("p").text(moral)).maybe(more))
+                .maybe((!host.is_embedded).then_some(share))
+                .shows(move || vec![onward()]),
+        )
         .child(el("ol").children(ladder.main().map(bug)))
         .children(side.into_iter().flatten())
 }
@@ -59,7 +75,15 @@ fn bug(puzzle: &Puzzle) -> El {
             .attr("href", &format!("#{path}"))
             .text(&say!("puzzle-ladder.lesson", title = titles::term(topic)))
     });
-    item.class(if is_fixed(puzzle) { "is-found is-fixed" } else { "is-found" })
+    let picture = puzzle.spec.picture.map(|name| {
+        let drawing = svg::write(&outcome_picture(name, is_fixed(puzzle), PICTURE), Theme::Page);
+        el("div")
+            .class("puzzles-outcome")
+            .attr("aria-hidden", "true")
+            .prop_by("innerHTML", move || drawing.clone())
+    });
+    item.maybe(picture)
+        .class(if is_fixed(puzzle) { "is-found is-fixed" } else { "is-found" })
         .child(el("b").html(&puzzle.spec.result))
         .maybe((!is_fixed(puzzle)).then(|| el("span").text(say!("puzzle-ladder.not-fixed"))))
         .maybe(lesson)

@@ -85,9 +85,10 @@ pub(super) fn note(table: Table, class: &str, html: impl Fn(&Game) -> Option<&st
 /// The rule at which an attack pauses, for where the rules are out of sight.
 pub(super) fn rule(table: Table) -> El {
     note(table, "duel-rule", |game| {
-        let version = game.version().filter(|_| game.is_cure_on_board())?;
+        let version = game.version().filter(|_| game.is_cure_on_board() && !game.is_defended())?;
         Some(&version.rules.get(version.guilty?)?.sentence)
     })
+    .attr("data-guilty", say!("rounds.guilty"))
 }
 
 fn patch(table: Table, nth: usize, cure: &Cure) -> El {
@@ -132,6 +133,7 @@ fn slots(table: Table, spec: &PuzzleSpec) -> El {
         sentence.maybe(words(&spec.slots.end)),
         bar::primary(table, "duel-try").on("click", note_tap),
         why,
+        note(table, "duel-price", Game::price).attr("data-lead", say!("rounds.its-price")),
         checklist(table),
     ])
 }
@@ -175,7 +177,7 @@ fn cures(table: Table, spec: &PuzzleSpec) -> El {
             Some(Trial::SameOrder) => say!("puzzles.same-order"),
             Some(Trial::Open) => say!("puzzles.open"),
             Some(Trial::OtherOrder) => say!("puzzles.other-order"),
-            Some(Trial::LongRun) => say!("puzzles.long-run"),
+            Some(Trial::Refuted(_)) => say!("puzzles.refuted"),
             Some(Trial::Holds(_)) => say!("puzzles.holds"),
             Some(Trial::Unproven(_)) => say!("puzzles.unproven"),
         };

@@ -1,6 +1,6 @@
 //! A board beside its rules, its program and the task of its round.
 
-use lightcone_app::puzzle::{Game, GameMsg, Next, Phase, Round, Stamps};
+use lightcone_app::puzzle::{Game, GameMsg, Light, Next, Phase, Round, Stamps};
 use lightcone_app::shell::Screen;
 use lightcone_course::lesson::puzzle::Rule;
 use web_sys::Event;
@@ -83,9 +83,8 @@ pub fn view(host: Host, table: Table, head: El, text: &str, onward: Option<El>) 
         .class_by("is-writing", move || is_writing.get())
         .class_by("is-defending", move || table.get(Game::is_defending))
         .class_by("is-drafting", move || is_drafting.get())
-        .class_by("has-harm", move || {
-            table.shown.with(|it| it.view.harm.is_some() && it.view.selected.is_none())
-        })
+        .class_by("has-harm", move || table.shown.with(|it| it.light == Light::Guilty))
+        .class_by("is-cured", move || table.shown.with(|it| it.light == Light::Cure))
         .class_by("is-begun", move || is_begun.get())
         .class_by("is-won", move || is_won.get())
         .class_by("is-ending", move || is_ending.get())
@@ -167,8 +166,9 @@ fn follow_subject(table: Table, text: &El, has_program: RwSignal<bool>) {
         let selectors: &[&str] = match game.cure() {
             _ if game.is_writing() && !game.is_bug_known() => &[".duel-own", ".duel-mistake > b"],
             _ if game.is_defending() => match game.next() {
-                Some(Next::Onward) => &[".game-bug"],
-                Some(Next::Fill | Next::Try | Next::Change | Next::Price) => &[".game-cures"],
+                Some(Next::Onward) => &[".game-bug", ".duel-why"],
+                Some(Next::Change) => &[".game-cures", ".is-lit"],
+                Some(Next::Fill | Next::Try | Next::Price) => &[".game-cures"],
                 _ => &[".is-lit"],
             },
             _ if game.round() == Round::Patch && (is_over || !game.can_hint()) => &[".is-lit", ".duel-patch"],
@@ -196,8 +196,14 @@ fn rules(table: Table) -> El {
     let rules = table.part(|game| game.version().map(|version| version.rules.clone()).unwrap_or_default());
     el("ul").class("game-rules").attr("aria-label", say!("puzzles.rules")).shows(move || {
         let origin = move || {
-            if table.get(Game::round) == Round::Patch { say!("rounds.patched") } else { say!("puzzles.cure") }
-                .to_owned()
+            let is_patch = table.get(Game::round) == Round::Patch;
+            let is_cure = table.shown.with(|shown| shown.light == Light::Cure);
+            match (is_patch, is_cure) {
+                (true, _) => say!("rounds.patched"),
+                (_, true) => say!("puzzles.cure"),
+                _ => say!("rounds.chosen"),
+            }
+            .to_owned()
         };
         let rule = |(nth, rule): (usize, Rule)| {
             let is_lit = move || table.shown.with(|shown| shown.rules.contains(&nth));

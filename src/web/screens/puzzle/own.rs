@@ -73,12 +73,15 @@ pub(super) fn view(table: Table) -> Vec<El> {
         })
         .has_by("hidden", move || is_given.get() && drafts::newest(&table.place()).is_none());
     let back = button("link", move || table.send(GameMsg::Round(Round::Fix))).text(say!("rounds.offered"));
+    let model = table.read(Game::model).into_iter().map(|sentence| el("li").text(&sentence));
+    let model = el("ul").class("duel-model").attr("aria-label", say!("rounds.model")).children(model);
     let ways = el("p")
         .class("duel-ways")
         .children([el("span").text(say!("rounds.locked")), reset])
         .maybe(spec.round.is_none().then_some(back));
     vec![
         el("div").class("duel-own").attr("tabindex", "-1").children([
+            model,
             editor,
             problem,
             bar::primary(table, "duel-try"),

@@ -1,4 +1,4 @@
-//! What Step shares: the unsolved puzzle, the game so far, and for *Challenge a friend* the picture of a win.
+//! What Step shares: the unsolved puzzle, the game so far, and for *Challenge a friend* the picture of its harm.
 
 use lightcone_app::puzzle::{Address, Game, Group, Puzzle};
 use lightcone_app::route::Route;
@@ -31,7 +31,9 @@ pub(super) fn view(host: Host, table: Table) -> [El; 3] {
         }
         spawn_local(async move {
             let Some((lesson, puzzle)) = find(&shown.puzzle).await else { return };
-            let sharing = sharing(lesson, &puzzle, shown);
+            // A challenge has no link to the moves.
+            let game = if has_poster { String::new() } else { shown.game };
+            let sharing = sharing(lesson, &puzzle, Address { game, ..shown });
             if has_poster {
                 challenge.try_set(Some((sharing, puzzle)));
             } else {
@@ -84,7 +86,7 @@ fn goal(puzzle: &Puzzle) -> String {
     el("p").html(&puzzle.goal).raw().text_content().unwrap_or_default()
 }
 
-/// The picture of the win, and the button that saves it.
+/// The picture of the harm, and the button that saves it.
 fn poster(table: Table, puzzle: &Puzzle) -> Vec<El> {
     let file = format!("lightcone-{}.png", puzzle.id);
     let poster = table.read(|game| game.poster(&goal(puzzle))).unwrap_or_default();

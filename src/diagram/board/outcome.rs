@@ -1,32 +1,43 @@
-//! The harm behind the last column: its words, and its victim's emblem if that shows it.
+//! The harm or the good outcome behind the last column: its words, and its picture.
 
 use super::text::{Lines, boxed};
 use super::{BoardView, Lanes};
-use crate::shape::{Figure, Font, Point, Rect, Style};
-use crate::stage::emblems;
+use crate::shape::{Drawing, Figure, Font, Point, Rect, Style};
+use crate::stage::emblems::outcomes;
 use crate::theme::{Colour, Tone};
 
 /// The space before and behind it, in pixels.
 const MARGIN: f64 = 7.0;
 
-pub(super) struct Harm {
+pub(super) struct Outcome {
     lanes: Lanes,
     lane: usize,
     lines: Lines,
-    emblem: Option<&'static str>,
-    /// The side of the emblem; 0 without one.
+    is_good: bool,
+    picture: Option<&'static str>,
+    /// The side of the picture; 0 without one.
     side: f64,
 }
 
-impl Harm {
+/// The picture of this name alone, in a square of so many pixels.
+pub fn outcome_picture(name: &str, is_good: bool, side: f64) -> Drawing {
+    let figure = outcomes::figure(name, is_good, Point::new(side / 2.0, side / 2.0), 0.94 * side);
+    Drawing { width: side, height: side, layers: vec![vec![figure]], ..Drawing::default() }
+}
+
+impl BoardView {
+    /// The tone of its outcome, if it has one.
+    pub(super) fn outcome_tone(&self) -> Option<Tone> {
+        self.harm.as_ref().map(|_| Tone::Lost).or(self.good.as_ref().map(|_| Tone::Stage(Colour::Green)))
+    }
+}
+
+impl Outcome {
     /// Lying, it is smaller where the columns leave little `spare` room.
     pub(super) fn of(view: &BoardView, lanes: Lanes, spare: f64) -> Option<Self> {
-        let victims = view.cards.iter().filter(|card| card.shows_harm);
-        // The harm is drawn at the reader of the old photo, not at the node that stores it.
-        let seen = view.cards.iter().map(|card| card.emblem).find(|emblem| *emblem == "photo");
-        let emblem = victims.map(|card| card.emblem).find_map(|own| emblems::harmed(own).or(seen));
         let is_large = !lanes.is_upright && spare >= 200.0;
-        let side = emblem.map_or(0.0, |_| (0.4 * lanes.breadth).min(if is_large { 150.0 } else { 96.0 }));
+        let side =
+            view.picture.map_or(0.0, |_| (0.4 * lanes.breadth).min(if is_large { 150.0 } else { 96.0 }));
         let (width, forms): (f64, &[(Font, usize)]) = match (lanes.is_upright, is_large) {
             (true, _) => {
                 (lanes.breadth - side - 44.0, &[(Font::Huge, 1), (Font::Larger, 1), (Font::Medium, 4)])
@@ -34,8 +45,9 @@ impl Harm {
             (_, true) => (180.0, &[(Font::Giant, 1), (Font::Huge, 2), (Font::Larger, 3), (Font::Title, 6)]),
             _ => (104.0, &[(Font::Huge, 1), (Font::Larger, 3), (Font::Medium, 4), (Font::Bold, 8)]),
         };
-        let lines = Lines::fitted(view.harm.as_ref()?, width, forms);
-        Some(Self { lanes, lane: view.harmed.last().copied().unwrap_or(0), lines, emblem, side })
+        let lines = Lines::fitted(view.harm.as_ref().or(view.good.as_ref())?, width, forms);
+        let lane = view.harmed.last().copied().unwrap_or(0);
+        Some(Self { lanes, lane, lines, is_good: view.harm.is_none(), picture: view.picture, side })
     }
 
     /// The size of the words' box on the screen.
@@ -55,13 +67,13 @@ impl Harm {
         let half = lanes.turn(size).y / 2.0 + 4.0;
         let across = lanes.across(self.lane).min(lanes.breadth - half).max(half + self.side);
         let rect = Rect::around(lanes.at(along, across), (size.x, size.y));
-        let mut figure = Figure::new("harm", "", Tone::Ink).with(boxed(rect, 14.0), Style::fill(Tone::Lost));
+        let (class, tone) =
+            if self.is_good { ("good", Tone::Stage(Colour::Green)) } else { ("harm", Tone::Lost) };
+        let mut figure = Figure::new(class, "", Tone::Ink).with(boxed(rect, 14.0), Style::fill(tone));
         figure.shapes.extend(self.lines.shapes(rect.middle(), Tone::Stage(Colour::OnLine)));
         let at = lanes.at(along, across - half - self.side / 2.0);
-        if let Some(name) = self.emblem {
-            figure
-                .shapes
-                .extend(emblems::figure(name, lightcone_engine::sim::Icon::Server, at, self.side).shapes);
+        if let Some(name) = self.picture {
+            figure.shapes.extend(outcomes::figure(name, self.is_good, at, self.side).shapes);
         }
         (figure, [rect, Rect::around(at, (self.side, self.side))])
     }

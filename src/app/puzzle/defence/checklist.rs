@@ -1,0 +1,92 @@
+//! What stands beside the board in round 3: the checklist, the reason of the ruling, and the model of a written cure.
+
+use lightcone_course::puzzle::{Referee, Ruling, has_handler_failed, variation_in_words};
+use lightcone_exercises::Mistake;
+use lightcone_words::say;
+
+use super::Part;
+use crate::puzzle::{Game, Next};
+
+impl Game {
+    /// Whether the board has shown the whole of the ruling.
+    fn is_ruling_shown(&self) -> bool {
+        let is_price = self.defence.as_ref().is_some_and(|defence| defence.part == Part::Price);
+        is_price || matches!(self.next(), Some(Next::Price | Next::Onward | Next::Change))
+    }
+
+    /// What a cure must do, each with whether it does, once that is known and shown.
+    pub fn checklist(&self) -> Vec<(String, Option<bool>)> {
+        let Some((spec, defence)) = self.spec.as_ref().zip(self.defence.as_ref()) else { return Vec::new() };
+        let items = match defence.referee.as_ref().filter(|_| self.is_ruling_shown()) {
+            Some(referee) => referee.checklist(),
+            None => Referee::new(spec, "").checklist(),
+        };
+        let mut has_failed =
+            self.is_ruling_shown() && matches!(defence.ruling, Some(Ruling::Broken(_) | Ruling::Missed(_)));
+        let marked = |(item, has_passed): (String, bool)| {
+            (item, (has_passed || std::mem::take(&mut has_failed)).then_some(has_passed))
+        };
+        let mut items = Vec::from_iter(items.into_iter().map(marked));
+        // One search checks all assertions. Its failure belongs to the one whose words it has.
+        if spec.check_words.len() > 1 && spec.check_words.iter().all(|words| !words.is_empty()) {
+            let (all, harm) = (items[0].1, self.board().harm().map(|harm| harm.what).unwrap_or_default());
+            let own = |(check, words): (&String, &String)| {
+                (check.clone(), all.filter(|has_passed| *has_passed || harm.contains(words)))
+            };
+            items.splice(..1, spec.guards.checks.iter().zip(&spec.check_words).map(own));
+        }
+        items
+    }
+
+    /// Why the assembled cure holds or fails, as HTML, once that is shown. `None` if its lesson claims the opposite.
+    pub fn defence_reason(&self) -> Option<&str> {
+        let holds = match self.defence.as_ref()?.ruling.as_ref().filter(|_| self.is_ruling_shown())? {
+            Ruling::Holds(_) => true,
+            Ruling::Broken(_) | Ruling::Missed(_) => false,
+            Ruling::Undecided(_) | Ruling::Refused(_) => return None,
+        };
+        self.authored().filter(|cure| cure.is_sound == holds).map(|cure| cure.why.as_str())
+    }
+
+    /// What the assembled cure costs, as HTML, once it is seen to hold. `None` if a run shows that.
+    pub fn price(&self) -> Option<&str> {
+        let cure = self.authored().filter(|cure| self.is_victory() && cure.price_run.is_empty())?;
+        Some(cure.price.as_str()).filter(|price| !price.is_empty())
+    }
+
+    /// What a written cure can rely on and what not, a sentence each.
+    pub fn model(&self) -> Vec<String> {
+        let Some(spec) = &self.spec else { return Vec::new() };
+        let handlers =
+            if spec.budget.restarts > 0 { say!("duel.model.restarts") } else { say!("duel.model.handlers") };
+        let common = [handlers, say!("duel.model.time")].map(str::to_owned);
+        let own = spec.model.iter().map(|(_, sentence)| sentence.clone());
+        common.into_iter().chain(own).chain(variation_in_words(spec)).collect()
+    }
+
+    /// What is wrong at a line of the player's own cure.
+    pub fn mistake(&self) -> Option<Mistake> {
+        let defence = self.defence.as_ref()?;
+        let at =
+            |line: u32, what: &str| Mistake { line, column: 1, what: what.to_owned(), help: String::new() };
+        let line = defence.referee.as_ref().and_then(Referee::line);
+        match defence.ruling.as_ref()? {
+            Ruling::Refused(mistake) => Some(mistake.clone()),
+            Ruling::Broken(_) if has_handler_failed(self.board()) => self.board().harm(),
+            Ruling::Undecided(_) => Some(at(line?, say!("duel.outside-model"))),
+            Ruling::Missed(_) if let Some(line) = line => Some(at(line, say!("duel.expiry"))),
+            Ruling::Broken(_) | Ruling::Missed(_) if defence.is_writing && self.is_ruling_shown() => {
+                let spec = self.spec.as_ref()?;
+                let lines =
+                    (1..).zip(self.own()?.lines()).filter(|(_, line)| !spec.given.text.contains(line.trim()));
+                lines.into_iter().find_map(|(number, line)| {
+                    let code = line.split("//").next()?.to_lowercase();
+                    let (_, sentence) =
+                        spec.model.iter().find(|(signs, _)| signs.iter().any(|it| code.contains(it)))?;
+                    Some(at(number, sentence))
+                })
+            }
+            Ruling::Holds(_) | Ruling::Broken(_) | Ruling::Missed(_) => None,
+        }
+    }
+}

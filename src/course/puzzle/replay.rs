@@ -1,0 +1,98 @@
+//! The order of a game on another program.
+
+use std::collections::BTreeSet;
+
+use lightcone_engine::base::NodeId;
+
+use super::healthy;
+use crate::board::{Board, Column, MAX_MOVES, Message, Move};
+
+/// The order of a game on another program, played to its end.
+pub struct Replay {
+    /// The board after it.
+    pub end: Board,
+    /// Whether each move could be made in its turn.
+    pub fits: bool,
+    /// If so, the column of the game's last move.
+    pub order_end: Option<usize>,
+}
+
+impl Replay {
+    /// A message is known by its link, its variant and how many such were sent before, since a cure may add fields and messages.
+    /// Where a move has to wait for variants or timers that the game never had, those come first. A move that still cannot be
+    /// made follows once it can. After the order, the run goes on as a [`healthy`] one. If that does no harm either, the messages
+    /// that the game has withheld arrive last.
+    pub fn of(game: &Board, start: &Board) -> Self {
+        let (trace, timers) = (game.engine().trace(), timers(game));
+        let is_new = |board: &Board, offer: Move| match offer {
+            Move::Deliver(name) => board.waiting().iter().filter(|it| it.name == name).any(|message| {
+                let mut sends = trace.message_ids().filter_map(|id| trace.sent(id));
+                sends.all(|sent| trace.label_word(sent) != message.kind)
+            }),
+            Move::Ring(node) => board.timer(node).is_some_and(|name| !timers.contains(&name)),
+            _ => false,
+        };
+        let play = |board: &mut Board, column: &Column| {
+            let wanted = column.message.as_ref().map(|message| identity(game, message));
+            let same = board.waiting().into_iter().find(|it| Some(identity(board, it)) == wanted);
+            wanted.is_some() == same.is_some()
+                && board.play(same.map_or(column.made, |it| column.made.on(it.name))).is_ok()
+        };
+        let reach = |board: &Board, column: &Column| {
+            let mut ahead = board.clone();
+            while !play(&mut ahead, column) {
+                let next = ahead.offers().into_iter().find(|offer| is_new(&ahead, *offer))?;
+                ahead.play(next).ok()?;
+            }
+            Some(ahead)
+        };
+        let (mut board, mut skipped, mut fits) = (start.clone(), Vec::new(), true);
+        for column in game.columns() {
+            fits &= skipped.is_empty() || board.harm().is_some();
+            skipped.push(column);
+            while let Some((nth, ahead)) =
+                skipped.iter().enumerate().find_map(|(nth, column)| Some((nth, reach(&board, column)?)))
+            {
+                skipped.remove(nth);
+                board = ahead;
+            }
+        }
+        fits &= skipped.is_empty() || board.harm().is_some();
+        let order_end = board.columns().len().checked_sub(1).filter(|_| fits);
+        let withheld = Vec::from_iter(game.waiting().iter().map(|it| identity(game, it)));
+        let mut late = board.clone();
+        while let Some(next) = late.waiting().iter().find(|it| !withheld.contains(&identity(&late, it)))
+            && late.play(Move::Deliver(next.name)).is_ok()
+        {}
+        // A program may run for ever.
+        let is_finite = |end: &Board| end.columns().len() < MAX_MOVES;
+        let plain = Some(healthy(&board)).filter(is_finite).unwrap_or(board);
+        let late =
+            plain.harm().is_none().then(|| healthy(&late)).filter(|it| is_finite(it) && it.harm().is_none());
+        Self { end: late.unwrap_or(plain), fits, order_end }
+    }
+}
+
+/// The names of the timers that could have rung in a game.
+fn timers(game: &Board) -> BTreeSet<String> {
+    let (mut board, mut moves) = (Board::new(&game.run(), game.budget()), game.moves().into_iter());
+    let mut names = BTreeSet::new();
+    loop {
+        names.extend(NodeId::first(board.engine().setup().nodes.len()).filter_map(|node| board.timer(node)));
+        if moves.next().is_none_or(|made| board.play(made).is_err()) {
+            return names;
+        }
+    }
+}
+
+/// A message's name with the count of its variant on its link in place of its number, and that variant.
+fn identity(board: &Board, message: &Message) -> (lightcone_engine::sim::MessageRef, String) {
+    let (trace, mut name) = (board.engine().trace(), message.name);
+    let earlier = trace.message_ids().filter(|id| {
+        (trace.sender(*id), trace.receiver(*id)) == (name.from, name.to)
+            && trace.nth(*id) < name.nth
+            && trace.sent(*id).is_some_and(|sent| trace.label_word(sent) == message.kind)
+    });
+    name.nth = earlier.count() as u32;
+    (name, message.kind.clone())
+}

@@ -1,0 +1,81 @@
+//! The bands: a node's state along its lane, from the move that sets it to the move that ends it.
+
+use super::text::{Lines, boxed};
+use super::{Band, Lanes};
+use crate::lettered::lane_tone;
+use crate::shape::{Figure, Font, Rect, Shape, Style};
+use crate::theme::Tone;
+
+/// Across the lane, in pixels.
+const BREADTH: f64 = 22.0;
+/// How far a band that ends reaches beyond its last mark, so that its end is seen beside that.
+const OVERHANG: f64 = 16.0;
+
+/// The gap before the mark at which another value begins.
+const GAP: f64 = 13.0;
+
+/// A band that is laid out.
+pub(super) struct Strip<'v> {
+    pub(super) band: &'v Band,
+    lanes: Lanes,
+    /// Along time.
+    from: f64,
+    to: f64,
+}
+
+impl<'v> Strip<'v> {
+    /// `times` are those of the start and the columns. A band that lasts reaches `end`.
+    pub(super) fn new(band: &'v Band, lanes: Lanes, times: &[f64], end: f64) -> Self {
+        let overhang = if band.is_replaced { -GAP } else { OVERHANG };
+        let (from, to) = (times[band.from], band.to.map_or(end, |to| times[to] + overhang));
+        Self { band, lanes, from, to: to.max(from + 2.0) }
+    }
+
+    /// A band that lasts, where it goes on behind the history.
+    pub(super) fn continued(band: &'v Band, lanes: Lanes, to: f64) -> Self {
+        Self { band, lanes, from: 0.0, to }
+    }
+
+    fn area(&self, from: f64, to: f64, breadth: f64) -> Rect {
+        let size = self.lanes.at(to - from, breadth);
+        Rect::around(self.lanes.on(self.band.lane, f64::midpoint(from, to)), (size.x, size.y))
+    }
+
+    /// The bar that ends it, unless it lasts or another value follows.
+    pub(super) fn bar(&self) -> Option<Rect> {
+        let has_bar = self.band.to.is_some() && !self.band.is_replaced;
+        has_bar.then(|| self.area(self.to - 1.0, self.to + 4.0, BREADTH + 12.0))
+    }
+
+    pub(super) fn figure(&self) -> Figure {
+        let tone = if self.band.is_down { Tone::Dim } else { lane_tone(self.band.lane) };
+        let (shape, lanes) = (boxed(self.area(self.from, self.to, BREADTH), 0.0), self.lanes);
+        let mut figure = Figure::new("band", "", Tone::Ink)
+            .with(shape.clone(), Style::fill(Tone::Panel))
+            .with(shape, Style::fill(tone.filling()).faint(0.4));
+        // No line across it, which would look like an end.
+        for across in [-0.5, 0.5].map(|side| lanes.across(self.band.lane) + side * BREADTH) {
+            let style = Style::line(tone, 1.0).dashed(if self.band.is_down { &[4.0, 4.0] } else { &[] });
+            figure.shapes.push((Shape::Line(lanes.at(self.from, across), lanes.at(self.to, across)), style));
+        }
+        figure.shapes.extend(self.bar().map(|bar| (boxed(bar, 1.0), Style::fill(Tone::Ink))));
+        figure
+    }
+
+    /// The earliest place on the band for a text of this size that covers nothing.
+    pub(super) fn inner_place(&self, (width, height): (f64, f64), taken: &[Rect]) -> Option<Rect> {
+        let half = if self.lanes.is_upright { height } else { width } / 2.0;
+        let size = self.lanes.at(self.to, self.lanes.breadth);
+        let steps = (0..).map(|nth| self.from + half + 3.0 * f64::from(nth));
+        let places = steps.take_while(|along| along + half <= self.to).map(|along| {
+            let middle = self.lanes.on(self.band.lane, along);
+            Rect::around(middle.inside((width, height), (size.x, size.y)), (width, height))
+        });
+        places.into_iter().find(|place| taken.iter().all(|it| !it.overlaps(*place)))
+    }
+}
+
+/// A band's text.
+pub(super) fn lines(band: &Band) -> Lines {
+    Lines::new(&band.text, Font::Small, 170.0, 2)
+}
