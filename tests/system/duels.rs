@@ -327,7 +327,11 @@ fn the_editor_states_the_model_and_a_cure_outside_it_is_told_its_line() {
     let right = game.spec().expect("a puzzle").cures[0].version.text.clone();
     for (text, part, words) in [
         (include_str!("verdicts/two-terms.txt").to_owned(), "term", "one term"),
-        (right.replace("300 * net.me as u64", "net.random(300) as u64"), "net.random", "no chance"),
+        (
+            right.replace("self.voted = self.disk;", "self.voted = self.disk; net.random(9);"),
+            "net.random",
+            "no chance",
+        ),
     ] {
         game.set_own(&text);
         game.update(GameMsg::Try);
