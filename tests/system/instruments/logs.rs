@@ -262,6 +262,20 @@ fn the_cluster_opens_running_and_its_large_controls_act_on_the_leader() {
 }
 
 #[test]
+fn the_word_before_the_first_index_is_index_in_columns_of_any_width() {
+    for model in [asked("raft-votes", "longest"), asked("raft-votes", "figure-7")] {
+        for size in [DESKTOP, PHONE] {
+            let all = texts(&shown(&model, size).drawing, "log-heading");
+            let first = all.iter().find(|it| it.0 == "1").expect("the first index").1;
+            let before = all.iter().filter(|it| it.1.x < first.x && first.y < it.1.bottom());
+            let level = before.filter(|it| it.1.y < first.bottom());
+            let nearest = level.max_by(|a, b| a.1.x.total_cmp(&b.1.x));
+            assert_eq!(nearest.map(|it| it.0.as_str()), Some("index"), "{size:?}: {all:?}");
+        }
+    }
+}
+
+#[test]
 fn the_overwrite_of_a_committed_entry_is_red() {
     let cases = [
         ("raft-commit", "overwrite", false),

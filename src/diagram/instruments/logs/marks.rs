@@ -135,7 +135,10 @@ fn breaches(pen: &mut Pen, grid: &Grid, cluster: &Cluster<'_>, input: &Input<'_>
         let x = if is_list && cluster.committed.is_none() { row.x + inset } else { row.right() - inset };
         // The footer's chip stands below the last row.
         let is_raised = !grid.is_narrow && row.bottom() + 1.0 > grid.area.bottom();
-        pen.chip(Point::new(x, row.bottom() - if is_raised { 14.0 } else { 4.0 }), &text, font, broken.tone);
+        let at = Point::new(x, row.bottom() - if is_raised { 14.0 } else { 4.0 });
+        // On a phone, a wall's chip may stand in the same corner.
+        let area = Rect::around(at, font.extent(&text));
+        pen.chip(if grid.is_narrow { pen.nudged(area).middle() } else { at }, &text, font, broken.tone);
     }
 }
 

@@ -69,13 +69,24 @@ fn term_circle(grid: &Grid, head: Rect) -> (Point, f64) {
     }
 }
 
+/// Where the word "index" has no room in a column, it stands before the numbers, and the terms' heading a line lower.
 fn headings(pen: &mut Pen, grid: &Grid, cluster: &Cluster<'_>, term: &str) {
     pen.class("log-heading");
-    let y = grid.area.y - if grid.is_narrow { 13.0 } else { 20.0 };
     let small = if grid.is_narrow { Font::Small } else { Font::Body };
+    let font =
+        fitting(&grid.places().end.to_string(), grid.pitch - 2.0, if grid.is_narrow { 15.0 } else { 20.0 });
+    let word = small.width(say!("logs.index")) + 4.0;
+    let has_room = |place: usize| word + font.width(&(place + 1).to_string()) <= grid.pitch;
+    let (y, lower) = match (cluster.single.is_some() || has_room(grid.first), grid.is_narrow) {
+        (true, true) => (13.0, 13.0),
+        (true, false) => (20.0, 20.0),
+        (false, true) => (17.0, 6.0),
+        (false, false) => (24.0, 8.0),
+    };
+    let (y, lower) = (grid.area.y - y, grid.area.y - lower);
     if cluster.servers.iter().any(|it| it.term.is_some()) {
         let x = term_circle(grid, grid.head(grid.area)).0.x - if grid.is_narrow { 4.0 } else { 0.0 };
-        pen.text(Point::new(x, y), term, small, Tone::Dim, Anchor::Middle);
+        pen.text(Point::new(x, lower), term, small, Tone::Dim, Anchor::Middle);
     }
     if let Some(label) = &cluster.single {
         return pen.text(
@@ -86,14 +97,11 @@ fn headings(pen: &mut Pen, grid: &Grid, cluster: &Cluster<'_>, term: &str) {
             Anchor::Middle,
         );
     }
-    let font =
-        fitting(&grid.places().end.to_string(), grid.pitch - 2.0, if grid.is_narrow { 15.0 } else { 20.0 });
     for place in grid.places() {
         let (index, mut x) = ((place + 1).to_string(), grid.middle(place));
-        let word = small.width(say!("logs.index")) + 4.0;
-        if word + font.width(&index) <= grid.pitch && (place == grid.first || grid.pitch > 120.0) {
-            x += word / 2.0;
-            let end = Point::new(x - font.width(&index) / 2.0 - 4.0, y + 1.0);
+        if place == grid.first || has_room(place) && grid.pitch > 120.0 {
+            x += if has_room(place) { word / 2.0 } else { 0.0 };
+            let end = Point::new(x - font.width(&index) / 2.0 - 4.0, y);
             pen.text(end, say!("logs.index"), small, Tone::Dim, Anchor::End);
         }
         pen.text(Point::new(x, y), &index, font, Tone::Ink, Anchor::Middle);
@@ -312,7 +320,9 @@ impl Tag {
         let text = if has_room || !has_term { whole } else { entry.term.to_string() };
         let font = if is_wide { Font::Large } else { fitting(&text, 0.4 * cell.width, 15.0) };
         let size = (font.width(&text) + 0.8 * font.size(), if is_wide { 40.0 } else { 1.4 * font.size() });
-        let area = Rect::around(Point::new(cell.right() - 0.4 * size.0, cell.y + 0.15 * size.1), size);
+        // In a low cell, a large tag would touch the command.
+        let inset = if is_wide && cell.height < 60.0 { 0.2 } else { 0.4 };
+        let area = Rect::around(Point::new(cell.right() - inset * size.0, cell.y + 0.15 * size.1), size);
         Self { area, text, font, is_wide }
     }
 }
