@@ -7,6 +7,7 @@ use lightcone::app::picture::PictureCache;
 use lightcone::app::{LessonMsg, Model, Msg, Phase, lesson_file, screen};
 use lightcone::base::{EventId, LinkId, MessageId};
 use lightcone::diagram::instruments::{Instrument, InstrumentKind};
+use lightcone::diagram::shape::Shape;
 use lightcone::scenes;
 use lightcone::sim::{EventKind, Outcome, Trace};
 
@@ -45,7 +46,7 @@ fn boxes(instrument: &Instrument) -> Vec<&'static str> {
     let waiting = figures.filter(|it| ["queue-first", "queue-repeat", "queue-abandoned"].contains(&it.class));
     let mut boxes: Vec<(f64, &str)> = waiting
         .map(|figure| match figure.shapes[0].0 {
-            lightcone::diagram::shape::Shape::Rect { at, .. } => (at.x, figure.class),
+            Shape::Rect { at, .. } => (at.x, figure.class),
             _ => panic!("an item is a box"),
         })
         .collect();
@@ -318,6 +319,21 @@ fn own_step(scene: &str, lines: &str) -> Model {
     model.begin_lesson(lesson, Some(0));
     wait(&mut model);
     model
+}
+
+#[test]
+fn the_line_of_the_capacity_steps_down_while_the_server_is_slow() {
+    let heights = |model: &Model| {
+        let figures = shown(model, DESKTOP).drawing.layers.into_iter().flatten();
+        let line = figures.filter(|it| it.class == "queue-capacity").flat_map(|it| it.shapes).next();
+        let Some((Shape::Path { points, .. }, _)) = line else { panic!("no line") };
+        Vec::from_iter(points.iter().step_by(2).map(|at| at.y))
+    };
+    let (during, after) = (heights(&asked("cascade", "clients")), heights(&solved("cascade", "clients")));
+    let [healthy, slow] = during[..] else { panic!("{during:?}") };
+    assert!(slow > healthy, "{during:?}");
+    // Each of the two levels is the card's number in one picture, and measured in the other.
+    assert_eq!(after, [healthy, slow, healthy]);
 }
 
 #[test]

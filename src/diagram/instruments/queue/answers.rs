@@ -1,5 +1,7 @@
 //! A server's answers second by second: a tile for each, useful or too late.
 
+use std::collections::BTreeMap;
+
 use lightcone_engine::base::{Duration, NodeId, TrueTime};
 use lightcone_engine::sim::{EventKind, Note};
 use lightcone_words::say;
@@ -35,6 +37,8 @@ pub(super) struct Answers {
     seconds: Vec<Second>,
     /// Whether the answer that has just arrived was useful, if one has.
     pub(super) latest: Option<bool>,
+    /// When the work on each answer began, and how long it took.
+    services: Vec<(TrueTime, Duration)>,
 }
 
 impl Answers {
@@ -61,7 +65,7 @@ impl Answers {
                 None => {}
             }
         }
-        Ok(Self { span: (first, room), seconds, latest })
+        Ok(Self { span: (first, room), seconds, latest, services: services(input, server) })
     }
 
     /// The useful answers of the last completed second.
@@ -86,7 +90,8 @@ impl Answers {
             field.x + pitch * (at.0 as f64 / SECOND as f64 - first as f64).clamp(0.0, room as f64)
         };
         let rows = self.seconds.iter().map(|it| it.useful + it.late).fold(ROWS, usize::max);
-        let step = field.height / rows.max(capacity.unwrap_or(0) as usize) as f64;
+        let levels = capacity.map(|present| self.capacities(input, present)).unwrap_or_default();
+        let step = field.height / levels.iter().map(|it| it.1).fold(rows as f64, f64::max);
         pen.line(
             Point::new(0.0, area.y),
             Point::new(area.width, area.y),
@@ -122,11 +127,9 @@ impl Answers {
                 tile(pen, Rect::new(x + 1.0, y + 1.0, width.max(1.0), step - 1.5), row < second.useful);
             }
         }
+        let levels = Vec::from_iter(levels.iter().map(|&(from, it)| (x(from), field.bottom() - step * it)));
+        draw_capacity(pen, &levels, x(input.now()));
         pen.class("");
-        if let Some(y) = capacity.map(|it| field.bottom() - step * it as f64) {
-            let stretches = Vec::from_iter(notes.iter().map(|note| (x(note.from), note.to.map(x))));
-            draw_capacity(pen, (field.x, x(input.now())), y, &stretches);
-        }
         let beside = Point::new(field.x - 6.0, field.bottom() - 6.0);
         pen.text(beside, say!("queue.answers"), Font::Small, Tone::Dim, Anchor::End);
         let (now, y) = (x(input.now()), field.bottom() + 15.0);
@@ -139,24 +142,48 @@ impl Answers {
         pen.line(Point::new(now, field.y), Point::new(now, y), Style::line(Tone::Lane, 1.0));
         pen.chip(Point::new(now, y), &words::rough(input.now().since_epoch()), Font::Badge, Tone::Ink);
     }
+
+    /// The answers a second that the server can give from the start, and from each edge of a band on.
+    /// Its card has only the present number, so an earlier one is measured by the first service since then.
+    fn capacities(&self, input: &Input<'_>, present: u64) -> Vec<(TrueTime, f64)> {
+        let edges = bands(input).flat_map(|band| [Some(band.from), band.to]).flatten();
+        let edges: Vec<TrueTime> = [TrueTime::ZERO].into_iter().chain(edges).collect();
+        let measured = edges.windows(2).filter_map(|ends| {
+            let (_, length) = self.services.iter().find(|it| (ends[0]..ends[1]).contains(&it.0))?;
+            Some((ends[0], (SECOND as f64 / length.0 as f64).round()))
+        });
+        measured.chain(edges.last().map(|from| (*from, present as f64))).collect()
+    }
 }
 
-/// Only the present capacity is known. It held within the band that still lasts, or else outside all bands.
-fn draw_capacity(pen: &mut Pen, (left, now): (f64, f64), y: f64, bands: &[(f64, Option<f64>)]) {
-    let (ends, x, anchor) = if let Some(&(from, None)) = bands.last() {
-        (vec![from, now], now + 6.0, Anchor::Start)
-    } else {
-        let gaps = bands.iter().flat_map(|&(from, to)| [from, to.unwrap_or(now)]);
-        ([left].into_iter().chain(gaps).chain([now]).collect(), left - 6.0, Anchor::End)
-    };
-    for part in ends.chunks(2) {
-        pen.line(
-            Point::new(part[0], y),
-            Point::new(part[1], y),
-            Style::line(Tone::Lane, 1.0).dashed(&[4.0, 4.0]),
-        );
+/// A server works on a request once that has arrived, and the answer before is sent.
+fn services(input: &Input<'_>, server: NodeId) -> Vec<(TrueTime, Duration)> {
+    let (trace, mut arrivals, mut all) = (input.trace(), BTreeMap::new(), Vec::new());
+    let mut free = TrueTime::ZERO;
+    for event in trace.events().filter(|event| trace.node(*event) == server) {
+        let (at, number) = (trace.at(event), trace.label_number(event));
+        if trace.kind(event) == EventKind::Receive {
+            arrivals.insert(number, at);
+        } else if trace.kind(event) == EventKind::Send
+            && input.spec.option("refused") != Some(trace.label_word(event))
+            && let Some(arrival) = arrivals.remove(&number)
+        {
+            let start = std::mem::replace(&mut free, at).max(arrival);
+            all.extend((start < at).then(|| (start, at.since(start))));
+        }
     }
-    pen.text(Point::new(x, y), say!("queue.capacity"), Font::Small, Tone::Dim, anchor);
+    all
+}
+
+/// A line that steps to each level's height at its left end, up to `now`.
+fn draw_capacity(pen: &mut Pen, levels: &[(f64, f64)], now: f64) {
+    let Some(&(left, first)) = levels.first() else { return };
+    let ends = levels[1..].iter().map(|it| it.0).chain([now]);
+    let points =
+        levels.iter().zip(ends).flat_map(|(&(from, y), to)| [Point::new(from, y), Point::new(to, y)]);
+    pen.class("queue-capacity");
+    pen.path(points.collect(), Style::line(Tone::Ink, 1.5).dashed(&[4.0, 4.0]));
+    pen.text(Point::new(left - 6.0, first), say!("queue.capacity"), Font::Small, Tone::Dim, Anchor::End);
 }
 
 /// The stretches with the words of the option `band`, with or without their number.
