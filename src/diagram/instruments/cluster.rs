@@ -26,7 +26,10 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
     if input.spec.option("seats").is_some() {
         return custom::draw(input);
     }
-    input.spec.check_options(&["leaders", "logs", "fields", "pass"])?;
+    input.spec.check_options(&["leaders", "logs", "fields", "pass", "start"])?;
+    if input.spec.option("start").is_some_and(|value| value != "together") {
+        return Err(say!("protocol.start-together").to_owned());
+    }
     let pass = input.spec.option("pass").map(timeline::duration).transpose()?;
     let nodes = || input.cards.iter().map(|card| card.node);
     let is_server = |node: &NodeId| {

@@ -1,7 +1,8 @@
 //! The instrument `cluster` against the programs' own state, and its goals by taps alone.
 
+use lightcone::app::beats::BeatMsg;
 use lightcone::app::instrument::InstrumentMsg;
-use lightcone::app::{CLUSTER_LESSON, HandMsg, Model, Msg, NetworkMsg, Phase, screen};
+use lightcone::app::{CLUSTER_LESSON, HandMsg, LessonMsg, Model, Msg, NetworkMsg, Phase, screen};
 use lightcone::base::{Duration, NodeId};
 use lightcone::diagram::instruments::{Action, Target};
 use lightcone::programs::raft::{Entry, Role, Server};
@@ -94,6 +95,18 @@ fn satellites_collide_only_when_their_decisions_differ() {
     }
     for step in ["votes", "freeze", "trap", "take-over"] {
         assert_eq!(count(&solved("in-doubt", step), "cluster-collision"), 0, "{step}");
+    }
+}
+
+#[test]
+fn satellites_that_start_together_keep_their_places_while_one_asks() {
+    let mut model = asked("in-doubt", "trap");
+    let places = |model: &Model| Vec::from_iter(shown(model, DESKTOP).targets[..4].iter().map(|it| it.area));
+    let before = places(&model);
+    for (beat, have_moved) in [(2, false), (3, true)] {
+        model.update(Msg::Guide(LessonMsg::Beat(BeatMsg::Go(beat))));
+        wait(&mut model);
+        assert_eq!(places(&model) != before, have_moved, "beat {beat}");
     }
 }
 

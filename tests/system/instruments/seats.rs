@@ -2,6 +2,8 @@
 
 use lightcone::app::{LessonMsg, Model, Msg, NetworkMsg, lesson_file};
 use lightcone::diagram::instruments::Action;
+use lightcone::diagram::shape::Style;
+use lightcone::diagram::{Hit, Tone};
 
 use super::{DESKTOP, PHONE, faults, shown, texts};
 use crate::players::learner::{answer, opening, wait};
@@ -108,6 +110,18 @@ fn carts_drawn_messages_and_the_dawn_follow_the_run() {
     solve(&mut model);
     assert_eq!((counts(&model), faults(&model)), ([2, 7, 0, 0], Vec::new()));
     assert!(shown(&model, DESKTOP).twin.rows[0][1].contains('7'));
+}
+
+#[test]
+fn a_kept_call_is_crossed_out_unless_it_was_answered() {
+    let crossed = |step| {
+        let figures = shown(&super::solved("addresses", step), DESKTOP).drawing.layers.into_iter().flatten();
+        let chips = figures.filter(|it| matches!(it.hit, Some(Hit::Message(..))));
+        let is_red = |style: &Style| [style.fill, style.stroke].contains(&Some(Tone::Lost));
+        Vec::from_iter(chips.map(|it| it.shapes.iter().any(|(_, style)| is_red(style))))
+    };
+    assert_eq!(crossed("next-call"), [true]);
+    assert_eq!(crossed("after-failure"), [true, false, false, false], "only the call to Host 1");
 }
 
 #[test]

@@ -45,7 +45,7 @@ impl Names {
                 _ if names_nodes(spec.kind, key) => &node,
                 "at" | "commits" | "kept" | "lost" | "result" | "refused" | "useful" | "show" | "delay"
                 | "answer" | "blocks" | "probe" | "queued" | "says" | "crown" | "keeps" | "replies"
-                | "hearts" | "lose" => &label,
+                | "hearts" | "lose" | "calls" => &label,
                 "role" | "down" | "band" | "wait" => &state,
                 "term" | "committed" | "leader" | "value" | "stamp" | "has" | "serving" | "capacity"
                 | "held" | "pool" | "breakers" | "state" | "cards" | "fill" => &row,

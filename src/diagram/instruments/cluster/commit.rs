@@ -1,7 +1,7 @@
 //! Two-phase commit in `cluster`: the participants stand on an orbit, and each that commits moves to the next one's place.
 //!
 //! The movement illustrates the decisions. So two collide exactly if one has committed and another has aborted.
-//! While a participant is absent, nobody moves.
+//! While a participant is absent, nobody moves. With `start = together`, nobody does before the last decision.
 
 use std::f64::consts::TAU;
 
@@ -65,14 +65,20 @@ pub(super) fn draw(input: &Input<'_>, coordinator: NodeId) -> Instrument {
     let reach = ((width / 2.0 - 1.3 * radius).min((1.5 * down).max(7.0 * radius)), down);
     let orbit = Orbit { middle: Point::new(width / 2.0, height / 2.0), reach, places: members.len().max(1) };
     let decisions: Vec<_> = members.iter().map(|node| decision(input, *node)).collect();
+    // The time of the last decision, once all have decided.
+    let last = decisions.iter().try_fold(TrueTime::ZERO, |last, own| Some(last.max((*own)?.1)));
     // A run may end with its last decision, so a still picture shows where they come to rest.
-    let is_settled = input.view.speaks && decisions.iter().all(Option::is_some);
+    let is_settled = input.view.speaks && last.is_some();
+    let made = |own: TrueTime| {
+        let start = if input.spec.option("start").is_some() { last } else { Some(own) };
+        let share = start.map_or(0.0, |start| input.now().since(start).0 as f64 / MOVE);
+        if is_settled { 1.0 } else { share.min(1.0) }
+    };
     let mut board = Board::new(input, vec![orbit.middle; members.len() + absent.len() + 1], radius);
     board.amid = vec![coordinator];
     let mut collisions = Vec::new();
     for (nth, node) in members.iter().enumerate() {
         let (place, ahead) = (nth as f64, decisions[(nth + 1) % members.len()]);
-        let made = |since| if is_settled { 1.0 } else { (input.now().since(since).0 as f64 / MOVE).min(1.0) };
         let share = match (decisions[nth], ahead) {
             _ if !absent.is_empty() => 0.0,
             (Some((true, _)), Some((false, _))) => {
@@ -182,7 +188,7 @@ fn hub(board: &mut Board<'_>, card: &NodeCard) -> Vec<String> {
         board.ballots(node, (votes, total), noes.count());
         states.push(say!("logs.votes", votes, total));
     }
-    if let Some(decision) = board.value(node, "decision") {
+    if let Some(decision) = board.value(node, "decision").filter(|_| board.shows("decision")) {
         let text = say!("protocol.decided", decision = decision.text);
         board.tag(board.beside(node, -0.6, 1.25), &text, board.small(), Paint::Solid, tone(decision));
         states.push(text);

@@ -21,9 +21,9 @@ use crate::shape::{Font, Style};
 use crate::stage::emblems;
 use crate::theme::{Colour, Tone};
 
-const OPTIONS: [&str; 18] = [
+const OPTIONS: [&str; 19] = [
     "seats", "icons", "colours", "fill", "says", "crown", "keeps", "replies", "hearts", "eyes", "draws",
-    "looks", "cart", "code", "tiles", "dawn", "spread", "pipes",
+    "looks", "cart", "code", "tiles", "dawn", "spread", "pipes", "calls",
 ];
 const MAX_ROWS: usize = 3;
 /// A larger ring has pipes only where a message is.
@@ -185,6 +185,7 @@ fn unknown(board: &mut Board<'_>, card: &NodeCard) {
 }
 
 /// The messages under way or lost, and on each pipe the latest of those that `keeps` names.
+/// One of `calls` that its receiver has not answered is drawn as lost, since a tick would read as success.
 fn flights(input: &Input<'_>) -> Vec<Flight> {
     let (trace, mut flights) = (input.trace(), traffic::flights(input));
     let under_way = flights.len();
@@ -192,7 +193,11 @@ fn flights(input: &Input<'_>) -> Vec<Flight> {
         let Some(message) = trace.message(event) else { continue };
         let name = trace.message_ref(message, trace.received_copy(event));
         if !flights[under_way..].iter().any(|it| (it.name.from, it.name.to) == (name.from, name.to)) {
-            flights.push(Flight::arrived(message, name));
+            let is_call = listed(input, "calls").any(|word| word == trace.label_word(event));
+            let turn = trace.events_from(event.index());
+            let mut turn = turn.take_while(|it| trace.turn_of(*it) == trace.turn_of(event));
+            let is_lost = is_call && !turn.any(|it| trace.kind(it) == EventKind::Send);
+            flights.push(Flight { is_lost, ..Flight::arrived(message, name) });
         }
     }
     flights.retain(|flight| flight.name.from != flight.name.to);
