@@ -314,6 +314,15 @@ picture: waits; by = Karol
 }
 
 #[test]
+fn a_node_or_label_keeps_the_name_under_which_it_was_shown() {
+    let names = |id| Names::of(&RunSpec::of(scenes::find(id).unwrap()));
+    assert_eq!(names("ghost").node("Record").unwrap(), names("ghost").node("Storage").unwrap());
+    for text in ["ran 1 for Bob", "ran Bob's call 1"] {
+        assert_eq!(names("local-and-remote").label(text), "ran 1 for quitter");
+    }
+}
+
+#[test]
 fn the_text_on_an_arrow_leads_to_its_label() {
     let listing = Listing::of(&RunSpec::of(scenes::find("addresses").unwrap()));
     let record = listing.events.iter().find(|it| it.written == "send \"record\" at Directory").unwrap();

@@ -20,6 +20,7 @@ const RETIRED: &[&str] = &[
     "board.two-questions.answer-all",
     "board.two-questions.go-stale",
     "board.two-questions.partition",
+    "stage.Record",
     "own.full",
     "map.summary",
     "map.core",

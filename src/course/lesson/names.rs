@@ -23,6 +23,9 @@ const WORDS: &str = include_str!("names/by_scene.txt");
 /// The places for a node, a node counted from 1, and a number.
 const HOLES: [&str; 3] = ["{}", "{nth}", "{n}"];
 
+/// Shown names of nodes that lesson files may still use, each with the present one.
+const FORMER_NAMES: [(&str, &str); 1] = [("Record", "Storage")];
+
 /// The nodes and labels of a run.
 #[derive(Clone, Debug)]
 pub struct Names {
@@ -66,7 +69,8 @@ impl Names {
 
     fn place(&self, name: &str) -> Option<usize> {
         let by_id = self.nodes.iter().position(|it| it.1 == name);
-        by_id.or_else(|| self.nodes.iter().position(|it| it.0 == name))
+        let shown = |name: &str| self.nodes.iter().position(|it| it.0 == name);
+        by_id.or_else(|| shown(name)).or_else(|| shown(FORMER_NAMES.iter().find(|it| it.0 == name)?.1))
     }
 
     /// The node of this id or shown name, which may stand in quotes.
@@ -167,7 +171,13 @@ impl Names {
                 false => format!("{} {number}", word.id),
             })
         };
-        self.words(has_states).find_map(label).unwrap_or_else(|| text.to_owned())
+        // An id with a node's shown name is the label as it was shown before a scene reworded it.
+        let former = |word: &Word| {
+            let (_, node) = filling(word.id, text).filter(|it| it.0 == "{}")?;
+            Some(word.id.replace("{}", &self.nodes[self.place(node)?].1))
+        };
+        let found = self.words(has_states).find_map(label);
+        found.or_else(|| self.words(has_states).find_map(former)).unwrap_or_else(|| text.to_owned())
     }
 
     /// An event's word as a lesson would write it: as it is shown, unless that names another word.

@@ -66,7 +66,7 @@ pub(super) static ENTRY: Entry = Entry {
         Member::new("L", "Lock"),
         Member::new("G1", "Kourou"),
         Member::new("G2", "Svalbard"),
-        Member::new("A", "Record").labels(&[
+        Member::new("A", "Storage").labels(&[
             ("record", "stores"),
             ("kept", "added"),
             ("gives up", "gives up adding"),

@@ -28,7 +28,7 @@ use lightcone_engine::sim::{
     Act, EventKind, Icon, Limits, Member, NodeSpec, Place, Program, Role, Script, Topology,
 };
 use lightcone_programs::callee::{Callee, RAN, ran_for};
-use lightcone_programs::caller::{CALL, Caller, Manner, RETURNED};
+use lightcone_programs::caller::{CALL, Caller, GAVE_UP, Manner, RETURNED};
 use lightcone_words::say;
 
 use super::extras::Entry;
@@ -64,11 +64,21 @@ pub static SCENE: Scene = Scene {
 
 pub(super) static ENTRY: Entry = Entry {
     cast: &[
-        Member::new("local", "Dave").icon(Icon::Man).job(say!("job.local-call")),
+        // His machine has the function too, and crashes.
+        Member::new("local", "Dave").icon(Icon::Server).job(say!("job.local-call")),
         Member::new("waiter", "Alice").job(say!("job.waits")),
         Member::new("quitter", "Bob").icon(Icon::Man).job(say!("job.gives-up")),
         Member::new("retrier", "Carol").job(say!("job.retries")),
-        Member::new("remote", "Server"),
+        // A bare number would read as a count.
+        Member::new("remote", "Server").labels(&[
+            (GAVE_UP, "gave up on call"),
+            (RETURNED, "finished call"),
+            (RAN, "ran call"),
+            ("ran 1 for {}", "ran {}'s call 1"),
+            ("ran 2 for {}", "ran {}'s call 2"),
+            ("ran 3 for {}", "ran {}'s call 3"),
+            ("ran 4 for {}", "ran {}'s call 4"),
+        ]),
     ],
     harms: &[
         harm!("harm.local-and-remote.ran-twice", holds),
