@@ -106,7 +106,7 @@ fn next_follows_the_path_the_other_lessons_or_the_shelf() {
     assert_eq!(on_path.map(after), ["telemetry", "stopwatch", "constellation", "five-outcomes", "ghost", ""]);
     let others = ["delivery", "timeouts", "batch", "ntp", "inquiry"];
     assert_eq!(others.map(after), ["gossip", "delivery", "herd", "inquiry", "phone-call"]);
-    assert_eq!(["local-and-remote", "chaos-day"].map(after), ["heartbeats", ""]);
+    assert_eq!(["local-and-remote", "chaos-day", "pbft"].map(after), ["heartbeats", "pbft", ""]);
     let last = ["cascade", "audit", "chain", "five-outcomes"];
     assert_eq!(last.map(after), ["networks", "time", "agreement", "ending"]);
 }

@@ -135,7 +135,7 @@ pub static PARTS: &[Part] = &[
             extra("zab", say!("term.zab")).titled(say!("title.zab")),
             extra("models", say!("term.models")),
             extra("traitor", say!("term.traitor")),
-            extra("pbft", say!("term.pbft")).titled(say!("title.pbft")),
+            shelved("pbft", say!("term.pbft")).titled(say!("title.pbft")),
             extra("in-doubt", say!("term.in-doubt")),
             core("two-questions", say!("term.two-questions")),
             extra("promises", say!("term.promises")),
