@@ -12,6 +12,7 @@ use lightcone::sim::Act;
 use lightcone_course::board::Verb;
 
 use super::walk::{At, Sight, Stop, Walked};
+use crate::players::learner::{learner_at, wait};
 use crate::players::pictures::DESKTOP;
 
 /// The most beats that a learner watches in a row.
@@ -25,6 +26,21 @@ pub fn a_fix_offers_three_or_four_lines(at: At<'_>) -> Option<String> {
     let has_own = offers.iter().any(|offer| offer.is_right && Some(offer.program.as_str()) == own);
     (!(3..=4).contains(&offers.len()) || !has_own)
         .then(|| "offer three or four lines in `mend choices`, with that of the `mend` block".to_owned())
+}
+
+/// A wrong line may change the whole run, and then the step's prose no longer describes the picture.
+pub fn each_offered_line_has_a_caption(at: At<'_>) -> Vec<String> {
+    if at.staging.offers.is_empty() {
+        return Vec::new();
+    }
+    let (mut model, mut failed) = (learner_at(at.lesson.topic.id, at.place), Vec::new());
+    for offer in at.staging.offers.iter().filter(|offer| !offer.is_right) {
+        at.lesson.count();
+        model.run_program(&offer.program, true);
+        wait(&mut model);
+        failed.extend(screen::caption(&model).text.is_empty().then(|| offer.code.clone()));
+    }
+    failed
 }
 
 /// A step in which the learner only watches is one more beat, unless it ends the lesson.

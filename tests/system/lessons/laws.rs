@@ -31,6 +31,7 @@ fn laws() -> Vec<Law> {
         Law::of_lesson(form::every_lesson_ends_on_its_card),
         Law::of_step(form::a_question_that_names_settings_is_not_answered_by_the_run_before),
         Law::of_step(grammar::a_fix_offers_three_or_four_lines).counting(|_| 9),
+        Law::of_step(grammar::each_offered_line_has_a_caption).counting(|_| 18),
         Law::of_step(grammar::a_waiting_message_wears_the_badge_of_its_tap).also_without_run().counting(|_| 10),
         Law::of_step(hands::no_two_goals_of_a_lesson_are_solved_by_the_same_move),
         Law::of_step(hands::no_goal_of_the_path_is_won_by_every_last_button_or_every_switch),
