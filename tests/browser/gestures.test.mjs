@@ -212,6 +212,16 @@ for (const [width, height] of [[390, 844], [1440, 900]]) {
     assert.ok(miss.y + miss.height <= controls.y);
   });
 
+  if (isFinger) test("the reply to a missed drag leaves the picture in its place, be it longer or shorter than the prose", async ({ page }) => {
+    for (const step of ["cascade/trade-off", "cascade/bulkhead"]) {
+      await open(page, step);
+      const before = await page.locator(".guided-stage").boundingBox();
+      await page.locator(".instrument-handle").first().press("ArrowLeft");
+      await page.locator(".miss p").waitFor();
+      assert.ok(Math.abs((await page.locator(".guided-stage").boundingBox()).y - before.y) < 1, step);
+    }
+  });
+
   if (ALL || !isFinger) test(`a run that plays stands while its picture is held, at ${width} px`, async ({ page }) => {
     await page.evaluate(() => (location.hash = "#cluster"));
     await page.locator(".instrument-target[data-node=S5]").waitFor();
