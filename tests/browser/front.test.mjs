@@ -58,7 +58,7 @@ pageTest("the shelf is folded until it is opened, or the search finds a lesson o
   await page.getByText("More lessons").waitFor();
   await eventually.equal(shown, 0);
   await page.getByText("More lessons").click();
-  await eventually.equal(shown, 6);
+  await eventually.equal(shown, 7);
   await page.getByText("More lessons").click();
   await page.getByRole("searchbox").fill("chaos engineering");
   await page.locator(".shelf").getByRole("link", { name: /^Chaos engineering/ }).click();
