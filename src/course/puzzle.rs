@@ -13,7 +13,7 @@ pub use self::lint::{Examined, lint_puzzles};
 pub use self::referee::{Attack, Referee, Ruling, has_handler_failed};
 pub use self::replay::Replay;
 use crate::board::{Board, Column, Verb};
-use crate::lesson::puzzle::{Version, run_of};
+use crate::lesson::puzzle::{Mark, Version, run_of};
 
 /// The run in which nothing is overtaken: the oldest message arrives, and a timer rings only when none waits.
 pub fn healthy(start: &Board) -> Board {
@@ -39,13 +39,14 @@ pub fn causes(version: &Version, game: &Board) -> Vec<(usize, String)> {
 
 /// The index of the move that a game's failure is blamed on: the last that ran the guilty rule, unless `blame` names another.
 pub fn guilty_move(version: &Version, game: &Board) -> Option<usize> {
-    let is_by_node = |column: &usize| {
-        version.blame.node.is_none_or(|it| game.columns()[*column].node.map(NodeId::index) == Some(it))
-    };
-    (0..game.columns().len())
-        .rev()
-        .filter(is_by_node)
-        .find(|column| version.has_run_guilty(&game.lines(*column)))
+    marked_move(version, &version.blame, game)
+}
+
+/// The index of a game's last move that fits a mark.
+pub fn marked_move(version: &Version, mark: &Mark, game: &Board) -> Option<usize> {
+    let columns = game.columns().iter().enumerate().rev();
+    let by_node = columns.filter(|(_, it)| mark.node.is_none() || mark.node == it.node.map(NodeId::index));
+    by_node.map(|(column, _)| column).find(|column| version.has_run_marked(mark, &game.lines(*column)))
 }
 
 /// The end of a [`Replay`], and whether its moves fit.

@@ -292,6 +292,7 @@ fn the_command_line_prints_a_puzzle_and_ends_with_0_only_if_a_cure_holds() {
     std::fs::write(&file, &given).expect("a file");
     let broken = lightcone(&judge[..4]);
     assert!(broken.status == 1 && broken.out.contains("has aborted it"), "{}", broken.out);
+    assert!(broken.out.matches("[ ]").count() == 1 && broken.out.contains("[?] Both banks can commit"));
     let right = lightcone(&["exercise", "commit", "--solution"]).out;
     for (text, verdict) in [
         (given.replace("votes == 2", "votes == 3"), "missed"),

@@ -158,6 +158,9 @@ pub fn ending_flaws(game: &Game, cure: &Cure, name: &str) -> Vec<String> {
     law(is_own && shown.light == Light::Guilty, "the guilty rule is not the cure's own");
     let blame = cure.version.blame.words.as_str();
     law(marks(game).iter().any(|(_, words)| words.contains(blame)), "the guilty move has no mark");
+    let effect = &cure.version.effect.words;
+    let is_noted = effect.is_empty() || shown.view.columns.iter().any(|column| column.note == *effect);
+    law(is_noted, "the effect has no mark");
     law(shown.view.good.is_none(), "a failure has a good outcome");
     found
 }

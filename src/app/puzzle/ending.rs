@@ -2,7 +2,7 @@
 
 use lightcone_course::board::{Board, Move};
 use lightcone_course::lesson::puzzle::Version;
-use lightcone_course::puzzle::{causes, guilty_move};
+use lightcone_course::puzzle::{causes, guilty_move, marked_move};
 use lightcone_diagram::Drawing;
 use lightcone_diagram::board::BoardView;
 use lightcone_engine::base::NodeId;
@@ -23,8 +23,9 @@ impl Game {
         let board = self.board();
         let (is_harm, last) = (board.harm().is_some(), board.columns().len().checked_sub(1));
         let blamed = self.version().and_then(|version| Some((self.blamed()?, blame(version))));
-        // In round 3 the causes of round 1 would compete with the player's own choice.
-        let has_causes = is_harm && !(self.is_defending() && blamed.is_some());
+        // The causes of round 1 would compete with the cure's own.
+        let has_blame = self.is_defending() || self.version().is_some_and(|it| !it.blame.words.is_empty());
+        let has_causes = is_harm && !(has_blame && blamed.is_some());
         let mut marks = self.version().filter(|_| has_causes).map_or_else(Vec::new, |it| causes(it, board));
         if let Some((column, words)) = blamed {
             marks.retain(|(own, _)| *own != column);
@@ -68,6 +69,14 @@ impl Game {
             let large = self.version().and_then(|it| it.large(&harm.what));
             view.harm = Some(large.unwrap_or(say!("puzzle.broken")).to_owned());
             view.harmed = victims(board);
+            if let Some(version) = self.version().filter(|it| !it.effect.words.is_empty())
+                && let Some(column) = marked_move(version, &version.effect, board)
+            {
+                version.effect.words.clone_into(&mut view.columns[column].note);
+            }
+            if self.is_defending() && self.blamed().is_some() {
+                view.withheld.clear();
+            }
             let is_shown =
                 self.is_first_harm() && (self.has_own_picture() || view.cards.iter().any(|it| it.shows_harm));
             view.picture = self.outcome_picture(view).filter(|_| is_shown);

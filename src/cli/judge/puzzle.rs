@@ -88,8 +88,11 @@ pub(super) fn judge(order: &Order, id: &str, text: &str, out: &mut dyn Write) ->
             .map_err(io::Error::from)?;
         writeln!(out)?;
     } else {
+        // The searches end at the first failure, so the later items are unchecked.
+        let mut open = if verdict == "undecided" { '?' } else { ' ' };
         for (item, has_passed) in referee.checklist() {
-            writeln!(out, "[{}] {}", if has_passed { 'x' } else { ' ' }, printable(&item))?;
+            let sign = if has_passed { 'x' } else { std::mem::replace(&mut open, '?') };
+            writeln!(out, "[{sign}] {}", printable(&item))?;
         }
         attack.iter().try_for_each(|end| write_game(&Version::default(), end, out))?;
         writeln!(out, "{}", printable(&why))?;

@@ -11,7 +11,7 @@ mod staging;
 pub use self::guards::{Demand, Goal, Guards, Variation};
 pub use self::rounds::StepRound;
 pub use self::slots::Slots;
-pub use self::staging::{Band, Blame};
+pub use self::staging::{Band, Mark};
 use super::Step;
 use crate::board::{Board, Budget, Move};
 use crate::scenes::sandbox::turns::Lines;
@@ -104,7 +104,9 @@ pub struct Version {
     /// The first hint; may be empty.
     pub idea: String,
     /// The move that a cure's failure is blamed on.
-    pub blame: Blame,
+    pub blame: Mark,
+    /// The later move at which that does harm. Without words there is none.
+    pub effect: Mark,
     /// The states that are drawn along the lanes.
     pub bands: Vec<Band>,
     /// The plain text that is drawn large once a cure holds; may be empty. See [`Self::good_with`].
@@ -205,10 +207,10 @@ impl Version {
         (0..self.rules.len()).filter(|rule| self.has_run(&self.rules[*rule].quotes, lines)).collect()
     }
 
-    /// Whether the code ran that `blame` quotes, or else the guilty rule.
-    pub(crate) fn has_run_guilty(&self, lines: &Lines) -> bool {
+    /// Whether the code ran that a mark quotes, or else the guilty rule.
+    pub(crate) fn has_run_marked(&self, mark: &Mark, lines: &Lines) -> bool {
         let of_rule = self.guilty.map_or(&[][..], |rule| &self.rules[rule].quotes);
-        self.has_run(if self.blame.quotes.is_empty() { of_rule } else { &self.blame.quotes }, lines)
+        self.has_run(if mark.quotes.is_empty() { of_rule } else { &mark.quotes }, lines)
     }
 
     fn has_run(&self, quotes: &[String], lines: &Lines) -> bool {

@@ -158,7 +158,10 @@ impl Referee {
     /// Goes on by so many states; `None` if that gave no ruling.
     pub fn advance(&mut self, states: usize) -> Option<Ruling> {
         let Some(search) = self.searches.get(self.passed) else {
-            return Some(Ruling::Holds(self.proof.sentence()));
+            let accepted = self.own_limit().map(|_| translated!("referee.accepted").to_owned());
+            return Some(Ruling::Holds(
+                Vec::from_iter([self.proof.sentence()].into_iter().chain(accepted)).join(" "),
+            ));
         };
         let Some((start, solving)) = &mut self.solving else {
             if let Some(mistake) = search.mistake().or_else(|| self.changed_lock.clone()) {

@@ -1,6 +1,6 @@
 //! Reads the lines of the blocks `puzzle` and `cure`.
 
-use super::{Blame, Card, Cure, ICONS, PICTURES, PuzzleSpec, Rule, Slots, StepRound, Version};
+use super::{Card, Cure, ICONS, PICTURES, PuzzleSpec, Rule, Slots, StepRound, Version};
 use crate::board::{Budget, Move};
 use crate::lesson::block::{Bad, list};
 use crate::lesson::sanitize::{inline, marked};
@@ -11,7 +11,7 @@ const PUZZLE: [&str; 20] = [
     "title", "moves", "par", "healthy", "rule", "card", "harm", "idea", "guilty", "story", "lesson", "slots",
     "check", "locked", "round", "message", "picture", "good", "band", "model",
 ];
-const CURE: [&str; 18] = [
+const CURE: [&str; 19] = [
     "say",
     "holds",
     "fails",
@@ -28,6 +28,7 @@ const CURE: [&str; 18] = [
     "price",
     "price run",
     "blame",
+    "effect",
     "good",
     "band",
 ];
@@ -111,8 +112,7 @@ impl PuzzleSpec {
         let new_line = |(number, _): &(u32, u32)| text.lines().nth(*number as usize - 1);
         let new_lines = changed.iter().filter_map(new_line).map(|line| line.trim().to_owned());
         let new_lines: Vec<String> = new_lines.filter(|line| line.contains(char::is_alphanumeric)).collect();
-        let (idea, blame) = (String::new(), Blame::default());
-        let version = Version { text, noted: None, guilty: None, idea, blame, ..self.given.clone() };
+        let version = Version { text, noted: None, guilty: None, idea: String::new(), ..self.given.clone() };
         let mut cure = Cure { version, line, ..Cure::default() };
         for (place, line) in keys.iter().enumerate() {
             cure.set(line, self, &nodes).map_err(|why| (place, why))?;
@@ -172,7 +172,8 @@ impl Cure {
             "goal" => self.goal = html(value),
             "holds" | "fails" => (self.is_sound, self.why) = (key == "holds", html(value)),
             "unknown" => self.unknown = html(value),
-            "blame" => self.version.set_blame(value, nodes)?,
+            "blame" => self.version.blame = self.version.mark(value, nodes)?,
+            "effect" => self.version.effect = self.version.mark(value, nodes)?,
             "price" => self.price = html(value),
             "price run" => {
                 self.price_run =

@@ -1,4 +1,4 @@
-//! The keys `band`, `blame` and `good`, which say how the end of a game is drawn.
+//! The keys `band`, `blame`, `effect` and `good`, which say how the end of a game is drawn.
 
 use super::Version;
 use super::keys::node;
@@ -17,12 +17,12 @@ pub struct Band {
     except: String,
 }
 
-/// The move that a cure's failure is blamed on. By default it is the last that ran the guilty rule.
+/// A mark on a move of a cure's failure. By default that is the last which ran the guilty rule.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Blame {
+pub struct Mark {
     /// The node that made it.
     pub node: Option<usize>,
-    /// Its mark, as plain text; may be empty.
+    /// Its words, as plain text; may be empty.
     pub words: String,
     /// Parts of lines, of which it ran one.
     pub(super) quotes: Vec<String>,
@@ -65,12 +65,11 @@ impl Version {
     }
 
     /// Reads an optional node with `=`, optional quotes, and words.
-    pub(super) fn set_blame(&mut self, value: &str, nodes: &[String]) -> Result<(), String> {
+    pub(super) fn mark(&self, value: &str, nodes: &[String]) -> Result<Mark, String> {
         let named = value.split_once(" = ").filter(|(name, _)| !name.contains('`'));
         let node = named.map(|(name, _)| node(name.trim(), nodes)).transpose()?;
         let (quotes, words) = self.quoted(named.map_or(value, |(_, rest)| rest.trim()))?;
-        self.blame = Blame { node, words: words.to_owned(), quotes };
-        Ok(())
+        Ok(Mark { node, words: words.to_owned(), quotes })
     }
 
     /// For a written cure: each node's band becomes the first of the added rows whose value changes there.

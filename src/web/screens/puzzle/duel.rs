@@ -59,21 +59,24 @@ pub(super) fn text(table: Table, round: Round, is_folded: bool) -> Vec<El> {
     };
     match is_folded || has_rounds {
         true => task.into_iter().chain([folded(table, &spec)]).collect(),
-        false => [bug(&spec)].into_iter().chain(task).collect(),
+        false => [bug(&spec, el("div"))].into_iter().chain(task).collect(),
     }
 }
 
-fn bug(spec: &PuzzleSpec) -> El {
+fn bug(spec: &PuzzleSpec, prose: El) -> El {
     let name = (!spec.result.is_empty()).then(|| el("h2").html(&spec.result));
-    el("div").class("game-bug").maybe(name).child(el("div").class("game-prose").html(&spec.answer))
+    el("div").class("game-bug").maybe(name).child(prose.class("game-prose").html(&spec.answer))
 }
 
-/// The bug's name and prose would give the cure away.
+/// The bug's name and prose would give the cure away. While slots are still to be filled, only the name unfolds.
 pub(super) fn folded(table: Table, spec: &PuzzleSpec) -> El {
+    let has_slots = spec.has_slots();
+    let prose = el("div")
+        .has_by("hidden", move || has_slots && !table.get(|game| game.is_bug_known() || game.is_cured()));
     el("details")
         .class("game-fold")
         .has_by("open", move || table.get(Game::is_bug_known))
-        .children([el("summary").text(say!("puzzles.bug-name")), bug(spec)])
+        .children([el("summary").text(say!("puzzles.bug-name")), bug(spec, prose)])
 }
 
 /// A lesson's HTML, which is hidden while there is none.
@@ -82,9 +85,9 @@ pub(super) fn note(table: Table, class: &str, html: impl Fn(&Game) -> Option<&st
     el("p").class(class).attr("role", "status").prop_by("innerHTML", move || html.get())
 }
 
-/// The rule at which an attack pauses, for where the rules are out of sight.
-pub(super) fn rule(table: Table) -> El {
-    note(table, "duel-rule", |game| {
+/// The rule at which an attack pauses, since the list of rules may be out of sight.
+pub(super) fn rule(table: Table, class: &str) -> El {
+    note(table, class, |game| {
         let version = game.version().filter(|_| game.is_cure_on_board() && !game.is_defended())?;
         Some(&version.rules.get(version.guilty?)?.sentence)
     })
@@ -132,6 +135,7 @@ fn slots(table: Table, spec: &PuzzleSpec) -> El {
     el("div").class("game-cures").children([
         sentence.maybe(words(&spec.slots.end)),
         bar::primary(table, "duel-try").on("click", note_tap),
+        rule(table, "duel-blamed"),
         why,
         note(table, "duel-price", Game::price).attr("data-lead", say!("rounds.its-price")),
         checklist(table),

@@ -65,7 +65,7 @@ pub fn view(host: Host, table: Table, head: El, text: &str, onward: Option<El>) 
         .child(rules(table).has_by("hidden", move || !has_rules.get()));
     follow_subject(table, &text, has_program);
     let text = with_cues(table, text, has_program);
-    let stage = stage::view(table, onward).child(duel::rule(table));
+    let stage = stage::view(table, onward).child(duel::rule(table, "duel-rule"));
     // A frame or a lecture has no page that could scroll.
     let has_page = !host.is_embedded && !host.is_lecture() && !crate::kit::frame::is_framed();
     let is_ending = table.part(move |game| {
@@ -167,9 +167,7 @@ fn follow_subject(table: Table, text: &El, has_program: RwSignal<bool>) {
             _ if game.is_writing() && !game.is_bug_known() => &[".duel-own", ".duel-mistake > b"],
             _ if game.is_defending() => match game.next() {
                 Some(Next::Onward) => &[".game-bug", ".duel-why"],
-                Some(Next::Change) => &[".game-cures", ".is-lit"],
-                Some(Next::Fill | Next::Try | Next::Price) => &[".game-cures"],
-                _ => &[".is-lit"],
+                _ => &[".duel-why", ".duel-sentence"],
             },
             _ if game.round() == Round::Patch && (is_over || !game.can_hint()) => &[".is-lit", ".duel-patch"],
             None if is_over => &[".is-lit", ".game-text > .game-bug, .game-cures"],
@@ -212,7 +210,7 @@ fn rules(table: Table) -> El {
                 .class_by("is-lit", is_lit)
                 .flag_by("aria-current", is_lit)
                 .child(el("b").class("duel-guilty").text(say!("rounds.guilty")).text(" "))
-                .maybe(rule.is_changed.then(|| el("b").class("duel-origin").text_by(origin).text(" ")))
+                .maybe(rule.is_changed.then(|| el("b").class("duel-origin").text_by(move || origin() + " ")))
                 .child(el("span").html(&rule.sentence))
         };
         rules.get().into_iter().enumerate().map(rule).collect()
