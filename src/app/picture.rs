@@ -6,6 +6,7 @@ pub(crate) mod cast;
 pub mod figure;
 mod instrument;
 pub mod judged;
+mod kind;
 pub mod log_figure;
 mod own_vectors;
 pub(crate) mod question;
@@ -26,6 +27,8 @@ use lightcone_engine::base::{EventId, MessageId, TrueTime};
 use lightcone_engine::clocks;
 use lightcone_engine::sim::{Engine, InFlight, Setup, Trace};
 
+#[doc(hidden)]
+pub use self::kind::PictureKind;
 pub(crate) use self::view::hides_line_numbers;
 use crate::{Axis, Model, StagingCache, aids, screen, titles};
 

@@ -3,6 +3,8 @@
 #![allow(dead_code, reason = "each test binary uses some of them")]
 
 pub mod cases;
+pub mod flaws;
+pub mod known_flaws;
 pub mod learner;
 pub mod pictures;
 pub mod stand_ins;

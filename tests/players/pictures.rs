@@ -8,9 +8,11 @@ use lightcone::app::picture::PictureCache;
 use lightcone::base::{EventId, MessageId};
 use lightcone::diagram::instruments::{Instrument, Rect};
 use lightcone::diagram::shape::{Drawing, Shape};
-use lightcone::diagram::{Hit, Label, Spotlight, Stage, View};
+use lightcone::diagram::{Hit, Spotlight, Stage, View};
 use lightcone::scenes::lesson::syllabus;
 use lightcone::sim::{EventKind, Trace};
+
+use super::flaws::{Flaw, flaws, unsaid};
 
 /// The picture below its caption in a window of 1366 × 657, and on a tall phone.
 pub const SIZES: [((f64, f64), &str); 2] = [((942.0, 516.0), "wide"), ((378.0, 384.0), "phone")];
@@ -24,12 +26,21 @@ pub fn sizes(model: &Model) -> [((f64, f64), &'static str); 2] {
 }
 
 fn is_on_path(model: &Model) -> bool {
-    syllabus::path_lessons().any(|topic| topic.id == model.lesson_id())
+    is_of_path(model.lesson_id())
+}
+
+pub fn is_of_path(lesson: &str) -> bool {
+    syllabus::path_lessons().any(|topic| topic.id == lesson)
 }
 
 /// The stage on a large screen, and on a tall phone.
 pub const DESKTOP: (f64, f64) = (1_036.0, 720.0);
 pub const PHONE: (f64, f64) = (378.0, 460.0);
+
+/// Whether time runs down in lanes of this size.
+pub fn is_narrow((width, height): (f64, f64)) -> bool {
+    width <= PHONE.0 || width < height
+}
 
 /// The lanes of a step at one size, with time running down where that is narrow.
 pub struct Layout {
@@ -42,7 +53,7 @@ pub struct Layout {
 
 impl Layout {
     pub fn of(cache: &mut PictureCache, model: &Model, size: (f64, f64)) -> Self {
-        let view = model.lesson_view(size, size.0 <= PHONE.0 || size.0 < size.1);
+        let view = model.lesson_view(size, is_narrow(size));
         let stage = cache.stage(model, &view, 0.0);
         Self { size, view, stage, spotlight: cache.spotlight().cloned(), drawing: OnceCell::new() }
     }
@@ -94,17 +105,23 @@ pub fn spotlight_faults(model: &Model, layout: &Layout) -> Vec<String> {
             wrong.push(format!("the trigger {message:?} is a hairline"));
         }
     }
-    for &message in &light.named_messages {
-        let text = lightcone::diagram::words::carried(model.engine(), message);
-        let is_drawn = picture.arrows.iter().any(|arrow| arrow.message == message);
-        let is_it = |label: &Label| {
-            label.text.starts_with(&text) || matches!(label.hit, Some(Hit::Message(own, _)) if own == message)
-        };
-        if is_drawn && !picture.labels.iter().any(is_it) {
-            wrong.push(format!("{text:?} is named and has no label"));
-        }
-    }
+    let mut named = named(model, light);
+    named.retain(|(hit, _)| matches!(hit, Hit::Message(..)));
+    wrong.extend(unsaid(drawing, &named).iter().map(ToString::to_string));
     wrong
+}
+
+/// The messages and deeds that a step's sentences name, each with its words.
+pub fn named(model: &Model, light: &Spotlight) -> Vec<(Hit, String)> {
+    let (trace, carried) = (model.trace(), |it| lightcone::diagram::words::carried(model.engine(), it));
+    let messages = light.named_messages.iter().map(|&it| (Hit::Message(it, 0), carried(it)));
+    // A callout speaks for its event.
+    let marked = Vec::from_iter(model.broken().iter().map(|mark| mark.event));
+    let is_deed = |event: &&EventId| {
+        matches!(trace.kind(**event), EventKind::Local | EventKind::Decide) && !marked.contains(event)
+    };
+    let deeds = light.named_events.iter().filter(is_deed).map(|&it| (Hit::Event(it), trace.spoken_label(it)));
+    messages.chain(deeds).collect()
 }
 
 /// The model's instrument on a stage of this size, of which the strip of lanes takes its share.
@@ -149,8 +166,8 @@ pub fn faults(model: &Model) -> Vec<String> {
                 && it.right() <= drawing.width + 1.0
                 && it.bottom() <= drawing.height + 1.0
         };
-        for (text, area) in texts(&drawing, "") {
-            check(is_inside(area), format!("{text:?} leaves the picture"));
+        for found in flaws(&drawing).iter().filter(|found| found.0 == Flaw::Outside) {
+            check(false, found.to_string());
         }
         for (nth, handle) in handles.iter().enumerate() {
             let (name, (low, high)) = (&handle.name, handle.range());

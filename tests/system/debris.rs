@@ -1,5 +1,6 @@
 //! The Lab's first scene, played as the page plays it: rescues and their ticks, steps, the partition, the clocks.
 
+mod flaws;
 mod truth;
 
 use lightcone::app::lab::debris::{self, Caption, Input, Key, Onward};

@@ -4,6 +4,7 @@
 
 pub mod cones;
 mod crowds;
+mod flaws;
 mod laws;
 mod looks;
 mod pairs;

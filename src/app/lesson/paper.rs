@@ -21,8 +21,8 @@ pub use self::listing::PrintedLine;
 pub use self::puzzle::{healthy_picture, won_picture};
 use self::wording::without_gestures;
 use super::beats::BeatMsg;
-use crate::picture::PictureCache;
-use crate::{LessonMsg, Model, Msg, Panel, Told, figure, log_figure, screen};
+use crate::picture::{PictureCache, PictureKind};
+use crate::{LessonMsg, Model, Msg, Told, log_figure, screen};
 
 /// The width of a picture, in pixels.
 const WIDTH: f64 = 880.0;
@@ -278,21 +278,14 @@ fn reply(model: &Model, moment: &Moment, nth: usize, reply: &Said) -> String {
 
 /// The instrument, the chart, the world view or the lanes, whichever the step opens on, without stars and Earth.
 fn picture(model: &Model, instrument_height: f64) -> String {
-    let drawing = if let Some(drawing) =
-        PictureCache::default().instrument_with_strip(model, (WIDTH, instrument_height))
-    {
-        drawing
-    } else if let Some(charted) = screen::charted(model) {
-        charted.chart(WIDTH, CHART).draw_in_lesson(screen::is_chart_asked(model))
-    } else if model.page().is_open(Panel::World) {
-        model.world(&model.world_view((WIDTH, WORLD))).draw()
-    } else {
-        let lanes = match model.view.drawn_lanes().len() {
-            0 => model.trace().nodes(),
-            count => count,
-        };
-        figure::lesson_stage(model, (WIDTH, height(lanes)), false).draw()
+    let height = match (PictureKind::of(model), model.view.drawn_lanes().len()) {
+        (PictureKind::Instrument, _) => instrument_height,
+        (PictureKind::Chart, _) => CHART,
+        (PictureKind::World, _) => WORLD,
+        (PictureKind::Lanes, 0) => height(model.trace().nodes()),
+        (PictureKind::Lanes, lanes) => height(lanes),
     };
+    let drawing = PictureCache::still().lesson_drawing(model, (WIDTH, height), false);
     svg::write(&crate::aids::below_outcomes(model, drawing), Theme::Light)
 }
 

@@ -3,6 +3,7 @@
 use lightcone_engine::sim::Icon;
 
 use crate::draw::{burst, head};
+use crate::hit::Hit;
 use crate::shape::{Anchor, Drawing, Figure, Font, Point, Rect, Shape, Style};
 use crate::stage::{chip, icons};
 use crate::theme::{Colour, Tone};
@@ -19,16 +20,26 @@ const NUDGES: i32 = 16;
 pub(super) struct Pen {
     drawing: Drawing,
     class: &'static str,
+    owner: Option<Hit>,
 }
 
 impl Pen {
     pub(super) fn new(view: &View) -> Self {
-        Self { drawing: Drawing { width: view.width, height: view.height, ..Drawing::default() }, class: "" }
+        let drawing = Drawing { width: view.width, height: view.height, ..Drawing::default() };
+        Self { drawing, class: "", owner: None }
     }
 
     /// The class of the figures that follow, by which tests and a host's style find them.
     pub(super) fn class(&mut self, class: &'static str) {
         self.class = class;
+    }
+
+    /// Draws arrows and chips that belong to a message.
+    pub(super) fn owned<T>(&mut self, owner: Option<Hit>, draw: impl FnOnce(&mut Self) -> T) -> T {
+        self.owner = owner;
+        let drawn = draw(self);
+        self.owner = None;
+        drawn
     }
 
     pub(super) fn finish(self, title: &str, description: String) -> Drawing {
@@ -41,6 +52,7 @@ impl Pen {
         let is_alike =
             |(other, own): &(Shape, Style)| *own == style && style.fill.is_none() && !is_text(other);
         let last = self.drawing.layers.last_mut().and_then(|layer| layer.last_mut());
+        let last = last.filter(|it| !matches!(it.kind, "arrow" | "head"));
         match last.filter(|it| it.class == self.class && (is_text(&shape) || it.shapes.iter().all(is_alike)))
         {
             Some(figure) => figure.shapes.push((shape, style)),
@@ -137,14 +149,23 @@ impl Pen {
     pub(super) fn arrow(&mut self, from: Point, to: Point, style: Style) {
         let (length, distance) = (7.0 + 2.0 * style.width, from.distance(to));
         if distance > length {
-            self.line(from, to.toward(from, 0.8 * length / distance), style);
+            self.shaft(from, to.toward(from, 0.8 * length / distance), style);
         }
         if distance > 0.0 {
-            self.shape(
-                head(from, to, length),
-                Style::fill(style.stroke.unwrap_or(Tone::Ink)).faint(style.opacity),
-            );
+            let fill = Style::fill(style.stroke.unwrap_or(Tone::Ink)).faint(style.opacity);
+            self.part_of_arrow("head", head(from, to, length), fill);
         }
+    }
+
+    /// A piece of an arrow's line.
+    pub(super) fn shaft(&mut self, from: Point, to: Point, style: Style) {
+        self.part_of_arrow("arrow", Shape::Line(from, to), style);
+    }
+
+    fn part_of_arrow(&mut self, kind: &'static str, shape: Shape, style: Style) {
+        self.figure(
+            Figure { hit: self.owner, ..Figure::new(self.class, kind, Tone::Ink) }.with(shape, style),
+        );
     }
 
     /// A text whose middle is at the height of a point.
@@ -157,7 +178,7 @@ impl Pen {
     pub(super) fn chip(&mut self, middle: Point, text: &str, font: Font, tone: Tone) -> Rect {
         let size = font.extent(text);
         let middle = self.inside(middle, size.0);
-        self.figure(chip::figure(text, font, tone, middle));
+        self.figure(Figure { hit: self.owner, ..chip::figure(text, font, tone, middle) });
         Rect::around(middle, size)
     }
 

@@ -3,6 +3,7 @@
 use lightcone_engine::base::{EventId, NodeId};
 use lightcone_words::say;
 
+use crate::hit::Hit;
 use crate::layout::Sheet;
 use crate::picture::{Arrow, ArrowKind};
 use crate::shape::{Anchor, Figure, Font, Point, Shape, Style};
@@ -46,7 +47,7 @@ fn radius(sheet: &Sheet<'_>) -> f64 {
 
 /// Continues the arrow at this place to a question mark, if its receiver has a lane.
 fn run_on(sheet: &mut Sheet<'_>, place: usize) -> Option<()> {
-    let Arrow { message, from, to, tone, .. } = sheet.picture.arrows[place];
+    let Arrow { message, copy, from, to, tone, .. } = sheet.picture.arrows[place];
     let (trace, frame) = (sheet.source.trace, sheet.frame);
     let receiver = trace.receiver(message);
     let y = sheet.y(receiver).filter(|_| receiver != trace.sender(message))?;
@@ -59,7 +60,8 @@ fn run_on(sheet: &mut Sheet<'_>, place: usize) -> Option<()> {
     sheet.picture.arrows[place].to = tip;
     let line = Shape::Line(frame.turned(tip), frame.turned(end));
     let style = Style::line(tone, 3.0).dashed(&[0.5, 7.0]).round();
-    sheet.details.signs.insert(0, Figure::new("pending", "", tone).with(line, style));
+    let figure = Figure { hit: Some(Hit::Message(message, copy)), ..Figure::new("pending", "", tone) };
+    sheet.details.signs.insert(0, figure.with(line, style));
     question_mark(sheet, receiver, end);
     Some(())
 }

@@ -10,8 +10,8 @@ use lightcone::diagram::instruments::Rect;
 use lightcone::diagram::shape::{Figure, Point, Shape};
 use lightcone::sim::Trace;
 
-use super::ink::{figures, ink, painted};
 use super::walk::Sight;
+use crate::players::flaws::{figures, ink};
 use crate::players::pictures::SIZES;
 
 /// A pipe as it is drawn.
@@ -90,8 +90,8 @@ fn misplaced(sight: &Sight<'_>, picture: &[&Figure], trace: &Trace) -> Vec<Strin
 pub fn a_message_rests_on_its_link_or_names_its_sender(sight: &Sight<'_>) -> Vec<String> {
     let (model, mut found) = (sight.model, Vec::new());
     for (place, (_, size)) in SIZES.into_iter().enumerate() {
-        let drawing = painted(sight, place);
-        let all = Vec::from_iter(figures(&drawing));
+        let drawing = sight.painted(place);
+        let all = Vec::from_iter(figures(drawing));
         if all.iter().all(|figure| figure.class != "pipe") {
             break;
         }

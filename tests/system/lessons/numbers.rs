@@ -9,7 +9,6 @@ use std::collections::BTreeSet;
 use lightcone::app::{beats, screen};
 use lightcone::diagram::shape::Shape;
 
-use super::ink::painted;
 use super::walk::{Sight, Stop};
 use crate::players::learner::lesson_path;
 
@@ -88,7 +87,7 @@ impl Written {
 
 /// The numbers that the picture takes from the run: those of its texts but for a scale's, and how many nodes there are.
 fn drawn(sight: &Sight<'_>) -> BTreeSet<String> {
-    let (drawing, mut all) = (painted(sight, 0), BTreeSet::from([sight.model.trace().nodes().to_string()]));
+    let (drawing, mut all) = (sight.painted(0), BTreeSet::from([sight.model.trace().nodes().to_string()]));
     for figure in drawing.layers.iter().flatten().filter(|it| !matches!(it.class, "axis" | "tick")) {
         for (shape, _) in &figure.shapes {
             if let Shape::Text { text, .. } = shape {

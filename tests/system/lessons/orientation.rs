@@ -10,7 +10,6 @@ use lightcone::diagram::shape::{Drawing, Point, Shape};
 use lightcone::sim::EventKind;
 use lightcone_course::lesson::practice::Origin;
 
-use super::ink::painted;
 use super::walk::{At, Sight, Stop};
 use crate::players::pictures::SIZES;
 
@@ -38,7 +37,7 @@ struct Orientation {
 
 fn orientation(sight: &Sight<'_>, size: usize) -> Orientation {
     let model = sight.model;
-    let named = || places(model, &painted(sight, size));
+    let named = || places(model, sight.painted(size));
     let (kind, runs_down, places) = if sight.at.step.moment.is_none() {
         let lanes = lanes_of_figure(sight.at).into_iter().zip(0_u8..);
         (

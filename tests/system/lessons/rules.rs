@@ -15,12 +15,9 @@ use lightcone::scenes::lesson::{Fact, Measure};
 
 use super::captions::{one_step, with_lines, with_text};
 use super::walk::{Sight, Stop, Visit};
+use crate::players::flaws::figures;
 use crate::players::learner::{answered, learner, wait};
-use crate::players::pictures::{Layout, SIZES, sizes, staged, texts};
-
-fn figures(drawing: &Drawing) -> impl Iterator<Item = &Figure> {
-    drawing.layers.iter().flatten()
-}
+use crate::players::pictures::{Layout, SIZES, is_narrow, sizes, staged, texts};
 
 fn has_lanes(model: &Model) -> bool {
     model.instrument().is_none() && screen::charted(model).is_none() && !model.page().is_open(Panel::World)
@@ -37,13 +34,12 @@ fn unframed(model: &Model, drawing: &Drawing) -> Option<String> {
     }
 }
 
-/// The picture of a step, whatever its kind.
+/// The picture of a step, without an instrument's strip of lanes.
 fn drawing(model: &Model, size: (f64, f64)) -> Drawing {
-    match (PictureCache::default().instrument(model, size), screen::charted(model)) {
-        (Some(instrument), _) => instrument.expect("it fits").drawing,
-        (_, Some(chart)) => chart.chart(size.0, size.1).draw_in_lesson(screen::is_chart_asked(model)),
-        _ if model.page().is_open(Panel::World) => model.world(&model.world_view(size)).draw(),
-        _ => staged(model, size).draw(),
+    let mut cache = PictureCache::default();
+    match cache.instrument(model, size) {
+        Some(instrument) => instrument.expect("it fits").drawing,
+        None => cache.lesson_drawing(model, size, is_narrow(size)),
     }
 }
 

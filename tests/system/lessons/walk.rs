@@ -12,14 +12,14 @@ use std::sync::Mutex;
 
 use lightcone::app::beats::{self, BeatMsg};
 use lightcone::app::paper::{self, Print, PrintedStep};
-use lightcone::app::picture::PictureCache;
+use lightcone::app::picture::{PictureCache, PictureKind};
 use lightcone::app::{LessonMsg, Model, Msg};
 use lightcone::diagram::Drawing;
 use lightcone::scenes::lesson::syllabus::Topic;
 use lightcone::scenes::lesson::{Moment, StagedLesson, Staging, Step, StepKind};
 
 use crate::players::learner::{answer, learner, lesson, lesson_path, show_lanes, wait};
-use crate::players::pictures::{Layout, SIZES, sizes};
+use crate::players::pictures::{Layout, SIZES, is_narrow, sizes};
 
 /// Where in a step the walk calls a law.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -110,6 +110,7 @@ pub struct Sight<'w> {
 struct Pictures {
     cache: RefCell<PictureCache>,
     layouts: [OnceCell<Layout>; 2],
+    drawings: [OnceCell<Drawing>; 2],
 }
 
 impl Sight<'_> {
@@ -123,9 +124,15 @@ impl Sight<'_> {
         format!("{:?}{}", self.stop, nth.map(|nth| format!(" {}", nth + 1)).unwrap_or_default())
     }
 
-    /// The instrument or the twins, with their strip of lanes.
-    pub fn instrument(&self, size: (f64, f64)) -> Option<Drawing> {
-        self.pictures.cache.borrow_mut().instrument_with_strip(self.model, size)
+    /// What the page paints at the size with this place in [`sizes`].
+    pub fn painted(&self, place: usize) -> &Drawing {
+        if PictureKind::of(self.model) == PictureKind::Lanes {
+            return self.layout(place).drawing();
+        }
+        self.pictures.drawings[place].get_or_init(|| {
+            let size = sizes(self.model)[place].0;
+            self.pictures.cache.borrow_mut().lesson_drawing(self.model, size, is_narrow(size))
+        })
     }
 
     /// The lanes at the size with this place in [`sizes`].

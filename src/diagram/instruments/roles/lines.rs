@@ -25,7 +25,7 @@ pub(super) fn arrow(pen: &mut Pen, (mut from, to): Line, texts: &[Rect], style: 
     let line = (from, to);
     let gaps = || texts.iter().filter_map(|text| crossing(line, *text)).filter(|(_, leaves)| *leaves < 1.0);
     while let Some((enters, leaves)) = gaps().filter(|gap| gap.0 >= done).min_by(|a, b| a.0.total_cmp(&b.0)) {
-        pen.line(from, line.0.toward(to, enters), style);
+        pen.shaft(from, line.0.toward(to, enters), style);
         (from, done) = (line.0.toward(to, leaves), leaves);
     }
     pen.arrow(from, to, style);

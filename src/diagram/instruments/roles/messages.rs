@@ -7,6 +7,7 @@ use lightcone_words::say;
 use super::lines::{self, Line};
 use super::rows::Rows;
 use super::{STEP, fuse};
+use crate::hit::Hit;
 use crate::instruments::pen::{Pen, curve};
 use crate::instruments::timeline::{self, Flight};
 use crate::instruments::{Action, Direction, Effect, Handle, Input, Instrument, Rect, Target};
@@ -146,12 +147,8 @@ fn mark(
     let tone = rows.tone(node).or(of_asker).or(of_value).unwrap_or(Tone::Stage(Colour::Azure));
     let style = Style::line(tone, if input.is_narrow() { 2.2 } else { 3.2 });
     pen.class("message");
-    lines::arrow(
-        pen,
-        (from, to),
-        texts,
-        if trace.is_reply(message) { style.dashed(&[6.0, 4.0]) } else { style },
-    );
+    let style = if trace.is_reply(message) { style.dashed(&[6.0, 4.0]) } else { style };
+    pen.owned(Some(Hit::Message(message, 0)), |pen| lines::arrow(pen, (from, to), texts, style));
     if state == MessageState::Lost {
         timeline::failure(pen, to, if input.is_narrow() { 8.0 } else { 11.0 });
     }
@@ -307,7 +304,8 @@ impl Label {
         let cost = |area: Rect| self.arrow().map_or(Some(0), |own| lines::cost(area, own, arrows));
         let costed = places.filter(is_free).filter_map(|area| Some((cost(area)?, area)));
         let (_, area) = costed.min_by_key(|(cost, _)| *cost)?;
-        pen.chip(area.middle(), text, font, self.tone);
+        let owner = self.message.map(|message| Hit::Message(message, 0));
+        pen.owned(owner, |pen| pen.chip(area.middle(), text, font, self.tone));
         Some(area)
     }
 }

@@ -1,0 +1,61 @@
+//! The geometric check of the picture: with every set of switches, and with each switch's rescue, partition and clocks.
+
+use std::collections::BTreeSet;
+
+use lightcone::app::Model;
+use lightcone::app::lab::debris;
+use lightcone::diagram::{Theme, Tone, svg};
+use lightcone::scenes::debris::harness::Clock;
+use lightcone::scenes::debris::run::{Run, fallacies};
+
+use super::{PHONE, caption, with};
+use crate::players::flaws::{Flaw, Found, flaws};
+use crate::players::known_flaws;
+use crate::players::pictures::texts;
+
+/// The picture in a window of 1366 × 657.
+const WIDE: (f64, f64) = (960.0, 440.0);
+
+fn look(model: &Model, case: &str, all: &mut BTreeSet<String>) {
+    let (picture, sentence) = (debris::picture(model).expect("a picture"), caption(model).headline);
+    let labels = picture.arrows.iter().flat_map(|arrow| &arrow.labels);
+    let labels = labels.chain(picture.walls.iter().map(|wall| &wall.label));
+    let named = Vec::from_iter(labels.filter(|it| it.tone == Tone::Lost && sentence.contains(&it.text)));
+    for (size, name) in [(WIDE, "wide"), (PHONE, "phone")] {
+        let drawing = picture.clone().lay_out(size).draw().drawing();
+        let (mut found, written) = (flaws(&drawing), texts(&drawing, "label"));
+        let unsaid = named.iter().filter(|label| written.iter().all(|(text, _)| *text != label.text));
+        found.extend(unsaid.map(|label| Found(Flaw::Unsaid, format!("“{}”", label.text))));
+        if let Ok(folder) = std::env::var("LIGHTCONE_PICTURES") {
+            let file = format!("{folder}/debris-{}-{name}.svg", case.replace(", ", "-"));
+            std::fs::write(file, svg::write(&drawing, Theme::Light)).expect("the folder is there");
+        }
+        all.extend(found.iter().map(|flaw| format!("debris/{case}, {name}: {flaw}")));
+    }
+}
+
+#[test]
+fn the_flaws_of_the_picture_are_those_listed() {
+    let mut all = BTreeSet::new();
+    for bits in 0..256_u32 {
+        let faults =
+            Vec::from_iter(fallacies().enumerate().filter(|(nth, _)| bits >> nth & 1 == 1).map(|it| it.1));
+        let (mut model, case) = (with(&faults), if bits == 0 { "none".to_owned() } else { faults.join("+") });
+        look(&model, &case, &mut all);
+        if faults.len() > 1 {
+            continue;
+        }
+        for clock in Clock::ALL {
+            debris::choose_clock(&mut model, Some(clock));
+            look(&model, &format!("{case}, {clock:?}"), &mut all);
+        }
+        let (mut parted, mut rescued) = (with(&faults), with(&faults));
+        debris::toggle_partition(&mut parted);
+        look(&parted, &format!("{case}, partition"), &mut all);
+        let rescue = Run::of(rescued.spec()).and_then(|run| run.rescue());
+        rescue.iter().flat_map(|plan| &plan.messages).for_each(|it| debris::add(&mut rescued, *it));
+        look(&rescued, &format!("{case}, rescued"), &mut all);
+    }
+    let differences = known_flaws::compare("debris", &all);
+    assert!(differences.is_empty(), "\n{}", differences.join("\n"));
+}
