@@ -1,8 +1,8 @@
 //! The sign that a message wears for what a tap on it does.
 
 use lightcone_course::board::Move;
-use lightcone_diagram::Tone;
-use lightcone_diagram::shape::{Anchor, Figure, Font, Point, Shape, Style};
+use lightcone_diagram::place;
+use lightcone_diagram::shape::{Figure, Point};
 
 /// What a tap on a message does, where that is more than to select it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -36,12 +36,6 @@ impl Badge {
 
     /// The badge on a canvas, at the upper left of a message whose middle is here.
     pub fn figure(self, middle: Point) -> Figure {
-        let at = Point::new(middle.x - 18.0, middle.y - 18.0);
-        let text = self.sign().to_owned();
-        let sign =
-            Shape::Text { at: Point::new(at.x, at.y + 4.5), text, anchor: Anchor::Middle, font: Font::Small };
-        Figure::new("badge", "", Tone::Ink)
-            .with(Shape::Circle { at, radius: 9.0 }, Style::fill(Tone::Ink).edged(Tone::Panel, 1.0))
-            .with(sign, Style::fill(Tone::Panel))
+        place::badge(self.sign(), Point::new(middle.x - 18.0, middle.y - 18.0), None)
     }
 }

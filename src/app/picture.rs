@@ -2,6 +2,7 @@
 //!
 //! A picture of a bare run or trace gets its [`Source`] here too.
 
+mod badges;
 pub(crate) mod cast;
 pub mod figure;
 mod instrument;
@@ -22,7 +23,7 @@ use std::sync::Arc;
 use lightcone_analysis::Causality;
 use lightcone_course::scenes::RunSpec;
 use lightcone_diagram as diagram;
-use lightcone_diagram::{Compared, Half, Index, Source, Spotlight, Stage, Stamps, View, World};
+use lightcone_diagram::{Compared, Half, Index, LabelMemory, Source, Spotlight, Stage, Stamps, View, World};
 use lightcone_engine::base::{EventId, MessageId, TrueTime};
 use lightcone_engine::clocks;
 use lightcone_engine::sim::{Engine, InFlight, Setup, Trace};
@@ -46,7 +47,7 @@ pub struct PictureCache {
     fuses: aids::FuseCache,
     rest: aids::RestCache,
     twin: Option<twins::TwinRun>,
-    /// Whether nobody can tap the pictures, so that twins cannot take turns.
+    /// Whether nobody can tap the pictures, so that twins cannot take turns and messages wear no badges.
     is_still: bool,
     timers: spotlight::TimerCache,
     /// That of the last picture.
@@ -54,6 +55,8 @@ pub struct PictureCache {
     /// A workload's run at its end, while the model stands before that.
     ended: Option<(RunSpec, Engine)>,
     pointed: (Option<MessageId>, Option<EventId>),
+    /// Where the labels of the lanes stood, and those of the two twins.
+    labels: [LabelMemory; 3],
 }
 
 impl PictureCache {
@@ -85,7 +88,13 @@ impl PictureCache {
         (staging.pointed_message, staging.pointed_event) = self.pointed;
         let noted = own_vectors::differ(model, view).then(|| own_vectors::above(view));
         let laid = noted.as_ref().unwrap_or(view);
-        let mut stage = self.with_source(model, |source| diagram::stage(source, laid, &staging));
+        if !self.is_still {
+            staging.badges = badges::signs(model);
+        }
+        let mut memory = std::mem::take(&mut self.labels[0]);
+        let mut stage =
+            self.with_source(model, |source| memory.stage(source, laid, &staging, model.is_moving()));
+        self.labels[0] = memory;
         if noted.is_some() {
             own_vectors::write(&mut stage.picture, view);
         }

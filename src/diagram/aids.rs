@@ -13,7 +13,7 @@ use lightcone_words::say;
 pub use self::fuse::{Fuse, FuseSet};
 use self::pictogram::State;
 pub use self::ribbon::Ribbon;
-use crate::layout::{Sheet, Text};
+use crate::layout::{Sheet, Text, Tie};
 use crate::shape::{Figure, Font, Handle, Point, Shape, Style};
 use crate::source::flight_time;
 use crate::{ArrowKind, Axis, Colour, Stage, Tone};
@@ -87,13 +87,19 @@ pub(crate) fn lay(sheet: &mut Sheet<'_>) {
     }
 }
 
-/// Places the deadline, ribbons and grips, once the arrows are laid.
+/// Widens arrows to ribbons, once they are laid.
+pub(crate) fn lay_ribbons(sheet: &mut Sheet<'_>) {
+    if sheet.frame.axis == Axis::TrueTime && sheet.is_outside() {
+        ribbon::lay(sheet, &sheet.staging.aids.ribbons);
+    }
+}
+
+/// Places the deadline and the grips.
 pub(crate) fn lay_on_arrows(sheet: &mut Sheet<'_>) {
     let staging = sheet.staging;
     if sheet.frame.axis != Axis::TrueTime || !sheet.is_outside() {
         return;
     }
-    ribbon::lay(sheet, &staging.aids.ribbons);
     if let Some(at) = staging.aids.deadline {
         deadline(sheet, at);
     }
@@ -117,13 +123,19 @@ fn deadline(sheet: &mut Sheet<'_>, at: TrueTime) {
         .aids
         .bars
         .push(Figure::new("deadline", "", Tone::Ink).with(line, Style::line(Tone::Ink, 3.0)));
-    sheet.insist(text, places, places[1]);
+    sheet.insist(
+        &[text],
+        &places,
+        Tie { feet: &[Point::new(x, last.y + 10.0)], ..Tie::default() },
+        places[1],
+    );
 }
 
 /// A knob on each arrival, to show that it can be dragged.
 fn grips(sheet: &mut Sheet<'_>) {
     let (frame, picture) = (sheet.frame, &sheet.picture);
     let radius = if frame.gap < 100.0 { 8.0 } else { 10.0 };
+    let mut knobs = Vec::new();
     for arrow in picture.arrows.iter().filter(|arrow| arrow.kind == ArrowKind::Arrived && arrow.has_tip) {
         let Some(dot) = picture.dots.iter().find(|dot| Some(dot.event) == arrow.received) else { continue };
         let at = |(x, y): (f64, f64)| frame.turned(dot.at.moved(x * radius, y * radius));
@@ -136,7 +148,9 @@ fn grips(sheet: &mut Sheet<'_>) {
                 .push((Shape::Path { points, closed: true }, Style::fill(Tone::Stage(Colour::OnLine))));
         }
         sheet.details.aids.signs.push(grip);
+        knobs.push(dot.at);
     }
+    knobs.into_iter().for_each(|at| sheet.block(at, radius));
 }
 
 /// Where an instant stands on a node's lane, if the axis is one of time.

@@ -60,9 +60,13 @@ pub(crate) fn drawing(picture: &Picture, details: &Details, cards: Vec<Figure>) 
     let flame =
         |&at: &Point| Figure { shapes: icons::flame(at, 1.3).into(), ..Figure::new("flame", "", Tone::Lost) };
     layers.push(details.flames.iter().map(flame).collect());
+    let owned = |(nth, it)| label(picture, it, details.owners.get(&nth).copied());
     let (callouts, labels): (Vec<_>, Vec<_>) =
-        picture.labels.iter().map(|it| label(picture, it)).partition(|figure| figure.class == "callout");
+        picture.labels.iter().enumerate().map(owned).partition(|figure| figure.class == "callout");
     layers.extend([labels, picture.legend.iter().map(crate::legend::figure).collect(), callouts]);
+    layers.extend(
+        details.badges.iter().map(|&(owner, sign, at)| vec![crate::place::badge(sign, at, Some(owner))]),
+    );
     let size = frame.turned(Point::new(frame.width, frame.height));
     let (title, description) = (picture.title.clone(), picture.description.clone());
     Drawing { width: size.x, height: size.y, title, description, layers }
@@ -181,14 +185,17 @@ fn lane(frame: &Frame, (lane, (at, anchor)): (&Lane, (Point, Anchor))) -> Figure
 }
 
 /// A label on the screen.
-fn label(picture: &Picture, label: &Label) -> Figure {
+fn label(picture: &Picture, label: &Label, owner: Option<Hit>) -> Figure {
     let at = picture.frame.turned(label.at);
     if label.anchor != Anchor::Middle || label.font.has_halo() {
         return text_figure(&Label { at, ..label.clone() });
     }
     let middle = Point::new(at.x, at.y - label.font.drop());
     let Some(Hit::Event(event)) = label.hit.filter(|_| label.font == Font::Cells) else {
-        return Figure { hit: label.hit, ..chip::figure(&label.text, label.font, label.tone, middle) };
+        return Figure {
+            hit: label.hit.or(owner),
+            ..chip::figure(&label.text, label.font, label.tone, middle)
+        };
     };
     let y = picture.dots.iter().find(|dot| dot.event == event).map_or(0.0, |dot| dot.at.y);
     let lane = picture.lanes.iter().min_by(|a, b| (a.y - y).abs().total_cmp(&(b.y - y).abs()));

@@ -4,7 +4,7 @@
 
 use lightcone_engine::base::{EventId, LinkId, MessageId, NodeId};
 
-use crate::picture::{Block, Picture};
+use crate::picture::{Block, Label, Picture};
 use crate::shape::Point;
 
 /// Something in a picture that can be pointed at.
@@ -85,14 +85,8 @@ impl Picture {
     }
 
     fn label_at(&self, on_screen: Point) -> Option<Hit> {
-        self.labels.iter().find_map(|label| {
-            let (hit, at, (width, height)) =
-                (label.hit?, self.frame.turned(label.at), label.font.extent(&label.text));
-            let middle = Point::new(label.anchor.start(at.x, width) + width / 2.0, at.y - label.font.drop());
-            let is_inside = (on_screen.x - middle.x).abs() <= width / 2.0
-                && (on_screen.y - middle.y).abs() <= height / 2.0 + 1.0;
-            is_inside.then_some(hit)
-        })
+        let is_there = |label: &&Label| self.box_of(label).grown(0.0, 1.0).nearest(on_screen) == on_screen;
+        self.labels.iter().filter(|label| label.hit.is_some()).find(is_there)?.hit
     }
 
     fn lane_at(&self, at: Point) -> Option<Hit> {

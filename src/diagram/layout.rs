@@ -3,9 +3,9 @@
 //! Costs follow what is visible: lanes are searched for the window's edges, messages come from the index, and
 //! where there is too much, it is counted without being visited.
 
+mod badges;
 mod cards;
 mod collapse;
-mod crowd;
 mod dimming;
 mod events;
 mod faces;
@@ -14,7 +14,9 @@ mod lanes;
 mod leaders;
 mod marks;
 mod measure;
+mod memory;
 mod messages;
+mod obstacles;
 mod reach;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -24,14 +26,16 @@ use lightcone_engine::base::{EventId, MessageId, NodeId, Sort};
 use lightcone_engine::sim::Item;
 use lightcone_words::say;
 
-pub(crate) use self::crowd::{Area, Crowd};
-pub(crate) use self::labels::Text;
+pub(crate) use self::labels::{Need, Text, Tie};
 pub(crate) use self::marks::Spot;
 pub(crate) use self::measure::MIN_OUTSIDE;
+pub use self::memory::LabelMemory;
+pub(crate) use self::memory::Seat;
 pub(crate) use self::messages::Course;
 pub(crate) use self::reach::{Reach, Sightline};
 use crate::frame::Frame;
 use crate::picture::{ArrowKind, Counts, Label, Picture};
+use crate::place::Field;
 use crate::shape::{Anchor, Font, Point};
 use crate::source::Source;
 use crate::stage::card::Size;
@@ -64,7 +68,12 @@ pub fn space_time(source: &Source<'_>, view: &View) -> Picture {
 
 /// The same diagram with the nodes' cards, the chips that programs give their messages, and stretched time.
 pub fn stage(source: &Source<'_>, view: &View, staging: &Staging<'_>) -> Stage {
-    let mut sheet = Sheet::new(source, view, staging);
+    laid(source, view, staging, &[], false)
+}
+
+/// The same with the places that labels are to keep.
+fn laid(source: &Source<'_>, view: &View, staging: &Staging<'_>, held: &[Seat], is_moving: bool) -> Stage {
+    let mut sheet = Sheet { held, is_moving, ..Sheet::new(source, view, staging) };
     sheet.lay_lanes();
     sheet.card_size.or(sheet.dock.map(|(size, _)| size)).into_iter().for_each(|size| sheet.lay_cards(size));
     overlays::bands::say_why(&mut sheet);
@@ -73,11 +82,10 @@ pub fn stage(source: &Source<'_>, view: &View, staging: &Staging<'_>) -> Stage {
     sheet.lay_flames();
     sheet.lay_messages();
     overlays::lost::lay_arrows(&mut sheet);
-    for arrow in sheet.picture.arrows.iter().filter(|arrow| arrow.has_tip && arrow.kind == ArrowKind::Lost) {
-        sheet.crowd.block(sheet.frame.turned(arrow.to), 9.0);
-    }
-    crate::aids::lay_on_arrows(&mut sheet);
+    crate::aids::lay_ribbons(&mut sheet);
     overlays::question::lay(&mut sheet);
+    sheet.add_obstacles();
+    crate::aids::lay_on_arrows(&mut sheet);
     sheet.lay_unseen();
     sheet.lay_faces();
     sheet.lay_foot();
@@ -97,6 +105,7 @@ pub fn stage(source: &Source<'_>, view: &View, staging: &Staging<'_>) -> Stage {
     stamps.iter().for_each(|overlay| (overlay.draw)(&mut sheet));
     overlays::letters::draw_lit(&mut sheet);
     others.iter().for_each(|overlay| (overlay.draw)(&mut sheet));
+    sheet.lay_bare_badges();
     overlays::cones::name(&mut sheet);
     overlays::letters::draw_pointed(&mut sheet);
     overlays::words::draw_pointed(&mut sheet);
@@ -176,7 +185,10 @@ pub(crate) struct Sheet<'a> {
     reach: Option<Reach>,
     /// How far from their lane events stand that would cover another.
     lifts: BTreeMap<EventId, f64>,
-    crowd: Crowd,
+    field: Field,
+    /// Where labels stood in the last picture, and whether the run plays.
+    held: &'a [Seat],
+    pub(crate) is_moving: bool,
     /// The stamps that are written, each with its event.
     pub(crate) stamped: Vec<(EventId, String)>,
     /// The lost messages that are drawn, each as the index of its arrow, the reason and its tone.
@@ -225,7 +237,9 @@ impl<'a> Sheet<'a> {
             lifts: BTreeMap::new(),
             stamped: Vec::new(),
             lost: Vec::new(),
-            crowd: Crowd::new(view.width, view.height),
+            field: Field::new(view.width, view.height),
+            held: &[],
+            is_moving: false,
             picture: Picture {
                 frame,
                 title: say!("diagram.space-time-diagram").to_owned(),
@@ -334,7 +348,7 @@ impl<'a> Sheet<'a> {
         if self.picture.labels.len() >= MAX_TEXTS {
             return false;
         }
-        let free = places.iter().find(|(at, anchor)| self.crowd.take(text, font, *at, *anchor));
+        let free = places.iter().find(|(at, anchor)| self.field.take(text, font, *at, *anchor));
         let Some(&(at, anchor)) = free else { return false };
         let at = self.frame.turned(at);
         self.picture.labels.push(Label { hit: None, at, text: text.to_owned(), anchor, font, tone });
@@ -348,7 +362,7 @@ impl<'a> Sheet<'a> {
 
     /// Keeps texts off a mark.
     pub(crate) fn block(&mut self, at: Point, reach: f64) {
-        self.crowd.block(self.frame.turned(at), reach);
+        self.field.block(self.frame.turned(at), reach);
     }
 
     /// Where a text stands on the screen whose place was chosen for an axis to the right, where it runs down:

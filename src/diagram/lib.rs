@@ -7,7 +7,7 @@
 //!
 //! `instruments` draws large views of one kind of state, such as logs or a queue, and `aids` a lesson's fuses, outcomes and
 //! twins. `lettered` lays out the diagrams of Draw and Practice, `board` those of Step, and `exchange` a few messages with all
-//! their labels.
+//! their labels. `place` finds room for labels.
 //!
 //! The descriptions for screen readers come from the same picture, so they match what is drawn. [`chart`] lays out plots,
 //! [`grid`] the fault matrix, and [`text`] writes a run for a terminal.
@@ -64,6 +64,8 @@ mod operations;
 pub mod overlays;
 pub mod parts;
 mod picture;
+#[doc(hidden)]
+pub mod place;
 mod scale;
 pub mod shape;
 mod source;
@@ -82,6 +84,8 @@ pub use fold::{Fold, Folds};
 pub use frame::Frame;
 pub use hit::Hit;
 pub use index::Index;
+#[doc(hidden)]
+pub use layout::LabelMemory;
 pub use layout::{space_time, stage};
 pub use look::{Look, groups_by_name, is_left_out, is_of_conversation};
 pub use picture::{

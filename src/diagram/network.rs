@@ -24,8 +24,8 @@ pub(crate) use self::draw::wall;
 pub(crate) use self::walls::zigzag;
 pub use self::world::{World, WorldView};
 use crate::hit::Hit;
-use crate::layout::Crowd;
 use crate::picture::Label;
+use crate::place::Field;
 use crate::shape::{Anchor, Font, Point};
 use crate::stage::{CardView, Staging};
 use crate::theme::Tone;
@@ -346,7 +346,7 @@ fn lay_out(
         cards: Vec::new(),
         details: world::Details::default(),
         walls: Vec::new(),
-        crowd: Crowd::new(view.width, view.height),
+        field: Field::new(view.width, view.height),
         picture: NetworkPicture {
             width: view.width,
             height: view.height,
@@ -412,7 +412,7 @@ struct Sheet<'a> {
     cards: Vec<crate::stage::PlacedCard>,
     details: world::Details,
     walls: Vec<walls::Divide>,
-    crowd: Crowd,
+    field: Field,
     picture: NetworkPicture,
 }
 
@@ -423,7 +423,7 @@ impl Sheet<'_> {
 
     fn write(&mut self, text: &str, font: Font, tone: Tone, places: &[(Point, Anchor)]) -> bool {
         for &(at, anchor) in places {
-            if self.crowd.take(text, font, at, anchor) {
+            if self.field.take(text, font, at, anchor) {
                 self.picture.labels.push(Label { hit: None, at, text: text.to_owned(), anchor, font, tone });
                 return true;
             }

@@ -5,7 +5,7 @@
 use lightcone_engine::base::{EventId, MessageId, NodeId};
 
 use crate::frame::Frame;
-use crate::shape::{Anchor, Font, Point};
+use crate::shape::{Anchor, Font, Point, Rect};
 use crate::theme::Tone;
 
 /// A space-time diagram, for one view.
@@ -39,7 +39,7 @@ pub struct Picture {
     pub dots: Vec<Dot>,
     /// Texts, none of which covers another.
     pub labels: Vec<Label>,
-    /// Lines from the labels of a story that have no room at what they name.
+    /// Lines from the labels that have no room at what they name.
     pub leaders: Vec<Leader>,
     /// The events that break a claim.
     pub breaches: Vec<Breach>,
@@ -61,6 +61,13 @@ pub struct Picture {
     pub now: Vec<NowMark>,
     /// How much is shown and how much is not.
     pub counts: Counts,
+}
+
+impl Picture {
+    /// The box of one of its labels, on the screen.
+    pub(crate) fn box_of(&self, label: &Label) -> Rect {
+        Rect::of_label(&label.text, label.font, self.frame.turned(label.at), label.anchor)
+    }
 }
 
 /// A node's line through time.
@@ -231,6 +238,14 @@ pub struct Arrow {
     pub is_suspect: bool,
     /// What it is called in speech.
     pub name: String,
+}
+
+impl Arrow {
+    /// Whether it shows a message of the run between two lanes, on which a tap can act.
+    #[doc(hidden)]
+    pub fn is_whole(&self) -> bool {
+        !matches!(self.kind, ArrowKind::Stub | ArrowKind::Outside | ArrowKind::Through | ArrowKind::Injected)
+    }
 }
 
 /// Losses, or other things gone wrong, that stand too close to be told apart.

@@ -30,9 +30,10 @@ use lightcone_engine::sim::{Engine, Face, Icon, NodeCard, Trace, Widget};
 pub use self::card::{CardView, PlacedCard, RowView};
 use self::spotlight::Spotlight;
 use crate::fold::Folds;
-use crate::hit::Hit;
-use crate::picture::Picture;
-use crate::shape::{Drawing, Figure, Point};
+use crate::hit::{Hit, REACH};
+use crate::picture::{Arrow, Picture};
+use crate::place::BADGE;
+use crate::shape::{Drawing, Figure, Point, Rect};
 use crate::theme::Tone;
 
 /// With more nodes than this there are no cards.
@@ -50,6 +51,8 @@ pub struct Staging<'a> {
     pub stretch: Option<Folds>,
     /// Whether faults that an arrow does not show get signs.
     pub(crate) has_fault_signs: bool,
+    /// Whether lost messages go without their reasons.
+    pub(crate) has_bare_losses: bool,
     /// The instants at which a count of flames rose on a node's card.
     pub flames: Vec<(NodeId, TrueTime)>,
     /// A step's fuses and marks.
@@ -96,6 +99,9 @@ pub struct Staging<'a> {
     /// The nodes on which a failed check of all nodes stands, the last with its words; empty for all.
     #[doc(hidden)]
     pub victims: Vec<NodeId>,
+    /// The messages on which a tap acts, each with the sign of its badge.
+    #[doc(hidden)]
+    pub badges: BTreeMap<MessageId, &'static str>,
 }
 
 impl<'a> Staging<'a> {
@@ -192,6 +198,14 @@ pub(crate) struct Details {
     pub flames: Vec<Point>,
     /// See [`Staging::cones_closed`].
     pub cones_closed: f64,
+    /// The arrows that labels name, by the labels' indices.
+    pub owners: BTreeMap<usize, Hit>,
+    /// Each badge's message and sign, and its middle on the screen.
+    pub badges: Vec<(Hit, &'static str, Point)>,
+    /// Where the labels with an owner stand.
+    pub seats: Vec<crate::layout::Seat>,
+    /// How many labels found no clean place and are drawn all the same.
+    pub misplaced: usize,
 }
 
 impl Stage {
@@ -209,7 +223,33 @@ impl Stage {
     /// What is at a point of the screen: a card stands for its node.
     pub fn hit(&self, at: Point) -> Option<Hit> {
         let card = self.cards.iter().find(|card| card.contains(at));
-        card.map(|card| Hit::Node(card.view.node)).or_else(|| self.picture.hit(at))
+        card.map(|card| Hit::Node(card.view.node)).or_else(|| self.hit_on_lanes(at))
+    }
+
+    /// The same without the cards. A badge stands for its message.
+    #[doc(hidden)]
+    pub fn hit_on_lanes(&self, at: Point) -> Option<Hit> {
+        let badge = self.details.badges.iter().find(|badge| badge.2.distance(at) <= BADGE / 2.0 + 1.0);
+        badge.map(|badge| badge.0).or_else(|| self.picture.hit(at))
+    }
+
+    /// Where on the screen a message's button belongs: on its chip and its badge, or else on its arrow.
+    #[doc(hidden)]
+    pub fn button_of(&self, arrow: &Arrow) -> Rect {
+        let (picture, hit) = (&self.picture, Hit::Message(arrow.message, arrow.copy));
+        let chip = picture.labels.iter().find(|label| label.hit == Some(hit)).map(|it| picture.box_of(it));
+        let badge = self.details.badges.iter().find(|badge| badge.0 == hit);
+        let badge = badge.map(|badge| Rect::around(badge.2, (BADGE, BADGE)));
+        let area = chip.into_iter().chain(badge).reduce(Rect::joined).unwrap_or_else(|| {
+            // An arrow's middle may lie on a mark of a lane that it crosses.
+            let places =
+                [0.5, 0.25, 0.75, 0.36, 0.64].map(|it| picture.frame.turned(arrow.from.toward(arrow.to, it)));
+            Rect::around(
+                places.into_iter().find(|at| picture.hit(*at) == Some(hit)).unwrap_or(places[0]),
+                (0.0, 0.0),
+            )
+        });
+        Rect::around(area.middle(), (area.width.max(2.0 * REACH), area.height.max(2.0 * REACH)))
     }
 }
 

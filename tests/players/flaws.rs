@@ -173,7 +173,16 @@ fn head(figure: &Figure) -> Option<Point> {
     }
 }
 
-fn words(figure: &Figure) -> String {
+/// The box around a figure's texts and opaque areas.
+pub fn box_of(figure: &Figure) -> Option<Rect> {
+    bounds(figure.shapes.iter().filter_map(ink).flat_map(corners))
+}
+
+fn corners(area: Rect) -> [Point; 2] {
+    [Point::new(area.x, area.y), Point::new(area.right(), area.bottom())]
+}
+
+pub fn words(figure: &Figure) -> String {
     let texts = figure.shapes.iter().filter_map(|(shape, _)| match shape {
         Shape::Text { text, .. } => Some(text.as_str()),
         _ => None,
@@ -274,9 +283,7 @@ impl Reading<'_> {
     }
 
     fn check_label(&mut self, label: &Figure) {
-        // The timetable's labels have their leaders among their shapes.
-        let corners = |it: Rect| [Point::new(it.x, it.y), Point::new(it.right(), it.bottom())];
-        let Some(area) = bounds(label.shapes.iter().filter_map(ink).flat_map(corners)) else { return };
+        let Some(area) = box_of(label) else { return };
         let is_own = |arrow: &&Arrow<'_>| label.hit.is_some() && arrow.figure.hit == label.hit;
         let own = Vec::from_iter(self.arrows.iter().filter(is_own));
         let is_sibling = |arrow: &&Arrow<'_>| {
@@ -295,11 +302,18 @@ impl Reading<'_> {
             all.iter().filter_map(|arrow| arrow.distance(area, MAX_OFF)).fold(f64::INFINITY, f64::min)
         };
         let is_near = |area: Rect| nearest(&named, area) < nearest(&others, area);
+        // A chip and the badge on its rim are read as one.
+        let is_pair = |other: &&Figure| {
+            other.hit == label.hit
+                && matches!([label.class, other.class], ["chip", "badge"] | ["badge", "chip"])
+        };
+        let pair = figures(self.drawing).filter(is_pair).filter_map(box_of).filter(|it| it.overlaps(area));
+        let whole = bounds(pair.chain([area]).flat_map(corners)).unwrap_or(area);
         let is_tied = || {
             let mut leaders = self.lines.iter().filter(|(_, figure, _)| figure.class == "leader");
-            leaders.any(|(.., (from, to))| off(area, *from) == 0.0 && is_near(Rect::around(*to, (0.0, 0.0))))
+            leaders.any(|(.., (from, to))| off(whole, *from) == 0.0 && is_near(Rect::around(*to, (0.0, 0.0))))
         };
-        let is_astray = !own.is_empty() && !is_on_other && !is_near(shrunk(area, SLACK / 2.0)) && !is_tied();
+        let is_astray = !own.is_empty() && !is_on_other && !is_near(whole) && !is_tied();
         let all = [
             (is_on_other, Flaw::OnOtherArrow),
             (is_astray, Flaw::Astray),

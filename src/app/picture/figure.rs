@@ -105,7 +105,7 @@ pub fn of_lesson(model: &Model, size: (f64, f64), is_vertical: bool) -> String {
 
 /// The stage of a step that runs a scene.
 pub(crate) fn lesson_stage(model: &Model, size: (f64, f64), is_vertical: bool) -> diagram::Stage {
-    PictureCache::default().stage(model, &model.lesson_view(size, is_vertical), 0.0)
+    PictureCache::still().stage(model, &model.lesson_view(size, is_vertical), 0.0)
 }
 
 /// The whole run up to where it stands as lines of text, one an event, the lanes as columns.

@@ -12,9 +12,14 @@ use crate::subject::Subject;
 impl PictureCache {
     /// The instrument of a model in a box of so many pixels, if one is shown; an error if its settings do not fit the run.
     pub fn instrument(&mut self, model: &Model, size: (f64, f64)) -> Option<Result<Instrument, String>> {
-        if let Some(twins) = self.twins(model, size) {
-            return Some(twins);
+        let mut drawn = self.twins(model, size).or_else(|| self.single(model, size))?;
+        if let Some(drawn) = drawn.as_mut().ok().filter(|_| !self.is_still) {
+            super::badges::add(model, drawn);
         }
+        Some(drawn)
+    }
+
+    fn single(&mut self, model: &Model, size: (f64, f64)) -> Option<Result<Instrument, String>> {
         let spec = model.instrument()?;
         let mut view = view_of(model, size);
         view.speaks = !model.is_moving();

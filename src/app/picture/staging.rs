@@ -4,7 +4,7 @@ use lightcone_course::lesson::Until;
 use lightcone_course::scenes::RunSpec;
 use lightcone_diagram::{CardView, Folds, Staging, View, Window, stretched};
 use lightcone_engine::base::{NodeId, Seed, TrueTime};
-use lightcone_engine::sim::{Engine, Settings, Trace, Widget};
+use lightcone_engine::sim::{Engine, Settings, Tape, Trace, Widget};
 
 use super::cast;
 use crate::lab::{camera, continued};
@@ -53,7 +53,8 @@ pub(crate) fn picking<'a>(model: &Model, engine: &'a Engine, at: TrueTime) -> St
     staging
 }
 
-/// What the scale depends on. The tape is not part of it, so that the scale stays while the learner loses messages.
+/// What the scale depends on. The tape is not part of it, so that the scale stays while the learner loses messages,
+/// unless it squeezes what follows from them.
 /// With hand controls and in beats its length is.
 type ScaleKey = (String, Seed, Settings, Vec<NodeId>, Vec<String>, Option<(Window, usize, usize)>);
 
@@ -64,6 +65,8 @@ type CardsKey = (TrueTime, usize, bool);
 #[derive(Default)]
 pub struct StagingCache {
     scale: Option<(ScaleKey, Option<Folds>)>,
+    /// The acts of the run for which it was last checked.
+    tape: Tape,
     /// If the run is too busy for a stretched scale, the instant up to which its beginning has one, and that scale.
     beginning: Option<(f64, Folds)>,
     /// The instants at which flames rose, and the run and branch for which they were found.
@@ -165,7 +168,10 @@ impl StagingCache {
             let mut engine = model.engine().clone();
             while engine.now().0 as f64 <= window.to && engine.step().is_ok() {}
             self.scale = Some((key, stretched(&[engine.trace()], view, window)));
-        } else if is_stale {
+        } else if is_stale
+            || crate::tap_loses(model) && !model.is_by_hand() && self.tape != *model.engine().tape()
+        {
+            self.tape.clone_from(model.engine().tape());
             let preview = |run: &RunSpec| {
                 let mut engine = run.start();
                 let is_inside = |engine: &Engine| frame.is_none_or(|(_, to)| engine.now() <= to);
@@ -181,7 +187,9 @@ impl StagingCache {
             let end = trace.events().next_back().map_or(0.0, |event| trace.at(event).0 as f64);
             let scale = (trace.len() < MAX_PREVIEWED)
                 .then(|| stretched(&traces, view, window.unwrap_or(Window::new(0.0, end))));
-            let scale = scale.flatten();
+            let old = self.scale.as_ref().and_then(|(_, old)| *old).filter(|_| !is_stale);
+            let scale =
+                scale.flatten().map(|new| old.filter(|old| !squeezes(old, &new, trace)).unwrap_or(new));
             self.beginning = (scale.is_none() && frame.is_none()).then(|| beginning(trace, view)).flatten();
             self.scale = Some((key, scale));
         }
@@ -232,6 +240,16 @@ impl StagingCache {
             }
         }
     }
+}
+
+/// Whether a scale leaves some flight less than a third of the room that a better one gives it.
+fn squeezes(scale: &Folds, better: &Folds, trace: &Trace) -> bool {
+    let flight = |message| {
+        let [sent, received] =
+            [trace.sent(message)?, trace.first_arrival(message)?].map(|it| trace.at(it).0 as f64);
+        Some(Window::new(sent, received))
+    };
+    trace.message_ids().filter_map(flight).any(|it| 3.0 * scale.length(it) < better.length(it))
 }
 
 /// The stretched scale of the first half of a trace's events, or else of the first quarter and so on, and where it ends.

@@ -9,7 +9,7 @@ use lightcone_course::scenes::{Evidence, RunSpec, by_hand};
 use lightcone_diagram::aids::LaneAids;
 use lightcone_diagram::aids::twins::{self, Half, Panel};
 use lightcone_diagram::instruments::{self, DialState, Input, Instrument};
-use lightcone_diagram::{Broken, Index, Selection, Source, Spotlight, View};
+use lightcone_diagram::{Broken, Index, LabelMemory, Selection, Source, Spotlight, View};
 use lightcone_engine::base::TrueTime;
 use lightcone_engine::sim::{Act, Recording, Setup, Tape};
 
@@ -95,9 +95,10 @@ impl PictureCache {
         let runs =
             [Evidence::new(model.engine(), &spec, is_over), Evidence::new(engine, &twin.spec, is_over)];
         let lane_aids = self.fuses.lane_aids(model, &spec, model.engine(), now);
-        let own = self.with_source(model, |source| {
-            Side { model, run: &runs[0], is_own: true }.draw(source, &view, lane_aids)
-        });
+        let mut memory = std::mem::take(&mut self.labels[1]);
+        let own = Side { model, run: &runs[0], is_own: true, is_still: self.is_still };
+        let own = self.with_source(model, |source| own.draw(source, &view, lane_aids, &mut memory));
+        self.labels[1] = memory;
 
         let mut lane_aids = twin.fuses.lane_aids(model, &twin.spec, engine, now);
         lane_aids.fuses.iter_mut().for_each(|set| set.dial = None);
@@ -105,7 +106,8 @@ impl PictureCache {
         let source = Source { broken: &broken, ..of_engine(engine, &twin.index, &twin.causality, &flights) };
         // Events of the step's own run mean nothing in the other.
         let view = View { selection: Selection::Nothing, second: None, named: Vec::new(), cut: None, ..view };
-        let other = Side { model, run: &runs[1], is_own: false }.draw(&source, &view, lane_aids);
+        let other = Side { model, run: &runs[1], is_own: false, is_still: self.is_still };
+        let other = other.draw(&source, &view, lane_aids, &mut self.labels[2]);
 
         let half = |nth: usize, picture| Half {
             title: &twins.titles[nth],
@@ -137,13 +139,20 @@ struct Side<'a> {
     run: &'a Evidence<'a>,
     /// Whether it is the step's own, on which the learner acts.
     is_own: bool,
+    is_still: bool,
 }
 
 impl Side<'_> {
-    fn draw(&self, source: &Source<'_>, view: &View, aids: LaneAids) -> Result<Instrument, String> {
+    fn draw(
+        &self,
+        source: &Source<'_>,
+        view: &View,
+        aids: LaneAids,
+        memory: &mut LabelMemory,
+    ) -> Result<Instrument, String> {
         let (model, engine) = (self.model, self.run.engine);
         let source = &Source { ghost: None, ..*source };
-        let Some(spec) = model.instrument() else { return Ok(self.lanes(source, view, aids)) };
+        let Some(spec) = model.instrument() else { return Ok(self.lanes(source, view, aids, memory)) };
         let state = &model.page().instrument;
         instruments::draw(&Input {
             taps: &[],
@@ -172,7 +181,13 @@ impl Side<'_> {
         Some(DialState { value, shown, is_movable: self.is_own && state.is_movable, ..state })
     }
 
-    fn lanes(&self, source: &Source<'_>, view: &View, aids: LaneAids) -> Instrument {
+    fn lanes(
+        &self,
+        source: &Source<'_>,
+        view: &View,
+        aids: LaneAids,
+        memory: &mut LabelMemory,
+    ) -> Instrument {
         let (model, engine) = (self.model, self.run.engine);
         let mut staging = crate::picture::staging::picking(model, engine, view.present(engine.now()));
         let cast: Vec<_> = staging.cards.iter().map(|card| card.icon).collect();
@@ -185,7 +200,6 @@ impl Side<'_> {
             staging.cards.clear();
         }
         staging.aids = aids;
-        // Named messages may have their labels beside their arrows, which close lanes need.
         let messages: Vec<_> = engine.trace().message_ids().collect();
         let named_messages = if messages.len() <= MAX_NAMED { messages.clone() } else { Vec::new() };
         let mut light = Spotlight { messages, named_messages, is_sparse: true, ..Spotlight::default() };
@@ -206,6 +220,10 @@ impl Side<'_> {
         let source = &Source { broken: &broken, ..*source };
         let solution = model.present_moment().map(|moment| moment.solving_actions()).unwrap_or_default();
         let is_tap_goal = solution.iter().any(|action| matches!(action.act, Act::Drop(_)));
-        twins::lanes(source, view, &staging, &cast, self.is_own && is_tap_goal && model.is_network())
+        let can_lose = self.is_own && is_tap_goal && model.is_network();
+        if can_lose && !self.is_still {
+            staging.badges = super::badges::signs(model);
+        }
+        twins::lanes(source, view, staging, (memory, model.is_moving()), &cast, can_lose)
     }
 }

@@ -12,7 +12,7 @@ use crate::shape::{Action, Anchor, Drawing, Figure, Font, Point, Rect, Style, Ta
 use crate::stage::chip::{centred, written};
 use crate::stage::icons;
 use crate::theme::Tone;
-use crate::{Hit, Source, Stage, Staging, View, words};
+use crate::{LabelMemory, Source, Stage, Staging, View, words};
 
 /// Below this width title and outcomes stand above the picture, and not beside it.
 const NARROW: f64 = 600.0;
@@ -194,18 +194,17 @@ impl Panel {
 pub fn lanes(
     source: &Source<'_>,
     view: &View,
-    staging: &Staging<'_>,
+    mut staging: Staging<'_>,
+    (memory, is_moving): (&mut LabelMemory, bool),
     cast: &[Icon],
     can_lose: bool,
 ) -> Instrument {
     let mut tall = View { height: view.height + RULER, below: -FOOT, ..view.clone() };
     tall.overlays.retain(|id| !matches!(*id, "now" | "legend"));
-    let mut stage = crate::stage(source, &tall, staging);
+    // The title tells why a message is lost, and its cross that it is.
+    staging.has_bare_losses = view.width < NARROW;
+    let mut stage = memory.stage(source, &tall, &staging, is_moving);
     stage.picture.ticks.clear();
-    if view.width < NARROW {
-        // The title tells why a message is lost, and its cross that it is.
-        stage.picture.labels.retain(|label| (label.font, label.tone) != (Font::Tag, Tone::Lost));
-    }
     stage.details.minor_ticks.clear();
     let (frame, mut drawing) = (stage.picture.frame, stage.draw());
     for lane in stage.picture.lanes.iter().filter(|_| stage.cards.is_empty() && frame.gap >= 56.0) {
@@ -228,21 +227,13 @@ pub fn lanes(
 }
 
 /// A target on each message's chip, or else on its arrow.
-fn targets(source: &Source<'_>, Stage { picture, .. }: &Stage) -> Vec<Target> {
+fn targets(source: &Source<'_>, stage: &Stage) -> Vec<Target> {
     let mut targets: Vec<Target> = Vec::new();
-    for arrow in &picture.arrows {
+    for arrow in &stage.picture.arrows {
         let action = Action::Lose(source.trace.message_ref(arrow.message, arrow.copy));
-        let area = match picture
-            .labels
-            .iter()
-            .find(|label| label.hit == Some(Hit::Message(arrow.message, arrow.copy)))
-        {
-            Some(chip) => Rect::around(chip.at.moved(0.0, -chip.font.drop()), chip.font.extent(&chip.text)),
-            None => Rect::around(arrow.from.toward(arrow.to, 0.5), (28.0, 28.0)),
-        };
         if targets.iter().all(|target| target.action != action) {
             let name = say!("twins.lose", message = words::message(source.trace, arrow.message));
-            targets.push(Target { action, name, area });
+            targets.push(Target { action, name, area: stage.button_of(arrow) });
         }
     }
     targets

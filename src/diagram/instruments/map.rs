@@ -11,8 +11,8 @@ use lightcone_words::say;
 use self::record::Record;
 use super::pen::Pen;
 use super::{Input, Instrument, Rect, Twin};
-use crate::layout::{Area, Crowd};
 use crate::network::coasts;
+use crate::place::Field;
 use crate::shape::{Anchor, Font, Point, Style};
 use crate::stage::icons;
 use crate::theme::{Colour, Tone};
@@ -31,7 +31,7 @@ struct Map<'a> {
     input: &'a Input<'a>,
     topology: &'a Topology,
     pen: Pen,
-    crowd: Crowd,
+    field: Field,
     area: Rect,
     /// The longitude in the middle.
     middle: f64,
@@ -59,7 +59,7 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
         input,
         topology,
         pen: Pen::new(view),
-        crowd: Crowd::new(view.width, area.bottom()),
+        field: Field::new(view.width, area.bottom()),
         area,
         middle: degrees("middle")?.rem_euclid(360.0),
         radius: (width / 36.0).clamp(15.0, 28.0),
@@ -188,7 +188,7 @@ impl Map<'_> {
             if icon == Icon::Satellite {
                 figure.shapes.iter_mut().for_each(|(_, style)| *style = style.faint(0.5));
             } else if !self.input.is_narrow() {
-                self.crowd.block(at, 0.4 * size);
+                self.field.block(at, 0.4 * size);
             }
             self.pen.figure(figure);
         }
@@ -217,7 +217,7 @@ impl Map<'_> {
         self.pen.class("map-node");
         self.pen.circle(at, self.radius, Style::fill(Tone::Panel).edged(Tone::Ink, 2.5));
         self.pen.icon(icon, at, 1.55 * self.radius);
-        self.crowd.block(at, self.radius);
+        self.field.block(at, self.radius);
     }
 
     /// A free place for a box beside a point, which it keeps clear of by so many pixels.
@@ -225,8 +225,8 @@ impl Map<'_> {
         let (across, down) = (clear + size.0 / 2.0 + 4.0, clear + size.1 / 2.0 + 2.0);
         let ways = [(0.0, -1.0), (0.0, 1.0), (-1.0, 0.0), (1.0, 0.0), (1.0, 1.0), (-1.0, -1.0)];
         let mut places = ways.into_iter().map(|(x, y)| at.moved(x * across, y * down));
-        let free = places.find(|at| self.crowd.has_room(Area::around(*at, size)))?;
-        self.crowd.fill(Area::around(free, size));
+        let free = places.find(|at| self.field.has_room(Rect::around(*at, size)))?;
+        self.field.fill(Rect::around(free, size));
         Some(free)
     }
 
@@ -247,11 +247,11 @@ impl Map<'_> {
             self.pen.class("map-loss");
             self.pen.circle(at, radius, Style::fill(Tone::Lost));
             self.pen.cross(at, 0.4 * radius, Style::line(Tone::Stage(Colour::OnLine), 2.5).round());
-            self.crowd.block(at, radius);
+            self.field.block(at, radius);
             let size = Font::Badge.extent(&text);
             // Names take the room above.
             let below = at.moved(size.0 / 2.0, radius + size.1 / 2.0 + 2.0);
-            self.crowd.fill(Area::around(below, size));
+            self.field.fill(Rect::around(below, size));
             self.pen.chip(below, &text, Font::Badge, Tone::Lost);
             self.rows.push(vec![say!("map.route").to_owned(), text]);
         }
@@ -302,7 +302,7 @@ impl Map<'_> {
         let size = font.extent(text);
         let x = if is_locator { self.area.middle().x } else { self.area.right() - size.0 / 2.0 - 6.0 };
         let at = Point::new(x, self.area.bottom() - size.1 / 2.0 - 2.0);
-        self.crowd.fill(Area::around(at, size));
+        self.field.fill(Rect::around(at, size));
         self.pen.class("map-legend");
         self.pen.text(at, text, font, Tone::Ink, Anchor::Middle);
     }

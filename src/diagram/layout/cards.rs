@@ -1,9 +1,8 @@
 //! Places the cards just ahead of the present, and the flames above the marks at which their count rose.
 
 use super::Sheet;
-use super::crowd::Area;
 use super::measure::{BEFORE_CARDS, question_room};
-use crate::shape::Point;
+use crate::shape::{Point, Rect};
 use crate::stage::PlacedCard;
 use crate::stage::card::Size;
 use crate::view::{Axis, ViewAs};
@@ -59,7 +58,7 @@ impl Sheet<'_> {
             if matches!(self.view.view_as, ViewAs::Node(own, _) if own != row.node) {
                 view.hide();
             }
-            self.crowd.fill(Area::between(at, Point::new(at.x + size.width, at.y + size.height)));
+            self.field.fill(Rect::between(at, Point::new(at.x + size.width, at.y + size.height)));
             self.cards.push(PlacedCard::new(view, at, size));
         }
     }
@@ -81,9 +80,9 @@ impl Sheet<'_> {
             let free = [1.0, -1.0]
                 .map(side)
                 .into_iter()
-                .find(|&at| self.crowd.has_room(Area::around(at, (14.0, 26.0))));
+                .find(|&at| self.field.has_room(Rect::around(at, (14.0, 26.0))));
             if let Some(at) = free.filter(|_| has_flame && !is_taken && self.frame.gap > 3.0 * FLAME) {
-                self.crowd.fill(Area::around(at, (18.0, 28.0)));
+                self.field.fill(Rect::around(at, (18.0, 28.0)));
                 self.details.flames.push(at);
                 self.spots[place].clear = FLAME + 16.0;
             }

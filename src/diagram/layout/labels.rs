@@ -1,116 +1,181 @@
-//! Places labels: each takes the first of its places that is free, and the most important are placed first.
+//! Places labels: each takes the cleanest of its places that is free, and the most important are placed first.
+//!
+//! In a lesson no label misleads: without a clean place it gets a leader, or is left out.
 
-use super::crowd::Area;
-use super::{MAX_TEXTS, Row, Sheet};
+use super::{MAX_TEXTS, Row, Seat, Sheet};
 use crate::hit::Hit;
-use crate::picture::Label;
-use crate::shape::{Anchor, Font, Point};
+use crate::picture::{Label, Leader};
+use crate::place::{FLAW, Obstacle, Wish};
+use crate::shape::{Anchor, Font, Point, Rect};
 use crate::theme::Tone;
 
 /// Where between two lanes a label stands on its arrow, the best place first.
 const ALONG: [f64; 7] = [0.5, 0.36, 0.64, 0.25, 0.75, 0.43, 0.57];
+/// The cost of a leader, with its length in pixels, for which a label that is only wanted is left out instead.
+const MAX_LEADER: f64 = 60.0;
 
 /// What a label says, and how.
 #[derive(Clone, Copy)]
 pub(crate) struct Text<'t>(pub &'t str, pub Font, pub Tone);
 
+impl Text<'_> {
+    /// The width and height of lines that stand one below the other.
+    pub(crate) fn size_of(lines: &[Self]) -> (f64, f64) {
+        let sizes = lines.iter().map(|line| line.1.extent(line.0));
+        sizes.fold((0.0, 0.0), |all: (f64, f64), line| (all.0.max(line.0), all.1 + line.1))
+    }
+}
+
+/// What becomes of a lesson's label without a clean place.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+pub(crate) enum Need {
+    /// It gets a short leader, or is left out.
+    #[default]
+    Wanted,
+    /// It gets a leader of any length, or takes the best place that there is.
+    Named,
+    /// It moves with its message, and takes any free place.
+    Passing,
+}
+
+/// What a label belongs to.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct Tie<'t> {
+    /// Its message or event. With one, it keeps its place while the run plays.
+    pub owner: Option<Hit>,
+    /// The arrows that it names.
+    pub arrows: &'t [Hit],
+    /// Where a leader may end; without any it gets none.
+    pub feet: &'t [Point],
+    pub need: Need,
+}
+
 impl Sheet<'_> {
-    /// Puts a label around the first of these points where it covers nothing, moved inside the picture and clear of the
-    /// cards. The points are those of a picture whose axis runs to the right.
+    /// Puts a label around the best of these points, moved inside the picture and clear of the cards. The points are
+    /// those of a picture whose axis runs to the right.
     pub(crate) fn put(
         &mut self,
         text: Text<'_>,
         middles: impl IntoIterator<Item = Point>,
     ) -> Option<&mut Label> {
-        if self.picture.labels.len() >= MAX_TEXTS {
-            return None;
+        self.put_tied(text, &Vec::from_iter(middles), Tie::default())
+    }
+
+    /// [`Self::put`] for a label that belongs to something.
+    pub(crate) fn put_tied(&mut self, text: Text<'_>, middles: &[Point], tie: Tie<'_>) -> Option<&mut Label> {
+        let middle = self.seat(text, text.1.extent(text.0), middles, tie)?;
+        if let Some(&arrow) = tie.arrows.first() {
+            self.details.owners.insert(self.picture.labels.len(), arrow);
         }
-        let extent = text.1.extent(text.0);
-        let mut middles = middles.into_iter().flat_map(|middle| self.inside(middle, extent));
-        let middle = middles.find(|&middle| self.crowd.has_room(Area::around(middle, extent)))?;
-        drop(middles);
         Some(self.set(text, middle))
     }
 
-    /// [`Self::put`] for a label that must be seen: without a free place it stands at `otherwise`, or as near as it
-    /// can without covering another label.
-    pub(crate) fn insist(
+    /// Chooses the middle of a label of this size on the screen, and draws its leader if it needs one.
+    pub(crate) fn seat(
         &mut self,
         text: Text<'_>,
-        middles: impl IntoIterator<Item = Point>,
-        otherwise: Point,
-    ) {
-        if self.put(text, middles).is_none() {
-            let (extent, step) = (text.1.extent(text.0), self.reach_of(text).x / 2.0);
-            let place = |by: f64| self.inside(Point::new(otherwise.x + by * step, otherwise.y), extent)[1];
-            let mut places = [0.0, 1.0, -1.0, 2.0, -2.0, 3.0, -3.0, 4.0, 5.0].map(place).into_iter();
-            let middle = places.find(|&middle| !self.covers_label(Area::around(middle, extent)));
-            self.set(text, middle.unwrap_or_else(|| place(0.0)));
-        }
-    }
-
-    /// [`Self::put`] for a label that the text names. It may also stand right beside these points.
-    pub(crate) fn put_named(&mut self, text: Text<'_>, middles: &[Point]) -> Option<&mut Label> {
-        self.put_shifted(
-            text,
-            middles,
-            &[0.0, 0.3, -0.3, 0.6, -0.6, 0.9, -0.9, 1.2, -1.2],
-            &[0.0, 0.25, -0.25, 0.5, -0.5],
-        )
-    }
-
-    /// [`Self::put`] for a label that need only cover one of these points.
-    pub(crate) fn put_touching(&mut self, text: Text<'_>, points: &[Point]) -> Option<&mut Label> {
-        self.put_shifted(text, points, &[0.0, 0.35, -0.35], &[0.0, 0.2, -0.2, 0.4, -0.4])
-    }
-
-    /// Tries each point moved by these shares of the label's height and width.
-    fn put_shifted(
-        &mut self,
-        text: Text<'_>,
+        size: (f64, f64),
         middles: &[Point],
-        downs: &[f64],
-        asides: &[f64],
-    ) -> Option<&mut Label> {
-        let (width, height) = text.1.extent(text.0);
-        let mut places = Vec::new();
-        for down in downs {
-            for aside in asides {
-                let by = self.frame.turned(Point::new(aside * width, down * height));
-                places.extend(middles.iter().map(|at| Point::new(at.x + by.x, at.y + by.y)));
-            }
+        tie: Tie<'_>,
+    ) -> Option<Point> {
+        let frame = self.frame;
+        let origin = frame
+            .turned(*middles.first().or(tie.feet.first()).filter(|_| self.picture.labels.len() < MAX_TEXTS)?);
+        let wish = Wish { size, owner: tie.owner, arrows: tie.arrows, is_passing: tie.need == Need::Passing };
+        let (middle, foot, cost) =
+            self.kept(text.0, &wish, origin).or_else(|| self.chosen_place(&wish, middles, tie))?;
+        let area = Rect::around(middle, size);
+        self.details.misplaced += usize::from(cost >= FLAW);
+        if let Some(foot) = foot {
+            self.field.add(Obstacle::Line(area.nearest(foot), foot, FLAW));
+            let [from, to] = [area.grown(-4.0, -4.0).nearest(foot), foot].map(|at| frame.turned(at));
+            self.picture.leaders.push(Leader { from, to, tone: text.2 });
         }
-        self.put(text, places)
+        if let Some(owner) = tie.owner.filter(|_| !wish.is_passing && self.minds_arrows()) {
+            self.details.seats.push(Seat { owner, text: text.0.to_owned(), area, origin, foot });
+        }
+        Some(middle)
+    }
+
+    /// A label's place in the last picture, with its leader's foot and its cost, if it can stay there.
+    fn kept(&self, text: &str, wish: &Wish<'_>, origin: Point) -> Option<(Point, Option<Point>, f64)> {
+        let seat = self.held.iter().find(|seat| Some(seat.owner) == wish.owner && seat.text == text)?;
+        let moved = |at: Point| at.moved(origin.x - seat.origin.x, origin.y - seat.origin.y);
+        let (area, foot) = (Rect::around(moved(seat.area.middle()), wish.size), seat.foot.map(moved));
+        let pointer = foot.map_or(area, |foot| Rect::around(foot, (0.0, 0.0)));
+        let cost = self.field.covered(area, wish) + self.field.stray(pointer, wish);
+        let limit = if self.is_moving { f64::INFINITY } else { FLAW };
+        (!wish.is_passing && cost < limit && self.field.has_room(area)).then_some((area.middle(), foot, cost))
+    }
+
+    /// The same for a label that is free to choose.
+    fn chosen_place(
+        &self,
+        wish: &Wish<'_>,
+        middles: &[Point],
+        tie: Tie<'_>,
+    ) -> Option<(Point, Option<Point>, f64)> {
+        let mut places = Vec::from_iter(middles.iter().flat_map(|&middle| self.inside(middle, wish.size)));
+        places.dedup();
+        let near = self.field.best(wish, &places).map(|(middle, cost)| (middle, None, cost));
+        let cost = near.map_or(f64::INFINITY, |near| near.2);
+        if cost < FLAW || wish.is_passing || !(self.is_sparse() || self.labels_all()) {
+            return near;
+        }
+        let feet = Vec::from_iter(tie.feet.iter().map(|&foot| self.frame.turned(foot)));
+        let led = self.led(wish, &feet, if tie.need == Need::Named { cost } else { MAX_LEADER });
+        led.map(|(middle, foot, cost)| (middle, Some(foot), cost))
+            .or(near.filter(|_| tie.need == Need::Named))
+    }
+
+    /// [`Self::put_tied`] for lines that must be seen, one below the other: without a free place they stand at
+    /// `otherwise`, or as near as they can without covering another label.
+    pub(crate) fn insist(&mut self, lines: &[Text<'_>], middles: &[Point], tie: Tie<'_>, otherwise: Point) {
+        let Some(&first) = lines.first() else { return };
+        let size = Text::size_of(lines);
+        let middle = self.seat(first, size, middles, Tie { need: Need::Named, ..tie }).unwrap_or_else(|| {
+            let step = self.frame.turned(Point::new(size.0, size.1)).x / 2.0;
+            let place = |by: f64| self.inside(otherwise.moved(by * step, 0.0), size)[1];
+            let places = [0.0, 1.0, -1.0, 2.0, -2.0, 3.0, -3.0, 4.0, 5.0].map(place);
+            places
+                .into_iter()
+                .find(|&middle| !self.covers_label(Rect::around(middle, size)))
+                .unwrap_or(places[0])
+        });
+        for (nth, &line) in lines.iter().enumerate() {
+            self.set(line, middle.moved(0.0, size.1 * ((nth as f64 + 0.5) / lines.len() as f64 - 0.5)));
+        }
     }
 
     /// Writes the label of what is pointed at. It comes last, and is left out where it would cover another.
     pub(crate) fn put_pointed(&mut self, text: Text<'_>, middles: &[Point]) {
         let extent = text.1.extent(text.0);
         let mut places = middles.iter().map(|&middle| self.inside(middle, extent)[1]);
-        if let Some(middle) = places.find(|&middle| !self.covers_label(Area::around(middle, extent))) {
+        if let Some(middle) = places.find(|&middle| !self.covers_label(Rect::around(middle, extent))) {
             self.set(text, middle);
         }
     }
 
-    pub(super) fn covers_label(&self, area: Area) -> bool {
-        self.picture.labels.iter().any(|label| {
-            let (at, extent) = (self.frame.turned(label.at), label.font.extent(&label.text));
-            let middle =
-                Point::new(label.anchor.start(at.x, extent.0) + extent.0 / 2.0, at.y - label.font.drop());
-            Area::around(middle, extent).overlaps(&area)
-        })
+    /// The boxes of all labels and badges so far, on the screen.
+    pub(super) fn label_boxes(&self) -> Vec<Rect> {
+        let labels = self.picture.labels.iter().map(|label| self.picture.box_of(label));
+        labels.chain(self.details.badges.iter().map(|badge| Rect::around(badge.2, (16.0, 16.0)))).collect()
     }
 
-    /// [`Self::put`] for a label that somebody may look for: without a free place it is counted.
-    pub(crate) fn say(&mut self, text: Text<'_>, middles: impl IntoIterator<Item = Point>) {
-        if self.put(text, middles).is_none() {
+    pub(super) fn covers_label(&self, area: Rect) -> bool {
+        self.label_boxes().iter().any(|label| label.overlaps(area.grown(2.0, 0.0)))
+    }
+
+    /// [`Self::put`] for a label that somebody may look for, and that names what is at `foot`. Without a place it is counted.
+    pub(crate) fn say(&mut self, text: Text<'_>, middles: impl IntoIterator<Item = Point>, foot: Point) {
+        if self.put_tied(text, &Vec::from_iter(middles), Tie { feet: &[foot], ..Tie::default() }).is_none() {
             self.picture.counts.unsaid += 1;
         }
     }
 
     /// Writes a label around a point of the screen, free or not.
     pub(crate) fn set(&mut self, Text(text, font, tone): Text<'_>, middle: Point) -> &mut Label {
-        self.crowd.fill(Area::around(middle, font.extent(text)));
+        self.field.fill(Rect::around(middle, font.extent(text)));
         let at = self.frame.turned(Point::new(middle.x, middle.y + font.drop()));
         let place = self.picture.labels.len();
         self.picture.labels.push(Label {
@@ -144,7 +209,13 @@ impl Sheet<'_> {
 
     /// Places for the label of a mark, which keep `clear` pixels from it: on its outer side, on the other, and farther out.
     pub(crate) fn beside(&self, text: Text<'_>, row: Row, at: Point, clear: f64) -> Vec<Point> {
-        let size = self.reach_of(text);
+        self.beside_lines(&[text], row, at, clear)
+    }
+
+    /// The same for several lines.
+    pub(crate) fn beside_lines(&self, lines: &[Text<'_>], row: Row, at: Point, clear: f64) -> Vec<Point> {
+        let (width, height) = Text::size_of(lines);
+        let size = self.frame.turned(Point::new(width, height));
         let (across, along) = (clear + size.y / 2.0, clear + size.x / 2.0);
         let place = |x: f64, side: f64| Point::new(at.x + x, at.y + side * row.outward);
         if self.frame.is_vertical {
@@ -152,7 +223,7 @@ impl Sheet<'_> {
             let is_own = |side: &f64| {
                 let reach = 0.0..across + size.y / 2.0 + clear + 7.0;
                 let way = side.signum() * row.outward;
-                text.1 == Font::Cells
+                lines[0].1 == Font::Cells
                     || self
                         .rows
                         .iter()
@@ -160,7 +231,8 @@ impl Sheet<'_> {
             };
             let sides = |x: f64| [across, -across].into_iter().filter(is_own).map(move |side| place(x, side));
             let on_lane = [place(along, 0.0), place(-along, 0.0)];
-            return sides(0.0).chain(on_lane).chain(sides(size.x)).chain(sides(-size.x)).collect();
+            let shifted = [0.55, -0.55, 1.0, -1.0].into_iter().flat_map(|by| sides(by * size.x));
+            return sides(0.0).chain(on_lane).chain(shifted).collect();
         }
         if self.frame.gap < across + size.y / 2.0 {
             // Above or below, it would stand on the next lane.
@@ -169,6 +241,11 @@ impl Sheet<'_> {
         let shift = (size.x / 2.0 - 8.0).max(0.0);
         let near =
             [across, -across].into_iter().flat_map(|side| [0.0, -shift, shift].map(|x| place(x, side)));
+        // At a corner it leaves the mark's arrows free.
+        let corners = [across, -across]
+            .into_iter()
+            .flat_map(|side| [-1.0, 1.0].map(|x| place(x * (shift + 14.0), side)));
+        let near = near.chain(corners.filter(|_| self.minds_arrows()));
         // A second row would be taken for the next lane's where lanes are close.
         let far = across + size.y + 2.0;
         let has_room = far + size.y / 2.0 < self.frame.gap / 2.0;

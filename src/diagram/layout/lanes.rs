@@ -5,13 +5,12 @@ use std::collections::BTreeMap;
 use lightcone_engine::base::{Duration, EventId, NodeId, Sort};
 use lightcone_words::say;
 
-use super::crowd::Area;
 use super::measure::CLOSE;
 use super::{Row, Sheet, Sightline, Text};
 use crate::fold::Folds;
 use crate::overlays::spans::wires;
 use crate::picture::{Band, BandKind, Counts, FoldMark, Lane};
-use crate::shape::{Anchor, Font, Point};
+use crate::shape::{Anchor, Font, Point, Rect};
 use crate::source::Source;
 use crate::theme::Tone;
 use crate::view::{Axis, Selection, Sight, ViewAs};
@@ -78,7 +77,7 @@ impl Sheet<'_> {
             } else {
                 (frame.right + 6.0, frame.height)
             };
-            self.crowd.fill(Area::between(Point::default(), Point::new(right, bottom)));
+            self.field.fill(Rect::between(Point::default(), Point::new(right, bottom)));
         }
         self.lay_folds();
         let in_sight = frame.top - 0.5 * frame.gap..=frame.height - 0.3 * frame.gap.min(58.0);
@@ -108,12 +107,12 @@ impl Sheet<'_> {
             let (from, to) =
                 (frame.left, if self.card_size.is_some() { self.cards_begin } else { frame.right });
             if !frame.is_vertical {
-                self.crowd.line(0.0, frame.left - 10.0, y + 4.0);
+                self.field.fill(Rect::new(0.0, y - 6.0, frame.left - 10.0, 13.0));
             }
             self.picture.lanes.push(Lane { node, text, y, from, to, is_own, name });
         }
         if frame.is_vertical {
-            self.crowd.fill(Area::between(Point::default(), Point::new(frame.height, frame.left - 13.0)));
+            self.field.fill(Rect::between(Point::default(), Point::new(frame.height, frame.left - 13.0)));
         }
         wires::lay(self, self.card_size);
     }
@@ -232,7 +231,7 @@ impl Sheet<'_> {
             minor.retain(|x| *x <= now + 0.5);
         }
         for tick in ticks.iter().filter(|_| frame.is_vertical) {
-            self.crowd.line(0.0, Font::Small.width(&tick.text), tick.x - 3.0);
+            self.field.fill(Rect::new(0.0, tick.x - 13.0, Font::Small.width(&tick.text), 13.0));
         }
         (self.picture.ticks, self.details.minor_ticks) = (ticks, minor);
     }

@@ -1,46 +1,61 @@
-//! Places a label that has no room at its subject in the nearest free place, with a line that leads back.
+//! Finds the nearest clean place for a label that has none at its subject. A line then leads back.
 
-use super::crowd::Area;
-use super::{MAX_TEXTS, Sheet, Text};
-use crate::picture::{Label, Leader};
-use crate::shape::Point;
+use super::Sheet;
+use crate::place::{FLAW, Wish};
+use crate::shape::{Point, Rect};
 
 /// The distance between the places that are tried, in pixels.
-const GRID: f64 = 6.0;
+const GRID: f64 = 5.0;
+/// The least length of a leader, in pixels.
+const MIN_LENGTH: f64 = 9.0;
 
 impl Sheet<'_> {
-    /// Puts a label as near to one of the `anchors` as there is room. They are points as for [`Self::put`].
-    pub(crate) fn put_with_leader(&mut self, text: Text<'_>, anchors: &[Point]) -> Option<&mut Label> {
-        let extent = text.1.extent(text.0);
-        let size = self.reach_of(text);
-        let steps = |from: f64, to: f64| {
-            (0..((to - from) / GRID) as u32).map(move |nth| from + GRID * f64::from(nth))
+    /// A label's middle and its leader's foot, which is one of `feet`, and their cost with the leader's length if that is
+    /// below `limit`. All points are those of the screen.
+    pub(super) fn led(&self, wish: &Wish<'_>, feet: &[Point], limit: f64) -> Option<(Point, Point, f64)> {
+        // A line that ends below another label, or on another arrow, would seem to belong to that one.
+        let is_bare = |foot: &Point| {
+            !self.covers_label(Rect::around(*foot, (0.0, 4.0)))
+                && self.field.stray(Rect::around(*foot, (0.0, 0.0)), wish) < FLAW
         };
-        // A line that ends below another label would seem to belong to that one.
-        let is_bare =
-            |anchor: &Point| !self.covers_label(Area::around(self.frame.turned(*anchor), (0.0, 4.0)));
-        let bare: Vec<Point> = anchors.iter().copied().filter(is_bare).collect();
-        let anchors = if bare.is_empty() { anchors } else { &bare };
-        let (mut best, mut least) = (None, f64::INFINITY);
-        for x in steps(size.x / 2.0, self.frame.width - size.x / 2.0) {
-            for y in steps(size.y / 2.0, self.frame.height - size.y / 2.0) {
-                let from = Point::new(x, y);
-                for &to in anchors {
-                    let gap = [(to.x - x).abs() - size.x / 2.0, (to.y - y).abs() - size.y / 2.0];
-                    let length = gap[0].max(0.0) + gap[1].max(0.0);
-                    if length >= least {
+        let bare: Vec<Point> = feet.iter().copied().filter(is_bare).collect();
+        let feet = if bare.is_empty() && limit > FLAW { feet } else { &bare };
+        let (half, labels) = (Point::new(wish.size.0 / 2.0, wish.size.1 / 2.0), self.label_boxes());
+        let reach = Rect::bounding(feet)?.grown(half.x + limit.min(2_000.0), half.y + limit.min(2_000.0));
+        let steps = |from: f64, to: f64| {
+            (0..=((to - from) / GRID) as u32).map(move |nth| from + GRID * f64::from(nth))
+        };
+        // It stands off every arrow, its own too.
+        let wish = Wish { arrows: &[], ..*wish };
+        let (mut best, mut least) = (None, limit);
+        for x in steps(reach.x.max(half.x + 2.5), reach.right().min(self.view.width - half.x)) {
+            for y in steps(reach.y.max(half.y + 1.0), reach.bottom().min(self.view.height - half.y)) {
+                let (area, mut covered) = (Rect::around(Point::new(x, y), wish.size), None);
+                for &foot in feet {
+                    let edge = area.nearest(foot);
+                    let length = edge.distance(foot);
+                    if length >= least || length < MIN_LENGTH {
                         continue;
                     }
-                    if !self.crowd.has_room(Area::around(self.frame.turned(from), extent)) {
-                        break;
+                    let cost = || {
+                        if self.field.has_room(area) {
+                            self.field.covered(area, &wish)
+                        } else {
+                            f64::INFINITY
+                        }
+                    };
+                    let mut cost = length + *covered.get_or_insert_with(cost);
+                    if cost < least {
+                        let passed =
+                            labels.iter().filter(|label| label.crossing(edge, foot).is_some()).count();
+                        cost += self.field.crossed(edge, foot) + FLAW / 2.0 * passed as f64;
                     }
-                    (best, least) = (Some(Leader { from, to, tone: text.2 }), length);
+                    if cost < least {
+                        (best, least) = (Some((area.middle(), foot, cost)), cost);
+                    }
                 }
             }
         }
-        let leader = best.filter(|_| self.picture.labels.len() < MAX_TEXTS)?;
-        let middle = self.frame.turned(leader.from);
-        self.picture.leaders.push(leader);
-        Some(self.set(text, middle))
+        best
     }
 }

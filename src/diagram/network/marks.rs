@@ -87,7 +87,7 @@ impl Sheet<'_> {
         // A map that is not shown has no size, so that the one bound may be beyond the other.
         let inside = |at: f64, from: f64, size: f64| at.min(size - from).max(from);
         let at = Point::new(inside(at.x, 10.0, self.view.width), inside(at.y, 12.0, self.view.height));
-        self.crowd.block(at, 9.0);
+        self.field.block(at, 9.0);
         let base = at.y + 4.0;
         let places = [
             (Point::new(at.x + 13.0, base), Anchor::Start),

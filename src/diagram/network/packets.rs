@@ -9,9 +9,9 @@ use lightcone_words::say;
 use super::world::Chip;
 use super::{EndMark, PacketMark, Sheet};
 use crate::hit::Hit;
-use crate::layout::{Area, Crowd};
 use crate::look::is_left_out;
-use crate::shape::{Anchor, Font, Point};
+use crate::place::Field;
+use crate::shape::{Anchor, Font, Point, Rect};
 use crate::stage::chip;
 use crate::theme::Tone;
 use crate::view::Selection;
@@ -49,7 +49,7 @@ impl<'a> Sheet<'a> {
         let all: Vec<&InFlight> =
             self.source.in_flight.iter().filter(|it| self.is_shown(it.message)).collect();
         // Chips avoid only one another, so that texts do not jump as they pass.
-        let mut chips = Crowd::new(self.view.width, self.view.height);
+        let mut chips = Field::new(self.view.width, self.view.height);
         for packet in all.iter().take(MAX_PACKETS) {
             self.lay_packet(packet, Some(&mut chips).filter(|_| all.len() <= MAX_CHIPS));
         }
@@ -66,7 +66,7 @@ impl<'a> Sheet<'a> {
     }
 
     /// A chip on its link or beside it; a dot where there is no room.
-    fn lay_packet(&mut self, packet: &InFlight, chips: Option<&mut Crowd>) {
+    fn lay_packet(&mut self, packet: &InFlight, chips: Option<&mut Field>) {
         let key = (packet.message, packet.name.copy);
         let (from, to) = self.ends_of(packet.link).unwrap_or((packet.name.from, packet.name.from));
         let mut at = self.plan.along(from, to, f64::from(packet.progress) / 1_000.0);
@@ -87,8 +87,8 @@ impl<'a> Sheet<'a> {
         };
         let free = chips.and_then(|chips| {
             let mut places = [0.0, -1.0, 1.0, -2.0, 2.0].map(beside).into_iter();
-            let free = places.find(|at| chips.has_room(Area::around(*at, extent)))?;
-            chips.fill(Area::around(free, extent));
+            let free = places.find(|at| chips.has_room(Rect::around(*at, extent)))?;
+            chips.fill(Rect::around(free, extent));
             Some(free)
         });
         if free.is_none() {
@@ -191,7 +191,7 @@ impl<'a> Sheet<'a> {
             None => self.plan.along(from, to, 0.42),
         };
         let (why, chip) = (words::loss(self.source.faults, entry), self.chip(entry.message));
-        self.crowd.block(at, 10.0);
+        self.field.block(at, 10.0);
         if is_told {
             let places = [
                 (15.0, 4.5, Anchor::Start),

@@ -7,9 +7,9 @@ use lightcone_engine::sim::{Icon, NodeStatus, Role, Span, SpanKind};
 use lightcone_words::say;
 
 use super::{LinkLine, LinkState, NodeMark, Sheet};
-use crate::layout::{Area, plural};
+use crate::layout::plural;
 use crate::look::is_note_left_out;
-use crate::shape::{Anchor, Font, Point};
+use crate::shape::{Anchor, Font, Point, Rect};
 use crate::stage::PlacedCard;
 use crate::theme::Tone;
 use crate::view::{Selection, ViewAs};
@@ -65,7 +65,7 @@ impl Sheet<'_> {
         let (at, extent) = (self.plan.middle(node), self.plan.extent(node));
         let view = self.staging.cards.get(node.index());
         let icon = view.map_or_else(|| Icon::from(self.source.roles[node.index()]), |view| view.icon);
-        self.crowd.fill(Area::around(at, extent));
+        self.field.fill(Rect::around(at, extent));
         self.details.nodes.push((icon, extent));
         if is_known && view?.is_broken {
             self.details.broken.insert(node);

@@ -10,7 +10,8 @@ use super::large::{Layers, Pipe};
 use super::place::MAX_LATITUDE;
 use super::{NetworkPicture, NetworkView, Sheet, coasts};
 use crate::hit::Hit;
-use crate::shape::{Drawing, Figure, Font, Point, Shape, Style};
+use crate::place::add_badges;
+use crate::shape::{Drawing, Figure, Font, Point, Rect, Shape, Style};
 use crate::stage::{PlacedCard, backdrop};
 use crate::theme::{Colour, Tone};
 
@@ -68,6 +69,8 @@ pub(super) struct Details {
     pub cuts: Vec<Vec<Point>>,
     /// The names of the nodes that an open question is about.
     pub asked: Vec<String>,
+    /// The sign of the badge on each message under way; empty for none.
+    pub badge: &'static str,
     pub scenery: Scenery,
     /// The width and height of each message that is drawn.
     pub extents: BTreeMap<(MessageId, u16), (f64, f64)>,
@@ -104,8 +107,20 @@ impl World {
     /// The world as shapes, without its backdrop.
     pub fn draw(&self) -> Drawing {
         let mut drawing = super::draw::drawing(&self.picture, &self.details, &self.cards);
+        let packets = self.picture.packets.iter().filter(|_| !self.details.badge.is_empty());
+        let mut areas = Vec::from_iter(packets.map(|it| (it.hit, Rect::around(it.at, self.extent(it.hit)))));
+        add_badges(
+            &mut drawing,
+            areas.iter_mut().map(|(hit, area)| (*hit, self.details.badge, area)).collect(),
+        );
         self.details.asked.iter().for_each(|name| crate::aids::names::mark_asked(&mut drawing, name));
         drawing
+    }
+
+    /// Puts a badge with this sign on each message under way.
+    #[doc(hidden)]
+    pub fn offer_taps(&mut self, sign: &'static str) {
+        self.details.badge = sign;
     }
 
     /// Marks the node of this name as the subject of an open question.

@@ -144,8 +144,6 @@ pub(crate) fn name(sheet: &mut Sheet<'_>) {
         let places = [0.6, 0.8, 0.4].into_iter().flat_map(|share| {
             [off, -off, off + 24.0].map(|down| Point::new(apex.x + (edge - apex.x) * share, apex.y + down))
         });
-        let is_clear = |at: &Point| super::letters::covered_arrows(sheet, usize::MAX, text, *at) == 0;
-        let (clear, crossed): (Vec<_>, Vec<_>) = places.filter(is_inside).partition(is_clear);
-        sheet.put(text, clear.into_iter().chain(crossed));
+        sheet.put(text, places.filter(is_inside));
     }
 }

@@ -20,7 +20,8 @@ use lightcone_engine::base::{EventId, NodeId};
 use lightcone_words::{english, say};
 
 use super::Overlay;
-use crate::layout::{Row, Sheet, Text, plural};
+use crate::hit::Hit;
+use crate::layout::{Row, Sheet, Text, Tie, plural};
 use crate::picture::{Breaking, CutLine, Handle};
 use crate::shape::{Font, Point};
 use crate::theme::Tone;
@@ -64,13 +65,16 @@ fn draw(sheet: &mut Sheet<'_>) {
     let breaking: Vec<Breaking> = drawn.collect();
     for breaking in &breaking {
         let places = [0.3, 0.7, 0.2, 0.8].map(|share| breaking.from.toward(breaking.to, share));
-        sheet.say(Text(say!("cut.breach"), Font::Badge, Tone::Lost), places);
+        let tie = Tie { arrows: &[Hit::Message(breaking.message, 0)], feet: &places, ..Tie::default() };
+        let is_said =
+            sheet.put_tied(Text(say!("cut.breach"), Font::Badge, Tone::Lost), &places, tie).is_some();
+        sheet.picture.counts.unsaid += usize::from(!is_said);
     }
     let says = says(sheet, &cut, breaches.len());
     if let Some(first) = handles.first() {
         let tone = if breaches.is_empty() { Tone::Accent } else { Tone::Lost };
         let text = Text(&says, Font::Tag, tone);
-        sheet.say(text, sheet.beside(text, sheet.rows[0], first.at, 20.0));
+        sheet.say(text, sheet.beside(text, sheet.rows[0], first.at, 20.0), first.at);
     }
     sheet.picture.cut =
         Some(CutLine { handles, breaking, breaches: breaches.len(), name: sheet.speak(|| says) });

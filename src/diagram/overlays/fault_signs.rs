@@ -7,7 +7,7 @@ use lightcone_engine::base::Duration;
 use lightcone_engine::sim::{Codec, FateEntry, FateUnit, Item, Outcome, Widget};
 use lightcone_words::{say, translate};
 
-use crate::layout::{Sheet, Text};
+use crate::layout::{Sheet, Text, Tie};
 use crate::picture::{Arrow, ArrowKind};
 use crate::shape::{Anchor, Figure, Font, Point, Shape, Style};
 use crate::stage::chip::{centred, written};
@@ -67,7 +67,7 @@ fn explain(sheet: &mut Sheet<'_>, says: &str, at: Point) {
     let (along, across) = (size.x / 2.0 + 1.5 * SIGN + 4.0, size.y / 2.0 + 1.5 * SIGN + 4.0);
     let places = [(0.0, across), (0.0, -across), (along, 0.0), (-along, 0.0)];
     let places = places.map(|(x, y)| Point::new(at.x + x, at.y + y));
-    sheet.insist(text, places, places[0]);
+    sheet.insist(&[text], &places, Tie { feet: &[at], ..Tie::default() }, places[0]);
 }
 
 /// A dashed line between neighbouring lanes of different agencies, with their names.

@@ -20,9 +20,10 @@ use lightcone_words::{english, say};
 
 use super::Overlay;
 use crate::hit::Hit;
-use crate::layout::{Sheet, Text};
+use crate::layout::{Need, Sheet, Text, Tie};
 use crate::picture::{Arrow, ArrowKind};
-use crate::shape::{Font, Point, Rect};
+use crate::place::{BADGE, beside_arrow};
+use crate::shape::{Font, Point};
 use crate::words;
 
 pub(super) const OVERLAY: Overlay = Overlay {
@@ -44,12 +45,8 @@ const MAX_WHOLE_CHIP: f64 = 220.0;
 const MIN_SERIES: usize = 5;
 /// Lanes closer than this, in pixels, have no room for a chip between them.
 const MIN_GAP: f64 = 30.0;
-/// While an arrow is to be dragged, a chip that the text does not name lies on at most so many others.
-const MAX_CROSSED: usize = 2;
-/// Among more arrows than this, a chip does not look for a place off the others.
-const MAX_UNTANGLED: usize = 12;
-/// The side of the square round an arrow's tip by which it is grabbed, in pixels.
-const HEAD: f64 = 14.0;
+/// How far a badge reaches beyond its chip, in pixels.
+const BESIDE: f64 = 14.0;
 
 /// A story's chips are short if in full they would cover more than this share of the lanes.
 const MAX_COVERED: f64 = 0.2;
@@ -95,7 +92,8 @@ pub(crate) fn draw_pointed(sheet: &mut Sheet<'_>) {
         sheet.picture.arrows.iter().position(|it| it.message == message).filter(|_| !has_chip)
     {
         let arrow = &sheet.picture.arrows[place];
-        sheet.put_pointed(Text(&says(sheet, arrow), font(sheet, arrow), arrow.tone), &places(sheet, place));
+        let text = Text(&says(sheet, arrow), font(sheet, arrow), arrow.tone);
+        sheet.put_pointed(text, &places(sheet, place, text.1.extent(text.0)));
     }
 }
 
@@ -166,23 +164,34 @@ fn write_all_lit(sheet: &mut Sheet<'_>) {
                 continue;
             }
             let arrow = &sheet.picture.arrows[chip.place];
-            let (font, tone, hit) = (font(sheet, arrow), arrow.tone, Hit::Message(arrow.message, arrow.copy));
-            let short = font.cut(&label(sheet, arrow.message), MAX_CHIP);
-            let places = places(sheet, chip.place);
-            for text in is_roomy.then_some(&chip.text).into_iter().chain([&short]) {
-                let text = Text(text, font, tone);
-                let label = match has_leader {
-                    false => sheet.put_touching(text, &places),
-                    true => sheet.put_with_leader(text, &places),
-                };
-                if let Some(label) = label {
-                    label.hit = Some(hit);
-                    sheet.chipped.insert(chip.place);
-                    break;
-                }
-            }
+            let short = font(sheet, arrow).cut(&label(sheet, arrow.message), MAX_CHIP);
+            let mut texts = is_roomy.then_some(&chip.text).into_iter().chain([&short]);
+            let need = has_leader.then_some(Need::Named);
+            _ = texts.any(|text| put_chip(sheet, &[chip.place], text, need));
         }
     }
+}
+
+/// Puts one chip, with its badge, on the arrows at these places; says whether there was room. It is that of the first,
+/// and without a `need` it gets no leader.
+fn put_chip(sheet: &mut Sheet<'_>, group: &[usize], words: &str, need: Option<Need>) -> bool {
+    let (arrows, place) = (&sheet.picture.arrows, group[0]);
+    let (arrow, sign) = (&arrows[place], sheet.sign_of(&arrows[place]));
+    let text = Text(words, font(sheet, arrow), arrow.tone);
+    // A badge must tell which one a tap loses.
+    let group = if sign.is_some() { &group[..1] } else { group };
+    let hits = Vec::from_iter(group.iter().map(|&it| Hit::Message(arrows[it].message, arrows[it].copy)));
+    let ((width, height), beside) = (text.1.extent(words), sign.map_or(0.0, |_| BESIDE));
+    let (size, feet) = ((width + beside, height), need.map(|_| sheet.on_arrow(place)).unwrap_or_default());
+    let need = if arrow.kind == ArrowKind::InFlight && sheet.is_moving { Some(Need::Passing) } else { need };
+    let tie = Tie { owner: Some(hits[0]), arrows: &hits, feet: &feet, need: need.unwrap_or_default() };
+    let Some(middle) = sheet.seat(text, size, &places(sheet, place, size), tie) else { return false };
+    sheet.set(text, middle.moved(beside / 2.0, 0.0)).hit = Some(hits[0]);
+    if let Some(sign) = sign {
+        sheet.set_badge(hits[0], sign, middle.moved((BADGE - size.0) / 2.0, 0.0));
+    }
+    sheet.chipped.insert(place);
+    true
 }
 
 /// Puts chips on the candidates that are wanted when their turn comes.
@@ -191,12 +200,6 @@ fn write(sheet: &mut Sheet<'_>, is_wanted: &dyn Fn(&Sheet<'_>, &Candidate) -> bo
         return;
     }
     let (trace, all) = (sheet.source.trace, candidates(sheet));
-    let is_delayed =
-        |arrow: &Arrow| trace.fate(arrow.message).iter().any(|entry| entry.effect == "held back");
-    let arrows = &sheet.picture.arrows;
-    let has_fault = sheet.is_sparse()
-        && arrows.len() <= MAX_UNTANGLED
-        && arrows.iter().any(|it| it.kind == ArrowKind::Lost || is_delayed(it));
     for it in &all {
         if sheet.chipped.contains(&it.place) || !is_wanted(sheet, it) {
             continue;
@@ -213,60 +216,39 @@ fn write(sheet: &mut Sheet<'_>, is_wanted: &dyn Fn(&Sheet<'_>, &Candidate) -> bo
         };
         let series = sheet.is_sparse().then(|| all.iter().filter(is_equal).collect::<Vec<_>>());
         let equal = series.filter(|series| series.len() >= MIN_SERIES).unwrap_or_else(|| vec![it]);
-        let (text, hit) =
-            (Text(&it.text, font(sheet, arrow), arrow.tone), Hit::Message(arrow.message, arrow.copy));
-        let (is_flying, mut places) = (arrow.kind == ArrowKind::InFlight, places(sheet, it.place));
-        if sheet.staging.spotlight.as_ref().is_some_and(|light| light.awaits_drag) {
-            let covered = |at: &Point| covered_arrows(sheet, it.place, text, *at);
-            places.retain(|at| it.is_named || covered(at) <= MAX_CROSSED);
-            places.order_by_key(|at| covered(at).max(MAX_CROSSED));
-        } else if has_fault && !is_flying && all.iter().filter(|other| other.origin == it.origin).count() == 1
-        {
-            // A chip on two arrows would not tell which message was lost or delayed.
-            let aside = 0.42 * sheet.reach_of(text).x;
-            let beside = places.iter().flat_map(|at| [at.moved(-aside, 0.0), at.moved(aside, 0.0)]);
-            let is_clear = |at: &Point| covered_arrows(sheet, it.place, text, *at) == 0;
-            let near = places.iter().copied().chain(beside.filter(|at| at.x - aside > sheet.frame.left));
-            places = near.filter(is_clear).chain(places.iter().copied()).collect();
-        }
-        let label = if it.is_named { sheet.put_named(text, &places) } else { sheet.put(text, places) };
-        let Some(label) = label else { continue };
-        label.hit = Some(hit);
         // Outside lessons, each message under way has its own chip, and so has each message of a log or a story.
+        let is_flying = arrow.kind == ArrowKind::InFlight;
         let is_single = trace.is_of_log() || sheet.labels_all() || is_flying && !sheet.is_sparse();
-        let is_covered =
-            |other: &&Candidate| other.text == it.text && equal.iter().any(|own| own.origin == other.origin);
-        sheet.chipped.insert(it.place);
-        if !is_single {
-            sheet.chipped.extend(all.iter().filter(is_covered).map(|other| other.place));
+        let is_alike = |other: &&Candidate| !is_single && other.text == it.text && other.place != it.place;
+        let broadcast = all.iter().filter(is_alike).filter(|other| other.origin == it.origin);
+        let group = Vec::from_iter([it].into_iter().chain(broadcast).map(|own| own.place));
+        if put_chip(sheet, &group, &it.text, Some(if it.is_named { Need::Named } else { Need::Wanted })) {
+            let is_covered = |other: &&Candidate| equal.iter().any(|own| own.origin == other.origin);
+            sheet.chipped.extend(all.iter().filter(is_alike).filter(is_covered).map(|other| other.place));
         }
     }
 }
 
-/// On how many other arrows a chip would lie. A covered head counts as more than are allowed.
-pub(super) fn covered_arrows(sheet: &Sheet<'_>, place: usize, text: Text<'_>, at: Point) -> usize {
-    let size = sheet.reach_of(text);
-    let area = Rect::around(at, (size.x, size.y));
-    let touches = |at: Point, side: f64| area.overlaps(Rect::around(at, (side, side)));
-    let weight = |(own, arrow): (usize, &Arrow)| {
-        let mut points = (0..=40).map(|nth| arrow.from.toward(arrow.to, f64::from(nth) / 40.0));
-        match arrow.kind {
-            ArrowKind::Arrived if touches(arrow.to, HEAD) => MAX_CROSSED + 1,
-            _ => usize::from(own != place && points.any(|at| touches(at, 1.0))),
-        }
-    };
-    sheet.picture.arrows.iter().enumerate().map(weight).sum()
-}
-
-/// Where the chip of an arrow may stand, the best place first.
-fn places(sheet: &Sheet<'_>, place: usize) -> Vec<Point> {
+/// Where a chip of this size may stand, the best place first.
+fn places(sheet: &Sheet<'_>, place: usize, size: (f64, f64)) -> Vec<Point> {
     let Arrow { kind, from, to, received, .. } = sheet.picture.arrows[place];
     let mut places = match kind {
-        ArrowKind::InFlight => vec![to, Point::new(to.x, to.y + 24.0 * (to.y - from.y).signum())],
+        ArrowKind::InFlight => vec![to, to.moved(0.0, 20.0_f64.copysign(to.y - from.y))],
         ArrowKind::Stub => vec![if received.is_some() { from } else { to }],
         _ => Vec::new(),
     };
-    places.extend(sheet.on_arrow(place));
+    places.extend(along(sheet, place, size));
+    places
+}
+
+/// Places on an arrow for a label of this size, and then beside it.
+pub(super) fn along(sheet: &Sheet<'_>, place: usize, size: (f64, f64)) -> Vec<Point> {
+    let (Arrow { from, via, to, .. }, frame) = (&sheet.picture.arrows[place], &sheet.frame);
+    let mut places = sheet.on_arrow(place);
+    if via.is_none() && sheet.minds_arrows() {
+        let beside = beside_arrow(frame.turned(*from), frame.turned(*to), size);
+        places.extend(beside.into_iter().map(|at| frame.turned(at)));
+    }
     places
 }
 

@@ -19,8 +19,9 @@ use lightcone_engine::sim::{FateEntry, SpanKind};
 use lightcone_words::{english, say, translate};
 
 use super::Overlay;
+use crate::hit::Hit;
 use crate::index::Loss;
-use crate::layout::{Course, MAX_LOSSES, Row, Sheet, Text, plural};
+use crate::layout::{Course, MAX_LOSSES, Row, Sheet, Text, Tie, plural};
 use crate::look::is_left_out;
 use crate::picture::{Arrow, ArrowKind, BandKind, Cluster};
 use crate::shape::{Anchor, Font, Point};
@@ -109,6 +110,9 @@ fn draw_loss(sheet: &mut Sheet<'_>, entry: &FateEntry, sent: EventId, from: Poin
 
 /// Writes each reason once, beside the first cross that has room for it, unless a broken wire, an outage or a wall says it.
 fn draw(sheet: &mut Sheet<'_>) {
+    if sheet.staging.has_bare_losses {
+        return;
+    }
     let mut said: Vec<String> = Vec::new();
     if sheet.picture.bands.iter().any(|band| band.kind == BandKind::Cut) {
         said.push(say!("loss.cut").to_owned());
@@ -130,17 +134,20 @@ fn draw(sheet: &mut Sheet<'_>) {
             continue;
         }
         let short = reason.split_once(": ").map_or(reason.as_str(), |(_, why)| why);
-        let is_said = [reason.as_str(), short, say!("arrow.lost")].into_iter().any(|text| {
+        let Arrow { message, copy, from, .. } = sheet.picture.arrows[place];
+        let tie = Tie { owner: Some(Hit::Message(message, copy)), ..Tie::default() };
+        let led = Tie { feet: &[to], ..tie };
+        let tries = [(reason.as_str(), tie), (short, tie), (short, led), (say!("arrow.lost"), led)];
+        let is_said = tries.into_iter().any(|(text, tie)| {
             let text = Text(text, Font::Tag, tone);
             let size = sheet.reach_of(text);
-            let (along, across) = (size.x / 2.0 + 13.0, size.y / 2.0 + 12.0);
-            let onward = (to.y - sheet.picture.arrows[place].from.y).signum();
-            let places = [(along, 0.0), (0.0, onward * across), (-along, 0.0)].into_iter().chain(
-                (1..6).flat_map(|nth| [1.0, -1.0].map(|way| (way * (along + 5.0 * f64::from(nth)), 0.0))),
-            );
+            let (along, across) = (size.x / 2.0 + 13.0, (size.y / 2.0 + 12.0).copysign(to.y - from.y));
+            let aside =
+                (1..6).flat_map(|nth| [1.0, -1.0].map(|way| (way * (along + 5.0 * f64::from(nth)), 0.0)));
+            let places = [(along, 0.0), (0.0, across), (-along, 0.0)].into_iter().chain(aside);
             // A reason that lies across several lanes hides more than it tells.
             size.y < 1.9 * sheet.frame.gap
-                && sheet.put(text, places.map(|(x, y)| Point::new(to.x + x, to.y + y))).is_some()
+                && sheet.put_tied(text, &Vec::from_iter(places.map(|(x, y)| to.moved(x, y))), tie).is_some()
         });
         said.extend(is_said.then_some(reason));
     }

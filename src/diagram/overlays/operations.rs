@@ -125,7 +125,8 @@ fn draw_one(
     // Where time runs down, the longer text would lie across other lanes.
     let text = if sheet.frame.is_vertical { words.to_owned() } else { format!("{words}{open}") };
     let text = Text(&text, Font::Tag, if kind == BandKind::Aside { Tone::Dim } else { Tone::Ink });
-    sheet.say(text, sheet.beside(text, row, Point::new(from.midpoint(to), row.y), half + 3.0));
+    let middle = Point::new(from.midpoint(to), row.y);
+    sheet.say(text, sheet.beside(text, row, middle, half + 3.0), middle);
 }
 
 /// Where a call or an answer stands along the axis.

@@ -150,7 +150,9 @@ fn name_wall(sheet: &mut Sheet<'_>, span: &Span, (from, to): (f64, f64), y: f64)
         let ends = [from - half, to + half].map(|x| Point::new(x, y));
         sheet.put(text, sheet.along_band(text, (from, to), y).chain(ends)).is_some()
     });
-    sheet.picture.counts.unsaid += usize::from(!is_said);
+    if !is_said {
+        sheet.say(texts[1], [], Point::new(from.midpoint(to), y));
+    }
 }
 
 /// From where to where a span reaches on these lanes, cut to the window. Away from true time a span has no

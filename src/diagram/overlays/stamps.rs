@@ -18,8 +18,8 @@ use lightcone_words::english;
 
 use super::Overlay;
 use crate::hit::Hit;
-use crate::layout::{Sheet, Text};
-use crate::picture::{Dot, Picture};
+use crate::layout::{Need, Sheet, Text, Tie};
+use crate::picture::Dot;
 use crate::shape::{Font, Point};
 use crate::theme::Tone;
 
@@ -36,6 +36,8 @@ pub(super) const OVERLAY: Overlay = Overlay {
 const MIN_GAP: f64 = 30.0;
 /// So many stamps are worked out for a picture at most; some clocks take their time.
 const MAX_STAMPS: usize = 400;
+/// With so few stamps, a lesson leaves none out.
+const MAX_NEEDED: usize = 16;
 
 /// Writes the stamps of the events that somebody speaks of, before lesser words take their room.
 pub(crate) fn draw_named(sheet: &mut Sheet<'_>) {
@@ -73,9 +75,7 @@ fn write(sheet: &mut Sheet<'_>, dots: Vec<usize>) {
         if is_stamped(sheet, event, text) {
             continue;
         }
-        let Some(mut row) = sheet.row(sheet.source.trace.node(event)) else { continue };
-        // No stamp covers the head of an arrow if the other side is free.
-        row.outward = free_side(&sheet.picture, dot).filter(|_| at.y == row.y).unwrap_or(row.outward);
+        let Some(row) = sheet.row(sheet.source.trace.node(event)) else { continue };
         let tone = if sheet.reach().is_some() && !dot.is_selected { dot.tone } else { Tone::Accent };
         let stamp = Text(text, Font::Cells, tone);
         let is_ringed =
@@ -93,7 +93,11 @@ fn write(sheet: &mut Sheet<'_>, dots: Vec<usize>) {
             .into_iter()
             .chain(aside.into_iter().filter(|_| at.y != row.y))
             .filter(|place| (least..=most).contains(&place.x));
-        if let Some(label) = sheet.put(stamp, places) {
+        let need = if wanted.len() <= MAX_NEEDED { Need::Named } else { Need::Wanted };
+        // A leader could take it out of its order.
+        let feet: &[Point] = if sheet.staging.orders_stamps { &[] } else { &[at] };
+        let tie = Tie { owner: Some(Hit::Event(event)), feet, need, ..Tie::default() };
+        if let Some(label) = sheet.put_tied(stamp, &Vec::from_iter(places), tie) {
             label.hit = Some(Hit::Event(event));
             sheet.stamped.push((event, text.clone()));
         }
@@ -121,23 +125,4 @@ fn span_in_order(sheet: &Sheet<'_>, event: EventId) -> (f64, f64) {
         }
     }
     (least, most)
-}
-
-/// On which side of its lane an event has no arrow, where it has some on the other: −1 is before the lane, 1 behind it.
-fn free_side(picture: &Picture, dot: &Dot) -> Option<f64> {
-    let (mut before, mut behind) = (false, false);
-    for arrow in &picture.arrows {
-        let other = match dot.event {
-            event if arrow.sent == Some(event) => arrow.to,
-            event if arrow.received == Some(event) => arrow.from,
-            _ => continue,
-        };
-        before |= other.y < dot.at.y;
-        behind |= other.y > dot.at.y;
-    }
-    match (before, behind) {
-        (false, true) => Some(-1.0),
-        (true, false) => Some(1.0),
-        _ => None,
-    }
 }

@@ -141,7 +141,7 @@ pub(super) fn name_beside(sheet: &mut Sheet<'_>, row: Row, text: Text<'_>, (from
         sheet.beside(text, row, middle, half(sheet) + 2.0)
     };
     let places = sheet.along_band(text, (from, to), row.y + off).chain(others);
-    sheet.say(text, places);
+    sheet.say(text, places, middle);
 }
 
 fn draw_belief(sheet: &mut Sheet<'_>, row: Row, note: &Note, (from, to): (f64, f64), lines: &mut Vec<f64>) {
@@ -168,7 +168,8 @@ fn draw_belief(sheet: &mut Sheet<'_>, row: Row, note: &Note, (from, to): (f64, f
     }
     if !is_said(sheet, note, &says) {
         let text = Text(&says, Font::Tag, Tone::Accent);
-        sheet.say(text, sheet.along_band(text, (from, to), y).chain([Point::new(from + length / 2.0, y)]));
+        let places = sheet.along_band(text, (from, to), y).chain([Point::new(from + length / 2.0, y)]);
+        sheet.say(text, places, Point::new(from.midpoint(to), y));
     }
     let name =
         sheet.speak(|| say!("overlay.states-belief", node = sheet.source.trace.shown_name(row.node), says));

@@ -19,7 +19,8 @@ use lightcone_engine::sim::EventKind;
 use lightcone_words::{english, translate};
 
 use super::Overlay;
-use crate::layout::{Row, Sheet, Text};
+use crate::hit::Hit;
+use crate::layout::{Row, Sheet, Text, Tie};
 use crate::picture::{ArrowKind, Breach};
 use crate::shape::{Font, Point};
 use crate::source::Broken;
@@ -80,18 +81,11 @@ fn draw(sheet: &mut Sheet<'_>) {
         let is_large = broken.is_failure() && !frame.is_vertical && frame.gap >= 90.0;
         let (says, room) = (translate(&broken.says), sheet.view.width - 30.0);
         let font = if is_large && Font::Alarm.width(says) <= room { Font::Alarm } else { Font::Badge };
-        let labelled = sheet.picture.labels.len();
-        // The last line stands next to the mark, and the others above it.
-        let mut lines = wrapped(says, font, room).into_iter().rev();
+        let lines = wrapped(says, font, room);
         // A request fails after it was sent. Before it, the callout would lie on the previous one.
-        let is_behind =
-            broken.is_failure() && trace.kind(broken.event) == EventKind::Send && lines.len() == 1;
-        write_callout(sheet, Text(&lines.next().unwrap_or_default(), font, tone), row, at, clear, is_behind);
-        for line in lines.take(if sheet.picture.labels.len() > labelled { MAX_LINES } else { 0 }) {
-            let Some(below) = sheet.picture.labels.last().map(|label| frame.turned(label.at)) else { break };
-            let middle = Point::new(sheet.view.width / 2.0, below.y - font.drop() - font.extent(&line).1);
-            sheet.set(Text(&line, font, tone), middle);
-        }
+        let is_behind = broken.is_failure() && trace.kind(broken.event) == EventKind::Send;
+        let lines = Vec::from_iter(lines.iter().map(|line| Text(line, font, tone)));
+        write_callout(sheet, &lines, (broken.event, row, at), clear, is_behind);
     }
 }
 
@@ -146,16 +140,25 @@ fn wrapped(text: &str, font: Font, width: f64) -> Vec<String> {
 }
 
 /// Writes a callout beside its mark, `clear` pixels from it.
-fn write_callout(sheet: &mut Sheet<'_>, text: Text<'_>, row: Row, at: Point, clear: f64, is_behind: bool) {
-    let frame = sheet.frame;
-    let farther = clear + text.1.extent(text.0).1 + 2.0;
-    let mut places = [sheet.beside(text, row, at, clear), sheet.beside(text, row, at, farther)].concat();
+fn write_callout(
+    sheet: &mut Sheet<'_>,
+    lines: &[Text<'_>],
+    (event, row, at): (EventId, Row, Point),
+    clear: f64,
+    is_behind: bool,
+) {
+    let (frame, size) = (sheet.frame, Text::size_of(lines));
+    let mut places =
+        [clear, clear + size.1 + 2.0].map(|clear| sheet.beside_lines(lines, row, at, clear)).concat();
+    let tie = Tie { owner: Some(Hit::Event(event)), feet: &[at], ..Tie::default() };
     if sheet.staging.is_strip {
-        sheet.put(text, places);
+        if let &[line] = lines {
+            sheet.put_tied(line, &places, tie);
+        }
         return;
     }
     // Where time runs down, it lies across lanes: before or behind its mark, and above other marks if need be.
-    let along = clear + sheet.reach_of(text).x / 2.0;
+    let along = clear + frame.turned(Point::new(size.0, size.1)).x / 2.0;
     let moved = |by: f64| Point::new(at.x + by, at.y);
     let nearby = (0..6).flat_map(|nth| [-1.0, 1.0].map(|way| moved(way * (along + 6.0 * f64::from(nth)))));
     let is_behind = is_behind && at.x + 2.0 * along < frame.right;
@@ -169,5 +172,5 @@ fn write_callout(sheet: &mut Sheet<'_>, text: Text<'_>, row: Row, at: Point, cle
         places.extend(nearby);
         places.retain(|place| !is_behind || place.x >= at.x);
     }
-    sheet.insist(text, places, otherwise);
+    sheet.insist(lines, &places, tie, otherwise);
 }

@@ -20,8 +20,9 @@ use lightcone_engine::sim::EventKind;
 use lightcone_words::{english, say};
 
 use super::Overlay;
-use super::letters::covered_arrows;
-use crate::layout::{Sheet, Spot, Text};
+use super::letters;
+use crate::hit::Hit;
+use crate::layout::{Need, Sheet, Spot, Text, Tie};
 use crate::picture::{Arrow, ArrowKind, BlockForm};
 use crate::shape::{Anchor, Font, Point};
 use crate::stage::spotlight::Spotlight;
@@ -73,13 +74,26 @@ fn draw(sheet: &mut Sheet<'_>) {
         }
         // How long it was delayed says that it is late.
         if !delayed.contains(&place) && !sheet.details.hairlines.contains(&arrow.message) {
-            sheet.put(
-                Text(say!("arrow.late-label"), Font::Tag, Tone::Dim),
-                sheet.on_arrow(place).into_iter().skip(3),
-            );
+            remark(sheet, place, Text(say!("arrow.late-label"), Font::Tag, Tone::Dim));
         }
     }
     draw_counts(sheet);
+}
+
+/// Writes a remark on the arrow at this place, or beside it.
+fn remark(sheet: &mut Sheet<'_>, place: usize, text: Text<'_>) {
+    let hit = Hit::Message(sheet.picture.arrows[place].message, sheet.picture.arrows[place].copy);
+    let (mut places, feet) = (letters::along(sheet, place, text.1.extent(text.0)), sheet.on_arrow(place));
+    // The middle is for its chip.
+    places.drain(..3.min(feet.len() - 1));
+    sheet.put_tied(text, &places, Tie { owner: Some(hit), arrows: &[hit], feet: &feet, need: Need::Wanted });
+}
+
+/// Writes a tag beside a mark; says whether there was room.
+fn put_tag(sheet: &mut Sheet<'_>, text: Text<'_>, spot: &Spot, is_named: bool) -> bool {
+    let need = if is_named { Need::Named } else { Need::Wanted };
+    let tie = Tie { owner: Some(Hit::Event(spot.events[0])), feet: &[spot.at], need, ..Tie::default() };
+    sheet.put_tied(text, &sheet.beside(text, spot.row, spot.at, spot.clear), tie).is_some()
 }
 
 /// Writes the tags of the events that are selected or spoken of, before any other words take their room.
@@ -100,10 +114,7 @@ fn draw_given(sheet: &mut Sheet<'_>) {
     for spot in sheet.spots.iter().filter(is_tagged).cloned().collect::<Vec<_>>() {
         for &event in &spot.events {
             let Some(tag) = given_tag(sheet, event) else { continue };
-            let text = Text(tag, Font::Tag, Tone::Ink);
-            let places = sheet.beside(text, spot.row, spot.at, spot.clear);
-            let is_written = sheet.put_named(text, &places).is_some()
-                || sheet.labels_all() && sheet.put_with_leader(text, &[spot.at]).is_some();
+            let is_written = put_tag(sheet, Text(tag, Font::Tag, Tone::Ink), &spot, true);
             sheet.picture.counts.unsaid += usize::from(!is_written);
         }
     }
@@ -206,14 +217,9 @@ pub(super) fn draw_tags(sheet: &mut Sheet<'_>, rank: Rank) {
     }
     let mut left_out: Vec<(Spot, usize)> = Vec::new();
     for (spot, text, count) in wanted {
-        let text = Text(&text, Font::Tag, tone);
-        let places = sheet.beside(text, spot.row, spot.at, spot.clear);
         let is_named = |light: &Spotlight| spot.events.iter().any(|event| light.named_events.contains(event));
-        let label = match sheet.staging.spotlight.as_ref().is_some_and(is_named) {
-            true => sheet.put_named(text, &places),
-            false => sheet.put(text, places),
-        };
-        if label.is_some() {
+        let is_named = sheet.staging.spotlight.as_ref().is_some_and(is_named);
+        if put_tag(sheet, Text(&text, Font::Tag, tone), &spot, is_named) {
             continue;
         }
         sheet.picture.counts.unsaid += count;
@@ -257,13 +263,7 @@ fn draw_delays(sheet: &mut Sheet<'_>) -> Vec<usize> {
         return Vec::new();
     }
     for (place, text) in &delays {
-        let (text, along) = (Text(text, Font::Tag, Tone::Ink), sheet.on_arrow(*place));
-        let half = sheet.reach_of(text).x / 2.0;
-        let beside = along.iter().flat_map(|at| [at.moved(half, 0.0), at.moved(-half, 0.0)]);
-        // On another arrow it would be taken for that one's.
-        let is_clear = |at: &Point| !sheet.is_sparse() || covered_arrows(sheet, *place, text, *at) == 0;
-        let clear = Vec::from_iter(along.iter().copied().skip(3).chain(beside).filter(is_clear));
-        sheet.put(text, clear);
+        remark(sheet, *place, Text(text, Font::Tag, Tone::Ink));
     }
     delays.into_iter().map(|(place, _)| place).collect()
 }

@@ -1,6 +1,6 @@
 //! Rectangles, for the areas of shapes and controls.
 
-use super::{Point, Shape};
+use super::{Anchor, Font, Point, Shape};
 
 /// An upright rectangle, in pixels.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -24,6 +24,42 @@ impl Rect {
     /// A rectangle by its middle.
     pub fn around(middle: Point, (width, height): (f64, f64)) -> Self {
         Self::new(middle.x - width / 2.0, middle.y - height / 2.0, width, height)
+    }
+
+    /// The least one that holds two points.
+    pub(crate) fn between(a: Point, b: Point) -> Self {
+        Self::new(a.x.min(b.x), a.y.min(b.y), (a.x - b.x).abs(), (a.y - b.y).abs())
+    }
+
+    /// The least one that holds all these points.
+    pub(crate) fn bounding(points: &[Point]) -> Option<Self> {
+        points.iter().map(|&at| Self::between(at, at)).reduce(Self::joined)
+    }
+
+    /// The least one that holds both.
+    pub(crate) fn joined(self, other: Self) -> Self {
+        let far = Point::new(self.right().max(other.right()), self.bottom().max(other.bottom()));
+        Self::between(Point::new(self.x.min(other.x), self.y.min(other.y)), far)
+    }
+
+    /// The same with so many pixels more to the left and right, and above and below.
+    pub(crate) fn grown(self, x: f64, y: f64) -> Self {
+        Self::new(self.x - x, self.y - y, self.width + 2.0 * x, self.height + 2.0 * y)
+    }
+
+    /// The shares of a straight line between which it lies inside.
+    pub(crate) fn crossing(self, from: Point, to: Point) -> Option<(f64, f64)> {
+        if !self.overlaps(Self::between(from, to)) {
+            return None;
+        }
+        let (mut enters, mut leaves) = (0.0_f64, 1.0_f64);
+        for (start, end, edges) in
+            [(from.x, to.x, [self.x, self.right()]), (from.y, to.y, [self.y, self.bottom()])]
+        {
+            let [one, other] = edges.map(|edge| (edge - start) / (end - start));
+            (enters, leaves) = (enters.max(one.min(other)), leaves.min(one.max(other)));
+        }
+        (enters < leaves).then_some((enters, leaves))
     }
 
     /// Its right edge.
@@ -56,6 +92,12 @@ impl Rect {
         let width = self.right().min(other.right()) - self.x.max(other.x);
         let height = self.bottom().min(other.bottom()) - self.y.max(other.y);
         width.max(0.0) * height.max(0.0)
+    }
+
+    /// The box of a label on its base line.
+    pub(crate) fn of_label(text: &str, font: Font, at: Point, anchor: Anchor) -> Self {
+        let (width, height) = font.extent(text);
+        Self::new(anchor.start(at.x, width), at.y - font.drop() - height / 2.0, width, height)
     }
 
     /// The box of a shape that is a text.

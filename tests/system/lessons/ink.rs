@@ -5,7 +5,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use lightcone::app::beats::BeatMsg;
-use lightcone::app::picture::PictureKind;
+use lightcone::app::picture::{PictureCache, PictureKind};
 use lightcone::app::{LessonMsg, Model, Msg};
 use lightcone::base::Duration;
 use lightcone::diagram::instruments::Rect;
@@ -13,9 +13,9 @@ use lightcone::diagram::shape::{Drawing, Point, Shape};
 use lightcone::diagram::{Hit, Theme, svg};
 
 use super::walk::{Sight, Stop, Walked};
-use crate::players::flaws::{figures, flaws, ink, reaches, unsaid};
+use crate::players::flaws::{box_of, figures, flaws, ink, reaches, unsaid, words};
 use crate::players::known_flaws;
-use crate::players::pictures::{SIZES, named, shown};
+use crate::players::pictures::{SIZES, is_narrow, named, shown, sizes};
 
 /// The most labels of a picture on a screen: texts with a word, which ticks and the cells of a log or a vector are not.
 const MAX_LABELS: usize = 40;
@@ -111,4 +111,64 @@ fn messages_between_participants_glide_round_the_coordinator() {
         }
         assert!(moves > 50, "{name}: {moves}");
     }
+}
+
+/// The boxes of the labels whose words occur once, apart from the chips of messages under way.
+fn resting_labels(drawing: &Drawing) -> BTreeMap<String, Rect> {
+    let flying = Vec::from_iter(figures(drawing).filter(|it| it.kind == "flight").filter_map(|it| it.hit));
+    let mut all: BTreeMap<String, Option<Rect>> = BTreeMap::new();
+    for label in figures(drawing).filter(|it| matches!(it.class, "chip" | "label" | "callout" | "stamp")) {
+        let area = box_of(label).filter(|_| label.hit.is_none_or(|hit| !flying.contains(&hit)));
+        all.entry(format!("{} {:?}", words(label), label.hit)).and_modify(|it| *it = None).or_insert(area);
+    }
+    all.into_iter().filter_map(|(name, area)| Some((name, area?))).collect()
+}
+
+/// A label gives way only to a mark or a card that comes to lie below it.
+#[test]
+fn labels_keep_their_places_while_an_answer_plays() {
+    let (mut jumps, mut compared) = ([Vec::new(), Vec::new()], 0);
+    for (lesson, id) in [
+        ("thruster", "retry"),
+        ("thruster", "keys"),
+        ("crossed-letters", "write-later"),
+        ("code-review", "third"),
+    ] {
+        let mut model = crate::instruments::asked(lesson, id);
+        let right = model.guide().present().and_then(|step| step.choices.iter().position(|it| it.is_right));
+        for msg in [LessonMsg::Calm(false), LessonMsg::Choose(right.expect("a question")), LessonMsg::Commit]
+        {
+            model.update(Msg::Guide(msg));
+        }
+        // At each size, with the page's cache and with a new one for each frame.
+        let mut screens: [(PictureCache, BTreeMap<String, Rect>); 4] = Default::default();
+        while model.is_moving() {
+            for (nth, (cache, before)) in screens.iter_mut().enumerate() {
+                let (size, is_new) = (sizes(&model)[nth / 2].0, nth % 2 == 1);
+                if is_new {
+                    *cache = PictureCache::default();
+                }
+                let drawing = cache.lesson_drawing(&model, size, is_narrow(size));
+                let marks = figures(&drawing)
+                    .filter(|it| matches!(it.class, "event" | "tip" | "icon" | "breach" | "node-card"));
+                let marks = Vec::from_iter(marks.filter_map(box_of));
+                let labels = resting_labels(&drawing);
+                for (name, old, new) in
+                    labels.iter().filter_map(|(name, new)| Some((name, before.get(name)?, new)))
+                {
+                    let around = Rect::around(old.middle(), (old.width + 8.0, old.height + 8.0));
+                    if old.middle().distance(new.middle()) > 4.0
+                        && !marks.iter().any(|it| it.overlaps(around))
+                    {
+                        jumps[usize::from(is_new)].push(format!("{lesson}/{id}, {size:?}: {name}"));
+                    }
+                    compared += 1;
+                }
+                *before = labels;
+            }
+            model.update(Msg::Tick { passed: Duration::millis(100), turns_most: 1_000 });
+        }
+    }
+    assert_eq!(jumps[0], [""; 0]);
+    assert!(compared > 500 && !jumps[1].is_empty(), "{compared} labels, and none jumps without the cache");
 }

@@ -4,9 +4,9 @@ use lightcone_engine::base::NodeId;
 use lightcone_words::say;
 
 use super::{Fuse, Glyph, Mover, paint};
-use crate::layout::{Area, Crowd};
 use crate::network::Sheet;
-use crate::shape::{Anchor, Figure, Font, Point, Shape, Style};
+use crate::place::Field;
+use crate::shape::{Anchor, Figure, Font, Point, Rect, Shape, Style};
 use crate::stage::chip::written;
 use crate::stage::icons;
 use crate::theme::{Colour, Tone};
@@ -104,17 +104,17 @@ impl Sheet<'_> {
     pub(super) fn lay_popups(&mut self) {
         let Some(dressing) = self.dressing else { return };
         let (radius, font) = (self.plan.radius(), self.font());
-        let mut taken = Crowd::new(self.view.width, self.view.height);
+        let mut taken = Field::new(self.view.width, self.view.height);
         for popup in &dressing.popups {
             let (hub, extent) = (self.plan.point(popup.node), paint::tag_extent(&popup.text, font));
             let rise = radius + extent.1 * (0.65 + 0.35 * popup.age);
             let inside = |at: Point| at.inside((extent.0 + 10.0, extent.1 + 2.0), self.room());
             // It gives way to the messages that pass.
             let at = inside(self.swerved(inside(hub.moved(0.0, -rise)), extent));
-            if !taken.has_room(Area::around(at, extent)) {
+            if !taken.has_room(Rect::around(at, extent)) {
                 continue;
             }
-            taken.fill(Area::around(at, extent));
+            taken.fill(Rect::around(at, extent));
             let glow = Style::line(popup.tone, 0.08 * radius).faint(1.0 - popup.age * popup.age);
             let ring = Shape::Circle { at: hub, radius: 1.03 * radius };
             self.layers.below_nodes.push(Figure::new("ring", "", popup.tone).with(ring, glow));

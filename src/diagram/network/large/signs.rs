@@ -8,9 +8,8 @@ use super::glyphs::{self, inked};
 use super::pipe::FEW_PIPES;
 use super::{Pipe, paint};
 use crate::hit::Hit;
-use crate::layout::Area;
 use crate::network::{LinkLine, Sheet};
-use crate::shape::{Anchor, Figure, Font, Point, Shape, Style};
+use crate::shape::{Anchor, Figure, Font, Point, Rect, Shape, Style};
 use crate::stage::chip::written;
 use crate::stage::icons;
 use crate::theme::{Colour, Tone};
@@ -117,13 +116,13 @@ impl Sheet<'_> {
         let is_free = |at: &Point| {
             let is_off =
                 |other: &Pipe| crate::hit::to_segment(*at, other.hubs.0, other.hubs.1) >= clearance(other);
-            self.crowd.has_room(Area::around(*at, extent)) && self.details.pipes.iter().all(is_off)
+            self.field.has_room(Rect::around(*at, extent)) && self.details.pipes.iter().all(is_off)
         };
         let spots = [side, -side].map(|side| [0.5, 0.3, 0.7, 0.1].map(|share| line.point(share, side * off)));
         // With a dressing, the other side may hold fuses.
         let at =
             spots.into_iter().take(if self.dressing.is_some() { 1 } else { 2 }).flatten().find(is_free)?;
-        self.crowd.fill(Area::around(at, extent));
+        self.field.fill(Rect::around(at, extent));
         Some(at)
     }
 
@@ -176,7 +175,7 @@ impl Sheet<'_> {
             let is_there = self.shows("secure") && self.source.status[node.index()] == NodeStatus::Up;
             let Some(at) = nearest.filter(|_| is_there) else { continue };
             let width = (0.05 * self.plan.radius()).max(2.0);
-            self.crowd.fill(Area::between(from, at));
+            self.field.fill(Rect::between(from, at));
             let figure = Figure::new("wiretap", "", Tone::Lost)
                 .with(Shape::Line(from, at), Style::line(Tone::Lost, width).dashed(&[2.0, 6.0]).round())
                 .with(Shape::Circle { at, radius: 2.0 * width }, Style::fill(Tone::Lost));
@@ -219,7 +218,7 @@ impl Sheet<'_> {
             let top = top.inside((26.0 * scale, 26.0 * scale), self.room());
             figure.shapes.extend(icons::flame(top, scale));
         }
-        self.crowd.fill(Area::between(at((-1.0, -5.0)), at((1.0, 5.0))));
+        self.field.fill(Rect::between(at((-1.0, -5.0)), at((1.0, 5.0))));
         self.layers.below_nodes.push(figure);
     }
 
@@ -259,7 +258,7 @@ impl Sheet<'_> {
         self.layers
             .below_nodes
             .push(Figure::new("rope", "", Tone::Lane).with(rope, Style::line(Tone::Lane, 1.5)));
-        self.crowd.fill(Area::around(at, (side, side)));
+        self.field.fill(Rect::around(at, (side, side)));
         self.layers.above_nodes.push(figure);
     }
 

@@ -11,10 +11,10 @@ use lightcone_words::say;
 use super::pipe::upward;
 use super::{Cargo, Dressing, Glyph, Packing, Pipe, paint};
 use crate::hit::Hit;
-use crate::layout::{Area, Crowd};
 use crate::network::packets::{MAX_CHIPS, MAX_LOSSES_TOLD, MAX_PACKETS};
 use crate::network::world::Chip;
 use crate::network::{EndMark, Sheet};
+use crate::place::Field;
 use crate::shape::{Figure, Font, Point, Rect, Shape, Style};
 use crate::stage::card;
 use crate::stage::chip::centred;
@@ -59,7 +59,7 @@ fn ratio(part: Duration, whole: Duration) -> f64 {
 impl Sheet<'_> {
     pub(super) fn lay_traffic(&mut self) {
         let mut trips = self.flights();
-        let mut taken = Crowd::new(self.view.width, self.view.height);
+        let mut taken = Field::new(self.view.width, self.view.height);
         let (mut losses, written) = (Vec::new(), self.written());
         if let Some(dressing) = self.dressing {
             trips.extend(self.landings(dressing));
@@ -98,7 +98,7 @@ impl Sheet<'_> {
                 if trip.is_queued { u32::MAX - trip.message.0 } else { trip.message.0 },
             )
         });
-        let mut chips = Crowd::new(self.view.width, self.view.height);
+        let mut chips = Field::new(self.view.width, self.view.height);
         for trip in trips.iter().take(MAX_PACKETS) {
             self.lay_trip(trip, trips.len() <= MAX_CHIPS, &mut chips, &written);
         }
@@ -306,7 +306,7 @@ impl Sheet<'_> {
 
     /// A chip with its trail. Without a dressing, one that would cover another steps aside or becomes a dot, as does
     /// one on a `written` text.
-    fn lay_trip(&mut self, trip: &Trip, has_label: bool, chips: &mut Crowd, written: &[Rect]) {
+    fn lay_trip(&mut self, trip: &Trip, has_label: bool, chips: &mut Field, written: &[Rect]) {
         let (mut cargo, font) = (self.cargo(trip.message), self.font());
         let (mut at, extent) = (self.spot(trip, trip.share, &cargo), cargo.extent(font));
         if !trip.is_queued && has_label {
@@ -317,13 +317,13 @@ impl Sheet<'_> {
             let aside =
                 |nth: f64| at.moved(0.0, nth * (extent.1 + 1.0)).inside(cargo.reach(font), self.room());
             let is_free =
-                |at: &Point| has_label && (trip.is_queued || chips.has_room(Area::around(*at, extent)));
+                |at: &Point| has_label && (trip.is_queued || chips.has_room(Rect::around(*at, extent)));
             let free = [0.0, -0.5, 0.5, -1.0, 1.0].map(aside).into_iter().find(is_free);
             match free.filter(|at| !covers(written, *at, extent)) {
                 Some(free) => at = free,
                 None => (cargo.text, cargo.price) = (String::new(), None),
             }
-            chips.fill(Area::around(at, cargo.extent(font)));
+            chips.fill(Rect::around(at, cargo.extent(font)));
         } else if !trip.is_queued
             && (cargo.packing != Packing::Parcel || self.pipe_of(trip.way).neck.is_none())
         {
@@ -351,7 +351,7 @@ impl Sheet<'_> {
         trip: &Trip,
         fall: f64,
         told: Option<&[Rect]>,
-        tags: Option<&mut Crowd>,
+        tags: Option<&mut Field>,
     ) -> Option<Figure> {
         let mut cargo = Cargo { badges: Vec::new(), price: None, ..self.cargo(trip.message) };
         if told.is_none() {
@@ -394,8 +394,8 @@ impl Sheet<'_> {
         self.picture.ends.push(EndMark { message, at, is_lost: true });
         let below =
             at.moved(0.0, f64::midpoint(extent.1, tag.1) + 2.0).inside((tag.0 + 10.0, tag.1), self.room());
-        let tags = tags.filter(|tags| tags.has_room(Area::around(below, tag)))?;
-        tags.fill(Area::around(below, tag));
+        let tags = tags.filter(|tags| tags.has_room(Rect::around(below, tag)))?;
+        tags.fill(Rect::around(below, tag));
         // A scene that fades the message fades its tag too.
         let hit = self.dressing.map(|_| Hit::Message(message, trip.copy));
         Some(Figure { hit, ..paint::tag(Glyph::Cross, &text, font, Tone::Lost, below) })

@@ -63,7 +63,11 @@ fn named(page: Page, extension: &str) -> String {
 fn drawing(page: Page) -> Drawing {
     let pictures = [page.world_on_screen, page.instrument_on_screen, page.on_screen];
     let on_screen = || pictures.iter().find_map(GetValue::get_value).and_then(|drawn| drawn());
-    let shown = if page.is_table.get_untracked() { None } else { on_screen() };
+    let mut shown = if page.is_table.get_untracked() { None } else { on_screen() };
+    // A file takes no taps.
+    for layer in shown.iter_mut().flat_map(|drawing| &mut drawing.layers) {
+        layer.retain(|figure| figure.class != "badge");
+    }
     shown.unwrap_or_else(|| {
         page.read(|model| {
             figure::drawing(model.title(), model.engine(), &model.view, &model.broken(), figure::WIDTH)

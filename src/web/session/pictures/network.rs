@@ -61,7 +61,11 @@ impl Network {
             view.network.has_orbits = has_orbits.get();
             view.network.has_links = has_links.get();
             view.network.has_names = has_names.get();
-            model.world(&view)
+            let mut world = model.world(&view);
+            if lightcone_app::tap_loses(model) {
+                world.offer_taps(lightcone_app::badge::Badge::Lose.sign());
+            }
+            world
         });
         Self { page, menus, has_orbits, has_links, has_names, world, stop: RwSignal::new(None) }
     }

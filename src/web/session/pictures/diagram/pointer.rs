@@ -373,7 +373,8 @@ impl Diagram {
     }
 
     fn hit(self, at: Point) -> Option<Hit> {
-        self.picture(|picture| picture.hit(at)).flatten()
+        let on_stage = self.kept.with_value(|kept| kept.stage.as_ref().map(|stage| stage.hit_on_lanes(at)));
+        on_stage.or_else(|| self.picture(|picture| picture.hit(at))).flatten()
     }
 
     /// Selects what is at a point, or holds that event against the selected one. Events that stand too close are

@@ -4,7 +4,7 @@ use lightcone_app::badge::Badge;
 use lightcone_app::subject::Subject;
 use lightcone_app::{Model, Msg, NetworkMsg, Selection, badge_of, tap_loses};
 use lightcone_diagram::shape::Point;
-use lightcone_diagram::{ArrowKind, Axis, Hit, Stage, words};
+use lightcone_diagram::{ArrowKind, Axis, Stage, words};
 use lightcone_engine::base::{Duration, NodeId, Sort};
 use lightcone_engine::sim::MessageRef;
 use web_sys::{KeyboardEvent, MouseEvent};
@@ -22,12 +22,8 @@ const MAX_CARDS: usize = 16;
 const MAX_MESSAGES: usize = 60;
 /// How many presses of a key delay a message by the whole window.
 const KEY_STEPS: f64 = 40.0;
-/// The least side of a target, in pixels.
-const SIDE: f64 = 24.0;
 /// The side of an arrival's grip. It covers the arrowhead too, or a finger's drag from there would scroll the page.
 const GRIP: f64 = 52.0;
-/// Where on an arrow without a chip its button may stand, the best place first.
-const ALONG: [f64; 5] = [0.5, 0.25, 0.75, 0.36, 0.64];
 
 /// What a target stands for.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -44,8 +40,6 @@ struct Placed {
     size: (f64, f64),
     name: String,
     badge: Option<Badge>,
-    /// Whether it has no text, so that its badge may stand in its middle.
-    is_bare: bool,
 }
 
 fn cards(stage: &Stage) -> impl Iterator<Item = Placed> {
@@ -53,27 +47,20 @@ fn cards(stage: &Stage) -> impl Iterator<Item = Placed> {
         let size = card.extent();
         let middle = Point::new(card.at.x + size.0 / 2.0, card.at.y + size.1 / 2.0);
         let (kind, name) = (Kind::Card(card.view.node), card.view.says());
-        Placed { kind, middle, size, name, badge: None, is_bare: false }
+        Placed { kind, middle, size, name, badge: None }
     })
 }
 
 /// A button on each message's chip, or else on its arrow, and a grip at each arrival that can be delayed.
 fn messages(stage: &Stage, model: &Model) -> Vec<Placed> {
     let (picture, trace) = (&stage.picture, model.trace());
-    // The buttons bear the badges.
     let is_crowded = picture.arrows.len() > MAX_MESSAGES && !tap_loses(model);
     if !model.is_network() || model.is_moving() || is_crowded {
         return Vec::new();
     }
     let mut all: Vec<Placed> = Vec::new();
-    let is_whole = |kind| {
-        !matches!(kind, ArrowKind::Stub | ArrowKind::Outside | ArrowKind::Through | ArrowKind::Injected)
-    };
-    let mut arrows: Vec<_> = picture
-        .arrows
-        .iter()
-        .filter(|it| is_whole(it.kind) && it.message.index() < trace.messages())
-        .collect();
+    let mut arrows: Vec<_> =
+        picture.arrows.iter().filter(|it| it.is_whole() && it.message.index() < trace.messages()).collect();
     // In the order of sending, which a loss does not change: a button that is moved in the document loses the focus.
     arrows.order_by_key(|it| (it.message.index(), it.copy));
     for arrow in arrows {
@@ -90,23 +77,8 @@ fn messages(stage: &Stage, model: &Model) -> Vec<Placed> {
                 size: (GRIP, GRIP),
                 name: String::new(),
                 badge: None,
-                is_bare: true,
             });
         }
-        let chip =
-            picture.labels.iter().find(|label| label.hit == Some(Hit::Message(arrow.message, arrow.copy)));
-        let (middle, width) = match chip {
-            Some(chip) => {
-                let at = picture.frame.turned(chip.at);
-                (Point::new(at.x, at.y - 4.5), chip.font.extent(&chip.text).0.max(SIDE))
-            }
-            None => {
-                // An arrow's middle may lie on a mark of a lane that it crosses.
-                let places = ALONG.map(|share| picture.frame.turned(arrow.from.toward(arrow.to, share)));
-                let hit = Some(Hit::Message(arrow.message, arrow.copy));
-                (places.into_iter().find(|at| picture.hit(*at) == hit).unwrap_or(places[0]), SIDE)
-            }
-        };
         let (what, from, to) = (
             words::carried(model.engine(), arrow.message),
             model.shown_name(name.from),
@@ -119,8 +91,9 @@ fn messages(stage: &Stage, model: &Model) -> Vec<Placed> {
             (None, _) => say!("stage.message", what, from, to),
             (Some(_), _) => say!("stage.lose", what, from, to),
         };
-        let (size, is_bare) = ((width, SIDE), chip.is_none());
-        all.push(Placed { kind: Kind::Message(name), middle, size, name: says, badge, is_bare });
+        let area = stage.button_of(arrow);
+        let (middle, size) = (area.middle(), (area.width, area.height));
+        all.push(Placed { kind: Kind::Message(name), middle, size, name: says, badge });
     }
     all
 }
@@ -188,7 +161,6 @@ impl Diagram {
                 let own = button();
                 own.clone()
                     .class("of-message")
-                    .class_by("is-bare", move || row.with(|it| it.is_bare))
                     .attr_by("aria-haspopup", move || {
                         row.with(|it| it.badge.is_none()).then(|| "menu".to_owned())
                     })

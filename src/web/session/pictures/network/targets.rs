@@ -1,7 +1,6 @@
 //! The world view's text twin: an unpainted SVG element with a name for each thing in the picture, which takes the
 //! pointer and the focus.
 
-use lightcone_app::badge::Badge;
 use lightcone_diagram::Hit;
 use lightcone_diagram::network::{LinkState, World};
 use lightcone_diagram::shape::Point;
@@ -81,7 +80,6 @@ impl Network {
         let map = svg("svg")
             .class("network-map")
             .class_by("loses", move || loses.get())
-            .child(scissors())
             .attrs(&[("role", "group"), ("aria-label", say!("network.nodes-and-packets"))])
             .attr_by("viewBox", move || Some(format!("0 0 {} {}", size.get().0, size.get().1)))
             .each(move || self.world.with(remarks).into_iter().enumerate().collect(), |row| row.0, remark)
@@ -151,12 +149,6 @@ impl Network {
         });
         shape
     }
-}
-
-/// The badge of a message that a tap loses, as a marker for the corner of its target.
-fn scissors() -> El {
-    let marker = svg("marker").attrs(&[("id", "scissors"), ("markerUnits", "userSpaceOnUse")]);
-    marker.child(svg("circle").attr("r", "9")).child(svg("text").attr("y", "4.5").text(Badge::Lose.sign()))
 }
 
 /// The id of a target's element.

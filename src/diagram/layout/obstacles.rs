@@ -1,0 +1,73 @@
+//! Tells the placer of the arrows and lanes, and of the places that labels had in the last picture.
+
+use super::Sheet;
+use crate::hit::Hit;
+use crate::picture::ArrowKind;
+use crate::place::{FLAW, Obstacle};
+use crate::shape::{Point, Rect, Shape};
+
+/// Among more arrows than this no label finds a place off the others, and the search would slow a large log. In a lesson,
+/// whose labels are few, the second number holds.
+const MAX_ARROWS: (usize, usize) = (48, 200);
+/// The length of an arrowhead at most, in pixels.
+const HEAD: f64 = 12.0;
+/// What it costs to cover a hairline, a lane, and a fuse.
+const HAIRLINE: f64 = 1.0;
+const LANE: f64 = 6.0;
+const FUSE: f64 = 25.0;
+
+impl Sheet<'_> {
+    /// Whether labels keep off the arrows.
+    pub(crate) fn minds_arrows(&self) -> bool {
+        self.picture.arrows.len() <= if self.is_sparse() { MAX_ARROWS.1 } else { MAX_ARROWS.0 }
+    }
+
+    /// The arrows must be laid.
+    pub(super) fn add_obstacles(&mut self) {
+        let (frame, minds_arrows) = (self.frame, self.minds_arrows());
+        for arrow in &self.picture.arrows {
+            let (hit, is_hairline) =
+                (Hit::Message(arrow.message, arrow.copy), self.details.hairlines.contains(&arrow.message));
+            let [from, bend, to] =
+                [arrow.from, arrow.via.unwrap_or(arrow.from), arrow.to].map(|at| frame.turned(at));
+            if arrow.has_tip && arrow.kind == ArrowKind::Lost {
+                self.field.block(to, if is_hairline { 4.0 } else { 9.0 });
+            }
+            if !minds_arrows {
+                continue;
+            }
+            for (from, to) in arrow.via.map(|_| (from, bend)).into_iter().chain([(bend, to)]) {
+                self.field.add(match is_hairline {
+                    true => Obstacle::Line(from, to, HAIRLINE),
+                    false => Obstacle::Arrow(from, to, Some(hit)),
+                });
+            }
+            if !is_hairline && arrow.has_tip && (arrow.received.is_some() || arrow.kind == ArrowKind::Outside)
+            {
+                let base = to.toward(bend, HEAD / to.distance(bend).max(HEAD));
+                self.field.add(Obstacle::Head(Rect::between(base, to).grown(2.0, 2.0)));
+            }
+        }
+        if !minds_arrows {
+            return;
+        }
+        for lane in &self.picture.lanes {
+            let [from, to] = [lane.from, lane.to].map(|x| frame.turned(Point::new(x, lane.y)));
+            self.field.add(Obstacle::Line(from, to, LANE));
+        }
+        for figure in self.details.aids.bars.iter().chain(&self.details.signs) {
+            match (figure.class, figure.shapes.first()) {
+                ("fuse", Some(&(Shape::Rect { at, width, height, .. }, _))) => {
+                    self.field.add(Obstacle::Area(Rect::new(at.x, at.y, width, height), FUSE, None));
+                }
+                ("pending", Some(&(Shape::Line(from, to), _))) => {
+                    self.field.add(Obstacle::Arrow(from, to, figure.hit))
+                }
+                _ => {}
+            }
+        }
+        for seat in self.held {
+            self.field.add(Obstacle::Area(seat.area, FLAW, Some(seat.owner)));
+        }
+    }
+}

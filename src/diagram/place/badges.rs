@@ -1,0 +1,52 @@
+//! The badge of a message, whose sign says what a tap on it does.
+
+use super::{Field, Wish};
+use crate::hit::Hit;
+use crate::shape::{Anchor, Drawing, Figure, Font, Point, Rect, Shape, Style};
+use crate::stage::chip::written;
+use crate::theme::Tone;
+
+/// A badge's diameter.
+pub(crate) const BADGE: f64 = 18.0;
+
+/// A badge around a point.
+pub fn badge(sign: &str, at: Point, owner: Option<Hit>) -> Figure {
+    let disc = (Shape::Circle { at, radius: BADGE / 2.0 }, Style::fill(Tone::Ink).edged(Tone::Panel, 1.0));
+    let shapes = vec![disc, written(sign, Font::Small, Tone::Panel, at, Anchor::Middle)];
+    Figure { shapes, hit: owner, ..Figure::new("badge", "", Tone::Ink) }
+}
+
+/// Puts a badge on the rim of each of these messages' areas, and widens the area to hold it.
+pub fn add_badges(drawing: &mut Drawing, all: Vec<(Hit, &str, &mut Rect)>) {
+    if all.is_empty() {
+        return;
+    }
+    let mut field = Field::of(drawing);
+    for (owner, sign, area) in all {
+        let own = |class: &str| {
+            drawing.layers.iter().flatten().any(|it| it.hit == Some(owner) && it.class == class)
+        };
+        if own("badge") {
+            continue;
+        }
+        // An area without a text is a piece of the message's arrow.
+        let is_bare = field.has_room(area.grown(-4.0, -4.0));
+        let (x, y) = (area.width / 2.0 + 4.0, area.height / 2.0);
+        let rim =
+            [(-x, 4.0 - y), (-x, 0.0), (x, 0.0), (-x, y), (x, -y), (x, y), (0.0, -y - 5.0), (0.0, y + 5.0)];
+        let offsets = is_bare.then_some((0.0, 0.0)).into_iter().chain(rim);
+        let room = (drawing.width, drawing.height);
+        let places =
+            Vec::from_iter(offsets.map(|(x, y)| area.middle().moved(x, y).inside((BADGE, BADGE), room)));
+        // The corners of its square are empty.
+        let wish = Wish { size: (14.0, 14.0), owner: Some(owner), arrows: &[owner], ..Wish::default() };
+        let cost = |at: &Point| {
+            let own = Rect::around(*at, wish.size);
+            field.covered(own, &wish) as u32 + if field.has_room(own) { 0 } else { u32::from(u16::MAX) }
+        };
+        let at = places.into_iter().min_by_key(cost).unwrap_or_default();
+        field.block(at, BADGE / 2.0);
+        *area = area.joined(Rect::around(at, (BADGE, BADGE)));
+        drawing.layers.push(vec![badge(sign, at, Some(owner))]);
+    }
+}
