@@ -85,7 +85,7 @@ fn thinned(picture: &Picture, mut marks: Vec<Figure>) -> Vec<Figure> {
 }
 
 /// A thin line with a dot on what its label names.
-fn leader(&Leader { from, to, tone }: &Leader) -> Figure {
+pub(crate) fn leader(&Leader { from, to, tone }: &Leader) -> Figure {
     let dot = chip::centred(to, 5.0, 5.0, 2.5);
     let shapes = vec![(Shape::Line(from, to), Style::line(Tone::Ink, 1.0)), (dot, Style::fill(Tone::Ink))];
     Figure { shapes, ..Figure::new("leader", "", tone) }

@@ -11,7 +11,6 @@ mod events;
 mod faces;
 mod labels;
 mod lanes;
-mod leaders;
 mod marks;
 mod measure;
 mod memory;

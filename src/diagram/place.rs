@@ -3,6 +3,7 @@
 //! Callers list the places to try, and decide what becomes of a label without a clean one. All is in pixels of the screen.
 
 mod badges;
+mod leaders;
 
 pub(crate) use self::badges::BADGE;
 pub use self::badges::{add_badges, badge};
@@ -11,6 +12,8 @@ use crate::shape::{Anchor, Drawing, Font, Point, Rect, Shape};
 
 /// The cost of a place at which a label misleads. Lesser costs only rank clean places.
 pub(crate) const FLAW: f64 = 200.0;
+/// The cost of a place that is only a little nearer to its own arrow than to another. A short leader is better.
+pub(crate) const DOUBT: f64 = 150.0;
 /// The cost of hiding nearly all of one's own arrow, and the length that should stay in sight.
 const HIDDEN: (f64, f64) = (40.0, 22.0);
 /// How far from its arrow a label may stand, and how much farther it keeps from the others.
@@ -70,6 +73,7 @@ impl Field {
             let is_arrow = figure.class == "arrow" || figure.kind == "arrow";
             for (shape, _) in figure.shapes.iter().filter(|(_, style)| style.opacity > 0.5) {
                 match (shape, figure.class) {
+                    (&Shape::Line(from, to), "leader") => field.add(Obstacle::Line(from, to, FLAW)),
                     (&Shape::Line(from, to), _) if is_arrow => {
                         field.add(Obstacle::Arrow(from, to, figure.hit))
                     }
@@ -158,21 +162,30 @@ impl Field {
         if wish.arrows.is_empty() || wish.is_passing {
             return 0.0;
         }
-        let (around, mut has_own) = (area.grown(MAX_OFF + MARGIN, MAX_OFF + MARGIN), false);
-        let [mut own, mut other] = [f64::INFINITY; 2];
-        for obstacle in &self.obstacles {
-            let Obstacle::Arrow(from, to, hit) = *obstacle else { continue };
-            let nearest = if wish.names(hit) { &mut own } else { &mut other };
-            has_own |= wish.names(hit);
-            if around.crossing(from, to).is_some() {
-                *nearest = nearest.min(distance(area, from, to));
+        let arrows = self.obstacles.iter().filter_map(|obstacle| match *obstacle {
+            Obstacle::Arrow(from, to, hit) => Some((from, to, wish.names(hit))),
+            _ => None,
+        });
+        let Some((start, end, _)) = arrows.clone().find(|arrow| arrow.2) else { return 0.0 };
+        // A prompt reply runs back along its request. Their chips differ in form, and may stand on either side.
+        let runs_back = |from: Point, to: Point| {
+            let (way, back) = (start.direction(end), from.direction(to));
+            way.x * back.x + way.y * back.y < -0.99 && to_segment(from.toward(to, 0.5), start, end) < 2.5
+        };
+        let (around, [mut own, mut other]) =
+            (area.grown(MAX_OFF + MARGIN, MAX_OFF + MARGIN), [f64::INFINITY; 2]);
+        for (from, to, is_own) in arrows.filter(|&(from, to, _)| around.crossing(from, to).is_some()) {
+            if is_own {
+                own = own.min(distance(area, from, to));
+            } else if !runs_back(from, to) {
+                other = other.min(distance(area, from, to));
             }
         }
         match own {
-            _ if !has_own => 0.0,
             _ if own > MAX_OFF => f64::INFINITY,
             0.0 if area.width > 0.0 && other > 1.0 => 0.0,
-            _ if other < own + MARGIN => FLAW,
+            _ if other < own + 0.5 => FLAW,
+            _ if other < own + MARGIN => DOUBT,
             _ => own / 4.0,
         }
     }
@@ -194,19 +207,6 @@ impl Field {
             }
         }
         best
-    }
-
-    /// What a leader costs for the arrows that it crosses.
-    pub(crate) fn crossed(&self, from: Point, to: Point) -> f64 {
-        let side = |a: Point, b: Point, at: Point| (b.x - a.x) * (at.y - a.y) - (b.y - a.y) * (at.x - a.x);
-        let end = to.toward(from, 3.0 / to.distance(from).max(3.0));
-        let crosses = |obstacle: &&Obstacle| match **obstacle {
-            Obstacle::Arrow(a, b, _) => {
-                side(a, b, from) * side(a, b, end) < 0.0 && side(from, end, a) * side(from, end, b) < 0.0
-            }
-            _ => false,
-        };
-        20.0 * self.obstacles.iter().filter(crosses).count() as f64
     }
 }
 

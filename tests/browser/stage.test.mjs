@@ -28,7 +28,9 @@ for (const [width, height, hand, axis, later, earlier] of [[1440, 900, MOUSE, "x
 
   if (ALL || hand === FINGER) pageTest(`a tap loses a message, and a second brings it back, at ${width} px`, at("#fallacies/2"), async ({ page }) => {
     await expectDelivered(page);
-    await tap(goods(page, "Lose"));
+    // On the scissors, which are drawn at the left end of the button.
+    const { y } = await middle(goods(page, "Lose"));
+    await hand.tap(page, { x: (await goods(page, "Lose").boundingBox()).x + 4, y });
     await expectLost(page);
     await tap(goods(page, "Bring back"));
     await expectDelivered(page);

@@ -11,6 +11,8 @@ const SLACK: f64 = 1.0;
 const MAX_OFF: f64 = 12.0;
 /// The classes of the figures that a placer puts beside something.
 const LABELS: [&str; 6] = ["chip", "label", "callout", "stamp", "badge", "fuse-label"];
+/// The classes of the lines that strike out an overwritten value on purpose.
+const STRIKE_OUTS: [&str; 3] = ["log-overwritten", "cluster-overwritten", "verdict"];
 
 /// What makes a picture hard to read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -141,6 +143,14 @@ impl<'d> Arrow<'d> {
         points.map(|at| off(area, at)).reduce(f64::min)
     }
 
+    /// Whether it runs back along another, as a prompt reply does. No place is nearer to one of the two.
+    fn runs_back(&self, other: &Self) -> bool {
+        let ((a, b), (c, d)) = (self.segments[0], other.segments[0]);
+        let cosine =
+            ((b.x - a.x) * (d.x - c.x) + (b.y - a.y) * (d.y - c.y)) / (a.distance(b) * c.distance(d));
+        cosine < -0.98 && other.distance(Rect::around(a.toward(b, 0.5), (0.0, 0.0)), 3.0).is_some()
+    }
+
     /// The copies of a broadcast have one label and one colour, and leave one place: their marks may be stacked.
     fn is_broadcast_with(&self, other: &Self) -> bool {
         let before = |it: &Self, end: &str| it.figure.name.split(end).next().map(str::to_owned);
@@ -210,8 +220,8 @@ struct Reading<'d> {
 
 /// All flaws of a drawing, each once.
 pub fn flaws(drawing: &Drawing) -> Vec<Found> {
-    let arrows = figures(drawing).filter_map(Arrow::of).collect();
-    let mut reading = Reading { drawing, inks: Vec::new(), lines: Vec::new(), arrows, found: Vec::new() };
+    let mut reading =
+        Reading { drawing, inks: Vec::new(), lines: Vec::new(), arrows: Vec::new(), found: Vec::new() };
     let shapes = figures(drawing).flat_map(|figure| figure.shapes.iter().map(move |shape| (figure, shape)));
     for (order, (figure, shape)) in shapes.enumerate() {
         reading.inks.extend(ink(shape).map(|area| Ink { order, figure, shape: &shape.0, area }));
@@ -221,7 +231,17 @@ pub fn flaws(drawing: &Drawing) -> Vec<Found> {
     let all = Vec::from_iter(figures(drawing));
     for (place, label) in all.iter().enumerate().filter(|(_, figure)| !words(figure).is_empty()) {
         reading.check_below(label, &all[..place]);
-        if LABELS.contains(&label.class) {
+    }
+    // Twins are two runs, whose messages have the same numbers.
+    let panels = all.iter().filter(|it| it.class == "twin").filter_map(|it| box_of(it));
+    let border = panels.skip(1).map(|panel| panel.y).fold(f64::INFINITY, f64::min);
+    for is_lower in [false, true] {
+        let arrows = all.iter().filter_map(|figure| Arrow::of(figure));
+        reading.arrows = arrows.filter(|it| (it.segments[0].0.y > border) == is_lower).collect();
+        let is_here = |label: &&&Figure| box_of(label).is_some_and(|it| (it.middle().y > border) == is_lower);
+        for label in
+            all.iter().filter(|it| LABELS.contains(&it.class) && !words(it).is_empty()).filter(is_here)
+        {
             reading.check_label(label);
         }
     }
@@ -259,9 +279,8 @@ impl Reading<'_> {
             line > order || !font.has_halo() && !between.any(|it| off(it.area, at) == 0.0)
         };
         let strikes = |&&(line, owner, segment): &&(usize, &Figure, Segment)| {
-            // What was overwritten is struck out on purpose.
             !std::ptr::eq(owner, figure)
-                && owner.class != "log-overwritten"
+                && !STRIKE_OUTS.contains(&owner.class)
                 && points_near(segment, shrunk(area, SLACK), 0.0).any(|at| is_seen(line, at))
         };
         if let Some((_, owner, _)) = self.lines.iter().find(strikes) {
@@ -301,7 +320,9 @@ impl Reading<'_> {
         let nearest = |all: &[&Arrow<'_>], area: Rect| {
             all.iter().filter_map(|arrow| arrow.distance(area, MAX_OFF)).fold(f64::INFINITY, f64::min)
         };
-        let is_near = |area: Rect| nearest(&named, area) < nearest(&others, area);
+        let rivals =
+            Vec::from_iter(others.iter().copied().filter(|it| !own.iter().any(|own| it.runs_back(own))));
+        let is_near = |area: Rect| nearest(&named, area) < nearest(&rivals, area);
         // A chip and the badge on its rim are read as one.
         let is_pair = |other: &&Figure| {
             other.hit == label.hit
@@ -328,7 +349,7 @@ impl Reading<'_> {
 pub fn unsaid(drawing: &Drawing, named: &[(Hit, String)]) -> Vec<Found> {
     let is_unsaid = |(hit, text): &&(Hit, String)| {
         let own = || figures(drawing).filter(|figure| figure.hit == Some(*hit));
-        let has_label = own().any(|it| matches!(it.class, "chip" | "callout"))
+        let has_label = own().any(|it| matches!(it.class, "chip" | "callout" | "heart"))
             || figures(drawing).any(|figure| words(figure).contains(text.as_str()));
         own().any(|it| matches!(it.class, "arrow" | "event") || it.kind == "arrow") && !has_label
     };

@@ -115,8 +115,10 @@ pub fn spotlight_faults(model: &Model, layout: &Layout) -> Vec<String> {
 pub fn named(model: &Model, light: &Spotlight) -> Vec<(Hit, String)> {
     let (trace, carried) = (model.trace(), |it| lightcone::diagram::words::carried(model.engine(), it));
     let messages = light.named_messages.iter().map(|&it| (Hit::Message(it, 0), carried(it)));
-    // A callout speaks for its event.
-    let marked = Vec::from_iter(model.broken().iter().map(|mark| mark.event));
+    // A callout speaks for its event, and so does the bar of an operation.
+    let ends =
+        trace.notes().filter(|note| note.kind.is_operation()).flat_map(|note| [note.began, note.ended]);
+    let marked = Vec::from_iter(model.broken().iter().map(|mark| mark.event).chain(ends.flatten()));
     let is_deed = |event: &&EventId| {
         matches!(trace.kind(**event), EventKind::Local | EventKind::Decide) && !marked.contains(event)
     };

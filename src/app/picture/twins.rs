@@ -10,7 +10,7 @@ use lightcone_diagram::aids::LaneAids;
 use lightcone_diagram::aids::twins::{self, Half, Panel};
 use lightcone_diagram::instruments::{self, DialState, Input, Instrument};
 use lightcone_diagram::{Broken, Index, LabelMemory, Selection, Source, Spotlight, View};
-use lightcone_engine::base::TrueTime;
+use lightcone_engine::base::{EventId, TrueTime};
 use lightcone_engine::sim::{Act, Recording, Setup, Tape};
 
 use super::{PictureCache, of_engine};
@@ -96,7 +96,9 @@ impl PictureCache {
             [Evidence::new(model.engine(), &spec, is_over), Evidence::new(engine, &twin.spec, is_over)];
         let lane_aids = self.fuses.lane_aids(model, &spec, model.engine(), now);
         let mut memory = std::mem::take(&mut self.labels[1]);
-        let own = Side { model, run: &runs[0], is_own: true, is_still: self.is_still };
+        let light = super::spotlight::of(model, &view, &model.broken(), &mut self.timers);
+        let named = light.map(|light| light.named_events).unwrap_or_default();
+        let own = Side { model, run: &runs[0], is_own: true, is_still: self.is_still, named: &named };
         let own = self.with_source(model, |source| own.draw(source, &view, lane_aids, &mut memory));
         self.labels[1] = memory;
 
@@ -106,7 +108,7 @@ impl PictureCache {
         let source = Source { broken: &broken, ..of_engine(engine, &twin.index, &twin.causality, &flights) };
         // Events of the step's own run mean nothing in the other.
         let view = View { selection: Selection::Nothing, second: None, named: Vec::new(), cut: None, ..view };
-        let other = Side { model, run: &runs[1], is_own: false, is_still: self.is_still };
+        let other = Side { model, run: &runs[1], is_own: false, is_still: self.is_still, named: &[] };
         let other = other.draw(&source, &view, lane_aids, &mut self.labels[2]);
 
         let half = |nth: usize, picture| Half {
@@ -140,6 +142,8 @@ struct Side<'a> {
     /// Whether it is the step's own, on which the learner acts.
     is_own: bool,
     is_still: bool,
+    /// The events that the step's sentences name.
+    named: &'a [EventId],
 }
 
 impl Side<'_> {
@@ -203,6 +207,7 @@ impl Side<'_> {
         let messages: Vec<_> = engine.trace().message_ids().collect();
         let named_messages = if messages.len() <= MAX_NAMED { messages.clone() } else { Vec::new() };
         let mut light = Spotlight { messages, named_messages, is_sparse: true, ..Spotlight::default() };
+        light.named_events = self.named.to_vec();
         if let Some(step) =
             model.guide().staging().filter(|_| model.has_open_question() && !model.is_advancing())
         {

@@ -3,8 +3,10 @@
 use lightcone_engine::base::{Duration, EventId, NodeId, TrueTime};
 
 use super::{End, Exchange, Message, SIMULTANEOUS, Viewport};
-use crate::lanes::Lanes;
-use crate::shape::{Font, Point};
+use crate::hit::Hit;
+use crate::lanes::{Lanes, before_end};
+use crate::place::{FLAW, Field, Obstacle, Wish, beside_arrow};
+use crate::shape::{Font, Point, Rect};
 use crate::theme::{Colour, Tone};
 
 /// The least distance in pixels between two instants that can be tapped.
@@ -58,8 +60,7 @@ pub(super) struct Layout<'a> {
     slope: f64,
     /// Each instant with its place on the axis.
     knots: Vec<(TrueTime, f64)>,
-    /// The middle and extent of all that a label must not cover.
-    taken: Vec<(Point, (f64, f64))>,
+    field: Field,
     is_complete: bool,
 }
 
@@ -148,7 +149,7 @@ impl<'a> Layout<'a> {
             breaks,
             slope,
             knots,
-            taken: Vec::new(),
+            field: Field::new(0.0, 0.0),
             is_complete: true,
         };
         layout.place_labels();
@@ -186,15 +187,33 @@ impl<'a> Layout<'a> {
         }
     }
 
+    fn obstacles(&self) -> Field {
+        let (corner, names) = (
+            self.lanes.at(self.length, self.lanes.breadth),
+            self.lanes.at(self.start - 2.0, self.lanes.breadth),
+        );
+        let mut field = Field::new(corner.x, corner.y);
+        field.fill(Rect::between(Point::default(), names));
+        self.exchange.events.iter().for_each(|event| field.block(self.dot(event.id), 4.0));
+        for message in &self.exchange.messages {
+            let (from, to) = (self.dot(message.sent), self.tip(message));
+            field.add(Obstacle::Arrow(from, to, Some(Hit::Event(message.sent))));
+            match message.received() {
+                Some(_) => {
+                    field.add(Obstacle::Head(Rect::around(before_end([from, from, to], 11.0), (9.0, 9.0))))
+                }
+                None => field.block(to, 9.0),
+            }
+        }
+        field
+    }
+
     /// Harm, defences and folds come first, so that theirs are not the labels that are left out.
     fn place_labels(&mut self) {
         let exchange = self.exchange;
-        self.taken = exchange.events.iter().map(|event| (self.dot(event.id), (8.0, 8.0))).collect();
+        self.field = self.obstacles();
         let (lost, received): (Vec<_>, Vec<_>) =
             exchange.messages.iter().partition(|message| message.received().is_none());
-        for message in &lost {
-            self.taken.push((self.tip(message), (18.0, 18.0)));
-        }
         let (decisive, others): (Vec<_>, Vec<_>) = exchange
             .notes
             .iter()
@@ -217,7 +236,7 @@ impl<'a> Layout<'a> {
                 if is_above { -1.0 } else { 1.0 },
                 if self.lanes.is_upright { 13.0 } else { 8.0 },
             );
-            self.place(label, places);
+            self.place(label, &places, &[]);
         }
         for message in lost {
             self.place_chip(message);
@@ -227,7 +246,7 @@ impl<'a> Layout<'a> {
                 let beside = Point::new(tip.x + 13.0 + label.font.extent(text).0 / 2.0, tip.y);
                 let places =
                     [vec![beside, beside.toward(tip, 2.0)], self.around(&label, tip, 1.0, 12.0)].concat();
-                self.place(label, places);
+                self.place(label, &places, &[]);
             }
         }
         received
@@ -244,32 +263,38 @@ impl<'a> Layout<'a> {
         let mut places = ON_ARROW.map(|share| from.toward(to, share)).to_vec();
         // A short arrow has its chip beside it.
         let (width, height) = label.font.extent(label.text);
-        let clear = if message.received().is_some() { 7.0 } else { 12.0 };
-        let off = self.lanes.at(clear + if self.lanes.is_upright { height } else { width } / 2.0, 0.0);
-        let sides = if self.lanes.is_upright { [1.0, -1.0] } else { [-1.0, 1.0] };
-        let beside = sides.map(|side| Point::new(middle.x + side * off.x, middle.y + side * off.y));
+        let on_arrow = places.len();
         if self.lanes.is_upright {
-            places.extend(beside);
-            places.extend(self.around(&label, middle, 1.0, clear));
+            places.extend(beside_arrow(from, to, (width, height)));
+            places.extend(self.around(
+                &label,
+                middle,
+                1.0,
+                if message.received().is_some() { 7.0 } else { 12.0 },
+            ));
         } else {
             if from.y > self.lanes.breadth - self.lanes.first - 1.0 {
                 places.extend(self.around(&label, from, 1.0, 6.0).into_iter().take(3));
             }
             // On another arrow it would name that one.
-            let is_clear = |at: &Point| {
-                self.exchange.messages.iter().all(|other| {
-                    let other = self.dot(other.sent).toward(self.tip(other), 0.5);
-                    (other.x - at.x).abs() > width / 2.0 || (other.y - at.y).abs() > height / 2.0
-                })
-            };
-            places.extend(beside.into_iter().filter(is_clear));
+            let wish = Wish { size: (width, height), ..Wish::default() };
+            let off = width / 2.0 + if message.received().is_some() { 7.0 } else { 12.0 };
+            let is_clear = |at: &Point| self.field.covered(Rect::around(*at, wish.size), &wish) < FLAW;
+            places.extend([-off, off].map(|x| middle.moved(x, 0.0)).into_iter().filter(is_clear));
             // The last resort is the margin beyond an end that lies on an outer lane.
             for (lane, side) in [(0, -1.0), (self.lanes.count - 1, 1.0)] {
                 let end = [from, to].into_iter().find(|end| (end.y - self.lanes.across(lane)).abs() < 1.0);
                 places.extend(end.map(|end| end.moved(0.0, side * (6.0 + height / 2.0))));
             }
+            // Above or below another send it would seem to name that one.
+            let others = self.exchange.messages.iter().filter(|other| other.sent != message.sent);
+            let sends = Vec::from_iter(
+                others.map(|other| self.dot(other.sent).x).filter(|x| (x - from.x).abs() > 1.0),
+            );
+            let off_arrow = places.split_off(on_arrow);
+            places.extend(off_arrow.into_iter().filter(|at| sends.iter().all(|x| (x - at.x).abs() >= DOT)));
         }
-        self.place(label, places);
+        self.place(label, &places, &[Hit::Event(message.sent)]);
     }
 
     /// Places below a point and above it, those on `side` first, moved sideways into the picture.
@@ -298,34 +323,27 @@ impl<'a> Layout<'a> {
                 let half = self.lanes.at(extent.0 / 2.0 + 3.0, extent.1 / 2.0 + 3.0);
                 let edges =
                     [half.y, self.lanes.breadth - half.y].map(|across| self.lanes.at(along + half.x, across));
-                let at = self.take(extent, edges.to_vec());
+                let at = self.take(extent, &edges, &[]);
                 self.ticks.push((along, *tone, text, at));
             }
         }
     }
 
-    fn place(&mut self, label: Label<'a>, places: Vec<Point>) {
-        match self.take(label.font.extent(label.text), places) {
+    fn place(&mut self, label: Label<'a>, places: &[Point], arrows: &[Hit]) {
+        match self.take(label.font.extent(label.text), places, arrows) {
             Some(at) => self.labels.push((label, at)),
             None => self.is_complete = false,
         }
     }
 
-    /// Reserves the first of these places that is free.
-    fn take(&mut self, (width, height): (f64, f64), places: Vec<Point>) -> Option<Point> {
-        let (origin, corner) =
-            (self.lanes.at(self.start, 0.0), self.lanes.at(self.length, self.lanes.breadth));
-        let is_free = |at: &Point| {
-            let is_inside = (origin.x + width / 2.0..=corner.x - width / 2.0).contains(&at.x)
-                && (origin.y + height / 2.0..=corner.y - height / 2.0).contains(&at.y);
-            is_inside
-                && self.taken.iter().all(|(other, extent)| {
-                    (at.x - other.x).abs() > (width + extent.0) / 2.0 + 1.0
-                        || (at.y - other.y).abs() > (height + extent.1) / 2.0 + 1.0
-                })
-        };
-        let at = places.into_iter().find(is_free)?;
-        self.taken.push((at, (width, height)));
+    /// Reserves the best of these places that is free. Messages are known by their sends.
+    fn take(&mut self, size: (f64, f64), places: &[Point], arrows: &[Hit]) -> Option<Point> {
+        let wish = Wish { size, arrows, ..Wish::default() };
+        let (at, _) = self
+            .field
+            .best(&wish, places)
+            .or_else(|| self.field.best(&Wish { arrows: &[], ..wish }, places))?;
+        self.field.fill(Rect::around(at, size));
         Some(at)
     }
 }

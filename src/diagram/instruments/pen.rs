@@ -2,8 +2,10 @@
 
 use lightcone_engine::sim::Icon;
 
-use crate::draw::{burst, head};
+use crate::draw::{burst, head, leader};
 use crate::hit::Hit;
+use crate::picture::Leader;
+use crate::place::Field;
 use crate::shape::{Anchor, Drawing, Figure, Font, Point, Rect, Shape, Style};
 use crate::stage::{chip, icons};
 use crate::theme::{Colour, Tone};
@@ -52,17 +54,63 @@ impl Pen {
         let is_alike =
             |(other, own): &(Shape, Style)| *own == style && style.fill.is_none() && !is_text(other);
         let last = self.drawing.layers.last_mut().and_then(|layer| layer.last_mut());
-        let last = last.filter(|it| !matches!(it.kind, "arrow" | "head"));
+        let last = last.filter(|it| !matches!(it.kind, "arrow" | "curve" | "head"));
         match last.filter(|it| it.class == self.class && (is_text(&shape) || it.shapes.iter().all(is_alike)))
         {
             Some(figure) => figure.shapes.push((shape, style)),
-            None => self.figure(Figure::new(self.class, "", Tone::Ink).with(shape, style)),
+            None => self.part("", shape, style),
         }
     }
 
     /// The boxes of all texts so far.
     pub(super) fn written(&self) -> impl Iterator<Item = Rect> {
         self.drawing.shapes().filter_map(|(shape, _)| Rect::of_text(shape))
+    }
+
+    /// What labels must keep off so far.
+    pub(super) fn field(&self) -> Field {
+        Field::of(&self.drawing)
+    }
+
+    /// A line from the rim of a label's box to what it names.
+    pub(super) fn leader(&mut self, label: Rect, foot: Point) {
+        self.figure(leader(&Leader {
+            from: label.grown(-4.0, -4.0).nearest(foot),
+            to: foot,
+            tone: Tone::Ink,
+        }));
+    }
+
+    /// An arrow along a curve.
+    pub(super) fn curved_arrow(&mut self, points: Vec<Point>, style: Style) {
+        let [.., from, to] = points[..] else { return };
+        self.part("curve", Shape::Path { points, closed: false }, style);
+        let fill = Style::fill(style.stroke.unwrap_or(Tone::Ink));
+        self.part("head", head(from, to, 7.0 + 2.0 * style.width), fill);
+    }
+
+    /// Shortens each [`Self::curved_arrow`] of a class until its head lies below no later box or disc.
+    pub(super) fn uncover_heads(&mut self, class: &str) {
+        let covers = |(shape, style): &(Shape, Style)| match *shape {
+            _ if style.fill.is_none() => None,
+            Shape::Rect { at, width, height, .. } => Some(Rect::new(at.x, at.y, width, height)),
+            Shape::Circle { at, radius } => Some(Rect::around(at, (2.0 * radius, 2.0 * radius))),
+            _ => None,
+        };
+        let covers = Vec::from_iter(self.drawing.shapes().filter_map(covers));
+        let mut figures = self.drawing.layers.iter_mut().flatten().filter(|it| it.class == class);
+        while let Some([(Shape::Path { points, .. }, line)]) = figures.next().map(|it| &mut it.shapes[..]) {
+            let Some([(tip, _)]) = figures.next().map(|it| &mut it.shapes[..]) else { return };
+            let length = 7.0 + 2.0 * line.width;
+            while let [.., from, to] = points[..] {
+                *tip = head(from, to, length);
+                let area = Rect::between(to, to.toward(from, length / to.distance(from).max(0.1)));
+                points.pop();
+                if !covers.iter().any(|cover| cover.overlaps(area)) {
+                    break;
+                }
+            }
+        }
     }
 
     /// All opaque rectangles so far.
@@ -153,16 +201,16 @@ impl Pen {
         }
         if distance > 0.0 {
             let fill = Style::fill(style.stroke.unwrap_or(Tone::Ink)).faint(style.opacity);
-            self.part_of_arrow("head", head(from, to, length), fill);
+            self.part("head", head(from, to, length), fill);
         }
     }
 
     /// A piece of an arrow's line.
     pub(super) fn shaft(&mut self, from: Point, to: Point, style: Style) {
-        self.part_of_arrow("arrow", Shape::Line(from, to), style);
+        self.part("arrow", Shape::Line(from, to), style);
     }
 
-    fn part_of_arrow(&mut self, kind: &'static str, shape: Shape, style: Style) {
+    fn part(&mut self, kind: &'static str, shape: Shape, style: Style) {
         self.figure(
             Figure { hit: self.owner, ..Figure::new(self.class, kind, Tone::Ink) }.with(shape, style),
         );

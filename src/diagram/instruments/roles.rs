@@ -51,9 +51,8 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
     instrument.handles.extend(stores::fence_handle(&mut pen, &rows));
     taken.extend(instrument.handles.iter().map(|handle| handle.area));
     taken.extend(marks::breach(&mut pen, &rows));
-    let arrows: Vec<_> = labels.iter().filter_map(messages::Label::arrow).collect();
     for label in labels {
-        label.draw(&mut pen, &rows, &arrows, &mut taken, &mut instrument);
+        label.draw(&mut pen, &rows, &mut taken, &mut instrument);
     }
     let drawing = pen.finish(say!("instrument.roles"), description(input, &roles));
     Ok(Instrument { drawing, twin: twin(input, &roles), ..instrument })

@@ -1,10 +1,12 @@
 //! Places the badges that say what a tap on a message does: each on its chip, or else on its arrow.
 
-use super::Sheet;
+use super::{Need, Sheet, Text, Tie};
 use crate::hit::Hit;
+use crate::overlays::letters::along;
 use crate::picture::{Arrow, ArrowKind};
-use crate::place::{BADGE, Wish, beside_arrow};
-use crate::shape::{Point, Rect};
+use crate::place::BADGE;
+use crate::shape::{Font, Point};
+use crate::theme::Tone;
 
 impl Sheet<'_> {
     /// The sign of an arrow's badge, if it has one.
@@ -25,16 +27,11 @@ impl Sheet<'_> {
             let owner = Hit::Message(arrow.message, arrow.copy);
             let has_none = |_: &&str| self.details.badges.iter().all(|badge| badge.0 != owner);
             let Some(sign) = self.sign_of(arrow).filter(has_none) else { continue };
-            let [from, to] = [arrow.from, arrow.to].map(|at| self.frame.turned(at));
-            let wish = Wish { size: (BADGE, BADGE), owner: Some(owner), arrows: &[owner], ..Wish::default() };
-            let mut places = Vec::from_iter(self.on_arrow(place).into_iter().map(|at| self.frame.turned(at)));
-            places.extend([0.15, 0.85].map(|share| from.toward(to, share)));
-            places.extend(beside_arrow(from, to, wish.size));
+            let (size, feet) = ((BADGE, BADGE), self.feet_on(place));
+            let tie = Tie { owner: Some(owner), arrows: &[owner], feet: &feet, need: Need::Named };
+            let seat = self.seat(Text(sign, Font::Small, Tone::Ink), size, &along(self, place, size), tie);
             // A strip without a ruler is closed to labels.
-            let cost = |at: &&Point| self.field.covered(Rect::around(**at, wish.size), &wish) as u32;
-            let best = self.field.best(&wish, &places).map(|(at, _)| at);
-            let at = best.or_else(|| places[..9.min(places.len())].iter().min_by_key(cost).copied());
-            self.set_badge(owner, sign, at.unwrap_or(from));
+            self.set_badge(owner, sign, seat.unwrap_or(self.frame.turned(feet[0])));
         }
     }
 }

@@ -5,7 +5,7 @@
 use super::{MAX_TEXTS, Row, Seat, Sheet};
 use crate::hit::Hit;
 use crate::picture::{Label, Leader};
-use crate::place::{FLAW, Obstacle, Wish};
+use crate::place::{DOUBT, FLAW, Obstacle, Wish};
 use crate::shape::{Anchor, Font, Point, Rect};
 use crate::theme::Tone;
 
@@ -13,6 +13,8 @@ use crate::theme::Tone;
 const ALONG: [f64; 7] = [0.5, 0.36, 0.64, 0.25, 0.75, 0.43, 0.57];
 /// The cost of a leader, with its length in pixels, for which a label that is only wanted is left out instead.
 const MAX_LEADER: f64 = 60.0;
+/// How far from the middle of a mark a leader ends, in pixels.
+const RIM: f64 = 12.0;
 
 /// What a label says, and how.
 #[derive(Clone, Copy)]
@@ -86,8 +88,12 @@ impl Sheet<'_> {
             self.kept(text.0, &wish, origin).or_else(|| self.chosen_place(&wish, middles, tie))?;
         let area = Rect::around(middle, size);
         self.details.misplaced += usize::from(cost >= FLAW);
-        if let Some(foot) = foot {
-            self.field.add(Obstacle::Line(area.nearest(foot), foot, FLAW));
+        let is_far = |foot: &Point| !tie.arrows.is_empty() || area.nearest(*foot).distance(*foot) > RIM + 5.0;
+        if let Some(foot) = foot.filter(is_far) {
+            // It ends on an arrow, or at the rim of a mark.
+            let (edge, rim) = (area.nearest(foot), if tie.arrows.is_empty() { RIM } else { 0.0 });
+            let foot = foot.toward(edge, rim / foot.distance(edge).max(1.0));
+            self.field.add(Obstacle::Line(edge, foot, FLAW));
             let [from, to] = [area.grown(-4.0, -4.0).nearest(foot), foot].map(|at| frame.turned(at));
             self.picture.leaders.push(Leader { from, to, tone: text.2 });
         }
@@ -108,7 +114,12 @@ impl Sheet<'_> {
         (!wish.is_passing && cost < limit && self.field.has_room(area)).then_some((area.middle(), foot, cost))
     }
 
-    /// The same for a label that is free to choose.
+    /// Whether labels may get leaders: in lessons and stories, which have few.
+    pub(crate) fn draws_leaders(&self) -> bool {
+        self.is_sparse() || self.labels_all()
+    }
+
+    /// The place of a label that is free to choose.
     fn chosen_place(
         &self,
         wish: &Wish<'_>,
@@ -119,13 +130,18 @@ impl Sheet<'_> {
         places.dedup();
         let near = self.field.best(wish, &places).map(|(middle, cost)| (middle, None, cost));
         let cost = near.map_or(f64::INFINITY, |near| near.2);
-        if cost < FLAW || wish.is_passing || !(self.is_sparse() || self.labels_all()) {
+        if cost < DOUBT || wish.is_passing || !self.draws_leaders() {
             return near;
         }
         let feet = Vec::from_iter(tie.feet.iter().map(|&foot| self.frame.turned(foot)));
-        let led = self.led(wish, &feet, if tie.need == Need::Named { cost } else { MAX_LEADER });
+        let mut boxes = self.label_boxes();
+        boxes.extend(
+            self.cards.iter().map(|card| Rect::new(card.at.x, card.at.y, card.extent().0, card.extent().1)),
+        );
+        let led =
+            self.field.led(wish, &feet, &boxes, if tie.need == Need::Named { cost } else { MAX_LEADER });
         led.map(|(middle, foot, cost)| (middle, Some(foot), cost))
-            .or(near.filter(|_| tie.need == Need::Named))
+            .or(near.filter(|_| cost < FLAW || tie.need == Need::Named))
     }
 
     /// [`Self::put_tied`] for lines that must be seen, one below the other: without a free place they stand at
@@ -157,12 +173,12 @@ impl Sheet<'_> {
     }
 
     /// The boxes of all labels and badges so far, on the screen.
-    pub(super) fn label_boxes(&self) -> Vec<Rect> {
+    fn label_boxes(&self) -> Vec<Rect> {
         let labels = self.picture.labels.iter().map(|label| self.picture.box_of(label));
         labels.chain(self.details.badges.iter().map(|badge| Rect::around(badge.2, (16.0, 16.0)))).collect()
     }
 
-    pub(super) fn covers_label(&self, area: Rect) -> bool {
+    fn covers_label(&self, area: Rect) -> bool {
         self.label_boxes().iter().any(|label| label.overlaps(area.grown(2.0, 0.0)))
     }
 
@@ -263,6 +279,18 @@ impl Sheet<'_> {
             .into_iter()
             .flat_map(|along| (0..crossed as u32).map(move |gap| (f64::from(gap) + along) / crossed));
         gaps.map(|share| arrow.from.toward(arrow.to, share)).collect()
+    }
+
+    /// Where a leader may end on an arrow.
+    pub(crate) fn feet_on(&self, arrow: usize) -> Vec<Point> {
+        let (mut feet, arrow) = (self.on_arrow(arrow), &self.picture.arrows[arrow]);
+        feet.extend(
+            [0.15, 0.85]
+                .map(|share| arrow.from.toward(arrow.to, share))
+                .into_iter()
+                .filter(|_| arrow.via.is_none()),
+        );
+        feet
     }
 
     /// Places along a band from left to right, `off` pixels from its middle line, where the label fits between its ends.

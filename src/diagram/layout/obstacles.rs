@@ -36,16 +36,19 @@ impl Sheet<'_> {
             if !minds_arrows {
                 continue;
             }
-            for (from, to) in arrow.via.map(|_| (from, bend)).into_iter().chain([(bend, to)]) {
+            let has_head = arrow.has_tip && (arrow.received.is_some() || arrow.kind == ArrowKind::Outside);
+            let back = |length: f64| to.toward(bend, length / to.distance(bend).max(2.0 * length));
+            let end = if has_head && !is_hairline {
+                self.field.add(Obstacle::Head(Rect::between(back(HEAD), to).grown(2.0, 2.0)));
+                back(0.6 * HEAD)
+            } else {
+                to
+            };
+            for (from, to) in arrow.via.map(|_| (from, bend)).into_iter().chain([(bend, end)]) {
                 self.field.add(match is_hairline {
                     true => Obstacle::Line(from, to, HAIRLINE),
                     false => Obstacle::Arrow(from, to, Some(hit)),
                 });
-            }
-            if !is_hairline && arrow.has_tip && (arrow.received.is_some() || arrow.kind == ArrowKind::Outside)
-            {
-                let base = to.toward(bend, HEAD / to.distance(bend).max(HEAD));
-                self.field.add(Obstacle::Head(Rect::between(base, to).grown(2.0, 2.0)));
             }
         }
         if !minds_arrows {

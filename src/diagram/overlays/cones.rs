@@ -141,9 +141,14 @@ pub(crate) fn name(sheet: &mut Sheet<'_>) {
             edge.min(far) + size.x / 2.0 + 4.0 <= at.x && at.x <= edge.max(far) - size.x / 2.0 - 4.0
         };
         let off = size.y / 2.0 + 16.0;
-        let places = [0.6, 0.8, 0.4].into_iter().flat_map(|share| {
+        let places = [0.6, 0.8, 0.4, 0.92].into_iter().flat_map(|share| {
             [off, -off, off + 24.0].map(|down| Point::new(apex.x + (edge - apex.x) * share, apex.y + down))
         });
-        sheet.put(text, places.filter(is_inside));
+        // It has no box, so the ruler's marks or a lane would strike through it.
+        let is_clear = |at: &Point| {
+            at.y - size.y / 2.0 > sheet.frame.ruler()
+                && sheet.rows.iter().all(|row| (row.y - at.y).abs() > size.y / 2.0)
+        };
+        sheet.put(text, Vec::from_iter(places.filter(is_inside).filter(is_clear)));
     }
 }

@@ -182,7 +182,10 @@ fn put_chip(sheet: &mut Sheet<'_>, group: &[usize], words: &str, need: Option<Ne
     let group = if sign.is_some() { &group[..1] } else { group };
     let hits = Vec::from_iter(group.iter().map(|&it| Hit::Message(arrows[it].message, arrows[it].copy)));
     let ((width, height), beside) = (text.1.extent(words), sign.map_or(0.0, |_| BESIDE));
-    let (size, feet) = ((width + beside, height), need.map(|_| sheet.on_arrow(place)).unwrap_or_default());
+    let (size, feet) = (
+        (width + beside, height),
+        need.filter(|_| sheet.draws_leaders()).map(|_| sheet.feet_on(place)).unwrap_or_default(),
+    );
     let need = if arrow.kind == ArrowKind::InFlight && sheet.is_moving { Some(Need::Passing) } else { need };
     let tie = Tie { owner: Some(hits[0]), arrows: &hits, feet: &feet, need: need.unwrap_or_default() };
     let Some(middle) = sheet.seat(text, size, &places(sheet, place, size), tie) else { return false };
@@ -220,11 +223,13 @@ fn write(sheet: &mut Sheet<'_>, is_wanted: &dyn Fn(&Sheet<'_>, &Candidate) -> bo
         let is_flying = arrow.kind == ArrowKind::InFlight;
         let is_single = trace.is_of_log() || sheet.labels_all() || is_flying && !sheet.is_sparse();
         let is_alike = |other: &&Candidate| !is_single && other.text == it.text && other.place != it.place;
-        let broadcast = all.iter().filter(is_alike).filter(|other| other.origin == it.origin);
+        let broadcast = all.iter().filter(|other| other.origin == it.origin).filter(is_alike);
         let group = Vec::from_iter([it].into_iter().chain(broadcast).map(|own| own.place));
-        if put_chip(sheet, &group, &it.text, Some(if it.is_named { Need::Named } else { Need::Wanted })) {
+        let need = Some(if it.is_named { Need::Named } else { Need::Wanted });
+        let short = it.text.strip_suffix(say!("arrow.again-label")).and_then(|it| it.strip_suffix(", "));
+        if [it.text.as_str()].into_iter().chain(short).any(|text| put_chip(sheet, &group, text, need)) {
             let is_covered = |other: &&Candidate| equal.iter().any(|own| own.origin == other.origin);
-            sheet.chipped.extend(all.iter().filter(is_alike).filter(is_covered).map(|other| other.place));
+            sheet.chipped.extend(all.iter().filter(is_covered).filter(is_alike).map(|other| other.place));
         }
     }
 }
@@ -242,7 +247,7 @@ fn places(sheet: &Sheet<'_>, place: usize, size: (f64, f64)) -> Vec<Point> {
 }
 
 /// Places on an arrow for a label of this size, and then beside it.
-pub(super) fn along(sheet: &Sheet<'_>, place: usize, size: (f64, f64)) -> Vec<Point> {
+pub(crate) fn along(sheet: &Sheet<'_>, place: usize, size: (f64, f64)) -> Vec<Point> {
     let (Arrow { from, via, to, .. }, frame) = (&sheet.picture.arrows[place], &sheet.frame);
     let mut places = sheet.on_arrow(place);
     if via.is_none() && sheet.minds_arrows() {

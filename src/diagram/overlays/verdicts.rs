@@ -14,7 +14,7 @@
 //! The scene's own claims.
 
 use lightcone_analysis::Relation;
-use lightcone_engine::base::EventId;
+use lightcone_engine::base::{EventId, Sort};
 use lightcone_engine::sim::EventKind;
 use lightcone_words::{english, translate};
 
@@ -76,7 +76,9 @@ fn draw(sheet: &mut Sheet<'_>) {
         sheet.picture.breaches.push(breach);
     }
     sheet.picture.breaches.extend(on_other_lanes);
-    for (place, (broken, row, clear)) in labels.into_iter().enumerate() {
+    let mut labels = Vec::from_iter(labels.into_iter().enumerate());
+    labels.order_by_key(|(_, (broken, ..))| !broken.is_failure());
+    for (place, (broken, row, clear)) in labels {
         let Breach { at, tone, .. } = sheet.picture.breaches[first + place];
         let is_large = broken.is_failure() && !frame.is_vertical && frame.gap >= 90.0;
         let (says, room) = (translate(&broken.says), sheet.view.width - 30.0);

@@ -262,7 +262,11 @@ fn draw_delays(sheet: &mut Sheet<'_>) -> Vec<usize> {
     if delays.len() > MAX_DELAYS {
         return Vec::new();
     }
-    for (place, text) in &delays {
+    for (nth, (place, text)) in delays.iter().enumerate() {
+        // A lesson says it once.
+        if sheet.is_sparse() && delays[..nth].iter().any(|(_, earlier)| earlier == text) {
+            continue;
+        }
         remark(sheet, *place, Text(text, Font::Tag, Tone::Ink));
     }
     delays.into_iter().map(|(place, _)| place).collect()

@@ -1,6 +1,6 @@
 //! The badge of a message, whose sign says what a tap on it does.
 
-use super::{Field, Wish};
+use super::{FLAW, Field, Obstacle, Wish};
 use crate::hit::Hit;
 use crate::shape::{Anchor, Drawing, Figure, Font, Point, Rect, Shape, Style};
 use crate::stage::chip::written;
@@ -22,6 +22,9 @@ pub fn add_badges(drawing: &mut Drawing, all: Vec<(Hit, &str, &mut Rect)>) {
         return;
     }
     let mut field = Field::of(drawing);
+    for (owner, _, area) in &all {
+        field.add(Obstacle::Area(**area, FLAW / 2.0, Some(*owner)));
+    }
     for (owner, sign, area) in all {
         let own = |class: &str| {
             drawing.layers.iter().flatten().any(|it| it.hit == Some(owner) && it.class == class)
@@ -29,12 +32,13 @@ pub fn add_badges(drawing: &mut Drawing, all: Vec<(Hit, &str, &mut Rect)>) {
         if own("badge") {
             continue;
         }
-        // An area without a text is a piece of the message's arrow.
-        let is_bare = field.has_room(area.grown(-4.0, -4.0));
         let (x, y) = (area.width / 2.0 + 4.0, area.height / 2.0);
         let rim =
             [(-x, 4.0 - y), (-x, 0.0), (x, 0.0), (-x, y), (x, -y), (x, y), (0.0, -y - 5.0), (0.0, y + 5.0)];
-        let offsets = is_bare.then_some((0.0, 0.0)).into_iter().chain(rim);
+        // Without a chip the area is a piece of the message's arrow, or a cell with room for the badge.
+        let has_chip = own("chip");
+        let downs = [0.0, (y - BADGE / 2.0 - 2.0).max(0.0), y - 2.0, y, y + 2.0, -y, -y - 5.0];
+        let offsets = downs.map(|down| (0.0, down)).into_iter().filter(|_| !has_chip).chain(rim);
         let room = (drawing.width, drawing.height);
         let places =
             Vec::from_iter(offsets.map(|(x, y)| area.middle().moved(x, y).inside((BADGE, BADGE), room)));
@@ -42,7 +46,9 @@ pub fn add_badges(drawing: &mut Drawing, all: Vec<(Hit, &str, &mut Rect)>) {
         let wish = Wish { size: (14.0, 14.0), owner: Some(owner), arrows: &[owner], ..Wish::default() };
         let cost = |at: &Point| {
             let own = Rect::around(*at, wish.size);
-            field.covered(own, &wish) as u32 + if field.has_room(own) { 0 } else { u32::from(u16::MAX) }
+            let stray = if has_chip { 0.0 } else { field.stray(own, &wish).min(FLAW) };
+            (field.covered(own, &wish) + stray) as u32
+                + if field.has_room(own) { 0 } else { u32::from(u16::MAX) }
         };
         let at = places.into_iter().min_by_key(cost).unwrap_or_default();
         field.block(at, BADGE / 2.0);

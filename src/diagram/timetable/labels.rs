@@ -2,24 +2,30 @@
 
 use super::draw::RULER;
 use super::{Arrow, Label, Layout, Parts};
-use crate::lettered::obstacles::{Obstacles, crosses, ring};
+use crate::lettered::obstacles::ring;
+use crate::place::{FLAW, Field, Obstacle, Wish};
 use crate::shape::{Anchor, Figure, Font, Point, Rect, Shape, Style};
 use crate::stage::chip::{centred, written};
 use crate::theme::Tone;
 
 /// The height of a label's words, in pixels.
 const HEIGHT: f64 = 18.0;
+/// What the leader of a fault's label may cost.
+const MAX_LEADER: f64 = 130.0;
 
 struct Placer<'a> {
     layout: &'a Layout,
-    obstacles: Obstacles,
+    field: Field,
+    /// The stamps, and the labels so far.
+    boxes: Vec<Rect>,
     parts: &'a mut Parts,
 }
 
 /// What tells of a fault comes first. A plain label is left out where it would touch an arrow.
 pub(super) fn draw(layout: &Layout, parts: &mut Parts) {
     let timetable = &layout.timetable;
-    let mut placer = Placer { layout, obstacles: obstacles(layout), parts };
+    let boxes = layout.stamps.iter().flatten().copied().collect();
+    let mut placer = Placer { layout, field: obstacles(layout), boxes, parts };
     for (event, dot) in timetable.events.iter().enumerate() {
         let above = layout.dot(event).moved(0.0, -layout.radius(event) - 6.0);
         dot.label.iter().for_each(|label| placer.label(&dot.key, label, &[above], event < timetable.shown));
@@ -46,7 +52,7 @@ fn is_plain(label: &Label) -> bool {
 }
 
 /// What stamps and labels must not cover.
-pub(super) fn obstacles(layout: &Layout) -> Obstacles {
+pub(super) fn obstacles(layout: &Layout) -> Field {
     let (timetable, (width, height)) = (&layout.timetable, layout.size);
     let (satellite, words, _) = layout.outcome_boxes();
     let names = Rect::new(0.0, layout.lanes.first - 14.0, layout.ends.0 - 3.0, 3.0 * layout.lanes.gap + 40.0);
@@ -57,17 +63,24 @@ pub(super) fn obstacles(layout: &Layout) -> Obstacles {
     for event in 0..timetable.events.len() {
         boxes.push(Rect::around(layout.dot(event), (dot, dot)));
     }
-    boxes.extend(
-        (0..layout.lanes.count).map(|lane| Rect::new(0.0, layout.lanes.across(lane) - 1.0, width, 2.0)),
-    );
     boxes.extend(timetable.walls.iter().map(|wall| layout.wall(wall)));
-    let mut lines = Vec::new();
+    let mut field = Field::new(width, height - RULER);
+    boxes.into_iter().for_each(|area| field.fill(area.grown(0.5, 2.0)));
+    // A lane counts as an arrow: nothing covers it, and a leader avoids it.
+    for y in (0..layout.lanes.count).map(|lane| layout.lanes.across(lane)) {
+        field.fill(Rect::new(0.0, y - 3.0, width, 6.0));
+        field.add(Obstacle::Arrow(Point::new(0.0, y), Point::new(width, y), None));
+    }
     for arrow in &timetable.arrows {
         let course = layout.course(arrow);
-        lines.extend(course.windows(2).filter(|it| it[0] != it[1]).map(|it| (it[0], it[1])));
-        boxes.extend(arrow.received.is_none().then(|| Rect::around(course[5], (18.0, 18.0))));
+        for piece in course.windows(2).filter(|it| it[0] != it[1]) {
+            field.add(Obstacle::Arrow(piece[0], piece[1], None));
+        }
+        if arrow.received.is_none() {
+            field.block(course[5], 11.0);
+        }
     }
-    Obstacles { size: (width, height - RULER), is_vertical: false, boxes, lines }
+    field
 }
 
 /// Points of an arrow for its label: its cross, or else from the middle of its longest straight piece outwards.
@@ -109,18 +122,22 @@ impl Placer<'_> {
     /// The first box near an anchor that covers nothing, with that anchor.
     fn clear(&self, anchors: &[Point], size: (f64, f64), distances: &[f64]) -> Option<(Rect, Point)> {
         let is_clear = |rect: &Rect| {
-            let around = Rect::around(rect.middle(), (rect.width + 6.0, rect.height + 4.0));
             // Beyond a lane it would seem to belong to another arrow.
             let is_beyond = |lane| {
                 let y = self.layout.lanes.across(lane);
                 (anchors[0].y - y) * (rect.y - y) < 0.0
             };
-            self.obstacles.is_free(*rect)
+            self.field.has_room(*rect)
                 && !(0..self.layout.lanes.count).any(is_beyond)
-                && !self.obstacles.lines.iter().any(|line| crosses(*line, around))
+                && self.field.covered(rect.grown(2.5, 1.5), &Wish::default()) < FLAW
         };
-        let near =
-            |&away: &f64| anchors.iter().find_map(|&at| Some((ring(at, size, away).find(is_clear)?, at)));
+        let is_in_sight =
+            |rect: &Rect, at: Point| self.boxes.iter().all(|it| it.crossing(at, rect.nearest(at)).is_none());
+        let near = |&away: &f64| {
+            anchors.iter().find_map(|&at| {
+                Some((ring(at, size, away).find(|it| is_clear(it) && is_in_sight(it, at))?, at))
+            })
+        };
         distances.iter().find_map(near)
     }
 
@@ -129,13 +146,20 @@ impl Placer<'_> {
         let side = label.sign.map_or(0.0, |_| if self.layout.is_compact { 22.0 } else { 32.0 });
         let words = Font::Bold.width(&label.text) + 10.0;
         let distances: &[f64] = if is_plain(label) { &[5.0, 12.0] } else { &[5.0, 12.0, 20.0, 30.0] };
-        let whole = self.clear(anchors, (side + words, HEIGHT.max(side)), distances);
+        let size = (side + words, HEIGHT.max(side));
+        let whole = self.clear(anchors, size, distances).or_else(|| {
+            let limit = if is_plain(label) || key.is_empty() { 0.0 } else { MAX_LEADER };
+            let (at, foot, _) =
+                self.field.led(&Wish { size, ..Wish::default() }, anchors, &self.boxes, limit)?;
+            Some((Rect::around(at, size), foot))
+        });
         let Some((rect, anchor)) =
             whole.or_else(|| label.sign.and_then(|_| self.clear(anchors, (side, side), distances)))
         else {
             return;
         };
-        self.obstacles.boxes.push(rect);
+        self.field.fill(rect.grown(0.5, 2.0));
+        self.boxes.push(rect);
         let mut figure = Figure::new("label", "", label.tone);
         if !key.is_empty() && anchor.distance(rect.nearest(anchor)) > 14.0 {
             figure.shapes.push((Shape::Line(anchor, rect.nearest(anchor)), Style::line(label.tone, 1.0)));

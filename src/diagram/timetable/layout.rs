@@ -109,7 +109,9 @@ impl Layout {
                 arrow.sent.1 == Some(early) && arrow.received.is_some_and(|it| it.1 == Some(late))
             };
             match events[early].lane == events[late].lane {
-                true => Some(if early == *impact || late == *impact { step + 4.0 } else { step }),
+                // The impact's dot must not hide the head of the next arrow.
+                true if early == *impact => Some(step + 11.0),
+                true => Some(if late == *impact { step + 4.0 } else { step }),
                 false => arrows.iter().any(joins).then_some(0.0),
             }
         };

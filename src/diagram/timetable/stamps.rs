@@ -2,6 +2,7 @@
 
 use super::{Layout, Parts, labels};
 use crate::lettered::lane_tone;
+use crate::place::{FLAW, Wish};
 use crate::shape::{Anchor, Figure, Font, Point, Rect, Shape, Style, cells};
 use crate::stage::chip::{centred, hollow, written};
 use crate::theme::{Colour, Tone};
@@ -17,18 +18,23 @@ impl Layout {
 
     /// A box for each stamp, if possible just above or below its event and clear of the arrows.
     pub(super) fn place_stamps(&self) -> Vec<Option<Rect>> {
-        let (mut obstacles, events) = (labels::obstacles(self), &self.timetable.events);
+        let (mut field, events) = (labels::obstacles(self), &self.timetable.events);
         let (height, y) = if self.is_compact { (15.0, 18.0) } else { (20.0, 24.0) };
-        let (mut boxes, impact) = (vec![None; events.len()], self.timetable.impact);
+        let (mut boxes, impact) = (vec![None::<Rect>; events.len()], self.timetable.impact);
         // The impact's has only one side.
         for event in std::iter::once(impact).chain((0..events.len()).filter(|it| *it != impact)) {
             let (Some((text, _)), at) = (&events[event].stamp, self.dot(event)) else { continue };
             let size = (4.0 + cells(text).iter().map(|cell| self.cell_width(cell)).sum::<f64>(), height);
             let shifts = [0.0, -0.3, 0.3, -0.6, 0.6, -1.0, 1.0].map(|by| by * (size.0 / 2.0 + 6.0));
-            let places = shifts.into_iter().flat_map(|x| [-y, y].map(|y| Rect::around(at.moved(x, y), size)));
-            let near = obstacles.best(places.map(|it| obstacles.inside(it)).collect());
-            let rect = near.unwrap_or_else(|| obstacles.nearest(at, size, 10.0));
-            obstacles.boxes.push(rect);
+            let places = shifts
+                .map(|x| [-y, y].map(|y| at.moved(x, y).inside((size.0 + 5.0, size.1), self.size)))
+                .concat();
+            let wish = Wish { size, ..Wish::default() };
+            let (near, cost) = field.best(&wish, &places).unwrap_or((places[0], f64::INFINITY));
+            let others = Vec::from_iter(boxes.iter().flatten().copied());
+            let led = if cost < FLAW { None } else { field.led(&wish, &[at], &others, cost) };
+            let rect = Rect::around(led.map_or(near, |(middle, ..)| middle), size);
+            field.fill(rect.grown(0.5, 2.0));
             boxes[event] = Some(rect);
         }
         boxes

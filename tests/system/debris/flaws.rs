@@ -10,7 +10,6 @@ use lightcone::scenes::debris::run::{Run, fallacies};
 
 use super::{PHONE, caption, with};
 use crate::players::flaws::{Flaw, Found, flaws};
-use crate::players::known_flaws;
 use crate::players::pictures::texts;
 
 /// The picture in a window of 1366 × 657.
@@ -35,7 +34,7 @@ fn look(model: &Model, case: &str, all: &mut BTreeSet<String>) {
 }
 
 #[test]
-fn the_flaws_of_the_picture_are_those_listed() {
+fn the_picture_has_no_flaw() {
     let mut all = BTreeSet::new();
     for bits in 0..256_u32 {
         let faults =
@@ -56,6 +55,5 @@ fn the_flaws_of_the_picture_are_those_listed() {
         rescue.iter().flat_map(|plan| &plan.messages).for_each(|it| debris::add(&mut rescued, *it));
         look(&rescued, &format!("{case}, rescued"), &mut all);
     }
-    let differences = known_flaws::compare("debris", &all);
-    assert!(differences.is_empty(), "\n{}", differences.join("\n"));
+    assert!(all.is_empty(), "{all:#?}");
 }

@@ -13,7 +13,7 @@ use lightcone::diagram::shape::{Drawing, Point, Shape};
 use lightcone::diagram::{Hit, Theme, svg};
 
 use super::walk::{Sight, Stop, Walked};
-use crate::players::flaws::{box_of, figures, flaws, ink, reaches, unsaid, words};
+use crate::players::flaws::{Flaw, box_of, figures, flaws, ink, reaches, unsaid, words};
 use crate::players::known_flaws;
 use crate::players::pictures::{SIZES, is_narrow, named, shown, sizes};
 
@@ -38,6 +38,8 @@ pub fn the_flaws_of_each_picture_are_collected(sight: &Sight<'_>) {
             std::fs::write(file, svg::write(drawing, Theme::Light)).expect("the folder is there");
         }
         let mut found = flaws(drawing);
+        // The page shows a puzzle's board in place of these lanes.
+        found.retain(|it| it.0 == Flaw::Covered || sight.at.staging.puzzle.is_none());
         if has_run && figures(drawing).any(|figure| figure.class == "arrow" || figure.kind == "arrow") {
             found.extend(unsaid(drawing, &named(model, sight.layout(place).spotlight())));
         }
@@ -128,12 +130,9 @@ fn resting_labels(drawing: &Drawing) -> BTreeMap<String, Rect> {
 #[test]
 fn labels_keep_their_places_while_an_answer_plays() {
     let (mut jumps, mut compared) = ([Vec::new(), Vec::new()], 0);
-    for (lesson, id) in [
-        ("thruster", "retry"),
-        ("thruster", "keys"),
-        ("crossed-letters", "write-later"),
-        ("code-review", "third"),
-    ] {
+    for (lesson, id) in
+        [("thruster", "retry"), ("thruster", "keys"), ("crossed-letters", "chain"), ("code-review", "third")]
+    {
         let mut model = crate::instruments::asked(lesson, id);
         let right = model.guide().present().and_then(|step| step.choices.iter().position(|it| it.is_right));
         for msg in [LessonMsg::Calm(false), LessonMsg::Choose(right.expect("a question")), LessonMsg::Commit]

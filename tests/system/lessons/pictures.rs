@@ -1,15 +1,17 @@
 //! The picture of each step, as the page lays it out: its point is in sight, and nothing covers or contradicts it.
 
+use lightcone::app::picture::PictureKind;
 use lightcone::app::{LessonMsg, Model, Msg, NetworkMsg, Selection, screen};
 use lightcone::base::{Duration, EventId};
 use lightcone::diagram::shape::Point;
-use lightcone::diagram::{Axis, Band, Hit, Label, Picture, Theme, Tone, svg};
+use lightcone::diagram::{Axis, Band, Label, Picture, Theme, Tone, svg};
 use lightcone::scenes::lesson::Step;
 use lightcone::sim::Trace;
 
 use super::truth::false_arrivals;
 use super::walk::{Sight, Stop};
 use crate::golden;
+use crate::players::flaws::{Flaw, Found, flaws};
 use crate::players::learner::show_lanes;
 pub use crate::players::learner::{answered, learner, wait};
 pub use crate::players::pictures::staged;
@@ -38,28 +40,19 @@ fn box_of_band(picture: &Picture, band: &Band) -> [f64; 4] {
 /// The picture on the smallest phones, in its own pixels.
 const NARROW: (f64, f64) = (292.0, 330.0);
 
-/// What is wrong with where the parts of a picture stand: each belongs inside, and no text lies on another one or on an
-/// event that the step points at.
+/// What is wrong with where the parts of a picture stand: marks and bands belong inside, and no text lies on an event
+/// that the step points at.
 fn misplaced(picture: &Picture, point: Option<EventId>) -> Vec<String> {
     let (width, height) = match picture.frame.is_vertical {
         true => (picture.frame.height, picture.frame.width),
         false => (picture.frame.width, picture.frame.height),
     };
     let mut wrong = Vec::new();
-    let boxes: Vec<(&Label, [f64; 4])> =
-        picture.labels.iter().map(|label| (label, box_of(picture, label))).collect();
-    for (place, (label, [left, right, top, bottom])) in boxes.iter().enumerate() {
-        if *left < 0.0 || *right > width || *top < 0.0 || *bottom > height {
-            wrong.push(format!("{:?} reaches out of the picture", label.text));
-        }
-        for (other, [l, r, t, b]) in &boxes[..place] {
-            if left < r && l < right && top < b && t < bottom {
-                wrong.push(format!("{:?} lies on {:?}", label.text, other.text));
-            }
-        }
+    for label in &picture.labels {
+        let [left, right, top, bottom] = box_of(picture, label);
         for dot in picture.dots.iter().filter(|dot| Some(dot.event) == point) {
             let at = picture.frame.turned(dot.at);
-            if (*left..*right).contains(&at.x) && (*top..*bottom).contains(&at.y) {
+            if (left..right).contains(&at.x) && (top..bottom).contains(&at.y) {
                 wrong.push(format!("{:?} covers {}", label.text, dot.name));
             }
         }
@@ -84,23 +77,9 @@ fn misplaced(picture: &Picture, point: Option<EventId>) -> Vec<String> {
     wrong
 }
 
-/// The chips that are not on their own arrow, and the events that do not stand in their true order.
+/// The events that do not stand in their true order.
 fn mistaken(picture: &Picture, trace: &Trace) -> Vec<String> {
     let mut wrong = Vec::new();
-    for label in &picture.labels {
-        let Some(Hit::Message(message, _)) = label.hit else { continue };
-        let at = picture.frame.turned(label.at);
-        let (width, height) = label.font.extent(&label.text);
-        let arrows = picture.arrows.iter().filter(|arrow| arrow.message == message);
-        let mut points = arrows.flat_map(|it| {
-            (0..=200).map(|nth| it.from.toward(it.via.unwrap_or(it.to), f64::from(nth) / 200.0))
-        });
-        let is_under =
-            |on: Point| (on.x - at.x).abs() <= width / 2.0 + 12.0 && (on.y - at.y).abs() <= height + 12.0;
-        if !points.any(|on| is_under(picture.frame.turned(on))) {
-            wrong.push(format!("the chip {:?} is off its arrow", label.text));
-        }
-    }
     // The dots are in the order of the trace, which is that of true time.
     for pair in picture.dots.windows(2).filter(|_| picture.frame.axis == Axis::TrueTime) {
         let (one, next) = (&pair[0], &pair[1]);
@@ -217,6 +196,11 @@ pub fn the_point_of_each_step_lies_in_its_picture(sight: &Sight<'_>) -> Vec<Stri
             .iter()
             .filter(|it| pointed(it) || !under_callout(it))
             .for_each(|what| says(what));
+        // The list of flaws has the lanes of all other steps.
+        if matches!(PictureKind::of(model), PictureKind::Instrument | PictureKind::Chart) {
+            let is_gross = |it: &&Found| matches!(it.0, Flaw::Covered | Flaw::Outside | Flaw::Astray);
+            flaws(layout.drawing()).iter().filter(is_gross).for_each(|it| says(&it.to_string()));
+        }
         false_arrivals(model, picture).iter().for_each(|what| says(what));
         mistaken(picture, model.trace()).iter().for_each(|what| says(what));
         for (pick, words) in &moment.look.rings {

@@ -11,9 +11,10 @@ use lightcone::scenes::lesson::syllabus;
 
 use crate::players::flaws::{Flaw, flaws, unsaid};
 use crate::players::known_flaws::{differences, listed};
+use crate::players::pictures::is_of_path;
 
 /// The lines of `tests/golden/flaws.txt`. Lower it when the list shrinks, and never raise it.
-const MAX_LISTED: usize = 2_462;
+const MAX_LISTED: usize = 36;
 
 const INK: Style = Style::fill(Tone::Ink);
 
@@ -86,11 +87,14 @@ fn a_new_flaw_fails_and_rewriting_only_removes() {
 }
 
 #[test]
-fn the_list_of_flaws_does_not_grow() {
+fn the_list_of_flaws_does_not_grow_and_has_none_of_the_path() {
     let listed = listed();
     assert!(listed.len() <= MAX_LISTED, "{} lines of {MAX_LISTED}: mend the picture instead", listed.len());
     for line in &listed {
         let scope = line.split('/').next().unwrap_or_default();
-        assert!(syllabus::find(scope).is_some() || scope == "debris", "nothing checks {line}");
+        assert!(
+            syllabus::find(scope).is_some() && !is_of_path(scope),
+            "only a lesson off the path may have {line}"
+        );
     }
 }

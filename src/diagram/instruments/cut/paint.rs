@@ -5,8 +5,10 @@ use lightcone_words::say;
 
 use super::lanes::{Crossing, Cut, Flight, MARK, place};
 use super::sum::Amounts;
+use crate::hit::Hit;
 use crate::instruments::pen::{Pen, curve};
 use crate::instruments::{Direction, Effect, Handle, Input, Rect};
+use crate::place::Wish;
 use crate::shape::{Anchor, Font, Point, Style};
 use crate::source::QUEUED;
 use crate::theme::{Colour, Tone};
@@ -27,6 +29,8 @@ struct Painter<'a> {
     foot: f64,
     /// What labels must not cover.
     taken: Vec<Rect>,
+    /// The message whose label is being placed.
+    owner: Option<Hit>,
 }
 
 pub(super) fn paint(
@@ -36,7 +40,8 @@ pub(super) fn paint(
     amounts: Option<&Amounts>,
     foot: f64,
 ) -> Vec<Handle> {
-    let mut painter = Painter { pen, input, cut, is_narrow: input.is_narrow(), foot, taken: Vec::new() };
+    let mut painter =
+        Painter { pen, input, cut, is_narrow: input.is_narrow(), foot, taken: Vec::new(), owner: None };
     painter.past();
     let (from, to) = cut.span();
     let is_in_sight = |it: &&Flight| {
@@ -55,8 +60,10 @@ pub(super) fn paint(
     let most = if painter.is_narrow { MAX_LABELS.1 } else { MAX_LABELS.0 };
     painter.rings();
     for flight in flights.iter().take(most) {
+        painter.owner = Some(Hit::Message(flight.message, 0));
         painter.label(flight);
     }
+    painter.owner = None;
     painter.remarks(flights.first().copied().filter(|it| it.crossing == Crossing::Orphan));
     handles
 }
@@ -159,7 +166,7 @@ impl Painter<'_> {
         let head = to.toward(from, (reach / from.distance(to).max(1.0)).min(0.5));
         let is_control = !flight.is_transfer && !self.input.spec.fields.is_empty();
         let style = Style::line(tone, width).dashed(if is_control { &[6.0, 4.0] } else { &[] });
-        self.pen.arrow(from, head, style);
+        self.pen.owned(Some(Hit::Message(flight.message, 0)), |pen| pen.arrow(from, head, style));
         if flight.crossing == Crossing::Orphan {
             self.pen.burst(to, reach * 1.15);
         } else if flight.is_lost {
@@ -198,15 +205,20 @@ impl Painter<'_> {
         }
     }
 
-    /// A text in a box of these tones for fill, edge and letters, at the first free place. A needed one takes the first if none is.
+    /// A text in a box of these tones for fill, edge and letters, at the best free place. A needed one takes the first if none is.
     fn tag(&mut self, places: &[Point], text: &str, font: Font, tones: (Tone, Tone, Tone), is_needed: bool) {
         let (width, height) = (font.width(text) + font.size() * 0.9, font.size() * 1.55);
         let inside = |at: &Point| {
-            let x = at.x.min(self.input.view.width - width / 2.0 - 1.0).max(width / 2.0 + 1.0);
+            let x = at.x.min(self.input.view.width - width / 2.0 - 2.5).max(width / 2.0 + 2.5);
             Rect::around(Point::new(x, at.y.max(height / 2.0 + 1.0)), (width, height))
         };
-        let free = places.iter().map(inside).find(|it| !self.taken.iter().any(|other| other.overlaps(*it)));
-        let Some(rect) = free.or(places.first().filter(|_| is_needed).map(inside)) else { return };
+        let mut field = self.pen.field();
+        self.taken.iter().for_each(|area| field.fill(*area));
+        let places = Vec::from_iter(places.iter().map(|at| inside(at).middle()));
+        let wish = Wish { size: (width, height), arrows: self.owner.as_slice(), ..Wish::default() };
+        let free =
+            field.best(&wish, &places).map(|(at, _)| at).or(places.first().copied().filter(|_| is_needed));
+        let Some(rect) = free.map(|at| Rect::around(at, wish.size)) else { return };
         let round = if tones.0 == Tone::Panel { height / 2.0 } else { 6.0 };
         self.pen.rect(rect, round, Style::fill(tones.0).edged(tones.1, 1.5));
         self.pen.text(rect.middle(), text, font, tones.2, Anchor::Middle);

@@ -11,6 +11,7 @@ use crate::hit::Hit;
 use crate::instruments::pen::{Pen, curve};
 use crate::instruments::timeline::{self, Flight};
 use crate::instruments::{Action, Direction, Effect, Handle, Input, Instrument, Rect, Target};
+use crate::place::{DOUBT, FLAW, Field, Obstacle, Wish, beside_arrow};
 use crate::shape::{Font, Point, Style};
 use crate::source::flight_time;
 use crate::theme::{Colour, Tone};
@@ -20,6 +21,11 @@ use crate::words::{self, rough};
 const MAX_SHOWN: usize = 60;
 /// The least side of a target, in pixels.
 const TOUCH: f64 = 24.0;
+/// Where on its arrow a grip may stand, the best place first.
+const GRIPS: [f64; 3] = [0.6, 0.45, 0.3];
+/// What it costs a message's label to lie on a row, and what its leader may cost with that.
+const ON_ROW: f64 = 50.0;
+const MAX_LEADER: f64 = 70.0;
 
 /// Whether an option lists the first words of an event's label.
 pub(super) fn is_named(input: &Input<'_>, option: &str, event: EventId) -> bool {
@@ -204,16 +210,11 @@ impl Label {
         self.is_lost.then(|| Rect::around(self.line.1, (TOUCH, TOUCH)))
     }
 
-    pub(super) fn arrow(&self) -> Option<Line> {
-        self.message.map(|_| self.line)
-    }
-
     /// Draws it, and adds the handle that delays its message or the target that loses it.
     pub(super) fn draw(
         &self,
         pen: &mut Pen,
         rows: &Rows<'_>,
-        arrows: &[Line],
         taken: &mut Vec<Rect>,
         instrument: &mut Instrument,
     ) {
@@ -221,26 +222,31 @@ impl Label {
         let area = match (self.form, self.message) {
             (Form::Grip, Some(message)) => {
                 let size = (Font::Value.width(&self.text) + 42.0, 30.0);
-                let is_free = |share: &f64| {
-                    !taken.iter().any(|other| other.overlaps(Rect::around(from.toward(to, *share), size)))
-                };
-                let share = [0.6, 0.3].into_iter().find(is_free).unwrap_or(0.6);
-                let area = rows.grip(pen, from.toward(to, share), &self.text);
+                let (field, places) =
+                    (self.field(pen, rows, taken), GRIPS.map(|share| from.toward(to, share)));
+                let wish = Wish { size, arrows: &[Hit::Message(message, 0)], ..Wish::default() };
+                let at = self.place(pen, (rows, &field), &wish, &places, taken, FLAW).unwrap_or(places[0]);
+                // It moves as the nearest point of its arrow does.
+                let away = |share: &f64| from.toward(to, *share).distance(at);
+                let share = GRIPS.into_iter().min_by(|a, b| away(a).total_cmp(&away(b))).unwrap_or(GRIPS[0]);
+                let area = rows.grip(pen, at, &self.text);
                 taken.push(area);
                 return instrument.handles.push(delay(rows, message, area, share, to.x));
             }
             (Form::Heart, _) => {
                 let size =
                     rows.gap(0).map_or(0.0, |gap| gap.height.min(gap.width / 5.0) * 0.18).clamp(7.0, 19.0);
-                heart(pen, from.toward(to, 0.42), size, self.tone)
+                let owner = self.message.map(|message| Hit::Message(message, 0));
+                pen.owned(owner, |pen| heart(pen, from.toward(to, 0.42), size, self.tone))
             }
             _ => {
                 let bare = [0.5, 0.8, 0.2].map(|share| Rect::around(from.toward(to, share), (TOUCH, TOUCH)));
                 let bare = bare.into_iter().find(|area| !taken.iter().any(|other| other.overlaps(*area)));
-                let mut texts =
-                    [self.text.as_str()].into_iter().chain(self.text.split_once(',').map(|it| it.0));
+                let short = self.text.split_once(',').map_or(self.text.as_str(), |it| it.0);
+                let tries = [self.text.as_str(), short];
+                let field = self.field(pen, rows, taken);
                 let Some(area) =
-                    texts.find_map(|text| self.draw_chip(pen, rows, text, arrows, taken)).or(bare)
+                    tries.into_iter().find_map(|it| self.draw_chip(pen, rows, &field, it, taken)).or(bare)
                 else {
                     return;
                 };
@@ -261,13 +267,48 @@ impl Label {
         ));
     }
 
-    /// Draws it at the best free place between the rows, if there is one.
+    /// What it must keep off. A message's label belongs between the rows.
+    fn field(&self, pen: &Pen, rows: &Rows<'_>, taken: &[Rect]) -> Field {
+        let mut field = pen.field();
+        taken.iter().for_each(|area| field.fill(area.grown(-1.0, -1.0)));
+        for (_, track) in rows.tracks.iter().filter(|_| self.message.is_some()) {
+            field.add(Obstacle::Area(track.grown(0.0, -5.0), ON_ROW, None));
+        }
+        field
+    }
+
+    /// The best of these places or of those beside its arrow, if it is clean; else one with a leader that costs less than
+    /// `limit`, which is drawn.
+    fn place(
+        &self,
+        pen: &mut Pen,
+        (rows, field): (&Rows<'_>, &Field),
+        wish: &Wish<'_>,
+        places: &[Point],
+        taken: &[Rect],
+        limit: f64,
+    ) -> Option<Point> {
+        let (from, to) = self.line;
+        let beside = self.message.map(|_| beside_arrow(from, to, wish.size)).unwrap_or_default();
+        let near = field.best(wish, &[places, &beside].concat()).filter(|(_, cost)| *cost < FLAW);
+        let led = || {
+            let feet = [0.5, 0.35, 0.65, 0.2, 0.8].map(|share| from.toward(to, share));
+            let tracks = rows.tracks.iter().map(|(_, track)| track.grown(0.0, -3.0));
+            let labels = Vec::from_iter(pen.written().chain(taken.iter().copied()).chain(tracks));
+            let (at, foot, _) = field.led(wish, &feet, &labels, limit).filter(|_| self.message.is_some())?;
+            pen.leader(Rect::around(at, wish.size), foot);
+            Some(at)
+        };
+        near.filter(|near| near.1 < DOUBT).map(|near| near.0).or_else(led).or(near.map(|near| near.0))
+    }
+
+    /// Draws it with this text, if that finds a place.
     fn draw_chip(
         &self,
         pen: &mut Pen,
         rows: &Rows<'_>,
+        field: &Field,
         text: &str,
-        arrows: &[Line],
         taken: &[Rect],
     ) -> Option<Rect> {
         let font = match self.message {
@@ -286,27 +327,22 @@ impl Label {
         let place = |share: f64, side: f64| {
             let at = from.toward(to, share).moved(side * (size.0 / 2.0 + 6.0), 0.0);
             let x = at.x.min(rows.time.right + 8.0 - size.0 / 2.0).max(rows.time.left + size.0 / 2.0);
-            Rect::around(Point::new(x, at.y), (size.0, size.1.max(TOUCH)))
-        };
-        let written: Vec<Rect> = pen.written().collect();
-        let is_free = |area: &Rect| {
-            let core = Rect::around(area.middle(), (size.0, 12.0));
-            let is_on_row =
-                self.message.is_some() && rows.tracks.iter().any(|(_, track)| track.overlaps(core));
-            let chip = Rect::around(area.middle(), size);
-            let is_hiding = written.iter().any(|text| text.overlaps(chip));
-            let is_inside = self.message.is_some() || chip.bottom() <= rows.input.view.height;
-            is_inside && !is_hiding && !is_on_row && !taken.iter().any(|other| other.overlaps(*area))
+            Point::new(x, at.y)
         };
         let shares =
             if font == Font::Reply { [0.5, 0.35, 0.65, 0.2, 0.8] } else { [0.5, 0.65, 0.35, 0.8, 0.2] };
-        let places = shares.into_iter().flat_map(|share| sides.map(|side| place(share, side)));
-        let cost = |area: Rect| self.arrow().map_or(Some(0), |own| lines::cost(area, own, arrows));
-        let costed = places.filter(is_free).filter_map(|area| Some((cost(area)?, area)));
-        let (_, area) = costed.min_by_key(|(cost, _)| *cost)?;
+        let places = shares.map(|share| sides.map(|side| place(share, side))).concat();
         let owner = self.message.map(|message| Hit::Message(message, 0));
-        pen.owned(owner, |pen| pen.chip(area.middle(), text, font, self.tone));
-        Some(area)
+        let at = self.place(
+            pen,
+            (rows, field),
+            &Wish { size, arrows: owner.as_slice(), ..Wish::default() },
+            &places,
+            taken,
+            MAX_LEADER,
+        )?;
+        pen.owned(owner, |pen| pen.chip(at, text, font, self.tone));
+        Some(Rect::around(at, (size.0, size.1.max(TOUCH))))
     }
 }
 

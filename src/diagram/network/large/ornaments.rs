@@ -4,6 +4,7 @@ use lightcone_engine::base::NodeId;
 use lightcone_words::say;
 
 use super::{Fuse, Glyph, Mover, paint};
+use crate::hit::Hit;
 use crate::network::Sheet;
 use crate::place::Field;
 use crate::shape::{Anchor, Figure, Font, Point, Rect, Shape, Style};
@@ -105,12 +106,25 @@ impl Sheet<'_> {
         let Some(dressing) = self.dressing else { return };
         let (radius, font) = (self.plan.radius(), self.font());
         let mut taken = Field::new(self.view.width, self.view.height);
+        let messages =
+            Vec::from_iter(self.layers.above_nodes.iter().filter(|it| is_of_message(it)).flat_map(boxes));
         for popup in &dressing.popups {
             let (hub, extent) = (self.plan.point(popup.node), paint::tag_extent(&popup.text, font));
             let rise = radius + extent.1 * (0.65 + 0.35 * popup.age);
             let inside = |at: Point| at.inside((extent.0 + 10.0, extent.1 + 2.0), self.room());
             // It gives way to the messages that pass.
-            let at = inside(self.swerved(inside(hub.moved(0.0, -rise)), extent));
+            let above = inside(self.swerved(inside(hub.moved(0.0, -rise)), extent));
+            let is_clear = |at: &Point| {
+                let area = Rect::around(*at, extent).grown(-2.0, -2.0);
+                !messages.iter().any(|message| message.overlaps(area))
+            };
+            // In a low picture they fill the room above the node. Its fuses have the room below.
+            let below = dressing
+                .fuses
+                .iter()
+                .all(|fuse| fuse.node != popup.node)
+                .then(|| inside(hub.moved(0.0, rise)));
+            let at = [above].into_iter().chain(below).find(is_clear).unwrap_or(above);
             if !taken.has_room(Rect::around(at, extent)) {
                 continue;
             }
@@ -120,5 +134,37 @@ impl Sheet<'_> {
             self.layers.below_nodes.push(Figure::new("ring", "", popup.tone).with(ring, glow));
             self.layers.above_nodes.push(paint::tag(popup.glyph, &popup.text, font, popup.tone, at));
         }
+        self.clear_covered();
     }
+
+    /// Removes the words of a chip that something covers, since half of 15 would read as 5, and a covered tag altogether.
+    fn clear_covered(&mut self) {
+        let mut above: Vec<Rect> = Vec::new();
+        for figure in
+            self.layers.above_nodes.iter_mut().rev().filter(|it| is_of_message(it) || it.class == "callout")
+        {
+            let is_covered = |(shape, _): &(Shape, Style)| {
+                Rect::of_text(shape).is_some_and(|text| above.iter().any(|it| it.overlaps(text)))
+            };
+            if figure.class == "callout" && figure.shapes.iter().any(is_covered) {
+                figure.shapes.clear();
+            }
+            figure.shapes.retain(|shape| !is_covered(shape));
+            above.extend(boxes(figure));
+        }
+    }
+}
+
+fn is_of_message(figure: &Figure) -> bool {
+    matches!(figure.hit, Some(Hit::Message(..)))
+}
+
+/// The boxes of a figure's areas.
+fn boxes(figure: &Figure) -> impl Iterator<Item = Rect> {
+    figure.shapes.iter().filter_map(|(shape, _)| match *shape {
+        Shape::Rect { at, width, height, .. } => Some(Rect::new(at.x, at.y, width, height)),
+        Shape::Circle { at, radius } => Some(Rect::around(at, (2.0 * radius, 2.0 * radius))),
+        Shape::Path { ref points, .. } => Rect::bounding(points),
+        _ => None,
+    })
 }

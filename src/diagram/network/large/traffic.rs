@@ -36,8 +36,6 @@ struct Trip {
     share: f64,
     remaining: Duration,
     is_queued: bool,
-    /// In a queue, the distance to the message ahead in pixels.
-    headway: Option<f64>,
     /// Where it is bound for, if not for its receiver.
     aim: Option<Point>,
 }
@@ -123,16 +121,7 @@ impl Sheet<'_> {
     /// A message at the start of the way from its sender to its receiver.
     fn trip(&self, message: MessageId, copy: u16) -> Trip {
         let way = (self.source.trace.sender(message), self.source.trace.receiver(message));
-        Trip {
-            message,
-            copy,
-            way,
-            share: 0.0,
-            remaining: Duration::ZERO,
-            is_queued: false,
-            headway: None,
-            aim: None,
-        }
+        Trip { message, copy, way, share: 0.0, remaining: Duration::ZERO, is_queued: false, aim: None }
     }
 
     /// The pipe of a way, or a straight line. What a mover sends leaves from where it is.
@@ -199,7 +188,6 @@ impl Sheet<'_> {
                 let come = |dressing: &Dressing<'_>| {
                     ratio(dressing.now.since(self.timing(trip.message).sent), dressing.crossing)
                 };
-                trip.headway = (place > 0).then(|| step * pipe.length());
                 trip.share = (head - step * place as f64) * self.dressing.map_or(1.0, come);
             }
         }
@@ -331,10 +319,6 @@ impl Sheet<'_> {
         }
         let mark = self.packet_mark((trip.message, trip.copy), trip.way, trip.remaining, at);
         let (mut figure, (width, height)) = (cargo.figure(at, font, side(trip)), cargo.extent(font));
-        // A half-covered 15 would read as 5.
-        if trip.headway.is_some_and(|headway| headway < width) && self.dressing.is_some() {
-            figure.shapes.retain(|(shape, _)| !matches!(shape, Shape::Text { .. }));
-        }
         if mark.is_selected {
             figure = figure.with(centred(at, width + 7.0, height + 7.0, 9.0), Style::line(Tone::Ink, 2.0));
         }

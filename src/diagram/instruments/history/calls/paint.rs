@@ -12,6 +12,7 @@ use super::{Calls, Gap};
 use crate::instruments::pen::Pen;
 use crate::instruments::timeline::failure;
 use crate::instruments::{Action, NARROW, Rect, Target};
+use crate::place::Wish;
 use crate::shape::{Anchor, Font, Point, Style};
 use crate::theme::{Colour, Tone};
 use crate::view::View;
@@ -429,22 +430,25 @@ impl Painter<'_> {
         let aside = size.0 / 2.0 + 12.0;
         let near = [(0.0, 0.0), (aside, 0.0), (-aside, 0.0), (0.0, -26.0), (0.0, 26.0)];
         let far = [(aside, 26.0), (-aside, 26.0), (aside, -26.0), (-aside, -26.0), (0.0, 52.0), (0.0, -52.0)];
+        let mut field = self.pen.field();
+        self.taken.iter().for_each(|area| field.fill(*area));
+        field.fill(Rect::new(0.0, self.view.height - 16.0, self.view.width, 16.0));
+        let (mut feet, mut places) = (Vec::new(), Vec::new());
         for &(dx, dy) in near.iter().chain(far.iter().filter(|_| is_needed)) {
-            for share in [0.35, 0.65, 0.5, 1.0] {
-                let on = from.toward(to, share);
-                let x = (on.x + dx).min(self.view.width - size.0 / 2.0 - 2.0).max(left + size.0 / 2.0);
-                let (at, room) = (Point::new(x, on.y + dy), (size.0 + 4.0, size.1 + 3.0));
-                let area = Rect::around(at, room);
-                if area.bottom() < self.view.height - 16.0 && !self.taken.iter().any(|it| it.overlaps(area)) {
-                    self.pen.class("leader");
-                    self.pen.line(on, at, Style::line(tone, 1.2));
-                    let chip = self.pen.chip(at, text, font, tone);
-                    self.taken.push(chip);
-                    return true;
-                }
+            for on in [0.35, 0.65, 0.5, 1.0].map(|share| from.toward(to, share)) {
+                let x = (on.x + dx).min(self.view.width - size.0 / 2.0 - 2.5).max(left + size.0 / 2.0);
+                feet.push(on);
+                places.push(Point::new(x, on.y + dy));
             }
         }
-        false
+        let wish = Wish { size: (size.0, size.1 + 3.0), ..Wish::default() };
+        let Some((at, _)) = field.best(&wish, &places) else { return false };
+        self.pen.class("leader");
+        let foot = places.iter().position(|place| *place == at).map_or(at, |nth| feet[nth]);
+        self.pen.line(foot, at, Style::line(tone, 1.2));
+        let chip = self.pen.chip(at, text, font, tone);
+        self.taken.push(chip);
+        true
     }
 
     fn veil(&mut self) {
