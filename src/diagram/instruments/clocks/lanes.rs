@@ -315,7 +315,8 @@ impl<'a> Lanes<'a> {
             let (trace, font) = (self.input.trace(), scale.either(Font::Huge, Font::Title));
             let text = trace.spoken_label(event);
             let at = Point::new(stretch(&self.rulers[lane]).middle().x, self.rulers[lane].area.y - self.lift);
-            let at = Point::new(at.x, at.y - scale.either(0.0, 32.0));
+            // A phone has no room for it between the arrows.
+            let at = Point::new(at.x, scale.either(at.y, self.heights.0 + 16.0));
             pen.class("result");
             remark(pen, scale, at, &text, font, if text.contains('−') { Tone::Lost } else { Tone::Ink });
         }

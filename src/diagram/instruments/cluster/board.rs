@@ -225,11 +225,13 @@ impl<'a> Board<'a> {
         let Some(&Widget::Timer(Some((left, length)))) = self.input.row(card.node, "timeout") else { return };
         if length.0 < MAX_TIMER_NANOS && self.shows("timer") {
             let share = (left.0 as f64 / length.0.max(1) as f64).min(1.0);
+            // On a small disc the name reaches over the rim.
+            let ring = (1.13 * radius).max(radius + 5.5);
             // The ring is open at the top, where a tag would hide its end.
             let point = |share: f64, nth: u32| {
                 let (sin, cos) =
                     libm::sincos(std::f64::consts::TAU * (0.11 + 0.78 * share * f64::from(nth) / 60.0));
-                at.moved(1.13 * radius * sin, -1.13 * radius * cos)
+                at.moved(ring * sin, -ring * cos)
             };
             let style = Style::line(Tone::Stage(Colour::Orange), 0.15 * radius);
             self.pen.path((0..=60).map(|nth| point(1.0, nth)).collect(), style.faint(0.2));

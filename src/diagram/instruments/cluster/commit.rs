@@ -129,6 +129,7 @@ pub(super) fn draw(input: &Input<'_>, coordinator: NodeId) -> Instrument {
     }
     board.remarks();
     traffic::draw(&mut board, &flights, look);
+    board.pen.uncover_heads("cluster-route");
     board.finish()
 }
 
@@ -142,8 +143,7 @@ fn route(board: &mut Board<'_>, orbit: &Orbit, place: f64, commits: Option<bool>
     let end = orbit.short_of(place, 1.5 * board.radius);
     let point = |nth: u32| orbit.at(place + end * f64::from(nth) / 30.0);
     board.pen.class("cluster-route");
-    board.pen.path((0..30).map(point).collect(), style);
-    board.pen.arrow(point(29), point(30), style);
+    board.pen.curved_arrow((0..=30).map(point).collect(), style);
 }
 
 fn tone(value: &Item) -> Tone {

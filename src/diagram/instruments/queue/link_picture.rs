@@ -266,7 +266,8 @@ impl Picture<'_> {
         self.pen.text(at, &say!("queue.length", count = link.waiting.len()), font, Tone::Ink, Anchor::Middle);
         if link.refused > 0 {
             let refused = say!("queue.refused", count = link.refused);
-            self.pen.text(Point::new(at.x, at.y + 20.0), &refused, font, Tone::Lost, Anchor::Middle);
+            let y = (at.y + 20.0).min(self.input.view.height - 0.6 * font.size());
+            self.pen.text(Point::new(at.x, y), &refused, font, Tone::Lost, Anchor::Middle);
         }
         self.pen.class("");
         let at = Point::new(neck.middle().x, neck.bottom() + drop);
