@@ -1,0 +1,37 @@
+//! Places the badges that say what a tap on a message does: each on its chip, or else on its arrow.
+
+use super::{Need, Sheet, Text, Tie};
+use crate::hit::Hit;
+use crate::overlays::letters::along;
+use crate::picture::{Arrow, ArrowKind};
+use crate::place::BADGE;
+use crate::shape::{Font, Point};
+use crate::theme::Tone;
+
+impl Sheet<'_> {
+    /// The sign of an arrow's badge, if it has one.
+    pub(crate) fn sign_of(&self, arrow: &Arrow) -> Option<&'static str> {
+        let is_lost_copy = arrow.copy > 0 && arrow.kind == ArrowKind::Lost;
+        self.staging.badges.get(&arrow.message).copied().filter(|_| arrow.is_whole() && !is_lost_copy)
+    }
+
+    pub(crate) fn set_badge(&mut self, owner: Hit, sign: &'static str, at: Point) {
+        self.field.block(at, BADGE / 2.0);
+        self.details.badges.push((owner, sign, at));
+    }
+
+    /// The badges of the arrows without a chip.
+    pub(crate) fn lay_bare_badges(&mut self) {
+        for place in 0..self.picture.arrows.len() {
+            let arrow = &self.picture.arrows[place];
+            let owner = Hit::Message(arrow.message, arrow.copy);
+            let has_none = |_: &&str| self.details.badges.iter().all(|badge| badge.0 != owner);
+            let Some(sign) = self.sign_of(arrow).filter(has_none) else { continue };
+            let (size, feet) = ((BADGE, BADGE), self.feet_on(place));
+            let tie = Tie { owner: Some(owner), arrows: &[owner], feet: &feet, need: Need::Named };
+            let seat = self.seat(Text(sign, Font::Small, Tone::Ink), size, &along(self, place, size), tie);
+            // A strip without a ruler is closed to labels.
+            self.set_badge(owner, sign, seat.unwrap_or(self.frame.turned(feet[0])));
+        }
+    }
+}
