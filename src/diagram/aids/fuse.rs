@@ -125,7 +125,8 @@ fn label(
         if frame.gap < 100.0 || frame.width < 450.0 || frame.is_vertical { Font::Bold } else { Font::Value };
     let size = (font.width(&text) + 14.0, font.size() + 11.0);
     let reach = frame.turned(Point::new(size.0 / 2.0, size.1 / 2.0));
-    let side = row.outward;
+    let is_under_cards = row.y + row.outward * (reach.y + 13.0) + font.size() / 2.0 > sheet.floor();
+    let side = if is_under_cards { -row.outward } else { row.outward };
     let end = frame.width.min(sheet.cards_begin) - reach.x - 2.0;
     let middle = Point::new(
         if dial.is_some() { tip } else { from.midpoint(tip) }.min(end),

@@ -34,6 +34,11 @@ impl Sheet<'_> {
         present.map_or(self.frame.right, |x| x.clamp(self.frame.left, self.frame.right)) + BEFORE_CARDS
     }
 
+    /// The top of the cards that stand below the lanes; infinite if there are none.
+    pub(crate) fn floor(&self) -> f64 {
+        self.dock.map_or(f64::INFINITY, |(_, top)| top)
+    }
+
     pub(super) fn lay_cards(&mut self, size: Size) {
         for (place, row) in self.rows.iter().enumerate() {
             let size = size.with_rows(self.staging.cards[row.node.index()].rows.len());

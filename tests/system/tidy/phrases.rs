@@ -89,7 +89,6 @@ pub const NO_PROSE: &[(&str, &str)] = &[
     ("src/diagram/instruments/history/calls/traffic.rs", "node down"),
     ("src/diagram/overlays/fault_signs.rs", "rate limit"),
     ("src/diagram/overlays/fault_signs.rs", "stale address"),
-    ("src/diagram/overlays/letters.rs", "held back"),
     ("src/diagram/overlays/words.rs", "held back"),
     ("src/course/explore/searcher/jobs.rs", "held back"),
     ("src/course/explore/searcher/survived.rs", "held back"),
