@@ -75,7 +75,7 @@ impl Field {
                 match (shape, figure.class) {
                     (&Shape::Line(from, to), "leader") => field.add(Obstacle::Line(from, to, FLAW)),
                     (&Shape::Line(from, to), _) if is_arrow => {
-                        field.add(Obstacle::Arrow(from, to, figure.hit))
+                        field.add(Obstacle::Arrow(from, to, figure.hit));
                     }
                     (Shape::Path { points, closed: true }, _) if is_arrow || figure.kind == "head" => {
                         field.obstacles.extend(Rect::bounding(points).map(Obstacle::Head));

@@ -200,7 +200,7 @@ impl<'a> Layout<'a> {
             field.add(Obstacle::Arrow(from, to, Some(Hit::Event(message.sent))));
             match message.received() {
                 Some(_) => {
-                    field.add(Obstacle::Head(Rect::around(before_end([from, from, to], 11.0), (9.0, 9.0))))
+                    field.add(Obstacle::Head(Rect::around(before_end([from, from, to], 11.0), (9.0, 9.0))));
                 }
                 None => field.block(to, 9.0),
             }

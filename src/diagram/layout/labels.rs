@@ -119,6 +119,11 @@ impl Sheet<'_> {
         self.is_sparse() || self.labels_all()
     }
 
+    /// Whether a chip without any place gets a leader: in a small log or figure, whose words were all written to be read.
+    pub(crate) fn rescues_chips(&self) -> bool {
+        self.source.trace.is_of_log() && self.minds_arrows()
+    }
+
     /// The place of a label that is free to choose.
     fn chosen_place(
         &self,
@@ -130,7 +135,8 @@ impl Sheet<'_> {
         places.dedup();
         let near = self.field.best(wish, &places).map(|(middle, cost)| (middle, None, cost));
         let cost = near.map_or(f64::INFINITY, |near| near.2);
-        if cost < DOUBT || wish.is_passing || !self.draws_leaders() {
+        let is_rescued = near.is_none() && !tie.arrows.is_empty() && self.rescues_chips();
+        if cost < DOUBT || wish.is_passing || !(self.draws_leaders() || is_rescued) {
             return near;
         }
         let feet = Vec::from_iter(tie.feet.iter().map(|&foot| self.frame.turned(foot)));
@@ -138,8 +144,12 @@ impl Sheet<'_> {
         boxes.extend(
             self.cards.iter().map(|card| Rect::new(card.at.x, card.at.y, card.extent().0, card.extent().1)),
         );
-        let led =
-            self.field.led(wish, &feet, &boxes, if tie.need == Need::Named { cost } else { MAX_LEADER });
+        let led = self.field.led(
+            wish,
+            &feet,
+            &boxes,
+            if tie.need == Need::Named || is_rescued { cost } else { MAX_LEADER },
+        );
         led.map(|(middle, foot, cost)| (middle, Some(foot), cost))
             .or(near.filter(|_| cost < FLAW || tie.need == Need::Named))
     }

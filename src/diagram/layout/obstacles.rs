@@ -64,7 +64,7 @@ impl Sheet<'_> {
                     self.field.add(Obstacle::Area(Rect::new(at.x, at.y, width, height), FUSE, None));
                 }
                 ("pending", Some(&(Shape::Line(from, to), _))) => {
-                    self.field.add(Obstacle::Arrow(from, to, figure.hit))
+                    self.field.add(Obstacle::Arrow(from, to, figure.hit));
                 }
                 _ => {}
             }

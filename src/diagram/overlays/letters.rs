@@ -184,7 +184,9 @@ fn put_chip(sheet: &mut Sheet<'_>, group: &[usize], words: &str, need: Option<Ne
     let ((width, height), beside) = (text.1.extent(words), sign.map_or(0.0, |_| BESIDE));
     let (size, feet) = (
         (width + beside, height),
-        need.filter(|_| sheet.draws_leaders()).map(|_| sheet.feet_on(place)).unwrap_or_default(),
+        need.filter(|_| sheet.draws_leaders() || sheet.rescues_chips())
+            .map(|_| sheet.feet_on(place))
+            .unwrap_or_default(),
     );
     let need = if arrow.kind == ArrowKind::InFlight && sheet.is_moving { Some(Need::Passing) } else { need };
     let tie = Tie { owner: Some(hits[0]), arrows: &hits, feet: &feet, need: need.unwrap_or_default() };
