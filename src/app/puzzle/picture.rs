@@ -262,8 +262,9 @@ impl Game {
                 match &mut widget {
                     Widget::Value(value) => value.text = self.in_words(&value.text),
                     Widget::Keys(keys) => {
-                        keys.iter_mut().flatten().for_each(|it| it.text = self.in_words(&it.text))
+                        keys.iter_mut().flatten().for_each(|it| it.text = self.in_words(&it.text));
                     }
+                    Widget::Queue(items) => items.iter_mut().for_each(|it| it.text = self.in_words(&it.text)),
                     _ => {}
                 }
                 widget
