@@ -38,6 +38,7 @@ mod remarks;
 #[doc(hidden)]
 pub mod sets;
 mod table;
+mod task_names;
 
 use lightcone_course::lesson::syllabus::Course;
 use lightcone_words::say;

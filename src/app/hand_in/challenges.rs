@@ -113,6 +113,7 @@ impl Gradebook {
                 row.submissions.push(Submission { lesson: lesson.id, step: id.clone(), outcome, score });
             }
         }
+        self.note_titles(lesson);
     }
 
     /// Submits a lesson's challenges on this machine, and gives no point.
@@ -173,7 +174,7 @@ impl Row {
         let is_told = |mark: &&Mark| is_wanted(mark) && self.submission(mark.lesson, &mark.id).is_none();
         let challenge = |it: &Submission| {
             let (lesson, id, outcome) = (it.lesson, it.step.clone(), it.outcome);
-            let says = Mark { lesson, id, task: Task::Program, outcome }.says();
+            let says = self.titled(Mark { lesson, id, task: Task::Program, outcome }.says());
             let says = it.score.map_or_else(|| says.clone(), |score| format!("{says}, {score}"));
             let counts = self.marks.iter().any(|mark| mark.lesson == lesson && mark.id == it.step);
             if counts { says } else { say!("grade.uncounted", says) }
@@ -181,7 +182,7 @@ impl Row {
         self.marks
             .iter()
             .filter(is_told)
-            .map(|mark| self.says(mark))
+            .map(|mark| self.titled(self.says(mark)))
             .chain(self.submissions.iter().map(challenge))
             .collect()
     }

@@ -92,7 +92,10 @@ impl Row {
     #[doc(hidden)]
     pub fn written_cures(&self) -> impl Iterator<Item = (String, &[String])> {
         self.cures.iter().filter_map(|cure| {
-            Some((say!("grade.written-cure", task = cure.task), &cure.written.as_ref()?.diff[..]))
+            Some((
+                self.titled(say!("grade.written-cure", task = cure.task)),
+                &cure.written.as_ref()?.diff[..],
+            ))
         })
     }
 

@@ -78,6 +78,7 @@ impl Gradebook {
         };
         for (place, earlier) in places.into_iter().zip(book.rows) {
             let row = &mut self.rows[place];
+            row.titles.extend(earlier.titles);
             if is_for_successor {
                 let is_graded = |id: &str| earlier.marks.iter().any(|own| own.id == id);
                 row.marks.retain(|mark| mark.lesson != lesson.id || !is_graded(&mark.id));

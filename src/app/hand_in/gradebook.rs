@@ -82,6 +82,8 @@ pub struct Row {
     pub(super) cures: Vec<GradedCure>,
     /// The first answer to each question that was answered, by lesson and step.
     pub(super) firsts: Vec<(&'static str, String, First)>,
+    /// The address and title of each step with a result.
+    pub(super) titles: Vec<(String, String)>,
     /// What it is graded against; `None` for every lesson that is graded.
     pub(super) course: Option<GradedCourse>,
     /// The release that its steps tell, if it names no course.
@@ -195,6 +197,7 @@ impl Gradebook {
                 marks.push(Mark { lesson: lesson.id, id: step.id, task, outcome: Outcome::Retired });
             }
         }
+        self.note_titles(lesson);
     }
 
     /// The programs that grading a lesson will run: those with which its goals were mended.
@@ -270,6 +273,7 @@ impl Row {
             submissions: Vec::new(),
             cures: Vec::new(),
             firsts: Vec::new(),
+            titles: Vec::new(),
             course: None,
             tasks: 0,
             earlier: Vec::new(),

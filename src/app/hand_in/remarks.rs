@@ -46,7 +46,7 @@ impl Gradebook {
                 all[place].push(match task.as_str() {
                     "" => say!("grade.same-work", names),
                     PROBLEMS => say!("grade.same-problems", names),
-                    _ => say!("grade.same-program", task, names),
+                    _ => self.rows[place].titled(say!("grade.same-program", task, names)),
                 });
             }
         }
@@ -71,7 +71,7 @@ impl Row {
         let names = self.hand_in.iter().flat_map(HandIn::restored_from_others);
         remarks.extend(names.map(|name| say!("grade.restored-from", name = printable(name))));
         let offered = self.cures.iter().filter(|cure| cure.written.as_ref().is_some_and(|it| it.is_offered));
-        remarks.extend(offered.map(|cure| say!("grade.offered-cure", task = cure.task)));
+        remarks.extend(offered.map(|cure| self.titled(say!("grade.offered-cure", task = cure.task))));
         remarks
     }
 

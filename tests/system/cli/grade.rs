@@ -116,7 +116,7 @@ fn a_challenge_is_submitted_again_and_gives_a_point_only_in_a_course_that_lists_
     let right = fs::read_to_string("tests/challenges/once/right.txt").expect("a solution");
     let work = file("Ada", &format!("text challenge-once/solve 1\n| {}", right.replace('\n', "\n| ")));
     let folder = Folder::new("challenge", &[("lessons/course.txt", b"challenge-once\n"), ("a.txt", &work)]);
-    let passed = "  challenge-once/solve: passed, 0.0 messages per call, 40 ms";
+    let passed = "” · challenge-once/solve: passed, 0.0 messages per call, 40 ms";
     let listed = folder.grade(&["a.txt", "--lessons", "lessons"]).out;
     assert!(listed.contains("points 1 of 1 ") && listed.ends_with(&format!("{passed}\n")), "{listed}");
     let stock = folder.grade(&["a.txt"]).out;
@@ -240,7 +240,8 @@ fn a_zip_is_graded_with_student_numbers_and_first_answers() {
     ];
     assert_eq!(questions, hardest_first);
     assert!(report.contains("\n  2 ##########           * The ground can't tell\n"), "{report}");
-    assert!(report.contains("\n  thruster/retry: passed, after a wrong first answer\n"), "{report}");
+    let titled = "“The retry is on its way. What will Vega do?” · thruster/retry: passed, after a wrong first answer\n";
+    assert!(report.contains(titled), "{report}");
 }
 
 #[test]

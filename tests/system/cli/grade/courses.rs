@@ -144,7 +144,7 @@ fn equal_programs_and_restored_work_are_remarked_on_and_keep_their_points() {
         ("e.txt", &file("Eve", FALLACIES)),
     ];
     let out = Folder::new("remarks", &files).grade(&["*.txt", "--lessons", "lessons"]).out;
-    let notes = out.lines().filter_map(|line| line.strip_prefix("  note: "));
+    let notes = out.lines().filter_map(|line| line.strip_prefix("  note: ")?.rsplit("” · ").next());
     let wanted = [
         "challenge-once/solve: the same program as Bob",
         "has work restored from a hand-in with the name Ada",
