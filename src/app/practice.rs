@@ -15,7 +15,7 @@ use lightcone_analysis::practice::{Answer, Kind, Problem, Property, Size, Task};
 use lightcone_words::say;
 
 pub use self::attempt::{Attempt, Feedback};
-pub use self::picture::paper;
+pub use self::picture::{paper, paper_without_boxes};
 pub use self::working::working_box;
 
 /// A text, and behind it why FIFO and total order do not give causal order, if the problem's answer says so.

@@ -111,7 +111,7 @@ pageTest("an exam for the room prints without its seeds, and its key apart, also
   await button(page, "Make the exam").click();
   const sheets = await printed();
   assert.match(page.url(), /#teach\/exam\/1$/);
-  assert.match(sheets, /Variant A\s+Points: _+ \/ 27\s+Final <b>\s+Name[^]*\/ 7\s[^]*Variant B/);
+  assert.match(sheets, /Variant A\s+Page 1 of \d\s+Name\s+Final <b>\s+Points: _+ \/ 27\s[^]*\/ 7\s[^]*Variant B\s+Page 1 of/);
   assert.doesNotMatch(sheets + (await page.title()), /Mock|Key|can win\.|http|#|[\da-f]{8}/);
   const [download] = await Promise.all([page.waitForEvent("download"), button(page, "Save as a file").click()]);
   const buffer = readFileSync(await download.path());
@@ -139,7 +139,7 @@ pageTest("an exam for the room prints without its seeds, and its key apart, also
   }
 });
 
-pageTest("an exam warns that its key can be lost, its first Print saves its file, and each problem has its own margins", { guided: true, hash: "#teach/exam" }, async ({ page }) => {
+pageTest("an exam warns that its key can be lost, its first Print saves its file, and each printed page has its number, a name line and boxes for a pen", { guided: true, hash: "#teach/exam" }, async ({ page }) => {
   const files = [];
   const print = async () => {
     await page.evaluate(() => void (globalThis.print = () => (document.body.dataset.printed = "yes")));
@@ -158,6 +158,8 @@ pageTest("an exam warns that its key can be lost, its first Print saves its file
   await page.reload();
   await print();
   await link(page, "Your exams").click();
+  await page.getByLabel(/^Print the rule/).uncheck();
+  await page.getByRole("checkbox", { name: /final questions$/ }).check();
   await make("Resit");
   await eventually.deepEqual(() => files.map((file) => file.suggestedFilename()), ["Final-exam.txt", "Resit-exam.txt"]);
 
@@ -165,9 +167,19 @@ pageTest("an exam warns that its key can be lost, its first Print saves its file
   await warning.waitFor();
   await page.emulateMedia({ media: "print" });
   await warning.waitFor({ state: "hidden" });
-  const margins = await page.locator(".paper > section").evaluateAll((all) => all.flatMap((it) => {
+  const margins = await page.locator(".room-page").evaluateAll((all) => all.flatMap((it) => {
     const [whole, first, last] = [it, it.firstElementChild, it.lastElementChild].map((part) => part.getBoundingClientRect());
     return [first.top - whole.top, whole.bottom - last.bottom].map((pixels) => Math.round((pixels * 25.4) / 96));
   }));
   assert.deepEqual([...new Set(margins)], [9], "in millimetres");
+
+  const text = await page.locator(".paper").first().innerText();
+  assert.match(text, /\/ 50\s[^]*Sends and receives count as events[^]*Linearizable\s+Yes\s+No[^]*8\. Place this store on the PACELC/);
+  assert.doesNotMatch(text, /takes the larger|refuses its vote|✓/);
+  const box = await page.locator(".paper-stamps i").first().boundingBox();
+  assert.ok(Math.min(box.width, box.height) >= (8 * 96) / 25.4, "a box has at least 8 mm");
+  const heads = await page.locator(".room-page > .paper-running").allInnerTexts();
+  assert.ok(heads.every((head) => /^Variant [AB]\s+Page \d of \d\s+Name$/.test(head)), heads.join());
+  const pdf = await page.pdf({ format: "Letter" });
+  assert.equal(pdf.toString("latin1").match(/\/Type \/Page\b/g).length, heads.length, "no page overflows to one without a head");
 });

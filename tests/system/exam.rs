@@ -2,6 +2,7 @@
 
 use lightcone::analysis::practice::{Answer, Kind};
 use lightcone::scenes::lesson::syllabus::{self, puzzle_sets};
+use lightcone_app::paper::Print;
 use lightcone_app::practice::exam::{Exam, Mark, Sitting};
 use lightcone_app::practice::room::{self, RoomExam};
 use lightcone_app::practice::ways::{self, KINDS, PUZZLES};
@@ -158,6 +159,27 @@ fn a_saved_exam_keeps_its_problems() {
 }
 
 #[test]
+fn the_endings_questions_have_one_order_on_a_variants_sheet_and_key() {
+    let text = SAVED.replace("vector: 12\nconstruct: 3\n", "questions: 2\nrules: omitted\n");
+    let exam = RoomExam::read(&text).unwrap();
+    assert_eq!((exam.tasks(), exam.points(), exam.omits_rules, exam.write()), (5, 10, true, text));
+    let ending = crate::course::lesson(syllabus::ENDING.id);
+    assert_eq!(ending.lesson.steps.len(), room::QUESTIONS);
+    let right_places = |seed| {
+        Vec::from_iter(ending.lesson.steps.iter().enumerate().map(|(place, step)| {
+            let [sheet, key] =
+                [Print::Worksheet, Print::Key].map(|it| room::question(&ending, place, it, seed).unwrap());
+            assert!(sheet.choices.iter().all(|it| !it.is_marked && it.reply.is_empty()));
+            let right = key.choices.iter().position(|it| it.is_marked).unwrap();
+            assert_eq!(sheet.choices[right].text, step.choices.iter().find(|it| it.is_right).unwrap().text);
+            right
+        }))
+    };
+    // Never change these: teachers mark printed sheets by them. The fourth question is a matrix.
+    assert_eq!([0, u64::MAX].map(right_places), [[1, 0, 1, 3, 3], [0, 1, 0, 3, 2]]);
+}
+
+#[test]
 fn a_damaged_exam_is_refused() {
     for (old, new, says) in [
         ("end\n", "", "incomplete"),
@@ -166,6 +188,8 @@ fn a_damaged_exam_is_refused() {
         ("12", "0", "Line 4"),
         ("construct", "vector", "Line 5"),
         ("007", "07", "Line 7"),
+        ("construct: 3", "questions: 0", "Line 5"),
+        ("construct: 3", "rules: perhaps", "Line 5"),
     ] {
         let why = RoomExam::read(&SAVED.replace(old, new)).unwrap_err();
         assert!(why.contains(says), "{old}: {why}");

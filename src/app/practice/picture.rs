@@ -31,13 +31,24 @@ pub(super) const EVIDENCE: Tone = Tone::Past;
 
 /// A problem or its key for print. Time runs to the right.
 pub fn paper(problem: &Problem, with_key: bool, width: f64) -> Drawing {
-    let feedback = if with_key { Feedback::Key } else { Feedback::Instruction };
+    printed(problem, if with_key { Feedback::Key } else { Feedback::Instruction }, true, width)
+}
+
+/// A problem for a sheet that has its own boxes for the stamps.
+pub fn paper_without_boxes(problem: &Problem, width: f64) -> Drawing {
+    printed(problem, Feedback::Instruction, false, width)
+}
+
+fn printed(problem: &Problem, feedback: Feedback, has_boxes: bool, width: f64) -> Drawing {
     let attempt = Attempt { feedback, ..Attempt::new(problem.clone()) };
     if let Some(sheet) = attempt.sheet((width.max(Sheet::WIDE), 0.0)) {
         return sheet.drawing;
     }
     let mut figure = attempt.figure();
     figure.cuts.iter_mut().for_each(|cut| cut.has_handles = false);
+    if !has_boxes && matches!(attempt.answer, Answer::Stamps(_)) {
+        figure.events.iter_mut().for_each(|dot| dot.stamp.clear());
+    }
     let lane = if problem.task == Task::Broadcast { LOOP_LANE } else { PAPER_LANE };
     let lay_out = |(wider, taller): (f64, f64)| {
         let size = (wider * width, taller * lane * figure.lanes.len() as f64);

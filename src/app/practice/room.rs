@@ -1,10 +1,12 @@
 //! An exam for the room: its problems, and the text in which it is stored and saved.
 
 use lightcone_analysis::practice::{Answer, Kind, Problem, Size, Task};
+use lightcone_course::lesson::StagedLesson;
 use lightcone_words::say;
 
 use super::{Address, graded_seed};
 use crate::paper::variants::NAMES;
+use crate::paper::{self, Print, PrintedStep};
 
 /// How the text begins, before its version.
 const MARK: &str = "lightcone-exam";
@@ -16,6 +18,12 @@ const END: &str = "end";
 /// The most points of a problem.
 pub const MAX_POINTS: u32 = 100;
 
+/// How many questions the module's ending has.
+pub const QUESTIONS: usize = 5;
+
+/// The value of the line `rules`.
+const OMITTED: &str = "omitted";
+
 /// One problem of each kind, in several variants.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct RoomExam {
@@ -25,6 +33,10 @@ pub struct RoomExam {
     pub size: Size,
     /// Each problem's kind and points.
     pub problems: Vec<(Kind, u32)>,
+    /// The points for each question of the module's ending, if these follow the problems.
+    pub question_points: Option<u32>,
+    /// Whether the sheets leave out the rule by which each problem is solved.
+    pub omits_rules: bool,
     /// A random seed for each variant, so that one variant tells nothing of another.
     pub seeds: Vec<u64>,
 }
@@ -45,6 +57,8 @@ impl RoomExam {
         ]
         .concat();
         text.extend(self.problems.iter().map(|(kind, points)| line(kind.id(), &points.to_string())));
+        text.extend(self.question_points.map(|points| line("questions", &points.to_string())));
+        text.extend(self.omits_rules.then(|| line("rules", OMITTED)));
         text.extend(self.seeds.iter().map(|seed| line("seed", &format!("{seed:016x}"))));
         text + END + "\n"
     }
@@ -66,10 +80,11 @@ impl RoomExam {
             seen.push(key);
         }
         let is_whole = [MARK, "title", "size", "seed"].iter().all(|key| seen.contains(key));
-        if is_whole && !exam.problems.is_empty() { Ok(exam) } else { Err(incomplete()) }
+        if is_whole && exam.tasks() > 0 { Ok(exam) } else { Err(incomplete()) }
     }
 
     fn take(&mut self, key: &str, value: &str) -> Option<()> {
+        let points = || value.parse::<u32>().ok().filter(|it| (1..=MAX_POINTS).contains(it));
         match key {
             MARK if value == VERSION => {}
             "title" => value.clone_into(&mut self.title),
@@ -77,23 +92,59 @@ impl RoomExam {
             "seed" if value.len() == 16 && self.seeds.len() < NAMES.len() => {
                 self.seeds.push(u64::from_str_radix(value, 16).ok()?);
             }
-            _ => {
-                let points = value.parse::<u32>().ok().filter(|it| (1..=MAX_POINTS).contains(it))?;
-                self.problems.push((Kind::named(key)?, points));
-            }
+            "rules" if value == OMITTED => self.omits_rules = true,
+            "questions" => self.question_points = Some(points()?),
+            _ => self.problems.push((Kind::named(key)?, points()?)),
         }
         Some(())
     }
 
-    /// The points of all problems.
+    /// How many problems and questions it has.
+    pub fn tasks(&self) -> usize {
+        self.problems.len() + self.question_points.map_or(0, |_| QUESTIONS)
+    }
+
+    /// The points of all problems and questions.
     pub fn points(&self) -> u32 {
-        self.problems.iter().map(|(_, points)| points).sum()
+        let questions = QUESTIONS as u32 * self.question_points.unwrap_or(0);
+        self.problems.iter().map(|(_, points)| points).sum::<u32>() + questions
     }
 
     /// The problem of a kind in the variant of this seed. Printed sheets depend on it, so it never changes.
     pub fn address(&self, kind: Kind, seed: u64) -> Address {
         Address { kind, size: self.size, seed: graded_seed(kind, self.size, seed) }
     }
+}
+
+/// A question of the ending, with its answers in the order of this seed's variant. Printed sheets depend on that order.
+pub fn question(ending: &StagedLesson, place: usize, print: Print, seed: u64) -> Option<PrintedStep> {
+    let mut step = paper::step(ending, place, print).filter(|step| !step.choices.is_empty())?;
+    // The headings of a matrix determine where its answers stand.
+    if step.matrix.is_none() {
+        let mut digits = seed.rotate_right(12 * place as u32);
+        for last in (1..step.choices.len()).rev() {
+            let base = last as u64 + 1;
+            step.choices.swap(last, (digits % base) as usize);
+            digits /= base;
+        }
+    }
+    Some(step)
+}
+
+/// What a problem needs to have one right answer, if its rule is omitted.
+pub fn conventions(problem: &Problem) -> Option<&'static str> {
+    let topic = if let Task::Construct(property) = problem.task { property.topic() } else { problem.kind() };
+    Some(match topic {
+        Kind::Lamport | Kind::Vector | Kind::Arrows => say!("room.given.clocks"),
+        Kind::Cut => say!("room.given.cut"),
+        Kind::Snapshot => say!("room.given.snapshot"),
+        Kind::Delivery => say!("room.given.delivery"),
+        Kind::Broadcast => say!("room.given.broadcast"),
+        Kind::Holdback => say!("room.given.holdback"),
+        Kind::History => say!("room.given.history"),
+        Kind::RaftLogs => say!("room.given.raft-logs"),
+        _ => return None,
+    })
 }
 
 /// For marking by hand: the right answers, where the key shows only one of them.

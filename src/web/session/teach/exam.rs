@@ -3,6 +3,7 @@
 //! An address has only an exam's number in this browser, since browsers print the address in the margin.
 
 mod form;
+mod pages;
 pub mod sheets;
 
 use lightcone_app::paper::Print;
@@ -108,7 +109,7 @@ pub fn name(print: Print) -> &'static str {
 }
 
 fn summary(exam: &RoomExam) -> String {
-    say!("room.summary", problems = exam.problems.len(), points = exam.points(), variants = exam.seeds.len())
+    say!("room.summary", problems = exam.tasks(), points = exam.points(), variants = exam.seeds.len())
 }
 
 /// The stored exams, newest first, and the form for a new one.

@@ -249,10 +249,7 @@ fn step(step: &PrintedStep, print: Print, place: usize, link: &str, counting: Co
         let caption = el("figcaption").child(el("span").text(&step.caption));
         el("figure").html(&step.picture).child(caption.children(step.tally.iter().map(counted)))
     });
-    let choices = (!step.choices.is_empty()).then(|| match &step.matrix {
-        Some(headings) => matrix::table(headings, step.choices.iter().map(|it| choice("div", it))),
-        None => el("ol").class("paper-choices").children(step.choices.iter().map(|it| choice("li", it))),
-    });
+    let choices = choices(step);
     let changes = (!step.changes.is_empty()).then(|| {
         let label = match step.task {
             Some(_) => say!("paper.controls"),
@@ -280,6 +277,14 @@ fn step(step: &PrintedStep, print: Print, place: usize, link: &str, counting: Co
         .children([figure, listing(&step.excerpt), choices, changes, task].into_iter().flatten())
         .child(el("div").class("paper-answer").children(told.into_iter().flatten()))
         .maybe(step.needs_screen.then(|| note(&say!("paper.more-online", address = link))))
+}
+
+/// The answers with a box each, as a list or a matrix.
+pub(super) fn choices(step: &PrintedStep) -> Option<El> {
+    (!step.choices.is_empty()).then(|| match &step.matrix {
+        Some(headings) => matrix::table(headings, step.choices.iter().map(|it| choice("div", it))),
+        None => el("ol").class("paper-choices").children(step.choices.iter().map(|it| choice("li", it))),
+    })
 }
 
 fn choice(tag: &str, choice: &PrintedChoice) -> El {

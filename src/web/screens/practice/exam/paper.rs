@@ -1,9 +1,9 @@
 //! An exam on paper: the sheet of problems, and from a new page its key. The exam for the room shares its sections.
 
-use lightcone_analysis::practice::Problem;
+use lightcone_analysis::practice::{Answer, Kind, Problem};
 use lightcone_app::practice::credit::Credit;
 use lightcone_app::practice::exam::Mark;
-use lightcone_app::practice::{paper, room, with_remark};
+use lightcone_app::practice::{paper, paper_without_boxes, room, with_remark};
 use lightcone_app::route::Route;
 use lightcone_diagram::{Theme, svg};
 
@@ -29,7 +29,8 @@ fn sheet(desk: Desk, is_key: bool) -> El {
         .child(el("p").class("paper-note").text(&say!("paper.online", address)))
         .maybe((!is_key).then(|| el("p").class("paper-name").text(say!("paper.name"))));
     let section = |(place, problem): (usize, Problem)| {
-        section(place, &problem, is_key, Vec::new()).maybe(is_key.then(|| own_mark(desk, place, problem)))
+        section(place, &problem, is_key, Some(problem.rule()), Vec::new())
+            .maybe(is_key.then(|| own_mark(desk, place, problem)))
     };
     el("article")
         .class("paper")
@@ -37,20 +38,50 @@ fn sheet(desk: Desk, is_key: bool) -> El {
         .children(desk.problems.get_value().into_iter().enumerate().map(section))
 }
 
-/// A problem with its rule, or with its key. `notes` stand behind its heading.
-pub fn section(place: usize, problem: &Problem, is_key: bool, notes: Vec<El>) -> El {
-    let end = if is_key {
+/// A problem with `rule` and the boxes for its answer, or with its key. `notes` stand behind its heading.
+pub fn section(place: usize, problem: &Problem, is_key: bool, rule: Option<&str>, notes: Vec<El>) -> El {
+    let (picture, end) = if is_key {
         let key = [with_remark(problem, &problem.key_text())].into_iter().chain(room::accepted(problem));
-        el("div").class("paper-answer").children(key.map(|text| el("p").text(&text)))
+        let key = el("div").class("paper-answer").children(key.map(|text| el("p").text(&text)));
+        (paper(problem, true, WIDTH), key)
     } else {
-        el("div").class("paper-lines").child(el("div"))
+        (paper_without_boxes(problem, WIDTH), answer_form(problem))
     };
     el("section")
         .child(el("h2").text(&format!("{}. {}", place + 1, problem.kind().title())).children(notes))
         .child(el("p").class("paper-task").text(&problem.paper_instruction()))
-        .maybe((!is_key).then(|| el("p").text(problem.rule())))
-        .child(el("figure").html(&svg::write(&paper(problem, is_key, WIDTH), Theme::Light)))
+        .maybe(rule.filter(|_| !is_key).map(|rule| el("p").text(rule)))
+        .child(el("figure").html(&svg::write(&picture, Theme::Light)))
         .child(end)
+}
+
+/// A row of boxes for the stamps of each lane, or else the verdicts to tick and a line to write on.
+fn answer_form(problem: &Problem) -> El {
+    let (form, run) = (el("div").class("paper-form"), &problem.run);
+    if let Answer::Stamps(stamps) = problem.blank() {
+        let lane = |lane: usize| {
+            let own = run.events.iter().zip(&stamps).filter(|(event, _)| event.lane == lane);
+            el("div").class("paper-stamps").children(own.map(|(event, stamp)| {
+                el("span").child(el("b").text(&event.name)).children(stamp.iter().map(|_| el("i")))
+            }))
+        };
+        return form.children((0..run.lanes.len()).map(lane));
+    }
+    let verdict = |title: &str, answers: [&str; 2]| {
+        let boxes = answers.map(|answer| el("span").child(el("i").class("paper-box")).text(answer));
+        el("span").child(el("b").text(title)).children(boxes)
+    };
+    let verdicts = if problem.kind() == Kind::Cut {
+        vec![verdict(
+            say!("practice.given-cut"),
+            [say!("practice.consistent"), say!("practice.inconsistent")],
+        )]
+    } else {
+        let asked = problem.kind().questions().into_iter().flatten().skip(usize::from(problem.is_untimed()));
+        asked.map(|title| verdict(title, [say!("practice.yes"), say!("practice.no")])).collect()
+    };
+    form.child(el("div").class("paper-verdicts").children(verdicts))
+        .child(el("div").class("paper-lines").child(el("div")))
 }
 
 /// The learner's mark and mistake, once the exam is marked.

@@ -2,7 +2,7 @@
 
 use lightcone_analysis::practice::{Kind, Size};
 use lightcone_app::paper::variants::NAMES;
-use lightcone_app::practice::room::{MAX_POINTS, RoomExam};
+use lightcone_app::practice::room::{MAX_POINTS, QUESTIONS, RoomExam};
 use lightcone_app::practice::ways;
 use web_sys::{Event, HtmlInputElement};
 
@@ -17,6 +17,7 @@ const ROOM_DRAFT: &str = "room-draft";
 /// What the form first offers.
 const FIRST_KINDS: [Kind; 4] = [Kind::Vector, Kind::Cut, Kind::History, Kind::RaftLogs];
 const FIRST_POINTS: u32 = 10;
+const FIRST_QUESTION_POINTS: u32 = 2;
 
 /// `removed` changes when an exam is removed.
 pub fn view(removed: RwSignal<()>) -> El {
@@ -29,7 +30,7 @@ pub fn view(removed: RwSignal<()>) -> El {
             }
         });
     let draft = RwSignal::new(first.clone());
-    let is_empty = move || draft.with(|it| it.problems.is_empty());
+    let is_empty = move || draft.with(|it| it.tasks() == 0);
     follow(move || {
         if !is_empty() {
             storage::set_setting(ROOM_DRAFT, &draft.with(RoomExam::write));
@@ -66,13 +67,19 @@ pub fn view(removed: RwSignal<()>) -> El {
     let keep = el("input")
         .attrs(&[("type", "checkbox"), ("checked", "")])
         .on("change", move |_: Event| keeps.update(|it| *it = !*it));
+    let rules = el("input")
+        .attr("type", "checkbox")
+        .prop_if("checked", move || draft.with(|it| !it.omits_rules))
+        .on("change", move |_: Event| draft.update(|it| it.omits_rules = !it.omits_rules));
     el("form").on_submit(move || make(draft.get_untracked(), keeps.get_untracked())).children([
         el("div")
             .class("room-fields")
             .children(fields.map(|(name, field)| el("label").child(el("b").text(name)).child(field))),
         el("fieldset")
             .child(el("legend").text(say!("room.kinds")))
-            .children(ways::kinds().map(|(kind, _)| problem(draft, kind))),
+            .children(ways::kinds().map(|(kind, _)| problem(draft, kind)))
+            .child(questions(draft)),
+        el("label").class("room-keep").child(rules).text(say!("room.rules")),
         el("label")
             .class("room-keep")
             .has_by("hidden", move || {
@@ -89,25 +96,42 @@ pub fn view(removed: RwSignal<()>) -> El {
     ])
 }
 
-/// A kind's checkbox and its points.
 fn problem(draft: RwSignal<RoomExam>, kind: Kind) -> El {
     let points_of =
         move |kind: Kind| draft.with(|it| it.problems.iter().find(|it| it.0 == kind).map(|it| it.1));
-    let points = el("input")
-        .attrs(&[("type", "number"), ("required", ""), ("min", "1"), ("max", &MAX_POINTS.to_string())])
-        .attr("aria-label", &say!("room.points-of", kind = kind.title()))
-        .attr("value", &untrack(|| points_of(kind)).unwrap_or(FIRST_POINTS).to_string())
-        .has_by("disabled", move || points_of(kind).is_none());
-    let tick = el("input").attr("type", "checkbox").prop_if("checked", move || points_of(kind).is_some());
-    let inputs = tick.cast::<HtmlInputElement>().zip(points.cast::<HtmlInputElement>());
-    el("div").child(el("label").child(tick).text(kind.title())).child(points).on("input", move |_: Event| {
-        let Some((tick, points)) = &inputs else { return };
-        // The form is not submitted while a field is out of range.
-        let own = tick.checked().then(|| (points.value_as_number() as u32).clamp(1, MAX_POINTS));
+    let set = move |own: Option<u32>| {
         let all =
             ways::kinds().filter_map(|(it, _)| Some(it).zip(if it == kind { own } else { points_of(it) }));
         let problems = untrack(|| Vec::from_iter(all));
         draft.update(|it| it.problems = problems);
+    };
+    task(kind.title(), FIRST_POINTS, move || points_of(kind), set)
+}
+
+fn questions(draft: RwSignal<RoomExam>) -> El {
+    let set = move |points| draft.update(|it| it.question_points = points);
+    let title = say!("room.questions", n = QUESTIONS);
+    task(&title, FIRST_QUESTION_POINTS, move || draft.with(|it| it.question_points), set)
+}
+
+/// A checkbox and its points, which are `None` while it is not ticked.
+fn task(
+    title: &str,
+    first: u32,
+    get: impl Fn() -> Option<u32> + Copy + 'static,
+    set: impl Fn(Option<u32>) + 'static,
+) -> El {
+    let points = el("input")
+        .attrs(&[("type", "number"), ("required", ""), ("min", "1"), ("max", &MAX_POINTS.to_string())])
+        .attr("aria-label", &say!("room.points-of", kind = title))
+        .attr("value", &untrack(get).unwrap_or(first).to_string())
+        .has_by("disabled", move || get().is_none());
+    let tick = el("input").attr("type", "checkbox").prop_if("checked", move || get().is_some());
+    let inputs = tick.cast::<HtmlInputElement>().zip(points.cast::<HtmlInputElement>());
+    el("div").child(el("label").child(tick).text(title)).child(points).on("input", move |_: Event| {
+        let Some((tick, points)) = &inputs else { return };
+        // The form is not submitted while a field is out of range.
+        set(tick.checked().then(|| (points.value_as_number() as u32).clamp(1, MAX_POINTS)));
     })
 }
 

@@ -2,19 +2,24 @@
 
 use std::time::Duration;
 
-use lightcone_app::paper::Print;
 use lightcone_app::paper::variants::NAMES;
-use lightcone_app::practice::room::RoomExam;
+use lightcone_app::paper::{Print, PrintedStep};
+use lightcone_app::practice::room::{self, QUESTIONS, RoomExam};
 use lightcone_app::route::Teaching;
+use lightcone_course::lesson::sanitize::with_units_joined;
+use lightcone_course::lesson::syllabus::ENDING;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::Event;
 
-use super::{download, has_file, link, name, save, stored};
+use super::{download, has_file, link, name, pages, save, stored};
 use crate::kit::el::{El, button, el};
+use crate::kit::interpreter::admitting;
 use crate::kit::prelude::*;
 use crate::kit::texts;
 use crate::kit::words::say;
 use crate::screens::practice::exam::paper::section;
+use crate::session::teach::paper::choices;
+use crate::shell::library;
 
 pub fn view(number: u32, print: Print, title: El) -> El {
     let main = el("main").class("paper-main room-paper").child(title.text(name(print)));
@@ -22,7 +27,9 @@ pub fn view(number: u32, print: Print, title: El) -> El {
     let Some(exam) = stored(number) else {
         return main.child(bar).child(el("p").attr("role", "alert").text(say!("room.absent")));
     };
-    let (is_whole, only) = (RwSignal::new(false), RwSignal::new(String::new()));
+    // Says what is missing; empty once the sheets are whole.
+    let (status, only) = (RwSignal::new(say!("paper.wait").to_owned()), RwSignal::new(String::new()));
+    let is_whole = move || status.with(String::is_empty);
     let tab = |other: Print| {
         let tab = link(Teaching::Exam(number, other)).text(name(other));
         if other == print { tab.attr("aria-current", "page") } else { tab }
@@ -42,20 +49,25 @@ pub fn view(number: u32, print: Print, title: El) -> El {
         }
         let _ = window().print();
     };
-    let start = button("primary", save_and_print).has_by("disabled", move || !is_whole.get());
+    let start = button("primary", save_and_print).has_by("disabled", move || !is_whole());
     let bar = bar
         .children([Print::Worksheet, Print::Key].map(tab))
         .maybe((exam.seeds.len() > 1).then_some(variants))
         .children([save(number, &exam), start.text(say!("paper.print"))]);
     let sheets = Vec::from_iter(letters().map(|letter| {
-        let is_hidden = move || only.with(|only| !only.is_empty() && only != letter);
-        el("article").class("paper").has_by("hidden", is_hidden).child(head(&exam, letter, print))
+        // A hidden sheet cannot be divided into pages.
+        let is_hidden = move || is_whole() && only.with(|only| !only.is_empty() && only != letter);
+        el("article").class("paper").has_by("hidden", is_hidden)
     }));
-    spawn_local(fill(exam, print, sheets.clone(), is_whole));
-    let wait = el("p").attr("role", "status").has_by("hidden", move || is_whole.get());
+    let own = sheets.clone();
+    spawn_local(async move {
+        let failure = fill(&exam, print, &own, status).await.err();
+        status.try_set(failure.map(|why| say!("lesson.failed", why)).unwrap_or_default());
+    });
+    let wait = el("p").attr("role", "status").has_by("hidden", is_whole);
     // Always shown: a download can be cancelled, and the browser's menu prints too.
     let warning = el("p").class("room-warning").text(say!("room.keep-file"));
-    main.child(bar).child(warning).child(wait.text(say!("paper.wait"))).children(sheets)
+    main.child(bar).child(warning).child(wait.text_by(move || status.get())).children(sheets)
 }
 
 /// Such as "Key · Variant B".
@@ -71,30 +83,46 @@ fn points(n: u32) -> El {
     el("span").class("room-points").text(&say!("room.points", n))
 }
 
-fn head(exam: &RoomExam, letter: &str, print: Print) -> El {
-    el("header")
-        .child(el("p").class("paper-kind").text(&label(exam, letter, print)).child(points(exam.points())))
-        .child(el("p").class("paper-title").text(&exam.title))
-        .maybe((print != Print::Key).then(|| el("p").class("paper-name").text(say!("paper.name"))))
+/// Adds the problems one at a time, so that the page stays responsive. It stops once `status` is disposed.
+async fn fill(exam: &RoomExam, print: Print, sheets: &[El], status: RwSignal<String>) -> Result<(), String> {
+    let ending = match exam.question_points {
+        Some(worth) => Some((library::load(ENDING.id).await?, worth)),
+        None => None,
+    };
+    for ((sheet, &seed), letter) in sheets.iter().zip(&exam.seeds).zip(NAMES) {
+        let title = el("p").class("paper-title").text(&exam.title);
+        let mut sections = vec![el("header").child(title).child(points(exam.points()))];
+        for place in 0..exam.tasks() {
+            texts::rest(Duration::ZERO).await;
+            if status.is_disposed() {
+                return Ok(());
+            }
+            if let Some(&(kind, worth)) = exam.problems.get(place) {
+                let problem = exam.address(kind, seed).problem();
+                let rule = if exam.omits_rules { room::conventions(&problem) } else { Some(problem.rule()) };
+                sections.push(section(place, &problem, print == Print::Key, rule, vec![points(worth)]));
+            } else if let Some((ending, worth)) = &ending {
+                let step =
+                    admitting(|| room::question(ending, place - exam.problems.len(), print, seed)).await?;
+                let step = step.ok_or_else(|| say!("room.no-questions", n = QUESTIONS))?;
+                sections.push(question(place, &step, *worth));
+            }
+        }
+        pages::append(sheet, sections, &label(exam, letter, print), print);
+    }
+    Ok(())
 }
 
-/// Adds the problems one at a time, so that the page stays responsive.
-async fn fill(exam: RoomExam, print: Print, sheets: Vec<El>, is_whole: RwSignal<bool>) {
-    for ((sheet, &seed), letter) in sheets.iter().zip(&exam.seeds).zip(NAMES) {
-        for (place, &(kind, worth)) in exam.problems.iter().enumerate() {
-            texts::rest(Duration::ZERO).await;
-            if is_whole.is_disposed() {
-                return;
-            }
-            // Any problem may begin a page, so each names its variant.
-            let notes = [el("small").text(&label(&exam, letter, print)), points(worth)];
-            let _ = sheet.clone().child(section(
-                place,
-                &exam.address(kind, seed).problem(),
-                print == Print::Key,
-                notes.into(),
-            ));
-        }
-    }
-    is_whole.try_set(true);
+fn question(place: usize, step: &PrintedStep, worth: u32) -> El {
+    let prose = |tag, html: &str| el(tag).html(&with_units_joined(html));
+    let heading = prose("span", &format!("{}. {}", place + 1, step.heading));
+    let key = (!step.told.answer.is_empty()).then(|| prose("div", &step.told.answer).class("paper-answer"));
+    el("section")
+        .class("room-question")
+        .child(el("h2").child(heading).child(points(worth)))
+        .child(prose("div", &step.text))
+        .maybe(choices(step))
+        // A matrix leaves no room beside it.
+        .maybe(step.matrix.is_none().then(|| el("figure").html(&step.picture)))
+        .maybe(key)
 }
