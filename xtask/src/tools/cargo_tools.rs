@@ -10,7 +10,7 @@ use crate::tools::conda;
 use crate::tools::rust::cargo_home;
 use crate::{Done, say, shell};
 
-/// The oldest trunk that the project takes, and the newest that its oldest Rust compiles. The README names it too.
+/// The oldest trunk that the project takes, and the newest that its oldest Rust compiles. The manual names it too.
 const TRUNK: &str = "0.21.14";
 
 /// That trunk locks libdeflate 1.23, whose code for AVX-512 GCC 16 refuses. These flags leave it out.
@@ -209,9 +209,8 @@ mod tests {
         let tool = trunk();
         let install = format!("cargo install --locked trunk --version {}", tool.version);
         let with_flags = format!("CFLAGS=\"{}\" \\\n  {install}", tool.c_flags);
-        for page in [include_str!("../../../README.md"), include_str!("../../../docs/install.md")] {
-            assert_eq!([&install, &with_flags].map(|line| page.matches(line.as_str()).count()), [1, 1]);
-        }
+        let page = include_str!("../../../docs/install.md");
+        assert_eq!([&install, &with_flags].map(|line| page.matches(line.as_str()).count()), [1, 1]);
     }
 
     #[test]
