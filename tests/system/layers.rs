@@ -125,6 +125,23 @@ fn a_way_up_from_a_floor_is_found() {
     assert!(found("session/a", "use crate::screens::puzzle;\nuse lightcone_app::Model;").is_empty());
 }
 
+/// Nearly every file of the session names `page`, so a name in the other direction closes a circle.
+#[test]
+fn the_handle_on_the_model_names_no_other_part_of_the_session() {
+    let others = |file: &File| {
+        let named = names(&tokens(&code_of(&file.text)), "web", &module_of(&file.path));
+        let is_other =
+            |it: &Name| matches!(&it.path[..], [floor, part, ..] if floor == "session" && part != "page");
+        Vec::from_iter(named.into_iter().filter(is_other).map(|it| format!("{}:{}", file.path, it.line)))
+    };
+    let sources = files(&["rs"]).into_iter().filter(|it| it.path.starts_with("src/web/session/page"));
+    let found: Vec<Vec<String>> = sources.map(others).collect();
+    assert!(found.len() > 5, "`page` has moved");
+    assert_eq!(found.concat(), [""; 0]);
+    let canary = "use crate::session::{lab::Lab, page::Page};\nuse super::super::teach;";
+    assert_eq!(others(&file("src/web/session/page/a.rs", canary)).len(), 2);
+}
+
 #[test]
 fn the_modules_of_the_simulator_form_no_circle() {
     let sources: Vec<&File> =

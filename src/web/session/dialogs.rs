@@ -21,7 +21,7 @@ use crate::kit::prelude::*;
 use crate::session::code::exercise;
 use crate::session::lab::matrix::Sheet as Matrix;
 use crate::session::page::Page;
-use crate::session::teach::hand_in::Grading;
+use crate::session::page::grading::Grading;
 
 /// All dialogs, closed until they are asked for.
 pub fn dialogs(page: Page) -> Vec<El> {

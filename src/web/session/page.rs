@@ -3,12 +3,16 @@
 //! The shell holds the [`Screen`]. What is open or chosen within a session is in the model;
 //! signals of [`Page`] mirror it, and [`Page::arrange`] changes it.
 //! Only what belongs to the browser is kept here: media queries, hover, stored settings, requests and callbacks.
-//! The root owns all of it for the life of the page.
+//! The root owns all of it for the life of the page. This module and those below it import no other part of the session.
 
 pub(crate) mod frames;
 pub(crate) mod gesture;
+pub(crate) mod grading;
+pub(crate) mod logs;
 pub(crate) mod mirror;
+pub(crate) mod remark;
 pub(crate) mod saving;
+pub(crate) mod solved;
 
 use lightcone_app::beats::BeatMsg;
 use lightcone_app::screen::Side;
@@ -24,9 +28,10 @@ use crate::kit::memo::Memo;
 use crate::kit::prelude::*;
 use crate::kit::press::Press;
 use crate::kit::{dom, panic, storage};
-use crate::session::dialogs::notices::Remark;
-use crate::session::lab::logs::Logs;
+use crate::session::page::grading::Grading;
+use crate::session::page::logs::Logs;
 use crate::session::page::mirror::Mirrors;
+use crate::session::page::remark::Remark;
 use crate::shell::bug::{self, Asked};
 use crate::shell::host::Host;
 use crate::shell::theme::Theme;
@@ -77,11 +82,11 @@ pub struct Page {
     pub is_compact: RwSignal<bool>,
     /// Whether the guided form's drawer of assumptions is open.
     pub is_assuming: RwSignal<bool>,
-    /// Why a lesson's text did not come, in a sentence without its end.
+    /// Why a lesson's text did not load, without a full stop.
     pub lesson_failed: RwSignal<Option<String>>,
-    /// The step that an address names, until the lesson's text has come.
+    /// The step that an address names, until the lesson's text is loaded.
     pub step_wanted: RwSignal<Option<String>>,
-    /// The glossary; empty until it has come.
+    /// The glossary; empty until it is loaded.
     pub glossary: RwSignal<lightcone_course::lesson::Glossary>,
     /// What the inspector's panel shows.
     pub drawer: RwSignal<Drawer>,
@@ -117,7 +122,7 @@ pub struct Page {
     pub theme: RwSignal<Theme>,
     /// Whether keys of a single character work.
     pub has_single_keys: RwSignal<bool>,
-    /// What the page itself has to tell, beside the model's notices.
+    /// The notices that do not come from the model.
     pub remarks: RwSignal<Vec<Remark>>,
     /// The link that the session was opened from, or nothing.
     pub opened_from: RwSignal<String>,
@@ -125,12 +130,12 @@ pub struct Page {
     pub pointed: RwSignal<Option<MessageId>>,
     /// The linter's reports on the lessons that were dropped last, while they are shown.
     pub reports: RwSignal<Vec<crate::shell::library::dropped::Linted>>,
-    /// What is being read.
+    /// The log that is being opened.
     pub logs: Logs,
     /// Whether the editor's program cannot run, so that the model has an older one.
     pub(crate) is_program_stale: RwSignal<bool>,
     /// The hand-ins that were dropped last.
-    pub(crate) grading: RwSignal<crate::session::teach::hand_in::Grading>,
+    pub(crate) grading: RwSignal<Grading>,
     /// Moves the space-time diagram so that an event is seen.
     pub revealer: StoredValue<Option<Revealer>, LocalStorage>,
     /// The events that the space-time diagram shows one by one.
@@ -163,7 +168,7 @@ impl Page {
         Self::within(Host::new(Screen::session(&model)), model)
     }
 
-    /// The same as the session of a host.
+    /// A page that is the session of a host.
     pub(crate) fn within(host: Host, model: Model) -> Self {
         let mut mirrors = Mirrors::default();
         mirrors.feed(host.course, &model, Model::course);
@@ -213,7 +218,7 @@ impl Page {
             is_presets: mirrors.add(&model, |model| model.page().is_open(Panel::Presets)),
             is_palette: mirrors.add(&model, |model| model.page().is_open(Panel::Palette)),
             writing: mirrors.add_renewed(&model, |model| model.page().exercise().cloned(), opens_exercise),
-            solved: RwSignal::new(crate::session::code::exercise::solved()),
+            solved: RwSignal::new(solved::stored()),
             theme: host.theme,
             pointed: RwSignal::new(None),
             has_single_keys: host.has_single_keys,
@@ -222,7 +227,7 @@ impl Page {
             reports: RwSignal::new(Vec::new()),
             logs: Logs::new(),
             is_program_stale: RwSignal::new(false),
-            grading: RwSignal::new(crate::session::teach::hand_in::Grading::Idle),
+            grading: RwSignal::new(Grading::Idle),
             revealer: StoredValue::new_local(None),
             seen: StoredValue::new_local(None),
             on_screen: StoredValue::new_local(None),
@@ -266,7 +271,7 @@ impl Page {
         self.part(|model| Subject::of(model).can_run())
     }
 
-    /// Sends a message to the machine and has the page follow.
+    /// Sends a message to the model, and updates the page.
     pub fn send(self, msg: Msg) {
         if let Msg::Page(change) = msg {
             return self.arrange(change);
@@ -274,7 +279,7 @@ impl Page {
         if panic::is_dead() {
             return;
         }
-        // Pointing on the way to the next tap changes no run.
+        // Hovering between two taps changes no run, so the waiting taps stay.
         if !matches!(msg, Msg::Instrument(_)) {
             gesture::send_taps(self);
         }
@@ -332,7 +337,7 @@ impl Page {
     fn send_now(self, msg: Msg) {
         let asked = asked(&msg);
         let is_act = matches!(asked, Some(Asked::Act(_))) || matches!(msg, Msg::Network(_) | Msg::Hand(_));
-        // The page says these to itself when it starts, so they prove nothing.
+        // The page sends these at every start, so they do not show that it has recovered from a bug.
         let is_start = matches!(
             msg,
             Msg::Guide(LessonMsg::Show(_) | LessonMsg::Calm(_) | LessonMsg::Beat(BeatMsg::Enable))
@@ -345,7 +350,7 @@ impl Page {
             storage::forget_bug();
         }
         if is_act {
-            // What was done by hand is not lost, whatever comes next.
+            // The learner's acts are stored at once, in case the page stops.
             saving::keep(self, false);
         }
         self.follow();
@@ -361,7 +366,7 @@ impl Page {
         frames::wake(self);
     }
 
-    /// Changes the session in a way for which there is no message, and has the page follow.
+    /// Changes the session in a way for which there is no message, and updates the page.
     pub fn change(self, change: impl FnOnce(&mut Model)) {
         if panic::is_dead() {
             return;
@@ -382,7 +387,7 @@ impl Page {
         }
     }
 
-    /// Lets the machine take at most so many turns, and says whether there was anything to do: for the loop of frames alone.
+    /// Runs at most so many turns, and returns whether there was work. Only the loop of frames calls it.
     pub(crate) fn tick(self, passed: Duration, turns_most: u32) -> bool {
         bug::note_asked(Some(Asked::Turns(turns_most)));
         let before = self.read(Model::position);
@@ -393,12 +398,12 @@ impl Page {
         now != before || self.read(Model::works_unseen)
     }
 
-    /// Has the page follow what ticks have changed.
+    /// Updates the page after ticks.
     pub(crate) fn ticked(self) {
         self.follow();
     }
 
-    /// Has every part of the page look whether it must change.
+    /// Notifies all parts of the page that the model has changed.
     fn follow(self) {
         self.update_mirrors();
         self.changes.update(|n| *n = n.wrapping_add(1));
@@ -415,22 +420,22 @@ impl Page {
         saving::keep_soon(self);
     }
 
-    /// Reads something of the session, once.
+    /// Reads the model without subscribing to it.
     pub fn read<T>(self, of: impl FnOnce(&Model) -> T) -> T {
         self.model.with_value(of)
     }
 
-    /// A part of what is on screen, made anew with each change and passed on only where it differs.
+    /// A value that is recomputed with each change of the model, and notifies its readers if it differs.
     pub fn part<T: PartialEq>(self, of: impl Fn(&Model) -> T + 'static) -> Memo<T> {
         self.part_of(self.changes, of)
     }
 
-    /// The same, but while a run plays only four times a second: for what takes long to make.
+    /// The same, but while a run plays only four times a second: for costly values.
     pub fn slow_part<T: PartialEq>(self, of: impl Fn(&Model) -> T + 'static) -> Memo<T> {
         self.part_of(self.slow_tick, of)
     }
 
-    /// The same, but left as it is while `is_wanted` does not hold: for what nobody can follow while a run plays.
+    /// The same, but only while `is_wanted` holds: for values that change too fast to read while a run plays.
     pub fn slow_part_while<T: PartialEq>(
         self,
         is_wanted: impl Fn() -> bool + 'static,
@@ -472,7 +477,7 @@ impl Page {
         self.send(Msg::Dialog(dialog));
     }
 
-    /// Runs, or stands still.
+    /// Starts or pauses playback.
     pub fn run_or_pause(self) {
         let is_still = self.read(|model| model.pace == Pace::Still);
         self.send(if is_still { Msg::Run } else { Msg::Pause });
@@ -488,7 +493,7 @@ fn is_same_dial(one: &Msg, other: &Msg) -> bool {
         )
 }
 
-/// What of a message a link can ask for, should it bring a bug to light.
+/// A message in the form that the link of a bug report can repeat, if it has one.
 fn asked(msg: &Msg) -> Option<Asked> {
     let act = match msg {
         Msg::Act(act) => act.clone(),

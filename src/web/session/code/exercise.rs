@@ -18,10 +18,10 @@ use crate::kit::el::{El, button, el};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::kit::{judge, storage};
-use crate::session::page::Page;
+use crate::session::page::{Page, solved};
 use crate::shell::notices;
 
-/// How long nothing must be typed before the text is judged.
+/// How long after the last key the text is judged.
 const PAUSE: Duration = Duration::from_millis(200);
 
 /// Which text is edited.
@@ -32,7 +32,7 @@ enum Which {
     Linked,
 }
 
-/// How it stands with the text.
+/// How far the text is judged.
 #[derive(Clone, Debug, PartialEq)]
 enum State {
     /// The exercise is being fetched.
@@ -104,12 +104,6 @@ pub fn marked(page: Page, id: &str, english: &'static str) -> String {
     let title = titles::exercise(id, english);
     let is_solved = page.solved.with(|solved| solved.contains(&id));
     if is_solved { format!("✓ {title}") } else { title.to_owned() }
-}
-
-/// The exercises that were solved in this browser.
-pub fn solved() -> Vec<&'static str> {
-    let ids = lightcone_exercises::TITLES.into_iter().map(|(id, _)| id);
-    ids.filter(|id| storage::setting(&format!("solved-{id}")).is_some()).collect()
 }
 
 fn name(id: &str) -> &'static str {
@@ -209,16 +203,16 @@ impl Writing {
         }
     }
 
-    /// Notes that this exercise is solved, by the learner and not by the page.
+    /// Marks this exercise as solved, unless the text is the shown solution or came from a link.
     fn note_solved(self) {
         let text = self.text.get_untracked();
         let id = self.id.get_value();
-        // Who never looked at the solution may well have written the same.
+        // A learner who has not seen the solution may have written the same text.
         let is_other = |task: &Option<Task>| task.as_ref().is_some_and(|task| task.solution != text);
         let own = self.task.with_untracked(is_other) || storage::setting(&format!("shown-{id}")).is_none();
         let known = lightcone_exercises::TITLES.into_iter().map(|(id, _)| id).find(|it| *it == id);
         if let Some(id) = known.filter(|_| own && self.which.get_untracked() == Which::Mine) {
-            storage::set_setting(&format!("solved-{id}"), "yes");
+            solved::store(id);
             // A hand-in needs this text even after the editor has another.
             if storage::setting(&format!("shown-{id}")).is_none() {
                 storage::set_setting(&format!("passed-{id}"), &text);

@@ -15,7 +15,8 @@ use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::session::lesson::guided;
 use crate::session::page::Page;
-use crate::session::teach::hand_in::{self, Grading, identity};
+use crate::session::page::grading::Grading;
+use crate::session::teach::hand_in::{self, identity};
 
 /// How many characters of a course's title a hand-in's file name takes.
 const MAX_TITLE_IN_NAME: usize = 32;

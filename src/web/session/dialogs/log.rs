@@ -1,6 +1,4 @@
-//! Opening a log: a file or a text, and how it is to be read where that is not seen from itself.
-//!
-//! Must not know any format.
+//! The dialog that opens a log: a file or a pasted text, with options for a format that is not detected.
 
 use lightcone_formats::{Fields, Options};
 use wasm_bindgen::JsCast;
@@ -11,8 +9,9 @@ use crate::kit::el::{El, button, el};
 use crate::kit::prelude::*;
 use crate::kit::reading;
 use crate::kit::words::say;
-use crate::session::lab::logs::{self, Reading};
+use crate::session::lab::logs;
 use crate::session::page::Page;
+use crate::session::page::logs::Reading;
 
 /// The fields for reading, each with its name and an example.
 fn ways() -> [(&'static str, &'static str, &'static str); 9] {

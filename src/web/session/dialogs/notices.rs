@@ -1,4 +1,4 @@
-//! The session's notices: those of the model, and those that only the page can know, about the browser it is in.
+//! Shows the session's notices: those of the model, and the page's own remarks.
 
 use lightcone_app::Msg;
 use lightcone_app::route::Form;
@@ -9,87 +9,26 @@ use crate::kit::el::{El, button};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::session::browser::routes;
+use crate::session::page::remark::Remark;
 use crate::session::page::{Page, saving};
 use crate::shell::notices::notice;
 
-/// What the page itself has to tell.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Remark {
-    /// What was stored could not be read.
-    SetAside {
-        /// Why, in a sentence.
-        why: String,
-        /// What was stored.
-        text: String,
-    },
-    /// Another tab has the page open.
-    Elsewhere,
-    /// A link took the place of this session.
-    Replaced(String),
-    /// The run of another screen took the place of this session.
-    Displaced(String),
-    /// The link was open before, and stands where it was left.
-    Left(String),
-    /// What the run is that was looked for and opened.
-    Found(String),
-    /// Why the language that was asked for is not shown.
-    Untranslated(String),
-    /// A lesson was dropped and has no problems.
-    Dropped(String),
-    /// The browser lacks features that the page uses.
-    OldBrowser,
-    /// The browser could not make a PNG of the diagram.
-    NoPng,
-}
-
-impl Remark {
-    /// Whether it is about the link that is open.
-    pub const fn is_of_link(&self) -> bool {
-        matches!(self, Self::Replaced(_) | Self::Displaced(_) | Self::Left(_) | Self::Found(_))
-    }
-
-    fn says(&self) -> String {
-        match self {
-            Self::SetAside { why, .. } => say!("notices.it-is-set-aside", why),
-            Self::Elsewhere => say!("notices.lightcone-is-open-in").to_owned(),
-            Self::Replaced(_) => say!("notices.the-link-has-taken").to_owned(),
-            Self::Displaced(_) => say!("notices.displaced").to_owned(),
-            Self::OldBrowser => say!("notices.old-browser").to_owned(),
-            Self::NoPng => say!("figure.too-long").to_owned(),
-            Self::Left(_) => say!("link.left").to_owned(),
-            Self::Found(says) | Self::Untranslated(says) | Self::Dropped(says) => says.clone(),
+/// The button of a remark, if it has one.
+fn way_out(page: Page, remark: Remark) -> Option<El> {
+    match remark {
+        Remark::SetAside { text, .. } => {
+            let save = move || dom::download("lightcone-session.txt", "text/plain", &text);
+            Some(button("", save).text(say!("notices.download-it")))
         }
-    }
-
-    const fn warns(&self) -> bool {
-        !matches!(
-            self,
-            Self::Elsewhere
-                | Self::Dropped(_)
-                | Self::Replaced(_)
-                | Self::Displaced(_)
-                | Self::Left(_)
-                | Self::Found(_)
-        )
-    }
-
-    /// A button that does something about it, if anything can be done.
-    fn way_out(&self, page: Page) -> Option<El> {
-        match self.clone() {
-            Self::SetAside { text, .. } => {
-                let save = move || dom::download("lightcone-session.txt", "text/plain", &text);
-                Some(button("", save).text(say!("notices.download-it")))
-            }
-            Self::Elsewhere
-            | Self::Found(_)
-            | Self::Untranslated(_)
-            | Self::Dropped(_)
-            | Self::OldBrowser
-            | Self::NoPng => None,
-            Self::Left(link) => Some(button("", move || routes::begin(page, &link)).text(say!("link.begin"))),
-            Self::Replaced(text) | Self::Displaced(text) => {
-                Some(button("", move || saving::bring_back(page, &text)).text(say!("notices.bring-it-back")))
-            }
+        Remark::Elsewhere
+        | Remark::Found(_)
+        | Remark::Untranslated(_)
+        | Remark::Dropped(_)
+        | Remark::OldBrowser
+        | Remark::NoPng => None,
+        Remark::Left(link) => Some(button("", move || routes::begin(page, &link)).text(say!("link.begin"))),
+        Remark::Replaced(text) | Remark::Displaced(text) => {
+            Some(button("", move || saving::bring_back(page, &text)).text(say!("notices.bring-it-back")))
         }
     }
 }
@@ -107,12 +46,12 @@ pub fn notices(page: Page) -> impl Fn() -> Vec<El> {
                     }
                 });
             };
-            notice(&remark.says(), remark.warns(), remark.way_out(page), dismiss)
+            notice(&remark.says(), remark.warns(), way_out(page, remark), dismiss)
         };
         let note = |(place, says): (usize, String)| {
             notice(&says, true, None, move || page.send(Msg::Dismiss(place)))
         };
-        // In a frame of another page nobody keeps a session, and there is no room to speak of it.
+        // An embedded page stores no session, and has no room for remarks.
         let remarks = if page.is_embedded { Vec::new() } else { page.remarks.get() };
         let is_shown = |(_, remark): &(usize, Remark)| match remark {
             Remark::Displaced(_) => page.screen() == Screen::Session(Form::Lab),

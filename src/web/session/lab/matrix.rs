@@ -40,8 +40,8 @@ use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::kit::{dom, texts};
 use crate::session::browser::routes;
-use crate::session::dialogs::notices::Remark;
 use crate::session::page::Page;
+use crate::session::page::remark::Remark;
 use count::Counting;
 use pool::{PoolWorker, Said};
 

@@ -11,8 +11,8 @@ use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::kit::{interpreter, storage};
 use crate::session::browser::routes;
-use crate::session::dialogs::notices::Remark;
 use crate::session::lesson::guided;
+use crate::session::page::remark::Remark;
 use crate::session::page::{Page, saving};
 use crate::shell::{address, form};
 

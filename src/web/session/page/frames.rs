@@ -1,7 +1,5 @@
-//! The loop that moves a run that plays: once a frame, for at most 8 milliseconds, so that the page stays
-//! supple. It is owned by the root, and stands still while nothing moves or nobody looks.
-//!
-//! Must not know what is painted.
+//! The playback loop. It works for at most 8 milliseconds a frame, so that the page stays responsive, and stops while the
+//! run is paused or the tab is hidden.
 
 use std::time::Duration as Wait;
 
@@ -15,8 +13,7 @@ use crate::session::page::{Page, gesture};
 /// How long a frame may work, in milliseconds.
 const BUDGET: f64 = 8.0;
 
-/// How many turns are asked for at once at most, between two looks at the clock. It begins with one: there are runs in
-/// which a turn takes longer than a frame.
+/// The most turns between two readings of the clock. A frame begins with one, since a single turn may outlast it.
 const TURNS: u32 = 64;
 
 /// Starts the loop if something moves and it is not running.
@@ -33,7 +30,7 @@ fn next(page: Page) {
             return;
         }
         if document().hidden() {
-            // No frames come while nobody looks; the loop is woken when somebody does.
+            // A hidden tab gets no frames. `watch` restarts the loop.
             page.last_frame.set_value(None);
             return;
         }
@@ -64,7 +61,7 @@ fn frame(page: Page) {
     page.ticked();
 }
 
-/// Wakes the loop when the page is looked at again.
+/// Restarts the loop when the tab is visible again.
 pub fn watch(page: Page) {
     dom::listen::<web_sys::Event>(&document(), "visibilitychange", move |_| {
         if !document().hidden() {

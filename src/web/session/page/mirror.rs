@@ -1,8 +1,7 @@
 //! Signals that mirror values of the model.
 //!
 //! Unlike a [`crate::kit::memo::Memo`], a mirror is up to date as soon as a message was sent, so a listener can read it at once.
-//! The page only reads them. They are `RwSignal`s because the fields of [`crate::session::page::Page`] were released as such; a value that
-//! another program sets stays until the model's own changes.
+//! Components only read a mirror, and change its value by a message. A value that is set directly stays until the model's changes.
 
 use std::cell::RefCell;
 

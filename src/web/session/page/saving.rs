@@ -1,6 +1,4 @@
 //! When the session is stored: soon after each change, and at once when the page is left.
-//!
-//! Must not know how it is stored, nor what it is made of.
 
 use std::cell::Cell;
 use std::time::Duration;
@@ -12,8 +10,8 @@ use crate::kit::el::follow;
 use crate::kit::prelude::*;
 use crate::kit::storage::{self, Record};
 use crate::kit::{dom, panic};
-use crate::session::dialogs::notices::Remark;
 use crate::session::page::Page;
+use crate::session::page::remark::Remark;
 use crate::shell::address;
 
 /// How long after a change the session is stored: changes in a row are stored once.
@@ -73,7 +71,7 @@ pub fn bring_back(page: Page, text: &str) {
     }
 }
 
-/// Stores the session when the page is left or put away.
+/// Stores the session when the page is left or hidden.
 pub fn watch(page: Page) {
     // The learner may leave for another screen before the session is first stored.
     follow(move || WAS_SHOWN.set(page.screen().is_session() || WAS_SHOWN.get()));
@@ -86,7 +84,7 @@ pub fn watch(page: Page) {
     });
 }
 
-/// The session of a record, and what must be said about it. A record that cannot be read is set aside.
+/// The session of a record, or a remark on why it has none. A record that cannot be read is set aside.
 pub fn of_record(
     record: Option<&Record>,
     bug: Option<storage::BugNote>,

@@ -10,8 +10,8 @@ use crate::kit::menu::Item;
 use crate::kit::painter::{self, Painter};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
-use crate::session::dialogs::notices::Remark;
 use crate::session::page::Page;
+use crate::session::page::remark::Remark;
 
 /// The items of the export menu.
 pub fn items(page: Page) -> Vec<Item> {

@@ -11,13 +11,12 @@ use lightcone_app::Progress;
 use lightcone_app::hand_in::{Best, HandIn, Program, forced};
 use lightcone_course::lesson::{StagedLesson, retired};
 
-pub use self::grading::{Grading, grade, grade_book, grade_if_any};
+pub use self::grading::{grade, grade_book, grade_if_any};
 use crate::kit::el::follow;
 use crate::kit::prelude::*;
 use crate::kit::storage;
-use crate::session::code::exercise;
 use crate::session::lesson::guided;
-use crate::session::page::Page;
+use crate::session::page::{Page, solved};
 use crate::shell::library;
 
 /// The setting that holds the learner's name.
@@ -247,7 +246,7 @@ fn merge(page: Page, work: HandIn, changed: &[StagedLesson]) -> Vec<(String, Str
         }
     }
     backup::restore(&backup);
-    page.solved.set(exercise::solved());
+    page.solved.set(solved::stored());
     kept
 }
 

@@ -9,11 +9,11 @@ use lightcone_course::scenes::debris;
 use crate::kit::prelude::*;
 use crate::kit::{frame, storage};
 use crate::session::code::sandbox;
-use crate::session::dialogs::notices::Remark;
 use crate::session::lab::opening;
 use crate::session::lesson::guided;
+use crate::session::page::grading::Grading;
+use crate::session::page::remark::Remark;
 use crate::session::page::{Page, saving};
-use crate::session::teach::hand_in::Grading;
 use crate::shell::address::{borrowed, parse};
 
 /// Opens a route that the shell has handed on.

@@ -20,23 +20,13 @@ use crate::kit::words::say;
 use crate::kit::{dom, interpreter, judge, texts};
 use crate::session::lab::matrix::mend;
 use crate::session::page::Page;
+use crate::session::page::grading::Grading;
 use crate::session::teach::own_lessons;
 use crate::shell::library;
 
 /// How long the search of a cure may hold the page, in milliseconds, and after how many states it looks at the clock.
 const SLICE: f64 = 50.0;
 const STATES: usize = 8;
-
-/// How far the hand-ins are graded.
-#[derive(Clone)]
-pub enum Grading {
-    /// There are none.
-    Idle,
-    /// What is being checked, or why grading has stopped.
-    Status(String),
-    /// The results. If a file names another course than the teacher's: the other way to grade, with its label.
-    Done(Box<Gradebook>, Option<(Scope, String)>),
-}
 
 thread_local! {
     /// Counts the drops, so that a later one ends the grading of the one before.
