@@ -4,6 +4,7 @@ pub mod code_field;
 pub mod context_menu;
 pub mod dialog;
 pub mod dom;
+pub mod double_tap;
 pub mod drafts;
 pub mod el;
 pub mod entry;

@@ -6,6 +6,7 @@ use lightcone_course::scenes::shop::Dare;
 use web_sys::MouseEvent;
 
 use super::{Play, stage};
+use crate::kit::double_tap;
 use crate::kit::el::{El, button, el, follow};
 use crate::kit::memo::Memo;
 use crate::kit::menu::{self, Item};
@@ -42,7 +43,7 @@ pub(super) fn welcome(play: Play, is_touched: Memo<bool>) -> Welcome {
     Welcome { next, shown, stays }
 }
 
-/// One of the two is shown.
+/// The greeting and the dare's card, of which one is shown.
 pub(super) fn headlines(play: Play, Welcome { shown, stays, .. }: Welcome) -> [El; 2] {
     let greeting = move |next: Next| {
         let [stay, list] = dares(play, stays, button("link", || {}).text(say!("front.stay")));
@@ -85,7 +86,7 @@ fn ways_on(play: Play, dare: Option<Dare>, are_all_met: bool) -> Vec<El> {
 fn card(play: Play, stays: RwSignal<bool>) -> El {
     let card = play.part(|state| state.dares().card(state.ledger()));
     let hinted = RwSignal::new(None);
-    // A hint goes with its dare, and when that is met.
+    // A hint is hidden when its dare changes or is met.
     let state = move || card.with(|card| (card.number, card.is_met));
     let has_hint = move || hinted.get() == Some(state());
     let challenge = play.part(Playground::challenge);
@@ -117,9 +118,9 @@ fn card(play: Play, stays: RwSignal<bool>) -> El {
     });
     let onward = button("", || {})
         .class_by("primary", move || !state().1 && !is_day.get())
-        // The second click of a double click would meet the button's next action.
+        // The second click of a double click would trigger the button's next action.
         .on("click", move |click: MouseEvent| {
-            if click.detail() < 2 {
+            if !double_tap::is_repeat(&click) {
                 play.send(onward.get_untracked().0);
             }
         })

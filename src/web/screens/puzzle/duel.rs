@@ -5,12 +5,10 @@ use lightcone_course::lesson::puzzle::{Cure, PuzzleSpec};
 use web_sys::MouseEvent;
 
 use super::{Table, bar};
+use crate::kit::double_tap::FirstTap;
 use crate::kit::el::{El, button, el};
 use crate::kit::prelude::*;
 use crate::kit::words::say;
-
-/// A click this soon after another, in milliseconds, and this near, in pixels, is the second of a double tap.
-const DOUBLE_TAP: (f64, i32) = (600.0, 24);
 
 fn name(round: Round) -> &'static str {
     match round {
@@ -102,20 +100,11 @@ fn patch(table: Table, nth: usize, cure: &Cure) -> El {
 fn slots(table: Table, spec: &PuzzleSpec) -> El {
     let mut sentence = el("div").class("duel-sentence").child(el("b").text(say!("rounds.assemble")));
     // On a phone the button below the slots disappears when it is tapped, and a slot moves to its place.
-    let tried = StoredValue::new(None);
-    let place = |click: &MouseEvent| (click.time_stamp(), click.client_x(), click.client_y());
-    let is_second_tap = move |click: &MouseEvent| {
-        let (now, x, y) = place(click);
-        tried.try_get_value().flatten().is_some_and(|(then, first_x, first_y): (f64, i32, i32)| {
-            now - then < DOUBLE_TAP.0 && (x - first_x).abs().max((y - first_y).abs()) < DOUBLE_TAP.1
-        })
-    };
-    let note_tap =
-        move |click: MouseEvent| _ = tried.try_set_value((click.detail() > 0).then(|| place(&click)));
+    let tried = FirstTap::new();
     for (slot, (before, options)) in spec.slots.slots.iter().enumerate() {
         let option = |(option, words): (usize, &String)| {
             let fill = move |click: MouseEvent| {
-                if !is_second_tap(&click) {
+                if !tried.is_repeated_by(&click) {
                     table.send(GameMsg::Fill(slot, option));
                 }
             };
@@ -134,7 +123,7 @@ fn slots(table: Table, spec: &PuzzleSpec) -> El {
     let why = note(table, "duel-why", |game| game.defence_reason().or_else(|| game.reason(game.cure()?)));
     el("div").class("game-cures").children([
         sentence.maybe(words(&spec.slots.end)),
-        bar::primary(table, "duel-try").on("click", note_tap),
+        bar::primary(table, "duel-try").on("click", move |click: MouseEvent| tried.note(&click)),
         rule(table, "duel-blamed"),
         why,
         note(table, "duel-price", Game::price).attr("data-lead", say!("rounds.its-price")),

@@ -15,7 +15,7 @@ use crate::kit::el::{El, button, el, follow};
 use crate::kit::memo::Memo;
 use crate::kit::prelude::*;
 use crate::kit::words::say;
-use crate::kit::{restores, storage};
+use crate::kit::{double_tap, restores, storage};
 use crate::session::page::Page;
 use crate::shell::{address, next};
 
@@ -85,12 +85,12 @@ fn way_on(page: Page, testing: Testing, onward: Memo<Option<Onward>>) -> El {
     };
     let go = move |click: MouseEvent| {
         // The second click of a double click would skip a picture of the inquiry.
-        let Some(to) = onward.get_untracked().filter(|_| click.detail() != 2) else { return };
+        let Some(to) = onward.get_untracked().filter(|_| !double_tap::is_second(&click)) else { return };
         page.change(|model| debris::go_on(model, to));
         match to {
             Onward::Harness => testing.open(page),
             Onward::Inquiry(_) => {}
-            // The button goes with the change, and the focus must not.
+            // The change removes the button, so the focus moves to the picture.
             Onward::NextFault | Onward::OwnRun => surface::focus(),
         }
     };

@@ -14,7 +14,7 @@ use web_sys::{Element, Event, HtmlInputElement, MouseEvent, PointerEvent};
 
 use crate::kit::el::el;
 use crate::kit::prelude::*;
-use crate::kit::{dom, press};
+use crate::kit::{dom, double_tap, press};
 use crate::session::page::Page;
 
 /// How long the picture waits for a further tap.
@@ -140,7 +140,7 @@ fn end_double_clicks_with_the_beats(page: Page) {
     let began_on_beat = Cell::new(false);
     dom::listen_first::<MouseEvent>(&window(), "click", move |click| {
         let is_on_beat = page.read(|model| beats::view(model).is_some());
-        if click.detail() < 2 {
+        if !double_tap::is_repeat(&click) {
             began_on_beat.set(is_on_beat);
         } else if began_on_beat.get() && !is_on_beat {
             click.prevent_default();
