@@ -1,4 +1,4 @@
-//! One game on a [`Board`]: the healthy run, the player's moves, hints, the harm, and the trial of each cure.
+//! One game on a [`Board`]: the healthy run, the player's moves, hints, the harm, and the rounds with their cures.
 //!
 //! It needs no puzzle: a bare board has moves, stamps and cones, and hints where the search accepts its program. The page
 //! drives it by [`Game::update`], and by [`Game::tick`] and [`Game::search`] while those have work.
@@ -7,45 +7,48 @@ mod address;
 mod bands;
 mod caption;
 mod continuation;
+mod cure_status;
 mod defence;
 mod duel;
 mod ending;
 pub mod free;
 mod hints;
 pub mod ladder;
+mod listed_cure;
 pub mod marks;
 mod msg;
 mod pages;
 mod picture;
 mod played;
 mod rules;
+mod searches;
 mod step;
-mod trial;
 mod withheld;
 
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
 use lightcone_course::board::{Board, Move, Verb};
-use lightcone_course::explore::solver::{Solver, Solving};
+use lightcone_course::explore::solver::Solver;
 use lightcone_course::lesson::puzzle::{PuzzleSpec, Version};
-use lightcone_course::puzzle::{Referee, healthy};
+use lightcone_course::puzzle::healthy;
 pub use lightcone_diagram::board::Stamps;
 use lightcone_words::say;
 
 pub use self::address::Address;
 pub use self::caption::{Caption, Mood};
 use self::continuation::Continued;
+pub use self::cure_status::{CureStatus, Proof};
 use self::defence::Defence;
 use self::duel::Duel;
 pub use self::duel::{Next, Round};
-use self::hints::{DeadEnd, Outlook};
+use self::hints::Hints;
 pub use self::ladder::{Group, Puzzle};
 pub use self::msg::GameMsg;
 pub use self::picture::{Shown, Spot, Target};
 use self::played::Played;
 pub use self::rules::Light;
-pub use self::trial::{Proof, Trial};
+use self::searches::Searches;
 
 /// How many messages [`GameMsg::DeliverRest`] delivers at most, since they may never end.
 const MAX_REST: usize = 40;
@@ -63,22 +66,10 @@ pub struct Game {
     order_fits: bool,
     /// If so, the column of its last move.
     order_end: Option<usize>,
-    /// What is known of each cure.
-    trials: Vec<Option<Trial>>,
-    /// For the given program and then each cure, once it was needed.
-    solvers: Vec<Option<Solver>>,
-    /// The searches of the listed cure on the board.
-    judging: Option<Referee>,
-    /// The search from the present position, and whether the player asked for it.
-    looking: Option<(Solving, bool)>,
-    /// What that search has found.
-    outlook: Option<Outlook>,
+    searches: Searches,
     /// In [`Phase::Continuation`], where that began.
     continued: Option<Continued>,
-    dead_end: DeadEnd,
-    /// The programs whose idea a hint has given: the given one, or cures.
-    ideas_given: Vec<Option<usize>>,
-    is_idea_shown: bool,
+    hints: Hints,
     duel: Duel,
     defence: Option<Defence>,
     tool: Verb,
@@ -86,10 +77,10 @@ pub struct Game {
     stamps: Stamps,
     /// The page of each full inbox, by lane.
     pages: BTreeMap<usize, usize>,
+    /// Whether the last move has just been made.
     is_fresh: bool,
+    /// Whether motion is reduced.
     is_calm: bool,
-    /// Whether a hint on the given program was asked for since its start.
-    is_helped: bool,
     /// Whether free play goes on beyond its goal.
     plays_on: bool,
 }
@@ -110,6 +101,10 @@ pub enum Phase {
 impl Game {
     /// A game without rules or a goal, from a board's present position.
     pub fn bare(board: &Board) -> Self {
+        Self::with_cures(board, 0)
+    }
+
+    fn with_cures(board: &Board, cures: usize) -> Self {
         Self {
             spec: None,
             played: Played::of(board),
@@ -118,15 +113,9 @@ impl Game {
             cure: None,
             order_fits: true,
             order_end: None,
-            trials: Vec::new(),
-            solvers: vec![Solver::new(board).ok()],
-            judging: None,
-            looking: None,
-            outlook: None,
+            searches: Searches::new(board, cures),
             continued: None,
-            dead_end: DeadEnd::default(),
-            ideas_given: Vec::new(),
-            is_idea_shown: false,
+            hints: Hints::default(),
             duel: Duel::default(),
             defence: None,
             tool: Verb::Deliver,
@@ -135,16 +124,13 @@ impl Game {
             pages: BTreeMap::new(),
             is_fresh: false,
             is_calm: false,
-            is_helped: false,
             plays_on: false,
         }
     }
 
     /// A puzzle at its start. [`GameMsg::Watch`] opens it with its healthy run.
     pub fn new(spec: &Arc<PuzzleSpec>) -> Self {
-        let mut game = Self::bare(&spec.board(None));
-        game.trials.resize(spec.cures.len(), None);
-        game.solvers.resize(spec.cures.len() + 1, None);
+        let mut game = Self::with_cures(&spec.board(None), spec.cures.len());
         game.duel.choice.resize(spec.slots.slots.len(), None);
         Self { spec: Some(Arc::clone(spec)), ..game }
     }
@@ -191,7 +177,7 @@ impl Game {
             }
             GameMsg::Page(lane, page) => {
                 self.pages.insert(lane, page);
-                self.outlook = None;
+                self.searches.forget_position_verdict();
             }
             GameMsg::Stamps(stamps) => self.stamps = stamps,
             GameMsg::Cure(cure) => self.try_cure(cure),
@@ -240,20 +226,21 @@ impl Game {
         }
     }
 
-    /// Goes on with a search by so many states. Returns whether that has ended one.
+    /// Advances a search by so many states. Returns whether it has a new result to show.
     pub fn search(&mut self, states: usize) -> bool {
-        if self.looking.is_some() {
-            return self.look_further(states);
+        if self.searches.is_searching_position() {
+            return self.advance_hint(states);
         } else if self.is_refereeing() {
-            if !self.referee(states) {
+            if !self.advance_defence(states) {
                 return false;
             }
-        } else if self.judging.is_some() {
-            if !self.judge(states) {
+        } else if self.searches.cure_referee().is_some() {
+            if !self.searches.advance_cure(states) {
                 return false;
             }
         } else if self.seeks_dead_end() {
-            return self.seek_dead_end(states);
+            return self.searches.advance_dead_end(self.played.board(), self.cure(), states)
+                && !self.seeks_dead_end();
         }
         self.note_marks();
         true
@@ -268,23 +255,25 @@ impl Game {
     }
 
     fn forget_position(&mut self) {
-        (self.looking, self.outlook, self.selected, self.tool) = (None, None, None, Verb::Deliver);
-        (self.is_idea_shown, self.dead_end.is_asked) = (false, false);
+        self.searches.forget_position();
+        (self.selected, self.tool) = (None, Verb::Deliver);
+        (self.hints.is_idea_shown, self.hints.is_move_asked) = (false, false);
         let goes_on = |offer: &Move| matches!(offer.verb(), Verb::Deliver | Verb::Ring | Verb::Script);
         if self.spec.is_some() && self.can_hint() && !self.board().offers().iter().any(goes_on) {
-            self.look(false);
+            self.search_position(false);
         }
     }
 
     fn start(&mut self) {
         self.played.rewind();
-        self.is_helped &= self.cure.is_some();
-        self.ideas_given.retain(Option::is_some);
+        self.hints.is_helped &= self.cure.is_some();
+        self.hints.ideas_given.retain(Option::is_some);
         self.enter(Phase::Playing, Vec::new());
     }
 
     fn enter(&mut self, phase: Phase, script: Vec<Move>) {
-        (self.phase, self.script, self.dead_end) = (phase, script.into(), DeadEnd::default());
+        (self.phase, self.script) = (phase, script.into());
+        self.searches.forget_dead_end();
         self.plays_on = self.plays_on && !self.breaches().is_empty();
         self.continued.take_if(|_| phase != Phase::Continuation);
         self.forget_position();
@@ -295,7 +284,7 @@ impl Game {
     }
 
     fn solver(&self) -> Option<&Solver> {
-        self.solvers[self.cure().map_or(0, |cure| cure + 1)].as_ref()
+        self.searches.solver(self.cure())
     }
 
     /// The board as it is shown.
@@ -337,7 +326,10 @@ impl Game {
 
     /// Whether [`Self::search`] has work.
     pub fn is_searching(&self) -> bool {
-        self.looking.is_some() || self.judging.is_some() || self.is_refereeing() || self.seeks_dead_end()
+        self.searches.is_searching_position()
+            || self.searches.cure_referee().is_some()
+            || self.is_refereeing()
+            || self.seeks_dead_end()
     }
 
     /// Whether there is a move to take back.
@@ -395,16 +387,17 @@ impl Game {
 
     /// Whether this game of the given program has had a hint.
     pub fn is_helped(&self) -> bool {
-        self.is_helped
+        self.hints.is_helped
     }
 
     /// Counts a resumed game as one that has had a hint.
     pub fn set_helped(&mut self) {
-        self.is_helped = true;
+        self.hints.is_helped = true;
     }
 
     /// Whether the game on the board is won at par, without a hint.
     pub fn has_star(&self) -> bool {
-        !self.is_helped && self.won().zip(self.par()).is_some_and(|(won, par)| won.columns().len() <= par)
+        !self.hints.is_helped
+            && self.won().zip(self.par()).is_some_and(|(won, par)| won.columns().len() <= par)
     }
 }

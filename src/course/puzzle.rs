@@ -10,7 +10,7 @@ use lightcone_engine::base::NodeId;
 
 pub use self::guarded::variation_in_words;
 pub use self::lint::{Examined, lint_puzzles};
-pub use self::referee::{Attack, Referee, Ruling, has_handler_failed};
+pub use self::referee::{Attack, CureVerdict, Referee, has_handler_failed};
 pub use self::replay::Replay;
 use crate::board::{Board, Column, Verb};
 use crate::lesson::puzzle::{Mark, Version, run_of};

@@ -3,10 +3,10 @@
 use std::sync::Arc;
 
 use lightcone::app::lesson_file;
-use lightcone_app::puzzle::{Game, GameMsg, Group, Mood, Next, Puzzle, Round, Trial};
+use lightcone_app::puzzle::{CureStatus, Game, GameMsg, Group, Mood, Next, Puzzle, Round};
 use lightcone_course::board::Move;
 use lightcone_course::lesson::puzzle::PuzzleSpec;
-use lightcone_course::puzzle::{Referee, Ruling};
+use lightcone_course::puzzle::{CureVerdict, Referee};
 
 use crate::cli::shell::{json, lightcone, refused};
 use crate::endings::{ending_flaws, marks};
@@ -29,20 +29,20 @@ fn press(game: &mut Game) {
     settle(game);
 }
 
-fn in_words(ruling: Ruling) -> String {
-    match ruling {
-        Ruling::Holds(_) => "holds".to_owned(),
-        Ruling::Broken(attack) => {
+fn in_words(verdict: CureVerdict) -> String {
+    match verdict {
+        CureVerdict::Holds(_) => "holds".to_owned(),
+        CureVerdict::Broken(attack) => {
             format!("broken: {} {}", attack.setting, attack.end.harm().expect("a harm").what)
         }
-        Ruling::Missed(why) => format!("missed: {why}"),
-        Ruling::Undecided(why) => format!("undecided: {why}"),
-        Ruling::Refused(it) => format!("refused at {}: {}", it.line, it.what),
+        CureVerdict::Missed(why) => format!("missed: {why}"),
+        CureVerdict::Undecided(why) => format!("undecided: {why}"),
+        CureVerdict::Refused(it) => format!("refused at {}: {}", it.line, it.what),
     }
 }
 
 #[test]
-fn the_primary_button_leads_through_every_duel_and_each_choice_gets_its_ruling() {
+fn the_primary_button_leads_through_every_duel_and_each_choice_gets_its_verdict() {
     let (mut duels, mut patches, mut found) = (0, 0, std::collections::BTreeSet::new());
     let mut forks = Vec::new();
     for Puzzle { id, spec, .. } in puzzles().into_iter().filter(|puzzle| puzzle.spec.has_slots()) {
@@ -122,13 +122,13 @@ fn honest_cures_hold_and_cheats_are_refused() {
     for file in std::fs::read_dir("tests/cures").expect("a folder").flatten() {
         let name = file.file_name().to_string_lossy().into_owned();
         let spec = &puzzles.iter().find(|it| name.starts_with(&format!("{}-", it.id))).expect(&name).spec;
-        let ruling = in_words(Referee::new(spec, &text_of(&format!("tests/cures/{name}"))).run());
+        let verdict = in_words(Referee::new(spec, &text_of(&format!("tests/cures/{name}"))).run());
         assert_eq!(
-            ruling == "holds",
+            verdict == "holds",
             name.contains("-honest-") || name.contains("-official"),
-            "{name}: {ruling}"
+            "{name}: {verdict}"
         );
-        lines.push(format!("{name} {ruling}\n"));
+        lines.push(format!("{name} {verdict}\n"));
     }
     lines.sort();
     expect_test::expect_file![concat!(env!("CARGO_MANIFEST_DIR"), "/tests/golden/cures.txt")]
@@ -165,8 +165,8 @@ fn only_the_header_the_checks_and_the_inputs_are_locked() {
     ];
     for (old, new, wanted) in cases {
         assert!(right.contains(old), "{old}");
-        let ruling = in_words(Referee::new(&spec, &right.replace(old, new)).run());
-        assert!(ruling.starts_with(wanted), "{new}: {ruling}");
+        let verdict = in_words(Referee::new(&spec, &right.replace(old, new)).run());
+        assert!(verdict.starts_with(wanted), "{new}: {verdict}");
     }
 }
 
@@ -314,7 +314,9 @@ fn a_listed_cure_has_the_judge_of_a_written_one() {
     // It keeps the assertion, and fails only under the variation.
     game.resume(&format!("{WIN}/cure-2")).expect("a cure");
     settle(&mut game);
-    assert!(matches!(game.trial(1), Some(Trial::Refuted(why)) if why.starts_with("With a falling price")));
+    assert!(
+        matches!(game.cure_status(1), Some(CureStatus::Refuted(why)) if why.starts_with("With a falling price"))
+    );
     assert!(!game.is_cured() && game.shown().view.good.is_none());
 }
 

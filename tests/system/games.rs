@@ -5,7 +5,7 @@ use lightcone::diagram::board::{BoardPicture, BoardView};
 use lightcone::diagram::instruments::Rect;
 use lightcone::diagram::shape::{Drawing, Point, Shape};
 use lightcone::scenes::{self, RunSpec, sandbox};
-use lightcone_app::puzzle::{Address, Game, GameMsg, Group, Mood, Phase, Puzzle, Round, Stamps, Trial};
+use lightcone_app::puzzle::{Address, CureStatus, Game, GameMsg, Group, Mood, Phase, Puzzle, Round, Stamps};
 use lightcone_app::route::Route;
 use lightcone_course::board::{Board, Budget, Move, Verb};
 use lightcone_course::lesson::puzzle::PuzzleSpec;
@@ -197,15 +197,19 @@ fn hints_win_every_puzzle_at_par_and_each_cure_gets_its_verdict_in_a_legible_pic
             while game.is_searching() {
                 game.search(1_000);
             }
-            assert_eq!((game.trial(nth), game.reason(nth)), (None, None), "{id}: told before the replay");
+            assert_eq!(
+                (game.cure_status(nth), game.reason(nth)),
+                (None, None),
+                "{id}: told before the replay"
+            );
             settle(&mut game);
             look(&game);
-            if game.trial(nth) == Some(&Trial::Open) {
+            if game.cure_status(nth) == Some(&CureStatus::Open) {
                 assert!(game.goal().is_none() || game.round() == Round::Patch, "{id}");
                 assert_eq!(game.reason(nth), None, "{id}: told before the order is found");
                 game.update(GameMsg::Start);
                 assert_eq!(follow_hints(&mut game, &mut look), None, "{id}: a broken cure is no win");
-                assert_eq!(game.trial(nth), Some(&Trial::OtherOrder), "{id}");
+                assert_eq!(game.cure_status(nth), Some(&CureStatus::OtherOrder), "{id}");
                 assert_eq!(game.goal().unwrap_or_default(), cure.goal, "{id}");
                 let is_same = asserted(&game, game.board().harm().map(|harm| harm.line)) == claim;
                 if !is_same && game.shown().view.harm != view.harm && cure.goal.is_empty() {

@@ -8,7 +8,7 @@ mod stories;
 use lightcone::app::{Link, lesson_file};
 use lightcone::explore::solver::{Solver, Solving, Verdict};
 use lightcone::scenes::{RunSpec, sandbox};
-use lightcone_app::puzzle::{Game, GameMsg, Group, Mood, Phase, Trial};
+use lightcone_app::puzzle::{CureStatus, Game, GameMsg, Group, Mood, Phase};
 use lightcone_course::board::{Board, Budget, Close, Move};
 
 const LAMP: &str = include_str!("verdicts/blinking-lamp.txt");
@@ -200,7 +200,7 @@ fn a_cure_that_only_ticks_is_a_warning_and_plays_its_lap() {
     game.update(GameMsg::Cure(0));
     settle(&mut game);
     let caption = game.caption();
-    assert_eq!((game.trial(0), caption.mood), (Some(&Trial::SameOrder), Mood::Harm));
+    assert_eq!((game.cure_status(0), caption.mood), (Some(&CureStatus::SameOrder), Mood::Harm));
     assert_eq!(
         (&*caption.lead, &*caption.text),
         ("The run never ends: its last move repeats for ever.", "The Lamp stays at 80.")

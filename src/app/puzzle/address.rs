@@ -36,7 +36,7 @@ impl Game {
                     self.spec.as_ref().and_then(|spec| spec.patch()).zip(self.duel.patch_win.as_ref());
                 let patch =
                     patch.map(|(cure, won)| format!("{CURE}{}/{}", cure + 1, Move::write(&won.moves())));
-                let cure = match (defence.is_writing, defence.ruling.is_some()) {
+                let cure = match (defence.is_writing, defence.verdict.is_some()) {
                     (true, true) if let Some(text) = self.own() => {
                         format!("{OWN}.{}", URL_SAFE_NO_PAD.encode(packed(text)))
                     }

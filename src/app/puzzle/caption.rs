@@ -5,7 +5,7 @@ use lightcone_course::explore::solver::Verdict;
 use lightcone_engine::base::NodeId;
 use lightcone_words::say;
 
-use super::{Game, Next, Phase, Proof, Round, Trial};
+use super::{CureStatus, Game, Next, Phase, Proof, Round};
 
 /// What stands above the board.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -96,21 +96,21 @@ impl Game {
 
     fn of_replay(&self) -> Caption {
         let unharmed = if self.order_fits { say!("puzzle.survives") } else { say!("puzzle.nearest") };
-        match self.cure().and_then(|cure| self.trial(cure)) {
+        match self.cure().and_then(|cure| self.cure_status(cure)) {
             _ if self.is_running() && self.round() == Round::Patch => {
                 let patch =
                     self.spec.as_ref().zip(self.cure()).map(|(spec, cure)| spec.cures[cure].patch.clone());
                 Caption { html: patch.unwrap_or_default(), ..plain(say!("duel.patch-replay"), "") }
             }
-            Some(Trial::Open | Trial::OtherOrder) if self.round() == Round::Patch => {
+            Some(CureStatus::Open | CureStatus::OtherOrder) if self.round() == Round::Patch => {
                 plain(say!("duel.patch-stops"), say!("duel.another-breaks"))
             }
             _ if self.is_running() => plain(say!("puzzle.replay"), self.last_told()),
             None => plain(unharmed, say!("puzzle.searching-all")),
-            Some(Trial::Unproven(why)) => plain(unharmed, why),
-            Some(Trial::Holds(proof)) => proof.caption(),
-            Some(Trial::Refuted(why)) => plain(unharmed, say!("puzzle.yet-fails", why)),
-            Some(Trial::Open | Trial::OtherOrder | Trial::SameOrder) => {
+            Some(CureStatus::Unproven(why)) => plain(unharmed, why),
+            Some(CureStatus::Holds(proof)) => proof.caption(),
+            Some(CureStatus::Refuted(why)) => plain(unharmed, say!("puzzle.yet-fails", why)),
+            Some(CureStatus::Open | CureStatus::OtherOrder | CureStatus::SameOrder) => {
                 plain(unharmed, say!("puzzle.another-order"))
             }
         }
@@ -128,7 +128,7 @@ impl Game {
             Verb::Restart => return plain(say!("puzzle.pick-restart"), ""),
             Verb::Deliver | Verb::Ring | Verb::Script => {}
         }
-        if let Some(idea) = self.idea().filter(|_| self.is_idea_shown) {
+        if let Some(idea) = self.idea().filter(|_| self.hints.is_idea_shown) {
             return Caption { html: idea.to_owned(), ..plain(say!("puzzle.hint"), "") };
         }
         if let Some(moves) = self.way_back() {
@@ -139,12 +139,16 @@ impl Game {
         }
         let is_fork =
             self.round() == Round::Patch && !self.is_fresh && self.duel.shared.starts_with(&board.moves());
-        if is_fork && !board.columns().is_empty() && self.outlook.is_none() && self.looking.is_none() {
+        if is_fork
+            && !board.columns().is_empty()
+            && self.searches.position_verdict().is_none()
+            && !self.searches.is_searching_position()
+        {
             return plain(say!("duel.find-other"), say!("duel.from-fork"));
         }
         let Some(last) = board.columns().last() else {
-            let is_open = self.cure().and_then(|cure| self.trial(cure)) == Some(&Trial::Open);
-            return self.of_outlook().unwrap_or_else(|| match is_open {
+            let is_open = self.cure().and_then(|cure| self.cure_status(cure)) == Some(&CureStatus::Open);
+            return self.of_position().unwrap_or_else(|| match is_open {
                 true if self.round() == Round::Patch => {
                     plain(say!("duel.find-other"), say!("puzzle.nothing-arrives"))
                 }
@@ -152,30 +156,30 @@ impl Game {
                 false => plain(say!("puzzle.network"), say!("puzzle.nothing-arrives")),
             });
         };
-        self.of_outlook().unwrap_or_else(|| match board.offers().is_empty() {
+        self.of_position().unwrap_or_else(|| match board.offers().is_empty() {
             true => plain(self.told(last), say!("puzzle.no-moves")),
             false => plain(self.told(last), last.notes.join("; ")),
         })
     }
 
-    fn of_outlook(&self) -> Option<Caption> {
-        if matches!(self.looking, Some((_, true))) {
+    fn of_position(&self) -> Option<Caption> {
+        if self.searches.is_searching_hint() {
             return Some(plain(say!("puzzle.searching"), ""));
         }
-        let (outlook, is_puzzle) = (self.outlook.as_ref()?, self.spec.is_some());
+        let (found, is_puzzle) = (self.searches.position_verdict()?, self.spec.is_some());
         let way_out =
             if is_puzzle && !self.board().columns().is_empty() { say!("puzzle.take-back") } else { "" };
-        match outlook.verdict {
+        match found.verdict {
             Verdict::Breakable(_) => None,
-            Verdict::Safe if is_puzzle && outlook.is_game_safe => Some(plain(say!("puzzle.safe"), way_out)),
+            Verdict::Safe if is_puzzle && found.is_game_safe => Some(plain(say!("puzzle.safe"), way_out)),
             Verdict::Safe => {
-                let proof = Proof::of(outlook.is_limited, &outlook.sentence, say!("puzzle.holds-from-here"));
+                let proof = Proof::of(found.is_limited, &found.sentence, say!("puzzle.holds-from-here"));
                 Some(plain(proof.lead, proof.bounds))
             }
-            _ if is_puzzle && self.cure.is_none() && outlook.is_game_safe => {
+            _ if is_puzzle && self.cure.is_none() && found.is_game_safe => {
                 Some(plain(say!("puzzle.no-win"), way_out))
             }
-            _ => Some(plain(say!("puzzle.no-hint"), &outlook.sentence)),
+            _ => Some(plain(say!("puzzle.no-hint"), &found.sentence)),
         }
     }
 

@@ -27,7 +27,7 @@ impl Game {
 
     /// What a hint leads to, if no game fails. In a puzzle's own program a hint leads only to a win.
     pub(super) fn hinted_continuation(&self) -> Option<&Continuation> {
-        let Verdict::BreakableLater(run) = &self.outlook.as_ref()?.verdict else { return None };
+        let Verdict::BreakableLater(run) = &self.searches.position_verdict()?.verdict else { return None };
         ((self.spec.is_none() || self.cure.is_some()) && self.fits(run)).then_some(run)
     }
 

@@ -1,15 +1,15 @@
-//! Round 3: a cure from slots or of the player's own, its ruling, and the runs that show that.
+//! Round 3: a cure from slots or of the player's own, its verdict, and the runs that show that.
 
 mod caption;
 mod checklist;
 
 use lightcone_course::board::{Board, Move};
 use lightcone_course::lesson::puzzle::{Cure, Version};
-use lightcone_course::puzzle::{Attack, Referee, Replay, Ruling, guilty_move, healthy, replayed};
+use lightcone_course::puzzle::{Attack, CureVerdict, Referee, Replay, guilty_move, healthy, replayed};
 
 use super::bands::value_of;
 use super::played::Played;
-use super::{Game, Next, Phase, Trial};
+use super::{Game, Next, Phase};
 
 /// How many moves of a healthy run show that a goal is missed. It may never end.
 const MAX_SHOWN: usize = 16;
@@ -25,7 +25,7 @@ pub(super) struct Defence {
     referee: Option<Referee>,
     /// The cure's program, as it is searched.
     text: String,
-    pub(super) ruling: Option<Ruling>,
+    pub(super) verdict: Option<CureVerdict>,
     part: Part,
     /// The column of an attack's guilty move, if the cure is an offered one.
     pub(super) guilty: Option<usize>,
@@ -39,7 +39,7 @@ impl Defence {
     }
 }
 
-/// What the board shows of a ruling.
+/// What the board shows of a verdict.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Part {
     /// Nothing, or the healthy run.
@@ -55,7 +55,7 @@ enum Part {
 }
 
 impl Game {
-    /// Opens round 3, or forgets its ruling because the cure has changed.
+    /// Opens round 3, or forgets its verdict because the cure has changed.
     pub(super) fn draft(&mut self, is_writing: bool) {
         let Some((spec, won)) = self.spec.clone().zip(self.won().cloned()) else { return };
         let is_writing = is_writing && spec.has_guards();
@@ -68,10 +68,11 @@ impl Game {
                 (spec.version(cure).clone(), Vec::new())
             }
         };
-        let (referee, text, ruling, guilty) = Default::default();
+        let (referee, text, verdict, guilty) = Default::default();
         let part = Part::Plain;
-        self.defence = Some(Defence { won, version, is_writing, referee, text, ruling, part, guilty, down });
-        (self.cure, self.judging) = (None, None);
+        self.defence = Some(Defence { won, version, is_writing, referee, text, verdict, part, guilty, down });
+        self.cure = None;
+        self.searches.stop_cure();
         self.enter(Phase::Replay, Vec::new());
     }
 
@@ -116,7 +117,7 @@ impl Game {
         self.spec.as_ref()?.cures.iter().position(|cure| !choice.is_empty() && cure.choice == choice)
     }
 
-    /// The same while it is the cure of round 3.
+    /// The assembled cure, unless the player writes their own.
     fn authored(&self) -> Option<&Cure> {
         self.spec.as_ref()?.cures.get(self.assembled().filter(|_| !self.is_writing())?)
     }
@@ -135,44 +136,44 @@ impl Game {
 
     /// Whether the cure of round 3 is being searched.
     pub fn is_refereeing(&self) -> bool {
-        self.defence.as_ref().is_some_and(|defence| defence.referee.is_some() && defence.ruling.is_none())
+        self.defence.as_ref().is_some_and(|defence| defence.referee.is_some() && defence.verdict.is_none())
     }
 
     /// The program that the next [`Self::search`] runs, if the page may not have admitted it yet.
     pub fn program_to_search(&self) -> Option<&str> {
         let of_defence =
             self.defence.as_ref().filter(|_| self.is_refereeing()).and_then(|it| it.referee.as_ref());
-        of_defence.or(self.judging.as_ref())?.program()
+        of_defence.or(self.searches.cure_referee())?.program()
     }
 
     /// Ends the search without a verdict, if it waits for this program, which cannot run.
     pub fn give_up(&mut self, program: &str, why: String) {
         match self.cure() {
             _ if self.program_to_search() != Some(program) => {}
-            Some(cure) => (self.trials[cure], self.judging) = (Some(Trial::Unproven(why)), None),
-            None => self.show_ruling(Ruling::Undecided(why)),
+            Some(_) => self.searches.give_up_cure(why),
+            None => self.show_verdict(CureVerdict::Undecided(why)),
         }
     }
 
-    /// Returns whether the checklist or the ruling has changed.
-    pub(super) fn referee(&mut self, states: usize) -> bool {
+    /// Returns whether the checklist or the verdict has changed.
+    pub(super) fn advance_defence(&mut self, states: usize) -> bool {
         let Some(referee) = self.defence.as_mut().and_then(|it| it.referee.as_mut()) else { return true };
         let passed = referee.passed();
-        let Some(ruling) = referee.advance(states) else { return referee.passed() != passed };
-        self.show_ruling(ruling);
+        let Some(verdict) = referee.advance(states) else { return referee.passed() != passed };
+        self.show_verdict(verdict);
         true
     }
 
-    fn show_ruling(&mut self, ruling: Ruling) {
+    fn show_verdict(&mut self, verdict: CureVerdict) {
         let Some(defence) = &mut self.defence else { return };
-        defence.ruling = Some(ruling.clone());
-        let has_failed = matches!(ruling, Ruling::Broken(_) | Ruling::Missed(_));
+        defence.verdict = Some(verdict.clone());
+        let has_failed = matches!(verdict, CureVerdict::Broken(_) | CureVerdict::Missed(_));
         defence.down =
             defence.referee.iter().filter(|_| has_failed).flat_map(Referee::down).copied().collect();
-        match ruling {
-            Ruling::Holds(_) => self.show_replay(),
-            Ruling::Broken(attack) => self.show_attack(&attack),
-            Ruling::Missed(_) => {
+        match verdict {
+            CureVerdict::Holds(_) => self.show_replay(),
+            CureVerdict::Broken(attack) => self.show_attack(&attack),
+            CureVerdict::Missed(_) => {
                 // The goal's own program, in which a node may be down.
                 defence
                     .referee
@@ -181,8 +182,8 @@ impl Game {
                     .for_each(|it| it.clone_into(&mut defence.text));
                 self.show(Part::Plain, &|start| healthy(start).moves().into_iter().take(MAX_SHOWN).collect());
             }
-            Ruling::Undecided(_) | Ruling::Refused(_) => {
-                // The run of an earlier text would pass for this one's.
+            CureVerdict::Undecided(_) | CureVerdict::Refused(_) => {
+                // The run of an earlier text would be mistaken for this one's.
                 let (won, given) = (defence.won.clone(), self.spec.as_ref().map(|spec| spec.given.clone()));
                 self.lay(Part::Plain, &won, given.unwrap_or_default());
             }
@@ -226,7 +227,7 @@ impl Game {
         let version = self.version_on(&attack.end);
         let guilty = self.authored().and_then(|_| guilty_move(&version, &attack.end));
         let pause = guilty.filter(|_| self.authored().is_some_and(|cure| !cure.unknown.is_empty()));
-        // A replay that never ends has not been seen to do no harm.
+        // A replay counts as harmless only if it has ended.
         let survives = |end: Board| end.harm().is_none() && end.is_quiet();
         // The win of round 2 may be from an earlier visit.
         let is_patch = self.authored().is_some_and(|cure| !cure.patch.is_empty());
@@ -269,7 +270,11 @@ impl Game {
     }
 
     fn attack(&self) -> Option<&Attack> {
-        if let Ruling::Broken(attack) = self.defence.as_ref()?.ruling.as_ref()? { Some(attack) } else { None }
+        if let CureVerdict::Broken(attack) = self.defence.as_ref()?.verdict.as_ref()? {
+            Some(attack)
+        } else {
+            None
+        }
     }
 
     /// Has `at_end` judge an endless attack after its last move.
@@ -299,31 +304,31 @@ impl Game {
 
     pub(super) fn next_in(&self, defence: &Defence) -> Next {
         let has_slots = self.spec.as_ref().is_some_and(|spec| spec.has_slots());
-        match (&defence.ruling, defence.part) {
+        match (&defence.verdict, defence.part) {
             _ if self.is_running() || self.is_refereeing() => Next::Wait,
             (None, _) if defence.is_writing || self.assembled().is_some() => Next::Try,
             (None, _) if has_slots => Next::Fill,
             (None, _) => Next::Cure,
-            (Some(Ruling::Broken(attack)), _) if self.board().columns().len() < attack.run.length() => {
+            (Some(CureVerdict::Broken(attack)), _) if self.board().columns().len() < attack.run.length() => {
                 Next::Harm
             }
             (_, Part::Replay) if self.authored().is_some_and(|cure| !cure.price_run.is_empty()) => {
                 Next::Price
             }
-            (Some(Ruling::Holds(_)), _) => Next::Onward,
+            (Some(CureVerdict::Holds(_)), _) => Next::Onward,
             (Some(_), _) => Next::Change,
         }
     }
 
     /// Whether the cure of round 3 holds.
     pub fn is_defended(&self) -> bool {
-        self.defence.as_ref().is_some_and(|defence| matches!(defence.ruling, Some(Ruling::Holds(_))))
+        self.defence.as_ref().is_some_and(|defence| matches!(defence.verdict, Some(CureVerdict::Holds(_))))
     }
 
     /// Whether the board shows a run of the cure as it is now.
     pub fn is_cure_on_board(&self) -> bool {
-        let ruling = self.defence.as_ref().and_then(|defence| defence.ruling.as_ref());
-        matches!(ruling, Some(Ruling::Holds(_) | Ruling::Broken(_) | Ruling::Missed(_)))
+        let verdict = self.defence.as_ref().and_then(|defence| defence.verdict.as_ref());
+        matches!(verdict, Some(CureVerdict::Holds(_) | CureVerdict::Broken(_) | CureVerdict::Missed(_)))
     }
 }
 

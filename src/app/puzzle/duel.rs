@@ -3,7 +3,7 @@
 use lightcone_course::board::{Board, Move};
 
 use super::played::Played;
-use super::{Game, GameMsg, Phase, Trial};
+use super::{CureStatus, Game, GameMsg, Phase};
 
 /// A round.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -120,7 +120,8 @@ impl Game {
         let Some((spec, won)) = self.spec.clone().zip(self.won().cloned()) else { return };
         match round {
             Round::Break => {
-                (self.cure, self.defence, self.judging, self.played) = (None, None, None, Played::of(&won));
+                (self.cure, self.defence, self.played) = (None, None, Played::of(&won));
+                self.searches.stop_cure();
                 self.enter(Phase::Playing, Vec::new());
             }
             Round::Patch => spec.patch().into_iter().for_each(|patch| self.try_cure(patch)),
@@ -129,7 +130,7 @@ impl Game {
         }
     }
 
-    /// Notes what the board and the verdicts have earned.
+    /// Notes whether the player has broken the patch, or found a cure that holds.
     pub(super) fn note_marks(&mut self) {
         let is_own = !self.duel.is_resumed;
         if self.round() == Round::Patch && self.board().harm().is_some() {
@@ -138,14 +139,15 @@ impl Game {
                 self.duel.patch_win = Some(self.board().clone());
             }
         }
-        let holds = matches!(self.cure().and_then(|cure| self.trial(cure)), Some(Trial::Holds(_)));
+        let holds = matches!(self.cure().and_then(|cure| self.cure_status(cure)), Some(CureStatus::Holds(_)));
         self.duel.is_cured |= is_own && (holds || self.is_defended());
     }
 
     /// Whether the bug's name would give nothing away any more.
     pub fn is_bug_known(&self) -> bool {
         let cures = self.spec.as_ref().map_or(0, |spec| spec.cures.len());
-        let is_judged = || self.rounds().is_empty() && (0..cures).any(|cure| self.trial(cure).is_some());
+        let is_judged =
+            || self.rounds().is_empty() && (0..cures).any(|cure| self.cure_status(cure).is_some());
         let has_next_round = self.spec.as_ref().is_some_and(|spec| spec.has_next_round);
         self.next() == Some(Next::Onward) && !has_next_round || is_judged()
     }
@@ -157,14 +159,15 @@ impl Game {
         if let Some(defence) = &self.defence {
             return Some(self.next_in(defence));
         }
-        let ends = |cure| matches!(self.trial(cure), Some(Trial::Holds(_) | Trial::Unproven(_)));
+        let ends =
+            |cure| matches!(self.cure_status(cure), Some(CureStatus::Holds(_) | CureStatus::Unproven(_)));
         let is_cured = spec.cures.iter().all(|cure| cure.is_hidden) || (0..spec.cures.len()).any(ends);
         let (rounds, is_over) = (self.rounds(), self.board().harm().is_some());
-        Some(match (self.phase, self.cure().map(|cure| self.trial(cure))) {
+        Some(match (self.phase, self.cure().map(|cure| self.cure_status(cure))) {
             (Phase::Healthy, _) if self.is_running() => Next::Skip,
             (Phase::Healthy, _) => Next::Begin,
             (Phase::Replay | Phase::Continuation, Some(None)) => Next::Wait,
-            (Phase::Replay, Some(Some(Trial::Open | Trial::OtherOrder))) if !is_over => {
+            (Phase::Replay, Some(Some(CureStatus::Open | CureStatus::OtherOrder))) if !is_over => {
                 match (self.selected, self.fork()) {
                     (Some(column), _) => Next::Rewind(column),
                     (None, None) => Next::Wait,

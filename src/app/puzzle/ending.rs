@@ -9,7 +9,7 @@ use lightcone_engine::base::NodeId;
 use lightcone_words::{say, translate};
 
 use super::bands::value_of;
-use super::{Game, Phase, Trial};
+use super::{CureStatus, Game, Phase};
 use crate::picture::cast;
 
 /// The icons that are the picture of a puzzle which names none.
@@ -57,7 +57,7 @@ impl Game {
 
     /// Whether the board shows the whole of the player's attack on a cure that holds.
     pub(super) fn is_victory(&self) -> bool {
-        let holds = matches!(self.cure().and_then(|cure| self.trial(cure)), Some(Trial::Holds(_)));
+        let holds = matches!(self.cure().and_then(|cure| self.cure_status(cure)), Some(CureStatus::Holds(_)));
         let is_replay = self.defence.as_ref().map_or(holds, |it| self.is_defended() && it.shows_replay());
         is_replay && self.phase == Phase::Replay && !self.is_running() && self.board().harm().is_none()
     }

@@ -39,7 +39,7 @@ pub enum GameMsg {
     Try,
     /// Ends that search.
     Stop,
-    /// Shows the next part of its ruling.
+    /// Shows the next part of its verdict.
     GoOn,
     /// Skips to the end of a run that plays by itself.
     Finish,

@@ -9,7 +9,7 @@ use lightcone_course::board::Move;
 use lightcone_course::lesson::puzzle::Version;
 use lightcone_course::lesson::syllabus::puzzle_sets;
 use lightcone_course::lesson::{decode, keeps_header};
-use lightcone_course::puzzle::{Referee, Ruling, has_handler_failed};
+use lightcone_course::puzzle::{CureVerdict, Referee, has_handler_failed};
 use lightcone_words::controls::printable;
 use serde::Serialize;
 
@@ -58,11 +58,11 @@ pub(super) fn judge(order: &Order, id: &str, text: &str, out: &mut dyn Write) ->
     let (text, spec) = (&decode(text.as_bytes()), find(id, order.lesson.as_deref())?.spec);
     let mut referee = Referee::new(&spec, text);
     let (verdict, why, attack) = match referee.run() {
-        Ruling::Holds(proof) if referee.own_limit().is_some() => ("holds", proof, None),
-        Ruling::Holds(proof) => ("holds", format!("No run breaks it. {proof}"), None),
-        Ruling::Missed(why) => ("missed", why, None),
-        Ruling::Undecided(why) => ("undecided", why, None),
-        Ruling::Broken(attack) => {
+        CureVerdict::Holds(proof) if referee.own_limit().is_some() => ("holds", proof, None),
+        CureVerdict::Holds(proof) => ("holds", format!("No run breaks it. {proof}"), None),
+        CureVerdict::Missed(why) => ("missed", why, None),
+        CureVerdict::Undecided(why) => ("undecided", why, None),
+        CureVerdict::Broken(attack) => {
             let harm = attack.end.harm().map(|harm| match has_handler_failed(&attack.end) {
                 true => format!("Broken at line {}: {}", harm.line, harm.what),
                 false => format!("Broken: {}", harm.what),
@@ -70,7 +70,7 @@ pub(super) fn judge(order: &Order, id: &str, text: &str, out: &mut dyn Write) ->
             let parts = [Some(attack.setting).filter(|it| !it.is_empty()), attack.run.close.sentence(), harm];
             ("broken", Vec::from_iter(parts.into_iter().flatten()).join(" "), Some(attack.end))
         }
-        Ruling::Refused(mistake) => {
+        CureVerdict::Refused(mistake) => {
             let fits = |given: &Version| keeps_header(&given.text, text);
             let meant = all(order.lesson.as_deref())?.into_iter().find(|it| fits(&it.spec.given));
             let why = match meant.filter(|_| !fits(&spec.given)).map(|it| it.id) {

@@ -5,7 +5,7 @@ use std::io::{self, Write};
 use lightcone_course::board::{Board, Move, Verb};
 use lightcone_course::lesson::StagedLesson;
 use lightcone_course::lesson::puzzle::Version;
-use lightcone_course::puzzle::{self, Examined, Referee, Ruling};
+use lightcone_course::puzzle::{self, CureVerdict, Examined, Referee};
 use lightcone_words::controls::printable;
 
 /// How many games blind tapping plays.
@@ -32,8 +32,8 @@ pub(super) fn write(lesson: &StagedLesson, out: &mut dyn Write) -> io::Result<()
             write_ending(&cure.version, &game, out)?;
             if !cure.is_sound && game.harm().is_none() {
                 match Referee::new(spec, &cure.version.text).run() {
-                    Ruling::Missed(why) => writeln!(out, "    {}", printable(&why))?,
-                    Ruling::Broken(attack) => {
+                    CureVerdict::Missed(why) => writeln!(out, "    {}", printable(&why))?,
+                    CureVerdict::Broken(attack) => {
                         writeln!(out, "    {}", printable(&attack.setting))?;
                         write_ending(&cure.version, &attack.end, out)?;
                     }

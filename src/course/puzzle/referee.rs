@@ -23,7 +23,7 @@ pub struct Referee {
     changed_lock: Option<Mistake>,
     /// What the search of the assertions has covered, under the tightest limits of all searches.
     proof: Proof,
-    /// The line that the ruling is about.
+    /// The line that the verdict is about.
     line: Option<u32>,
 }
 
@@ -35,7 +35,7 @@ struct Search {
     text: String,
     budget: Budget,
     at_end: AtEnd,
-    /// `None` in a search of the puzzle's own assertions.
+    /// The goal that is searched for; `None` if the puzzle's assertions are checked instead.
     goal: Option<Goal>,
     /// The variation's words with its inputs, if it applies.
     variation: String,
@@ -43,9 +43,9 @@ struct Search {
     item: String,
 }
 
-/// What has come of a cure.
+/// The result of all searches of a cure.
 #[derive(Clone)]
-pub enum Ruling {
+pub enum CureVerdict {
     /// All searches have passed. The sentence names states and bounds, and first [a limit of their own](Referee::own_limit).
     Holds(String),
     /// A run breaks it.
@@ -58,7 +58,7 @@ pub enum Ruling {
     Refused(Mistake),
 }
 
-impl Ruling {
+impl CureVerdict {
     /// Whether the cure holds; `None` if that is undecided.
     pub fn holds(&self) -> Option<bool> {
         (!matches!(self, Self::Undecided(_))).then_some(matches!(self, Self::Holds(_)))
@@ -79,7 +79,7 @@ pub struct Attack {
 }
 
 impl Referee {
-    /// Runs nothing yet.
+    /// Prepares the searches of a cure's text. [`Self::advance`] runs them.
     pub fn new(spec: &PuzzleSpec, text: &str) -> Self {
         let (guarded, guards, mut searches) = (Guarded::of(spec), &spec.guards, Vec::new());
         let text = own_part(text);
@@ -126,7 +126,7 @@ impl Referee {
         self.passed
     }
 
-    /// The line, from 1, that the ruling is about: where an undecided cure reads a clock or draws a number, or where one
+    /// The line, from 1, that the verdict is about: where an undecided cure reads a clock or draws a number, or where one
     /// that misses a goal sets the timer that it relies on.
     pub fn line(&self) -> Option<u32> {
         self.line
@@ -155,22 +155,22 @@ impl Referee {
         items
     }
 
-    /// Goes on by so many states; `None` if that gave no ruling.
-    pub fn advance(&mut self, states: usize) -> Option<Ruling> {
+    /// Searches so many further states; `None` while there is no verdict.
+    pub fn advance(&mut self, states: usize) -> Option<CureVerdict> {
         let Some(search) = self.searches.get(self.passed) else {
             let accepted = self.own_limit().map(|_| translated!("referee.accepted").to_owned());
-            return Some(Ruling::Holds(
+            return Some(CureVerdict::Holds(
                 Vec::from_iter([self.proof.sentence()].into_iter().chain(accepted)).join(" "),
             ));
         };
         let Some((start, solving)) = &mut self.solving else {
             if let Some(mistake) = search.mistake().or_else(|| self.changed_lock.clone()) {
-                return Some(Ruling::Refused(mistake));
+                return Some(CureVerdict::Refused(mistake));
             }
             let start = Board::new(&run_of(&search.text), search.budget);
             match Solver::checking(&start, search.at_end).map(|solver| solver.search(&start)) {
                 Ok(solving) => self.solving = Some((start, solving)),
-                Err(why) => return Some(Ruling::Undecided(why.to_owned())),
+                Err(why) => return Some(CureVerdict::Undecided(why.to_owned())),
             }
             return None;
         };
@@ -198,10 +198,10 @@ impl Referee {
     }
 
     /// Searches to the end.
-    pub fn run(&mut self) -> Ruling {
+    pub fn run(&mut self) -> CureVerdict {
         loop {
-            if let Some(ruling) = self.advance(usize::MAX) {
-                return ruling;
+            if let Some(verdict) = self.advance(usize::MAX) {
+                return verdict;
             }
         }
     }
@@ -220,23 +220,23 @@ impl Search {
         Some(Mistake { line: 0, column: 0, what, help: say!("referee.keep-fields", code) })
     }
 
-    /// The ruling, unless this verdict passes. Sets the line that it is about.
-    fn failure(&self, start: &Board, verdict: Verdict, line: &mut Option<u32>) -> Option<Ruling> {
+    /// The verdict on the cure, unless this search has passed. Sets the line that it is about.
+    fn failure(&self, start: &Board, verdict: Verdict, line: &mut Option<u32>) -> Option<CureVerdict> {
         let wanted = self.goal.as_ref().filter(|goal| goal.demand.needs_one_run());
         let varied = (!self.variation.is_empty()).then(|| say!("referee.varied", variation = self.variation));
         let run = match verdict {
-            Verdict::Unproven(why) => return Some(Ruling::Undecided(way_out(start, why, line))),
+            Verdict::Unproven(why) => return Some(CureVerdict::Undecided(way_out(start, why, line))),
             Verdict::Safe if varied.is_some() => {
                 return wanted
-                    .map(|_| Ruling::Missed(say!("referee.varied-missed", variation = self.variation)));
+                    .map(|_| CureVerdict::Missed(say!("referee.varied-missed", variation = self.variation)));
             }
-            Verdict::Safe => return wanted.map(|goal| Ruling::Missed(goal.missed.clone())),
+            Verdict::Safe => return wanted.map(|goal| CureVerdict::Missed(goal.missed.clone())),
             Verdict::Breakable(moves) => Continuation { moves, rest: Vec::new(), close: Close::Halt },
             Verdict::BreakableLater(run) => run,
         };
         let end = match start.continued(&run) {
             Ok(end) => end,
-            Err(why) => return Some(Ruling::Undecided(why)),
+            Err(why) => return Some(CureVerdict::Undecided(why)),
         };
         if wanted.is_some()
             && !has_handler_failed(&end)
@@ -246,13 +246,13 @@ impl Search {
         }
         if self.at_end == AtEnd::Rests && !has_handler_failed(&end) {
             *line = timer_line(&self.cure, &end);
-            return Some(Ruling::Missed(say!("referee.expiry", line = line.unwrap_or_default())));
+            return Some(CureVerdict::Missed(say!("referee.expiry", line = line.unwrap_or_default())));
         }
         let (names, without) =
             (start.engine().trace().names(), self.goal.iter().flat_map(|goal| &goal.without));
         let without = without.filter_map(|node| names.get(*node)).map(|node| say!("referee.without", node));
         let setting = Vec::from_iter(varied.into_iter().chain(without)).join(" ");
-        Some(Ruling::Broken(Box::new(Attack { start: start.clone(), run, end, setting })))
+        Some(CureVerdict::Broken(Box::new(Attack { start: start.clone(), run, end, setting })))
     }
 }
 
@@ -276,7 +276,7 @@ fn timer_line(cure: &str, board: &Board) -> Option<u32> {
     calls.chain([".timer(".to_owned()]).find_map(|call| Some(code.line(code.find(&call).first()?.start)))
 }
 
-/// The search advises other budgets and other searches, which the author of a cure cannot choose. Sets the line at fault.
+/// Replaces the solver's advice, which names budgets that the author of a cure cannot change. Sets the line at fault.
 fn way_out(start: &Board, why: String, at_fault: &mut Option<u32>) -> String {
     let (clock, chance) = sandbox::source(start.run().dials()).input_lines();
     *at_fault = clock.or(chance);

@@ -1,11 +1,11 @@
-//! What the referee of cures says besides its ruling: limits, lines and inputs. `duels.rs` has the rulings on `tests/cures`.
+//! What the referee of cures says besides its verdict: limits, lines and inputs. `duels.rs` has the rulings on `tests/cures`.
 
 use std::sync::Arc;
 
 use lightcone::app::lesson_file;
 use lightcone::scenes::lesson::keeps_checks;
 use lightcone_course::lesson::puzzle::PuzzleSpec;
-use lightcone_course::puzzle::{Referee, Ruling, variation_in_words};
+use lightcone_course::puzzle::{CureVerdict, Referee, variation_in_words};
 
 use super::with;
 use crate::cli::shell::{lightcone, refused};
@@ -33,7 +33,9 @@ fn a_clock_a_draw_and_an_expiry_are_refused_with_their_lines() {
         ("cache", cure("cache-wrong-expiry-alone"), "net.timer"),
     ] {
         let (mut referee, line) = (Referee::new(&spec(id), &text), line_of(&text, part).expect("a line"));
-        let (Ruling::Undecided(why) | Ruling::Missed(why)) = referee.run() else { panic!("{part}") };
+        let (CureVerdict::Undecided(why) | CureVerdict::Missed(why)) = referee.run() else {
+            panic!("{part}")
+        };
         assert!(referee.line() == Some(line) && why.contains(&format!("ine {line}")), "{part}: {why}");
     }
 }
@@ -41,7 +43,8 @@ fn a_clock_a_draw_and_an_expiry_are_refused_with_their_lines() {
 #[test]
 fn a_locked_input_is_quoted_with_its_line_and_the_variation_with_its_inputs() {
     let official = cure("mutex-official");
-    let Ruling::Refused(mistake) = Referee::new(&spec("mutex"), &with(&official, "(0, 2)", "(0, 3)")).run()
+    let CureVerdict::Refused(mistake) =
+        Referee::new(&spec("mutex"), &with(&official, "(0, 2)", "(0, 3)")).run()
     else {
         panic!("the input is not locked")
     };

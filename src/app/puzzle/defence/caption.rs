@@ -1,6 +1,6 @@
 //! Round 3 in words.
 
-use lightcone_course::puzzle::{Attack, Ruling};
+use lightcone_course::puzzle::{Attack, CureVerdict};
 use lightcone_words::say;
 
 use super::{Defence, Part};
@@ -9,17 +9,17 @@ use crate::puzzle::{Caption, Game, Mood, Proof};
 
 impl Game {
     pub(in crate::puzzle) fn of_defence(&self, defence: &Defence) -> Caption {
-        match &defence.ruling {
+        match &defence.verdict {
             None if self.is_refereeing() => plain(say!("duel.searching"), ""),
             None => match self.board().harm() {
                 Some(harm) => plain(say!("duel.to-prevent"), harm.what),
                 None => plain(say!("duel.ready"), say!("duel.will-search")),
             },
-            Some(Ruling::Holds(proof)) => self.of_victory(defence, proof),
-            Some(Ruling::Broken(attack)) => self.of_attack(defence, attack),
-            Some(Ruling::Missed(why)) => plain(why, say!("duel.plain-run")),
-            Some(Ruling::Undecided(why)) => plain(say!("duel.undecided"), why),
-            Some(Ruling::Refused(mistake)) => plain(say!("duel.refused"), &mistake.what),
+            Some(CureVerdict::Holds(proof)) => self.of_victory(defence, proof),
+            Some(CureVerdict::Broken(attack)) => self.of_attack(defence, attack),
+            Some(CureVerdict::Missed(why)) => plain(why, say!("duel.plain-run")),
+            Some(CureVerdict::Undecided(why)) => plain(say!("duel.undecided"), why),
+            Some(CureVerdict::Refused(mistake)) => plain(say!("duel.refused"), &mistake.what),
         }
     }
 

@@ -1,6 +1,6 @@
-//! What stands beside the board in round 3: the checklist, the reason of the ruling, and the model of a written cure.
+//! What stands beside the board in round 3: the checklist, the reason of the verdict, and the model of a written cure.
 
-use lightcone_course::puzzle::{Referee, Ruling, has_handler_failed, variation_in_words};
+use lightcone_course::puzzle::{CureVerdict, Referee, has_handler_failed, variation_in_words};
 use lightcone_exercises::Mistake;
 use lightcone_words::say;
 
@@ -8,8 +8,8 @@ use super::Part;
 use crate::puzzle::{Game, Next};
 
 impl Game {
-    /// Whether the board has shown the whole of the ruling.
-    fn is_ruling_shown(&self) -> bool {
+    /// Whether the board has shown the whole of the verdict.
+    fn is_verdict_shown(&self) -> bool {
         let is_price = self.defence.as_ref().is_some_and(|defence| defence.part == Part::Price);
         is_price || matches!(self.next(), Some(Next::Price | Next::Onward | Next::Change))
     }
@@ -17,12 +17,12 @@ impl Game {
     /// What a cure must do, each with whether it does, once that is known and shown.
     pub fn checklist(&self) -> Vec<(String, Option<bool>)> {
         let Some((spec, defence)) = self.spec.as_ref().zip(self.defence.as_ref()) else { return Vec::new() };
-        let items = match defence.referee.as_ref().filter(|_| self.is_ruling_shown()) {
+        let items = match defence.referee.as_ref().filter(|_| self.is_verdict_shown()) {
             Some(referee) => referee.checklist(),
             None => Referee::new(spec, "").checklist(),
         };
-        let mut has_failed =
-            self.is_ruling_shown() && matches!(defence.ruling, Some(Ruling::Broken(_) | Ruling::Missed(_)));
+        let mut has_failed = self.is_verdict_shown()
+            && matches!(defence.verdict, Some(CureVerdict::Broken(_) | CureVerdict::Missed(_)));
         let marked = |(item, has_passed): (String, bool)| {
             (item, (has_passed || std::mem::take(&mut has_failed)).then_some(has_passed))
         };
@@ -40,10 +40,10 @@ impl Game {
 
     /// Why the assembled cure holds or fails, as HTML, once that is shown. `None` if its lesson claims the opposite.
     pub fn defence_reason(&self) -> Option<&str> {
-        let holds = match self.defence.as_ref()?.ruling.as_ref().filter(|_| self.is_ruling_shown())? {
-            Ruling::Holds(_) => true,
-            Ruling::Broken(_) | Ruling::Missed(_) => false,
-            Ruling::Undecided(_) | Ruling::Refused(_) => return None,
+        let holds = match self.defence.as_ref()?.verdict.as_ref().filter(|_| self.is_verdict_shown())? {
+            CureVerdict::Holds(_) => true,
+            CureVerdict::Broken(_) | CureVerdict::Missed(_) => false,
+            CureVerdict::Undecided(_) | CureVerdict::Refused(_) => return None,
         };
         self.authored().filter(|cure| cure.is_sound == holds).map(|cure| cure.why.as_str())
     }
@@ -70,12 +70,14 @@ impl Game {
         let at =
             |line: u32, what: &str| Mistake { line, column: 1, what: what.to_owned(), help: String::new() };
         let line = defence.referee.as_ref().and_then(Referee::line);
-        match defence.ruling.as_ref()? {
-            Ruling::Refused(mistake) => Some(mistake.clone()),
-            Ruling::Broken(_) if has_handler_failed(self.board()) => self.board().harm(),
-            Ruling::Undecided(_) => Some(at(line?, say!("duel.outside-model"))),
-            Ruling::Missed(_) if let Some(line) = line => Some(at(line, say!("duel.expiry"))),
-            Ruling::Broken(_) | Ruling::Missed(_) if defence.is_writing && self.is_ruling_shown() => {
+        match defence.verdict.as_ref()? {
+            CureVerdict::Refused(mistake) => Some(mistake.clone()),
+            CureVerdict::Broken(_) if has_handler_failed(self.board()) => self.board().harm(),
+            CureVerdict::Undecided(_) => Some(at(line?, say!("duel.outside-model"))),
+            CureVerdict::Missed(_) if let Some(line) = line => Some(at(line, say!("duel.expiry"))),
+            CureVerdict::Broken(_) | CureVerdict::Missed(_)
+                if defence.is_writing && self.is_verdict_shown() =>
+            {
                 let spec = self.spec.as_ref()?;
                 let lines =
                     (1..).zip(self.own()?.lines()).filter(|(_, line)| !spec.given.text.contains(line.trim()));
@@ -86,7 +88,7 @@ impl Game {
                     Some(at(number, sentence))
                 })
             }
-            Ruling::Holds(_) | Ruling::Broken(_) | Ruling::Missed(_) => None,
+            CureVerdict::Holds(_) | CureVerdict::Broken(_) | CureVerdict::Missed(_) => None,
         }
     }
 }

@@ -4,7 +4,7 @@ use super::{Check, Examined};
 use crate::board::{Board, Move};
 use crate::lesson::Problem;
 use crate::puzzle::guarded::{Guarded, with_goal};
-use crate::puzzle::{Referee, Ruling, guilty_move, replayed};
+use crate::puzzle::{CureVerdict, Referee, guilty_move, replayed};
 
 /// On how many shortest wins a patch is replayed at most.
 const MAX_WINS: usize = 500;
@@ -57,10 +57,12 @@ impl Check<'_> {
         }
         for (line, text) in &spec.guards.cheats {
             let why = match Referee::new(spec, text).run() {
-                Ruling::Broken(_) | Ruling::Missed(_) => continue,
-                Ruling::Holds(_) => "this cheat passes; add a goal or a variation that refuses it".to_owned(),
-                Ruling::Undecided(why) => format!("the search cannot judge this cheat. {why}"),
-                Ruling::Refused(it) => format!("this cheat is never searched: {}; {}", it.what, it.help),
+                CureVerdict::Broken(_) | CureVerdict::Missed(_) => continue,
+                CureVerdict::Holds(_) => {
+                    "this cheat passes; add a goal or a variation that refuses it".to_owned()
+                }
+                CureVerdict::Undecided(why) => format!("the search cannot judge this cheat. {why}"),
+                CureVerdict::Refused(it) => format!("this cheat is never searched: {}; {}", it.what, it.help),
             };
             self.report.add(Problem::error(*line, why));
         }
@@ -70,13 +72,13 @@ impl Check<'_> {
     pub(super) fn defence(&mut self, nth: usize) {
         let (spec, cure) = (self.spec, &self.spec.cures[nth]);
         let why = match (Referee::new(spec, &cure.version.text).run(), cure.is_sound) {
-            (Ruling::Holds(_), true) => match spec.board(Some(nth)).after(&cure.price_run) {
+            (CureVerdict::Holds(_), true) => match spec.board(Some(nth)).after(&cure.price_run) {
                 Ok(price) if price.harm().is_none() => return,
                 _ => "`price run:` has a move that is not offered; copy the moves from a game's address"
                     .to_owned(),
             },
-            (Ruling::Missed(_), false) => return,
-            (Ruling::Broken(attack), false) => {
+            (CureVerdict::Missed(_), false) => return,
+            (CureVerdict::Broken(attack), false) => {
                 if attack.setting.is_empty() {
                     self.ending(&cure.version, &attack.end, cure.line);
                 }
@@ -88,14 +90,16 @@ impl Check<'_> {
                 }
                 return;
             }
-            (Ruling::Holds(proof), false) => format!("no run breaks this cure; write `holds:`. {proof}"),
-            (Ruling::Broken(attack), true) => {
+            (CureVerdict::Holds(proof), false) => format!("no run breaks this cure; write `holds:`. {proof}"),
+            (CureVerdict::Broken(attack), true) => {
                 let moves = Move::write(&attack.end.moves());
                 format!("a run breaks this cure ({moves}); correct it, or write `fails:`. {}", attack.setting)
             }
-            (Ruling::Missed(why), true) => format!("this cure misses a goal; correct one of the two. {why}"),
-            (Ruling::Undecided(why), _) => format!("the search cannot judge this cure. {why}"),
-            (Ruling::Refused(it), _) => format!("{}; {}", it.what, it.help),
+            (CureVerdict::Missed(why), true) => {
+                format!("this cure misses a goal; correct one of the two. {why}")
+            }
+            (CureVerdict::Undecided(why), _) => format!("the search cannot judge this cure. {why}"),
+            (CureVerdict::Refused(it), _) => format!("{}; {}", it.what, it.help),
         };
         self.report.add(Problem::error(cure.line, why.trim_end().to_owned()));
     }

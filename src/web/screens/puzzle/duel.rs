@@ -1,6 +1,6 @@
 //! What stands beside the board once it is won: the rounds, the patch, the slots or cures, and the bug's name.
 
-use lightcone_app::puzzle::{Game, GameMsg, Round, Trial};
+use lightcone_app::puzzle::{CureStatus, Game, GameMsg, Round};
 use lightcone_course::lesson::puzzle::{Cure, PuzzleSpec};
 use web_sys::MouseEvent;
 
@@ -164,15 +164,15 @@ fn cures(table: Table, spec: &PuzzleSpec) -> El {
             .filter(|(nth, cure)| !cure.is_hidden || table.read(Game::cure) == Some(*nth)),
     );
     let cure = |(nth, cure): (usize, &Cure)| {
-        let trial = table.part(move |game| game.trial(nth).cloned());
-        let verdict = move || match trial.get() {
+        let status = table.part(move |game| game.cure_status(nth).cloned());
+        let verdict = move || match status.get() {
             None => "",
-            Some(Trial::SameOrder) => say!("puzzles.same-order"),
-            Some(Trial::Open) => say!("puzzles.open"),
-            Some(Trial::OtherOrder) => say!("puzzles.other-order"),
-            Some(Trial::Refuted(_)) => say!("puzzles.refuted"),
-            Some(Trial::Holds(_)) => say!("puzzles.holds"),
-            Some(Trial::Unproven(_)) => say!("puzzles.unproven"),
+            Some(CureStatus::SameOrder) => say!("puzzles.same-order"),
+            Some(CureStatus::Open) => say!("puzzles.open"),
+            Some(CureStatus::OtherOrder) => say!("puzzles.other-order"),
+            Some(CureStatus::Refuted(_)) => say!("puzzles.refuted"),
+            Some(CureStatus::Holds(_)) => say!("puzzles.holds"),
+            Some(CureStatus::Unproven(_)) => say!("puzzles.unproven"),
         };
         let reason = table.part(move |game| game.reason(nth).unwrap_or_default().to_owned());
         let is_current = move || table.get(Game::cure) == Some(nth);
@@ -184,11 +184,11 @@ fn cures(table: Table, spec: &PuzzleSpec) -> El {
         el("li")
             .class("game-cure")
             .class_by("is-current", is_current)
-            .class_by("is-tried", move || trial.with(Option::is_some))
-            .class_by("is-sound", move || trial.with(|trial| matches!(trial, Some(Trial::Holds(_)))))
+            .class_by("is-tried", move || status.with(Option::is_some))
+            .class_by("is-sound", move || status.with(|status| matches!(status, Some(CureStatus::Holds(_)))))
             .children([
                 choose.html(&cure.sentence),
-                told.has_by("hidden", move || trial.with(Option::is_none)),
+                told.has_by("hidden", move || status.with(Option::is_none)),
             ])
     };
     let heading = (!all.is_empty()).then(|| el("h2").text(say!("puzzles.which-cure")));

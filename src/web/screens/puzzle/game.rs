@@ -171,7 +171,7 @@ fn follow_subject(table: Table, text: &El, has_program: RwSignal<bool>) {
             },
             _ if game.round() == Round::Patch && (is_over || !game.can_hint()) => &[".is-lit", ".duel-patch"],
             None if is_over => &[".is-lit", ".game-text > .game-bug, .game-cures"],
-            Some(cure) if game.trial(cure).is_some() && !game.can_hint() => &[".game-cure.is-current"],
+            Some(cure) if game.cure_status(cure).is_some() && !game.can_hint() => &[".game-cure.is-current"],
             None if !has_moves => &[".game-prose"],
             _ => &[".game-rules", ".is-changed", ".is-lit"],
         };

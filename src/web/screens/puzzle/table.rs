@@ -21,7 +21,7 @@ const REPLAY_PACE: Duration = Duration::from_millis(700);
 const SLICE: f64 = 25.0;
 const STATES: usize = 8;
 
-/// Is told the moves that have broken the given program, and whether a hint has helped.
+/// Is called with the moves that have broken the given program, and whether a hint has helped.
 pub type OnWin = Rc<dyn Fn(&[Move], bool)>;
 
 /// What the screen around a board wants to know.
@@ -75,7 +75,7 @@ fn unadmitted(game: &Game) -> Option<String> {
 }
 
 impl Table {
-    /// It lives as long as what it is made in.
+    /// The table lives as long as the view that creates it.
     pub fn new(mut game: Game, hooks: Hooks) -> Self {
         game.set_calm(dom::matches(CALM));
         game.own().into_iter().for_each(|text| drafts::open(&hooks.place, text));
@@ -91,7 +91,7 @@ impl Table {
         table
     }
 
-    /// Applies a message, and has the page follow.
+    /// Applies a message, and updates the page.
     pub fn send(self, msg: GameMsg) {
         let won = self.game.try_update_value(|game| {
             game.set_calm(dom::matches(CALM));
@@ -106,7 +106,7 @@ impl Table {
         }
     }
 
-    /// The same for what no message can carry.
+    /// The same for a change that has no message.
     pub fn change(self, change: impl FnOnce(&mut Game)) {
         if self.game.try_update_value(change).is_some() {
             self.changed();
@@ -153,7 +153,7 @@ impl Table {
     fn go_on(self) {
         if self.read(Game::is_running) {
             let pace = match self.read(|game| (game.phase(), game.board().columns().len())) {
-                // There is the goal to read first.
+                // The player reads the goal first.
                 (Phase::Healthy, 0) => 2 * HEALTHY_PACE,
                 (Phase::Healthy, _) => HEALTHY_PACE,
                 (Phase::Playing | Phase::Replay | Phase::Continuation, _) => REPLAY_PACE,
@@ -177,7 +177,7 @@ impl Table {
         }
     }
 
-    /// Takes the place of a slice, so that the search waits.
+    /// Loads a program in place of the next slice, so that the search waits for it.
     fn admit_later(self, text: String) {
         if self.has_slice.get_value() {
             return;
@@ -195,7 +195,7 @@ impl Table {
         });
     }
 
-    /// Does some work after a while, unless it is due already. It returns whether the page has to follow.
+    /// Schedules work, unless it is scheduled already. The work returns whether the page must be updated.
     fn later(self, is_due: StoredValue<bool>, after: Duration, work: fn(&mut Game) -> bool) {
         if is_due.get_value() {
             return;

@@ -174,8 +174,8 @@ async fn search_cure(mut referee: Referee) -> Option<bool> {
         if let Some(text) = referee.program() {
             interpreter::admit(text).await.ok()?;
         }
-        if let Some(ruling) = referee.advance(STATES) {
-            return ruling.holds();
+        if let Some(verdict) = referee.advance(STATES) {
+            return verdict.holds();
         }
         if dom::now_millis() > rested + SLICE {
             texts::rest(Duration::ZERO).await;
