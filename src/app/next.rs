@@ -60,7 +60,7 @@ impl Thing {
         }
     }
 
-    /// Where it is. A lesson opens at the step where it was left, and the playground at its first open dare.
+    /// Its address. A lesson opens at the step where it was left, and the playground at its first open dare.
     pub fn route(self) -> Route {
         match self {
             Self::Dare(_) => Route::Play(PlayRoute::default()),
@@ -127,7 +127,7 @@ impl Learner<'_> {
         path[from..].iter().chain(&path[..from]).copied().find(is_open).unwrap_or(Thing::Map)
     }
 
-    /// Where on the path a learner was last: at the `last` lesson, or else at the furthest that is done.
+    /// The index in the path of the `last` lesson, or else of the furthest that is done.
     ///
     /// *Going further* counts only after the ending, so that one of its lessons does not skip the module.
     fn place_of_return(&self, path: &[Thing], last: Option<Thing>) -> Option<usize> {
@@ -141,7 +141,7 @@ impl Learner<'_> {
         path.iter().position(|it| Some(*it) == last).or_else(|| path.iter().rposition(is_passed))
     }
 
-    /// The address at which this learner goes on with a thing.
+    /// The address of a thing. That of a begun lesson names the step at which this learner resumes it.
     pub fn route(&self, thing: Thing) -> Route {
         let Thing::Lesson(id) = thing else { return thing.route() };
         let progress = self.progress(id);

@@ -9,6 +9,7 @@ use lightcone::diagram::instruments::Action;
 use lightcone::scenes;
 
 use crate::instruments::shown;
+use crate::judged;
 
 const LESSON: &str = include_str!("../../examples/counter.md");
 
@@ -185,7 +186,7 @@ fn it_follows_playback() {
 #[test]
 fn a_wrong_answer_has_the_verdict_and_an_arrow_of_the_history_leads_to_its_handler() {
     let mut model = sandbox(include_str!("../challenges/counter/wrong-max-of-sums.txt"));
-    model.submit_here();
+    judged::submit(&mut model);
     let verdict = screen::caption(&model).text;
     debugger::open(&mut model);
     assert!(input(&model).ends_with("Read"), "{}", input(&model));
@@ -202,7 +203,7 @@ fn a_wrong_answer_has_the_verdict_and_an_arrow_of_the_history_leads_to_its_handl
     }
     let expected = [("Add(-7)", true), ("Sums([0, 0, 0])", true), ("Read", false)];
     assert_eq!(inputs, expected.map(|(input, is_right)| (input.to_owned(), is_right)));
-    model.submit_here();
+    judged::submit(&mut model);
     assert_eq!((debugger::view(&model), screen::caption(&model).text), (None, verdict));
 }
 
@@ -219,7 +220,7 @@ fn each_face_of_a_traitor_is_stepped_to() {
 #[test]
 fn every_event_of_a_failed_submission_can_be_selected() {
     let mut model = sandbox(include_str!("../challenges/once/wrong-table-in-memory.txt"));
-    model.submit_here();
+    judged::submit(&mut model);
     let verdict = screen::caption(&model);
     assert!(verdict.is_failure);
     debugger::open(&mut model);

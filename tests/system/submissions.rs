@@ -139,7 +139,9 @@ fn the_failing_run_stays_and_says_whether_an_edit_survives_it() {
 fn a_pass_shows_the_judge_s_score_until_the_text_changes() {
     let mut model = typed("once/right");
     let Outcome::Passed(pass) = judged::outcome(&model.spec()) else { panic!("the text is right") };
-    model.submit_here();
+    model.submit();
+    let first = model.submitted().cloned().expect("it waits for its result");
+    model.judge_submission(first.program().expect("a text"), challenge::submit(&first, None));
     let SubmissionView { standing, figures, remark, .. } = view(&model);
     assert_eq!((standing, figures[0].value.as_str(), &figures[0].par), (Standing::Passed, "0.0", &None));
     assert_eq!((&figures[1].value, remark), (&format!("{} ms", pass.score.ms), pass.tried));

@@ -231,14 +231,4 @@ impl Model {
             }
         }
     }
-
-    /// Submits the text on screen, and waits for the result.
-    #[cfg(not(target_arch = "wasm32"))]
-    #[doc(hidden)]
-    pub fn submit_here(&mut self) {
-        self.submit();
-        if let Some(first) = self.submitted().cloned() {
-            self.judge_submission(first.program().unwrap_or_default(), challenge::submit(&first, None));
-        }
-    }
 }

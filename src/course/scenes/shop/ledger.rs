@@ -12,7 +12,6 @@ const MICRO_EUROS_A_CENT: u64 = 10_000;
 /// What has become of each order so far.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Ledger {
-    start: Switches,
     switches: Switches,
     flips: Vec<(TrueTime, Flip)>,
     orders: Vec<Order>,
@@ -34,7 +33,6 @@ impl Ledger {
     /// The empty ledger of a run that starts with these switches.
     pub const fn new(start: Switches) -> Self {
         Self {
-            start,
             switches: start,
             flips: Vec::new(),
             orders: Vec::new(),
@@ -105,13 +103,6 @@ impl Ledger {
     /// The flips that changed a switch, oldest first.
     pub fn flips(&self) -> &[(TrueTime, Flip)] {
         &self.flips
-    }
-
-    /// Where the switches stood after all flips up to an instant.
-    pub fn switches_at(&self, at: TrueTime) -> Switches {
-        let mut switches = self.start;
-        self.flips.iter().take_while(|(when, _)| *when <= at).for_each(|(_, flip)| switches.apply(*flip));
-        switches
     }
 
     fn index_of(&self, number: u32) -> Option<usize> {

@@ -11,7 +11,8 @@ use super::settings::Settings;
 use crate::shape::{Anchor, Font, Point, Style};
 use crate::theme::Tone;
 
-/// The two people without a ruler, unless an option needs the room between the rulers.
+/// The two people whose lanes are drawn between the two rulers. `None` unless exactly two have no ruler of their own, or if
+/// an option draws in that space.
 pub(super) fn find<'a>(input: &'a Input<'a>, settings: &Settings) -> Option<[&'a NodeCard; 2]> {
     let has_room = ["carried", "lost", "monotonic"].iter().all(|option| input.spec.option(option).is_none());
     (has_room && settings.nodes.len() == 2).then_some(())?;
