@@ -1,0 +1,127 @@
+//! The coordinator of a two-phase commit.
+
+use lightcone_engine::base::{Duration, NodeId};
+use lightcone_engine::sim::{Actor, Card, Context, Item, Order, TimerId};
+use serde::Serialize;
+
+use super::{BEGIN, DOUBT, Doubt, FIRST_TERM, Matter, Say};
+use crate::fenced_store::Version;
+use crate::round::{Round, majority};
+
+fn tell(to: NodeId, say: &Say, cx: &mut Context<'_>) {
+    say.send(to, Matter::Go, cx);
+}
+
+/// The node that collects the votes, and decides.
+#[derive(Clone, Debug, Serialize)]
+pub struct Coordinator {
+    participants: Vec<NodeId>,
+    doubt: Doubt,
+    votes: Round<bool>,
+    kept: Round<()>,
+    decided: Option<bool>,
+    /// How long it waits for the votes; `None` for ever. It never changes, so digests leave it out.
+    #[serde(skip)]
+    patience: Option<Duration>,
+}
+
+impl Coordinator {
+    /// The coordinator of these participants, who do this when they are in doubt.
+    pub fn new(participants: Vec<NodeId>, doubt: Doubt) -> Self {
+        let (all, enough) = (participants.len(), majority(participants.len()));
+        let (votes, kept) = (Round::new(0, all), Round::new(FIRST_TERM, enough));
+        Self { participants, doubt, votes, kept, decided: None, patience: None }
+    }
+
+    /// Says after how long it aborts if a vote is missing.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_patience(self, patience: Option<Duration>) -> Self {
+        Self { patience, ..self }
+    }
+
+    /// Writes the decision down, and tells everyone. P2 is the first to hear it.
+    fn decide(&mut self, goes: bool, cx: &mut Context<'_>) {
+        if self.decided.replace(goes).is_none() {
+            cx.persist("decision", &goes);
+            self.tell_decision(goes, cx);
+        }
+    }
+
+    fn tell_decision(&self, goes: bool, cx: &mut Context<'_>) {
+        let all = self.participants.len();
+        for nth in 1..=all {
+            tell(self.participants[nth % all], &Say::Decided(goes), cx);
+        }
+        cx.decide(Matter::Go.decided(goes));
+    }
+}
+
+impl Actor for Coordinator {
+    type Message = Say;
+
+    fn card(&self, card: &mut Card) {
+        let all = self.participants.len();
+        card.tally("yes votes", self.votes.answers().len(), all, all);
+        card.maybe("decision", self.decided.map(|value| Matter::Go.item(value)));
+        if self.doubt == Doubt::Settle {
+            card.tally("accepts", self.kept.answers().len(), all, self.kept.quorum());
+        }
+    }
+
+    fn chip(&self, sent: &Say) -> Option<Item> {
+        sent.chip(Matter::Go)
+    }
+
+    fn start(&mut self, cx: &mut Context<'_>) {
+        self.decided = cx.disk("decision");
+        let has_asked = cx.disk::<bool>("asked").is_some();
+        match self.decided {
+            Some(goes) => self.tell_decision(goes, cx),
+            None if !has_asked => {}
+            // Others may have settled it.
+            None if self.doubt == Doubt::Settle => {
+                self.participants.iter().for_each(|to| tell(*to, &Say::Known, cx));
+            }
+            None => self.decide(false, cx),
+        }
+    }
+
+    fn order(&mut self, order: &Order, cx: &mut Context<'_>) {
+        if order.what.as_str() == BEGIN && cx.disk::<bool>("asked").is_none() {
+            cx.persist("asked", &true);
+            self.participants.iter().for_each(|to| tell(*to, &Say::Can, cx));
+            if let Some(patience) = self.patience {
+                cx.set_timer(DOUBT, patience);
+            }
+        }
+    }
+
+    fn timer(&mut self, _: TimerId, cx: &mut Context<'_>) {
+        if self.votes.answers().len() < self.participants.len() {
+            self.decide(false, cx);
+        }
+    }
+
+    fn message(&mut self, from: NodeId, message: Say, cx: &mut Context<'_>) {
+        match message {
+            Say::Vote(false) => self.decide(false, cx),
+            Say::Vote(true) if self.decided.is_none() && self.votes.hear(0, from, true) => match self.doubt {
+                Doubt::Settle => {
+                    let version = Version { term: FIRST_TERM, nth: 1, writer: cx.me() };
+                    self.participants.iter().for_each(|to| tell(*to, &Say::Keep(version, true), cx));
+                }
+                Doubt::Wait | Doubt::AskOthers | Doubt::GiveUp => self.decide(true, cx),
+            },
+            Say::Kept(term) if self.decided.is_none() && self.kept.hear(term, from, ()) => {
+                self.decide(true, cx);
+            }
+            Say::Decided(goes) => self.decide(goes, cx),
+            _ => {}
+        }
+    }
+
+    fn is_past(&self, message: &Say) -> bool {
+        self.decided.is_some() || !matches!(message, Say::Vote(_) | Say::Kept(_) | Say::Decided(_))
+    }
+}

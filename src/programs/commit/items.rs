@@ -1,0 +1,39 @@
+//! Values, votes and messages as they appear on cards and chips, in the words of two-phase commit and Paxos.
+
+use lightcone_engine::label;
+use lightcone_engine::sim::Item;
+
+use super::{Matter, Say};
+
+impl Matter {
+    /// A value in its colour.
+    pub(super) fn item(self, value: bool) -> Item {
+        // The label "stay" is also that of other programs, which abort nothing.
+        let text = if self == Self::Go && !value { "abort" } else { label(self.written(value)) };
+        Item::new(text).coloured(value.into())
+    }
+}
+
+pub(super) fn vote(is_yes: bool) -> Item {
+    Item::new(if is_yes { "yes" } else { "no" }).coloured(is_yes.into())
+}
+
+impl Say {
+    pub(super) fn chip(&self, matter: Matter) -> Option<Item> {
+        let with = |word: &str, value: bool| {
+            Item::new(format!("{word} {}", matter.item(value).text)).coloured(value.into())
+        };
+        let of = |word: &str, ballot: u32| Item::new(format!("{word} #{ballot}")).coloured(ballot);
+        Some(match *self {
+            Self::Can | Self::Known | Self::Unknown => return None,
+            Self::Vote(is_yes) => vote(is_yes),
+            Self::Decided(value) => matter.item(value),
+            Self::Ask(ballot) => of("prepare", ballot),
+            Self::Holds(ballot, None) => of("promise", ballot),
+            Self::Holds(ballot, Some((_, value))) => with(&format!("promise #{ballot}:"), value),
+            Self::Keep(version, value) => with(&format!("accept #{}:", version.term), value),
+            Self::Kept(ballot) => of("accepted", ballot),
+            Self::Refused(ballot) => of("no: promised", ballot),
+        })
+    }
+}

@@ -1,0 +1,306 @@
+//! A participant of a commit, which may reach the decision with a majority of the others, as in Paxos.
+
+use lightcone_engine::base::{Draw, Duration, NodeId};
+use lightcone_engine::sim::{Actor, Card, Context, Item, Order, TimerId};
+use serde::{Deserialize, Serialize};
+
+use super::items::vote;
+use super::{DOUBT, Doubt, FIRST_TERM, IN_DOUBT, Matter, PROPOSE, Say};
+use crate::fenced_store::{Keeper, Records, Version};
+use crate::round::{Round, majority};
+
+/// The name under which a keeper holds the decision.
+const DECISION: char = 'd';
+
+/// What a participant has on its disk.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+struct Notes {
+    vote: Option<bool>,
+    decided: Option<bool>,
+    keeper: Keeper<bool>,
+}
+
+/// A node that votes.
+#[derive(Clone, Debug, Serialize)]
+pub struct Participant {
+    coordinator: Option<NodeId>,
+    others: Vec<NodeId>,
+    can: bool,
+    doubt: Doubt,
+    patience: Duration,
+    notes: Notes,
+    /// The votes that it collects for a term, with what was held, and who keeps what it then wrote.
+    votes: Round<Option<(Version, bool)>>,
+    kept: Round<()>,
+    /// What it writes where nothing is held.
+    proposes: bool,
+    /// What it writes in its term.
+    writes: bool,
+    /// The highest term that it was refused for.
+    refused: u32,
+    matter: Matter,
+    /// Whether it uses only ballots that no other participant uses. It never changes, so digests leave it out.
+    #[serde(skip)]
+    has_unique_ballots: bool,
+}
+
+impl Participant {
+    /// A participant that can go or can't, and does this when it was in doubt for so long.
+    pub fn new(
+        coordinator: NodeId,
+        others: Vec<NodeId>,
+        can: bool,
+        doubt: Doubt,
+        patience: Duration,
+    ) -> Self {
+        let notes = Notes::default();
+        let (votes, kept) = (Round::new(0, usize::MAX), Round::new(0, usize::MAX));
+        let coordinator = Some(coordinator);
+        Self {
+            coordinator,
+            others,
+            can,
+            doubt,
+            patience,
+            notes,
+            votes,
+            kept,
+            proposes: false,
+            writes: false,
+            refused: 0,
+            matter: Matter::Go,
+            has_unique_ballots: false,
+        }
+    }
+
+    /// One of several without a coordinator, who settle among themselves which value it is to be. It proposes its own when it is
+    /// told to begin, or has waited for so long.
+    pub fn member(others: Vec<NodeId>, proposes: bool, patience: Duration, matter: Matter) -> Self {
+        let member = Self::new(NodeId(0), others, true, Doubt::Settle, patience);
+        Self { coordinator: None, proposes, matter, ..member }
+    }
+
+    /// The same with ballots as in Paxos: of n members with consecutive ids, each uses every n-th number. Otherwise two may pick
+    /// the same number, and only one of them gets a majority's promises for it.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_unique_ballots(self, has_unique_ballots: bool) -> Self {
+        Self { has_unique_ballots, ..self }
+    }
+
+    /// What it has decided: to go, or to stay.
+    pub fn decided(&self) -> Option<bool> {
+        self.notes.decided
+    }
+
+    /// The term under which it last tried to settle it; 0 if it never did.
+    pub fn tried(&self) -> u32 {
+        self.votes.number
+    }
+
+    /// Stores what has changed, and only then sends the messages.
+    fn end_turn(&mut self, before: &Notes, says: &[(NodeId, Say)], cx: &mut Context<'_>) {
+        let is_doubtful = |notes: &Notes| notes.vote == Some(true) && notes.decided.is_none();
+        if self.notes != *before {
+            cx.persist("notes", &self.notes);
+        }
+        for (to, say) in says {
+            say.send(*to, self.matter, cx);
+        }
+        match (is_doubtful(before), is_doubtful(&self.notes)) {
+            (false, true) => {
+                cx.begin(IN_DOUBT, None);
+                self.wait(cx);
+            }
+            (true, false) => cx.end(IN_DOUBT, None),
+            (true, true) | (false, false) => {}
+        }
+        if let Some(goes) = self.notes.decided.filter(|_| before.decided.is_none()) {
+            cx.cancel_timer(DOUBT);
+            cx.decide(self.matter.decided(goes));
+        }
+    }
+
+    /// Sets the timeout. With [`Doubt::Settle`] it adds a random wait, so that not all propose at once.
+    fn wait(&self, cx: &mut Context<'_>) {
+        let more = match self.doubt {
+            Doubt::Settle => Duration(cx.chance("wait").below(self.patience.0)),
+            Doubt::Wait | Doubt::AskOthers | Doubt::GiveUp => Duration::ZERO,
+        };
+        cx.set_timer(DOUBT, self.patience + more);
+    }
+
+    /// Acts on its timeout as its [`Doubt`] says.
+    fn lose_patience(&mut self, cx: &mut Context<'_>) {
+        let (before, me, mut says) = (self.notes.clone(), cx.me(), Vec::new());
+        match self.doubt {
+            Doubt::Wait => return,
+            Doubt::AskOthers => says.extend(self.others.iter().map(|other| (*other, Say::Known))),
+            Doubt::GiveUp => self.decide(false),
+            Doubt::Settle => self.settle(me, &mut says),
+        }
+        self.end_turn(&before, &says, cx);
+        if self.notes.decided.is_none() && self.doubt == Doubt::Settle {
+            self.wait(cx);
+        }
+    }
+
+    fn decide(&mut self, goes: bool) {
+        self.notes.decided.get_or_insert(goes);
+    }
+
+    /// Starts a term above all that it has seen, and asks everyone for a promise, itself first.
+    fn settle(&mut self, me: NodeId, says: &mut Vec<(NodeId, Say)>) {
+        let mut term = self.notes.keeper.term().max(self.refused).max(FIRST_TERM) + 1;
+        if self.has_unique_ballots {
+            let all = self.others.len() as u32 + 1;
+            term += (u32::from(me.0) + 1 + all - term % all) % all;
+        }
+        self.votes = Round::new(term, majority(self.others.len() + 1));
+        let held = self.notes.keeper.ask(term, me).ok().and_then(held);
+        self.votes.hear(term, me, held);
+        says.extend(self.others.iter().map(|other| (*other, Say::Ask(term))));
+    }
+
+    /// After a majority's promises, writes the newest value that they hold, or else its own proposal.
+    fn write(&mut self, me: NodeId, says: &mut Vec<(NodeId, Say)>) {
+        let newest = self.votes.answers().values().flatten().max_by_key(|(version, _)| *version);
+        self.writes = newest.map_or(self.proposes, |(_, goes)| *goes);
+        let version = Version { term: self.votes.number, nth: 1, writer: me };
+        self.kept = Round::new(version.term, majority(self.others.len() + 1));
+        if self.notes.keeper.keep(DECISION, version, self.writes).is_ok() {
+            self.kept.hear(version.term, me, ());
+        }
+        says.extend(self.others.iter().map(|other| (*other, Say::Keep(version, self.writes))));
+    }
+}
+
+fn held(records: &Records<bool>) -> Option<(Version, bool)> {
+    records.get(&DECISION).copied()
+}
+
+impl Actor for Participant {
+    type Message = Say;
+
+    fn card(&self, card: &mut Card) {
+        let (matter, all) = (self.matter, self.others.len() + 1);
+        match self.coordinator {
+            Some(_) => card.maybe("vote", self.notes.vote.map(vote)),
+            None => card.value("proposes", matter.item(self.proposes)),
+        }
+        if self.doubt == Doubt::Settle {
+            let accepted = held(self.notes.keeper.held()).map(|(version, value)| {
+                Item::new(format!("#{} {}", version.term, matter.item(value).text)).coloured(value.into())
+            });
+            card.maybe("accepted", accepted);
+        }
+        card.maybe("decision", self.notes.decided.map(|value| matter.item(value)));
+        if self.doubt != Doubt::Wait {
+            card.timer("timeout", &DOUBT);
+        }
+        if self.doubt == Doubt::Settle {
+            let ballot = self.notes.keeper.term();
+            card.maybe("ballot", (ballot > 0).then(|| Item::new(format!("#{ballot}")).coloured(ballot)));
+            card.tally("promises", self.votes.answers().len(), all, majority(all));
+            card.tally("accepts", self.kept.answers().len(), all, majority(all));
+        }
+    }
+
+    fn chip(&self, sent: &Say) -> Option<Item> {
+        sent.chip(self.matter)
+    }
+
+    fn start(&mut self, cx: &mut Context<'_>) {
+        self.notes = cx.disk("notes").unwrap_or_default();
+        if self.coordinator.is_none() {
+            self.notes.vote = Some(true);
+        }
+        if self.notes.vote == Some(true) && self.notes.decided.is_none() {
+            cx.begin(IN_DOUBT, None);
+            self.wait(cx);
+        }
+    }
+
+    fn message(&mut self, from: NodeId, message: Say, cx: &mut Context<'_>) {
+        let (before, me, mut says) = (self.notes.clone(), cx.me(), Vec::new());
+        match message {
+            Say::Can => {
+                let vote = *self.notes.vote.get_or_insert(self.can);
+                if !vote {
+                    self.decide(false);
+                }
+                says.push((from, Say::Vote(vote)));
+            }
+            Say::Decided(goes) => self.decide(goes),
+            Say::Known => {
+                // A participant that has not voted can still vote no, which aborts the commit.
+                if self.notes.vote.is_none() && Some(from) != self.coordinator {
+                    self.notes.vote = Some(false);
+                    self.decide(false);
+                }
+                says.push((from, self.notes.decided.map_or(Say::Unknown, Say::Decided)));
+            }
+            Say::Ask(term) => says.push((
+                from,
+                match self.notes.keeper.ask(term, from) {
+                    Ok(records) => Say::Holds(term, held(records)),
+                    Err(refused) => Say::Refused(refused.term),
+                },
+            )),
+            Say::Keep(version, goes) => says.push((
+                from,
+                match self.notes.keeper.keep(DECISION, version, goes) {
+                    Ok(()) => Say::Kept(version.term),
+                    Err(refused) => Say::Refused(refused.term),
+                },
+            )),
+            Say::Holds(term, held) => {
+                if !self.votes.is_enough() && self.votes.hear(term, from, held) {
+                    self.write(me, &mut says);
+                }
+            }
+            Say::Kept(term) => {
+                if !self.kept.is_enough() && self.kept.hear(term, from, ()) {
+                    self.decide(self.writes);
+                    let all = self.others.iter().chain(&self.coordinator);
+                    says.extend(all.map(|other| (*other, Say::Decided(self.writes))));
+                }
+            }
+            Say::Refused(term) => self.refused = self.refused.max(term),
+            Say::Vote(_) | Say::Unknown => {}
+        }
+        self.end_turn(&before, &says, cx);
+    }
+
+    fn is_past(&self, message: &Say) -> bool {
+        match message {
+            Say::Vote(_) | Say::Unknown => true,
+            Say::Decided(_) => self.notes.decided.is_some(),
+            Say::Holds(term, _) => *term != self.votes.number || self.votes.is_enough(),
+            Say::Kept(term) => *term != self.kept.number || self.kept.is_enough(),
+            Say::Refused(term) => *term <= self.refused,
+            Say::Can | Say::Known | Say::Ask(_) | Say::Keep(..) => false,
+        }
+    }
+
+    fn order(&mut self, order: &Order, cx: &mut Context<'_>) {
+        if order.what.as_str() == PROPOSE {
+            self.lose_patience(cx);
+        }
+    }
+
+    fn timer(&mut self, _: TimerId, cx: &mut Context<'_>) {
+        self.lose_patience(cx);
+    }
+
+    /// A traitor flips the value in half of its messages.
+    fn forge(&self, sent: &mut Say, lie: &mut Draw) -> Option<()> {
+        match sent {
+            Say::Decided(goes) | Say::Vote(goes) | Say::Keep(_, goes) | Say::Holds(_, Some((_, goes))) => {
+                *goes ^= lie.below(2) == 1;
+                Some(())
+            }
+            _ => None,
+        }
+    }
+}

@@ -1,0 +1,92 @@
+//! The record, which may refuse reads and writes under an old token.
+
+use lightcone_engine::base::NodeId;
+use lightcone_engine::sim::{Actor, Card, Context, Item};
+use serde::Serialize;
+
+use super::{KEPT, RECORD, REFUSES, SEES, Tokens, Word};
+use crate::fenced_store::{Keeper, Refused, Version};
+
+/// The value that only the holder of the lease may change.
+#[derive(Clone, Debug, Serialize)]
+pub struct Record {
+    tokens: Tokens,
+    keeper: Keeper<u32>,
+}
+
+/// The name under which the keeper has the record.
+const NAME: char = 'a';
+
+impl Record {
+    /// A record that checks these tokens.
+    pub fn new(tokens: Tokens) -> Self {
+        Self { tokens, keeper: Keeper::default() }
+    }
+
+    /// Whether a write took away a correction that was confirmed. Each adds one, as a bit of its own.
+    pub fn has_lost(&self) -> bool {
+        self.keeper.held().get(&NAME).is_some_and(|(version, value)| version.nth > value.count_ones())
+    }
+
+    fn refuse(to: NodeId, token: u32, cx: &mut Context<'_>) {
+        cx.decide_nth(REFUSES, token);
+        cx.reply().send(to, "refused", &Word::Refused);
+    }
+
+    fn read(&mut self, from: NodeId, token: u32, cx: &mut Context<'_>) -> Result<(), Refused> {
+        if self.tokens == Tokens::All {
+            let seen = self.keeper.term();
+            self.keeper.ask(token, from)?;
+            if token > seen {
+                cx.persist_nth(SEES, token, &self.keeper);
+            }
+        }
+        let value = self.keeper.held().get(&NAME).map_or(0, |(_, value)| *value);
+        cx.reply().send_nth(from, "says", value, &Word::Says { value });
+        Ok(())
+    }
+}
+
+impl Actor for Record {
+    type Message = Word;
+
+    fn card(&self, card: &mut Card) {
+        let held = self.keeper.held().get(&NAME);
+        card.value("value", held.map_or(0, |(_, value)| *value).to_string());
+        card.maybe("written by", held.map(|(version, _)| card.name(version.writer)));
+        if self.tokens != Tokens::None {
+            card.maybe("token seen", Some(self.keeper.term()).filter(|&token| token > 0));
+        }
+    }
+
+    fn chip(&self, sent: &Word) -> Option<Item> {
+        match sent {
+            Word::Says { value } => Some(Item::new(format!("value {value}"))),
+            Word::Kept { .. } => Some("ack".into()),
+            _ => None,
+        }
+    }
+
+    fn start(&mut self, cx: &mut Context<'_>) {
+        // The keeper is stored at a new token and at each write. The copy with the higher term is newer; at a tie, the write's.
+        let kept = [SEES, RECORD].into_iter().filter_map(|key| cx.disk::<Keeper<u32>>(key));
+        self.keeper = kept.max_by_key(Keeper::term).unwrap_or_default();
+    }
+
+    fn message(&mut self, from: NodeId, word: Word, cx: &mut Context<'_>) {
+        match word {
+            Word::Read { token } if self.read(from, token, cx).is_err() => Self::refuse(from, token, cx),
+            Word::Read { .. } => {}
+            Word::Write { token, value, correction } => {
+                let nth = self.keeper.held().get(&NAME).map_or(0, |(version, _)| version.nth) + 1;
+                let term = if self.tokens == Tokens::None { 0 } else { token };
+                if self.keeper.keep(NAME, Version { term, nth, writer: from }, value).is_err() {
+                    return Self::refuse(from, token, cx);
+                }
+                cx.persist_nth(RECORD, value, &self.keeper);
+                cx.reply().send_nth(from, KEPT, correction, &Word::Kept { correction });
+            }
+            _ => {}
+        }
+    }
+}

@@ -1,0 +1,256 @@
+//! A station, which borrows the lease and corrects the record.
+
+use lightcone_engine::base::{Duration, MonotonicReading, NodeId, WallReading};
+use lightcone_engine::sim::{Actor, Card, Context, Item, Order, TimerId};
+use serde::Serialize;
+
+use super::{BORROW, CORRECT, GIVES_UP, KEPT, LENT, OVER, TOKEN, Tokens, WRITE, Word};
+
+/// How long a station works between reading and writing, and how long it then takes to write.
+const WORK: Duration = Duration::secs(1);
+const WRITING: Duration = Duration::millis(100);
+
+/// The belief of a station that was given the lease.
+const HOLDS: &str = "thinks it has lease";
+
+/// By which of its clocks a station measures its lease.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+pub enum Clock {
+    /// By the monotonic clock.
+    Monotonic,
+    /// By the time of day.
+    Wall,
+    /// By none: it goes on until it is refused, like one whose clock stands still.
+    None,
+}
+
+/// When a station asked for the lease, which is when its time began.
+#[derive(Clone, Copy, Debug, Serialize)]
+struct Asked {
+    monotonic: MonotonicReading,
+    wall: WallReading,
+}
+
+/// A correction that is under way.
+#[derive(Clone, Copy, Debug, Serialize)]
+struct Job {
+    correction: u32,
+    /// What the record said.
+    read: Option<u32>,
+    /// Whether the write is under way, so that only the record's answer is waited for.
+    is_written: bool,
+}
+
+/// Corrects the record while it thinks that it has the lease.
+#[derive(Clone, Debug, Serialize)]
+pub struct Station {
+    lock: NodeId,
+    record: NodeId,
+    /// Whether it looks at its lease once more before it writes.
+    looks_again: bool,
+    /// Which tokens the record checks.
+    tokens: Tokens,
+    clock: Clock,
+    asked: Option<Asked>,
+    token: Option<u32>,
+    job: Option<Job>,
+    /// Whether it will borrow the lease again when its write is refused. It does so once.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    retries: bool,
+    /// Whether it will send a refused write again, as it was. It does so once.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    resends: bool,
+    /// The correction that waits for the new lease.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    refused: Option<u32>,
+}
+
+const WORKS: TimerId = TimerId::new("works", 0);
+const WRITES: TimerId = TimerId::new("writes", 0);
+
+impl Station {
+    /// A station that borrows from this lock and corrects this record.
+    pub fn new(lock: NodeId, record: NodeId, looks_again: bool, tokens: Tokens, clock: Clock) -> Self {
+        Self {
+            lock,
+            record,
+            looks_again,
+            tokens,
+            clock,
+            asked: None,
+            token: None,
+            job: None,
+            retries: false,
+            resends: false,
+            refused: None,
+        }
+    }
+
+    /// Says whether it starts a refused correction again, under a new lease.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn retrying(self, retries: bool) -> Self {
+        Self { retries, ..self }
+    }
+
+    /// Says whether it sends a refused write again, under the old lease.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn resending(self, resends: bool) -> Self {
+        Self { resends, ..self }
+    }
+
+    fn borrow(&mut self, cx: &mut Context<'_>) {
+        let now = || Asked { monotonic: cx.monotonic(), wall: cx.wall() };
+        self.asked = (self.clock != Clock::None).then(now);
+        cx.send(self.lock, "borrow", &Word::Borrow);
+    }
+
+    fn correct(&mut self, correction: u32, cx: &mut Context<'_>) {
+        match self.token.filter(|_| self.left(cx).is_some()) {
+            Some(token) => {
+                self.job = Some(Job { correction, read: None, is_written: false });
+                let read = Word::Read { token };
+                // The label names the token only if the record checks it.
+                match self.tokens == Tokens::All {
+                    true => cx.send_nth(self.record, "read, token", token, &read),
+                    false => cx.send(self.record, "read", &read),
+                }
+                cx.set_timer(WORKS, WORK);
+            }
+            None => cx.decide_nth(GIVES_UP, correction),
+        }
+    }
+
+    /// How much of its time is left, by its own clock.
+    fn left(&self, cx: &Context<'_>) -> Option<Duration> {
+        self.token?;
+        let passed = match (self.clock, self.asked) {
+            (Clock::None, _) => 0,
+            (Clock::Monotonic, Some(asked)) => cx.monotonic().since(asked.monotonic).0 as i64,
+            (Clock::Wall, Some(asked)) => cx.wall().0.saturating_sub(asked.wall.0),
+            (Clock::Monotonic | Clock::Wall, None) => return None,
+        };
+        let left = u64::try_from((LENT.0 as i64).saturating_sub(passed)).unwrap_or(0);
+        (left > 0).then_some(Duration(left))
+    }
+
+    /// Notes that the lease has expired.
+    fn is_over(&mut self, cx: &mut Context<'_>) {
+        self.token = None;
+        cx.doubt(HOLDS, None);
+    }
+
+    /// The same, and abandons the correction.
+    fn lets_go(&mut self, cx: &mut Context<'_>) {
+        self.is_over(cx);
+        if let Some(job) = self.job.take() {
+            cx.cancel_timer(WORKS);
+            cx.cancel_timer(WRITES);
+            cx.decide_nth(GIVES_UP, job.correction);
+        }
+    }
+}
+
+impl Actor for Station {
+    type Message = Word;
+
+    fn card(&self, card: &mut Card) {
+        card.timer("lease", &OVER);
+        card.maybe(TOKEN, self.token);
+        card.maybe("read", self.job.and_then(|job| job.read).map(|value| value.to_string()));
+    }
+
+    fn chip(&self, sent: &Word) -> Option<Item> {
+        let (text, token) = match (*sent, self.tokens) {
+            (Word::Read { token }, Tokens::All) => (format!("read, token {token}"), token),
+            (Word::Read { token }, _) => ("read".to_owned(), token),
+            (Word::Write { token, value, .. }, Tokens::None) => (format!("write {value}"), token),
+            (Word::Write { token, value, .. }, _) => (format!("write {value}, token {token}"), token),
+            _ => return None,
+        };
+        Some(Item::new(text).coloured(token))
+    }
+
+    fn message(&mut self, _: NodeId, word: Word, cx: &mut Context<'_>) {
+        match word {
+            Word::Yours { token } => {
+                self.token = Some(token);
+                match self.left(cx) {
+                    Some(left) => {
+                        cx.believe(HOLDS, token);
+                        if self.clock != Clock::None {
+                            cx.set_timer(OVER, left);
+                        }
+                    }
+                    None => self.token = None,
+                }
+                if let Some(correction) = self.refused.take() {
+                    self.correct(correction, cx);
+                }
+            }
+            Word::Says { value } => {
+                if let Some(job) = &mut self.job {
+                    job.read.get_or_insert(value);
+                }
+            }
+            Word::Kept { correction } => {
+                cx.decide_nth(KEPT, correction);
+                self.job = None;
+                // A refused station may be waiting for the lease.
+                if let Some(token) = self.token.filter(|_| self.retries) {
+                    cx.send(self.lock, "release", &Word::Release(token));
+                    cx.cancel_timer(OVER);
+                    self.lets_go(cx);
+                }
+                if self.token.is_some() && self.left(cx).is_none() {
+                    self.lets_go(cx);
+                }
+            }
+            Word::Refused if self.retries && self.job.is_some() => {
+                (self.retries, self.refused) = (false, self.job.map(|job| job.correction));
+                self.lets_go(cx);
+                self.borrow(cx);
+            }
+            Word::Refused if self.resends && self.job.is_some_and(|job| job.is_written) => {
+                self.resends = false;
+                cx.set_timer(WRITES, WRITING);
+            }
+            Word::Refused => self.lets_go(cx),
+            _ => {}
+        }
+    }
+
+    fn order(&mut self, order: &Order, cx: &mut Context<'_>) {
+        if order.what == BORROW {
+            self.borrow(cx);
+        } else if order.what == CORRECT {
+            self.correct(order.number as u32, cx);
+        }
+    }
+
+    fn timer(&mut self, timer: TimerId, cx: &mut Context<'_>) {
+        if timer == OVER {
+            match self.left(cx) {
+                // The time of day was set back meanwhile.
+                Some(left) => cx.set_timer(OVER, left),
+                // A working station does not notice the expiry. A write that is under way cannot be taken back.
+                None if self.job.is_none_or(|job| job.is_written) => self.is_over(cx),
+                None => {}
+            }
+        } else if timer == WORKS {
+            if self.looks_again && self.left(cx).is_none() {
+                return self.lets_go(cx);
+            }
+            cx.set_timer(WRITES, WRITING);
+        } else if let (Some(Job { correction, read: Some(read), .. }), Some(token)) = (self.job, self.token) {
+            self.job = Some(Job { correction, read: Some(read), is_written: true });
+            let value = read + correction;
+            let write = Word::Write { token, value, correction };
+            match self.tokens == Tokens::None {
+                true => cx.send_nth(self.record, WRITE, value, &write),
+                false => cx.send_nth(self.record, format!("{WRITE} {value}, token"), token, &write),
+            }
+        }
+    }
+}
