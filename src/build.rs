@@ -109,7 +109,7 @@ fn build_page(root: &Path, out: &Path) -> Result<PathBuf, String> {
     match cargo.stdout(io::stderr()).status() {
         Ok(status) if status.success() => Ok(page),
         // Only after a panic does cargo show the script's stderr, which says why.
-        failure => panic!("the page could not be built ({failure:?}). Mend the error above, {way_out}."),
+        failure => panic!("the page could not be built ({failure:?}). Fix the error above, {way_out}."),
     }
 }
 

@@ -178,7 +178,7 @@ enum Asked {
     Check(check::Order),
     /// Print the starting program of an exercise or a puzzle, to be edited and judged
     Exercise(judge::Ask),
-    /// Judge your solution of an exercise or a challenge, or your cure of a puzzle; status 1 if a promise is broken
+    /// Judge your solution of an exercise or a challenge, or your fix for a puzzle; status 1 if a promise is broken
     Judge(judge::Order),
     /// Grade hand-ins: check each answer, replay each goal and judge each program
     Grade(grade::Order),

@@ -139,7 +139,7 @@ fn lesson(id: &str, own: &[PathBuf]) -> Result<StagedLesson, Stop> {
     lesson_file::read(&name, &text).map_err(|bad| Stop::Refused(bad.to_string()))
 }
 
-/// Each learner's totals, and below them the attempts that gave no point, or none at first, the challenges and the written cures.
+/// Each learner's totals, and below them the attempts that gave no point, or none at first, the challenges and the written fixes.
 fn report(book: &Gradebook, out: &mut dyn Write) -> io::Result<()> {
     for (row, remarks) in book.rows().iter().zip(book.remarks()).filter(|(row, _)| row.hand_in.is_ok()) {
         let [answers, goals, programs] = [Task::Question, Task::Goal, Task::Program].map(|it| row.passed(it));

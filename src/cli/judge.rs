@@ -18,7 +18,7 @@ use crate::{Status, Stop, say, values};
 /// An exercise whose text is to be printed.
 #[derive(Debug, clap::Args)]
 pub(crate) struct Ask {
-    /// The exercise's id, as in `lightcone list`, or that of a puzzle that takes your own cure
+    /// The exercise's id, as in `lightcone list`, or that of a puzzle that takes your own fix
     exercise: Option<String>,
     /// Print a solution instead
     #[arg(long)]
@@ -62,7 +62,7 @@ pub(crate) struct Order {
     /// The exercise it is for; without it, what its line `// exercise: ID` says
     #[arg(long, value_name = "ID")]
     exercise: Option<String>,
-    /// Judge it as the cure of this puzzle; status 0 only if it holds
+    /// Judge it as a fix for this puzzle; status 0 only if it holds
     #[arg(long, value_name = "ID", conflicts_with_all = ["exercise", "seeds", "seed", "runs", "all_steps", "svg"])]
     puzzle: Option<String>,
     /// The lesson that has the puzzle, unless that is built in

@@ -27,7 +27,7 @@ pub(crate) struct Order {
     /// Fail for warnings too
     #[arg(long)]
     strict: bool,
-    /// Also print each puzzle's par, a shortest win, how often blind tapping wins, and the verdicts on its cures
+    /// Also print each puzzle's par, a shortest win, how often blind tapping wins, and the verdicts on its fixes
     #[arg(long)]
     puzzles: bool,
 }

@@ -35,7 +35,7 @@ use crate::ProgramEntry;
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "thruster",
     title: "Thruster",
-    effect: "burns when it is told to, and with a remedy not twice for the same command",
+    effect: "burns when it is told to, and with a fix not twice for the same command",
     doc: lightcone_engine::module_doc!("thruster.rs"),
 };
 

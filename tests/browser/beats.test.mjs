@@ -44,7 +44,7 @@ pageTest("a double click ends with the beats, and a fix's lines leave the pictur
   while (!(await last.count())) await page.locator(".beat-next").click();
   // The step's own Next takes this place.
   await page.locator(".beat-next").dblclick({ delay: 100 });
-  await page.getByRole("heading", { name: /Mend the merge/ }).waitFor();
+  await page.getByRole("heading", { name: /Fix the merge/ }).waitFor();
   const [picture, lines] = [await page.locator(".pic").boundingBox(), await page.locator(".offers").boundingBox()];
   assert.ok(picture.y + picture.height <= lines.y, `the picture ends at ${picture.y + picture.height}, and the lines begin at ${lines.y}`);
 });

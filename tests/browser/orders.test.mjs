@@ -64,7 +64,7 @@ pageTest("all orders are searched for one that breaks a claim, and the shortest 
   const search = button(page, "Search all orders");
   await search.click();
   await page.getByText(/^Searched completely: \d+ states, and no counterexample\.$/).waitFor();
-  await page.getByRole("combobox", { name: "Remedy" }).selectOption({ label: "tokens at writes" });
+  await page.getByRole("combobox", { name: "Fix" }).selectOption({ label: "tokens at writes" });
   await search.click();
   await page.getByText("The shortest counterexample takes 19 turns.").waitFor();
   await button(page, "Show the counterexample").click();

@@ -50,7 +50,7 @@ pageTest("on a phone a message is lost by touch, the win outlives a reload, and 
   await button(page, "Your turn: break it").tap();
   await page.getByRole("heading", { name: "Leave the bill unpaid." }).waitFor();
   await page.evaluate(() => (location.hash = "#step/chat/d0.1.0-d1.2.0-d0.2.0-d1.0.0"));
-  await button(page, "Choose a cure").tap();
+  await button(page, "Choose a fix").tap();
   await page.getByRole("menuitem", { name: /^A phone holds a reply back/ }).tap();
   await page.locator(".game-cure.is-sound").waitFor();
 });

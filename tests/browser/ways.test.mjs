@@ -101,7 +101,7 @@ pageTest("a result says so when its run has been changed since", lesson("#thrust
   await page.locator(".answer").first().click();
   await page.getByRole("img", { name: "one command, two burns", exact: true }).waitFor({ state: "attached" });
   await fromMenu(page, "What do you take for granted?");
-  await page.getByRole("combobox", { name: "Remedy" }).selectOption("keys, in one step");
+  await page.getByRole("combobox", { name: "Fix" }).selectOption("keys, in one step");
   await page.keyboard.press("Escape");
   await page.getByText("You have changed the run.").waitFor();
 });

@@ -236,7 +236,7 @@ fn the_linter_checks_patch_slots_and_guards() {
     assert_eq!(lesson_file::lint("p.md", &text).problems, []);
     // What is replaced, by what, words of the line that is blamed, and words of the report.
     let cases = [
-        ("price / number]", "price / number / name]", "slots:", "no cure is"),
+        ("price / number]", "price / number / name]", "slots:", "no fix is"),
         ("price / number]", "price / number", "slots:", "not closed"),
         ("choice: price", "choice: cost", "choice:", "is no option"),
         ("choice: price", "choice: number", "choice:", "has this choice"),
@@ -252,7 +252,7 @@ fn the_linter_checks_patch_slots_and_guards() {
             "fails: The old price can be later than both.\n",
             "fails: Late.\nrule 1: `= (number, price)` The shop keeps the price with the highest number.\n",
             "```cure",
-            "also a rule of a cure that holds",
+            "also a rule of a fix that holds",
         ),
         ("blame: takes", "blame: Bob = takes", "blame:", "no node \"Bob\""),
         ("{Shop.price}", "{Shop.cost}", "```puzzle", "names no row"),
@@ -265,7 +265,7 @@ fn the_linter_checks_patch_slots_and_guards() {
         ("run: d0.1.1", "run: d0.1.7", "```cure", "not offered"),
         ("reach: nodes[1].price", "reach: nodes[1].cost", "```goal", "cost"),
         ("reach:", "ends:", "```cure", "misses a goal"),
-        ("reach:", "never:", "```cure", "a run breaks this cure"),
+        ("reach:", "never:", "```cure", "a run breaks this fix"),
         ("reach:", "without: Ann\nreach:", "```cure", "misses a goal"),
         ("reach:", "raech:", "raech:", "reach"),
         ("== FIRST", "> 0", "```cheat", "this cheat passes"),

@@ -349,7 +349,7 @@ fn the_harmed_node_is_framed_whoever_has_moved_last() {
 #[test]
 fn a_replay_says_whether_the_order_still_fits() {
     for (id, cure, lead) in [
-        ("oven", 0, "The cure survives your run"),
+        ("oven", 0, "The fix survives your run"),
         ("chat", 1, "The same run"),
         ("twice", 0, "The patch stops your attack"),
     ] {

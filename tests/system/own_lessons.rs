@@ -167,7 +167,7 @@ fn the_linter_says_by_line_what_is_wrong_with_a_run_a_goal_or_a_figure() {
         ),
         ("hint:", "button:", "line 32: warning: a goal should have"),
         (" {#mend}", "", "line 23: warning: the step has no id"),
-        ("Choose a remedy.", &"word ".repeat(60), "line 23: warning: the step shows 65 words"),
+        ("Choose a fix.", &"word ".repeat(60), "line 23: warning: the step shows 65 words"),
         (
             "  Vega cannot tell the retry from a new command.",
             "",
@@ -249,7 +249,7 @@ fn a_mistake_in_one_step_hides_none_in_another() {
 
 #[test]
 fn files_are_read_as_windows_editors_save_them() {
-    let text = RETRIES.replace("Choose a remedy.", "Wähle – „jetzt“, für 5 €.");
+    let text = RETRIES.replace("Choose a fix.", "Wähle – „jetzt“, für 5 €.");
     let crlf = text.replace('\n', "\r\n");
     let marked = format!("\u{feff}{crlf}");
     let special = [('–', 0x96), ('„', 0x84), ('“', 0x93), ('€', 0x80)];

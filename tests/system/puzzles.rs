@@ -246,7 +246,7 @@ fn the_linter_checks_what_a_puzzle_claims() {
         ("copy 1", "restart 1 Bob", "moves:", "no node \"Bob\""),
         ("copy 1", "deliver 1", "```puzzle", "no order breaks the program"),
         ("fails: The old", "holds: The old", "```cure", "Broken by a run of 3 moves"),
-        ("holds: The new", "fails: The new", "```cure", "no run breaks this cure"),
+        ("holds: The new", "fails: The new", "```cure", "no run breaks this fix"),
         ("holds: The new", "hold: The new", "hold: The new", "holds"),
         ("+ // links: fifo", "+ // calm: 1 s", "```cure", "without `workload`"),
         ("+ // links: fifo", "+ fn", "```cure", "of the changed program"),
@@ -256,7 +256,7 @@ fn the_linter_checks_what_a_puzzle_claims() {
         ("price < self.price", "price > 9", "```cause", "marks no move"),
         ("Price(5)", "Price(net.now as u8)", "```puzzle", "no clocks"),
         ("= message;", "= message;\nassert!(price == 5);", "```puzzle", "a handler fails"),
-        ("nodes[1].price == 7,", "nodes[1].price == 5,", "```cure", "breaks this cure"),
+        ("nodes[1].price == 7,", "nodes[1].price == 5,", "```cure", "breaks this fix"),
         ("### Reordering", "```run\nuntil: the end\n```", "```run", "no room for this `run`"),
     ];
     for (old, new, line, words) in cases {

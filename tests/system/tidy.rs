@@ -5,6 +5,7 @@
 mod phrases;
 mod styles;
 mod texts;
+mod vocabulary;
 
 use std::collections::BTreeSet;
 use std::process::Command;

@@ -190,9 +190,9 @@ fn lamp_puzzle(lesson: &str) -> Game {
 fn a_cure_that_only_ticks_is_a_warning_and_plays_its_lap() {
     let report = lesson_file::lint("lamp.md", LESSON).to_string();
     assert!(report.contains("warning") && !report.contains("error:"), "{report}");
-    assert!(report.contains("a run breaks this cure") && report.contains("repeats for ever"), "{report}");
+    assert!(report.contains("a run breaks this fix") && report.contains("repeats for ever"), "{report}");
     assert_eq!(
-        lesson_file::lint("lamp.md", &with(LESSON, "holds:", "fails:")).to_string().matches("cure (").count(),
+        lesson_file::lint("lamp.md", &with(LESSON, "holds:", "fails:")).to_string().matches("fix (").count(),
         0
     );
 

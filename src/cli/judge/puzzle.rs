@@ -1,4 +1,4 @@
-//! `exercise` and `judge` for the cure of a puzzle.
+//! `exercise` and `judge` for a puzzle's fix.
 
 use std::io::{self, Write};
 use std::path::Path;
@@ -17,7 +17,7 @@ use super::{Order, shown};
 use crate::lint::puzzles::write_game;
 use crate::{Status, Stop, lint};
 
-/// The puzzles that take an own cure: those of a lesson's file, or the built-in ones.
+/// The puzzles that take an own fix: those of a lesson's file, or the built-in ones.
 pub(super) fn all(lesson: Option<&Path>) -> Result<Vec<Puzzle>, Stop> {
     let built_in =
         lightcone_www::LESSONS.iter().filter(|(id, _)| puzzle_sets::ALL.iter().any(|set| set.id == *id));
@@ -40,7 +40,7 @@ pub(super) fn find(id: &str, lesson: Option<&Path>) -> Result<Puzzle, Stop> {
         known => format!("choose one of {known}"),
     };
     let found = all.into_iter().find(|puzzle| puzzle.id == id);
-    found.ok_or_else(|| Stop::Refused(format!("no puzzle {id:?} takes a cure of your own; {way}")))
+    found.ok_or_else(|| Stop::Refused(format!("no puzzle {id:?} takes a fix of your own; {way}")))
 }
 
 /// What `--json` prints.

@@ -1,4 +1,4 @@
-//! `lint --puzzles`: how hard each puzzle of a lesson is, and how its cures fare.
+//! `lint --puzzles`: how hard each puzzle of a lesson is, and how its fixes fare.
 
 use std::io::{self, Write};
 
@@ -27,7 +27,7 @@ pub(super) fn write(lesson: &StagedLesson, out: &mut dyn Write) -> io::Result<()
             let Ok((cured, verdict)) = Examined::with_sentence(spec.board(Some(nth))) else { continue };
             let (replayed, _) = puzzle::replayed(&won, &cured.start);
             let same = if replayed.harm().is_some() { " The same order breaks it:" } else { "" };
-            writeln!(out, "  cure {}: {verdict}{same}", nth + 1)?;
+            writeln!(out, "  fix {}: {verdict}{same}", nth + 1)?;
             let game = cured.failing_run().filter(|_| replayed.harm().is_none()).unwrap_or(replayed);
             write_ending(&cure.version, &game, out)?;
             if !cure.is_sound && game.harm().is_none() {

@@ -119,7 +119,7 @@ impl Check<'_> {
             ),
             (
                 spec.cures.iter().all(|cure| !cure.is_sound),
-                "the puzzle has no cure that holds; add a `cure` block",
+                "the puzzle has no fix that holds; add a `cure` block",
             ),
         ];
         missing.iter().filter(|(is_so, _)| *is_so).for_each(|(_, text)| self.warn("puzzle", text));
@@ -137,7 +137,7 @@ impl Check<'_> {
             let guilty = cure.version.guilty.map(|rule| &cure.version.rules[rule].sentence);
             if sound().any(|rule| Some(&rule.sentence) == guilty) {
                 let why =
-                    "the guilty rule is also a rule of a cure that holds; name this cure's own in `guilty:`";
+                    "the guilty rule is also a rule of a fix that holds; name this fix's own in `guilty:`";
                 self.report.add(Problem::warning(cure.line, why.to_owned()));
             }
         }
@@ -230,10 +230,10 @@ impl Check<'_> {
             }
             (Verdict::Breakable(_) | Verdict::BreakableLater(_), true) => {
                 let moves = cured.failing_run().map(|run| Move::write(&run.moves())).unwrap_or_default();
-                format!("a run breaks this cure ({moves}); correct it, or write `fails:`. {sentence}")
+                format!("a run breaks this fix ({moves}); correct it, or write `fails:`. {sentence}")
             }
-            (Verdict::Safe, false) => format!("no run breaks this cure; write `holds:`. {sentence}"),
-            (Verdict::Unproven(_), _) => format!("the search cannot judge this cure. {sentence}"),
+            (Verdict::Safe, false) => format!("no run breaks this fix; write `holds:`. {sentence}"),
+            (Verdict::Unproven(_), _) => format!("the search cannot judge this fix. {sentence}"),
         };
         // Release 0.6 did not look beyond a game's last move, and the lessons that it accepted must still open.
         let problem = if cure.is_sound && is_game_safe { Problem::warning } else { Problem::error };

@@ -84,7 +84,7 @@ fn each_round_gives_a_point_that_survives_a_reload_and_a_platforms_record() {
                 assert_eq!(opened(&model, &stored).evidence(), game.evidence(), "{id} {place}");
             }
             let key = paper::step(&own, place, Print::Key).expect("a step").told.answer;
-            assert_eq!(key.contains("A cure that holds"), place == last, "{id} {place}");
+            assert_eq!(key.contains("A fix that holds"), place == last, "{id} {place}");
         }
         let packed = work(&model.guide().progress).pack(4_096).expect("it fits");
         assert_eq!(

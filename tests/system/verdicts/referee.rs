@@ -84,10 +84,10 @@ fn a_goal_may_be_about_every_end_or_about_what_follows_a_state() {
     let (first, second) = ("nodes[1].price == FIRST", "nodes[1].price == SECOND");
     for (keys, error) in [
         (format!("always ends: {second}"), ""),
-        (format!("always ends: {first}"), "a run breaks this cure"),
+        (format!("always ends: {first}"), "a run breaks this fix"),
         // The first price comes before the second, and never after it.
         (format!("after: {second}\nnever: {first}"), ""),
-        (format!("after: {first}\nnever: {second}"), "a run breaks this cure"),
+        (format!("after: {first}\nnever: {second}"), "a run breaks this fix"),
         (format!("after: nodes[1].cost > 0\nnever: {second}"), "cost"),
         (format!("after: {first}\nreach: {second}"), "only with `never:`"),
     ] {

@@ -106,7 +106,7 @@ impl PuzzleSpec {
         if nodes.len() != self.given.cards.len() {
             return Err((
                 keys.len(),
-                "a cure keeps the puzzle's nodes; leave `// nodes:` as it is".to_owned(),
+                "a fix keeps the puzzle's nodes; leave `// nodes:` as it is".to_owned(),
             ));
         }
         let new_line = |(number, _): &(u32, u32)| text.lines().nth(*number as usize - 1);
@@ -124,7 +124,7 @@ impl PuzzleSpec {
         {
             return Err((
                 0,
-                "a cure begins with `say:` and its sentence, and `holds:` or `fails:` with the reason"
+                "a fix begins with `say:` and its sentence, and `holds:` or `fails:` with the reason"
                     .to_owned(),
             ));
         }
@@ -159,7 +159,7 @@ impl PuzzleSpec {
             |choice: &Vec<usize>| self.has_slots() && self.cures.iter().all(|cure| cure.choice != *choice);
         self.slots.choices().into_iter().find(is_open).map_or(Ok(()), |choice| {
             let sentence = self.slots.sentence(&choice);
-            Err((place_of("slots", block), format!("no cure is {sentence:?}; add one with that `choice:`")))
+            Err((place_of("slots", block), format!("no fix is {sentence:?}; add one with that `choice:`")))
         })
     }
 }
@@ -188,7 +188,7 @@ impl Cure {
             "choice" => {
                 self.choice = spec.slots.choice(value)?;
                 if let Some(other) = spec.cures.iter().find(|other| other.choice == self.choice) {
-                    return Err(format!("the cure at line {} has this choice; name another", other.line));
+                    return Err(format!("the fix at line {} has this choice; name another", other.line));
                 }
             }
             _ if let Some(number) = key.strip_prefix("rule") => {

@@ -73,11 +73,11 @@ impl PuzzleSpec {
                 Err("rounds come in the order break, patch, fix, write; move this step")
             }
             StepRound::Patch if self.patch().is_none() => {
-                Err("the puzzle has no patch; add `patch:` to a cure")
+                Err("the puzzle has no patch; add `patch:` to a fix")
             }
             StepRound::Fix if !self.has_slots() => Err("the puzzle has no slots; add `slots:` to its block"),
             StepRound::Write if !self.has_guards() => {
-                Err("the puzzle cannot judge a written cure; add a `goal` block")
+                Err("the puzzle cannot judge a written fix; add a `goal` block")
             }
             _ => Ok(()),
         }?;

@@ -27,7 +27,7 @@ impl Slots {
             }
             count *= options.len();
             if count > MAX_CHOICES {
-                return Err(format!("the slots give more than {MAX_CHOICES} cures; offer fewer options"));
+                return Err(format!("the slots give more than {MAX_CHOICES} fixes; offer fewer options"));
             }
             slots.push((before.to_owned(), options));
             text = rest;

@@ -90,15 +90,15 @@ impl Check<'_> {
                 }
                 return;
             }
-            (CureVerdict::Holds(proof), false) => format!("no run breaks this cure; write `holds:`. {proof}"),
+            (CureVerdict::Holds(proof), false) => format!("no run breaks this fix; write `holds:`. {proof}"),
             (CureVerdict::Broken(attack), true) => {
                 let moves = Move::write(&attack.end.moves());
-                format!("a run breaks this cure ({moves}); correct it, or write `fails:`. {}", attack.setting)
+                format!("a run breaks this fix ({moves}); correct it, or write `fails:`. {}", attack.setting)
             }
             (CureVerdict::Missed(why), true) => {
-                format!("this cure misses a goal; correct one of the two. {why}")
+                format!("this fix misses a goal; correct one of the two. {why}")
             }
-            (CureVerdict::Undecided(why), _) => format!("the search cannot judge this cure. {why}"),
+            (CureVerdict::Undecided(why), _) => format!("the search cannot judge this fix. {why}"),
             (CureVerdict::Refused(it), _) => format!("{}; {}", it.what, it.help),
         };
         self.report.add(Problem::error(cure.line, why.trim_end().to_owned()));

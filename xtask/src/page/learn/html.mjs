@@ -111,7 +111,7 @@ export function about(lesson) {
     return {
       group: "Puzzles",
       kind: `${steps.length} ${steps.length === 1 ? "puzzle" : "puzzles"} · ${minutes} min`,
-      subtitle: "Each puzzle is a small protocol with a known bug. Break it, and choose the cure that holds.",
+      subtitle: "Each puzzle is a small protocol with a known bug. Break it, and choose the fix that holds.",
       claim: `You are the network, and choose the order in which messages arrive. ${steps[0].heading}`,
       caption: "The first puzzle, solved.",
       way: [`step/${steps[0].id}`, "Play the puzzles"],

@@ -1,0 +1,51 @@
+//! Learners and teachers read one word for a change that is meant to stop a harm: *fix*.
+//!
+//! Keys, ids, the names of blocks and Rust items keep their older words, so only words that stand alone count.
+
+use super::{check, hold};
+use crate::source::{File, files, lines_like, strings_of};
+
+const REPLACED: [&str; 11] = [
+    "cure", "cures", "cured", "curing", "remedy", "remedies", "remedied", "mend", "mends", "mended",
+    "mending",
+];
+
+/// The code that words messages itself: the command line, and the linter of lessons and puzzles.
+const MESSAGES: [&str; 3] = ["src/cli/", "src/course/lesson/", "src/course/puzzle/"];
+
+/// Strings of that code that are no sentences, by their start: a block's name, and a list of keys.
+const NAMES: [&str; 2] = ["\"mend choices\"", "\"mend. "];
+
+#[test]
+fn learners_and_teachers_read_one_word_for_a_fix() {
+    hold(&files(&["txt", "md", "rs"]), replaced_words);
+    check(replaced_words, "src/a/words.txt", "a.cure: Cure:\nb.remedy: the {remedy} is secure", 1);
+    check(replaced_words, "www/lessons/a.md", "## **Mend** it {#mend}\n```cure\nset: a.remedy = none", 1);
+    check(replaced_words, "examples/a.md", "The cure's price (remedies).", 2);
+    check(
+        replaced_words,
+        "src/cli/a.rs",
+        "/// Your cure\nf(cure, \"cure\", \"no cure; add a `cure` block\")",
+        2,
+    );
+    check(replaced_words, "src/app/a.rs", "/// A cure.", 0);
+}
+
+fn replaced_words(File { path, text }: &File) -> Vec<String> {
+    let is_in = |folders: &[&str]| folders.iter().any(|folder| path.starts_with(folder));
+    let is_text = is_in(&["www/words/", "www/lessons/", "examples/"]) && !path.ends_with(".rs")
+        || is_in(&["src/"]) && path.ends_with("words.txt");
+    let is_code = is_in(&MESSAGES) && path.ends_with(".rs");
+    let lines = if is_text || is_code { lines_like(text, &["cur", "remed", "mend"]) } else { Vec::new() };
+    let mut read = Vec::from_iter(lines.into_iter().map(|(_, line)| line));
+    if is_code && !read.is_empty() {
+        // The command line's help is made of its doc comments.
+        read.retain(|line| is_in(&["src/cli/"]) && line.trim_start().starts_with("///"));
+        let is_sentence = |it: &&str| it.contains(' ') && !NAMES.iter().any(|name| it.starts_with(name));
+        read.extend(strings_of(text).into_iter().map(|(_, quoted)| quoted).filter(is_sentence));
+    }
+    let words = read.into_iter().flat_map(str::split_whitespace);
+    let words = words.map(|word| word.trim_matches(|c| ".,:;!?*()\"“”".contains(c)).trim_end_matches("'s"));
+    let found = words.filter(|word| REPLACED.iter().any(|it| word.eq_ignore_ascii_case(it)));
+    found.map(|word| format!("`{word}` is `fix` for learners and teachers")).collect()
+}
