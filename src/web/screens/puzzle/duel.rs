@@ -7,7 +7,6 @@ use web_sys::MouseEvent;
 use super::{Table, bar};
 use crate::kit::double_tap::FirstTap;
 use crate::kit::el::{El, button, el};
-use crate::kit::prelude::*;
 use crate::kit::words::say;
 
 fn name(round: Round) -> &'static str {
