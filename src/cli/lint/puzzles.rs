@@ -1,11 +1,11 @@
-//! `lint --puzzles`: how hard each puzzle of a lesson is, and how its cures fare.
+//! `lint --puzzles`: how hard each puzzle of a lesson is, and how its fixes fare.
 
 use std::io::{self, Write};
 
 use lightcone_course::board::{Board, Move, Verb};
 use lightcone_course::lesson::StagedLesson;
 use lightcone_course::lesson::puzzle::Version;
-use lightcone_course::puzzle::{self, Examined, Referee, Ruling};
+use lightcone_course::puzzle::{self, CureVerdict, Examined, Referee};
 use lightcone_words::controls::printable;
 
 /// How many games blind tapping plays.
@@ -27,13 +27,13 @@ pub(super) fn write(lesson: &StagedLesson, out: &mut dyn Write) -> io::Result<()
             let Ok((cured, verdict)) = Examined::with_sentence(spec.board(Some(nth))) else { continue };
             let (replayed, _) = puzzle::replayed(&won, &cured.start);
             let same = if replayed.harm().is_some() { " The same order breaks it:" } else { "" };
-            writeln!(out, "  cure {}: {verdict}{same}", nth + 1)?;
+            writeln!(out, "  fix {}: {verdict}{same}", nth + 1)?;
             let game = cured.failing_run().filter(|_| replayed.harm().is_none()).unwrap_or(replayed);
             write_ending(&cure.version, &game, out)?;
             if !cure.is_sound && game.harm().is_none() {
                 match Referee::new(spec, &cure.version.text).run() {
-                    Ruling::Missed(why) => writeln!(out, "    {}", printable(&why))?,
-                    Ruling::Broken(attack) => {
+                    CureVerdict::Missed(why) => writeln!(out, "    {}", printable(&why))?,
+                    CureVerdict::Broken(attack) => {
                         writeln!(out, "    {}", printable(&attack.setting))?;
                         write_ending(&cure.version, &attack.end, out)?;
                     }

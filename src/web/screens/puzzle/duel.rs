@@ -1,16 +1,13 @@
 //! What stands beside the board once it is won: the rounds, the patch, the slots or cures, and the bug's name.
 
-use lightcone_app::puzzle::{Game, GameMsg, Round, Trial};
+use lightcone_app::puzzle::{CureStatus, Game, GameMsg, Round};
 use lightcone_course::lesson::puzzle::{Cure, PuzzleSpec};
 use web_sys::MouseEvent;
 
 use super::{Table, bar};
+use crate::kit::double_tap::FirstTap;
 use crate::kit::el::{El, button, el};
-use crate::kit::prelude::*;
 use crate::kit::words::say;
-
-/// A click this soon after another, in milliseconds, and this near, in pixels, is the second of a double tap.
-const DOUBLE_TAP: (f64, i32) = (600.0, 24);
 
 fn name(round: Round) -> &'static str {
     match round {
@@ -102,20 +99,11 @@ fn patch(table: Table, nth: usize, cure: &Cure) -> El {
 fn slots(table: Table, spec: &PuzzleSpec) -> El {
     let mut sentence = el("div").class("duel-sentence").child(el("b").text(say!("rounds.assemble")));
     // On a phone the button below the slots disappears when it is tapped, and a slot moves to its place.
-    let tried = StoredValue::new(None);
-    let place = |click: &MouseEvent| (click.time_stamp(), click.client_x(), click.client_y());
-    let is_second_tap = move |click: &MouseEvent| {
-        let (now, x, y) = place(click);
-        tried.try_get_value().flatten().is_some_and(|(then, first_x, first_y): (f64, i32, i32)| {
-            now - then < DOUBLE_TAP.0 && (x - first_x).abs().max((y - first_y).abs()) < DOUBLE_TAP.1
-        })
-    };
-    let note_tap =
-        move |click: MouseEvent| _ = tried.try_set_value((click.detail() > 0).then(|| place(&click)));
+    let tried = FirstTap::new();
     for (slot, (before, options)) in spec.slots.slots.iter().enumerate() {
         let option = |(option, words): (usize, &String)| {
             let fill = move |click: MouseEvent| {
-                if !is_second_tap(&click) {
+                if !tried.is_repeated_by(&click) {
                     table.send(GameMsg::Fill(slot, option));
                 }
             };
@@ -134,7 +122,7 @@ fn slots(table: Table, spec: &PuzzleSpec) -> El {
     let why = note(table, "duel-why", |game| game.defence_reason().or_else(|| game.reason(game.cure()?)));
     el("div").class("game-cures").children([
         sentence.maybe(words(&spec.slots.end)),
-        bar::primary(table, "duel-try").on("click", note_tap),
+        bar::primary(table, "duel-try").on("click", move |click: MouseEvent| tried.note(&click)),
         rule(table, "duel-blamed"),
         why,
         note(table, "duel-price", Game::price).attr("data-lead", say!("rounds.its-price")),
@@ -175,15 +163,15 @@ fn cures(table: Table, spec: &PuzzleSpec) -> El {
             .filter(|(nth, cure)| !cure.is_hidden || table.read(Game::cure) == Some(*nth)),
     );
     let cure = |(nth, cure): (usize, &Cure)| {
-        let trial = table.part(move |game| game.trial(nth).cloned());
-        let verdict = move || match trial.get() {
+        let status = table.part(move |game| game.cure_status(nth).cloned());
+        let verdict = move || match status.get() {
             None => "",
-            Some(Trial::SameOrder) => say!("puzzles.same-order"),
-            Some(Trial::Open) => say!("puzzles.open"),
-            Some(Trial::OtherOrder) => say!("puzzles.other-order"),
-            Some(Trial::Refuted(_)) => say!("puzzles.refuted"),
-            Some(Trial::Holds(_)) => say!("puzzles.holds"),
-            Some(Trial::Unproven(_)) => say!("puzzles.unproven"),
+            Some(CureStatus::SameOrder) => say!("puzzles.same-order"),
+            Some(CureStatus::Open) => say!("puzzles.open"),
+            Some(CureStatus::OtherOrder) => say!("puzzles.other-order"),
+            Some(CureStatus::Refuted(_)) => say!("puzzles.refuted"),
+            Some(CureStatus::Holds(_)) => say!("puzzles.holds"),
+            Some(CureStatus::Unproven(_)) => say!("puzzles.unproven"),
         };
         let reason = table.part(move |game| game.reason(nth).unwrap_or_default().to_owned());
         let is_current = move || table.get(Game::cure) == Some(nth);
@@ -195,11 +183,11 @@ fn cures(table: Table, spec: &PuzzleSpec) -> El {
         el("li")
             .class("game-cure")
             .class_by("is-current", is_current)
-            .class_by("is-tried", move || trial.with(Option::is_some))
-            .class_by("is-sound", move || trial.with(|trial| matches!(trial, Some(Trial::Holds(_)))))
+            .class_by("is-tried", move || status.with(Option::is_some))
+            .class_by("is-sound", move || status.with(|status| matches!(status, Some(CureStatus::Holds(_)))))
             .children([
                 choose.html(&cure.sentence),
-                told.has_by("hidden", move || trial.with(Option::is_none)),
+                told.has_by("hidden", move || status.with(Option::is_none)),
             ])
     };
     let heading = (!all.is_empty()).then(|| el("h2").text(say!("puzzles.which-cure")));
