@@ -1,11 +1,13 @@
 //! The editor of figures, as a state machine. The source is its only lasting state: each gesture becomes an edit of it.
 
 mod actions;
+mod diagrams;
 mod drag;
 mod picture;
 mod view;
 
 use lightcone_diagram::lettered::{Gesture, Place, Target};
+use lightcone_formats::notation::sequence::Diagram;
 use lightcone_formats::notation::source::{Document, Edit, Naming, Refusal};
 use lightcone_formats::notation::{Figure, Mistake};
 use lightcone_words::say;
@@ -25,6 +27,11 @@ pub struct Editor {
     /// `None` while the source has mistakes, or is a tool's output.
     document: Option<Document>,
     mistakes: Vec<Mistake>,
+    /// Finds the diagrams of Mermaid and PlantUML in a source.
+    find_diagrams: fn(&str) -> Vec<Diagram>,
+    diagrams: Vec<Diagram>,
+    /// The place of the diagram that is shown.
+    chosen: usize,
     /// The last figure without mistakes.
     shown: Shown,
     /// The stamps of a source that does not choose any.
@@ -48,10 +55,17 @@ pub struct Editor {
 impl Editor {
     /// An editor of a source, which may have mistakes.
     pub fn new(source: &str, stamps: Stamps) -> Self {
+        Self::with(source, stamps, |_| Vec::new())
+    }
+
+    fn with(source: &str, stamps: Stamps, find_diagrams: fn(&str) -> Vec<Diagram>) -> Self {
         let mut editor = Self {
             source: String::new(),
             document: None,
             mistakes: Vec::new(),
+            find_diagrams,
+            diagrams: Vec::new(),
+            chosen: 0,
             shown: Shown::empty(),
             stamps,
             has_cones: true,
@@ -105,7 +119,9 @@ impl Editor {
 
     /// Shows a source, and returns the former one.
     fn load(&mut self, source: &str) -> String {
-        (self.document, self.mistakes) = match Document::read(source) {
+        self.diagrams = (self.find_diagrams)(source);
+        let read = self.chosen_diagram().map_or_else(|| Document::read(source), |(_, it)| it.document());
+        (self.document, self.mistakes) = match read {
             Ok(document) => (Some(document), Vec::new()),
             Err(mistakes) => (None, mistakes),
         };
@@ -214,7 +230,7 @@ impl Editor {
         let edited = self.document.as_ref()?.edited(edit);
         self.refusal = edited.as_ref().err().map(reason);
         let (document, subject) = edited.ok()?;
-        self.replace(document.source());
+        self.rewrite(document.source());
         Some(subject)
     }
 

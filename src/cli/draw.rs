@@ -1,4 +1,4 @@
-//! `draw`: a figure from a few lines of text, or from a log.
+//! `draw`: a figure from a few lines of text, from a sequence diagram of Mermaid or PlantUML, or from a log.
 
 use std::io::Write;
 use std::path::PathBuf;
@@ -8,8 +8,9 @@ use lightcone_app::figure;
 use lightcone_app::log_figure::{self, Form};
 use lightcone_diagram::{Axis, Theme};
 use lightcone_engine::clocks;
-use lightcone_formats::notation::{self, Figure};
-use lightcone_formats::{Execution, Options, report};
+use lightcone_formats::notation::sequence::{self, Diagram};
+use lightcone_formats::notation::{self, Figure, Mistake};
+use lightcone_formats::{Execution, Options, report, textbook};
 use lightcone_import::{Text, limits, packet_capture};
 use lightcone_words::controls::printable;
 
@@ -22,7 +23,7 @@ use crate::{Status, Stop, say, values};
 #[derive(Debug, clap::Args)]
 #[command(group(clap::ArgGroup::new("figure").required(true)))]
 pub(crate) struct Order {
-    /// The figure's source: see www/notation.md; or a log as for `import`
+    /// The figure's source: see www/notation.md; a sequence diagram of Mermaid or PlantUML; or a log as for `import`
     file: PathBuf,
     /// Draw the space-time diagram into this file
     #[arg(long, group = "figure", value_name = "OUT")]
@@ -42,7 +43,7 @@ pub(crate) struct Order {
     /// Let time run down instead of to the right
     #[arg(long)]
     down: bool,
-    /// Which execution of a log is drawn, by name
+    /// Which execution of a log is drawn, by name; or which diagram of a file, by number or name
     #[arg(long, value_name = "NAME")]
     execution: Option<String>,
     #[command(flatten)]
@@ -102,6 +103,13 @@ impl Order {
         let bytes = read_file(&self.file)?;
         let refused = |bad: lightcone_formats::BadLog| Stop::Refused(format!("{name}: {bad}"));
         let text = Text::of_bytes(&bytes).map_err(refused)?;
+        if let Some(diagram) = self.choose(&sequence::read(text.whole()), err)? {
+            let figure = diagram.document().map(|document| document.figure().clone());
+            for remark in diagram.remarks.iter().filter(|_| figure.is_ok()) {
+                say(err, &format!("{name}: {remark}"));
+            }
+            return self.drawn(figure, err);
+        }
         let figure = packet_capture::read(&text);
         let options = Options { execution: self.execution.clone(), ..Options::default() };
         // `ann: sends m1` is a line of both. Without any message in it, a text is a figure if it tells nothing as a log.
@@ -131,6 +139,43 @@ impl Order {
             let axis = if has_skew { Axis::Wall } else { log_figure::axis_of_log(&execution.trace) };
             return Ok((execution, axis));
         }
+        if figure.is_ok() && !has_messages && textbook::in_source(text.whole()).is_some() {
+            say(
+                err,
+                &format!(
+                    "{name}: this is a history of reads and writes; `lightcone check` gives its verdict"
+                ),
+            );
+        }
+        self.drawn(figure, err)
+    }
+
+    /// The diagram that `--execution` names, or else the first.
+    fn choose<'d>(&self, diagrams: &'d [Diagram], err: &mut dyn Write) -> Result<Option<&'d Diagram>, Stop> {
+        let (name, numbered) = (self.file.display(), || (1_usize..).zip(diagrams));
+        let entry = |(number, it): (usize, &Diagram)| format!("{number} {:?} (line {})", it.name, it.line);
+        let all = Vec::from_iter(numbered().map(entry)).join(", ").replace(" \"\"", "");
+        let Some(wanted) = self.execution.as_ref().filter(|_| !diagrams.is_empty()) else {
+            if diagrams.len() > 1 {
+                say(err, &format!("{name}: the first diagram is drawn; --execution chooses one of {all}"));
+            }
+            return Ok(diagrams.first());
+        };
+        match numbered().find(|(number, it)| number.to_string() == *wanted || it.name == *wanted) {
+            Some((_, diagram)) => Ok(Some(diagram)),
+            None => Err(Stop::Refused(format!(
+                "--execution {wanted}: {name} has no such diagram; choose one of {all}"
+            ))),
+        }
+    }
+
+    /// A figure along its lines, or its mistakes.
+    fn drawn(
+        &self,
+        figure: Result<Figure, Vec<Mistake>>,
+        err: &mut dyn Write,
+    ) -> Result<(Execution, Axis), Stop> {
+        let name = self.file.display();
         match figure {
             Ok(Figure { title, trace }) => {
                 Ok((Execution { name: title, ..Execution::drawn(trace) }, Axis::TrueTime))

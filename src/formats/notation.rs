@@ -23,6 +23,8 @@ mod misread;
 mod names;
 mod outline;
 #[doc(hidden)]
+pub mod sequence;
+#[doc(hidden)]
 pub mod source;
 #[cfg(test)]
 mod tests;
@@ -103,9 +105,6 @@ pub fn read(text: &str) -> Result<Figure, Vec<Mistake>> {
 }
 
 fn parse(text: &str) -> Result<Script, Vec<Mistake>> {
-    if let Some(line) = mermaid_line(text) {
-        return Err(vec![Mistake { line, column: 1, says: MERMAID.to_owned() }]);
-    }
     let mut script = Script::default();
     let mut mistakes = Vec::new();
     for (line, text) in (1..).zip(text.lines()) {
@@ -128,18 +127,17 @@ fn parse(text: &str) -> Result<Script, Vec<Mistake>> {
     if mistakes.is_empty() {
         mistakes.extend(misread::first(&script));
     }
-    if let Some(first) = mistakes.first_mut() {
-        foreign::name_plantuml(text, first);
-        return Err(mistakes);
+    if !mistakes.is_empty() {
+        return Err(foreign::whole_diagram(text).map_or(mistakes, |mistake| vec![mistake]));
     }
     script.resolve_cuts().map_err(|mistake| vec![mistake])?;
     Ok(script)
 }
 
-/// The refusal of a sequence diagram of Mermaid.
+/// The refusal of a sequence diagram of Mermaid, where only a figure's source is read.
 #[doc(hidden)]
-pub const MERMAID: &str = "this is a diagram of Mermaid, which is not read; write it as a figure, where `a -> b: hello` on a line \
-                           sends a message, and leave out `sequenceDiagram` and the participants";
+pub const MERMAID: &str =
+    "this is a diagram of Mermaid; paste it into Draw, which rewrites it as a figure's source, and use that";
 
 /// The line on which a sequence diagram of Mermaid begins. Comments and front matter may stand above it.
 #[doc(hidden)]

@@ -1,5 +1,8 @@
 //! One line of a textbook's history: a process with its operations, or a caption. The importer and the problems share it.
 
+/// The name of the format in menus.
+pub const TITLE: &str = "History from a textbook";
+
 /// The signs between operations: punctuation, the bars of a table, and time lines with their arrows.
 const FILLERS: &str = ",;.|-_–—─…·=>→⟶*`";
 
@@ -151,4 +154,26 @@ pub fn operation<'t>(text: &mut &'t str) -> Option<Operation<'t>> {
         *text = rest;
         Operation { is_write, index, key, value, is_enclosed: inside.contains(BEHIND_KEY) }
     })
+}
+
+/// Takes the times behind an operation, as in `from 0 to 3`.
+pub fn take_span(text: &mut &str) -> Option<(u32, u32)> {
+    let (start, rest) = text.strip_prefix("from")?.split_once("to")?;
+    let behind = rest.trim_start().trim_start_matches(|sign: char| sign.is_ascii_digit());
+    let (start, end): (u32, u32) =
+        (start.trim().parse().ok()?, rest.strip_suffix(behind)?.trim().parse().ok()?);
+    *text = behind.trim_start_matches(is_filler);
+    (start < end && !text.starts_with(char::is_numeric)).then_some((start, end))
+}
+
+/// The history in a figure's source, if most of its lines are one. The lines that only a figure has are emptied.
+pub fn in_source(source: &str) -> Option<String> {
+    let is_of_figure = |line: &str| {
+        let word = line.split_whitespace().next().unwrap_or_default();
+        ["lanes", "pinned", "wait", "title"].contains(&word) || word.starts_with('#')
+    };
+    let lines = Vec::from_iter(source.lines().map(|line| if is_of_figure(line) { "" } else { line }));
+    let is_process = |line: &&&str| process(line).is_some_and(|(_, mut rest)| operation(&mut rest).is_some());
+    let others = lines.iter().filter(|line| !is_process(line) && !is_caption(line)).count();
+    (lines.iter().filter(is_process).count() > others).then(|| lines.join("\n"))
 }

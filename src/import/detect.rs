@@ -1,7 +1,7 @@
 //! Decides which reader gets a file.
 //!
 //! An expression given by the user (`--parser`, `--delimiter`) settles it: the file is read as ShiViz reads it. Otherwise
-//! these attempts are made in turn, and the first that finds events wins:
+//! a diagram of Mermaid or PlantUML is refused, these attempts are made in turn, and the first that finds events wins:
 //!
 //! | attempt | text | formats |
 //! |---|---|---|
@@ -138,7 +138,10 @@ pub(crate) fn has_expression(options: &Options) -> bool {
 pub(crate) fn read(text: &Text<'_>, options: &Options) -> Result<Found, BadLog> {
     let (format, mut sources) = match has_expression(options) {
         true => (&shiviz::ENTRY, events(&shiviz::ENTRY, text, options)?),
-        false => as_container(text, options)?.map_or_else(|| read_entries(text, options), Ok)?,
+        false => {
+            refusal::check_no_diagram(text)?;
+            as_container(text, options)?.map_or_else(|| read_entries(text, options), Ok)?
+        }
     };
     if let Some(line) = text.first_garbled_line() {
         source::doubt(&mut sources, line, GARBLED.to_owned());

@@ -9,7 +9,7 @@ use crate::limits::{self, MAX_BYTES, MAX_LINES};
 use crate::readers::clocks::shiviz;
 use crate::readers::guess::{id_lines, ndjson, rows, vector_clock_lines};
 use crate::text::Part;
-use crate::{LogFile, Source, Text};
+use crate::{LogFile, Source, Text, refusal};
 
 /// How many folders up a file may have its own name.
 const MAX_FOLDERS: usize = 16;
@@ -21,6 +21,9 @@ pub(crate) fn join(files: &[LogFile<'_>], options: &Options) -> Result<Found, Ba
     for (file, name) in files.iter().zip(own_names(files)) {
         let named = |bad: BadLog| BadLog(format!("{}: {bad}", file.name));
         let text = Text::of_bytes(file.bytes).map_err(named)?.of_file(name);
+        if !detect::has_expression(options) {
+            refusal::check_no_diagram(&text).map_err(named)?;
+        }
         parts.push(LogPart { name: file.name.to_owned(), before });
         let lines = text.lines();
         bytes += text.whole().len();

@@ -72,6 +72,15 @@ pub(crate) fn alone(format: &Format, line: u32, others: u32) -> BadLog {
     ))
 }
 
+/// Refuses Mermaid and PlantUML, whose labels could be taken for events.
+pub(crate) fn check_no_diagram(text: &Text<'_>) -> Result<(), BadLog> {
+    let Some(language) = notation::sequence::language(text.whole()) else { return Ok(()) };
+    Err(BadLog(format!(
+        "no event was found: this is a diagram of {} and no log; `lightcone draw` draws a sequence diagram, and on the page \"Draw\"",
+        language.name()
+    )))
+}
+
 /// What is in no known format.
 pub(crate) fn unknown(text: &Text<'_>) -> BadLog {
     let whole = text.whole().trim_start();
@@ -80,9 +89,7 @@ pub(crate) fn unknown(text: &Text<'_>) -> BadLog {
     let lines = || Part::whole(text).lines().filter(|(_, line)| is_line(line)).take(LINES_TRIED);
     let code = || lines().filter(|(_, line)| vector_clock_lines::is_code(line) && line.contains(SIGNS));
     let code = code().next().filter(|_| code().count() * 4 > lines().count());
-    BadLog(if notation::mermaid_line(whole).is_some() {
-        format!("no event was found: {}", notation::MERMAID)
-    } else if is_yaml(lines().map(|(_, line)| line)) {
+    BadLog(if is_yaml(lines().map(|(_, line)| line)) {
         "no event was found: this is YAML, which is not read; save it as JSON, as `yq -o=json` does, and open that".to_owned()
     } else if !is_figure(notation::read(text.whole())) && packet_capture::figure_of(text).is_some() {
         "no event was found: each line names both ends of a message, and none says when it was received, so that nobody can tell \

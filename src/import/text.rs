@@ -14,6 +14,7 @@ pub(crate) mod wrapped;
 use std::borrow::Cow;
 
 use lightcone_formats::BadLog;
+use lightcone_formats::notation::sequence;
 
 use crate::limits;
 
@@ -216,7 +217,8 @@ fn without_margin(text: &str) -> Option<String> {
     let first = head_of(text).lines().find(|line| !line.trim().is_empty())?;
     let is_fence = |line: &str| line.starts_with("```");
     let is_comment = |line: &str| line.trim().is_empty() || line.starts_with(['#', '/']);
-    if is_fence(first) {
+    // A fence says where a diagram ends.
+    if is_fence(first) && !sequence::has_head(text) {
         return Some(join(text.split('\n').map(|line| if is_fence(line) { "" } else { line })));
     }
     if is_comment(first) {

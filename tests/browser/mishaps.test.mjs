@@ -101,7 +101,7 @@ pageTest("workers that do not come are asked for a few times, and it is said", {
 pageTest("a reader that does not come is not blamed on the file", { expectProblems: true }, async ({ page, context }) => {
   await context.route(/reader\.js/, (route) => route.fulfill({ status: 404, body: "no" }));
   await section(page, "Draw").click();
-  await (await sketch.openSource(page)).fill("sequenceDiagram\na->>b: hello\n{");
+  await (await sketch.openSource(page)).fill("a->>b: hello\n{");
   await page.getByText("The reader could not be loaded").waitFor();
   await eventually.equal(() => page.getByText("more memory").count(), 0);
 });

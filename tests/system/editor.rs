@@ -6,5 +6,6 @@ mod misreadings;
 mod notation;
 mod picture;
 mod rewriting;
+mod sequences;
 
 use figures::{Dice, document, guide};

@@ -196,7 +196,8 @@ impl Editor {
 
     /// The source's line of the selected event or message.
     pub fn selected_line(&self) -> Option<u32> {
-        self.figure()?.trace.line(EventId(self.shown.event_of(self.selected?)? as u32))
+        let line = self.figure()?.trace.line(EventId(self.shown.event_of(self.selected?)? as u32))?;
+        Some(self.chosen_diagram().map_or(line, |(_, diagram)| diagram.line_in_text(line)))
     }
 
     /// The present text, if the action asks for one.
@@ -233,7 +234,7 @@ impl Editor {
         let crash = self.shown.final_crash(place.lane).filter(is_earlier)?;
         let (document, restart) = self.document.as_ref()?.edited(&Edit::Restart(crash)).ok()?;
         let (document, _) = document.edited(&Edit::Move(restart?, drag::slot(place))).ok()?;
-        self.replace(document.source());
+        self.rewrite(document.source());
         self.remark = Some(say!("draw.keeps-clock"));
         Some(())
     }

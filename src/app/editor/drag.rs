@@ -179,7 +179,7 @@ impl Editor {
         if let Some(preview) = preview {
             let refusal = self.refusal.take();
             let keeps_selection = self.selected.is_some() || matches!(from.target, Some(Target::Cut(..)));
-            self.replace(&preview.source);
+            self.rewrite(&preview.source);
             (self.selected, self.refusal) = (preview.selected.filter(|_| keeps_selection), refusal);
         } else if edit.is_none() {
             self.select(from.target);

@@ -141,7 +141,7 @@ fn add_process(found: &str, names: &mut Vec<String>, all: &mut Vec<Operation>) -
             return Err(no_process());
         }
         let (found, has_times) = (rest, rest.starts_with("from"));
-        let span = if has_times { take_span(&mut rest) } else { Some((0, 0)) };
+        let span = if has_times { textbook::take_span(&mut rest) } else { Some((0, 0)) };
         let (start, end) = span.ok_or_else(|| say!("practice.given.no-times", found))?;
         let (register, value) =
             (within(read.key, MAX_WORD)?, if textbook::is_nothing(read.value) { "NIL" } else { read.value });
@@ -157,16 +157,6 @@ fn add_process(found: &str, names: &mut Vec<String>, all: &mut Vec<Operation>) -
         });
     }
     add_name(names, name)
-}
-
-/// Takes `from 0 to 3`.
-fn take_span(text: &mut &str) -> Option<(u32, u32)> {
-    let (start, rest) = text.strip_prefix("from")?.split_once("to")?;
-    let behind = rest.trim_start().trim_start_matches(|sign: char| sign.is_ascii_digit());
-    let (start, end): (u32, u32) =
-        (start.trim().parse().ok()?, rest.strip_suffix(behind)?.trim().parse().ok()?);
-    *text = behind.trim_start_matches(textbook::is_filler);
-    (start < end && !text.starts_with(char::is_numeric)).then_some((start, end))
 }
 
 fn check_times(all: &[Operation], nth: usize) -> Result<(), String> {

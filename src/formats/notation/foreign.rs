@@ -1,6 +1,6 @@
-//! Advice for the lines of PlantUML and Mermaid that a figure does not have.
+//! Advice for PlantUML and Mermaid in a figure's source. Whole diagrams are translated by [`super::sequence`].
 
-use super::{Mistake, Wrong};
+use super::{MERMAID, Mistake, Wrong, mermaid_line};
 
 /// Their keywords, and what to write instead.
 const KEYWORDS: [(&str, &str); 5] = [
@@ -39,10 +39,12 @@ pub(super) fn advise(line: &str, (column, says): Wrong) -> Wrong {
     (column, says)
 }
 
-/// Says in a text's first mistake that the text is PlantUML, if it is.
-pub(super) fn name_plantuml(text: &str, first: &mut Mistake) {
-    if !first.says.contains("PlantUML") && text.lines().any(|line| line.trim_start().starts_with("@startuml"))
-    {
-        first.says = format!("of PlantUML only the title and plain messages are read: {}", first.says);
-    }
+/// The one mistake that is told of a source with mistakes, if it is a whole diagram.
+pub(super) fn whole_diagram(text: &str) -> Option<Mistake> {
+    let plantuml = || (1..).zip(text.lines()).find(|(_, line)| line.trim_start().starts_with("@startuml"));
+    let (line, says) = match mermaid_line(text) {
+        Some(line) => (line, MERMAID.to_owned()),
+        None => (plantuml()?.0, MERMAID.replace("Mermaid", "PlantUML")),
+    };
+    Some(Mistake { line, column: 1, says })
 }

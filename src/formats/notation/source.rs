@@ -6,7 +6,7 @@
 mod edit;
 mod graph;
 mod print;
-mod spell;
+pub(super) mod spell;
 
 use std::fmt::Write as _;
 

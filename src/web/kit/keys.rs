@@ -251,7 +251,7 @@ pub fn command(place: Place, event: &KeyboardEvent, singles: bool) -> Option<Com
 }
 
 /// Whether keys of a single character mean something to this element already.
-fn is_typed_into(element: &Element) -> bool {
+pub fn is_typed_into(element: &Element) -> bool {
     let typed = "textarea, code-editor, select, [contenteditable], input:not([type=range], [type=radio], [type=checkbox])";
     element.closest(typed).is_ok_and(|found| found.is_some())
 }

@@ -4,6 +4,7 @@ pub mod editor;
 mod export;
 mod figures;
 mod problem;
+mod report;
 mod source;
 pub mod surface;
 
@@ -40,7 +41,7 @@ impl Drawing {
     pub fn new(host: Host) -> Self {
         Self {
             host,
-            editor: RwSignal::new_local(Editor::new("", Stamps::Lamport)),
+            editor: RwSignal::new_local(Editor::with_diagrams("", Stamps::Lamport)),
             shows_source: RwSignal::new(false),
             makes_problem: RwSignal::new(false),
             notice: RwSignal::new(None),
@@ -74,8 +75,11 @@ pub fn view(drawing: Drawing) -> El {
         }
         .to_owned()
     });
-    let stage = editor::stage(editor, Box::new(|_| {}), &|surface| controls(drawing, surface))
-        .children([legend, notice]);
+    let stage = editor::stage(editor, Box::new(|_| {}), &|surface| controls(drawing, surface)).children([
+        report::view(drawing),
+        legend,
+        notice,
+    ]);
     let screen = el("main").class("draw").attr("aria-labelledby", "figure-title").children([
         title.clone(),
         stage,
@@ -90,7 +94,8 @@ fn read_foreign(drawing: Drawing) {
     let source = drawing.source();
     let has_times =
         source.lines().any(|line| line.trim_start().starts_with(|letter: char| letter.is_ascii_digit()));
-    if drawing.is_reading.get_value() || !has_times && untrack(|| drawing.has_figure()) {
+    let is_diagram = drawing.editor.with_untracked(|editor| !editor.diagrams().is_empty());
+    if is_diagram || drawing.is_reading.get_value() || !has_times && untrack(|| drawing.has_figure()) {
         return;
     }
     drawing.is_reading.set_value(true);

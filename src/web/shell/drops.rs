@@ -1,11 +1,13 @@
-//! Takes files that are dropped anywhere on the page, and hands them to the session.
+//! Takes files that are dropped anywhere on the page, and hands them to the session. A pasted diagram goes to Draw.
 
 use js_sys::{Array, Function, Reflect};
+use lightcone_app::shell::Screen;
+use lightcone_formats::notation::sequence;
 use wasm_bindgen::{JsCast, JsValue};
-use web_sys::{DataTransfer, DragEvent, File, FileList};
+use web_sys::{DataTransfer, DragEvent, Element, Event, File, FileList};
 
 use crate::kit::prelude::*;
-use crate::kit::{dom, reading};
+use crate::kit::{dom, keys, reading};
 use crate::shell::host::{Host, Request};
 
 /// Takes them for as long as the page is there.
@@ -26,6 +28,31 @@ pub fn watch(host: Host) {
             host.request(Request::Files(files, folders(&data)));
         }
     });
+    dom::listen(&document(), "paste", move |event: Event| {
+        let Some(text) = pasted(&event) else { return };
+        let is_wanted = match untrack(|| host.screen()) {
+            // Also a figure or a history, but no link or stray word.
+            Screen::Draw { .. } => {
+                ["->", "→", ": "].iter().any(|sign| text.contains(sign)) || sequence::has_head(&text)
+            }
+            _ => !host.is_embedded && sequence::has_head(&text),
+        };
+        if is_wanted {
+            event.prevent_default();
+            host.draw_text(text);
+        }
+    });
+}
+
+/// The text of a paste that no field or dialog takes.
+fn pasted(event: &Event) -> Option<String> {
+    let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
+    let is_in_dialog = matches!(document().query_selector("dialog[open]"), Ok(Some(_)));
+    if is_in_dialog || target.as_ref().is_some_and(keys::is_typed_into) {
+        return None;
+    }
+    let data: DataTransfer = Reflect::get(event, &"clipboardData".into()).ok()?.dyn_into().ok()?;
+    data.get_data("text/plain").ok().filter(|text| text.len() <= sequence::MAX_BYTES)
 }
 
 /// The files of a list.

@@ -99,6 +99,8 @@ pub struct Host {
     pub puzzle: RwSignal<Option<(String, bool)>>,
     /// The problem that Practice shows, if it is solved.
     pub solved_problem: RwSignal<Option<Address>>,
+    /// A pasted or dropped text, until Draw has taken it.
+    pub for_draw: RwSignal<Option<String>>,
 }
 
 impl Host {
@@ -116,6 +118,7 @@ impl Host {
             sharing: RwSignal::new(None),
             puzzle: RwSignal::new(None),
             solved_problem: RwSignal::new(None),
+            for_draw: RwSignal::new(None),
         }
     }
 
@@ -195,6 +198,12 @@ impl Host {
     pub fn open_draw(self, linked: Option<String>) {
         self.pause_session();
         self.show(untrack(|| self.screen()).draw(linked));
+    }
+
+    /// Shows Draw, with a text as a new figure.
+    pub fn draw_text(self, text: String) {
+        self.for_draw.set(Some(text));
+        self.open_draw(None);
     }
 
     /// Leaves Draw, if it is shown, for the screen that it was opened from.

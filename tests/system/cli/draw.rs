@@ -217,3 +217,22 @@ fn a_card_with_a_long_name_has_no_stray_ellipsis() {
         assert!(texts.len() > 2 && !texts.iter().any(|it| it == "…"), "{texts:?}");
     }
 }
+
+#[test]
+fn a_diagram_of_a_markdown_file_is_drawn_with_its_remarks() {
+    let notes = "```mermaid\nsequenceDiagram\nloop daily\nShop->>Depot: Send parcel\nend\n```\nProse.\n## Return\n\
+                 ```plantuml\nDepot <- Van ++: Deliver parcel\n```\n";
+    let from = file("notes.md", notes);
+    let first = lightcone(&["draw", &from, "--text"]);
+    assert!(first.status == 0 && first.out.contains("Depot · 1 receives “Send parcel”"), "{}", first.out);
+    for part in ["“loop daily” is drawn once (line 3)", "1 (line 2), 2 \"Return\" (line 10)"] {
+        assert!(first.err.contains(part), "{}", first.err);
+    }
+    for wanted in ["2", "Return"] {
+        let second = lightcone(&["draw", &from, "--text", "--execution", wanted]);
+        assert!(second.out.contains("Van · 1 sends “Deliver parcel” to Depot"), "{}", second.out);
+    }
+    refused(&["draw", &from, "--text", "--execution", "3"], &["--execution 3", "Return"]);
+    refused(&["import", &from], &["Mermaid", "lightcone draw"]);
+    refused(&["import", &from, &from], &["Mermaid", "lightcone draw"]);
+}

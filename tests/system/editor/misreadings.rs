@@ -83,8 +83,8 @@ fn what_means_something_else_is_refused_by_its_line() {
         ("Alice [a] -> Bob [b]\nClocks: a=1, b=2", 2, "`#`"),
         ("a -> b: x\nb: y\n10:05 b -> a: z", 3, "`a @10:05 -> b`"),
         ("Alice -> bob: hi\nBob -> alice: ho", 2, "spell it bob"),
-        ("@startuml\nparticipant Kiosk\nKiosk ->(30) Depot : order\n@enduml", 2, "PlantUML"),
-        ("@startuml\na -[#red]> b : order\n@enduml", 2, "PlantUML"),
+        ("@startuml\nparticipant Kiosk\nKiosk ->(30) Depot : order\n@enduml", 1, "PlantUML"),
+        ("@startuml\na -[#red]> b : order\n@enduml", 1, "PlantUML"),
     ] {
         let says = read(source).expect_err(source);
         assert!(says.starts_with(&format!("line {line},")) && says.contains(advice), "{source}: {says}");

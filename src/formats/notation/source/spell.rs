@@ -15,11 +15,11 @@ pub(super) fn is_ambiguous(name: &str) -> bool {
     name.ends_with('.') || words.any(|word| word.eq_ignore_ascii_case(name))
 }
 
-fn name(name: &str) -> String {
+pub(in crate::notation) fn name(name: &str) -> String {
     if is_ambiguous(name) { format!("\"{name}\"") } else { spelt(name) }
 }
 
-fn label(text: &str) -> String {
+pub(in crate::notation) fn label(text: &str) -> String {
     let is_plain = !text.is_empty()
         && text.trim() == text
         && !text.starts_with('"')
@@ -28,7 +28,7 @@ fn label(text: &str) -> String {
     if is_plain { format!(": {text}") } else { format!(": \"{}\"", text.replace('"', "'")) }
 }
 
-pub(super) fn lanes(lanes: &[String]) -> String {
+pub(in crate::notation) fn lanes(lanes: &[String]) -> String {
     format!("lanes {}", Vec::from_iter(lanes.iter().map(|lane| name(lane))).join(", "))
 }
 

@@ -6,7 +6,7 @@
 //!
 //! # What to look for
 //! Only the order within each process is known: how far right an operation stands means nothing. So every level can be judged
-//! except linearizability, which needs times.
+//! except linearizability, which needs times. Write them behind every operation, as in `W(x)1 from 0 to 3`.
 //!
 //! # Sources
 //! The notation is the usual one of courses on consistency models.
@@ -14,7 +14,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use lightcone_formats::textbook::{
-    Operation, has_operation, is_caption, is_heading, is_nothing, operation, process,
+    Operation, TITLE, has_operation, is_caption, is_heading, is_nothing, operation, process, take_span,
 };
 use lightcone_formats::{BadLog, Execution, Options, Unread, untimed};
 
@@ -27,7 +27,7 @@ use crate::{Format, Source};
 
 pub(crate) const ENTRY: Format = Format {
     id: "textbook",
-    title: "History from a textbook",
+    title: TITLE,
     doc: lightcone_engine::module_doc!("textbook.rs"),
     recognise,
     read,
@@ -55,7 +55,7 @@ fn recognise(text: &Text<'_>) -> bool {
     let others = || probed().filter(|line| process(line).is_none());
     let is_whole = |mut rest: &str| {
         while operation(&mut rest).is_some() {
-            if rest.is_empty() {
+            if rest.is_empty() || rest.starts_with("from") {
                 return true;
             }
         }
@@ -71,17 +71,20 @@ pub(crate) fn first_refused(text: &Text<'_>) -> Option<BadLog> {
     let probed = || lines(text).take(MAX_PROBED).map(|(_, line)| line);
     let is_meant = probed().filter(|line| has_operation(line)).count() * 3 >= probed().count()
         && !probed().any(|line| line.contains(['{', '[']));
-    is_meant.then(|| listed(lines(text).take(MAX_PROBED), &mut Caveats::default(), |_| Ok(())).err())?
+    is_meant.then(|| listed(lines(text).take(MAX_PROBED), &mut Caveats::default(), |_, _| Ok(())).err())?
 }
 
 /// An operation with its line and its process.
 type Listed<'t> = (u32, &'t str, Operation<'t>);
 
+/// The times of a call and its answer.
+type Span = Option<(u32, u32)>;
+
 /// Calls `take` with each operation.
 fn listed<'t>(
     lines: impl Iterator<Item = (u32, &'t str)>,
     caveats: &mut Caveats,
-    mut take: impl FnMut(Listed<'t>) -> Result<(), BadLog>,
+    mut take: impl FnMut(Listed<'t>, Span) -> Result<(), BadLog>,
 ) -> Result<(), BadLog> {
     let bad = |number: u32, found: &str, what: &str| {
         BadLog(format!("line {number}: \"{found:.20}\" {what}; write a line such as `P1: W(x)1 R(x)2`"))
@@ -114,7 +117,13 @@ fn listed<'t>(
                 return Err(bad(number, found, "is of another process, and each has its own line"));
             }
             has_begun = true;
-            take((number, name, operation))?;
+            let (found, has_times) = (rest, rest.starts_with("from"));
+            let span = take_span(&mut rest);
+            if has_times && span.is_none() {
+                let advice = "write two whole numbers, the smaller first, as in `W(x)1 from 0 to 3`";
+                return Err(BadLog(format!("line {number}: \"{found:.20}\" are no times; {advice}")));
+            }
+            take((number, name, operation), span)?;
         }
     }
     Ok(())
@@ -181,10 +190,32 @@ fn check_names(all: &[Listed<'_>]) -> Result<(), BadLog> {
     Ok(())
 }
 
+/// Refuses times that only some operations have, or that leave the order of two operations open.
+fn check_times(all: &[Listed<'_>], spans: &[Span]) -> Result<(), BadLog> {
+    let ends = BTreeSet::from_iter(spans.iter().flatten().map(|(_, end)| *end));
+    let mut last_ends = BTreeMap::new();
+    for ((number, name, _), span) in all.iter().zip(spans) {
+        let why = match *span {
+            _ if span.is_some() != spans[0].is_some() => {
+                "only some operations have times; give them to all or to none"
+            }
+            Some((start, _)) if ends.contains(&start) => {
+                "an operation begins just when another ends, which leaves their order open; move one of them"
+            }
+            Some((start, end)) if last_ends.insert(*name, end).is_some_and(|last| last > start) => {
+                "an operation begins before the last one of its process has ended; give it later times"
+            }
+            _ => continue,
+        };
+        return Err(BadLog(format!("line {number}: {why}")));
+    }
+    Ok(())
+}
+
 fn read(text: &Text<'_>, _: &Options) -> Result<Vec<Source>, BadLog> {
     let (mut placed, mut counts, mut size) = (Vec::new(), BTreeMap::new(), Size::default());
-    let (mut all, mut caveats) = (Vec::new(), Caveats::default());
-    listed(lines(text), &mut caveats, |(number, name, operation)| {
+    let (mut all, mut spans, mut caveats) = (Vec::new(), Vec::new(), Caveats::default());
+    listed(lines(text), &mut caveats, |(number, name, operation), span| {
         let Operation { is_write, key, value, .. } = operation;
         let (count, is_read) = (counts.entry(name).or_insert(0_usize), !is_write);
         *count += 1;
@@ -199,22 +230,27 @@ fn read(text: &Text<'_>, _: &Options) -> Result<Vec<Source>, BadLog> {
                 ..Step::new(number, kind)
             };
             size.add(&step)?;
-            placed.push((*count, step));
+            let time = span.map(|(start, end)| if kind == Kind::Invoke { start } else { end });
+            placed.push((time.map_or(*count, |time| time as usize), step));
         }
         all.push((number, name, operation));
+        spans.push(span);
         Ok(())
     })?;
     check_names(&all)?;
     check_case(&all)?;
     check_dashes(&all)?;
-    // The processes run side by side, so that the order of their lines decides nothing.
+    check_times(&all, &spans)?;
+    // Without times the processes run side by side, so that the order of their lines decides nothing.
     placed.sort_by_cached_key(|(count, step)| (*count, step.kind == Kind::Ok));
     let steps: Vec<Step> = placed.into_iter().map(|(_, step)| step).collect();
     let mut trace = events(&steps)?;
     let calls = pairing::pair(&steps, &mut Unread::default(), &mut caveats);
     operations::add_notes(&mut trace, &steps, &calls, &mut caveats);
     let mut read = Execution::drawn(trace);
-    read.remarks.gaps.add(steps.first().map_or(1, |step| step.line), Some(untimed::REMARK.to_owned()));
+    if spans.iter().all(Option::is_none) {
+        read.remarks.gaps.add(steps.first().map_or(1, |step| step.line), Some(untimed::REMARK.to_owned()));
+    }
     caveats.into_gaps(&mut read.remarks.gaps);
     Ok(vec![Source::Run(Box::new(read))])
 }

@@ -95,7 +95,7 @@ impl Drawing {
     pub(super) fn share(self) {
         let title = self.editor.with_untracked(|editor| editor.figure().map(|figure| figure.title.clone()));
         let title = title.as_deref().filter(|title| !title.is_empty()).unwrap_or(say!("share.figure"));
-        self.host.share(title, sketch::link(&self.source()));
+        self.host.share(title, sketch::link(&self.editor.with_untracked(Editor::figure_source)));
     }
 
     /// Opens the figure in the Lab, with the stamps that it shows here.

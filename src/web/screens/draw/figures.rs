@@ -2,6 +2,7 @@
 
 use lightcone_app::editor::{Editor, Stamps};
 use lightcone_app::shell::Screen;
+use lightcone_formats::notation::sequence;
 use lightcone_formats::notation::source::to_run;
 
 use super::Drawing;
@@ -27,7 +28,7 @@ impl Drawing {
         if self.editor.with_untracked(|editor| editor.source().is_empty() && !editor.history().0) {
             adopt_released();
             let last = drafts::last(DRAW).filter(|source| !source.is_empty());
-            self.editor.set(Editor::new(last.as_deref().unwrap_or(EXAMPLE), Stamps::Lamport));
+            self.editor.set(Editor::with_diagrams(last.as_deref().unwrap_or(EXAMPLE), Stamps::Lamport));
         }
         drafts::open(DRAW, &self.source());
         follow(move || {
@@ -46,16 +47,45 @@ impl Drawing {
                 drafts::open(DRAW, &source);
             }
         });
+        follow(move || {
+            if let Some(text) = self.host.for_draw.get() {
+                self.host.for_draw.set(None);
+                self.take(&text);
+            }
+        });
         let source = Memo::new(move || self.editor.with(|editor| editor.source().to_owned()));
+        let mut was_diagram = false;
         follow(move || {
             source.with(|_| ());
             let source = self.source();
+            let is_diagram = self.editor.with_untracked(|editor| !editor.diagrams().is_empty());
+            // A diagram's text stays in the menu beside the figure that it is rewritten as.
+            if std::mem::replace(&mut was_diagram, is_diagram)
+                && !is_diagram
+                && drafts::last(DRAW).as_ref() != Some(&source)
+            {
+                drafts::open(DRAW, "");
+            }
             if drafts::last(DRAW).as_ref() != Some(&source) {
                 drafts::keep(DRAW, &source);
                 self.leave_link();
             }
             changed(self);
         });
+    }
+
+    /// Stores a pasted or dropped text as a new figure, and shows it with its mistakes.
+    fn take(self, text: &str) {
+        if text != self.source() {
+            drafts::open(DRAW, "");
+        }
+        self.editor.update(|editor| {
+            editor.replace(text);
+            editor.choose_diagram(0);
+        });
+        if !untrack(|| self.has_figure()) {
+            self.shows_source.set(true);
+        }
     }
 
     /// Takes a linked figure out of the address, so that a reload shows what has followed it.
@@ -93,7 +123,9 @@ fn name(Draft { text, .. }: &Draft) -> String {
     let mut lines = text.lines().map(str::trim).filter(|line| !line.is_empty() && !line.starts_with('#'));
     let title = lines.clone().find_map(|line| line.strip_prefix("title")?.strip_prefix([' ', ':']));
     let short = |name: &str| name.trim().chars().take(MAX_NAME).collect::<String>();
-    match (title, to_run(text)) {
+    let diagram = sequence::read(text).into_iter().next();
+    let run = diagram.as_ref().map_or_else(|| to_run(text), |diagram| Ok(diagram.document()?.run()));
+    match (diagram.as_ref().map(|it| it.name.as_str()).filter(|it| !it.is_empty()).or(title), run) {
         (Some(title), _) => short(title),
         (None, Ok(run)) => say!("figure.size", lanes = short(&run.lanes.join(", ")), n = run.events.len()),
         (None, Err(_)) => short(lines.next().unwrap_or(say!("figure.untitled"))),

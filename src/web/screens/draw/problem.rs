@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use lightcone_analysis::lettered::Run;
 use lightcone_analysis::practice::Kind;
+use lightcone_app::editor::Editor;
 use lightcone_app::practice::authored;
 use lightcone_app::problem_file;
 use lightcone_formats::notation::source::to_run;
@@ -39,7 +40,8 @@ pub fn dialog(drawing: Drawing) -> El {
     let is_open = drawing.makes_problem;
     is_open.set(false);
     let content = move || {
-        let body = el("div").class("sheet-body").child(loaded_panel(&drawing.source()));
+        let source = drawing.editor.with_untracked(Editor::figure_source);
+        let body = el("div").class("sheet-body").child(loaded_panel(&source));
         vec![dialog::head(ID, say!("make-problem.title")), body]
     };
     dialog::sheet(ID, move || is_open.get(), move || is_open.set(false), content).class("widest")

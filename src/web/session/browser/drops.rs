@@ -3,6 +3,7 @@
 use js_sys::Uint8Array;
 use lightcone_course::lesson;
 use lightcone_formats::Options;
+use lightcone_formats::notation::sequence;
 use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::File;
@@ -15,7 +16,13 @@ use crate::shell::library;
 /// The largest file that the page reads by itself, in bytes. Logs are read by a worker.
 const MAX_TEXT: f64 = 16e6;
 
-/// Opens lessons and exams, and grades hand-ins. What is of no other kind is a log.
+/// The endings of files of Mermaid and PlantUML, which need no head.
+const DIAGRAM_ENDINGS: [&str; 6] = [".mmd", ".mermaid", ".puml", ".plantuml", ".pu", ".iuml"];
+
+/// A lesson names a scene or has one of these blocks. Other Markdown is notes.
+const LESSON_BLOCKS: [&str; 7] = ["run", "figure", "problem", "program", "write", "puzzle", "challenge"];
+
+/// Opens lessons, exams and diagrams, and grades hand-ins. What is of no other kind is a log.
 pub fn open(page: Page, files: Vec<File>) {
     open_with(page, files, Vec::new());
 }
@@ -26,15 +33,35 @@ pub fn open_with(page: Page, files: Vec<File>, folders: Vec<JsValue>) {
         |file: &File| lesson::is_file_name(&file.name()) || library::made::is_file_name(&file.name());
     let (own, files): (Vec<File>, Vec<File>) = files.into_iter().partition(is_lesson);
     spawn_local(async move {
+        if files.is_empty() && open_diagram(page, &own).await {
+            return;
+        }
         // First, since hand-ins may be about them.
         if !own.is_empty() {
             own_lessons::take(page, own).await;
         }
         let files = exam::take(files).await;
-        if !hand_in::grade_if_any(page, &files, &folders).await && !files.is_empty() {
+        if !hand_in::grade_if_any(page, &files, &folders).await
+            && !files.is_empty()
+            && !open_diagram(page, &files).await
+        {
             logs::open_files(page, files, Options::default());
         }
     });
+}
+
+/// Opens a single file in Draw if it holds Mermaid or PlantUML and is no lesson, and says whether it did.
+async fn open_diagram(page: Page, files: &[File]) -> bool {
+    let [file] = files else { return false };
+    let text = if file.size() <= sequence::MAX_BYTES as f64 { text(file).await } else { None };
+    let is_of_lesson = |line: &str| {
+        let block = line.trim().trim_start_matches(['`', '~']);
+        line.starts_with("scene:") || block.len() < line.trim().len() && LESSON_BLOCKS.contains(&block.trim())
+    };
+    let has_ending = DIAGRAM_ENDINGS.iter().any(|ending| file.name().to_ascii_lowercase().ends_with(ending));
+    let diagram =
+        text.filter(|text| has_ending || sequence::has_head(text) && !text.lines().any(is_of_lesson));
+    diagram.map(|text| page.host.draw_text(text)).is_some()
 }
 
 /// The text of a file; `None` if it cannot be read or is too large.

@@ -4,7 +4,7 @@
 
 use lightcone_analysis::history::{History, Level, Verdict};
 use lightcone_app::{Dialog, ErrorRow, LogView, Msg, Selection, log_counts, log_view, titles};
-use lightcone_formats::untimed;
+use lightcone_formats::{textbook, untimed};
 
 use crate::kit::el::{El, button, el};
 use crate::kit::prelude::*;
@@ -14,6 +14,9 @@ use crate::session::page::Page;
 
 /// A longer history would hold up the page.
 const MAX_JUDGED: usize = 60;
+
+/// The levels of a textbook's history. The first needs times.
+const LEVELS: [Level; 3] = [Level::Linearizable, Level::Sequential, Level::Causal];
 
 /// The content of the panel.
 pub fn panel(page: Page) -> Vec<El> {
@@ -34,7 +37,11 @@ pub fn panel(page: Page) -> Vec<El> {
     let mut parts = vec![crumb, el("h1").text(&log.title), ways];
     parts.extend(executions(page, &log));
     if log.gaps.iter().any(|(_, why)| why.as_deref() == Some(untimed::REMARK)) {
-        parts.extend([levels(page), el("p").text(say!("log.untimed"))]);
+        parts.extend([levels(page, &LEVELS[1..]), el("p").text(say!("log.untimed"))]);
+        return parts;
+    }
+    if log.format == textbook::TITLE {
+        parts.push(levels(page, &LEVELS));
         return parts;
     }
     parts.push(counts(page));
@@ -47,8 +54,8 @@ pub fn panel(page: Page) -> Vec<El> {
     parts
 }
 
-/// The verdicts on a history without times.
-fn levels(page: Page) -> El {
+/// The verdicts on a history.
+fn levels(page: Page, levels: &[Level]) -> El {
     let history = page.read(|model| History::of(model.trace()));
     let listed = |places: &[usize]| {
         let who = |place: usize| page.read(|model| History::client_name(model.trace(), history.node(place)));
@@ -65,7 +72,7 @@ fn levels(page: Page) -> El {
         };
         [el("h2").text(lightcone_words::translate(level.title())), el("p").text(&says)]
     };
-    el("div").class("log-levels").children([Level::Sequential, Level::Causal].into_iter().flat_map(row))
+    el("div").class("log-levels").children(levels.iter().copied().flat_map(row))
 }
 
 /// The executions as a list to choose from, if there are several.

@@ -44,6 +44,22 @@ fn other_spellings_mean_the_same() {
 }
 
 #[test]
+fn times_decide_linearizability() {
+    for (read, is_linearizable) in [("from 4 to 5", false), ("from 2 to 5", true)] {
+        let text = format!("A: W(x)1 from 0 to 3\nB: R(x)0 {read}, R(x)1 from 6 to 7");
+        assert_eq!(verdicts("timed.txt", &text), [Some(is_linearizable), Some(true), Some(true)], "{text}");
+    }
+    for (second, why) in [
+        ("B: R(x)1", "all or to none"),
+        ("B: R(x)1 from 3 to 5", "just when another ends"),
+        ("A: R(x)1 from 2 to 5", "of its process"),
+        ("B: R(x)1 from 5 to 4", "the smaller first"),
+    ] {
+        refused(&["check", &file("times.txt", &format!("A: W(x)1 from 0 to 3\n{second}"))], &["line 2", why]);
+    }
+}
+
+#[test]
 fn an_operation_without_its_value_is_refused() {
     refused(&["check", &file("typo.txt", "A: W(x)1\nB: W(x) R(x)1")], &["line 2", "W(x) R(x)1", "P1: W(x)1"]);
 }
@@ -51,7 +67,8 @@ fn an_operation_without_its_value_is_refused() {
 #[test]
 fn draw_takes_the_same_text_as_a_figure() {
     let (source, svg) = (file("figure.txt", "A: W(x)1\nB: R(x)1"), file("figure.svg", ""));
-    assert_eq!(lightcone(&["draw", &source, "--svg", &svg]).status, 0);
+    let answer = lightcone(&["draw", &source, "--svg", &svg]);
+    assert!(answer.status == 0 && answer.err.contains("`lightcone check`"), "{}", answer.err);
     assert!(std::fs::read_to_string(svg).expect("a picture").contains("W(x)1"));
 }
 

@@ -1,0 +1,134 @@
+//! Finds the diagrams of a text: alone in it, or among the prose of Markdown, AsciiDoc or HTML.
+
+use super::{Language, MAX_BYTES, is_among};
+
+/// The heads of other kinds of diagrams. Some are ordinary words, so they count only in a first line.
+const OTHER_MERMAID: &str = "flowchart graph classDiagram stateDiagram stateDiagram-v2 erDiagram gantt pie journey gitGraph \
+                             mindmap timeline quadrantChart requirementDiagram zenuml kanban C4Context C4Container C4Component \
+                             C4Dynamic C4Deployment sankey-beta xychart-beta block-beta packet-beta architecture-beta";
+const OTHER_PLANTUML: &str = "mindmap gantt wbs json yaml salt ditaa dot ebnf regex chen";
+
+/// The words that may follow such a head of Mermaid.
+const BEHIND_HEAD: &str = "TB TD BT LR RL title showData";
+
+/// Lines without their margins, each with its number.
+pub(super) type Lines<'t> = Vec<(u32, &'t str)>;
+
+/// A diagram that is not read yet.
+pub(super) struct Found<'t> {
+    pub(super) language: Language,
+    pub(super) line: u32,
+    /// Its head, if it is no sequence diagram.
+    pub(super) other_kind: Option<&'t str>,
+    /// The last heading above it.
+    pub(super) heading: &'t str,
+    /// The title in its front matter.
+    pub(super) title: &'t str,
+    /// What follows its head.
+    pub(super) lines: Lines<'t>,
+    /// Whether it opens the text, or a fence that names its language.
+    pub(super) is_first: bool,
+    /// Whether it waits for `@enduml`.
+    pub(super) is_framed: bool,
+}
+
+impl<'t> Found<'t> {
+    pub(super) fn new(language: Language, line: u32) -> Self {
+        Self {
+            language,
+            line,
+            other_kind: None,
+            heading: "",
+            title: "",
+            lines: Vec::new(),
+            is_first: false,
+            is_framed: false,
+        }
+    }
+
+    /// The diagram that begins on a line, wherever that stands.
+    fn of_head(number: u32, line: &'t str) -> Option<Self> {
+        let (word, rest) = line.split_once([' ', '\t', ';', '(']).unwrap_or((line, ""));
+        let is_alone = rest.is_empty() || rest.trim_start().starts_with("%%") || rest.contains(':');
+        if word.eq_ignore_ascii_case("sequenceDiagram") && is_alone {
+            return Some(Self { lines: vec![(number, rest.trim())], ..Self::new(Language::Mermaid, number) });
+        }
+        let kind = word.strip_prefix("@start").filter(|it| *it == "uml" || is_among(it, OTHER_PLANTUML))?;
+        let other_kind = (kind != "uml").then_some(line);
+        Some(Self { other_kind, is_framed: true, ..Self::new(Language::PlantUml, number) })
+    }
+
+    /// The diagram that begins on the first line of a text, or of a fence for a language, without such a head.
+    fn of_first(number: u32, line: &'t str, fenced: Option<Language>) -> Option<Self> {
+        let mut words = line.split([' ', '\t', ';', ':']).filter(|word| !word.is_empty());
+        let is_head = words.next().is_some_and(|word| OTHER_MERMAID.split(' ').any(|head| head == word))
+            && words.next().is_none_or(|word| is_among(word, BEHIND_HEAD));
+        let language = fenced.or(is_head.then_some(Language::Mermaid))?;
+        let is_other =
+            language == Language::Mermaid && !line.starts_with("participant ") && !line.contains("->>");
+        let other_kind = is_other.then_some(line);
+        Some(Self { other_kind, lines: vec![(number, line)], ..Self::new(language, number) })
+    }
+
+    /// Whether a line is the first behind it.
+    fn ends_at(&self, line: &str) -> bool {
+        let is_delimiter = ["....", "----"].contains(&line) && !self.is_framed;
+        let is_tag = ["</div", "</pre", "{{<", "{%"].iter().any(|tag| line.starts_with(tag));
+        line.starts_with("@end") || is_delimiter || is_tag
+    }
+}
+
+/// The lines of a text, without the margin of a quotation.
+pub(super) fn lines(text: &str) -> impl Iterator<Item = (u32, &str)> {
+    let text = &text[..text.floor_char_boundary(MAX_BYTES)];
+    let is_margin = |it: char| it.is_whitespace() || it == '>' || it == '\u{feff}';
+    let lines = text.split(if text.contains('\n') { '\n' } else { '\r' });
+    (1..).zip(lines.map(move |line| line.trim_start_matches(is_margin).trim_end()))
+}
+
+/// If a line is a fence, the language that it names.
+fn fence(line: &str) -> Option<Option<Language>> {
+    let signs = ["```", "~~~", ":::", "[plantuml", "[mermaid", "<div class", "<pre class"];
+    let names = [("mermaid", Language::Mermaid), ("Mermaid", Language::Mermaid), ("uml", Language::PlantUml)];
+    let named = || names.iter().find(|(name, _)| line.contains(name)).map(|(_, language)| *language);
+    signs.iter().any(|sign| line.starts_with(sign)).then(named)
+}
+
+/// The diagrams of all kinds.
+pub(super) fn all(text: &str) -> Vec<Found<'_>> {
+    let (mut all, mut is_open) = (Vec::<Found<'_>>::new(), false);
+    let (mut fenced, mut is_first, mut heading, mut title) = (None, true, "", "");
+    // The end of the front matter or directive that is being skipped.
+    let mut until = None;
+    for (number, line) in lines(text).filter(|(_, line)| !line.is_empty()) {
+        let mut found = Found::of_head(number, line);
+        if let Some(language) = fence(line) {
+            is_first = language.is_some() || is_first && all.is_empty();
+            (fenced, is_open, title, until) = (language, false, "", None);
+        } else if found.is_some() {
+            until = None;
+        } else if let Some(open) = all.last_mut().filter(|_| is_open) {
+            is_open = !open.ends_at(line);
+            open.lines.extend(is_open.then_some((number, line)));
+        } else if let Some(end) = until {
+            title = line.strip_prefix("title:").filter(|_| title.is_empty()).unwrap_or(title);
+            until = until.filter(|_| !line.ends_with(end));
+        } else if line == "---" && is_first {
+            until = Some("---");
+        } else if line.starts_with("%%{") && !line.ends_with("}%%") {
+            until = Some("}%%");
+        } else if line.starts_with('#') {
+            heading = if line.starts_with("# view:") { heading } else { line.trim_matches(['#', ' ']) };
+        } else if is_first && !line.starts_with(['%', '\'']) && !["....", "----"].contains(&line) {
+            found = Found::of_first(number, line, fenced);
+            is_first = found.is_some();
+        }
+        if let Some(found) = found {
+            all.push(Found { heading, title, is_first, ..found });
+            (is_open, is_first, title) = (true, false, "");
+        }
+    }
+    // A log may mention a head.
+    all.retain(|found| found.is_first || found.lines.iter().any(|(_, line)| line.contains("->")));
+    all
+}

@@ -1,0 +1,173 @@
+//! Reads the lines of a Mermaid sequence diagram as statements.
+
+use super::label::{plain, quoted, unquoted};
+use super::{ACTIVATION, Arrow, Block, LIFE, NUMBERS, Parsed, STYLE, Statement, first_word, is_among};
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Way {
+    Forward,
+    Backward,
+    Both,
+    Lost,
+}
+
+/// The arrows, without a dotted one's second dash. `-x` comes last, since a name may contain it.
+const ARROWS: [(&str, Way); 4] = [
+    ("<<->> <<-->>", Way::Both),
+    (r"->> -> -) -|\ -|/ -\\ -//", Way::Forward),
+    (r"/|- \|- //- \\-", Way::Backward),
+    ("-x -X", Way::Lost),
+];
+
+const BLOCKS: [(&str, Block); 5] = [
+    ("alt opt", Block::Choice),
+    ("loop", Block::Loop),
+    ("par par_over", Block::Parallel),
+    ("break", Block::Break),
+    ("critical rect box", Block::Frame),
+];
+
+const SKIPPED: [(&str, Statement); 4] = [
+    ("activate deactivate", ACTIVATION),
+    ("destroy", LIFE),
+    ("autonumber", NUMBERS),
+    ("link links properties details accTitle accDescr", Statement::LeftOut("links and descriptions")),
+];
+
+pub(super) fn parse(lines: &[(u32, &str)]) -> Parsed {
+    let (mut parsed, mut lines) = (Parsed::default(), lines.iter().copied());
+    while let Some((number, line)) = lines.next() {
+        let closing = match line {
+            _ if line.starts_with("%%{") => Some("}%%"),
+            _ if line.starts_with("accDescr") && line.contains('{') && !line.contains(':') => Some("}"),
+            _ => None,
+        };
+        if let Some(closing) = closing {
+            if !line.contains(closing) {
+                parsed.enclosed((number, line), &mut lines, (closing, &mut |it| it.contains(closing)));
+            }
+            parsed.add(number, vec![STYLE]);
+        } else if !line.starts_with("%%") && !line.starts_with('#') {
+            for text in split(line.split(" %%").next().unwrap_or(line)) {
+                match statements(text) {
+                    Some(statements) => parsed.add(number, statements),
+                    None => parsed.refuse(number, refusal(text)),
+                }
+            }
+        }
+    }
+    parsed
+}
+
+fn refusal(text: &str) -> String {
+    format!(
+        "{} is no statement of a Mermaid sequence diagram; a message is written `A->>B: text`",
+        quoted(text)
+    )
+}
+
+/// Splits a line at each semicolon that ends no entity, and is followed by a statement or by nothing.
+fn split(line: &str) -> Vec<&str> {
+    let (mut parts, mut start, mut at, mut is_in_entity) = (Vec::new(), 0, 0, false);
+    for piece in line.split(';') {
+        if at > 0 && !is_in_entity && (piece.trim().is_empty() || statements(piece.trim()).is_some()) {
+            parts.push(line[start..at - 1].trim());
+            start = at;
+        }
+        let stem = piece.trim_end_matches(char::is_alphanumeric);
+        is_in_entity = stem.len() < piece.len() && stem.ends_with(['#', '&']);
+        at += piece.len() + 1;
+    }
+    parts.push(line[start..].trim());
+    parts.retain(|part| !part.is_empty());
+    parts
+}
+
+fn statements(line: &str) -> Option<Vec<Statement>> {
+    let (word, rest) = first_word(line);
+    // A participant may be called like a keyword.
+    let is_sender = rest.starts_with('-')
+        || ["->", "--", "-)", "-x ", "<<-"].iter().any(|it| rest.trim_start().starts_with(it));
+    let of_keyword = if is_sender { None } else { keyword(line, word, rest.trim()) };
+    of_keyword.or_else(|| message(line))
+}
+
+fn keyword(line: &str, word: &str, rest: &str) -> Option<Vec<Statement>> {
+    let block = BLOCKS.iter().find(|(words, _)| is_among(word, words));
+    let statement = match word.to_ascii_lowercase().as_str() {
+        "participant" | "actor" => participant(rest)?,
+        "create" => {
+            let (_, rest) = Some(first_word(rest)).filter(|(kind, _)| is_among(kind, "participant actor"))?;
+            return Some(vec![participant(rest.trim())?, LIFE]);
+        }
+        "title" => Statement::Title(text(rest.trim_start_matches(':'))),
+        "note" => note(rest)?,
+        "else" | "and" | "option" => Statement::Branch(line.to_owned()),
+        "end" if rest.is_empty() => Statement::End,
+        _ if let Some((_, block)) = block => Statement::Open(*block, line.to_owned()),
+        _ => SKIPPED.into_iter().find(|(words, _)| is_among(word, words))?.1,
+    };
+    Some(vec![statement])
+}
+
+fn text(label: &str) -> String {
+    let label = label.trim();
+    plain(["wrap:", "nowrap:"].iter().find_map(|prefix| label.strip_prefix(prefix)).unwrap_or(label))
+}
+
+fn id(text: &str) -> Option<String> {
+    let text = text.trim();
+    (!text.is_empty() && !text.starts_with('(') && !text.contains(['<', '>', ',', '+', ':']))
+        .then(|| text.to_owned())
+}
+
+/// `A`, `A as Alice`, `A@{ "alias": "Alice" }`, or in PlantUML's order `"Alice" as A`.
+fn participant(rest: &str) -> Option<Statement> {
+    let (before, config, behind) = match rest.split_once("@{") {
+        Some((before, inside)) => inside.split_once('}').map(|(config, behind)| (before, config, behind))?,
+        None => (rest, "", ""),
+    };
+    let whole = [before, behind].concat().replace('\t', " ");
+    let (mut key, mut name) = match whole.to_ascii_lowercase().find(" as ") {
+        Some(at) => (whole[..at].trim(), whole[at + " as ".len()..].trim()),
+        None => (whole.as_str(), ""),
+    };
+    if unquoted(key).is_some() && !name.is_empty() && !name.contains(['"', ' ']) {
+        (key, name) = (name, key);
+    }
+    let alias =
+        config.split(',').find_map(|entry| entry.split_once(':').filter(|(it, _)| it.contains("alias")));
+    let name = alias.filter(|_| name.is_empty()).map_or(name, |(_, alias)| alias.trim().trim_matches('\''));
+    let name = (!name.is_empty()).then(|| text(unquoted(name).unwrap_or(name)));
+    Some(Statement::Participant(id(key)?, name, 0))
+}
+
+fn note(rest: &str) -> Option<Statement> {
+    let (place, label) = rest.split_once(':')?;
+    let ids = match first_word(place) {
+        (side, ids) if is_among(side, "over") => ids,
+        (side, rest) if is_among(side, "left right") => rest.trim_start().strip_prefix("of")?,
+        _ => return None,
+    };
+    Some(Statement::Note(ids.split(',').map(id).collect::<Option<_>>()?, text(label)))
+}
+
+fn message(line: &str) -> Option<Vec<Statement>> {
+    let (ends, label) = line.split_once(':')?;
+    let mut arrows = ARROWS.iter().flat_map(|(signs, way)| signs.split(' ').map(move |sign| (sign, *way)));
+    let ((left, right), way) = arrows.find_map(|(sign, way)| Some((ends.split_once(sign)?, way)))?;
+    let right =
+        if way == Way::Backward { right.strip_prefix('-').unwrap_or(right) } else { right }.trim_start();
+    let bare = right.trim_start_matches(['+', '-']);
+    // `()` joins an arrow to the middle of a lifeline.
+    let left = id(left.trim_end_matches(['-', ' ']).trim_end_matches("()"))?;
+    let receiver = id(bare.trim_start_matches("()"))?;
+    let mut all = Vec::from([&left, &receiver].map(|id| Statement::Participant(id.clone(), None, 0)));
+    all.extend((bare.len() < right.len()).then_some(ACTIVATION));
+    let (label, is_lost) = (text(label), way == Way::Lost);
+    let arrow = Arrow { from: Some(left), to: vec![receiver], label, is_lost, is_parallel: false };
+    let back = Arrow { is_parallel: way == Way::Both, ..arrow.reversed() };
+    all.extend((way != Way::Backward).then_some(Statement::Arrow(arrow)));
+    all.extend(matches!(way, Way::Backward | Way::Both).then_some(Statement::Arrow(back)));
+    Some(all)
+}

@@ -1,0 +1,413 @@
+//! Reads the lines of a PlantUML sequence diagram as statements. The preprocessor is not run.
+
+use super::label::{plain, quoted};
+use super::{ACTIVATION, Arrow, Block, LIFE, NUMBERS, Parsed, STYLE, Statement, first_word, is_among};
+
+const PARTICIPANTS: &str = "participant actor boundary control entity database collections queue";
+
+const BLOCKS: [(&str, Block); 5] = [
+    ("alt opt !if !ifdef !ifndef", Block::Choice),
+    ("loop !while !foreach", Block::Loop),
+    ("par par2", Block::Parallel),
+    ("break", Block::Break),
+    ("group critical partition", Block::Frame),
+];
+
+const CAPTIONS: Statement = Statement::LeftOut("legends and captions");
+const DIVIDERS: Statement = Statement::LeftOut("dividers and delays");
+const PREPROCESSOR: Statement = Statement::LeftOut("preprocessor lines");
+
+const SKIPPED: [(&str, Statement); 6] = [
+    ("skinparam skin hide show scale box endbox sprite url footbox ignore autonewpage", STYLE),
+    ("header footer caption legend mainframe", CAPTIONS),
+    ("newpage", DIVIDERS),
+    ("autonumber", NUMBERS),
+    ("destroy", LIFE),
+    ("ref", Statement::LeftOut("references")),
+];
+
+/// Where a legend, header or footer stands.
+const PLACES: &str = "left right center top bottom";
+
+/// The first words of lines that only other kinds of diagrams have.
+const OTHER_KINDS: &str = "class abstract interface enum object package namespace state usecase component node rectangle cloud \
+                           folder artifact start stop if fork robust concise nwdiag";
+
+const HEADS: &str = r"/\_";
+
+/// Whether a line that is no statement tells of a class, state, activity or like diagram.
+pub(super) fn is_of_other_kind(line: &str) -> bool {
+    is_among(first_word(line).0, OTHER_KINDS)
+        || line.starts_with([':', '('])
+        || line.ends_with('{')
+        || ["[*]", "<|", "|>", "*--", "--*", "..>", "> (", "] -"].iter().any(|sign| line.contains(sign))
+}
+
+pub(super) fn parse(lines: &[(u32, &str)]) -> Parsed {
+    let (lines, mut reader) = (uncommented(lines), Reader::default());
+    let mut lines = lines.iter().map(|(number, line)| (*number, line.as_str()));
+    while let Some((number, line)) = lines.next() {
+        let bare = line.trim_start_matches(['&', '/']).trim_start();
+        let statements = reader.message(bare, line.starts_with('&'));
+        match statements.or_else(|| reader.keyword((number, bare), &mut lines)) {
+            Some(statements) => reader.parsed.add(number, statements),
+            None => reader.parsed.refuse(number, refusal(line)),
+        }
+    }
+    reader.parsed
+}
+
+fn refusal(line: &str) -> String {
+    let advice = match first_word(line.trim_start_matches('$')) {
+        ("return", _) => "no message stands above it",
+        (_, rest) if rest.starts_with('(') => "macros are not expanded, so write out what it stands for",
+        _ => "a message is written `A -> B: text`",
+    };
+    format!("{} is no statement of a PlantUML sequence diagram; {advice}", quoted(line))
+}
+
+/// The lines that hold more than comments. One that ends in a backslash is joined with the next.
+fn uncommented(lines: &[(u32, &str)]) -> Vec<(u32, String)> {
+    let (mut all, mut is_in_comment) = (Vec::<(u32, String)>::new(), false);
+    for &(number, mut line) in lines {
+        if is_in_comment || line.starts_with("/'") {
+            let behind = line.split_once("'/");
+            (is_in_comment, line) = (behind.is_none(), behind.map_or("", |(_, rest)| rest.trim()));
+        }
+        if let Some((before, _)) = line.strip_suffix("'/").and_then(|it| it.rsplit_once("/'")) {
+            line = before.trim_end();
+        }
+        match all.last_mut() {
+            _ if line.is_empty() || line.starts_with('\'') => {}
+            Some((_, last)) if last.ends_with('\\') && !last.ends_with(r"\\") => {
+                last.pop();
+                last.push_str(line);
+            }
+            _ => all.push((number, line.to_owned())),
+        }
+    }
+    all
+}
+
+/// A label without line breaks and Creole's marks.
+fn text(label: &str) -> String {
+    let mut label =
+        [r"\n", r"\l", r"\r", r"\t"].iter().fold(label.to_owned(), |it, sign| it.replace(sign, " "));
+    for mark in ["**", "\"\""] {
+        if label.matches(mark).count().is_multiple_of(2) {
+            label = label.replace(mark, "");
+        }
+    }
+    plain(&label)
+}
+
+/// Takes the letters with which a text begins, as long as they are of a kind.
+fn take<'t>(rest: &mut &'t str, is_wanted: impl Fn(char) -> bool) -> &'t str {
+    let (taken, behind) = rest.split_at(rest.find(|it| !is_wanted(it)).unwrap_or(rest.len()));
+    *rest = behind;
+    taken
+}
+
+/// Takes what stands between two signs, if the text begins with the first.
+fn take_between<'t>(rest: &mut &'t str, open: &str, close: &str) -> Option<&'t str> {
+    let (inside, behind) = rest.trim_start().strip_prefix(open)?.split_once(close)?;
+    *rest = behind;
+    Some(inside)
+}
+
+/// Takes a name, and says whether it has quotes.
+fn take_name<'t>(rest: &mut &'t str) -> Option<(&'t str, bool)> {
+    if let Some(name) = take_between(rest, "\"", "\"").or_else(|| take_between(rest, "“", "”")) {
+        return Some((name, true));
+    }
+    let mut behind = rest.trim_start();
+    let name = take(&mut behind, |it| {
+        it.is_alphanumeric() || "_.@$".contains(it) || !it.is_ascii() && !it.is_whitespace()
+    });
+    *rest = if name.is_empty() { rest } else { behind };
+    (!name.is_empty()).then_some((name, false))
+}
+
+/// Takes `A`, `"Alice" as A` or `A as "Alice"`, and returns the id and the name.
+fn take_participant(rest: &mut &str) -> Option<(String, Option<String>)> {
+    let (first, is_quoted) = take_name(rest)?;
+    let (word, mut behind) = first_word(rest.trim_start());
+    let Some((second, is_second_quoted)) = take_name(&mut behind).filter(|_| is_among(word, "as")) else {
+        return Some((first.to_owned(), is_quoted.then(|| text(first))));
+    };
+    *rest = behind;
+    let (id, name) = if is_second_quoted && !is_quoted { (first, second) } else { (second, first) };
+    Some((id.to_owned(), Some(text(name))))
+}
+
+/// Skips colours, stereotypes and links.
+fn skip_styles(rest: &mut &str) {
+    loop {
+        *rest = rest.trim_start();
+        if rest.starts_with('#') {
+            take(rest, |it| !it.is_whitespace() && it != ':');
+        } else if take_between(rest, "<<", ">>").or_else(|| take_between(rest, "[[", "]]")).is_none() {
+            return;
+        }
+    }
+}
+
+/// An arrow as it is written. Each pair is of its left and right end.
+struct Shape {
+    has_head: [bool; 2],
+    has_cross: [bool; 2],
+    is_dotted: bool,
+    is_hidden: bool,
+    is_slanted: bool,
+}
+
+/// Takes an arrow such as `->`, `o<<--`, `-[#red]>x` or `->(10)`.
+fn take_arrow(rest: &mut &str) -> Option<Shape> {
+    *rest = rest.trim_start();
+    let left_mark = take(rest, |it| "ox".contains(it));
+    let mut is_slanted = take_between(rest, "(", ")").is_some();
+    let left = take(rest, |it| it == '<' || HEADS.contains(it));
+    let mut dashes = take(rest, |it| it == '-').len();
+    let style = if rest.starts_with('[') { take_between(rest, "[", "]") } else { None };
+    dashes += take(rest, |it| it == '-').len();
+    let right = take(rest, |it| it == '>' || HEADS.contains(it));
+    // In `A ->x: text`, the `x` is a participant.
+    let is_mark = |behind: &&str| {
+        behind.starts_with([' ', '\t', ']', '[', '?']) && !behind.trim_start().starts_with(':')
+    };
+    let behind_mark = rest.strip_prefix(['o', 'x']).filter(is_mark);
+    let has_cross = [left_mark == "x", behind_mark.is_some() && rest.starts_with('x')];
+    *rest = behind_mark.unwrap_or(rest);
+    is_slanted |= rest.starts_with('(') && take_between(rest, "(", ")").is_some();
+    let has_head = [!left.is_empty(), !right.is_empty() || left.is_empty() && has_cross[1]];
+    let is_hidden = style.is_some_and(|style| style.contains("hidden"));
+    let shape = Shape { has_head, has_cross, is_dotted: dashes > 1, is_hidden, is_slanted };
+    (dashes > 0 && has_head.contains(&true)).then_some(shape)
+}
+
+/// Keeps what `return` needs, as PlantUML does.
+#[derive(Default)]
+struct Reader {
+    parsed: Parsed,
+    last: Option<Arrow>,
+    /// For each open activation, the message before it.
+    calls: Vec<Arrow>,
+    activates_itself: bool,
+}
+
+impl Reader {
+    fn message(&mut self, mut rest: &str, is_parallel: bool) -> Option<Vec<Statement>> {
+        let rest = &mut rest;
+        // An anchor, and the edge of the diagram.
+        take_between(rest, "{", "}");
+        let left = take_participant(rest);
+        *rest = rest.trim_start().strip_prefix(['[', ']', '?']).filter(|_| left.is_none()).unwrap_or(rest);
+        let shape = take_arrow(rest)?;
+        let mut right = Vec::from_iter(take_participant(rest));
+        *rest = rest.trim_start().strip_prefix(['[', ']', '?']).filter(|_| right.is_empty()).unwrap_or(rest);
+        while let Some(behind) = rest.trim_start().strip_prefix('&') {
+            *rest = behind;
+            right.push(take_participant(rest)?);
+        }
+        let has_anchor = take_between(rest, "{", "}").is_some();
+        *rest = rest.trim_start();
+        let marks = take(rest, |it| "+-*!".contains(it));
+        skip_styles(rest);
+        let label = text(if rest.is_empty() { "" } else { rest.strip_prefix(':')? });
+        if left.is_none() && right.is_empty() {
+            return has_anchor.then(|| vec![Statement::LeftOut("durations")]);
+        }
+        let (from, to) =
+            (left.as_ref().map(|it| it.0.clone()), right.iter().map(|it| it.0.clone()).collect());
+        let forth = Arrow { from, to, label, is_lost: shape.has_cross[1], is_parallel };
+        let is_parallel = is_parallel || shape.has_head[1];
+        let back = Arrow { is_lost: shape.has_cross[0], is_parallel, ..forth.reversed() };
+        self.last = Some(if shape.has_head[1] { forth.clone() } else { back.clone() });
+        let implied = if shape.is_dotted { "--" } else { "++" };
+        self.activate(if marks.is_empty() && self.activates_itself && !shape.has_cross.contains(&true) {
+            implied
+        } else {
+            marks
+        });
+        let mut all = Vec::from_iter(
+            left.into_iter().chain(right).map(|(id, name)| Statement::Participant(id, name, 0)),
+        );
+        all.extend(marks.contains(['+', '-']).then_some(ACTIVATION));
+        all.extend(marks.contains(['*', '!']).then_some(LIFE));
+        all.extend(shape.is_slanted.then_some(Statement::LeftOut("slants")));
+        all.extend(shape.is_hidden.then_some(Statement::LeftOut("hidden arrows")));
+        all.extend((shape.has_head[1] && !shape.is_hidden).then_some(Statement::Arrow(forth)));
+        all.extend((shape.has_head[0] && !shape.is_hidden).then_some(Statement::Arrow(back)));
+        Some(all)
+    }
+
+    /// Follows `++` and `--`.
+    fn activate(&mut self, marks: &str) {
+        for mark in marks.chars().step_by(2) {
+            match mark {
+                '+' => self.calls.extend(self.last.clone()),
+                '-' => drop(self.calls.pop()),
+                _ => {}
+            }
+        }
+    }
+
+    /// The lines up to `end WORD`, as one.
+    fn until_end(
+        &mut self,
+        opening: (u32, &str),
+        word: &str,
+        lines: &mut dyn Iterator<Item = (u32, &str)>,
+    ) -> String {
+        let mut is_closing = |line: &str| {
+            let line = line.to_ascii_lowercase().replace([' ', '!'], "");
+            line.strip_prefix("end").is_some_and(|it| {
+                it.len() <= word.len() + 1 && it.ends_with(word) || it.is_empty() && word == "ref"
+            })
+        };
+        self.parsed.enclosed(opening, lines, (&format!("end {word}"), &mut is_closing))
+    }
+
+    fn keyword(
+        &mut self,
+        opening @ (_, line): (u32, &str),
+        lines: &mut dyn Iterator<Item = (u32, &str)>,
+    ) -> Option<Vec<Statement>> {
+        let is_directive = line.starts_with('!');
+        let (mut word, mut rest) = first_word(&line[usize::from(is_directive)..]);
+        if is_among(word, PLACES) || word == "unquoted" {
+            (word, rest) = first_word(rest.trim_start());
+        }
+        let word = format!("{}{}", if is_directive { "!" } else { "" }, word.to_ascii_lowercase());
+        let (word, rest) = (word.as_str(), rest.trim());
+        let block = BLOCKS.iter().find(|(words, _)| is_among(word, words));
+        let statement = match word {
+            _ if is_among(word, PARTICIPANTS) => self.participant(opening, rest, lines)?,
+            "create" => {
+                let (kind, behind) = first_word(rest);
+                let has_kind = is_among(kind, PARTICIPANTS) && !behind.is_empty();
+                return Some(vec![
+                    self.participant(opening, if has_kind { behind } else { rest }, lines)?,
+                    LIFE,
+                ]);
+            }
+            "activate" | "deactivate" => {
+                self.activate(if word == "activate" { "++" } else { "--" });
+                let named =
+                    take_participant(&mut &*rest).map(|(id, name)| Statement::Participant(id, name, 0));
+                return Some(named.into_iter().chain([ACTIVATION]).collect());
+            }
+            "autoactivate" => {
+                self.activates_itself = !is_among(rest, "off");
+                ACTIVATION
+            }
+            "return" => {
+                let (call, mut label) = (self.calls.pop().or_else(|| self.last.clone())?, rest);
+                // A colour, and no text such as `#7`.
+                if label.starts_with('#') && label.contains(' ') {
+                    take(&mut label, |it| it != ' ');
+                }
+                let answer =
+                    Arrow { label: text(label), is_lost: false, is_parallel: false, ..call.reversed() };
+                self.last = Some(answer.clone());
+                Statement::Arrow(answer)
+            }
+            "note" | "hnote" | "rnote" => self.note(opening, rest, lines)?,
+            "title" if rest.is_empty() => Statement::Title(text(&self.until_end(opening, word, lines))),
+            "title" => Statement::Title(text(rest.trim_start_matches(':'))),
+            "end" if is_among(rest, "box") => STYLE,
+            "end" | "!endif" | "!endwhile" | "!endfor" => Statement::End,
+            "else" | "also" | "!else" | "!elseif" => Statement::Branch(line.to_owned()),
+            _ if let Some((_, block)) = block => Statement::Open(*block, line.to_owned()),
+            "!procedure" | "!function" | "!definelong" if !rest.contains("!return") => {
+                self.until_end(opening, &word[1..], lines);
+                PREPROCESSOR
+            }
+            _ if is_directive => PREPROCESSOR,
+            _ if ["==", "...", "…", "||"].iter().any(|sign| line.starts_with(sign)) => DIVIDERS,
+            _ if line.starts_with("<style>") => {
+                if !line.contains("</style>") {
+                    self.parsed.enclosed(opening, lines, ("</style>", &mut |it| it.contains("</style>")));
+                }
+                STYLE
+            }
+            _ => {
+                let (_, skipped) = SKIPPED.into_iter().find(|(words, _)| is_among(word, words))?;
+                self.skip_body(opening, (word, rest), lines);
+                skipped
+            }
+        };
+        Some(vec![statement])
+    }
+
+    /// Skips the further lines of what is left out, if it has any.
+    fn skip_body(
+        &mut self,
+        opening: (u32, &str),
+        (word, rest): (&str, &str),
+        lines: &mut dyn Iterator<Item = (u32, &str)>,
+    ) {
+        let has_no_text = rest.split_whitespace().all(|it| is_among(it, PLACES));
+        if is_among(word, "legend header footer caption") && has_no_text
+            || word == "ref" && !rest.contains(':')
+        {
+            self.until_end(opening, word, lines);
+        } else if rest.ends_with('{') {
+            let mut depth = 1;
+            let mut is_closing = |line: &str| {
+                depth += i32::from(line.ends_with('{')) - i32::from(line == "}");
+                depth == 0
+            };
+            self.parsed.enclosed(opening, lines, ("}", &mut is_closing));
+        }
+    }
+
+    fn participant(
+        &mut self,
+        opening: (u32, &str),
+        mut rest: &str,
+        lines: &mut dyn Iterator<Item = (u32, &str)>,
+    ) -> Option<Statement> {
+        let (id, mut name) = take_participant(&mut rest)?;
+        skip_styles(&mut rest);
+        let mut order = 0;
+        if let Some(behind) = rest.strip_prefix("order") {
+            rest = behind.trim_start();
+            order = take(&mut rest, |it| it.is_ascii_digit() || it == '-').parse().ok()?;
+            skip_styles(&mut rest);
+        }
+        if rest == "[" {
+            let inside = self.parsed.enclosed(opening, lines, ("]", &mut |it| it == "]"));
+            name = Some(text(inside.replace("----", "").trim_start_matches('=')));
+        } else if !rest.is_empty() {
+            return None;
+        }
+        Some(Statement::Participant(id, name, order))
+    }
+
+    fn note(
+        &mut self,
+        opening: (u32, &str),
+        mut rest: &str,
+        lines: &mut dyn Iterator<Item = (u32, &str)>,
+    ) -> Option<Statement> {
+        skip_styles(&mut rest);
+        let (side, behind) = first_word(rest);
+        if !is_among(side, "left right over across top bottom") {
+            return None;
+        }
+        let (word, behind_word) = first_word(behind.trim_start());
+        rest = if is_among(word, "of") { behind_word } else { behind };
+        let mut ids = Vec::new();
+        while let Some((id, _)) = take_name(&mut rest) {
+            ids.push(id.to_owned());
+            rest = rest.trim_start().trim_start_matches(',');
+        }
+        skip_styles(&mut rest);
+        let label = match rest.split_once(':') {
+            Some((_, label)) => label.to_owned(),
+            None => self.until_end(opening, "note", lines),
+        };
+        Some(Statement::Note(ids, text(&label)))
+    }
+}

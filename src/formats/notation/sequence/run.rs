@@ -1,0 +1,318 @@
+//! Chooses one run of a diagram's statements, writes it as a figure, and says what that omits.
+
+use std::collections::BTreeMap;
+
+use super::label::{self, quoted};
+use super::{Arrow, Block, Diagram, Language, Mistake, Statement, mistake, unclosed};
+use crate::notation::MAX_LANES;
+use crate::notation::source::spell;
+
+/// How many blocks get a remark, and how many lines a remark lists.
+const MAX_BLOCKS: usize = 20;
+const MAX_LISTED: usize = 4;
+
+/// A label gets an empty instant for each this many letters.
+const LETTERS_PER_INSTANT: usize = 17;
+
+/// What is said about some lines. Remarks are listed in this order.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+enum Remark {
+    /// How the block on this line is read.
+    Block(u32, String),
+    LeftOut(&'static str),
+    Read(&'static str),
+}
+
+struct Lane {
+    id: String,
+    name: String,
+    order: i32,
+}
+
+/// A message, or a local event if `from` is its only receiver.
+struct Step {
+    line: u32,
+    from: Option<usize>,
+    to: Vec<usize>,
+    label: String,
+    is_lost: bool,
+}
+
+impl Step {
+    fn is_local(&self) -> bool {
+        self.from.is_some_and(|from| self.to == [from])
+    }
+}
+
+/// A branch of a block, or the whole diagram.
+#[derive(Default)]
+struct Branch {
+    line: u32,
+    /// Its first line.
+    opening: String,
+    /// The steps of one round are not ordered.
+    rounds: Vec<Vec<Step>>,
+    remarks: Vec<(Remark, u32)>,
+}
+
+#[derive(Default)]
+struct Run {
+    title: String,
+    lanes: Vec<Lane>,
+    /// The branch that statements are added to.
+    branch: Branch,
+    /// Each open block, the branch around it, and its finished branches.
+    open: Vec<(Block, Branch, Vec<Branch>)>,
+}
+
+/// The same diagram with its source and remarks.
+pub(super) fn translate(diagram: Diagram, title: &str, statements: Vec<(u32, Statement)>) -> Diagram {
+    let mut run = Run { title: label::plain(title.trim().trim_matches(['"', '\''])), ..Run::default() };
+    if let Err(mistake) = run.add_all(&diagram, statements) {
+        return Diagram { source: Err(vec![mistake]), ..diagram };
+    }
+    let remarks = sentences(std::mem::take(&mut run.branch.remarks));
+    let mut source = Vec::from_iter(remarks.iter().map(|remark| (diagram.line, format!("# {remark}"))));
+    run.write(diagram.line, &mut source);
+    let name = if run.title.is_empty() { diagram.name } else { run.title };
+    Diagram { name, remarks, source: Ok(source), ..diagram }
+}
+
+impl Run {
+    fn add_all(&mut self, diagram: &Diagram, statements: Vec<(u32, Statement)>) -> Result<(), Mistake> {
+        for (line, statement) in statements {
+            self.add(line, statement)?;
+            if self.lanes.len() > MAX_LANES {
+                let says = format!("there are more than {MAX_LANES} participants; make two diagrams of it");
+                return Err(mistake(line, says));
+            }
+        }
+        while let Some((.., finished)) = self.open.last() {
+            // PlantUML draws a diagram with an open block, and Mermaid does not.
+            if diagram.language == Language::Mermaid {
+                let first = finished.first().unwrap_or(&self.branch);
+                return Err(unclosed(first.line, &first.opening, "end"));
+            }
+            self.add(diagram.line, Statement::End)?;
+        }
+        if self.lanes.is_empty() {
+            return Err(mistake(diagram.line, "this diagram has no participant; add a message".to_owned()));
+        }
+        Ok(())
+    }
+
+    fn add(&mut self, line: u32, statement: Statement) -> Result<(), Mistake> {
+        let stray = |text: &str| {
+            mistake(
+                line,
+                format!("{} is in no block; delete it, or begin one above, such as `alt`", quoted(text)),
+            )
+        };
+        match statement {
+            Statement::Title(title) => self.title = title,
+            Statement::Participant(id, name, order) => {
+                let lane = self.lane(&id);
+                let lane = &mut self.lanes[lane];
+                if let Some(name) = name.filter(|name| !name.is_empty()) {
+                    lane.name = name;
+                }
+                lane.order = if order == 0 { lane.order } else { order };
+            }
+            Statement::Arrow(arrow) => self.arrow(line, &arrow),
+            Statement::Note(ids, text) => {
+                let mut lanes = Vec::from_iter(ids.iter().map(|id| self.lane(id)));
+                lanes.dedup();
+                let remark = match lanes[..] {
+                    [] => Remark::LeftOut("notes without a lane"),
+                    [_] if label::is_stamp(&text) => Remark::LeftOut("notes that are only a stamp"),
+                    [lane] => {
+                        self.step(
+                            Step { line, from: Some(lane), to: lanes, label: text, is_lost: false },
+                            false,
+                        );
+                        Remark::Read("A note at one lane is a local event")
+                    }
+                    _ => Remark::LeftOut("notes over several lanes"),
+                };
+                self.branch.remarks.push((remark, line));
+            }
+            Statement::Open(block, opening) => {
+                let around =
+                    std::mem::replace(&mut self.branch, Branch { line, opening, ..Branch::default() });
+                self.open.push((block, around, Vec::new()));
+            }
+            Statement::Branch(opening) => {
+                let (.., finished) = self.open.last_mut().ok_or_else(|| stray(&opening))?;
+                finished
+                    .push(std::mem::replace(&mut self.branch, Branch { line, opening, ..Branch::default() }));
+            }
+            Statement::End => {
+                let (block, around, mut branches) = self.open.pop().ok_or_else(|| stray("end"))?;
+                branches.push(std::mem::replace(&mut self.branch, around));
+                self.close(block, branches);
+            }
+            Statement::LeftOut(what) => self.branch.remarks.push((Remark::LeftOut(what), line)),
+        }
+        Ok(())
+    }
+
+    /// The lane of an id, which is added if it is new. An id in quotes may be a lane's name.
+    fn lane(&mut self, id: &str) -> usize {
+        let name = label::unquoted(id);
+        let known = self.lanes.iter().position(|lane| lane.id == id || Some(lane.name.as_str()) == name);
+        known.unwrap_or_else(|| {
+            self.lanes.push(Lane { id: id.to_owned(), name: label::plain(name.unwrap_or(id)), order: 0 });
+            self.lanes.len() - 1
+        })
+    }
+
+    fn arrow(&mut self, line: u32, arrow: &Arrow) {
+        let from = arrow.from.as_ref().map(|id| self.lane(id));
+        let to = arrow.to.iter().map(|id| self.lane(id)).collect();
+        let step = Step { line, from, to, label: arrow.label.clone(), is_lost: arrow.is_lost };
+        let last = self.branch.rounds.last().and_then(|round| round.last());
+        let is_second_way = arrow.is_parallel && last.is_some_and(|last| last.line == line);
+        let remark = match from {
+            _ if step.is_local() => Some(Remark::Read("A message to its own sender is a local event")),
+            None if step.is_lost => Some(Remark::LeftOut("lost messages from outside")),
+            _ if step.is_lost => Some(Remark::Read("An arrow that ends in a cross is a lost message")),
+            _ => is_second_way.then_some(Remark::Read("A two-way arrow is two messages that cross")),
+        };
+        self.branch.remarks.extend(remark.map(|remark| (remark, line)));
+        if !(step.is_lost && from.is_none() || step.is_local() && is_second_way) {
+            self.step(step, arrow.is_parallel);
+        }
+    }
+
+    fn step(&mut self, mut step: Step, is_parallel: bool) {
+        let short = label::short(&step.label);
+        if short != step.label {
+            step.label = short;
+            self.branch.remarks.push((Remark::LeftOut("the ends of long labels"), step.line));
+        }
+        match self.branch.rounds.last_mut().filter(|_| is_parallel) {
+            Some(round) => round.push(step),
+            None => self.branch.rounds.push(vec![step]),
+        }
+    }
+
+    /// Adds the branches of a block that the run takes.
+    fn close(&mut self, block: Block, mut branches: Vec<Branch>) {
+        let (line, name) = (branches[0].line, quoted(&branches[0].opening));
+        let (taken, says) = match (block, branches.len()) {
+            (Block::Frame, 1) => (1, None),
+            (Block::Break, _) => (0, Some(format!("{name} is not taken, so its lines are left out"))),
+            (Block::Parallel, 1) => (1, Some(format!("{name} has one branch, which is drawn in order"))),
+            (Block::Parallel, all) => (
+                all,
+                Some(format!("The {all} branches of {name} advance side by side, a line of each at a time")),
+            ),
+            (Block::Loop, 1) => (1, Some(format!("{name} is drawn once"))),
+            (Block::Choice, 1) => (1, Some(format!("{name} is taken"))),
+            (_, all) => {
+                let more = if all > 2 { format!(" and {} more are", all - 2) } else { " is".to_owned() };
+                (1, Some(format!("{name} is taken, and {}{more} left out", quoted(&branches[1].opening))))
+            }
+        };
+        let remark = says.map_or(Remark::LeftOut("frames"), |says| Remark::Block(line, says));
+        self.branch.remarks.push((remark, line));
+        branches.truncate(taken);
+        let start = self.branch.rounds.len();
+        for Branch { rounds, remarks, .. } in branches {
+            self.branch.remarks.extend(remarks);
+            for (place, round) in (start..).zip(rounds) {
+                match self.branch.rounds.get_mut(place) {
+                    Some(shared) => shared.extend(round),
+                    None => self.branch.rounds.push(round),
+                }
+            }
+        }
+    }
+
+    /// The name of each lane. Lanes that are shown alike also get their ids.
+    fn names(&self) -> Vec<String> {
+        let mut names = Vec::<String>::new();
+        for Lane { id, name, .. } in &self.lanes {
+            let is_shared =
+                name != id && self.lanes.iter().any(|other| other.name == *name && other.id != *id);
+            let name = if is_shared { format!("{name} ({})", label::plain(id)) } else { name.clone() };
+            let mut name = name.replace('"', "'");
+            while name.is_empty() || names.contains(&name) {
+                name.push('′');
+            }
+            names.push(name);
+        }
+        names
+    }
+
+    /// Writes the figure. A message whose receiver acts later in its round arrives after that round.
+    fn write(&self, head: u32, source: &mut Vec<(u32, String)>) {
+        if !self.title.is_empty() {
+            source.push((head, format!("title \"{}\"", self.title.replace('"', "'"))));
+        }
+        let names = self.names();
+        let ordered =
+            BTreeMap::from_iter(self.lanes.iter().zip(0..).map(|(it, nth)| (it.order, nth)).zip(&names));
+        source.push((head, spell::lanes(&Vec::from_iter(ordered.into_values().cloned()))));
+        for round in &self.branch.rounds {
+            let mut delayed = 0;
+            for (place, step) in round.iter().enumerate() {
+                let later = &round[place + 1..];
+                let is_awaited = later.iter().filter_map(|it| it.from).any(|lane| step.to.contains(&lane));
+                let is_delayed = is_awaited && step.from.is_some() && !step.is_local() && !step.is_lost;
+                let delay =
+                    if is_delayed { format!(" +{}", later.len() + 1 + delayed) } else { String::new() };
+                delayed += usize::from(is_delayed);
+                source.push((step.line, statement(step, &names, &delay)));
+            }
+            let room = round.iter().map(|step| step.label.chars().count() / LETTERS_PER_INSTANT).max();
+            match room.unwrap_or(0).max(delayed.saturating_sub(1)) {
+                0 => {}
+                instants => source.push((round[0].line, format!("wait {instants}"))),
+            }
+        }
+    }
+}
+
+fn statement(step: &Step, names: &[String], delay: &str) -> String {
+    let from = step.from.map_or(String::new(), |lane| spell::name(&names[lane]));
+    let to = Vec::from_iter(step.to.iter().map(|&lane| spell::name(&names[lane]) + delay)).join(", ");
+    let label = if step.label.is_empty() { String::new() } else { spell::label(&step.label) };
+    let words = match step.is_local() {
+        true if label.is_empty() => format!("{from} does"),
+        true => from,
+        false if step.is_lost && !to.is_empty() => format!("{from} -x {to}"),
+        false => format!("{from} -> {to}"),
+    };
+    format!("{}{label}", words.trim())
+}
+
+/// A sentence for each block and each way of reading, and one for all that is left out.
+fn sentences(remarks: Vec<(Remark, u32)>) -> Vec<String> {
+    let mut grouped = BTreeMap::<Remark, Vec<u32>>::new();
+    for (remark, line) in remarks {
+        grouped.entry(remark).or_default().push(line);
+    }
+    let (mut all, mut left_out, mut read) = (Vec::new(), Vec::new(), Vec::new());
+    for (remark, mut lines) in grouped {
+        lines.dedup();
+        let listed = Vec::from_iter(lines.iter().take(MAX_LISTED).map(u32::to_string)).join(", ");
+        let place = match lines.len() {
+            1 => format!("line {listed}"),
+            count if count > MAX_LISTED => format!("lines {listed} and {} more", count - MAX_LISTED),
+            _ => format!("lines {listed}"),
+        };
+        match remark {
+            Remark::Block(_, says) => all.push(format!("{says} ({place}).")),
+            Remark::LeftOut(what) => left_out.push(format!("{what} ({place})")),
+            Remark::Read(says) => read.push(format!("{says} ({place}).")),
+        }
+    }
+    if all.len() > MAX_BLOCKS + 1 {
+        let more = all.split_off(MAX_BLOCKS).len();
+        all.push(format!("{more} more blocks are read alike."));
+    }
+    all.extend((!left_out.is_empty()).then(|| format!("Left out: {}.", left_out.join("; "))));
+    all.extend(read);
+    all
+}

@@ -1,0 +1,108 @@
+//! The row below the figure for a source in another notation: how a diagram was read, or the way to a history's verdict.
+
+use js_sys::Uint8Array;
+use lightcone_app::LogFile;
+use lightcone_app::editor::Editor;
+use lightcone_formats::notation::sequence::Diagram;
+use lightcone_formats::textbook;
+use lightcone_formats::worker_protocol::{Answer, Ask};
+use wasm_bindgen_futures::spawn_local;
+use web_sys::Event;
+
+use super::Drawing;
+use super::editor::State;
+use super::export::Notice;
+use crate::kit::el::{El, button, el};
+use crate::kit::memo::Memo;
+use crate::kit::prelude::*;
+use crate::kit::reading;
+use crate::kit::words::say;
+use crate::shell::host::Request;
+
+/// The row, which is empty for a figure's own source.
+pub fn view(drawing: Drawing) -> El {
+    let editor = drawing.editor;
+    let names = Memo::new(move || editor.with(|it| Vec::from_iter((1..).zip(it.diagrams()).map(entry))));
+    let said = Memo::new(move || {
+        editor.with(|editor| {
+            let (_, diagram) = editor.chosen_diagram()?;
+            Some((diagram.language.name(), diagram.remarks.clone(), editor.mistakes().first().cloned()))
+        })
+    });
+    el("div")
+        .class("draw-report")
+        .shows(move || Vec::from_iter(choice(editor, &names.get())))
+        .shows(move || match said.get() {
+            Some((_, _, Some(mistake))) => {
+                let place = say!("figure.place", line = mistake.line, column = mistake.column);
+                vec![el("p").class("is-bad").text(&format!("{place}: {}.", mistake.says))]
+            }
+            Some((language, remarks, None)) => vec![details(editor, language, &remarks)],
+            None => Vec::new(),
+        })
+        .shows_if(
+            move || editor.with(history).is_some(),
+            move || {
+                let judge = button("primary", move || judge(drawing)).text(say!("figure.judge"));
+                vec![el("p").text(say!("figure.history")), judge]
+            },
+        )
+}
+
+fn entry((number, diagram): (usize, &Diagram)) -> String {
+    let name = if diagram.name.is_empty() { diagram.language.name() } else { &diagram.name };
+    say!("figure.diagram-at", number, name, line = diagram.line)
+}
+
+/// The list of diagrams, if there are several.
+fn choice(editor: State, names: &[String]) -> Option<El> {
+    if names.len() < 2 {
+        return None;
+    }
+    let option = |(place, name): (usize, &String)| el("option").attr("value", &place.to_string()).text(name);
+    let select = el("select")
+        .attr("aria-label", &say!("figure.diagram", all = names.len()))
+        .children(names.iter().enumerate().map(option))
+        .prop_by("value", move || {
+            editor.with(|it| it.chosen_diagram().map_or(0, |(place, _)| place)).to_string()
+        })
+        .on("change", move |event: Event| {
+            if let Ok(place) = event_target_value(&event).parse() {
+                editor.update(|editor| editor.choose_diagram(place));
+            }
+        });
+    Some(select)
+}
+
+/// The remarks: as many as fit in the summary, and all when it is opened.
+fn details(editor: State, language: &str, remarks: &[String]) -> El {
+    let all = if remarks.is_empty() { say!("figure.read-whole").to_owned() } else { remarks.join(" ") };
+    let summary =
+        el("summary").children([el("b").text(&say!("figure.read-from", language)), el("span").text(&all)]);
+    let list = el("ul").children(remarks.iter().map(|remark| el("li").text(remark)));
+    let rewrite = button("", move || editor.update(Editor::rewrite_as_figure)).text(say!("figure.rewrite"));
+    el("details").children([summary, list, rewrite])
+}
+
+/// The history that the source is, unless it has messages.
+fn history(editor: &Editor) -> Option<String> {
+    let has_messages = editor.figure().is_some_and(|figure| figure.trace.messages() > 0);
+    if has_messages { None } else { textbook::in_source(editor.source()) }
+}
+
+/// Opens the history in the Lab, which shows its verdicts, or says why it is refused.
+fn judge(drawing: Drawing) {
+    let Some(text) = drawing.editor.with_untracked(history) else { return };
+    spawn_local(async move {
+        let title = say!("figure.history-title").to_owned();
+        let ask = Ask::Log(Box::default(), vec![(title.clone(), text.len())]);
+        match reading::read(&ask, Uint8Array::from(text.as_bytes())).await {
+            Ok(Answer::Log(Ok(read))) => {
+                let file = LogFile { title, format: read.format, executions: read.executions };
+                drawing.host.request(Request::Log(file, Vec::new()));
+            }
+            Ok(Answer::Log(Err(why))) | Err(why) => drawing.notice.set(Some(Notice::Failure(why))),
+            Ok(Answer::Figure(_)) => {}
+        }
+    });
+}

@@ -1,0 +1,280 @@
+//! Sequence diagrams of Mermaid and PlantUML: their translation, its remarks, and the editor that shows it.
+
+use lightcone_analysis::{Causality, Relation};
+use lightcone_app::editor::{Editor, Stamps, View};
+use lightcone_diagram::lettered::Target;
+use lightcone_formats::notation::sequence::{self, Diagram};
+use lightcone_formats::{Options, textbook};
+use lightcone_import::import;
+
+use super::Dice;
+
+fn mermaid(body: &str) -> String {
+    format!("sequenceDiagram\n{body}")
+}
+
+/// The first line keeps the text from being a figure as it stands.
+fn plantuml(body: &str) -> String {
+    format!("@startuml\n' a comment\n{body}\n@enduml")
+}
+
+fn only(text: &str) -> Diagram {
+    let mut all = sequence::read(text);
+    assert_eq!(all.len(), 1, "{text}");
+    all.remove(0)
+}
+
+/// The statements of the translation, with ` | ` between them.
+fn translation(text: &str) -> String {
+    let document = only(text).document().unwrap_or_else(|mistakes| panic!("{text}\n{mistakes:?}"));
+    let lines = document.source().lines().filter(|line| !line.starts_with('#') && !line.starts_with("wait"));
+    Vec::from_iter(lines).join(" | ")
+}
+
+#[test]
+fn every_arrow_goes_its_way() {
+    let meanings = ["A -> B: m", "B -> A: m", "A -x B: m", "B -x A: m", "A -> B +2: m | B -> A: m"];
+    let of_mermaid = [
+        r"-> --> ->> -->> -) --) ->>+ -->>- -|\ --// ()->>()",
+        r"/|- \\--",
+        "-x --x -x+",
+        "",
+        "<<->> <<-->>",
+    ];
+    let of_plantuml = [
+        r"-> --> ->> -\ --// ->o o->o x-> -[#red]> -[#00f,bold]-> ->(10)",
+        r"<- <<-- \\- o<- <-x <[#red]- (10)<-",
+        "->x -->>x -x",
+        "x<- x<<--",
+        "<-> <<-->> o<->o",
+    ];
+    for (place, meaning) in meanings.iter().enumerate() {
+        let tight = of_mermaid[place].split_whitespace().map(|arrow| mermaid(&format!("A{arrow}B: m")));
+        let loose = of_mermaid[place].split_whitespace().map(|arrow| mermaid(&format!("A {arrow} B : m")));
+        let others = of_plantuml[place].split(' ').map(|arrow| plantuml(&format!("A {arrow} B : m")));
+        for text in tight.chain(loose).chain(others) {
+            assert_eq!(translation(&text), format!("lanes A, B | {meaning}"), "{text}");
+        }
+    }
+}
+
+const MERMAID: [(&str, &str); 10] = [
+    ("actor B as The<br/>Bank\nparticipant T\nT->>B: pay", r#"lanes "The Bank", T | T -> "The Bank": pay"#),
+    (r#"participant "Big Shop" as S; S->>S: x"#, r#"lanes "Big Shop" | "Big Shop": x"#),
+    (r#"participant D@{ "type": "database", "alias": "Disk" }"#, "lanes Disk"),
+    ("participant a as Copy\nparticipant b as Copy", r#"lanes "Copy (a)", "Copy (b)""#),
+    (
+        "box Aqua Back end\nparticipant node-x1\nend\nLoop->>node-x1: m1 [1,0]",
+        "lanes node-x1, Loop | Loop -> node-x1: m1 [1,0]",
+    ),
+    ("A->>B: one; B->>A: two; idle -> busy;", "lanes A, B | A -> B: one | B -> A: two; idle -> busy"),
+    ("A->>B: #35;1 &lt;T#gt; <b>List<T></b> %% why", "lanes A, B | A -> B: #1 <T> List<T>"),
+    (
+        "title: Größe\nÄ->>中: “x” & y\n中->>Ä:",
+        r#"title "Größe" | lanes Ä, 中 | Ä -> 中: "'x' & y" | 中 -> Ä"#,
+    ),
+    ("Note over A,B: both\nnote left of B: thinks\nNote over A: VC = [1, 0]", "lanes A, B | B: thinks"),
+    ("autonumber\naccDescr {\nx->>y: no\n}\ncreate actor B\nA->>B: m\ndestroy B", "lanes B, A | A -> B: m"),
+];
+
+const PLANTUML: [(&str, &str); 11] = [
+    (
+        "database \"Main\\nstore\" as S <<disk>> #red\nqueue Q as \"Jobs\" order -1\nactor Ann as A\nA -> S",
+        r#"lanes Jobs, "Main store", Ann | Ann -> "Main store""#,
+    ),
+    (
+        "A -> \"Far end\" as F ++ #gold: **go**\nF --> A --: done",
+        r#"lanes A, "Far end" | A -> "Far end": go | "Far end" -> A: done"#,
+    ),
+    (
+        "A->B++: a\nB->C: b\nactivate C\nreturn c\nreturn d\nreturn e",
+        "lanes A, B, C | A -> B: a | B -> C: b | C -> B: c | B -> A: d | A -> B: e",
+    ),
+    ("autoactivate on\nA -> B\nB -> C\nC --> B\nreturn", "lanes A, B, C | A -> B | B -> C | C -> B | B -> A"),
+    (
+        "[-> A: in\nA ->]: out\n[<- A: left\nA <-? : right\nreturn",
+        "lanes A | -> A: in | A ->: out | A ->: left | -> A: right | A ->",
+    ),
+    ("A -> B & C: all\nA ->x: x\nA -[hidden]> C", "lanes A, B, C, x | A -> B, C: all | A -> x: x"),
+    (
+        "hnote over A #red\nB -> C: no\nend\nend hnote\nA -> B\nnote left: aside",
+        "lanes A, B | A: B -> C: no end | A -> B",
+    ),
+    (
+        "skinparam a {\nb {\nc d\n}\n}\nlegend right\nx -> y\nendlegend\n/' x -> y\n'/\nA -> B: a\\\nb /' c '/",
+        "lanes A, B | A -> B: ab",
+    ),
+    (
+        "!theme plain\n!procedure $p()\nx -> y\n!endprocedure\n<style>\nx {\n</style>\n== One ==\n...\n|||\nA -> B",
+        "lanes A, B | A -> B",
+    ),
+    (
+        "title\nTwo\nlines\nend title\nbox \"In\"\nentity A\nend box\nref over A\nx -> y\nend ref\ncreate B",
+        r#"title "Two lines" | lanes A, B"#,
+    ),
+    ("A -> B: a\n& B -> C: b\ngroup open\nC -> A", "lanes A, B, C | A -> B +2: a | B -> C: b | C -> A"),
+];
+
+#[test]
+fn statements_mean_what_they_mean_in_their_language() {
+    for (body, meant) in MERMAID {
+        assert_eq!(translation(&mermaid(body)), meant, "{body}");
+    }
+    for (body, meant) in PLANTUML {
+        assert_eq!(translation(&plantuml(body)), meant, "{body}");
+    }
+}
+
+#[test]
+fn one_run_is_drawn_and_the_remarks_say_which() {
+    let text = mermaid(
+        "loop twice\nA->>+B: ask\nalt yes\nB->>A: yes\nelse no\nloop unseen\nB->>A: no\nend\nend\nend\n\
+         break on failure\nA->>B: stop\nend\nopt later\nrect red\nA-xB: bye\nend\nend\nNote over A,B: over",
+    );
+    assert_eq!(translation(&text), "lanes A, B | A -> B: ask | B -> A: yes | A -x B: bye");
+    let remarks = [
+        "“loop twice” is drawn once (line 2).",
+        "“alt yes” is taken, and “else no” is left out (line 4).",
+        "“break on failure” is not taken, so its lines are left out (line 12).",
+        "“opt later” is taken (line 15).",
+        "Left out: activation (line 3); frames (line 16); notes over several lanes (line 20).",
+        "An arrow that ends in a cross is a lost message (line 17).",
+    ];
+    assert_eq!(only(&text).remarks, remarks);
+    let long = only(&mermaid(&format!("A->>B: {}", "é".repeat(49))));
+    assert_eq!(long.remarks, ["Left out: the ends of long labels (line 2)."]);
+}
+
+/// The relation of each label's first event to that of another.
+fn relation(text: &str, labels: [&str; 2]) -> Relation {
+    let document = only(text).document().expect("a figure");
+    let trace = &document.figure().trace;
+    let [one, other] = labels.map(|label| trace.events().find(|&it| trace.label(it) == label).expect(label));
+    Causality::of(trace).relation(one, other)
+}
+
+#[test]
+fn parallel_branches_do_not_cause_each_other() {
+    let calls = mermaid("par\nC->>A: a\nA->>C: ra\nand\nC->>B: b\nB->>C: rb\nend\nC->>C: done");
+    assert_eq!(relation(&calls, ["ra", "rb"]), Relation::Concurrent);
+    assert_eq!(relation(&calls, ["rb", "done"]), Relation::Before);
+    let ring = plantuml("par\nA -> B: a\nelse\nB -> C: b\nelse\nC -> A: c\nend\nC -> C: done");
+    for pair in [["a", "b"], ["b", "c"], ["a", "c"]] {
+        assert_eq!(relation(&ring, pair), Relation::Concurrent);
+    }
+    assert_eq!(relation(&ring, ["b", "done"]), Relation::Before);
+}
+
+#[test]
+fn a_diagram_is_found_however_it_is_wrapped_and_is_never_a_log() {
+    let body = "Shop->>Depot: Send parcel\nactivate Depot\nDepot->>Van: Deliver parcel [1,1,0]";
+    let (of_mermaid, of_plantuml) = (mermaid(body), plantuml(body));
+    for text in [
+        body.to_owned(),
+        format!("\u{feff}{}", of_mermaid.replace('\n', "\r\n")),
+        of_plantuml.replace('\n', "\r"),
+        format!("---\nconfig:\n  theme: dark\n---\n%%{{init: {{\n'a': 1 }}\n}}%%\n%% why\n{of_mermaid}"),
+        format!(
+            "# Notes\n```mermaid\ngraph LR\nA --> B\n```\n> ~~~mermaid\n> {}\n> ~~~\nProse",
+            of_mermaid.replace('\n', "\n> ")
+        ),
+        format!("Prose\n```\n{of_plantuml}\n```\nProse"),
+        format!("= Notes\n[plantuml, svg]\n....\n{body}\n....\nProse"),
+        format!("<p>Prose</p>\n<pre class=\"mermaid\">\n{of_mermaid}\n</pre>\n<p>Prose</p>"),
+    ] {
+        let meant =
+            "lanes Shop, Depot, Van | Shop -> Depot: Send parcel | Depot -> Van: Deliver parcel [1,1,0]";
+        assert_eq!(translation(&text), meant, "{text}");
+        let refusal = import(text.as_bytes(), &Options::default()).expect_err(&text).0;
+        assert!(refusal.contains("and no log"), "{refusal}");
+    }
+    assert!(import(body.replace("activate Depot\n", "").as_bytes(), &Options::default()).is_err());
+    let mention = "a {\"a\":1}\nsequenceDiagram\nb {\"a\":1, \"b\":1}\nreads\n";
+    assert!(import(mention.as_bytes(), &Options::default()).is_ok());
+}
+
+#[test]
+fn mistakes_and_other_kinds_are_refused_by_their_line() {
+    let crowd = Vec::from_iter((0..65).map(|nth| format!("participant p{nth}"))).join("\n");
+    for (text, line, says) in [
+        (mermaid("A->>B: x\nA=>B: y"), 3, "`A->>B: text`"),
+        (mermaid("A->>B: x\nalt a\nelse b"), 3, "“alt a” is not closed"),
+        (mermaid("A->>B: x\nend"), 3, "is in no block"),
+        (mermaid(""), 1, "no participant"),
+        (mermaid(&crowd), 66, "more than 64"),
+        (plantuml("A -> B\nnote left\nA -> B"), 4, "`end note`"),
+        (plantuml("$call(A, B)"), 3, "macros"),
+        (plantuml("return x"), 3, "no message"),
+        ("flowchart LR\nA --> B".to_owned(), 1, "another kind of Mermaid"),
+        ("```mermaid\nstateDiagram-v2\nA --> B: send\n```".to_owned(), 2, "another kind of Mermaid"),
+        (plantuml("A --> B: send\n[*] --> A"), 4, "another kind of PlantUML"),
+        (plantuml("class A {\n}\nA --> B"), 3, "another kind of PlantUML"),
+        ("@startmindmap\n* root\n@endmindmap".to_owned(), 1, "another kind of PlantUML"),
+    ] {
+        let mistake = only(&text).document().expect_err(&text).remove(0);
+        assert!(mistake.line == line && mistake.says.contains(says), "{text}: {mistake}");
+        assert!(import(text.as_bytes(), &Options::default()).is_err(), "{text}");
+    }
+}
+
+#[test]
+fn a_figure_is_never_translated() {
+    let framed =
+        ["@startuml\na -> a: x & b -> a +2: y\n@enduml", "a->>+b: x; y", "note -> loop: x\nloop crashes"];
+    for source in super::guide().into_iter().chain(framed) {
+        assert!(sequence::read(source).is_empty(), "{source}");
+    }
+    assert_eq!(
+        translation("```\n@startuml\na -> a: x\n@enduml\n```"),
+        " | @startuml | a -> a: x | @enduml | "
+    );
+    assert_eq!(translation("@startuml\na -> b--: x\n@enduml"), "lanes a, b | a -> b: x");
+}
+
+#[test]
+fn a_mutilated_diagram_is_drawn_or_refused_at_one_of_its_lines() {
+    let mut dice = Dice::new(1);
+    let signs = Vec::from_iter("\n\"“;:#&<>-[]{}()\\'!x é\u{1b}".chars());
+    let texts =
+        MERMAID.iter().map(|(body, _)| mermaid(body)).chain(PLANTUML.iter().map(|(body, _)| plantuml(body)));
+    for text in texts {
+        for _ in 0..100 {
+            let mut letters = Vec::from_iter(text.chars());
+            for _ in 0..3 {
+                let at = dice.below(letters.len());
+                letters[at] = signs[dice.below(signs.len())];
+            }
+            let text = String::from_iter(letters);
+            for mistake in sequence::read(&text).iter().filter_map(|it| it.document().err()).flatten() {
+                assert!((1..=text.lines().count()).contains(&(mistake.line as usize)), "{text}: {mistake}");
+                assert!(!mistake.says.contains('\u{1b}'), "{text}");
+            }
+        }
+    }
+}
+
+#[test]
+fn the_editor_keeps_a_diagram_until_its_figure_is_edited() {
+    let notes = "```mermaid\nsequenceDiagram\nA->>B: one\n```\n```mermaid\nsequenceDiagram\nloop\nC->>D: two\nend\n```\n";
+    let mut editor = Editor::with_diagrams(notes, Stamps::Lamport);
+    editor.choose_diagram(1);
+    editor.select(Some(Target::Event(0)));
+    assert_eq!((editor.source(), editor.selected_line()), (notes, Some(8)));
+    editor.set_view(View { stamps: Stamps::Vector, ..editor.view() });
+    let viewed = editor.source().to_owned();
+    assert!(viewed.ends_with(notes) && editor.diagram().lanes == ["C", "D"]);
+    editor.add_lane();
+    assert!(editor.diagrams().is_empty() && editor.source().contains("C -> D: two"), "{}", editor.source());
+    assert_eq!((editor.view().stamps, editor.diagram().lanes.len()), (Stamps::Vector, 3));
+    editor.undo();
+    assert!(editor.source() == viewed && editor.diagram().lanes == ["C", "D"]);
+}
+
+#[test]
+fn a_history_is_found_in_a_figures_source() {
+    let source = "# view: vector\nlanes P, Q, R\nA: W(x)a W(x)b\nB: R(x)b from 1 to 2";
+    assert_eq!(textbook::in_source(source).as_deref(), Some("\n\nA: W(x)a W(x)b\nB: R(x)b from 1 to 2"));
+    for source in super::guide().into_iter().chain(["a: write(x)", "a: W(x)1\nb: waits"]) {
+        assert_eq!(textbook::in_source(source), None, "{source}");
+    }
+}
