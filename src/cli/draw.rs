@@ -104,7 +104,7 @@ impl Order {
         let refused = |bad: lightcone_formats::BadLog| Stop::Refused(format!("{name}: {bad}"));
         let text = Text::of_bytes(&bytes).map_err(refused)?;
         if let Some(diagram) = self.choose(&sequence::read(text.whole()), err)? {
-            let figure = diagram.document().map(|document| document.figure().clone());
+            let figure = diagram.figure();
             for remark in diagram.remarks.iter().filter(|_| figure.is_ok()) {
                 say(err, &format!("{name}: {remark}"));
             }

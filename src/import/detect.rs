@@ -205,6 +205,9 @@ fn read_as(
     if refusal::is_alone(log) {
         return Err(refusal::alone(format, log.events[0].line, log.unread.count));
     }
+    if *kind == Kind::Lines {
+        refusal::check_no_figure(text, log)?;
+    }
     match runs::begins(log).as_slice() {
         [] => Ok((format, sources)),
         lines => Ok((format, runs::read(text, lines, format, options)?)),

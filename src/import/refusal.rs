@@ -81,6 +81,22 @@ pub(crate) fn check_no_diagram(text: &Text<'_>) -> Result<(), BadLog> {
     )))
 }
 
+const FIGURE: &str = "no event was found: this is a figure in words and no log; `lightcone draw` draws it, and on the page \"Draw\"";
+
+/// A longer text is not tried as a figure once it is read as a log.
+const MAX_FIGURE_BYTES: usize = 1 << 16;
+
+/// Refuses a figure whose labels were taken for events, as those of `Depot -> Van: deliver parcel` are. A sender is missing then.
+pub(crate) fn check_no_figure(text: &Text<'_>, log: &Log) -> Result<(), BadLog> {
+    let text = Some(text.whole()).filter(|text| text.len() <= MAX_FIGURE_BYTES && text.contains("->"));
+    let Some(notation::Figure { trace, .. }) = text.and_then(|text| notation::read(text).ok()) else {
+        return Ok(());
+    };
+    let hosts = BTreeSet::from_iter(log.events.iter().map(|event| log.hosts.name(event.host)));
+    let is_whole = trace.message_ids().all(|message| hosts.contains(trace.name(trace.sender(message))));
+    if is_whole { Ok(()) } else { Err(BadLog(FIGURE.to_owned())) }
+}
+
 /// What is in no known format.
 pub(crate) fn unknown(text: &Text<'_>) -> BadLog {
     let whole = text.whole().trim_start();
@@ -97,8 +113,7 @@ pub(crate) fn unknown(text: &Text<'_>) -> BadLog {
          the page \"Draw\""
             .to_owned()
     } else if is_figure(packet_capture::read(text)) {
-        "no event was found: this is a figure in words and no log; `lightcone draw` draws it, and on the page \"Draw\""
-            .to_owned()
+        FIGURE.to_owned()
     } else if let Some(BadLog(why)) = textbook::first_refused(text) {
         why
     } else if let Some((line, _)) = lines().find(|(_, line)| line.contains(NO_ERROR)) {

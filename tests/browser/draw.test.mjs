@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { ALL, pageTest } from "./harness.mjs";
-import { choose, finger, grid, mouse, openSource } from "./sketch.mjs";
+import { choose, finger, grid, mouse, openSource, source } from "./sketch.mjs";
 import { button, copied, dialog, eventually, until } from "./words.mjs";
 
 const DRAW = { guided: true, hash: "#draw", waitFor: ".sketch .lane" };
@@ -173,4 +173,37 @@ pageTest("the view has an address, and the browser's Back and Leave Draw leave i
   await page.goForward();
   await choose(page, "More", "Leave Draw");
   await until(() => /#thruster\/retry$/.test(page.url()), "the lesson's address is back");
+});
+
+/** Pastes a text outside all fields, or drops it as a file of this name. */
+function give(page, text, name) {
+  return page.evaluate(([text, name]) => {
+    const data = new DataTransfer();
+    if (name) data.items.add(new File([text], name));
+    else data.setData("text/plain", text);
+    const event = name ? new DragEvent("drop", { dataTransfer: data }) : new ClipboardEvent("paste", { clipboardData: data });
+    document.dispatchEvent(event);
+  }, [text, name]);
+}
+
+pageTest("pasted and dropped diagrams are drawn and kept, and a history gets its verdict", DRAW, async ({ page, expectAccessible }) => {
+  const [events, report] = [page.locator(".sketch .event"), page.locator(".draw-report")];
+  const mermaid = "sequenceDiagram\nloop <img src=x> daily\nA->>B: ask\nend";
+  await page.locator("#boot").waitFor({ state: "detached" });
+  await give(page, mermaid);
+  await eventually.match(() => report.innerText(), /Read from Mermaid.*is drawn once/s);
+  await page.reload();
+  await page.locator("#boot").waitFor({ state: "detached" });
+  await eventually.equal(() => events.count(), 2);
+  await give(page, "sequenceDiagram\nA=>B");
+  await eventually.match(() => report.innerText(), /^line 2/);
+  await button(page, "Undo").click();
+  await eventually.equal(() => source(page), mermaid);
+  await give(page, `\`\`\`mermaid\n${mermaid}\n\`\`\`\n\`\`\`plantuml\nA -> B ++: ask\nreturn answer\n\`\`\``, "notes.md");
+  await report.getByRole("combobox").selectOption("1");
+  await eventually.equal(() => events.count(), 4);
+  await expectAccessible();
+  await give(page, "A: W(x)1 from 0 to 3\nB: R(x)0 from 4 to 5");
+  await button(page, "Check its consistency").click();
+  await eventually.match(() => page.locator(".log-levels").innerText(), /Linearizable\s+✗.*Sequential\s+✓/s);
 });

@@ -48,7 +48,10 @@ impl<'a> Reasons<'a> {
         let has_lines = history.operations().iter().all(|operation| {
             let call = event(operation.call);
             let is_own = |it| trace.line(it).is_some_and(|line| *calls.entry(line).or_insert(call) == call);
-            [call, operation.answer.and_then(event)].into_iter().flatten().all(is_own)
+            let answer = operation.answer.and_then(event);
+            // One line cannot tell a call's moment from its answer's.
+            let line = |it: Option<EventId>| it.and_then(|it| trace.line(it));
+            [call, answer].into_iter().flatten().all(is_own) && (answer == call || line(answer) != line(call))
         });
         // Without times, the numbers of events would suggest an order between clients.
         Self { history, trace, has_lines: has_lines || untimed::is_marked(&execution.remarks) }

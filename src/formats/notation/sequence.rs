@@ -17,7 +17,7 @@ mod run;
 
 use self::find::{Found, Lines};
 use super::source::Document;
-use super::{MAX_LINES, MAX_MISTAKES, Mistake};
+use super::{Figure, MAX_LINES, MAX_MISTAKES, Mistake, lay};
 
 /// Diagrams are looked for in this many bytes at the start of a text.
 pub const MAX_BYTES: usize = 1 << 20;
@@ -60,15 +60,29 @@ pub struct Diagram {
 }
 
 impl Diagram {
-    /// The figure.
+    /// The figure's source, to be edited.
     ///
     /// # Errors
     /// The mistakes, by the lines of the text.
     pub fn document(&self) -> Result<Document, Vec<Mistake>> {
+        self.read_with(Document::read)
+    }
+
+    /// The figure, whose events have the lines of the text.
+    ///
+    /// # Errors
+    /// The same mistakes.
+    pub fn figure(&self) -> Result<Figure, Vec<Mistake>> {
+        let mut script = self.read_with(super::parse)?;
+        script.deeds.iter_mut().for_each(|deed| deed.line = self.line_in_text(deed.line));
+        Ok(lay::lay(&script).map_err(|mistake| vec![mistake])?.0)
+    }
+
+    fn read_with<T>(&self, read: fn(&str) -> Result<T, Vec<Mistake>>) -> Result<T, Vec<Mistake>> {
         let lines = self.source.as_ref().map_err(Vec::clone)?;
         let source: String = lines.iter().flat_map(|(_, line)| [line.as_str(), "\n"]).collect();
         let placed = |it: Mistake| Mistake { line: self.line_in_text(it.line), column: 1, ..it };
-        Document::read(&source).map_err(|mistakes| mistakes.into_iter().map(placed).collect())
+        read(&source).map_err(|mistakes| mistakes.into_iter().map(placed).collect())
     }
 
     /// The line of the text from which a line of the figure's source comes.

@@ -13,7 +13,7 @@ fn mermaid(body: &str) -> String {
     format!("sequenceDiagram\n{body}")
 }
 
-/// The first line keeps the text from being a figure as it stands.
+/// The comment keeps the text from being a figure as it stands.
 fn plantuml(body: &str) -> String {
     format!("@startuml\n' a comment\n{body}\n@enduml")
 }
@@ -67,7 +67,7 @@ const MERMAID: [(&str, &str); 10] = [
         "box Aqua Back end\nparticipant node-x1\nend\nLoop->>node-x1: m1 [1,0]",
         "lanes node-x1, Loop | Loop -> node-x1: m1 [1,0]",
     ),
-    ("A->>B: one; B->>A: two; idle -> busy;", "lanes A, B | A -> B: one | B -> A: two; idle -> busy"),
+    ("A->>B: one; B->>A: two; idle -> busy;", "lanes A, B | A -> B: one | B -> A: \"two; idle -> busy\""),
     ("A->>B: #35;1 &lt;T#gt; <b>List<T></b> %% why", "lanes A, B | A -> B: #1 <T> List<T>"),
     (
         "title: Größe\nÄ->>中: “x” & y\n中->>Ä:",
@@ -141,6 +141,8 @@ fn one_run_is_drawn_and_the_remarks_say_which() {
         "An arrow that ends in a cross is a lost message (line 17).",
     ];
     assert_eq!(only(&text).remarks, remarks);
+    let trace = only(&text).figure().expect("a figure").trace;
+    assert_eq!(Vec::from_iter(trace.events().filter_map(|event| trace.line(event))), [3, 3, 5, 5, 17]);
     let long = only(&mermaid(&format!("A->>B: {}", "é".repeat(49))));
     assert_eq!(long.remarks, ["Left out: the ends of long labels (line 2)."]);
 }
@@ -178,6 +180,7 @@ fn a_diagram_is_found_however_it_is_wrapped_and_is_never_a_log() {
             "# Notes\n```mermaid\ngraph LR\nA --> B\n```\n> ~~~mermaid\n> {}\n> ~~~\nProse",
             of_mermaid.replace('\n', "\n> ")
         ),
+        format!("```plantuml\n/' a licence '/\n{of_plantuml}\n```"),
         format!("Prose\n```\n{of_plantuml}\n```\nProse"),
         format!("= Notes\n[plantuml, svg]\n....\n{body}\n....\nProse"),
         format!("<p>Prose</p>\n<pre class=\"mermaid\">\n{of_mermaid}\n</pre>\n<p>Prose</p>"),
@@ -189,6 +192,10 @@ fn a_diagram_is_found_however_it_is_wrapped_and_is_never_a_log() {
         assert!(refusal.contains("and no log"), "{refusal}");
     }
     assert!(import(body.replace("activate Depot\n", "").as_bytes(), &Options::default()).is_err());
+    let figure = "Shop -> Depot: Send parcel\nDepot -> Van: Deliver parcel\nVan -> Shop: done";
+    assert!(
+        import(figure.as_bytes(), &Options::default()).expect_err(figure).0.contains("a figure in words")
+    );
     let mention = "a {\"a\":1}\nsequenceDiagram\nb {\"a\":1, \"b\":1}\nreads\n";
     assert!(import(mention.as_bytes(), &Options::default()).is_ok());
 }

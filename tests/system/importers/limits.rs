@@ -30,6 +30,7 @@ fn the_table_of_the_manual_has_every_limit_as_it_is() {
         ("errors", MAX_ERRORS),
         ("unread lines", unread.lines.len()),
         ("hosts times events", MAX_TEXT_CELLS),
+        ("bytes searched for Mermaid", notation::sequence::MAX_BYTES),
         ("lanes of a figure", notation::MAX_LANES),
         ("lines of a figure", notation::MAX_LINES),
         ("events of a figure", notation::MAX_EVENTS),

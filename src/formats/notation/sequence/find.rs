@@ -107,6 +107,9 @@ pub(super) fn all(text: &str) -> Vec<Found<'_>> {
             (fenced, is_open, title, until) = (language, false, "", None);
         } else if found.is_some() {
             until = None;
+            // A comment or directive above `@startuml` is no diagram of its own.
+            let is_above = |it: &mut Found<'_>| is_open && it.language == Language::PlantUml && !it.is_framed;
+            is_first |= all.pop_if(is_above).is_some();
         } else if let Some(open) = all.last_mut().filter(|_| is_open) {
             is_open = !open.ends_at(line);
             open.lines.extend(is_open.then_some((number, line)));

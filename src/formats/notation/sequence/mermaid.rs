@@ -27,7 +27,8 @@ const BLOCKS: [(&str, Block); 5] = [
     ("critical rect box", Block::Frame),
 ];
 
-const SKIPPED: [(&str, Statement); 4] = [
+const SKIPPED: [(&str, Statement); 5] = [
+    ("style classDef class", STYLE),
     ("activate deactivate", ACTIVATION),
     ("destroy", LIFE),
     ("autonumber", NUMBERS),

@@ -40,7 +40,9 @@ pub(super) fn is_of_other_kind(line: &str) -> bool {
     is_among(first_word(line).0, OTHER_KINDS)
         || line.starts_with([':', '('])
         || line.ends_with('{')
-        || ["[*]", "<|", "|>", "*--", "--*", "..>", "> (", "] -"].iter().any(|sign| line.contains(sign))
+        || ["[*]", " direction", "<|", "|>", "*--", "--*", "..>", "> (", "] -"]
+            .iter()
+            .any(|sign| line.contains(sign))
 }
 
 pub(super) fn parse(lines: &[(u32, &str)]) -> Parsed {
@@ -307,8 +309,7 @@ impl Reader {
                 if label.starts_with('#') && label.contains(' ') {
                     take(&mut label, |it| it != ' ');
                 }
-                let answer =
-                    Arrow { label: text(label), is_lost: false, is_parallel: false, ..call.reversed() };
+                let answer = Arrow { label: text(label), is_parallel: false, ..call.reversed() };
                 self.last = Some(answer.clone());
                 Statement::Arrow(answer)
             }
