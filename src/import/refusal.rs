@@ -72,6 +72,31 @@ pub(crate) fn alone(format: &Format, line: u32, others: u32) -> BadLog {
     ))
 }
 
+/// Refuses Mermaid and PlantUML, whose labels could be taken for events.
+pub(crate) fn check_no_diagram(text: &Text<'_>) -> Result<(), BadLog> {
+    let Some(language) = notation::sequence::language(text.whole()) else { return Ok(()) };
+    Err(BadLog(format!(
+        "no event was found: this is a diagram of {} and no log; `lightcone draw` draws a sequence diagram, and on the page \"Draw\"",
+        language.name()
+    )))
+}
+
+const FIGURE: &str = "no event was found: this is a figure in words and no log; `lightcone draw` draws it, and on the page \"Draw\"";
+
+/// A longer text is not tried as a figure once it is read as a log.
+const MAX_FIGURE_BYTES: usize = 1 << 16;
+
+/// Refuses a figure whose labels were taken for events, as those of `Depot -> Van: deliver parcel` are. A sender is missing then.
+pub(crate) fn check_no_figure(text: &Text<'_>, log: &Log) -> Result<(), BadLog> {
+    let text = Some(text.whole()).filter(|text| text.len() <= MAX_FIGURE_BYTES && text.contains("->"));
+    let Some(notation::Figure { trace, .. }) = text.and_then(|text| notation::read(text).ok()) else {
+        return Ok(());
+    };
+    let hosts = BTreeSet::from_iter(log.events.iter().map(|event| log.hosts.name(event.host)));
+    let is_whole = trace.message_ids().all(|message| hosts.contains(trace.name(trace.sender(message))));
+    if is_whole { Ok(()) } else { Err(BadLog(FIGURE.to_owned())) }
+}
+
 /// What is in no known format.
 pub(crate) fn unknown(text: &Text<'_>) -> BadLog {
     let whole = text.whole().trim_start();
@@ -80,9 +105,7 @@ pub(crate) fn unknown(text: &Text<'_>) -> BadLog {
     let lines = || Part::whole(text).lines().filter(|(_, line)| is_line(line)).take(LINES_TRIED);
     let code = || lines().filter(|(_, line)| vector_clock_lines::is_code(line) && line.contains(SIGNS));
     let code = code().next().filter(|_| code().count() * 4 > lines().count());
-    BadLog(if notation::mermaid_line(whole).is_some() {
-        format!("no event was found: {}", notation::MERMAID)
-    } else if is_yaml(lines().map(|(_, line)| line)) {
+    BadLog(if is_yaml(lines().map(|(_, line)| line)) {
         "no event was found: this is YAML, which is not read; save it as JSON, as `yq -o=json` does, and open that".to_owned()
     } else if !is_figure(notation::read(text.whole())) && packet_capture::figure_of(text).is_some() {
         "no event was found: each line names both ends of a message, and none says when it was received, so that nobody can tell \
@@ -90,8 +113,7 @@ pub(crate) fn unknown(text: &Text<'_>) -> BadLog {
          the page \"Draw\""
             .to_owned()
     } else if is_figure(packet_capture::read(text)) {
-        "no event was found: this is a figure in words and no log; `lightcone draw` draws it, and on the page \"Draw\""
-            .to_owned()
+        FIGURE.to_owned()
     } else if let Some(BadLog(why)) = textbook::first_refused(text) {
         why
     } else if let Some((line, _)) = lines().find(|(_, line)| line.contains(NO_ERROR)) {
