@@ -111,8 +111,10 @@ fn keep_current_pages(site: &mut Files) -> Vec<String> {
         let Some(hash) = meta(&page, "lightcone-lesson") else { return false };
         // The page of a puzzle names the lesson that holds it.
         let lesson = meta(&page, "lightcone-part-of").unwrap_or(id);
-        let is_current =
-            site.0.get(&format!("{LESSONS}{lesson}.md")).is_some_and(|it| short_hash(it) == hash);
+        // The glossary's page names its file.
+        let source =
+            meta(&page, "lightcone-source").map_or_else(|| format!("{LESSONS}{lesson}.md"), str::to_owned);
+        let is_current = site.0.get(&source).is_some_and(|it| short_hash(it) == hash);
         if !is_current {
             site.0.retain(|name, _| !name.starts_with(&folder));
         }

@@ -195,6 +195,20 @@ fn a_course_has_its_title_in_the_tags_and_no_page_of_a_lesson_that_it_replaces()
     assert!(hosted(edited, None, None).text(INDEX).unwrap().contains("lightcone-learn\" content=\"ghost\">"));
 }
 
+#[test]
+fn the_page_of_the_glossary_stays_until_its_file_is_edited() {
+    for (text, stays) in [("terms", true), ("edited", false)] {
+        let mut site = site_with_pages();
+        let head = format!(
+            "<meta name=\"lightcone-source\" content=\"glossary.md\"><meta name=\"lightcone-lesson\" content=\"{}\">",
+            files::short_hash(b"terms")
+        );
+        site.put("learn/glossary/index.html", format!("<head>{head}</head>"));
+        site.put("glossary.md", text.to_owned());
+        assert_eq!(names(&hosted(site, None, None)).contains("learn/glossary/"), stays);
+    }
+}
+
 /// The pages that links lead to from the front page. It panics at a dead link.
 fn crawled(site: &Files) -> Vec<String> {
     let (mut found, mut read) = (vec![String::new()], 0);

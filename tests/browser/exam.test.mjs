@@ -68,7 +68,7 @@ pageTest("the map, its search, a recap and a summary lead to Practice, and an ex
   await page.getByRole("searchbox").fill("orphan");
   await page.locator('.found-practice a[href^="#practice/cut/"]').waitFor();
   await page.getByRole("searchbox").fill("mock exam");
-  await page.getByText(/ 1 in Practice\.$/).waitFor();
+  await eventually.equal(() => page.locator(".found-practice a").count(), 1);
   await link(page, /^Mock exam/).click();
   await button(page, "Untick all").click();
   await eventually.ok(() => button(page, "Begin").isDisabled());

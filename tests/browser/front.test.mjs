@@ -47,13 +47,13 @@ pageTest("the search finds a lesson by an italic term, without its file", visito
   const page = await another({ hash: "#course" });
   await page.locator("#boot").waitFor({ state: "detached" });
   await page.getByRole("searchbox").fill("BULKHEAD");
-  await page.getByText(`1 of ${LESSONS} lessons.`).waitFor();
-  await eventually.match(() => page.locator(".parts a").innerText(), /^Cascading failure\s+bulkhead/);
+  await page.getByText("Not all lessons are loaded yet.").waitFor();
+  await eventually.deepEqual(() => page.locator(".found-lessons a").allInnerTexts(), ["Cascading failure"]);
   await page.getByRole("searchbox").fill("zebra");
-  await page.getByText(/^No lesson has that/).waitFor();
+  await page.getByText(/^Nothing was found/).waitFor();
 });
 
-pageTest("the shelf is folded until it is opened, or the search finds a lesson on it", visitor({ hash: "#course" }), async ({ page }) => {
+pageTest("the shelf is folded until it is opened, and the search finds a lesson on it", visitor({ hash: "#course" }), async ({ page }) => {
   const shown = () => page.locator(".shelf a:visible").count();
   await page.getByText("More lessons").waitFor();
   await eventually.equal(shown, 0);
@@ -61,7 +61,7 @@ pageTest("the shelf is folded until it is opened, or the search finds a lesson o
   await eventually.equal(shown, 7);
   await page.getByText("More lessons").click();
   await page.getByRole("searchbox").fill("chaos engineering");
-  await page.locator(".shelf").getByRole("link", { name: /^Chaos engineering/ }).click();
+  await page.locator(".found-lessons").getByRole("link", { name: /^Chaos engineering/ }).click();
   await page.waitForURL(/#chaos-day\//);
 });
 

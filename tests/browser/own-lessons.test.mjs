@@ -112,7 +112,9 @@ pageTest("the map, the search, the minutes and Next follow the course's list", G
   await eventually.deepEqual(() => lessons.evaluateAll((all) => all.map((one) => one.hash)), ["#week-1", "#ghost"]);
   await eventually.match(() => lessons.first().innerText(), /Why retries würden keys\s+5 min/);
   await page.getByRole("searchbox").fill("idempot");
-  await page.getByText("1 of 2 lessons").waitFor();
+  await page.locator('.found-lessons a[href^="#week-1/"]').first().waitFor();
+  assert.deepEqual(await page.locator("course-search :is(h3, b)").allInnerTexts(), ["Why retries würden keys"]);
+  await page.getByRole("searchbox").fill("");
   await lessons.first().click();
   for (const name of [/How often/, /Make Vega/, /take along/]) {
     await heading(page, name);

@@ -12,6 +12,7 @@ import { eventually, started } from "./waiting.mjs";
 const LESSONS = readdirSync(new URL("../../www/lessons", import.meta.url)).map((name) => name.replace(/\.md$/, ""));
 const PUZZLES = ["oven", "twice", "door", "handshake", "deposit", "cache", "vote", "commit", "orders"];
 const IDS = ["lab-debris", ...LESSONS, ...PUZZLES.map((id) => `step-${id}`)];
+const PAGES = [...IDS, "glossary"].sort();
 
 /** @param {string} name */
 const text = (name) => readFileSync(join(DIST, name), "utf8");
@@ -27,7 +28,7 @@ const listed = (html) => [...html.matchAll(/<a href="([\w-]+)\/">/g)].map(([, id
 
 test("the front page's HTML and each lesson's page link to the list of all these pages", () => {
   assert.match(text("index.html"), /<a data-learn href="learn\/">\w/);
-  assert.deepEqual(listed(text("learn/index.html")), [...IDS].sort());
+  assert.deepEqual(listed(text("learn/index.html")), PAGES);
   assert.doesNotMatch(text("learn/index.html"), /<script| style=|undefined/);
   for (const id of IDS) assert.match(text(`learn/${id}/index.html`), /<a data-learn href="\.\.\/">\w/, id);
 });
@@ -48,14 +49,14 @@ pageTest("the list is reached from the front page and a lesson's page, fits a de
 });
 
 test("every lesson has a page with its claim and sources, tags, and a picture of its own", () => {
-  assert.deepEqual(tag(text("index.html"), "lightcone-learn").split(" ").sort(), [...IDS].sort());
+  assert.deepEqual(tag(text("index.html"), "lightcone-learn").split(" ").sort(), PAGES);
   const seen = new Set();
   for (const folder of ["", "learn/", ...IDS.map((id) => `learn/${id}/`)]) {
     const page = text(`${folder}index.html`);
     const png = readFileSync(join(DIST, folder, tag(page, "og:image")));
     assert.deepEqual([png.toString("latin1", 1, 4), png.readUInt32BE(16), png.readUInt32BE(20)], ["PNG", 1200, 630], folder);
     assert.match(tag(page, "og:description"), /^\S.{38,298}[.?]$/, folder);
-    for (const own of [tag(page, "og:title"), tag(page, "og:description"), /<figure>.*<\/figure>/s.exec(page)?.[0] ?? `no figure in ${folder}`]) {
+    for (const own of [tag(page, "og:title"), tag(page, "og:description"), /<figure>.*?<\/figure>/s.exec(page)?.[0] ?? `no figure in ${folder}`]) {
       assert.ok(!seen.has(own), `${folder} repeats ${own.slice(0, 80)}`);
       seen.add(own);
     }
@@ -69,9 +70,38 @@ test("every lesson has a page with its claim and sources, tags, and a picture of
       assert.ok(picture.match(/<(path|line|rect|circle|text) /g).length >= 6, `${id} has a blank picture`);
     }
     for (const [, row] of lesson.matchAll(/^(?:claim|source): (.*)$/gm)) {
-      assert.ok(letters(page.slice(page.indexOf("<main")).replace(/<figure>.*<\/figure>/s, "")).includes(letters(row.replace(/\]\(\S*\)/g, ""))), `${id} lacks ${row}`);
+      assert.ok(letters(page.slice(page.indexOf("<main")).replace(/<figure.*?<\/figure>/gs, "")).includes(letters(row.replace(/\]\(\S*\)/g, ""))), `${id} lacks ${row}`);
     }
     assert.match(page, /<h2>Sources<\/h2><ul><li>./, id);
+  }
+});
+
+test("a lesson's notes have each step with its right answer, its explanation and its picture, and the glossary's page each term", () => {
+  for (const id of LESSONS.filter((id) => !id.startsWith("practice-"))) {
+    const [notes, steps] = [text(`learn/${id}/index.html`).split('<li class="note">').slice(1), text(`lessons/${id}.md`).split(/^## /m).slice(1)];
+    assert.equal(notes.length, steps.length, id);
+    // A challenge has no solution to show.
+    for (const [nth, step] of id.startsWith("challenge-") ? [] : steps.entries()) {
+      const prose = step.replace(/^```[^]*?^```/gm, "");
+      for (const [, said] of [...prose.matchAll(/^(?:###|- \*\*)([^{\n]*)$/gm)]) assert.ok(letters(notes[nth]).includes(letters(said)), `${id} lacks ${said}`);
+      if (/^```(run|puzzle)/m.test(step)) assert.match(notes[nth], /<figure class="note-picture"><svg/, `${id}, step ${nth + 1}`);
+    }
+  }
+  const page = letters(text("learn/glossary/index.html"));
+  for (const [, meaning] of text("glossary.md").matchAll(/^- \*.*?: (.*)$/gm)) assert.ok(page.includes(letters(meaning)), meaning);
+});
+
+pageTest("the map and a summary lead to the notes and the glossary, but not in a course with a title", { guided: true, hash: "#course", waitFor: ".module" }, async ({ page, url }) => {
+  const pages = () => page.locator('a[href*="learn/"]').evaluateAll((links) => links.map((link) => link.pathname.replace(/.*learn/, "")));
+  for (const [address, shown, expected] of [
+    ["#course", ".module", ["/", "/glossary/"]],
+    ["#thruster/summary", ".fold", ["/thruster/", "/glossary/"]],
+    ["?title=Homework&lessons=thruster#thruster/summary", ".fold", []],
+    ["?title=Homework&lessons=thruster#course", ".is-listed", []],
+  ]) {
+    await page.goto(new URL(MOUNT + address, url).href);
+    await page.locator(shown).waitFor();
+    await eventually.deepEqual(pages, expected);
   }
 });
 
@@ -105,7 +135,7 @@ pageTest("a page of each kind fits a desk and a phone, is accessible, and leads 
     for (const width of [1440, 390]) {
       await page.setViewportSize({ width, height: 800 });
       assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), width, id);
-      assert.ok((await page.getByRole("figure").getByRole("img").boundingBox()).width > 340, id);
+      assert.ok((await page.getByRole("figure").first().getByRole("img").boundingBox()).width > 340, id);
       await expectAccessible();
     }
   }
@@ -138,8 +168,8 @@ pageTest("a site zip of Make a course has its title in the tags, and the pages o
   const [download] = await Promise.all([page.waitForEvent("download", { timeout: 300_000 }), page.getByRole("button", { name: /^Site zip/ }).click()]);
   const zip = unzipSync(readFileSync(await download.path()), { filter: ({ name }) => /^(index\.html|learn\/(index\.html|ghost\/|thruster\/))/.test(name) });
   assert.deepEqual(Object.keys(zip), ["index.html", "learn/ghost/index.html", "learn/ghost/picture.png", "learn/index.html"]);
-  assert.deepEqual(listed(strFromU8(zip["learn/index.html"])), IDS.filter((id) => id !== "thruster").sort());
+  assert.deepEqual(listed(strFromU8(zip["learn/index.html"])), PAGES.filter((id) => id !== "thruster"));
   const front = strFromU8(zip["index.html"]);
   assert.deepEqual([tag(front, "og:title"), tag(front, "og:image")], ["&quot;Week&quot; 3", "learn/picture.png"]);
-  assert.deepEqual(tag(front, "lightcone-learn").split(" ").sort(), IDS.filter((id) => id !== "thruster").sort());
+  assert.deepEqual(tag(front, "lightcone-learn").split(" ").sort(), PAGES.filter((id) => id !== "thruster"));
 });

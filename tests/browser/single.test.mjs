@@ -33,6 +33,13 @@ pageTest("a lesson step is played, and is still there after a reload", { file, g
   await until(async () => (await page.locator("#step-heading").innerText()) === heading, "the same step");
 });
 
+pageTest("the course is searched, and has no link to the notes, which the file lacks", { file, guided: true, hash: "#course" }, async ({ page }) => {
+  await page.getByRole("link", { name: "Practice problems" }).waitFor();
+  assert.equal(await page.locator('a[href*="learn/"]').count(), 0);
+  await page.getByRole("searchbox").fill("GC pause");
+  await page.locator('.found-lessons a[href="#ghost/wakes-up"]').waitFor();
+});
+
 pageTest("a puzzle gives a hint, and takes the move", { file, guided: true, hash: "#step/oven" }, async ({ page }) => {
   await button(page, "Hint").click({ clickCount: 2 });
   await page.locator(".game-target.is-hinted").click();

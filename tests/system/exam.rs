@@ -118,31 +118,6 @@ fn every_kind_and_puzzle_is_reached_from_a_lesson() {
     }
 }
 
-#[test]
-fn the_search_finds_each_kind_by_its_textbook_terms() {
-    let found = |query| Vec::from_iter(ways::search(query).into_iter().map(|(kind, _)| kind.id()));
-    for query in ["practice", "Exam", "exam questions"] {
-        assert!(ways::finds_exam(query) && found(query).len() == KINDS.len(), "{query}");
-    }
-    for (query, kind) in [
-        ("Lamport timestamp", "lamport"),
-        ("vector clock exam", "vector"),
-        ("happened before", "relation"),
-        ("global state", "cut"),
-        ("chandy-lamport", "snapshot"),
-        ("total order multicast", "broadcast"),
-        ("holdback queue", "holdback"),
-        ("hold-back", "holdback"),
-        ("linearizable", "history"),
-        ("sequential consistency", "history"),
-        ("raft election", "raft-logs"),
-        ("space-time diagram", "construct"),
-    ] {
-        assert!(found(query).contains(&kind) && !ways::finds_exam(query), "{query}: {:?}", found(query));
-    }
-    assert!(ways::finds_exam("mock exam") && found("mock exam").is_empty() && found("zebra").is_empty());
-}
-
 /// Never change it: teachers have such files, and the sheets that they printed from them.
 const SAVED: &str = "lightcone-exam: 1\ntitle: Prüfung: <b>1\nsize: large\nvector: 12\nconstruct: 3\n\
                      seed: ffffffffffffffff\nseed: 0000000000000007\nend\n";

@@ -50,8 +50,8 @@ Usage: cargo xtask COMMAND
                          fuzz link, cli_args, import or figure; by default all four, for 60 seconds each
 
 Each command installs the tools that it needs. `serve` needs only Rust's WebAssembly target. It uses Node for the
-code editor and the single HTML file, and `build` also to optimise, to compress and for the lessons' pages; both work
-without it, but `dist` needs it. `check` and `test` need Node, Chromium and its driver; `ci` also
+code editor, the search and the single HTML file, and `build` also to optimise, to compress and for the lessons' pages;
+both work without it, but `dist` needs it. `check` and `test` need Node, Chromium and its driver; `ci` also
 needs Firefox.
 ";
 

@@ -9,21 +9,21 @@
 //! | `lessons/`, `recaps/`, `faults/`, `course.txt`, `glossary.md`, `notation.md`, `matrix.txt`, `teach.md`, `topics.txt` | texts that the page fetches when it shows them |
 //! | `words/en.txt` | the page's own texts, without comments |
 //! | `reference.md` | the sandbox's reference, cut from the manual |
-//! | `editor.js` | the code editor, which is loaded at first use |
+//! | `editor.js`, `search.js` | the code editor and the course's search, which are loaded at first use |
 //! | `crew.js` | starts the page's own module as a worker |
 //! | `reader.js` | starts the worker that reads logs, a module of its own that is loaded at first use |
 //! | `judge.js` | starts the worker that judges learners' code, likewise |
 //! | `maker.js`, `packer.js` | *Make a course*, and the start of the worker that packs one; likewise |
 //! | `pack.json` | the list of these files, the SCORM launch page and the bundled scripts of the single HTML file |
-//! | `learn/` | in a release, a page and a picture for each lesson, and their list |
+//! | `learn/` | in a release, notes and a picture for each lesson, the glossary, and their list |
 //! | `LICENSE-*`, `THIRD-PARTY-NOTICES.txt` | the licences, which every download carries |
 //! | `lightcone.js`, `lightcone.d.ts` | the class for other pages' scripts, under names that stay |
 //! | `*.br`, `*.gz` | in a release, the compressed copies of each file outside `learn/` |
 //!
 //! Hashes are of the content, so that a browser's cache never serves a stale file.
 
+pub mod bundle;
 mod catalogue;
-pub mod editor;
 mod guides;
 pub mod html;
 mod kit;
@@ -168,7 +168,8 @@ pub fn differences(ours: &Path, theirs: &Path) -> Done<Vec<String>> {
 
 fn build(form: Form, base: Option<&BaseUrl>) -> Done<Page> {
     let is_release = form != Form::Development;
-    let editor = editor::script(form)?;
+    let bundles = bundle::ALL.iter().map(|bundle| Ok((bundle.file(), bundle.script(form)?)));
+    let bundles = bundles.collect::<Done<Vec<_>>>()?;
     let (optimiser, minifier) = if is_release { (Optimiser::find(), Minifier::find()) } else { (None, None) };
     if form.needs_tools() && (optimiser.is_none() || minifier.is_none()) {
         return Err("the downloads and the checks need the optimised page, and there is no wasm-opt of version 132 or newer, or no esbuild.".to_owned());
@@ -217,7 +218,9 @@ fn build(form: Form, base: Option<&BaseUrl>) -> Done<Page> {
     }
     files.put(kit::MAKER, small(kit::MAKER, texts::source(kit::MAKER)?)?);
     files.0.extend(crate::dist::licences()?.0);
-    files.put(editor::SCRIPT, editor);
+    for (name, script) in bundles {
+        files.put(&name, script);
+    }
 
     texts::put_all(&mut files)?;
 

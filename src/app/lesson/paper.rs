@@ -12,7 +12,7 @@ mod wording;
 use lightcone_course::lesson::{AnswerMatrix, Choice, FOLD, Figure, Moment, Said, StagedLesson, Step};
 use lightcone_course::scenes::Evidence;
 use lightcone_course::scenes::board::Board;
-use lightcone_diagram::{Theme, svg};
+use lightcone_diagram::{Drawing, Theme, svg};
 use lightcone_words::say;
 
 #[doc(hidden)]
@@ -129,7 +129,25 @@ pub fn step(lesson: &StagedLesson, place: usize, print: Print) -> Option<Printed
     if let Some(printed) = variants::problem(lesson, place, print, 0) {
         return Some(printed);
     }
-    let mut printed = as_on_screen(lesson, place, print)?;
+    worded_for_paper(lesson, place, print, None)
+}
+
+/// A step of the key for a lesson's notes, with one picture of about this size: upright, and in the colours of the page.
+#[doc(hidden)]
+pub fn note(lesson: &StagedLesson, place: usize, size: (f64, f64)) -> Option<PrintedStep> {
+    worded_for_paper(lesson, place, Print::Key, Some(size))
+}
+
+/// The size of the picture in a lesson's notes, in pixels; `None` on a sheet.
+type Upright = Option<(f64, f64)>;
+
+fn worded_for_paper(
+    lesson: &StagedLesson,
+    place: usize,
+    print: Print,
+    upright: Upright,
+) -> Option<PrintedStep> {
+    let mut printed = as_on_screen(lesson, place, print, upright)?;
     let replies = printed.choices.iter_mut().map(|choice| &mut choice.reply);
     let (told, caption) = (&mut printed.told, &mut printed.caption);
     for text in replies.chain([&mut printed.text, &mut told.result, &mut told.answer]) {
@@ -148,7 +166,7 @@ pub fn step(lesson: &StagedLesson, place: usize, print: Print) -> Option<Printed
 }
 
 /// A step in the lesson's own words.
-fn as_on_screen(lesson: &StagedLesson, place: usize, print: Print) -> Option<PrintedStep> {
+fn as_on_screen(lesson: &StagedLesson, place: usize, print: Print, upright: Upright) -> Option<PrintedStep> {
     let step = lesson.lesson.steps.get(place)?;
     let mut printed = PrintedStep {
         heading: step.heading.clone(),
@@ -157,7 +175,10 @@ fn as_on_screen(lesson: &StagedLesson, place: usize, print: Print) -> Option<Pri
         ..PrintedStep::default()
     };
     if let Some(spec) = lesson.staging.get(place).and_then(|staging| staging.puzzle.as_ref()) {
-        return Some(puzzle::complete(printed, spec, print));
+        return Some(match upright {
+            Some(size) => puzzle::noted(printed, spec, size),
+            None => puzzle::complete(printed, spec, print),
+        });
     }
     if let Some(fold) = step.text.find(FOLD) {
         match print {
@@ -177,7 +198,7 @@ fn as_on_screen(lesson: &StagedLesson, place: usize, print: Print) -> Option<Pri
         }
     }
     if let Some(Some(figure)) = lesson.figures.get(place) {
-        return Some(of_figure(printed, step, figure, print));
+        return Some(of_figure(printed, step, figure, print, upright));
     }
     let Some(moment) = &step.moment else { return Some(printed) };
     let mut model = Model::new(lesson.scene);
@@ -186,7 +207,8 @@ fn as_on_screen(lesson: &StagedLesson, place: usize, print: Print) -> Option<Pri
     model.begin_lesson(lesson.clone(), Some(place));
     for beat in 0..model.guide().beats().len() {
         model.update(Msg::Guide(LessonMsg::Beat(BeatMsg::Go(beat))));
-        printed.beats.push((model.guide().told.result.clone(), picture(&model, MAX_HEIGHT)));
+        let own = if upright.is_some() { String::new() } else { picture(&model, MAX_HEIGHT) };
+        printed.beats.push((model.guide().told.result.clone(), own));
     }
     model.update(Msg::Guide(LessonMsg::Beat(BeatMsg::Skip)));
     (printed.program, printed.excerpt) = listing::of_step(lesson, place);
@@ -240,15 +262,24 @@ fn as_on_screen(lesson: &StagedLesson, place: usize, print: Print) -> Option<Pri
     printed.caption = screen::caption(&model).text;
     let instrument = lesson.staging.get(place).and_then(|staging| staging.instrument.as_ref());
     let is_low = !printed.program.is_empty() && instrument.is_some_and(|it| it.option("seats").is_some());
-    printed.picture = picture(&model, if is_low { BELOW_PROGRAM } else { MAX_HEIGHT });
+    printed.picture = match upright {
+        Some(size) => svg::write(&drawing(&model, size, true), Theme::Page),
+        None => picture(&model, if is_low { BELOW_PROGRAM } else { MAX_HEIGHT }),
+    };
     printed.tally = screen::tally(&model);
     Some(printed)
 }
 
 /// Completes a step whose picture is a figure from text.
-fn of_figure(mut printed: PrintedStep, step: &Step, figure: &Figure, print: Print) -> PrintedStep {
-    let size = (WIDTH, height(figure.trace.nodes()));
-    printed.picture = log_figure::of_step(figure, size, false, print == Print::Key);
+fn of_figure(
+    mut printed: PrintedStep,
+    step: &Step,
+    figure: &Figure,
+    print: Print,
+    upright: Upright,
+) -> PrintedStep {
+    let size = upright.unwrap_or_else(|| (WIDTH, height(figure.trace.nodes())));
+    printed.picture = log_figure::of_step(figure, size, upright.is_some(), print == Print::Key);
     printed.choices = choices(step, print, &|_, reply| figure.html(reply));
     if print == Print::Key {
         (printed.told.result, printed.told.answer) = (figure.html(&step.result), figure.html(&step.answer));
@@ -285,8 +316,11 @@ fn picture(model: &Model, instrument_height: f64) -> String {
         (PictureKind::Lanes, 0) => height(model.trace().nodes()),
         (PictureKind::Lanes, lanes) => height(lanes),
     };
-    let drawing = PictureCache::still().lesson_drawing(model, (WIDTH, height), false);
-    svg::write(&crate::aids::below_outcomes(model, drawing), Theme::Light)
+    svg::write(&drawing(model, (WIDTH, height), false), Theme::Light)
+}
+
+fn drawing(model: &Model, size: (f64, f64), is_vertical: bool) -> Drawing {
+    crate::aids::below_outcomes(model, PictureCache::still().lesson_drawing(model, size, is_vertical))
 }
 
 fn height(lanes: usize) -> f64 {

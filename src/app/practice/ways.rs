@@ -73,34 +73,7 @@ impl Drill {
     }
 }
 
-/// The terms that hold those words of a query which the titles lack; `None` if a word is in neither.
-pub fn matching<'t>(query: &str, titles: &str, terms: &[&'t str]) -> Option<Vec<&'t str>> {
-    let plain = |text: &str| text.to_lowercase().replace(['-', '–'], " ");
-    let (query, titles, mut found) = (plain(query), plain(titles), Vec::new());
-    for word in query.split_whitespace().filter(|word| !titles.contains(word)) {
-        let holds = |term: &&&str| plain(term).contains(word);
-        if !found.iter().any(|term| holds(&term)) {
-            found.push(*terms.iter().find(holds)?);
-        }
-    }
-    Some(found)
-}
-
-/// The kinds that a query finds, each with the terms that it matched or else its first.
-pub fn search(query: &str) -> Vec<(Kind, String)> {
-    let found = |(kind, drill): (Kind, &Drill)| {
-        let terms = Vec::from_iter(drill.says().split(',').map(str::trim));
-        let found = matching(query, &[kind.title(), kind.id(), of_all()].join(" "), &terms)?;
-        Some((kind, if found.is_empty() { terms[0].to_owned() } else { found.join(", ") }))
-    };
-    kinds().filter_map(found).collect()
-}
-
-/// Whether a query finds the mock exam.
-pub fn finds_exam(query: &str) -> bool {
-    matching(query, of_all(), &[translate(english!("drill.exam"))]).is_some()
-}
-
-fn of_all() -> &'static str {
-    translate(english!("drill.all"))
+/// The terms by which the map's search finds all of Practice, and those for the mock exam alone.
+pub fn common_terms() -> [&'static str; 2] {
+    [translate(english!("drill.all")), translate(english!("drill.exam"))]
 }

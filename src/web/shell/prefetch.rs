@@ -49,8 +49,10 @@ async fn load_all() -> bool {
 /// The content policy lets a worker start only from the server's script, so the workers are started now and kept.
 async fn load_tools() -> bool {
     code_field::preload();
-    if el("course-maker").raw().matches(":defined") != Ok(true) {
-        mount(&[el("script").attr("src", &format!("maker.js{}", texts::build()))]);
+    for (tag, script) in [("course-maker", "maker.js"), ("course-search", "search.js")] {
+        if el(tag).raw().matches(":defined") != Ok(true) {
+            mount(&[el("script").attr("src", &format!("{script}{}", texts::build()))]);
+        }
     }
     judge::preload().await
         && reading::preload().await

@@ -1,5 +1,6 @@
 //! The dialog *Share* of every screen: links and a frame for another page, each with a button that copies it.
 
+use lightcone_course::lesson::syllabus::Course;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlTextAreaElement;
@@ -66,6 +67,17 @@ pub fn preview(id: &str, lesson: &str) -> Option<String> {
     let base = address::base();
     let (folder, _) = base.rsplit_once('/').filter(|_| is_there && language::folder().is_none())?;
     Some(format!("{folder}/learn/{id}/"))
+}
+
+/// The same for a page that gives answers away, which a course with a title does not offer.
+pub fn notes(course: Course, id: &str) -> Option<String> {
+    preview(id, id).filter(|_| course.title.is_empty())
+}
+
+/// The address of the list of these pages, on the same terms.
+pub fn list_of_notes(course: Course) -> Option<String> {
+    let list = document().query_selector("link[rel=index]").ok()??.get_attribute("href");
+    list.filter(|_| course.title.is_empty() && language::folder().is_none())
 }
 
 /// A text under its label, and the button that copies it. The first button has the focus.

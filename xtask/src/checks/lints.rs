@@ -7,7 +7,7 @@ use super::native::{SWEEPS, UNITS};
 use super::parts::Size;
 use super::report::succeeds;
 use crate::counts::Counts;
-use crate::page::editor;
+use crate::page::bundle;
 use crate::page::module::{PACKAGES, SHARED_BUILD};
 use crate::tools::rust::WASM;
 use crate::{Done, say, shell, tools};
@@ -21,8 +21,8 @@ pub fn format() -> Done<Counts> {
 /// ESLint and tsc. Their configurations in `tests/browser` list the files that are exempt.
 pub fn javascript() -> Done<Counts> {
     tools::node::install()?;
-    // Where `tsconfig.json` looks for the types of CodeMirror.
-    editor::install(&shell::root().join("target").join(editor::FOLDER))?;
+    // Where `tsconfig.json` looks for the libraries' types.
+    bundle::ALL.iter().try_for_each(|bundle| bundle.install(&shell::root().join("target")))?;
     let run = |script: &str, arguments: &[&str]| -> Done<Counts> {
         let path = tools::node::script(script).ok_or_else(|| {
             format!("{script} is missing. Delete tests/browser/node_modules and try again.")

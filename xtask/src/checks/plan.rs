@@ -317,7 +317,11 @@ impl<'a> Plan<'a> {
             ["glossary.md"] | ["recaps", _] => {
                 self.modules("system", &["lessons", "course"]);
                 self.browser_file("learning");
+                if path == ["glossary.md"] {
+                    self.browser_file("search");
+                }
             }
+            ["search", _] => self.browser_file("search"),
             ["lib.rs" | "Cargo.toml"] => self.package("lightcone-www", file),
             ["course.txt"] => self.modules("system", &["own_lessons"]),
             ["teach.md" | "topics.txt"] => {

@@ -6,7 +6,7 @@ use lightcone_pack::kit::{Bundles, FILE, Kit};
 
 use super::files::Files;
 use super::module::Program;
-use super::{editor, texts};
+use super::{bundle, texts};
 use crate::shell::Scratch;
 use crate::{Done, say, shell};
 
@@ -24,7 +24,7 @@ const START: &str = "single.js";
 /// # Errors
 /// When a source cannot be read, or a script does not bundle.
 pub fn put(files: &mut Files, main: &Program, workers: &[(&str, Program)]) -> Done {
-    let single = editor::esbuild().map(|esbuild| bundles(esbuild, files, main, workers)).transpose()?;
+    let single = bundle::esbuild().map(|esbuild| bundles(esbuild, files, main, workers)).transpose()?;
     if single.is_none() {
         say::warning(
             "no Node: the page can pack a course for SCORM or as a zip, but not as a single HTML file.",
@@ -62,7 +62,7 @@ fn bundles(mut esbuild: Command, page: &Files, main: &Program, workers: &[(&str,
     let workers = fetched.into_iter().map(|(name, files)| Ok((name.to_owned(), (out.text(name)?, files))));
     Ok(Bundles {
         start: out.text(START)?,
-        inline: [editor::SCRIPT, MAKER].map(str::to_owned).into(),
+        inline: bundle::ALL.iter().map(bundle::Bundle::file).chain([MAKER.to_owned()]).collect(),
         workers: workers.collect::<Done<_>>()?,
     })
 }

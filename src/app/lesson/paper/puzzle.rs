@@ -46,6 +46,13 @@ pub(super) fn complete(mut printed: PrintedStep, spec: &Arc<PuzzleSpec>, print: 
     with_cures(printed, spec)
 }
 
+/// The same for a lesson's notes: the rules, a shortest win of this size, the bug, and the cures that hold.
+pub(super) fn noted(mut printed: PrintedStep, spec: &Arc<PuzzleSpec>, size: (f64, f64)) -> PrintedStep {
+    printed.text += &list(say!("paper.puzzle.rules"), spec.given.rules.iter().map(|it| it.sentence.clone()));
+    (printed.picture, printed.told) = (won_picture(spec, size), told(spec));
+    with_cures(printed, spec)
+}
+
 /// The same for a round that asks for a cure.
 fn cure(mut printed: PrintedStep, spec: &PuzzleSpec, print: Print) -> PrintedStep {
     let is_written = spec.round == Some(StepRound::Write);

@@ -8,11 +8,10 @@ use lightcone_course::lesson::syllabus;
 use super::dare::Welcome;
 use super::link_to;
 use crate::kit::el::{El, el};
-use crate::kit::language;
 use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::shell::host::Host;
-use crate::shell::next;
+use crate::shell::{next, share};
 
 pub(super) fn pitch(host: Host) -> El {
     el("div")
@@ -33,13 +32,14 @@ pub(super) fn ways(host: Host, welcome: Welcome) -> El {
         Some(first) => Some(link_to(host, &format!("#{}", first.id)).text(say!("front.first-lesson"))),
         None => Some(link(Route::Course(None), say!("front.learn"))),
     };
-    // Only some sites have the list of lessons, and it is in English: see `src/pack/previews.rs`.
-    let list = document().query_selector("link[rel=index]").ok().flatten();
-    let list = list.and_then(|it| it.get_attribute("href")).filter(|_| language::folder().is_none());
+    let to_notes = move || {
+        let list = share::list_of_notes(host.course.get());
+        Vec::from_iter(list.map(|to| el("a").attr("href", &to).text(say!("front.overview"))))
+    };
     let more = el("p")
         .shows(move || Vec::from_iter(way_in()))
         .child(link(Route::Teach(Teaching::Plan), say!("front.for-teachers")))
-        .maybe(list.map(|to| el("a").attr("href", &to).text(say!("front.overview"))));
+        .shows(to_notes);
     el("nav").class("play-ways").attr("aria-label", say!("front.ways")).children([
         way(Route::Step(puzzle::Address::default()), say!("front.do-step"), say!("front.step-says")),
         way(Route::Draw(None), say!("front.do-draw"), say!("front.drawing-says")),

@@ -34,7 +34,9 @@ pub fn sheet(page: Page) -> Vec<El> {
     let mut links = vec![(say!("share.link"), link)];
     if is_guided && !is_cluster {
         links.push((say!("share.step"), there));
-        links.extend(share::preview(id, id).map(|address| (say!("share.lesson"), address)));
+        links.extend(
+            share::notes(page.read(Model::course), id).map(|address| (say!("share.lesson"), address)),
+        );
     }
     if page.read(lightcone_app::lab::opening::is_shown) {
         links.push((say!("share.lecture"), address::whole(&opening::fragment(true))));

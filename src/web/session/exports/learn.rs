@@ -5,6 +5,7 @@
 use js_sys::{Array, Function, Object, Reflect, Uint8Array};
 use lightcone_analysis::practice::{Kind, Problem, Size};
 use lightcone_app::lab::debris::poster;
+use lightcone_app::paper::{PrintedChoice, PrintedLine, PrintedStep};
 use lightcone_app::puzzle::ladder::Ladder;
 use lightcone_app::puzzle::{Group, Puzzle};
 use lightcone_app::recap::Ending;
@@ -21,6 +22,9 @@ use crate::kit::split::{provide_all_scenes, split};
 
 /// The size in which an emblem is laid out, in pixels.
 const EMBLEM: (f64, f64) = (192.0, 128.0);
+
+/// The size of a step's picture in the notes, in pixels: that of the stage on a tall phone, so that one picture serves everywhere.
+const NOTE: (f64, f64) = (378.0, 460.0);
 
 /// The seed of the problem that is shown solved.
 const SEED: u64 = 4;
@@ -100,12 +104,15 @@ fn lesson(id: &str, text: &str, sizes: &[f64], read: &Function) -> Result<Object
         object([("id", id.into()), ("heading", (&step.heading).into()), ("text", (&step.text).into())])
     };
     let steps: Array = lesson.ids.all().iter().zip(steps).map(step).collect();
+    let kind = id.strip_prefix("practice-").and_then(Kind::named);
+    // A problem set's page explains its solved problem.
+    let noted = if kind.is_some() { 0 } else { lesson.lesson.steps.len() };
+    let notes: Array = (0..noted).filter_map(|place| paper::note(&lesson, place, NOTE)).map(note).collect();
     let after: Array = topic.prepared_by().iter().map(|topic| JsValue::from(topic.id)).collect();
     let puzzles = lesson.staging.iter().flat_map(|staging| &staging.puzzle);
     let bugs: Array =
         puzzles.map(|it| object([("name", (&it.result).into()), ("text", (&it.answer).into())])).collect();
     let main: Array = Ladder::new(vec![Group::of(&lesson)]).main().map(|it| unsolved(it, sizes)).collect();
-    let kind = id.strip_prefix("practice-").and_then(Kind::named);
     let problem = kind.map(|kind| Problem::generate(kind, Size::Small, SEED));
     Ok(object([
         ("id", id.into()),
@@ -113,6 +120,7 @@ fn lesson(id: &str, text: &str, sizes: &[f64], read: &Function) -> Result<Object
         ("title", (&lesson.lesson.title).into()),
         ("minutes", syllabus::minutes([topic]).into()),
         ("steps", steps.into()),
+        ("notes", notes.into()),
         ("after", after.into()),
         ("bugs", bugs.into()),
         ("puzzles", main.into()),
@@ -120,6 +128,31 @@ fn lesson(id: &str, text: &str, sizes: &[f64], read: &Function) -> Result<Object
         ("task", problem.as_ref().map(Problem::paper_instruction).into()),
         ("pictures", pictures(topic, lesson, problem.as_ref(), sizes).into()),
     ]))
+}
+
+/// A step with its answer: the `Note` of `xtask/src/page/learn/lessons.mjs`.
+fn note(step: PrintedStep) -> Object {
+    fn array<T: Into<JsValue>>(items: impl IntoIterator<Item = T>) -> JsValue {
+        items.into_iter().map(Into::<JsValue>::into).collect::<Array>().into()
+    }
+    let choice = |it: PrintedChoice| object([("text", it.text.into()), ("isRight", it.is_marked.into())]);
+    let line = |it: PrintedLine| {
+        object([("number", it.number.into()), ("text", it.text.into()), ("isMarked", it.is_marked.into())])
+    };
+    let matrix = step.matrix.map(|it| object([("rows", array(it.rows)), ("columns", array(it.columns))]));
+    object([
+        ("beats", array(step.beats.into_iter().map(|(sentence, _)| sentence))),
+        ("text", step.text.into()),
+        ("choices", array(step.choices.into_iter().map(choice))),
+        ("matrix", matrix.into()),
+        ("changes", array(step.changes)),
+        ("excerpt", array(step.excerpt.into_iter().map(line))),
+        ("result", step.told.result.into()),
+        ("answer", step.told.answer.into()),
+        ("picture", step.picture.into()),
+        ("caption", step.caption.into()),
+        ("tally", array(step.tally.into_iter().map(|(name, value)| [name, value].join(": ")))),
+    ])
 }
 
 /// What a player sees of a puzzle before the first move.

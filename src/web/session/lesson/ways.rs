@@ -1,18 +1,21 @@
-//! The links into Practice and the puzzles, for the map, the recaps and a lesson's summary.
+//! The links into Practice, the puzzles and the notes, for the map, the recaps and a lesson's summary.
 
 use lightcone_app::Model;
 use lightcone_app::next::Thing;
 use lightcone_app::practice::ways::{self, PUZZLES};
 use lightcone_app::puzzle::Address;
 use lightcone_app::route::Route;
-use lightcone_course::lesson::syllabus::challenges_after;
+use lightcone_course::lesson::syllabus::{self, challenges_after};
 
 use crate::kit::el::{El, el};
 use crate::kit::prelude::untrack;
 use crate::kit::words::say;
 use crate::screens::practice::{exam, link, to_kind};
 use crate::session::page::Page;
-use crate::shell::next;
+use crate::shell::{next, share};
+
+/// The id of the glossary's page below `learn/`.
+const GLOSSARY: &str = "glossary";
 
 /// How many links a summary has beside its button, with those to challenges and to an exercise.
 const MAX_LINKS: usize = 2;
@@ -42,9 +45,13 @@ fn rows([kinds, puzzles]: [Vec<El>; 2]) -> Vec<El> {
     [row(say!("ways.problems"), kinds), row(say!("ways.puzzles"), puzzles)].into_iter().flatten().collect()
 }
 
+/// The lesson whose last step is shown.
+fn ended(page: Page) -> Option<&'static str> {
+    page.read(|model| (model.guide().step + 1 == model.guide().ids().all().len()).then(|| model.lesson_id()))
+}
+
 fn after_step(page: Page) -> [Vec<El>; 2] {
-    let ended = page
-        .read(|model| (model.guide().step + 1 == model.guide().ids().all().len()).then(|| model.lesson_id()));
+    let ended = ended(page);
     let [mut kinds, mut puzzles] = after(page, ended.as_slice());
     let has_exercise = page.read(|model| model.guide().present().is_some_and(|step| step.exercise.is_some()));
     let taken = usize::from(has_exercise) + ended.map_or(0, |id| challenges_after(id).len());
@@ -56,7 +63,7 @@ fn after_step(page: Page) -> [Vec<El>; 2] {
 
 /// The rows of a lesson's last step; none in another step.
 pub fn of_step(page: Page) -> Vec<El> {
-    rows(after_step(page))
+    rows(after_step(page)).into_iter().chain(to_notes(page)).collect()
 }
 
 /// How many links those have.
@@ -71,19 +78,24 @@ pub fn of_recap(page: Page, lessons: &[&str]) -> Vec<El> {
     rows([kinds, puzzles])
 }
 
-/// The row of the whole map.
-pub fn of_map() -> Option<El> {
-    row(say!("ways.before-exam"), vec![link(None).text(say!("ways.all")), to_exam()])
+/// The row of the whole map. A listed course has no Practice.
+pub fn of_map(page: Page) -> Option<El> {
+    let course = page.read(Model::course);
+    let mut links =
+        if course.is_listed { Vec::new() } else { vec![link(None).text(say!("ways.all")), to_exam()] };
+    let pages = [(share::list_of_notes(course), say!("ways.notes")), (glossary(page), say!("ways.glossary"))];
+    links.extend(pages.into_iter().filter_map(|(to, name)| Some(el("a").attr("href", &to?).text(name))));
+    row(say!("ways.before-exam"), links)
 }
 
-/// What the map's search finds in Practice, as items of a list.
-pub fn found(query: &str) -> Vec<El> {
-    let item = |link: El, title: &str, second: &str| {
-        let lines = [el("span").class("number"), el("b").text(title), el("small").text(second)];
-        el("li").child(link.class("topic").children(lines))
-    };
-    let exam = ways::finds_exam(query).then(|| item(exam::link(""), say!("exam.title"), say!("exam.pitch")));
-    let kinds =
-        ways::search(query).into_iter().map(|(kind, terms)| item(to_kind(kind), kind.title(), &terms));
-    exam.into_iter().chain(kinds).collect()
+fn glossary(page: Page) -> Option<String> {
+    share::notes(page.read(Model::course), GLOSSARY)
+}
+
+/// The row that leads from a lesson's last step to its notes, and to the glossary.
+fn to_notes(page: Page) -> Option<El> {
+    let id = ended(page).filter(|id| !page.is_embedded && syllabus::find(id).is_some())?;
+    let notes = el("a").attr("href", &share::notes(page.read(Model::course), id)?).text(say!("ways.notes"));
+    let glossary = glossary(page).map(|to| el("a").attr("href", &to).text(say!("ways.glossary")));
+    Some(el("p").class("to-notes").child(notes).maybe(glossary))
 }

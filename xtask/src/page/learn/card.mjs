@@ -2,7 +2,7 @@
 
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
-import { escape } from "./html.mjs";
+import { escape } from "./markup.mjs";
 
 const ROOT = new URL("../../../../", import.meta.url);
 const require = createRequire(new URL("tests/browser/package.json", ROOT));

@@ -1,10 +1,14 @@
-/*! A lesson's page, and the list of these pages. They have no script. `src/pack/previews.rs` adds the Open Graph tags from a page's title
- * and description, and the address of its link to the list. */
+/*! A lesson's page, the glossary's, and their list. They have no script. `src/pack/previews.rs` adds the Open Graph tags from a page's
+ * title and description, and the address of its link to the list. */
 
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
+import { sections, terms } from "./glossary.mjs";
+import { escape, image, link } from "./markup.mjs";
+import { notes } from "./notes.mjs";
 
 /** @typedef {import("./lessons.mjs").Lesson} Lesson */
+/** @typedef {import("./glossary.mjs").Placed} Placed */
 
 const STYLE = readFileSync(new URL("style.css", import.meta.url), "utf8");
 const POLICY = `default-src 'none'; style-src 'self' 'sha256-${createHash("sha256").update(STYLE).digest("base64")}'; img-src 'self'; base-uri 'none'; form-action 'none'`;
@@ -34,9 +38,6 @@ const TAUGHT_IN = {
 
 /** Search engines and chats cut a description at about this length. */
 const DESCRIPTION = 200;
-
-/** @param {string} text */
-export const escape = (text) => text.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll(">", "&gt;").replaceAll('"', "&quot;");
 
 /**
  * The rows of the card on which a lesson ends: the HTML of each value, by its label.
@@ -137,42 +138,22 @@ export function about(lesson) {
   return { group: "Lessons", kind: `Interactive lesson · ${minutes} min`, subtitle: title, claim, way: [id, "Start the lesson"], after: [] };
 }
 
-/**
- * A link into the site. Other lessons open there, since a teacher's course may lack their pages.
- *
- * @param {string} address
- * @param {string} html
- */
-const link = (address, html) => `<a href="#${address}">${html}</a>`;
-
 /** @param {string} title @param {string} tag @param {string[]} items */
 const list = (title, tag, items = []) =>
   items.length > 0 ? `<section><h2>${title}</h2><${tag}>${items.map((item) => `<li>${item}</li>`).join("\n")}</${tag}></section>` : "";
 
 /**
- * A picture that is one image to a screen reader, and whose title and description stay.
- *
- * @param {string} svg
- * @param {string} name its class
- * @param {string} label for an emblem, which has none
- */
-const image = (svg, name, label) =>
-  svg
-    .replace(/ role="graphics-symbol img"><title>[^<]*<\/title>/g, ">")
-    .replace(/role="graphics-document document" aria-label="([^"]*)"/, (_, own) => `class="${name}" role="img" aria-label="${own || escape(label)}"`);
-
-/**
  * @param {Lesson} lesson with a picture for each of `sizes`
  * @param {Lesson[]} all
+ * @param {Placed[]} entries the glossary's
  * @param {string} sheet the name of the site's style sheet
  * @param {Record<string, string>} words the site's texts
  */
-export function page(lesson, all, sheet, words) {
+export function page(lesson, all, entries, sheet, words) {
   const { kind, subtitle, claim, caption, way, after, sources: own } = about(lesson);
   const before = after.map((id) => all.find((it) => it.id === id));
   const card = summary(lesson);
   const sources = own ?? card.Sources ?? [...new Set(before.flatMap((it) => summary(it).Sources ?? []))];
-  const steps = before.length > 0 ? [] : lesson.steps.map(({ id, heading }) => link(`${lesson.id}/${id}`, heading.replace(/<\/?a\b[^>]*>/g, "")));
   const [wide, tall] = lesson.pictures;
   const pictures = wide === tall ? image(wide, "is-only", lesson.term) : image(wide, "is-wide", lesson.term) + image(tall, "is-tall", lesson.term);
   const main = `<main class="learn">
@@ -184,9 +165,10 @@ export function page(lesson, all, sheet, words) {
 <a class="learn-way" href="#${way[0]}">${way[1]} →</a>
 </div>
 <figure>${pictures}${caption ? `<figcaption>${caption}</figcaption>` : ""}</figure>
+${notes(lesson, lesson.bugs.length > 0 ? "step" : lesson.id)}
+${terms(lesson, entries)}
 <div class="learn-more">
 ${list("Rules", "ol", lesson.puzzle?.rules)}
-${list("Steps", "ol", steps)}
 ${list(lesson.lab ? "Lessons" : "Learn it first", "ul", before.map((it) => link(it.id, escape(it.term))))}
 <div>${Object.entries(card).filter(([label]) => !["Claim", "Sources"].includes(label)).map(([label, values]) => list(label, "ul", values)).join("")}</div>
 ${list("Sources", "ul", sources)}
@@ -194,9 +176,32 @@ ${list("Sources", "ul", sources)}
 </main>`;
   const part = lesson.puzzle ?? lesson.lab;
   const partOf = part ? `<meta name="lightcone-part-of" content="${part.lesson}">` : "";
-  const mark = `${partOf}<meta name="lightcone-lesson" content="${createHash("sha256").update(lesson.file).digest("hex").slice(0, 16)}">`;
-  const foot = ` <a data-learn hidden>${escape(words["front.overview"])}</a>`;
-  return whole({ site: "../../", title: lesson.term, claim, mark, main, foot }, sheet, words);
+  return whole({ site: "../../", title: lesson.term, claim, mark: partOf + madeFrom(lesson.file), main, foot: toList(words) }, sheet, words);
+}
+
+/** By this tag packing removes a page whose file has been edited. @param {Buffer} file */
+const madeFrom = (file) => `<meta name="lightcone-lesson" content="${createHash("sha256").update(file).digest("hex").slice(0, 16)}">`;
+
+/** @param {Record<string, string>} words */
+const toList = (words) => ` <a data-learn hidden>${escape(words["front.overview"])}</a>`;
+
+/** What the glossary's page says of itself. */
+const GLOSSARY = "The terms of distributed systems, each with its meaning, its other names, and the lessons that teach it.";
+
+/**
+ * @param {Placed[]} entries
+ * @param {Buffer} file from which they were read
+ * @param {string} sheet the name of the site's style sheet
+ * @param {Record<string, string>} words the site's texts
+ */
+export function glossary(entries, file, sheet, words) {
+  const title = words["ways.glossary"];
+  const main = `<main class="learn learn-list">
+<div class="learn-lead"><h1>${escape(title)}</h1><p class="learn-claim">${GLOSSARY}</p></div>
+${sections(entries)}
+</main>`;
+  const mark = `<meta name="lightcone-source" content="glossary.md">${madeFrom(file)}`;
+  return whole({ site: "../../", title, claim: GLOSSARY, mark, main, foot: toList(words) }, sheet, words);
 }
 
 /**
@@ -208,13 +213,13 @@ ${list("Sources", "ul", sources)}
  */
 export function index(all, sheet, words) {
   /** @type {Record<string, string[]>} */
-  const groups = {};
+  const groups = { "To look up": [`<li class="learn-entry"><a href="glossary/">${escape(words["ways.glossary"])}</a><p>${GLOSSARY}</p></li>\n`] };
   for (const lesson of all) {
     const { group, claim } = about(lesson);
     (groups[group] ??= []).push(`<li class="learn-entry"><a href="${lesson.id}/">${escape(lesson.term)}</a><p>${description(claim)}</p></li>\n`);
   }
   const title = words["front.overview"];
-  const claim = "What goes wrong in distributed systems, and what helps. Each page has a claim and a picture, and leads into the simulator.";
+  const claim = "What goes wrong in distributed systems, and what helps. A lesson's page has its notes with their pictures and answers, and leads into the simulator.";
   const main = `<main class="learn learn-list">
 <div class="learn-lead"><h1>${escape(title)}</h1><p class="learn-claim">${claim}</p></div>
 ${Object.entries(groups).map(([group, entries]) => `<section class="learn-group"><h2>${group}</h2><ul>\n${entries.join("")}</ul></section>`).join("\n")}

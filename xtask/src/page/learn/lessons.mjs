@@ -7,12 +7,28 @@ import { join } from "node:path";
 /** @typedef {{ title: string, lesson: string, caption: string, pictures: string[] }} Lab its opening scene, in plain text and SVG */
 
 /**
+ * @typedef {object} Note a step of the teacher's key. Its texts are safe HTML, but for those marked plain
+ * @property {string[]} beats
+ * @property {string} text
+ * @property {{ text: string, isRight: boolean }[]} choices
+ * @property {{ rows: string[], columns: string[] }} [matrix] the plain headings around the choices
+ * @property {string[]} changes that solve its goal, plain
+ * @property {{ number: number, text: string, isMarked: boolean }[]} excerpt of its program, plain
+ * @property {string} result the heading of what the run has shown
+ * @property {string} answer what stands below that
+ * @property {string} picture as SVG, or nothing
+ * @property {string} caption plain
+ * @property {string[]} tally plain
+ */
+
+/**
  * @typedef {object} Lesson
  * @property {string} id
  * @property {string} term its textbook title
  * @property {string} title its own title
  * @property {number} minutes
  * @property {{ id: string, heading: string, text: string }[]} steps with safe HTML
+ * @property {Note[]} notes one for each step, or none
  * @property {string[]} after the lessons that prepare for a challenge
  * @property {{ name: string, text: string }[]} bugs what is said once each puzzle is solved, as safe HTML
  * @property {Puzzle[]} puzzles those of the main path
@@ -108,12 +124,12 @@ export async function readLessons(site, sizes) {
     const lesson = { ...(await read(id, new TextDecoder().decode(file))), file };
     lessons.push(lesson);
     for (const puzzle of lesson.puzzles) {
-      lessons.push({ ...lesson, id: `step-${puzzle.id}`, term: puzzle.title, steps: [], pictures: puzzle.pictures, puzzle: { ...puzzle, lesson: id } });
+      lessons.push({ ...lesson, id: `step-${puzzle.id}`, term: puzzle.title, steps: [], notes: [], pictures: puzzle.pictures, puzzle: { ...puzzle, lesson: id } });
     }
   }
   // `debris` alone may be the id of a teacher's lesson.
   const id = "lab-debris";
   /** @type {Lab} */
   const lab = program.learn_lab("latency", Float64Array.from(sizes(id).flat()));
-  return [{ ...lessons.find((it) => it.id === lab.lesson), id, term: lab.title, steps: [], pictures: lab.pictures, lab }, ...lessons];
+  return [{ ...lessons.find((it) => it.id === lab.lesson), id, term: lab.title, steps: [], notes: [], pictures: lab.pictures, lab }, ...lessons];
 }

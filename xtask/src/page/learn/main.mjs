@@ -2,8 +2,10 @@
 
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { readGlossary } from "../../../../www/search/glossary.js";
 import { card } from "./card.mjs";
-import { about, index, page, sizes } from "./html.mjs";
+import { placed } from "./glossary.mjs";
+import { about, glossary, index, page, sizes } from "./html.mjs";
 import { hashed, readLessons } from "./lessons.mjs";
 
 /** The lesson whose picture, a light cone, stands for the whole site. */
@@ -26,8 +28,11 @@ try {
   write("picture.png", await card(words["front.title"], "A free course in a simulator", cone));
   const sheet = hashed(site, "style", "css");
   write("index.html", index(lessons, sheet, words));
+  const file = readFileSync(join(site, "glossary.md"));
+  const entries = placed(readGlossary(String(file)), lessons);
+  write("glossary/index.html", glossary(entries, file, sheet, words));
   for (const lesson of lessons) {
-    write(`${lesson.id}/index.html`, page(lesson, lessons, sheet, words));
+    write(`${lesson.id}/index.html`, page(lesson, lessons, entries, sheet, words));
     write(`${lesson.id}/picture.png`, await card(lesson.term, about(lesson).kind, lesson.pictures[0]));
   }
 } catch (error) {

@@ -2,9 +2,9 @@
 //! A listed course has a tile for each of its lessons, and nothing else.
 
 mod module;
+mod search;
 
 use lightcone_app::next::{Thing, path};
-use lightcone_app::practice::ways::matching;
 use lightcone_app::route::Route;
 use lightcone_app::{Model, Way, tiles, titles};
 use lightcone_course::lesson::FIRST_STEP;
@@ -15,9 +15,9 @@ use lightcone_engine::base::TrueTime;
 use lightcone_engine::sim::Icon;
 use lightcone_words::translate;
 
+use self::search::Search;
 use crate::kit::dom;
 use crate::kit::el::{El, button, el};
-use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::session::code::exercise;
 use crate::session::lesson::ways;
@@ -35,39 +35,25 @@ const MAX_ICONS: usize = 3;
 /// The course map.
 pub fn course(page: Page) -> El {
     let course = page.read(Model::course);
-    let query = RwSignal::new(String::new());
-    let is_whole = move || query.with(|query| query.trim().is_empty());
-    let search = el("input")
-        .attrs(&[
-            ("type", "search"),
-            ("aria-label", say!("map.search")),
-            ("placeholder", if course.is_listed { say!("map.search") } else { say!("map.search-hint") }),
-        ])
-        .on("input", move |event: web_sys::Event| query.set(event_target_value(&event)));
+    let search = Search::new(course);
     let title = el("h1").attr("tabindex", "-1").text(title(course));
-    let summary = el("p").attr("role", "status").text_by(move || query.with(|query| summary(page, query)));
-    let parts = move || {
-        query.with(|query| {
-            let parts = course.parts.iter().enumerate().filter_map(|(nth, it)| match it.id {
-                Part::DROPPED if course.is_assignment() => None,
-                "" => listed_part(page, nth, it, query),
-                _ => part(page, nth, it, query),
-            });
-            parts.chain(shelf(page, course, query)).collect()
-        })
-    };
-    let main = el("main")
-        .class("course-main")
-        .child(el("div").class("course-head").child(title.clone()).child(summary).child(search))
-        .maybe(super::path::heading(page).map(|head| head.has_by("hidden", move || !is_whole())))
+    let head = el("div").class("course-head").child(title.clone()).child(el("p").text(&summary(page)));
+    let parts = course.parts.iter().enumerate().filter_map(|(nth, it)| match it.id {
+        Part::DROPPED if course.is_assignment() => None,
+        "" => Some(listed_part(page, nth, it)),
+        _ => part(page, nth, it),
+    });
+    let parts = parts.chain(shelf(page, course));
+    let map = el("div")
+        .has_by("hidden", move || search.is_asked())
+        .maybe(super::path::heading(page))
         .child(super::points::of_course(page))
-        .maybe((!course.is_listed).then(|| module::view(page).has_by("hidden", move || !is_whole())))
-        .maybe(
-            ways::of_map().filter(|_| !course.is_listed).map(|row| row.has_by("hidden", move || !is_whole())),
-        )
-        .shows(move || query.with(|query| practice(course, query).into_iter().collect()))
-        .child(el("div").class(if course.is_listed { "parts is-listed" } else { "parts" }).shows(parts))
-        .maybe((!course.is_listed).then(|| extras(page).has_by("hidden", move || !is_whole())));
+        .maybe((!course.is_listed).then(|| module::view(page)))
+        .maybe(ways::of_map(page))
+        .child(el("div").class(if course.is_listed { "parts is-listed" } else { "parts" }).children(parts))
+        .maybe((!course.is_listed).then(|| extras(page)));
+    let (field, results) = search.view();
+    let main = el("main").class("course-main").child(head.child(field)).child(results).child(map);
     dom::start_at(title.raw());
     main
 }
@@ -77,19 +63,9 @@ pub fn title(course: Course) -> &'static str {
     if course.title.is_empty() { say!("map.title") } else { course.title }
 }
 
-/// How long the course takes and how much of it is done, or what a search has found.
-fn summary(page: Page, query: &str) -> String {
+/// How long the course takes and how much of it is done.
+fn summary(page: Page) -> String {
     let course = page.read(Model::course);
-    let all = course.topics().count();
-    if !query.trim().is_empty() {
-        let lessons = course.topics().filter(|topic| found(topic, query).is_some()).count();
-        let says = say!("map.found", n = lessons, all);
-        return match in_practice(course, query).len() {
-            0 if lessons == 0 => say!("map.none").to_owned(),
-            0 => says,
-            n => format!("{says} {}", say!("map.found-practice", n)),
-        };
-    }
     if !course.is_listed {
         let minutes: usize = path::module().iter().map(path::PathPart::minutes).sum();
         return say!("map.module", minutes);
@@ -121,30 +97,6 @@ fn way(page: Page, topic: &Topic) -> Way {
     page.read(|model| model.guide().progress.credited_way(topic.id))
 }
 
-/// The second line of a lesson that has all words of the query: its subtitle, or else the terms that hold them.
-fn found(topic: &Topic, query: &str) -> Option<String> {
-    let subtitle = tiles::subtitle(topic);
-    let titles = format!("{} {subtitle}", titles::term(topic));
-    let terms = matching(
-        query,
-        &titles,
-        &Vec::from_iter(module::incident_of(topic.id).into_iter().chain(topic.terms())),
-    )?;
-    Some(if terms.is_empty() { subtitle } else { terms.join(", ") })
-}
-
-/// What a query finds in Practice. A listed course has only its lessons.
-fn in_practice(course: Course, query: &str) -> Vec<El> {
-    if course.is_listed || query.trim().is_empty() { Vec::new() } else { ways::found(query) }
-}
-
-/// The same as a section, if it finds anything.
-fn practice(course: Course, query: &str) -> Option<El> {
-    let rows = in_practice(course, query);
-    let section = el("section").class("found-practice").child(el("h2").text(say!("practise.title")));
-    (!rows.is_empty()).then(|| section.child(el("ul").children(rows)))
-}
-
 /// A link to a lesson: to where it was left, or to its start if it is done.
 fn link(id: &str, class: &str, way: &Way) -> El {
     let to = if way.is_done() { format!("#{id}/{FIRST_STEP}") } else { format!("#{id}") };
@@ -164,7 +116,7 @@ fn state(topic: &Topic, way: &Way) -> El {
 }
 
 /// A lesson's tile, with its number and a second line.
-fn tile(page: Page, nth: usize, topic: &Topic, second: &str) -> El {
+fn tile(page: Page, nth: usize, topic: &Topic) -> El {
     let way = way(page, topic);
     let picture = match topic.emblem() {
         Some((icon, mut widget)) => {
@@ -183,7 +135,7 @@ fn tile(page: Page, nth: usize, topic: &Topic, second: &str) -> El {
     tile.child(el("span").class("number").text(&nth.to_string()))
         .child(el("span").class("emblem").attr("aria-hidden", "true").html(&picture))
         .child(el("b").text(titles::term(topic)))
-        .child(el("small").text(second))
+        .child(el("small").text(&tiles::subtitle(topic)))
         .child(state(topic, &way))
 }
 
@@ -198,58 +150,54 @@ fn nodes(page: Page, id: &str) -> Vec<Icon> {
     }
 }
 
-/// A part of a listed course, with a tile for each of its lessons that the query finds, if there are any.
-fn listed_part(page: Page, nth: usize, part: &Part, query: &str) -> Option<El> {
+/// A part of a listed course, with a tile for each of its lessons.
+fn listed_part(page: Page, nth: usize, part: &Part) -> El {
     let course = page.read(Model::course);
     let numbered = |topic: &Topic| {
-        let (second, place) = (found(topic, query)?, course.topics().position(|it| it.id == topic.id)?);
-        Some(el("li").child(tile(page, place + 1, topic, &second)))
+        let place = course.topics().position(|it| it.id == topic.id)?;
+        Some(el("li").child(tile(page, place + 1, topic)))
     };
-    let tiles: Vec<El> = part.topics.iter().filter_map(numbered).collect();
-    let section = el("section").attr("data-part", &(nth % PARTS.len()).to_string());
-    let section = section.child(el("h2").text(titles::part(part)));
-    (!tiles.is_empty()).then(|| section.child(el("ol").class("lesson-tiles").children(tiles)))
+    el("section")
+        .attr("data-part", &(nth % PARTS.len()).to_string())
+        .child(el("h2").text(titles::part(part)))
+        .child(el("ol").class("lesson-tiles").children(part.topics.iter().filter_map(numbered)))
 }
 
-/// A lesson's row, if the query finds it.
-fn row(page: Page, topic: &Topic, query: &str) -> Option<El> {
-    let (second, way) = (found(topic, query)?, way(page, topic));
+fn row(page: Page, topic: &Topic) -> El {
+    let way = way(page, topic);
     let link = link(topic.id, if topic.is_core { "topic is-core" } else { "topic" }, &way)
         .child(el("span").class("number"))
         .child(el("b").text(titles::term(topic)))
-        .child(el("small").text(&second))
+        .child(el("small").text(&tiles::subtitle(topic)))
         .child(state(topic, &way));
-    Some(el("li").child(link))
+    el("li").child(link)
 }
 
-/// The shelf with those of its lessons that the query finds, if there are any. A query unfolds it.
-fn shelf(page: Page, course: Course, query: &str) -> Option<El> {
-    let shelved = course.topics().filter(|topic| topic.is_shelved());
-    let rows: Vec<El> = shelved.filter_map(|topic| row(page, topic, query)).collect();
+/// The folded shelf, if the course has lessons on it.
+fn shelf(page: Page, course: Course) -> Option<El> {
+    let rows: Vec<El> =
+        course.topics().filter(|topic| topic.is_shelved()).map(|topic| row(page, topic)).collect();
     let says = el("small").text(say!("map.shelf-says"));
     let title = el("summary").child(el("b").text(say!("map.shelf"))).text(" ").child(says);
-    let shelf = el("details").class("shelf").child(title);
-    let shelf = if query.trim().is_empty() { shelf } else { shelf.attr("open", "") };
-    (!rows.is_empty()).then(|| shelf.child(el("ul").children(rows)))
+    (!rows.is_empty()).then(|| el("details").class("shelf").child(title).child(el("ul").children(rows)))
 }
 
-/// A part with those of its lessons that the query finds, if there are any. Without a query, those of the path stand above.
-fn part(page: Page, nth: usize, part: &Part, query: &str) -> Option<El> {
+/// A part with those of its lessons that stand neither above, on the path, nor on the shelf, if there are any.
+fn part(page: Page, nth: usize, part: &Part) -> Option<El> {
     let with_remove = |topic: &Topic| {
-        let (row, id) = (row(page, topic, query)?, topic.id);
+        let id = topic.id;
         let remove = (part.id == Part::DROPPED).then(|| {
             let remove = button("link", move || own_lessons::remove(page, id)).text(say!("own.remove"));
             remove.attr("aria-label", &say!("own.remove-this", title = topic.term))
         });
-        Some(row.maybe(remove))
+        row(page, topic).maybe(remove)
     };
-    let is_above = |topic: &Topic| part.id != Part::DROPPED && query.trim().is_empty() && topic.is_on_path();
+    let is_above = |topic: &Topic| part.id != Part::DROPPED && topic.is_on_path();
     let shown = part.topics.iter().filter(|topic| !topic.is_shelved() && !is_above(topic));
-    let rows: Vec<El> = shown.filter_map(with_remove).collect();
+    let rows: Vec<El> = shown.map(with_remove).collect();
     // Only the built-in parts have a recap.
     let recap = Recap::all().find(|recap| recap.id() == part.id);
     let title = el("h2").text(match part.id {
-        _ if !query.trim().is_empty() => titles::part(part),
         "networks" => say!("map.more-networks"),
         "time" => say!("map.more-time"),
         "agreement" => say!("map.more-agreement"),
@@ -257,7 +205,7 @@ fn part(page: Page, nth: usize, part: &Part, query: &str) -> Option<El> {
     });
     let section = el("section").attr("data-part", &(nth % PARTS.len()).to_string()).child(title);
     let section = if part.id == Part::DROPPED { section.class("is-dropped") } else { section };
-    let recap = recap.filter(|_| query.trim().is_empty()).map(|recap| {
+    let recap = recap.map(|recap| {
         el("a")
             .class("to-recap")
             .attr("href", &Route::Course(Some(recap)).to_fragment())

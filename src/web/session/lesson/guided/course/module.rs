@@ -35,12 +35,6 @@ fn story(part: &PathPart) -> [&'static str; 2] {
     }
 }
 
-/// The name of the incident that a lesson has, for the search.
-pub(super) fn incident_of(lesson: &str) -> Option<&'static str> {
-    let parts = path::parts();
-    parts.iter().find(|part| part.incident.is_some_and(|(own, _)| own == lesson)).map(|part| story(part)[0])
-}
-
 fn part(page: Page, nth: usize, part: &PathPart) -> El {
     let number = part.incident.map(|_| el("i").text(&(nth + 1).to_string()));
     let to = match part.incident {

@@ -1,0 +1,191 @@
+//! The map's search: its field, and the element `course-search`, which `www/search` defines and which is loaded at first use.
+//!
+//! `www/search/main.js` lists what passes between the two. This end says what is searched, and fetches the texts.
+
+use std::cell::{Cell, RefCell};
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+use js_sys::Reflect;
+use lightcone_app::practice::ways;
+use lightcone_app::{tiles, titles};
+use lightcone_course::lesson::syllabus::{self, Course, Topic, puzzle_sets};
+use wasm_bindgen::JsCast;
+use wasm_bindgen_futures::spawn_local;
+use web_sys::{Element, Event};
+
+use crate::kit::el::{El, el, mount};
+use crate::kit::prelude::*;
+use crate::kit::words::{self, say};
+use crate::kit::{dom, texts};
+use crate::screens::practice::{exam, to_kind};
+use crate::shell::library;
+
+/// The element's script and the glossary, beside the page.
+const SCRIPT: &str = "search.js";
+const GLOSSARY: &str = "glossary.md";
+
+/// The texts that the script shows.
+const WORDS: [&str; 10] = [
+    "search.partial",
+    "search.count",
+    "search.nothing",
+    "search.unknown",
+    "search.also",
+    "search.lessons",
+    "search.step",
+    "search.summary",
+    "search.puzzles",
+    "practise.title",
+];
+
+thread_local! {
+    /// The query whose result was followed last. The next map opens with it.
+    static FOLLOWED: RefCell<String> = RefCell::default();
+}
+
+/// The search of one map.
+#[derive(Clone, Copy)]
+pub(super) struct Search {
+    course: Course,
+    query: RwSignal<String>,
+}
+
+/// The element, and what has come for it.
+struct Results {
+    course: Course,
+    element: Element,
+    /// The lessons' texts by their ids, and the glossary by its file's name.
+    texts: RefCell<BTreeMap<&'static str, String>>,
+    /// How many texts are on their way.
+    awaited: Cell<usize>,
+    /// Whether the script has come, or is on its way.
+    is_requested: Cell<bool>,
+}
+
+impl Search {
+    pub(super) fn new(course: Course) -> Self {
+        Self { course, query: RwSignal::new(FOLLOWED.take()) }
+    }
+
+    /// Whether the results stand in the map's place.
+    pub(super) fn is_asked(self) -> bool {
+        self.query.with(|query| !query.trim().is_empty())
+    }
+
+    /// The field, and the results.
+    pub(super) fn view(self) -> (El, El) {
+        let Self { course, query } = self;
+        let follow = move |event: Event| {
+            let target = event.target().and_then(|it| it.dyn_into::<Element>().ok());
+            if target.and_then(|it| it.closest("a").ok()?).is_some() {
+                FOLLOWED.set(query.get_untracked());
+            }
+        };
+        let element = el("course-search")
+            .attr("data-words", &WORDS.map(|name| [name, words::text(name)].join(": ")).join("\n"))
+            .attr_by("data-query", move || self.is_asked().then(|| query.get()))
+            .text(say!("search.loading"))
+            .on("click", follow);
+        let results = Rc::new(Results {
+            course,
+            element: element.raw().clone(),
+            texts: RefCell::default(),
+            awaited: Cell::new(0),
+            is_requested: Cell::new(false),
+        });
+        if untrack(|| self.is_asked()) {
+            results.load();
+        }
+        let hint = if course.is_listed { say!("map.search") } else { say!("map.search-hint") };
+        let field = el("input")
+            .attrs(&[("type", "search"), ("aria-label", say!("map.search")), ("placeholder", hint)])
+            .attr("value", &query.get_untracked())
+            .on("input", move |event: Event| {
+                query.set(event_target_value(&event));
+                results.load();
+            });
+        (field, element)
+    }
+}
+
+impl Results {
+    /// Asks for all that has not come and is not on its way. Titles and the glossary are searched while the lessons load.
+    fn load(self: &Rc<Self>) {
+        self.request_script();
+        if self.awaited.get() > 0 {
+            return;
+        }
+        let names = std::iter::once(GLOSSARY).chain(lessons(self.course).into_iter().map(|topic| topic.id));
+        let lacking = Vec::from_iter(names.filter(|name| !self.texts.borrow().contains_key(name)));
+        self.awaited.set(lacking.len());
+        for name in lacking {
+            let own = Rc::clone(self);
+            spawn_local(async move {
+                let text =
+                    if name == GLOSSARY { texts::fetch(name).await } else { library::text(name).await };
+                own.texts.borrow_mut().extend(text.ok().map(|text| (name, text)));
+                own.awaited.set(own.awaited.get() - 1);
+                if name == GLOSSARY || own.awaited.get() == 0 {
+                    own.hand_over();
+                }
+            });
+        }
+    }
+
+    fn request_script(self: &Rc<Self>) {
+        let is_defined = |element: &Element| element.matches(":defined") == Ok(true);
+        if is_defined(&self.element) || self.is_requested.replace(true) {
+            return;
+        }
+        let script = el("script").attr("src", &format!("{SCRIPT}{}", texts::build()));
+        let (failed, element) = (Rc::clone(self), self.element.clone());
+        dom::listen(script.raw(), "error", move |_: Event| {
+            failed.is_requested.set(false);
+            failed.element.set_text_content(Some(say!("search.absent")));
+        });
+        dom::listen(script.raw(), "load", move |_: Event| {
+            if !is_defined(&element) {
+                element.set_text_content(Some(say!("search.unbuilt")));
+            }
+        });
+        mount(&[script]);
+    }
+
+    /// Gives the element the `Sources` of `www/search/index.js`.
+    fn hand_over(&self) {
+        let texts = self.texts.borrow();
+        let text = |name: &str| texts.get(name).map_or("", String::as_str);
+        let row = |kind: &str, id: &str, title: &str, terms: &str, text: &str| {
+            [kind, id, title, terms, text].map(str::to_owned).to_vec()
+        };
+        let mut rows = vec![row("glossary", "", "", "", text(GLOSSARY))];
+        for topic in lessons(self.course) {
+            // Outside a list, a puzzle opens on Step's ladder.
+            let is_set = self.course.find(topic.id).is_none() && puzzle_sets::ALL.contains(topic);
+            let terms = Vec::from_iter(topic.terms()).join(", ") + ", " + &tiles::subtitle(topic);
+            let kind = if is_set { "puzzles" } else { "lesson" };
+            rows.push(row(kind, topic.id, titles::term(topic), &terms, text(topic.id)));
+        }
+        if !self.course.is_listed {
+            let [of_all, of_exam] = ways::common_terms();
+            let address = |link: El| link.raw().get_attribute("href").unwrap_or_default();
+            rows.push(row("practice", &address(exam::link("")), say!("exam.title"), of_exam, of_all));
+            for (kind, drill) in ways::kinds() {
+                rows.push(row("practice", &address(to_kind(kind)), kind.title(), drill.says(), of_all));
+            }
+        }
+        let json = serde_json::to_string(&rows).unwrap_or_default();
+        let _ = Reflect::set(&self.element, &"sources".into(), &json.into());
+        let _ = self.element.set_attribute("data-loaded", &texts.len().to_string());
+    }
+}
+
+/// The lessons that are searched. A listed course has only its own.
+fn lessons(course: Course) -> Vec<&'static Topic> {
+    let beside = syllabus::challenges().chain(&puzzle_sets::ALL).chain([&syllabus::ENDING]);
+    course
+        .topics()
+        .chain(beside.filter(|topic| !course.is_listed && course.find(topic.id).is_none()))
+        .collect()
+}

@@ -1,0 +1,111 @@
+/*! The search of the course's map: what it finds, what it quotes, and where it leads. */
+
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { DIST, pageTest } from "./harness.mjs";
+import { eventually } from "./waiting.mjs";
+
+const MAP = { guided: true, hash: "#course", waitFor: ".module", viewport: { width: 390, height: 664 } };
+
+/** @param {string} name */
+const text = (name) => readFileSync(join(DIST, name), "utf8");
+
+/** Each line of `search.txt`: the results of which one must be among the first two, and its queries. */
+const EXPECTED = readFileSync(new URL("search.txt", import.meta.url), "utf8").split("\n").filter((line) => /^\w/.test(line)).flatMap((line) => {
+  const [places, queries] = line.split(/: (.*)/);
+  return queries.split(" | ").map((query) => ({ query, places: places.split(" ") }));
+});
+
+/** Each form and synonym of the glossary, with its term and the places that it names. */
+const NAMES = text("glossary.md").split(/^- (?=\*)/m).slice(1).flatMap((entry) => {
+  const row = (pattern) => pattern.exec(entry)?.[1].replaceAll("*", "").split(", ") ?? [];
+  const [forms, places] = [row(/^(.*?): /), row(/- See: (.*)/)];
+  return [...forms, ...row(/- Also: (.*)/)].map((name) => ({ name, term: forms[0], places }));
+});
+
+/** Types a query, and waits until all lessons are searched. */
+async function search(page, query) {
+  await page.getByRole("searchbox").fill(query);
+  await page.locator("course-search").getByText(/^(Results: \d+\.|Nothing was found\..*name for it\.)( The course.*)?$/).waitFor();
+}
+
+/** What the page shows for each query. */
+const results = (page, queries) =>
+  page.locator("course-search").evaluate((element, queries) => {
+    const links = (within, selector) => [...within.querySelectorAll(selector)].map((link) => link.getAttribute("href").slice(1));
+    return queries.map((query) => {
+      element.setAttribute("data-query", query);
+      const terms = [...element.querySelectorAll("dt")].map((term) => term.textContent);
+      const firsts = [...element.querySelectorAll("section > ul > li:nth-child(-n + 2)")].flatMap((item) => links(item, "a"));
+      return { terms, firsts, all: links(element, "a"), says: element.textContent };
+    });
+  }, queries);
+
+pageTest("every name in the glossary finds its definition and where it is taught, and the source texts' terms their lessons", MAP, async ({ page }) => {
+  await search(page, "clock");
+  const failed = [];
+  assert.ok(NAMES.length > 500 && EXPECTED.length > 150);
+  for (const [nth, { terms, all }] of (await results(page, NAMES.map(({ name }) => name))).entries()) {
+    const { name, term, places } = NAMES[nth];
+    if (terms[0] !== term) failed.push(`${name}: defines ${terms}`);
+    if (all.length === 0 || (places.length > 0 && !all.includes(places[0]))) failed.push(`${name}: leads to ${all}`);
+  }
+  for (const [nth, { firsts }] of (await results(page, EXPECTED.map(({ query }) => query))).entries()) {
+    const { query, places } = EXPECTED[nth];
+    if (!firsts.some((found) => places.some((place) => `${found}/`.startsWith(`${place}/`)))) failed.push(`${query}: ${firsts}`);
+  }
+  for (const place of new Set(NAMES.flatMap(({ places }) => places))) {
+    const [lesson, step] = place.split("/");
+    const file = lesson === "step" ? ["messages", "data", "leaders", "agreement"].map((set) => text(`lessons/puzzles-${set}.md`)).join() : text(`lessons/${lesson}.md`);
+    if (step && !file.includes(`{#${step}}`)) failed.push(`the glossary names ${place}, which is no step`);
+  }
+  assert.deepEqual(failed, []);
+
+  const [all, ofExam, kind] = await results(page, ["exam questions", "mock exam", "orphan"]);
+  const practice = ({ all }) => all.filter((link) => /^(practice|exam)\b/.test(link));
+  assert.deepEqual([all, ofExam, kind].map((found) => practice(found).length), [12, 1, 1]);
+});
+
+pageTest("a result quotes no answer, opens its step, and is there again after Back", MAP, async ({ page, expectAccessible }) => {
+  await search(page, "2PC blocking");
+  await expectAccessible();
+  assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390);
+  const hidden = [
+    ["Nobody knows, so 2PC blocks", "in-doubt/trap"],
+    ["A timeout breaks the promise", "in-doubt/impatient"],
+    ["Lyra would have flown into Orion", "in-doubt/votes"],
+    ["Every rule has a counterexample", "raft-bugs/summary"],
+    ["The forgotten vote", "step/vote"],
+  ];
+  for (const [nth, { all, says }] of (await results(page, hidden.map(([answer]) => answer))).entries()) {
+    assert.ok(all.includes(hidden[nth][1]) && !says.includes(hidden[nth][0]), says);
+  }
+  await search(page, "2pc blocks");
+  await page.getByRole("link", { name: /They ask each other/ }).click();
+  await page.waitForURL(/#in-doubt\/trap/);
+  await page.getByRole("heading", { name: /They ask each other/ }).waitFor();
+  await page.goBack();
+  await eventually.equal(() => page.locator("course-search dt").first().textContent(), "two-phase commit");
+  await page.getByRole("searchbox").fill("");
+  await page.locator(".module").waitFor();
+  await eventually.equal(() => page.locator("course-search").isVisible(), false);
+});
+
+pageTest("a dropped lesson is searched, and its text stays text", MAP, async ({ page }) => {
+  const lesson = "# Mine\n\nscene: thruster\n\n## Who <img src=x> waits?\n\nThe quokkas do.\n\n```run\nuntil: 1 s\n```\n";
+  await page.evaluate((lesson) => localStorage.setItem("lightcone-own-lesson-mine", lesson), lesson);
+  await page.reload();
+  await search(page, "Quokka zebra");
+  await page.getByText("The course does not mention “zebra”.").waitFor();
+  assert.equal(await page.getByRole("link", { name: "Step 1 Who <img src=x> waits?" }).getAttribute("href"), "#mine/1");
+});
+
+pageTest("the script is asked for again after a failure, and opens with its packages' licences", { ...MAP, expectProblems: true }, async ({ page, context }) => {
+  await context.route("**/search.js*", (route) => route.abort(), { times: 1 });
+  await page.getByRole("searchbox").fill("leas");
+  await page.getByText(/^The search could not be loaded/).waitFor();
+  await search(page, "lease");
+  const [notice] = text("search.js").split("*/");
+  for (const words of ["minisearch", "stemmer", "Permission is hereby granted"]) assert.ok(notice.includes(words), words);
+});

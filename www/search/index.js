@@ -1,0 +1,159 @@
+/** @file The index of a course, and the ranking of its steps, puzzles and kinds of problem for a query. */
+
+import MiniSearch from "minisearch";
+import { isAmong, readGlossary } from "./glossary.js";
+import { readLesson } from "./lesson.js";
+import { Vocabulary } from "./query.js";
+import { stems, words } from "./words.js";
+
+/** @typedef {import("./glossary.js").Entry} Entry */
+/** @typedef {import("./lesson.js").Step} Step */
+
+/**
+ * A row for the glossary, and for each lesson, set of puzzles and kind of problem. A kind's `id` is its address. A text that has not
+ * come is empty.
+ *
+ * @typedef {[kind: string, id: string, title: string, terms: string, text: string][]} Sources
+ */
+
+/** @typedef {{ kind: string, address: string, title: string }} Group a lesson, a puzzle or a kind of problem */
+
+/**
+ * What can be found: a step, or a group without steps. Its fields are stems between spaces.
+ *
+ * @typedef {{ id: number, group: Group, address: string, step?: Step, number: number } & Record<"title" | "heading" | "prose" | "code", string>} Place
+ */
+
+/** @typedef {{ scores: Map<Place, number>, weight: number }} Part how well each place matches one term or word of a query */
+
+/** How many definitions, lessons and steps of a lesson are shown at most. */
+const [DEFINITIONS, LESSONS, STEPS] = [3, 6, 3];
+
+/** The share of the best score below which a result is left out. */
+const CUT = 0.28;
+
+/** What a match is worth beside BM25's share of at most 1. */
+const WORTH = { match: 0.6, scattered: 0.3, title: 0.8, italics: 1.2, placeLesson: 1.4, placeStep: 2.6 };
+
+/** @param {string} text */
+const field = (text) => ` ${stems(text).join(" ")} `;
+
+export class Index {
+  /** @type {Place[]} */
+  #places = [];
+  /** @type {MiniSearch<Place>} */
+  #index = new MiniSearch({ fields: ["title", "heading", "prose", "code"], tokenize: (text) => text.split(" ").filter(Boolean) });
+  #vocabulary;
+
+  /** @param {Sources} sources */
+  constructor(sources) {
+    /** @type {Set<string>} */
+    const all = new Set();
+    /** @param {Group} group @param {string} address @param {string[]} texts @param {Step} [step] */
+    const add = (group, address, texts, step, number = 0) => {
+      const [title, heading, prose, code] = texts.map(field);
+      for (const word of words(texts.join(" "))) all.add(word);
+      this.#places.push({ id: this.#places.length, group, address, step, number, title, heading, prose, code });
+    };
+    for (const [kind, id, title, terms, text] of sources.filter(([kind]) => kind !== "glossary")) {
+      const group = { kind, address: kind === "practice" ? id : `#${id}`, title };
+      const lesson = readLesson(text);
+      if (kind === "practice") add(group, id, [title, terms, text, ""]);
+      else if (kind === "lesson" && lesson.steps.length === 0) add(group, group.address, [title, terms, "", ""]);
+      for (const [nth, step] of lesson.steps.entries()) {
+        const texts = [`${step.heading}\n${step.result}`, step.prose, step.code];
+        const puzzle = { kind, address: `#step/${step.id}`, title: step.puzzle || title };
+        if (kind === "puzzles") add(puzzle, puzzle.address, [step.puzzle, ...texts], step);
+        else add(group, `#${id}/${step.id}`, [`${title}\n${lesson.title}\n${step.puzzle}`, ...texts], step, nth + 1);
+      }
+    }
+    this.#index.addAll(this.#places);
+    this.#vocabulary = new Vocabulary(readGlossary(sources.find(([kind]) => kind === "glossary")?.[4] ?? ""), all);
+  }
+
+  /**
+   * The places that have all these stems, each with its BM25 score. Code counts only where no sentence has them.
+   *
+   * @param {string[]} key
+   * @returns {[Place, number][]}
+   */
+  #having(key) {
+    /** @param {string[]} fields */
+    const search = (fields) => this.#index.search(key.join(" "), { fields, combineWith: "AND", boost: { heading: 2 } });
+    const found = search(["title", "heading", "prose"]);
+    return (found.length > 0 || key.length > 1 ? found : search(["code"])).map(({ id, score }) => [this.#places[id], score]);
+  }
+
+  /** A rare term weighs more than a common one. @param {Map<Place, number>} scores @param {number} count @returns {Part} */
+  #part(scores, count) {
+    return { scores, weight: Math.log(1 + this.#places.length / Math.max(count, 4)) };
+  }
+
+  /** @param {string} word a stem */
+  #ofWord(word) {
+    const found = this.#having([word]);
+    return this.#part(new Map(found.map(([place, score]) => [place, WORTH.match + score / found[0][1]])), found.length);
+  }
+
+  /** The places that have any name of an entry, or that teach it. @param {Entry} entry @param {string[]} key as it was typed */
+  #ofEntry(entry, key) {
+    /** @type {Map<Place, number>} */
+    const scores = new Map();
+    for (const name of [...entry.forms, ...entry.synonyms]) {
+      const phrase = field(name);
+      const found = this.#having(stems(name)).filter(([it]) => [it.title, it.heading, it.prose, it.code].some((text) => text.includes(phrase)));
+      for (const [place, score] of found) {
+        const own = WORTH.match + score / found[0][1] + (place.title.includes(phrase) ? WORTH.title : 0);
+        scores.set(place, Math.max(own, scores.get(place) ?? 0));
+      }
+    }
+    const places = entry.places.map((place) => `#${place}`);
+    for (const place of this.#places) {
+      const nth = places.findIndex((it) => it === place.address || it === place.group.address);
+      const placed = nth < 0 ? 0 : (places[nth] === place.address ? WORTH.placeStep : WORTH.placeLesson) / (1 + nth / 3);
+      const bonus = placed + (isAmong(entry, place.step?.terms ?? []) && place.group.kind === "lesson" ? WORTH.italics : 0);
+      if (bonus > 0) scores.set(place, bonus + (scores.get(place) ?? 0));
+    }
+    const part = this.#part(scores, scores.size);
+    for (const [place] of this.#having(key)) if (!scores.has(place)) scores.set(place, WORTH.scattered);
+    return part;
+  }
+
+  /**
+   * The definitions, and the groups with their best places, best first.
+   *
+   * @param {string} query
+   */
+  search(query) {
+    const { named, begun, rest, unknown } = this.#vocabulary.read(query);
+    const ofEntries = named.map(({ entry, key }) => ({ entry, ...this.#ofEntry(entry, key) }));
+    // Words that fit one entry alone, such as "fencing", stand for it.
+    const parts = begun.length === 1 ? [this.#ofEntry(begun[0], rest)] : [...ofEntries, ...rest.map((word) => this.#ofWord(word))];
+    const whole = parts.reduce((sum, { scores, weight }) => sum + (scores.size > 0 ? weight : 0), 0);
+    const scored = this.#places.map((place) => {
+      const own = parts.filter(({ scores }) => scores.has(place));
+      const covered = own.reduce((sum, { weight }) => sum + weight / whole, 0);
+      return { place, score: own.reduce((sum, { scores, weight }) => sum + weight * (scores.get(place) ?? 0), 0) * covered };
+    });
+    scored.sort((one, other) => other.score - one.score);
+    /** @type {Map<Group, { group: Group, places: Place[], score: number }>} */
+    const groups = new Map();
+    for (const { place, score } of scored.filter((it) => it.score > CUT * scored[0].score)) {
+      const own = groups.get(place.group) ?? { group: place.group, places: [], score: 0 };
+      groups.set(place.group, own);
+      // Further steps count less, so that a long lesson has no advantage.
+      if (own.places.length < STEPS) own.score += score / 4 ** own.places.push(place);
+    }
+    const ranked = [...groups.values()].sort((one, other) => other.score - one.score);
+    /** @param {string} kind */
+    const of = (kind) => ranked.filter(({ group }) => group.kind === kind);
+    const rarest = ofEntries.sort((one, other) => other.weight - one.weight).map(({ entry }) => entry);
+    return {
+      entries: [...new Set([...begun.slice(0, DEFINITIONS - Math.min(1, rarest.length)), ...rarest])].slice(0, DEFINITIONS),
+      lessons: of("lesson").slice(0, LESSONS),
+      puzzles: of("puzzles").slice(0, LESSONS),
+      practice: of("practice"),
+      unknown,
+    };
+  }
+}

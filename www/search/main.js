@@ -1,0 +1,95 @@
+/**
+ * @file The course's search: defines the element `course-search`, which shows the results. Its other end is
+ * `src/web/session/lesson/guided/course/search.rs`.
+ *
+ * It reads the attributes `data-query` and `data-words` (lines of `name: text`), and the property `sources`, which is the JSON of
+ * `Sources`. The attribute `data-loaded` changes whenever that does.
+ */
+
+import { Index } from "./index.js";
+
+/** @typedef {ReturnType<Index["search"]>} Found */
+
+/** More would only be a pasted page. */
+const MAX_QUERY = 200;
+
+/** The latest index, which outlives the element. @type {{ sources: string, index: Index, isWhole: boolean } | undefined} */
+let kept;
+
+/**
+ * An element. Strings become text, never HTML.
+ *
+ * @param {string} tag
+ * @param {Record<string, string>} attributes
+ * @param {(Node | string)[]} children
+ */
+function el(tag, attributes, ...children) {
+  const element = document.createElement(tag);
+  for (const [name, value] of Object.entries(attributes)) element.setAttribute(name, value);
+  element.append(...children);
+  return element;
+}
+
+/** @param {string} title @param {string} name its class @param {Node[]} items */
+const section = (title, name, items) => (items.length > 0 ? [el("section", { class: name }, el("h2", {}, title), el("ul", {}, ...items))] : []);
+
+class CourseSearch extends HTMLElement {
+  static observedAttributes = ["data-query", "data-loaded"];
+
+  #status = el("p", { role: "status" });
+  #found = el("div", {});
+
+  attributeChangedCallback() {
+    const sources = Reflect.get(this, "sources");
+    if (typeof sources !== "string") return;
+    if (kept?.sources !== sources) {
+      /** @type {import("./index.js").Sources} */
+      const rows = JSON.parse(sources);
+      kept = { sources, index: new Index(rows), isWhole: rows.every((row) => row[4] !== "") };
+    }
+    // The status stays in the page, so that a screen reader hears it change.
+    if (this.#status.parentNode !== this) this.replaceChildren(this.#status, this.#found);
+    this.#show(kept.index.search((this.dataset.query ?? "").slice(0, MAX_QUERY)), kept.isWhole);
+  }
+
+  /** @param {string} name @param {string | number} [value] for its placeholder */
+  #say(name, value = "") {
+    const line = this.dataset.words?.split("\n").find((it) => it.startsWith(`${name}: `)) ?? "";
+    return line.slice(name.length + 2).replace(/\{\w+\}/, () => String(value));
+  }
+
+  /** @param {Found} found @param {boolean} isWhole */
+  #show({ entries, lessons, puzzles, practice, unknown }, isWhole) {
+    const count = entries.length + lessons.length + puzzles.length + practice.length;
+    this.#status.textContent = [
+      count > 0 ? this.#say("search.count", count) : this.#say("search.nothing"),
+      isWhole ? "" : this.#say("search.partial"),
+      isWhole && count > 0 && unknown.length > 0 ? this.#say("search.unknown", unknown.map((word) => `“${word}”`).join(", ")) : "",
+    ].join(" ").trim();
+
+    const definitions = entries.map(({ forms, synonyms, meaning }) => {
+      const also = synonyms.length > 0 ? [el("small", {}, this.#say("search.also", synonyms.join(", ")))] : [];
+      return el("div", {}, el("dt", {}, forms[0]), el("dd", {}, meaning, ...also));
+    });
+    /** @param {Found["lessons"][number]} found */
+    const lesson = ({ group, places }) => {
+      const steps = places.flatMap(({ address, step, number }) => {
+        const says = step?.isSummary ? this.#say("search.summary") : step?.heading;
+        return step ? [el("li", {}, el("a", { href: address }, el("small", {}, this.#say("search.step", number)), " ", el("span", {}, says ?? "")))] : [];
+      });
+      return el("li", {}, el("h3", {}, el("a", { href: group.address }, group.title)), ...(steps.length > 0 ? [el("ul", {}, ...steps)] : []));
+    };
+    /** @param {Found["puzzles"][number]} found */
+    const single = ({ group, places: [{ step }] }) =>
+      el("li", {}, el("a", { href: group.address }, el("b", {}, group.title), ...(step ? [" ", el("small", {}, step.heading)] : [])));
+    this.#found.replaceChildren(
+      ...(definitions.length > 0 ? [el("dl", { class: "found-terms" }, ...definitions)] : []),
+      ...section(this.#say("search.lessons"), "found-lessons", lessons.map(lesson)),
+      ...section(this.#say("search.puzzles"), "found-puzzles", puzzles.map(single)),
+      ...section(this.#say("practise.title"), "found-practice", practice.map(single)),
+    );
+  }
+}
+
+// The script may be requested twice: when the page is idle, and by the map.
+if (!customElements.get("course-search")) customElements.define("course-search", CourseSearch);

@@ -1,0 +1,65 @@
+/** @file Turns text into the stems by which it is compared, whatever its case, hyphens, endings and spelling. */
+
+import { stemmer } from "stemmer";
+
+/** Words that say nothing about a topic. "Before", "least" and "no" are part of terms. */
+const FILLERS = new Set(
+  `a about an and are as at be between by can compared could define definition did difference do does example examples explain explained
+  for from has have how i if in into is it its me mean meaning means my need of on or please should so than that the their them there
+  they this to use used v versus vs was we what whats when where which who why will with work works would you`.split(/\s+/),
+);
+
+const NUMBERS = "zero one two three four five six seven eight nine ten eleven twelve".split(" ");
+
+/**
+ * From British to American spelling, which the stemmer expects. A rule may change other words too, since it does so on both sides.
+ *
+ * @type {[RegExp, string][]}
+ */
+const SPELLINGS = [
+  [/(?<=...[iy])s(?=(e[drs]?|ers|ing|ations?|abl[ey]|ability)$)/, "z"],
+  [/(?<=...)our(?=(s|ed|ing|al)?$)/, "or"],
+  [/(?<=..[^aeiou])re(?=s?$)/, "er"],
+  [/(?<=def|lic|off)ence/, "ense"],
+  [/dgement/, "dgment"],
+  [/^grey/, "gray"],
+  [/^queuing/, "queueing"],
+];
+
+/** A character of a script without spaces, a number with its letters (2PC), or letters. */
+const WORD = /[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}]|\d+[a-z]*|(?:(?![\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}])[\p{L}\p{M}])+/gu;
+
+/** @type {Map<string, string>} */
+const known = new Map();
+
+/**
+ * A text's words in lower case, without accents.
+ *
+ * @param {string} text
+ * @returns {string[]}
+ */
+export function words(text) {
+  const plain = text.normalize("NFKD").toLowerCase().replace(/[\u0300-\u036f]|['’]s\b|['’]/g, "");
+  return plain.replace(/(?<!\p{L})φ(?!\p{L})/gu, "phi").match(WORD) ?? [];
+}
+
+/** @param {string} word */
+export const isFiller = (word) => FILLERS.has(word);
+
+/** @param {string} word one of `words` */
+export function stem(word) {
+  let found = known.get(word);
+  if (found === undefined) {
+    const spelt = SPELLINGS.reduce((text, [british, american]) => text.replace(british, american), word);
+    found = NUMBERS.includes(word) ? String(NUMBERS.indexOf(word)) : stemmer(spelt.replace(/^0+(?=\d)/, ""));
+    known.set(word, found);
+  }
+  return found;
+}
+
+/**
+ * The stems of a text's words, without the fillers.
+ *
+ * @param {string} text
+ */
+export const stems = (text) => words(text).filter((word) => !isFiller(word)).map(stem);

@@ -1,0 +1,199 @@
+//! The scripts that are bundled with libraries from npm: the code editor and the course's search. Each opens with their licences.
+//!
+//! Packages and bundle are kept in the target folder, and made again only when the lock file or a source changes.
+
+use std::collections::BTreeMap;
+use std::fs::{self, File};
+use std::path::Path;
+use std::process::Command;
+
+use super::Form;
+use super::files::Files;
+use crate::tools::node;
+use crate::{Done, say, shell};
+
+/// A folder of `www` with a `main.js` and a lock file, which becomes one script of the page.
+pub struct Bundle {
+    /// The folder's name in `www` and in the target folder.
+    name: &'static str,
+    /// What a page lacks without it.
+    lack: &'static str,
+    /// The script of a page that was built without Node.
+    plain: &'static str,
+}
+
+/// Its plain script defines no element, so the page's `textarea` stays.
+pub const EDITOR: Bundle = Bundle {
+    name: "editor",
+    lack: "no code editor: the page works, but has a plain text field in its place.",
+    plain: "// This page was built without its code editor.\n",
+};
+
+/// Its plain script defines no element, and the map says so.
+pub const SEARCH: Bundle = Bundle {
+    name: "search",
+    lack: "no search: the page works, but its course cannot be searched.",
+    plain: "// This page was built without its search.\n",
+};
+
+/// All bundles.
+pub const ALL: [Bundle; 2] = [EDITOR, SEARCH];
+
+/// The bundler, below a bundle's folder.
+const ESBUILD: &str = "node_modules/esbuild/bin/esbuild";
+
+/// The command of the editor's bundler, if [`Bundle::script`] has installed it and Node is there.
+pub fn esbuild() -> Option<Command> {
+    let script = shell::target_dir().join(EDITOR.name).join(ESBUILD);
+    let mut command = shell::command("node");
+    command.arg(&script);
+    (script.is_file() && node::is_recent("node")).then_some(command)
+}
+
+impl Bundle {
+    /// The script's name in the page.
+    pub fn file(&self) -> String {
+        format!("{}.js", self.name)
+    }
+
+    /// The script. If it cannot be made, the build warns and the page has the plain one.
+    ///
+    /// # Errors
+    /// When the sources do not bundle, or an optimised page would lack them.
+    pub fn script(&self, form: Form) -> Done<String> {
+        self.script_by("node", form, &shell::target_dir().join(self.name), say::warning)
+    }
+
+    /// Installs the packages in the bundle's folder below `target`, and copies its sources there.
+    ///
+    /// # Errors
+    /// When a file cannot be read or written, or npm fails.
+    pub fn install(&self, target: &Path) -> Done {
+        let folder = target.join(self.name);
+        let _lock = lock(&folder)?;
+        self.sources()?.write(&folder)?;
+        node::packages(&folder)
+    }
+
+    fn script_by(&self, node: &str, form: Form, folder: &Path, warn: impl FnOnce(&str)) -> Done<String> {
+        let sources = self.sources()?;
+        let (stamp, bundle) = (folder.join("bundle.hash"), folder.join("bundle.js"));
+        let _lock = lock(folder)?;
+        if fs::read_to_string(&stamp).is_ok_and(|made| made == sources.hash())
+            && let Ok(script) = fs::read_to_string(&bundle)
+        {
+            return Ok(script);
+        }
+        let installed = match node::is_recent(node) {
+            true => sources.write(folder).and_then(|()| node::packages(folder)),
+            false => Err(node::ADVICE.to_owned()),
+        };
+        match installed {
+            Ok(()) => {}
+            Err(why) if form.needs_tools() => return Err(why),
+            Err(why) => {
+                warn(&format!("{} {why}", self.lack));
+                return Ok(self.plain.to_owned());
+            }
+        }
+        let mut esbuild = shell::command(node);
+        esbuild.current_dir(folder).args([ESBUILD, "main.js", "--bundle", "--minify"]);
+        esbuild.args(["--format=iife", "--target=es2022", "--log-level=warning"]);
+        let script = notices(folder, &sources.text("package-lock.json")?)? + &shell::output(&mut esbuild)?;
+        fs::write(&bundle, &script)
+            .and_then(|()| fs::write(&stamp, sources.hash()))
+            .map_err(|why| format!("cannot write into {}: {why}", folder.display()))?;
+        Ok(script)
+    }
+
+    /// The files directly in its folder of `www`.
+    fn sources(&self) -> Done<Files> {
+        let failed = |why| format!("cannot read www/{}: {why}", self.name);
+        let mut files = Files::default();
+        for entry in fs::read_dir(shell::root().join("www").join(self.name)).map_err(failed)?.flatten() {
+            if entry.path().is_file() {
+                files.0.insert(
+                    entry.file_name().to_string_lossy().into(),
+                    fs::read(entry.path()).map_err(failed)?,
+                );
+            }
+        }
+        Ok(files)
+    }
+}
+
+/// Waits for other builds that use the folder, and keeps them out until the file is dropped.
+fn lock(folder: &Path) -> Done<File> {
+    fs::create_dir_all(folder)
+        .and_then(|()| File::create(folder.join("build.lock")))
+        .and_then(|file| file.lock().map(|()| file))
+        .map_err(|why| format!("cannot use {}: {why}", folder.display()))
+}
+
+/// A comment with the licence of each package that is no tool. Packages with the same text share it.
+fn notices(folder: &Path, lock: &str) -> Done<String> {
+    let lock: serde_json::Value = serde_json::from_str(lock)
+        .map_err(|why| format!("package-lock.json in {} is no JSON: {why}", folder.display()))?;
+    let mut by_text = BTreeMap::<String, Vec<&str>>::new();
+    for (path, package) in lock["packages"].as_object().into_iter().flatten() {
+        let Some((_, name)) = path.rsplit_once("node_modules/").filter(|_| package["dev"] != true) else {
+            continue;
+        };
+        let read = |file: &&str| fs::read_to_string(folder.join(path).join(file)).ok();
+        let text = ["LICENSE", "LICENSE.txt", "license"].iter().find_map(read);
+        let text = text.ok_or_else(|| format!("cannot read the licence of the package {name}"))?;
+        by_text.entry(text.trim().replace('\r', "").replace("*/", "* /")).or_default().push(name);
+    }
+    let notices =
+        Vec::from_iter(by_text.iter().map(|(text, names)| format!("{}:\n\n{text}", names.join(", "))));
+    Ok(format!("/*! This script contains the following packages.\n\n{}\n*/\n", notices.join("\n\n")))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::shell::Scratch;
+
+    const NO_NODE: &str = "node-that-is-not-installed";
+
+    #[test]
+    fn without_node_the_build_warns_and_only_an_optimised_one_fails() {
+        let folder = Scratch::new("editor-plain").unwrap();
+        for form in [Form::Development, Form::Release] {
+            let mut said = String::new();
+            let script = EDITOR.script_by(NO_NODE, form, &folder.0, |warning| said = warning.to_owned());
+            assert_eq!(script.as_deref(), Ok(EDITOR.plain));
+            assert!(said.contains("plain text field") && said.contains("Node 18.19"), "{said}");
+        }
+        assert!(
+            EDITOR.script_by(NO_NODE, Form::Optimised, &folder.0, |_| ()).unwrap_err().contains("Node 18.19")
+        );
+    }
+
+    #[test]
+    fn a_bundle_is_reused_only_for_the_same_sources() {
+        let folder = Scratch::new("editor-kept").unwrap();
+        let script = |hash: String| {
+            fs::write(folder.0.join("bundle.js"), "kept()").unwrap();
+            fs::write(folder.0.join("bundle.hash"), hash).unwrap();
+            EDITOR.script_by(NO_NODE, Form::Development, &folder.0, |_| ()).unwrap()
+        };
+        let mut sources = EDITOR.sources().unwrap();
+        assert_eq!(script(sources.hash()), "kept()");
+        sources.put("package-lock.json", "{}".to_owned());
+        assert_eq!(script(sources.hash()), EDITOR.plain);
+    }
+
+    #[test]
+    fn each_bundled_package_needs_its_licence() {
+        let folder = Scratch::new("editor-notices").unwrap();
+        let lock = r#"{"packages": {"": {}, "node_modules/a": {}, "node_modules/@b/c": {}, "node_modules/tool": {"dev": true}}}"#;
+        let mut files = Files::default();
+        files.put("node_modules/a/LICENSE", "Free */\r\n".to_owned());
+        files.write(&folder.0).unwrap();
+        assert!(notices(&folder.0, lock).unwrap_err().contains("package @b/c"));
+        files.put("node_modules/@b/c/LICENSE", "Free */".to_owned());
+        files.write(&folder.0).unwrap();
+        assert!(notices(&folder.0, lock).unwrap().ends_with("\n\n@b/c, a:\n\nFree * /\n*/\n"));
+    }
+}
