@@ -4,7 +4,7 @@ import MiniSearch from "minisearch";
 import { isAmong, readGlossary } from "./glossary.js";
 import { readLesson } from "./lesson.js";
 import { Vocabulary } from "./query.js";
-import { stems, words } from "./words.js";
+import { stems, stemsOf, words } from "./words.js";
 
 /** @typedef {import("./glossary.js").Entry} Entry */
 /** @typedef {import("./lesson.js").Step} Step */
@@ -29,14 +29,20 @@ import { stems, words } from "./words.js";
 /** How many definitions, lessons and steps of a lesson are shown at most. */
 const [DEFINITIONS, LESSONS, STEPS] = [3, 6, 3];
 
-/** The share of the best score below which a result is left out. */
-const CUT = 0.28;
+/** The share of the best score below which a result is left out, and the same for a puzzle or problem that has all that is asked for. */
+const [CUT, LOW_CUT] = [0.28, 0.12];
+
+/** By so much a place gains that has the query's words in their order. */
+const IN_ORDER = 1.5;
 
 /** What a match is worth beside BM25's share of at most 1. */
-const WORTH = { match: 0.6, scattered: 0.3, title: 0.8, italics: 1.2, placeLesson: 1.4, placeStep: 2.6 };
+const WORTH = { match: 0.6, scattered: 0.3, title: 0.8, italics: 1.2, placeLesson: 1.8, placeStep: 2.6 };
 
-/** @param {string} text */
-const field = (text) => ` ${stems(text).join(" ")} `;
+/** @param {string[]} all stems */
+const field = (all) => ` ${all.join(" ")} `;
+
+/** @param {Place} place @param {string} phrase a `field` */
+const has = ({ title, heading, prose, code }, phrase) => [title, heading, prose, code].some((text) => text.includes(phrase));
 
 export class Index {
   /** @type {Place[]} */
@@ -51,8 +57,11 @@ export class Index {
     const all = new Set();
     /** @param {Group} group @param {string} address @param {string[]} texts @param {Step} [step] */
     const add = (group, address, texts, step, number = 0) => {
-      const [title, heading, prose, code] = texts.map(field);
-      for (const word of words(texts.join(" "))) all.add(word);
+      const [title, heading, prose, code] = texts.map((text) => {
+        const own = words(text);
+        for (const word of own) all.add(word);
+        return field(stemsOf(own));
+      });
       this.#places.push({ id: this.#places.length, group, address, step, number, title, heading, prose, code });
     };
     for (const [kind, id, title, terms, text] of sources.filter(([kind]) => kind !== "glossary")) {
@@ -100,10 +109,10 @@ export class Index {
     /** @type {Map<Place, number>} */
     const scores = new Map();
     for (const name of [...entry.forms, ...entry.synonyms]) {
-      const phrase = field(name);
-      const found = this.#having(stems(name)).filter(([it]) => [it.title, it.heading, it.prose, it.code].some((text) => text.includes(phrase)));
+      const phrase = field(stems(name));
+      const found = this.#having(stems(name)).filter(([it]) => has(it, phrase));
       for (const [place, score] of found) {
-        const own = WORTH.match + score / found[0][1] + (place.title.includes(phrase) ? WORTH.title : 0);
+        const own = WORTH.match + score / found[0][1] + (entry.places.length === 0 && place.title.includes(phrase) ? WORTH.title : 0);
         scores.set(place, Math.max(own, scores.get(place) ?? 0));
       }
     }
@@ -115,7 +124,9 @@ export class Index {
       if (bonus > 0) scores.set(place, bonus + (scores.get(place) ?? 0));
     }
     const part = this.#part(scores, scores.size);
-    for (const [place] of this.#having(key)) if (!scores.has(place)) scores.set(place, WORTH.scattered);
+    for (const [place] of this.#having(key)) {
+      scores.set(place, Math.max(scores.get(place) ?? 0, has(place, field(key)) ? 2 * WORTH.match : WORTH.scattered));
+    }
     return part;
   }
 
@@ -125,20 +136,24 @@ export class Index {
    * @param {string} query
    */
   search(query) {
-    const { named, begun, rest, unknown } = this.#vocabulary.read(query);
+    const { named, implied, rest, phrase, unknown } = this.#vocabulary.read(query);
     const ofEntries = named.map(({ entry, key }) => ({ entry, ...this.#ofEntry(entry, key) }));
-    // Words that fit one entry alone, such as "fencing", stand for it.
-    const parts = begun.length === 1 ? [this.#ofEntry(begun[0], rest)] : [...ofEntries, ...rest.map((word) => this.#ofWord(word))];
+    // Words that fit one entry alone, such as "accrual", stand for it.
+    const parts = implied.length === 1 ? [this.#ofEntry(implied[0], phrase)] : [...ofEntries, ...rest.map((word) => this.#ofWord(word))];
+    const inOrder = rest.length > 0 && phrase.length > 1 ? field(phrase) : undefined;
     const whole = parts.reduce((sum, { scores, weight }) => sum + (scores.size > 0 ? weight : 0), 0);
     const scored = this.#places.map((place) => {
       const own = parts.filter(({ scores }) => scores.has(place));
       const covered = own.reduce((sum, { weight }) => sum + weight / whole, 0);
-      return { place, score: own.reduce((sum, { scores, weight }) => sum + weight * (scores.get(place) ?? 0), 0) * covered };
+      const score = own.reduce((sum, { scores, weight }) => sum + weight * (scores.get(place) ?? 0), 0) * covered;
+      const isWhole = own.length === parts.length && own.every(({ scores }) => scores.get(place) !== WORTH.scattered);
+      const cut = isWhole && place.group.kind !== "lesson" ? LOW_CUT : CUT;
+      return { place, cut, score: inOrder && score > 0 && has(place, inOrder) ? score * IN_ORDER : score };
     });
     scored.sort((one, other) => other.score - one.score);
     /** @type {Map<Group, { group: Group, places: Place[], score: number }>} */
     const groups = new Map();
-    for (const { place, score } of scored.filter((it) => it.score > CUT * scored[0].score)) {
+    for (const { place, score } of scored.filter((it) => it.score > it.cut * scored[0].score)) {
       const own = groups.get(place.group) ?? { group: place.group, places: [], score: 0 };
       groups.set(place.group, own);
       // Further steps count less, so that a long lesson has no advantage.
@@ -149,7 +164,7 @@ export class Index {
     const of = (kind) => ranked.filter(({ group }) => group.kind === kind);
     const rarest = ofEntries.sort((one, other) => other.weight - one.weight).map(({ entry }) => entry);
     return {
-      entries: [...new Set([...begun.slice(0, DEFINITIONS - Math.min(1, rarest.length)), ...rarest])].slice(0, DEFINITIONS),
+      entries: [...new Set([...implied.slice(0, DEFINITIONS - Math.min(1, rarest.length)), ...rarest])].slice(0, DEFINITIONS),
       lessons: of("lesson").slice(0, LESSONS),
       puzzles: of("puzzles").slice(0, LESSONS),
       practice: of("practice"),

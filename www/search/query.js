@@ -1,13 +1,16 @@
 /** @file Reads a query: mends its words, and finds the glossary's terms in it. */
 
 import SearchableMap from "minisearch/SearchableMap";
-import { isFiller, stem, stems, words } from "./words.js";
+import { isFiller, stem, stems, stemsOf, words } from "./words.js";
 
 /** @typedef {import("./glossary.js").Entry} Entry */
 /** @typedef {{ entry: Entry, text: string, key: string[] }} Name a form or synonym, with the stems that a query needs for it */
 
 /** Words that people add to a name or leave out. */
 const OPTIONAL = stems("problem algorithm protocol theorem pattern property");
+
+/** Words that the meanings of more entries have describe none of them. */
+const MAX_DESCRIBED = 2;
 
 /** @param {string[]} all stems */
 function keyOf(all) {
@@ -24,6 +27,8 @@ const shortest = (all) => all.sort((one, other) => one.length - other.length)[0]
 export class Vocabulary {
   /** @type {Name[]} */
   #names = [];
+  /** Each entry with the stems of its names and its meaning. @type {{ entry: Entry, key: string[] }[]} */
+  #meanings = [];
   /** The words of the glossary's names. @type {SearchableMap<true>} */
   #named = new SearchableMap();
   /** All other words. @type {SearchableMap<true>} */
@@ -42,9 +47,11 @@ export class Vocabulary {
         this.#joined.set(own.join(""), own);
         for (const word of own) this.#named.set(word, true);
       }
+      this.#meanings.push({ entry, key: stems([...entry.forms, ...entry.synonyms, entry.meaning].join(" ")) });
+      for (const word of words(entry.meaning)) this.#others.set(word, true);
     }
     for (const word of others) this.#others.set(word, true);
-    for (const word of [...this.#named.keys(), ...others]) this.#stems.add(stem(word));
+    for (const word of [...this.#named.keys(), ...this.#others.keys()]) this.#stems.add(stem(word));
   }
 
   /**
@@ -85,8 +92,8 @@ export class Vocabulary {
   }
 
   /**
-   * What a query asks for: the entries that it names, each with the stems that do so; the entries whose names it only begins; its
-   * other stems; and the words that occur nowhere.
+   * What a query asks for: the entries that it names, each with the stems that do so; the entries whose longer names, or else
+   * whose meanings, have all its words; its other stems; all its stems in order; and the words that occur nowhere.
    *
    * @param {string} query
    */
@@ -94,7 +101,8 @@ export class Vocabulary {
     const typed = this.#words(query).filter((word) => !isFiller(word));
     const mended = typed.map((word) => this.#mend(word));
     const unknown = typed.filter((_, nth) => mended[nth].length === 0);
-    const all = [...new Set(mended.flat().filter((word) => !isFiller(word)).map(stem))];
+    const phrase = stemsOf(mended.flat());
+    const all = [...new Set(phrase)];
     const text = words(query).join(" ");
     /** @param {Name} name */
     const isTyped = (name) => Number(name.text === text) + Number(` ${text} `.includes(` ${name.text} `));
@@ -108,8 +116,15 @@ export class Vocabulary {
       if (isShared || !isWithin(name.key, named.flatMap((it) => it.key))) named.push(name);
     }
     const rest = all.filter((it) => !named.some(({ key }) => key.includes(it)) && !(named.length > 0 && OPTIONAL.includes(it)));
-    const longer = rest.length > 0 && unknown.length === 0 ? this.#names.filter(({ key }) => isWithin(keyOf(all), key)) : [];
-    const begun = [...new Set(longer.sort((one, other) => one.key.length - other.key.length).map(({ entry }) => entry))];
-    return { named: named.filter(({ entry }, nth) => named.findIndex((it) => it.entry === entry) === nth), begun, rest, unknown };
+    /** @param {{ entry: Entry, key: string[] }[]} texts */
+    const having = (texts) => {
+      const found = rest.length > 0 && unknown.length === 0 ? texts.filter(({ key }) => isWithin(keyOf(all), key)) : [];
+      /** Short texts come first, and of those the ones that begin with a typed word. @param {{ key: string[] }} text */
+      const rank = ({ key }) => 2 * key.length - Number(all.includes(key[0]));
+      return [...new Set(found.sort((one, other) => rank(one) - rank(other)).map(({ entry }) => entry))];
+    };
+    const [longer, described] = [having(this.#names), having(this.#meanings)];
+    const implied = longer.length > 0 || described.length > MAX_DESCRIBED ? longer : described;
+    return { named: named.filter(({ entry }, nth) => named.findIndex((it) => it.entry === entry) === nth), implied, rest, phrase, unknown };
   }
 }

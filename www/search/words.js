@@ -26,8 +26,26 @@ const SPELLINGS = [
   [/^queuing/, "queueing"],
 ];
 
-/** A character of a script without spaces, a number with its letters (2PC), or letters. */
-const WORD = /[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}]|\d+[a-z]*|(?:(?![\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}])[\p{L}\p{M}])+/gu;
+/** Forms that the stemmer does not trace back. */
+const IRREGULAR = new Map(
+  Object.entries({
+    back: "backward backwards",
+    break: "broke broken",
+    choose: "chose chosen",
+    go: "goes went",
+    hold: "held",
+    lose: "lost loss losses",
+    send: "sent",
+    win: "won",
+    write: "wrote written",
+  }).flatMap(([word, forms]) => forms.split(" ").map((form) => [form, word])),
+);
+
+/** A number with its letters (2PC), or letters. */
+const WORD = /\d+[a-z]*|[\p{L}\p{M}]+/gu;
+
+/** The characters of Chinese and Japanese, which have no spaces between words. */
+const UNSPACED = /[\u3040-\u30ff\u3400-\u9fff]/g;
 
 /** @type {Map<string, string>} */
 const known = new Map();
@@ -40,7 +58,7 @@ const known = new Map();
  */
 export function words(text) {
   const plain = text.normalize("NFKD").toLowerCase().replace(/[\u0300-\u036f]|['’]s\b|['’]/g, "");
-  return plain.replace(/(?<!\p{L})φ(?!\p{L})/gu, "phi").match(WORD) ?? [];
+  return plain.replace(/φ(?![α-ω])/g, "phi").replace(UNSPACED, " $& ").match(WORD) ?? [];
 }
 
 /** @param {string} word */
@@ -50,7 +68,7 @@ export const isFiller = (word) => FILLERS.has(word);
 export function stem(word) {
   let found = known.get(word);
   if (found === undefined) {
-    const spelt = SPELLINGS.reduce((text, [british, american]) => text.replace(british, american), word);
+    const spelt = SPELLINGS.reduce((text, [british, american]) => text.replace(british, american), IRREGULAR.get(word) ?? word);
     found = NUMBERS.includes(word) ? String(NUMBERS.indexOf(word)) : stemmer(spelt.replace(/^0+(?=\d)/, ""));
     known.set(word, found);
   }
@@ -58,8 +76,11 @@ export function stem(word) {
 }
 
 /**
- * The stems of a text's words, without the fillers.
+ * The stems of some words, without the fillers.
  *
- * @param {string} text
+ * @param {string[]} all
  */
-export const stems = (text) => words(text).filter((word) => !isFiller(word)).map(stem);
+export const stemsOf = (all) => all.filter((word) => !isFiller(word)).map(stem);
+
+/** @param {string} text */
+export const stems = (text) => stemsOf(words(text));

@@ -206,6 +206,12 @@ fn as_on_screen(lesson: &StagedLesson, place: usize, print: Print, upright: Upri
     model.update(Msg::Guide(LessonMsg::Calm(true)));
     model.begin_lesson(lesson.clone(), Some(place));
     for beat in 0..model.guide().beats().len() {
+        let written = &model.guide().beats()[beat].staged.step.heading;
+        // Notes have no picture of a beat, so they play it only for its measures.
+        if upright.is_some() && !written.contains('{') {
+            printed.beats.push((written.clone(), String::new()));
+            continue;
+        }
         model.update(Msg::Guide(LessonMsg::Beat(BeatMsg::Go(beat))));
         let own = if upright.is_some() { String::new() } else { picture(&model, MAX_HEIGHT) };
         printed.beats.push((model.guide().told.result.clone(), own));

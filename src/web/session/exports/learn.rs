@@ -23,8 +23,8 @@ use crate::kit::split::{provide_all_scenes, split};
 /// The size in which an emblem is laid out, in pixels.
 const EMBLEM: (f64, f64) = (192.0, 128.0);
 
-/// The size of a step's picture in the notes, in pixels: that of the stage on a tall phone, so that one picture serves everywhere.
-const NOTE: (f64, f64) = (378.0, 460.0);
+/// The size of a step's picture in the notes, in pixels: that of the stage on a phone, so that one picture serves everywhere.
+const NOTE: (f64, f64) = (378.0, 384.0);
 
 /// The seed of the problem that is shown solved.
 const SEED: u64 = 4;
