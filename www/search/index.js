@@ -32,6 +32,9 @@ const [DEFINITIONS, LESSONS, STEPS] = [3, 6, 3];
 /** The share of the best score below which a result is left out, and the same for a puzzle or problem that has all that is asked for. */
 const [CUT, LOW_CUT] = [0.28, 0.12];
 
+/** The weight of a term that a fifth of all places have, such as "node". It is defined only if it is asked for alone. */
+const COMMON = Math.log(1 + 5);
+
 /** By so much a place gains that has the query's words in their order. */
 const IN_ORDER = 1.5;
 
@@ -123,8 +126,10 @@ export class Index {
       const bonus = placed + (isAmong(entry, place.step?.terms ?? []) && place.group.kind === "lesson" ? WORTH.italics : 0);
       if (bonus > 0) scores.set(place, bonus + (scores.get(place) ?? 0));
     }
-    const part = this.#part(scores, scores.size);
-    for (const [place] of this.#having(key)) {
+    const typed = this.#having(key);
+    // A rare name of a common term is as telling as any rare word.
+    const part = this.#part(scores, Math.min(scores.size, typed.length));
+    for (const [place] of typed) {
       scores.set(place, Math.max(scores.get(place) ?? 0, has(place, field(key)) ? 2 * WORTH.match : WORTH.scattered));
     }
     return part;
@@ -162,7 +167,8 @@ export class Index {
     const ranked = [...groups.values()].sort((one, other) => other.score - one.score);
     /** @param {string} kind */
     const of = (kind) => ranked.filter(({ group }) => group.kind === kind);
-    const rarest = ofEntries.sort((one, other) => other.weight - one.weight).map(({ entry }) => entry);
+    const meant = ofEntries.filter(({ weight }) => weight > COMMON || parts.length === 1);
+    const rarest = meant.sort((one, other) => other.weight - one.weight).map(({ entry }) => entry);
     return {
       entries: [...new Set([...implied.slice(0, DEFINITIONS - Math.min(1, rarest.length)), ...rarest])].slice(0, DEFINITIONS),
       lessons: of("lesson").slice(0, LESSONS),

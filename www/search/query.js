@@ -100,13 +100,15 @@ export class Vocabulary {
   read(query) {
     const typed = this.#words(query).filter((word) => !isFiller(word));
     const mended = typed.map((word) => this.#mend(word));
-    const unknown = typed.filter((_, nth) => mended[nth].length === 0);
+    const unknown = typed.filter((word, nth) => mended[nth].length === 0 && !OPTIONAL.includes(stem(word)));
     const phrase = stemsOf(mended.flat());
     const all = [...new Set(phrase)];
     const text = words(query).join(" ");
     /** @param {Name} name */
     const isTyped = (name) => Number(name.text === text) + Number(` ${text} `.includes(` ${name.text} `));
-    const whole = this.#names.filter((name) => isWithin(name.key, all));
+    /** The names in the glossary's later sections are made of common words, so those must stand together. @param {Name} name */
+    const isTogether = ({ entry, key }) => !entry.section || all.some((_, at) => isWithin(key, all.slice(at, at + key.length)));
+    const whole = this.#names.filter((name) => isWithin(name.key, all) && isTogether(name));
     whole.sort((one, other) => other.key.length - one.key.length || isTyped(other) - isTyped(one));
     /** @type {Name[]} */
     const named = [];

@@ -135,7 +135,8 @@ pub fn step(lesson: &StagedLesson, place: usize, print: Print) -> Option<Printed
 /// A step of the key for a lesson's notes, with one picture of about this size: upright, and in the colours of the page.
 #[doc(hidden)]
 pub fn note(lesson: &StagedLesson, place: usize, size: (f64, f64)) -> Option<PrintedStep> {
-    worded_for_paper(lesson, place, Print::Key, Some(size))
+    variants::posed(lesson, place, Print::Key, 0, (size.0, Theme::Page))
+        .or_else(|| worded_for_paper(lesson, place, Print::Key, Some(size)))
 }
 
 /// The size of the picture in a lesson's notes, in pixels; `None` on a sheet.

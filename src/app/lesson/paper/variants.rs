@@ -18,6 +18,17 @@ pub fn differ(lesson: &StagedLesson) -> bool {
 
 /// The step at this place in a variant, if it is a problem.
 pub fn problem(lesson: &StagedLesson, place: usize, print: Print, variant: usize) -> Option<PrintedStep> {
+    posed(lesson, place, print, variant, (WIDTH, Theme::Light))
+}
+
+/// The same with a picture of this width and theme.
+pub(super) fn posed(
+    lesson: &StagedLesson,
+    place: usize,
+    print: Print,
+    variant: usize,
+    (width, theme): (f64, Theme),
+) -> Option<PrintedStep> {
     let (spec, step) = (lesson.staging.get(place)?.problem.as_ref()?, lesson.lesson.steps.get(place)?);
     let paragraph = |text: &str| format!("<p>{}</p>", text.replace('&', "&amp;").replace('<', "&lt;"));
     // A generated problem gives no earlier answer away.
@@ -28,7 +39,7 @@ pub fn problem(lesson: &StagedLesson, place: usize, print: Print, variant: usize
         Ok(problem) => {
             printed.text += &paragraph(&problem.paper_instruction());
             printed.picture =
-                svg::write(&crate::practice::paper(&problem, print == Print::Key, WIDTH), Theme::Light);
+                svg::write(&crate::practice::paper(&problem, print == Print::Key, width), theme);
             problem.rule().clone_into(&mut printed.caption);
             if print == Print::Key {
                 printed.told = told(spec);

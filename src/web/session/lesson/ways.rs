@@ -6,13 +6,14 @@ use lightcone_app::practice::ways::{self, PUZZLES};
 use lightcone_app::puzzle::Address;
 use lightcone_app::route::Route;
 use lightcone_course::lesson::syllabus::{self, challenges_after};
+use wasm_bindgen_futures::spawn_local;
 
 use crate::kit::el::{El, el};
 use crate::kit::prelude::untrack;
 use crate::kit::words::say;
 use crate::screens::practice::{exam, link, to_kind};
 use crate::session::page::Page;
-use crate::shell::{next, share};
+use crate::shell::{library, next, share};
 
 /// The id of the glossary's page below `learn/`.
 const GLOSSARY: &str = "glossary";
@@ -97,5 +98,13 @@ fn to_notes(page: Page) -> Option<El> {
     let id = ended(page).filter(|id| !page.is_embedded && syllabus::find(id).is_some())?;
     let notes = el("a").attr("href", &share::notes(page.read(Model::course), id)?).text(say!("ways.notes"));
     let glossary = glossary(page).map(|to| el("a").attr("href", &to).text(say!("ways.glossary")));
-    Some(el("p").class("to-notes").child(notes).maybe(glossary))
+    // A link to a step opens before the course is known.
+    let row = el("p").class("to-notes").attr("hidden", "");
+    let own = row.clone();
+    spawn_local(async move {
+        if library::list().await.title.is_empty() {
+            let _ = own.child(notes).maybe(glossary).raw().remove_attribute("hidden");
+        }
+    });
+    Some(row)
 }

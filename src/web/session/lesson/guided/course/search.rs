@@ -65,7 +65,10 @@ struct Results {
 
 impl Search {
     pub(super) fn new(course: Course) -> Self {
-        Self { course, query: RwSignal::new(FOLLOWED.take()) }
+        // The map is made again when the course or the progress changes, and what was typed stays.
+        let earlier = document().query_selector("course-search").ok().flatten();
+        let typed = earlier.and_then(|it| it.get_attribute("data-query"));
+        Self { course, query: RwSignal::new(typed.unwrap_or_else(|| FOLLOWED.take())) }
     }
 
     /// Whether the results stand in the map's place.
