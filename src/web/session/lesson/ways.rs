@@ -93,9 +93,9 @@ fn glossary(page: Page) -> Option<String> {
     share::notes(page.read(Model::course), GLOSSARY)
 }
 
-/// The row that leads from a lesson's last step to its notes, and to the glossary.
+/// The row that leads from a lesson's summary to its notes, and to the glossary. A challenge or a set ends on a task, and has none.
 fn to_notes(page: Page) -> Option<El> {
-    let id = ended(page).filter(|id| !page.is_embedded && syllabus::find(id).is_some())?;
+    let id = ended(page).filter(|id| !page.is_embedded && syllabus::topics().any(|topic| topic.id == *id))?;
     let notes = el("a").attr("href", &share::notes(page.read(Model::course), id)?).text(say!("ways.notes"));
     let glossary = glossary(page).map(|to| el("a").attr("href", &to).text(say!("ways.glossary")));
     // A link to a step opens before the course is known.

@@ -29,13 +29,14 @@ function listing(lines) {
  * @param {number} place
  * @param {string} address of the step in the site
  */
-function step({ steps, notes, term }, place, address) {
+function step({ steps, notes, term, after }, place, address) {
   const note = notes[place];
   const { beats, changes, result, picture, caption, tally } = note;
   const below = [caption, ...tally].filter(Boolean).map(escape).join(" · ");
+  // A challenge has hints in place of a solution.
   const told = [
     answer(note),
-    changes.length > 0 ? `<p class="note-right"><b>Solution:</b> ${changes.map(escape).join(" ")}</p>` : "",
+    changes.length > 0 ? `<p class="note-right"><b>${after.length > 0 ? "Hints" : "Solution"}:</b> ${changes.map(escape).join(" ")}</p>` : "",
     result && `<p class="note-result">${result}</p>`,
     note.answer,
   ].join("");
@@ -43,7 +44,7 @@ function step({ steps, notes, term }, place, address) {
   const text = note.text.replace(/<details.*<\/details>|<dl class="summary">.*<\/dl>/s, "");
   return `<li class="note">
 <h3>${link(address, steps[place].heading.replace(/<\/?a\b[^>]*>/g, ""))}</h3>
-<div class="note-asked">${beats.length > 0 ? `<p>${beats.join(" ")}</p>` : ""}${text}${listing(note.excerpt)}</div>
+<div class="note-asked">${beats.length > 0 ? `<p>${beats.join(" ").replaceAll("… …", " ")}</p>` : ""}${text}${listing(note.excerpt)}</div>
 ${picture && `<figure class="note-picture">${image(picture, "is-upright", term)}${below && `<figcaption>${below}</figcaption>`}</figure>`}
 ${told && `<div class="note-told">${told}</div>`}
 </li>`;
