@@ -65,7 +65,7 @@ class CourseSearch extends HTMLElement {
       count > 0 ? this.#say("search.count", count) : this.#say("search.nothing"),
       isWhole ? "" : this.#say("search.partial"),
       isWhole && count > 0 && unknown.length > 0 ? this.#say("search.unknown", unknown.map((word) => `“${word}”`).join(", ")) : "",
-    ].join(" ").trim();
+    ].filter(Boolean).join(" ");
 
     const definitions = entries.map(({ forms, synonyms, meaning }) => {
       const also = synonyms.length > 0 ? [el("small", {}, this.#say("search.also", synonyms.join(", ")))] : [];
