@@ -1,8 +1,6 @@
 //! The sign that a message wears for what a tap on it does.
 
 use lightcone_course::board::Move;
-use lightcone_diagram::place;
-use lightcone_diagram::shape::{Figure, Point};
 
 /// What a tap on a message does, where that is more than to select it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -32,10 +30,5 @@ impl Badge {
             Self::Lose => "✂",
             Self::BringBack => "↺",
         }
-    }
-
-    /// The badge on a canvas, at the upper left of a message whose middle is here.
-    pub fn figure(self, middle: Point) -> Figure {
-        place::badge(self.sign(), Point::new(middle.x - 18.0, middle.y - 18.0), None)
     }
 }

@@ -344,7 +344,7 @@ fn lay_out(
         staging,
         at,
         cards: Vec::new(),
-        details: world::Details::default(),
+        details: world::Details { is_dressed: dressing.is_some(), ..world::Details::default() },
         walls: Vec::new(),
         field: Field::new(view.width, view.height),
         picture: NetworkPicture {

@@ -5,8 +5,8 @@
 mod badges;
 mod leaders;
 
-pub(crate) use self::badges::BADGE;
-pub use self::badges::{add_badges, badge};
+pub use self::badges::add_badges;
+pub(crate) use self::badges::{BADGE, add_clear_badges, badge};
 use crate::hit::{Hit, to_segment};
 use crate::shape::{Anchor, Drawing, Font, Point, Rect, Shape};
 

@@ -116,7 +116,8 @@ fn what_is_delivered_is_drawn_arriving_and_nothing_lost_or_queued_is() {
                 assert!(!is_stopped || at.distance(hub) > 1.7 * radius, "{fault}: {message:?} at {at:?}");
                 arrived.extend((at.distance(hub) < 2.6 * radius).then_some(message));
             }
-            for figure in figures(&world.drawing, "chip").filter(|figure| figure.kind == "lost") {
+            let drawn = figures(&world.drawing, "chip").chain(figures(&world.drawing, "dot"));
+            for figure in drawn.filter(|figure| figure.kind == "lost") {
                 let Some(Hit::Message(message, _)) = figure.hit else {
                     panic!("a lost chip names its message")
                 };

@@ -11,6 +11,8 @@ use lightcone_engine::base::{Duration, MessageId, NodeId, Sort, TrueTime};
 use lightcone_engine::sim::{Engine, Icon};
 use lightcone_words::say;
 
+use crate::badge::Badge;
+
 /// How long a popup stays, and how long the bank takes to its new place.
 const POPUP: Duration = Duration::millis(1_200);
 const MOVE: Duration = Duration::millis(250);
@@ -52,20 +54,26 @@ pub(crate) struct Focus<'a> {
 
 /// The shop at an instant between the last turn and the next. `mood` is Ann's face: -1, 0 or 1.
 pub fn shop_world(engine: &Engine, ledger: &Ledger, now: TrueTime, size: (f64, f64), mood: i8) -> ShopWorld {
-    frame(&dressed(engine, ledger, now, &view(size), mood, None))
+    played(engine, ledger, now, size, mood, None, false)
 }
 
-/// The same with one order in focus.
-pub(crate) fn focused(
+/// The same with an order in focus, and with scissors on the messages if a tap `can_lose` them.
+pub(crate) fn played(
     engine: &Engine,
     ledger: &Ledger,
     now: TrueTime,
     size: (f64, f64),
     mood: i8,
-    focus: Focus<'_>,
+    focus: Option<Focus<'_>>,
+    can_lose: bool,
 ) -> ShopWorld {
-    let mut world = frame(&dressed(engine, ledger, now, &view(size), mood, Some(focus)));
-    for figure in world.drawing.layers.iter_mut().flatten().filter(|_| focus.is_held) {
+    let mut world = dressed(engine, ledger, now, &view(size), mood, focus);
+    if can_lose {
+        world.offer_taps(Badge::Lose.sign());
+    }
+    let mut world = frame(&world);
+    let Some(focus) = focus.filter(|focus| focus.is_held) else { return world };
+    for figure in world.drawing.layers.iter_mut().flatten() {
         let is_other = match figure.hit {
             Some(Hit::Message(message, _)) => !focus.order.messages.contains(&message),
             _ => figure.class == "fuse" && focus.order.outcome != Outcome::Open,
@@ -82,7 +90,9 @@ fn faint((shape, style): (Shape, Style)) -> Vec<(Shape, Style)> {
     let pale = style.faint(FAINT * style.opacity);
     match shape {
         Shape::Text { .. } => vec![(shape, Style::fill(Tone::Dim))],
-        Shape::Rect { .. } | Shape::Path { closed: true, .. } if style.fill.is_some() => {
+        Shape::Rect { .. } | Shape::Circle { .. } | Shape::Path { closed: true, .. }
+            if style.fill.is_some() =>
+        {
             vec![(shape.clone(), Style::fill(Tone::Panel)), (shape, pale)]
         }
         _ => vec![(shape, pale)],

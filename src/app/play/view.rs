@@ -7,7 +7,7 @@ use lightcone_words::say;
 
 use super::caption::Topic;
 use super::{Caption, Mood, Playground, Tiles, day, find_order, labels, lanes, saved, tally};
-use crate::shop_world::{Focus, ShopWorld, focused, shop_world};
+use crate::shop_world::{Focus, ShopWorld, played};
 
 /// Unless the sentence is about another, an order stays in focus so long after its end.
 const LINGER: Duration = Duration::millis(400);
@@ -92,21 +92,12 @@ impl Playground {
             Mood::Bad => -1,
         };
         let (engine, ledger, now) = (self.round.engine(), self.ledger(), self.round.now());
-        match self.focus() {
-            Some(order) => focused(
-                engine,
-                ledger,
-                now,
-                size,
-                face,
-                Focus {
-                    order,
-                    is_held: self.topic_order().is_some(),
-                    is_saved: saved::cause(ledger, order).is_some(),
-                },
-            ),
-            None => shop_world(engine, ledger, now, size, face),
-        }
+        let focus = self.focus().map(|order| Focus {
+            order,
+            is_held: self.topic_order().is_some(),
+            is_saved: saved::cause(ledger, order).is_some(),
+        });
+        played(engine, ledger, now, size, face, focus, !self.is_day())
     }
 
     /// The diagram of the order in focus.

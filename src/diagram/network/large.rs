@@ -10,9 +10,11 @@
 //! | `signs` | the faults, on and beside the pipes |
 //! | `traffic` | where each message is |
 //! | `ornaments` | what a dressing puts on the nodes |
+//! | `legible` | what gives way to a text |
 //! | `paint`, `glyphs` | chips, tags and small symbols as shapes |
 
 mod glyphs;
+mod legible;
 mod ornaments;
 mod paint;
 mod pipe;
@@ -162,7 +164,10 @@ impl Sheet<'_> {
         if self.is_outside() {
             self.lay_traffic();
         }
-        self.lay_popups();
+        if self.dressing.is_some() {
+            self.lay_popups();
+            self.keep_legible();
+        }
     }
 
     /// The font of chips and tags.

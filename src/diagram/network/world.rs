@@ -10,7 +10,7 @@ use super::large::{Layers, Pipe};
 use super::place::MAX_LATITUDE;
 use super::{NetworkPicture, NetworkView, Sheet, coasts};
 use crate::hit::Hit;
-use crate::place::add_badges;
+use crate::place::{add_badges, add_clear_badges};
 use crate::shape::{Drawing, Figure, Font, Point, Rect, Shape, Style};
 use crate::stage::{PlacedCard, backdrop};
 use crate::theme::{Colour, Tone};
@@ -71,6 +71,8 @@ pub(super) struct Details {
     pub asked: Vec<String>,
     /// The sign of the badge on each message under way; empty for none.
     pub badge: &'static str,
+    /// Whether a scene has dressed it.
+    pub is_dressed: bool,
     pub scenery: Scenery,
     /// The width and height of each message that is drawn.
     pub extents: BTreeMap<(MessageId, u16), (f64, f64)>,
@@ -109,10 +111,12 @@ impl World {
         let mut drawing = super::draw::drawing(&self.picture, &self.details, &self.cards);
         let packets = self.picture.packets.iter().filter(|_| !self.details.badge.is_empty());
         let mut areas = Vec::from_iter(packets.map(|it| (it.hit, Rect::around(it.at, self.extent(it.hit)))));
-        add_badges(
-            &mut drawing,
-            areas.iter_mut().map(|(hit, area)| (*hit, self.details.badge, area)).collect(),
-        );
+        let sign = self.details.badge;
+        if self.details.is_dressed && !areas.is_empty() {
+            add_clear_badges(&mut drawing, sign, &areas);
+        } else {
+            add_badges(&mut drawing, areas.iter_mut().map(|(hit, area)| (*hit, sign, area)).collect());
+        }
         self.details.asked.iter().for_each(|name| crate::aids::names::mark_asked(&mut drawing, name));
         drawing
     }

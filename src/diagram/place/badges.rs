@@ -10,7 +10,7 @@ use crate::theme::Tone;
 pub(crate) const BADGE: f64 = 18.0;
 
 /// A badge around a point.
-pub fn badge(sign: &str, at: Point, owner: Option<Hit>) -> Figure {
+pub(crate) fn badge(sign: &str, at: Point, owner: Option<Hit>) -> Figure {
     let disc = (Shape::Circle { at, radius: BADGE / 2.0 }, Style::fill(Tone::Ink).edged(Tone::Panel, 1.0));
     let shapes = vec![disc, written(sign, Font::Small, Tone::Panel, at, Anchor::Middle)];
     Figure { shapes, hit: owner, ..Figure::new("badge", "", Tone::Ink) }
@@ -54,5 +54,25 @@ pub fn add_badges(drawing: &mut Drawing, all: Vec<(Hit, &str, &mut Rect)>) {
         field.block(at, BADGE / 2.0);
         *area = area.joined(Rect::around(at, (BADGE, BADGE)));
         drawing.layers.push(vec![badge(sign, at, Some(owner))]);
+    }
+}
+
+/// The same in a moving crowd, where a tap takes the nearest message: one that lies on another, or has no clear place,
+/// gets no badge.
+pub(crate) fn add_clear_badges(drawing: &mut Drawing, sign: &str, all: &[(Hit, Rect)]) {
+    let (mut field, room) = (Field::of(drawing), (drawing.width, drawing.height));
+    for &(owner, area) in all {
+        let has_chip = drawing.layers.iter().flatten().any(|it| it.hit == Some(owner) && it.class == "chip");
+        if !has_chip || all.iter().any(|other| other.0 != owner && other.1.overlaps(area.grown(-6.0, -6.0))) {
+            continue;
+        }
+        let (x, y) = (area.width / 2.0, area.height / 2.0 + 6.0);
+        let rim = [(6.0 - x, -y), (x - 6.0, -y), (6.0 - x, y)];
+        let places = rim.map(|(x, y)| area.middle().moved(x, y).inside((BADGE + 4.0, BADGE), room));
+        let wish = Wish { size: (BADGE - 2.0, BADGE), owner: Some(owner), ..Wish::default() };
+        if let Some((at, _)) = field.best(&wish, &places).filter(|(_, cost)| *cost < FLAW) {
+            field.block(at, BADGE / 2.0);
+            drawing.layers.push(vec![badge(sign, at, Some(owner))]);
+        }
     }
 }

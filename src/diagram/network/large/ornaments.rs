@@ -3,6 +3,7 @@
 use lightcone_engine::base::NodeId;
 use lightcone_words::say;
 
+use super::legible::boxes;
 use super::{Fuse, Glyph, Mover, paint};
 use crate::hit::Hit;
 use crate::network::Sheet;
@@ -43,8 +44,9 @@ impl Sheet<'_> {
         }
         for (place, &(node, glyph)) in dressing.badges.iter().enumerate() {
             let nth = dressing.badges[..place].iter().filter(|(other, _)| *other == node).count();
-            // They take turns to the left and right of the name, and climb the rim.
-            let (sin, cos) = libm::sincos(0.85 + 0.5 * (nth / 2) as f64);
+            // They take turns to the left and right of the name, and climb the rim. A small disc is no wider than its name.
+            let (first, step) = if radius < 27.0 { (1.7, 0.7) } else { (0.85, 0.5) };
+            let (sin, cos) = libm::sincos(first + step * (nth / 2) as f64);
             let (side, size) = (if nth.is_multiple_of(2) { -1.05 } else { 1.05 }, (0.21 * radius).max(7.0));
             let at = self.plan.point(node).moved(side * radius * sin, 1.05 * radius * cos);
             let shapes = glyph.badge(at.inside((2.0 * size, 2.0 * size), self.room()), size);
@@ -134,37 +136,9 @@ impl Sheet<'_> {
             self.layers.below_nodes.push(Figure::new("ring", "", popup.tone).with(ring, glow));
             self.layers.above_nodes.push(paint::tag(popup.glyph, &popup.text, font, popup.tone, at));
         }
-        self.clear_covered();
-    }
-
-    /// Removes the words of a chip that something covers, since half of 15 would read as 5, and a covered tag altogether.
-    fn clear_covered(&mut self) {
-        let mut above: Vec<Rect> = Vec::new();
-        for figure in
-            self.layers.above_nodes.iter_mut().rev().filter(|it| is_of_message(it) || it.class == "callout")
-        {
-            let is_covered = |(shape, _): &(Shape, Style)| {
-                Rect::of_text(shape).is_some_and(|text| above.iter().any(|it| it.overlaps(text)))
-            };
-            if figure.class == "callout" && figure.shapes.iter().any(is_covered) {
-                figure.shapes.clear();
-            }
-            figure.shapes.retain(|shape| !is_covered(shape));
-            above.extend(boxes(figure));
-        }
     }
 }
 
 fn is_of_message(figure: &Figure) -> bool {
     matches!(figure.hit, Some(Hit::Message(..)))
-}
-
-/// The boxes of a figure's areas.
-fn boxes(figure: &Figure) -> impl Iterator<Item = Rect> {
-    figure.shapes.iter().filter_map(|(shape, _)| match *shape {
-        Shape::Rect { at, width, height, .. } => Some(Rect::new(at.x, at.y, width, height)),
-        Shape::Circle { at, radius } => Some(Rect::around(at, (2.0 * radius, 2.0 * radius))),
-        Shape::Path { ref points, .. } => Rect::bounding(points),
-        _ => None,
-    })
 }

@@ -86,7 +86,9 @@ impl Cargo {
         if self.is_foreign && self.packing != Packing::Reply {
             shapes.push((outline(at), Style::line(Tone::Stage(Colour::Blue), 0.19 * size)));
         }
-        let rim = |x: f64, out: f64| at.moved(x, side * (height / 2.0 + out * size));
+        // The number fills a small parcel to its rim.
+        let more = if self.packing == Packing::SmallParcel { 0.2 } else { 0.0 };
+        let rim = |x: f64, out: f64| at.moved(x, side * (height / 2.0 + (out + more) * size));
         for (place, badge) in self.badges.iter().enumerate() {
             shapes
                 .extend(badge.badge(rim(width / 2.0 - (0.3 + 1.3 * place as f64) * size, 0.25), 0.65 * size));

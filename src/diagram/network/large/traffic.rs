@@ -2,7 +2,9 @@
 //!
 //! With a dressing, a trip is drawn by true time and outlasts the flight. Without one, a chip stands where its packet is.
 
-use std::collections::{BTreeMap, BTreeSet};
+mod queues;
+
+use std::collections::BTreeSet;
 
 use lightcone_engine::base::{Duration, MessageId, NodeId, Sort, TrueTime};
 use lightcone_engine::sim::{EventKind, FateEntry, FateUnit, InFlight, Outcome};
@@ -36,6 +38,8 @@ struct Trip {
     share: f64,
     remaining: Duration,
     is_queued: bool,
+    /// How many queued messages it stands for, if it is drawn as their count.
+    counts: Option<usize>,
     /// Where it is bound for, if not for its receiver.
     aim: Option<Point>,
 }
@@ -121,7 +125,16 @@ impl Sheet<'_> {
     /// A message at the start of the way from its sender to its receiver.
     fn trip(&self, message: MessageId, copy: u16) -> Trip {
         let way = (self.source.trace.sender(message), self.source.trace.receiver(message));
-        Trip { message, copy, way, share: 0.0, remaining: Duration::ZERO, is_queued: false, aim: None }
+        Trip {
+            message,
+            copy,
+            way,
+            share: 0.0,
+            remaining: Duration::ZERO,
+            is_queued: false,
+            counts: None,
+            aim: None,
+        }
     }
 
     /// The pipe of a way, or a straight line. What a mover sends leaves from where it is.
@@ -173,25 +186,8 @@ impl Sheet<'_> {
             };
             trip
         };
-        let mut trips: Vec<Trip> =
-            self.source.in_flight.iter().filter(|packet| self.is_shown(packet.message)).map(trip).collect();
-        let mut queues: BTreeMap<Way, Vec<&mut Trip>> = BTreeMap::new();
-        for trip in trips.iter_mut().filter(|trip| trip.is_queued) {
-            queues.entry(trip.way).or_default().push(trip);
-        }
-        for (way, queue) in queues {
-            let pipe = self.pipe_of(way);
-            let head = 0.75 * pipe.entrance(way.0);
-            let step =
-                (3.0 * self.font().size() / pipe.length()).min(head / (queue.len() as f64 - 1.0).max(1.0));
-            for (place, trip) in queue.into_iter().enumerate() {
-                let come = |dressing: &Dressing<'_>| {
-                    ratio(dressing.now.since(self.timing(trip.message).sent), dressing.crossing)
-                };
-                trip.share = (head - step * place as f64) * self.dressing.map_or(1.0, come);
-            }
-        }
-        trips
+        let shown = self.source.in_flight.iter().filter(|packet| self.is_shown(packet.message));
+        self.lined_up(shown.map(trip).collect())
     }
 
     /// The messages that have arrived, and are drawn crossing while their receivers think.
@@ -260,6 +256,12 @@ impl Sheet<'_> {
         })
     }
 
+    /// How a trip's message looks, or the count that it stands for.
+    fn load(&self, trip: &Trip) -> Cargo {
+        let count = |count| Cargo::plain(&format!("+{count}"), Packing::Reply, Tone::Ink);
+        trip.counts.map_or_else(|| self.cargo(trip.message), count)
+    }
+
     /// Where a chip stands at a share of a trip. Each direction has a lane, and a parcel takes both.
     fn spot(&self, trip: &Trip, share: f64, cargo: &Cargo) -> Point {
         let mut pipe = self.pipe_of(trip.way);
@@ -295,7 +297,7 @@ impl Sheet<'_> {
     /// A chip with its trail. Without a dressing, one that would cover another steps aside or becomes a dot, as does
     /// one on a `written` text.
     fn lay_trip(&mut self, trip: &Trip, has_label: bool, chips: &mut Field, written: &[Rect]) {
-        let (mut cargo, font) = (self.cargo(trip.message), self.font());
+        let (mut cargo, font) = (self.load(trip), self.font());
         let (mut at, extent) = (self.spot(trip, trip.share, &cargo), cargo.extent(font));
         if !trip.is_queued && has_label {
             let trail = cargo.trail(trip.share, font, |share| self.spot(trip, share, &cargo));

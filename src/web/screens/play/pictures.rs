@@ -1,6 +1,5 @@
 //! The playground's two canvases: the world, and the lanes of one order.
 
-use lightcone_app::badge::Badge;
 use lightcone_app::play::{PlayMsg, Playground};
 use lightcone_diagram::exchange::{Diagram, Viewport};
 use lightcone_diagram::shape::{Drawing, Point};
@@ -17,8 +16,6 @@ use crate::kit::words::say;
 
 /// A tap loses the nearest message within so many pixels. Messages move fast, so it is generous.
 const REACH: f64 = 110.0;
-/// How near another message is, sideways and above, where a badge would touch its label, in pixels.
-const CROWD: (f64, f64) = (60.0, 38.0);
 /// Below this width an order's time runs down, in pixels.
 const NARROW: f64 = 480.0;
 
@@ -39,16 +36,7 @@ pub(super) fn world(play: Play) -> El {
     follow(move || {
         play.changes.track();
         if size.get().1 > 0.0 {
-            let (mut world, is_day) = play.read(|state| (state.world(size.get()), state.is_day()));
-            // In a crowd the badge of one message would cover the label of the next.
-            let is_clear = |at: Point| {
-                let is_near = |other: &Point| (other.x - at.x).abs() < CROWD.0 && (at.y - other.y) < CROWD.1;
-                !world.messages.iter().any(|(_, other)| other.y < at.y && is_near(other))
-            };
-            let places = world.messages.iter().map(|(_, at)| *at).filter(|at| !is_day && is_clear(*at));
-            let badges: Vec<_> = places.map(|at| Badge::Lose.figure(at)).collect();
-            world.drawing.layers.push(badges.into_iter().collect());
-            paint(&world.drawing);
+            paint(&play.read(|state| state.world(size.get())).drawing);
         }
     });
     let surface = frame.clone();

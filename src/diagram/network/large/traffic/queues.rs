@@ -1,0 +1,71 @@
+//! Where the messages stand that wait for a link.
+
+use std::collections::BTreeMap;
+
+use super::{Trip, Way, ratio};
+use crate::network::Sheet;
+use crate::shape::Rect;
+
+/// The room between two messages of a row, and how far the count may lie below the last, in pixels.
+const GAP: f64 = 4.0;
+const TUCKED: f64 = 3.0;
+
+impl Sheet<'_> {
+    /// The same trips with each queue before its bottleneck. With a dressing it is a row, and else it is squeezed into its room.
+    pub(super) fn lined_up(&self, trips: Vec<Trip>) -> Vec<Trip> {
+        let (mut all, mut queues) = (Vec::new(), BTreeMap::<Way, Vec<Trip>>::new());
+        for trip in trips {
+            if trip.is_queued { queues.entry(trip.way).or_default().push(trip) } else { all.push(trip) }
+        }
+        for (way, mut queue) in queues {
+            let pipe = self.pipe_of(way);
+            let head = 0.75 * pipe.entrance(way.0);
+            if let Some(dressing) = self.dressing {
+                let front = all.iter().filter(|it| it.way == way).min_by(|a, b| a.share.total_cmp(&b.share));
+                self.row(&mut queue, head, front);
+                for trip in &mut queue {
+                    trip.share *=
+                        ratio(dressing.now.since(self.timing(trip.message).sent), dressing.crossing);
+                }
+            } else {
+                let widest = 3.0 * self.font().size() / pipe.length();
+                let step = widest.min(head / (queue.len() as f64 - 1.0).max(1.0));
+                queue.iter_mut().enumerate().for_each(|(place, it)| it.share = head - step * place as f64);
+            }
+            all.append(&mut queue);
+        }
+        all
+    }
+
+    /// Puts messages side by side from the share `head` back, behind the one in `front` that is being sent. The first that has
+    /// no room stays, as the count of itself and the rest.
+    fn row(&self, queue: &mut Vec<Trip>, head: f64, front: Option<&Trip>) {
+        let area = |trip: &Trip| {
+            let cargo = self.load(trip);
+            Rect::around(self.spot(trip, trip.share, &cargo), cargo.extent(self.font()))
+        };
+        let (mut ahead, mut share) = (front.map(area), front.map_or(head, |it| it.share.min(head)));
+        let (length, mut seated) = (queue.len(), 0);
+        for trip in queue.iter_mut() {
+            let (cargo, pixel) = (self.load(trip), 1.0 / self.pipe_of(trip.way).length());
+            let at = |share| Rect::around(self.spot(trip, share, &cargo), cargo.extent(self.font()));
+            while share >= 0.0 && ahead.is_some_and(|it| it.grown(GAP, GAP).overlaps(at(share))) {
+                share -= pixel;
+            }
+            if share < 0.0 {
+                break;
+            }
+            (ahead, seated) = (Some(at(share)), seated + 1);
+            trip.share = share;
+        }
+        while seated < length {
+            (queue[seated].share, queue[seated].counts) = (0.0, (length > 1).then_some(length - seated));
+            let count = area(&queue[seated]).grown(-TUCKED, -TUCKED);
+            if seated == 0 || !count.overlaps(area(&queue[seated - 1])) {
+                break;
+            }
+            seated -= 1;
+        }
+        queue.truncate(seated + 1);
+    }
+}
