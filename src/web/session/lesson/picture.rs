@@ -3,6 +3,7 @@
 //!
 //! Must not know what the step asks.
 
+use lightcone_app::picture::PictureKind;
 use lightcone_app::screen::{self, Charted, Handles};
 use lightcone_app::{LessonMsg, Msg, Phase};
 use lightcone_diagram::shape::Point;
@@ -42,7 +43,7 @@ pub fn of_lesson(page: Page, menus: Menus) -> El {
         )
         .child(diagram.envelope());
     let chart = page.part(screen::charted);
-    let has_chart = Memo::new(move || chart.with(Option::is_some));
+    let has_chart = page.part(|model| PictureKind::of(model) == PictureKind::Chart);
     let tally = page.part(screen::tally);
     let may_turn = page.part(|model| model.instrument().is_none() && !model.guide().is_time_rightwards());
     let has_strip = page.part(|model| model.guide().has_strip());

@@ -1,6 +1,7 @@
 //! What surrounds the canvas: the caption, the sky, the backdrop, and the world view in the lanes' place.
 
 use lightcone_app::lab::effect;
+use lightcone_app::picture::PictureKind;
 use lightcone_app::{Selection, screen};
 use lightcone_diagram::{Theme, svg};
 
@@ -99,7 +100,7 @@ impl Diagram {
             for panel in [page.is_world, page.is_table, page.is_measures] {
                 panel.track();
             }
-            model.instrument().is_some() || lightcone_app::aids::twins(model).is_some()
+            PictureKind::of(model) == PictureKind::Instrument
         });
         let own = room.clone();
         if self.is_guided {
