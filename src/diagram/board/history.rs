@@ -15,7 +15,7 @@ use crate::draw::{burst, head};
 use crate::lanes::{before_end, cross};
 use crate::lettered::lane_tone;
 use crate::shape::{Anchor, Drawing, Figure, Font, Point, Rect, Shape, Style};
-use crate::stage::chip::written;
+use crate::stage::chip::{centred, written};
 use crate::theme::{Colour, Tone};
 
 /// The radius of an event, and the length of an arrow's head, in pixels.
@@ -118,7 +118,12 @@ impl<'v> History<'v> {
             let text = if lanes.is_upright { say!("puzzle.time-down") } else { say!("timetable.time") };
             let (shape, style) = written(text, Font::Small, Tone::Dim, Point::new(12.0, 10.0), Anchor::Start);
             ground.taken.push(Rect::new(0.0, 0.0, Font::Small.width(text) + 14.0, 20.0));
-            texts.push(Figure::new("direction", "", Tone::Ink).with(shape, style));
+            // Among many upright lanes the first passes below it.
+            let is_on_lane = lanes.is_upright && lanes.first < Font::Small.width(text) + 14.0;
+            let plate = centred(Point::new(lanes.first, 10.0), 4.0, 16.0, 0.0);
+            let shapes = is_on_lane.then_some((plate, Style::fill(Tone::Panel))).into_iter();
+            let shapes = shapes.chain([(shape, style)]).collect();
+            texts.push(Figure { shapes, ..Figure::new("direction", "", Tone::Ink) });
         }
         if let Some((figure, areas)) =
             self.outcome.as_ref().map(|outcome| outcome.draw(self.outcome_from(outcome)))
@@ -165,7 +170,7 @@ impl<'v> History<'v> {
         Figure { shapes, ..Figure::new("lane-name", "", Tone::Ink) }
     }
 
-    /// The labels have the first choice of places, unless the tags might then find none.
+    /// The labels have the first choice of places, unless the tags might then find none, or one does not.
     /// A band's text stands on the band, or else takes what place is left.
     fn texts(&self, strips: &[Strip<'_>], ground: &mut Ground) -> Vec<Figure> {
         let (mut figures, is_crowded, mut beside) = (Vec::new(), self.columns.is_crowded(), Vec::new());
@@ -175,21 +180,37 @@ impl<'v> History<'v> {
             match strip.inner_place((width - 6.0, height - 4.0), &ground.taken) {
                 Some(place) => {
                     ground.taken.push(place);
-                    figures.push(label.bare_figure(place, self.lanes.is_upright));
+                    figures.push(label.figure(place));
                 }
                 None => beside.push(label),
             }
         }
-        for are_tags in [is_crowded, !is_crowded] {
-            for label in self.labels.iter().filter(|label| label.is_tag() == are_tags) {
-                let Some(place) = ground.place(label, self.mark(label.at)) else { continue };
-                let figure = label.figure(place);
-                let is_late = label.at.moves >= self.view.columns.len() || figure.class == "cause";
-                figures.push(Figure { kind: self.fresh(is_late), ..figure });
-            }
+        let tags = self.labels.iter().filter(|label| label.is_tag()).count();
+        let mut trial = ground.clone();
+        let mut placed = self.placed(is_crowded, &mut trial);
+        if is_crowded || placed.iter().filter(|(label, _)| label.is_tag()).count() == tags {
+            *ground = trial;
+        } else {
+            placed = self.placed(true, ground);
+        }
+        for (label, place) in placed {
+            let figure = label.figure(place);
+            let is_late = label.at.moves >= self.view.columns.len() || figure.class == "cause";
+            figures.push(Figure { kind: self.fresh(is_late), ..figure });
         }
         figures.extend(beside.iter().filter_map(|it| Some(it.figure(ground.place(it, self.mark(it.at))?))));
         figures
+    }
+
+    /// The labels and tags that find a place.
+    fn placed(&self, are_tags_first: bool, ground: &mut Ground) -> Vec<(&Label, Rect)> {
+        let (first, rest): (Vec<_>, Vec<_>) =
+            self.labels.iter().partition(|it| it.is_tag() == are_tags_first);
+        first
+            .into_iter()
+            .chain(rest)
+            .filter_map(|it| Some((it, ground.place(it, self.mark(it.at))?)))
+            .collect()
     }
 
     /// The dot at which a message leaves, joined to its event.

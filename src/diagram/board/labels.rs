@@ -14,6 +14,8 @@ const REACH: f64 = 14.0;
 const MAX_UNTIED: f64 = 21.0;
 /// The side of the squares in which lines are counted.
 const CELL: f64 = 6.0;
+/// What a text costs for each line below it but the first, which may be its own arrow.
+const ON_OTHER: f64 = 40.0;
 const PADDING: (f64, f64) = (12.0, 6.0);
 
 enum Content {
@@ -91,13 +93,6 @@ impl Label {
         matches!(self.content, Content::Boxed(class, ..) if class != "chip")
     }
 
-    /// The figure on its band. A lying band is ground enough.
-    pub(super) fn bare_figure(&self, rect: Rect, has_ground: bool) -> Figure {
-        let mut figure = self.figure(rect);
-        figure.shapes.drain(..usize::from(!has_ground));
-        figure
-    }
-
     pub(super) fn figure(&self, rect: Rect) -> Figure {
         match &self.content {
             Content::Stamp(text) => {
@@ -113,6 +108,7 @@ impl Label {
 }
 
 /// What is in the way of labels.
+#[derive(Clone)]
 pub(super) struct Ground {
     lanes: Lanes,
     size: (f64, f64),
@@ -120,8 +116,9 @@ pub(super) struct Ground {
     /// What no text may cover.
     pub(super) taken: Vec<Rect>,
     placed: Vec<(Origin, Rect)>,
-    /// Row by row, whether an arrow runs through a square.
-    cells: Vec<Vec<bool>>,
+    /// Row by row, a bit for each line that runs through a square. Every 32nd line has the same.
+    cells: Vec<Vec<u32>>,
+    lines: u32,
     /// The lines from marks to their distant texts.
     pub(super) ties: Vec<Figure>,
 }
@@ -130,23 +127,36 @@ impl Ground {
     pub(super) fn new(lanes: Lanes, length: f64, marks: Vec<Point>) -> Self {
         let Point { x: width, y: height } = lanes.at(length, lanes.breadth);
         let taken = marks.iter().map(|at| Rect::around(*at, (23.0, 23.0))).collect();
-        let cells = vec![vec![false; cell(width) + 1]; cell(height) + 1];
-        Self { lanes, size: (width, height), marks, taken, placed: Vec::new(), cells, ties: Vec::new() }
+        let cells = vec![vec![0; cell(width) + 1]; cell(height) + 1];
+        Self {
+            lanes,
+            size: (width, height),
+            marks,
+            taken,
+            placed: Vec::new(),
+            cells,
+            lines: 0,
+            ties: Vec::new(),
+        }
     }
 
     /// Adds a line that texts had better not cover.
     pub(super) fn add_line(&mut self, way: &[Point]) {
+        self.lines += 1;
         for at in way.windows(2).flat_map(|ends| steps(ends[0], ends[1])) {
             if let Some(own) = self.cells.get_mut(cell(at.y)).and_then(|row| row.get_mut(cell(at.x))) {
-                *own = true;
+                *own |= 1 << (self.lines % 32);
             }
         }
     }
 
+    /// The cost of the lines that a text would cover.
     fn covered(&self, rect: Rect) -> f64 {
         let rows = self.cells.iter().take(cell(rect.bottom()) + 1).skip(cell(rect.y));
         let cells = rows.filter_map(|row| row.get(cell(rect.x)..=cell(rect.right()))).flatten();
-        cells.filter(|is_crossed| **is_crossed).count() as f64
+        let (count, lines) =
+            cells.fold((0, 0), |(count, all), own| (count + u32::from(*own != 0), all | own));
+        2.0 * f64::from(count) + ON_OTHER * f64::from(u32::count_ones(lines).saturating_sub(1))
     }
 
     /// Finds and takes the place of a mark's label. `None` if none near it is free.
@@ -175,7 +185,7 @@ impl Ground {
                     self.marks.iter().any(|it| *it != mark && it.distance(rect.nearest(*it)) < gap + 3.0);
                 let is_tied = !is_stacked && (gap > MAX_UNTIED || is_ambiguous);
                 let is_on_lane = off.y.abs() < self.lanes.turn(Point::new(width, height)).y / 2.0;
-                cost += 2.0 * self.covered(rect) + 12.0 * (f64::from(is_ambiguous) + f64::from(is_on_lane));
+                cost += self.covered(rect) + 12.0 * (f64::from(is_ambiguous) + f64::from(is_on_lane));
                 if is_tied && cost < least {
                     let is_hidden = |at: &Point| taken.iter().any(|it| it.nearest(*at) == *at);
                     cost += 6.0 * steps(mark, rect.nearest(mark)).skip(3).filter(is_hidden).count() as f64;

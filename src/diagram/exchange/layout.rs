@@ -293,6 +293,16 @@ impl<'a> Layout<'a> {
             );
             let off_arrow = places.split_off(on_arrow);
             places.extend(off_arrow.into_iter().filter(|at| sends.iter().all(|x| (x - at.x).abs() >= DOT)));
+            // Rather than hide its arrow, it minds only the sends on the lanes next to it.
+            let own = [Hit::Event(message.sent)];
+            if self.field.best(&Wish { arrows: &own, ..wish }, &places).is_none_or(|(_, cost)| cost >= FLAW) {
+                let dots = Vec::from_iter(self.exchange.messages.iter().map(|other| self.dot(other.sent)));
+                let is_near = |dot: &Point, at: &Point| {
+                    *dot != from && (dot.x - at.x).abs() < DOT && (dot.y - at.y).abs() < self.lanes.gap
+                };
+                let beside = [-off, off].map(|x| middle.moved(x, 0.0)).into_iter().filter(is_clear);
+                places.extend(beside.filter(|at| !dots.iter().any(|dot| is_near(dot, at))));
+            }
         }
         self.place(label, &places, &[Hit::Event(message.sent)]);
     }
