@@ -3,7 +3,7 @@
 //! Must not know what a cut means.
 
 use crate::hit::Hit;
-use crate::picture::{Breaking, Cluster, FoldMark, Picture};
+use crate::picture::{Arrow, Breaking, Cluster, FoldMark, Picture};
 use crate::shape::{Figure, Point, Shape, Style};
 use crate::theme::Tone;
 
@@ -12,6 +12,8 @@ const DASH_FOLD: &[f64] = &[2.0, 4.0];
 
 /// How far the line of a cut reaches beyond the first and the last lane, in pixels.
 const BEYOND: f64 = 18.0;
+/// The sine of the angle below which a line seems to run along an arrow.
+const SHALLOW: f64 = 0.5;
 
 /// The line of a cut, its handles, and the messages that break it.
 pub(super) fn figures(picture: &Picture) -> impl Iterator<Item = Figure> + '_ {
@@ -19,7 +21,11 @@ pub(super) fn figures(picture: &Picture) -> impl Iterator<Item = Figure> + '_ {
         let is_whole = cut.breaches == 0;
         // Dashed and red it would look like a lost message.
         let tone = Tone::Accent;
-        let mut points: Vec<Point> = cut.handles.iter().map(|handle| handle.at).collect();
+        let mut points: Vec<Point> = Vec::new();
+        for handle in &cut.handles {
+            let bends = points.last().and_then(|last| step(picture, *last, handle.at));
+            points.extend(bends.into_iter().flatten().chain([handle.at]));
+        }
         if let (Some(&first), Some(&last)) = (points.first(), points.last()) {
             points.insert(0, Point::new(first.x, (first.y - BEYOND).max(0.0)));
             points.push(Point::new(last.x, (last.y + BEYOND).min(picture.frame.height)));
@@ -36,6 +42,25 @@ pub(super) fn figures(picture: &Picture) -> impl Iterator<Item = Figure> + '_ {
         }
         std::iter::once(line.named(cut.name.clone(), None)).chain(cut.breaking.iter().map(breaking))
     })
+}
+
+/// The bends of a step across an arrow that the straight line between two lanes would cross at a shallow angle. There are
+/// none if the step would cross other arrows than that line.
+fn step(picture: &Picture, from: Point, to: Point) -> Option<[Point; 2]> {
+    let cross = |one: Point, other: Point| one.x * other.y - one.y * other.x;
+    let side = |a: Point, b: Point, at: Point| cross(b.moved(-a.x, -a.y), at.moved(-a.x, -a.y));
+    let crosses = |it: &Arrow, a: Point, b: Point| {
+        side(a, b, it.from) * side(a, b, it.to) < 0.0
+            && side(it.from, it.to, a) * side(it.from, it.to, b) < 0.0
+    };
+    let is_shallow = |it: &&Arrow| cross(from.direction(to), it.from.direction(it.to)).abs() < SHALLOW;
+    let arrow = picture.arrows.iter().filter(is_shallow).find(|it| crosses(it, from, to))?;
+    let [before, behind] = [from, to].map(|end| side(arrow.from, arrow.to, end).abs());
+    let y = from.toward(to, (before / (before + behind)).clamp(0.35, 0.65)).y;
+    let way = [from, Point::new(from.x, y), Point::new(to.x, y), to];
+    let count = |it: &Arrow| way.windows(2).filter(|leg| crosses(it, leg[0], leg[1])).count();
+    let is_true = picture.arrows.iter().all(|it| count(it) == usize::from(crosses(it, from, to)));
+    (is_true && crosses(arrow, way[1], way[2])).then_some([way[1], way[2]])
 }
 
 /// A message that breaks a cut: thick, with a bar across its middle.

@@ -1,11 +1,12 @@
 //! Marks the lanes of traitors, and puts the mask of its face on each lit arrow that leaves one.
 
-use lightcone_engine::base::NodeId;
+use lightcone_engine::base::{NodeId, Sort};
 
 use super::Sheet;
+use crate::shape::Point;
 use crate::stage::faces;
 
-/// The height of a mask on an arrow, and how far from the send it stands at most, in pixels.
+/// The height of a mask on an arrow, and how far from the send it stands unless another is in its way, in pixels.
 const MASK: f64 = 22.0;
 const FROM_SEND: f64 = 46.0;
 
@@ -17,7 +18,7 @@ impl Sheet<'_> {
         }
         let traitors = self.staging.cards.iter().filter(|card| card.is_traitor).map(|card| card.node);
         self.details.traitors = traitors.collect::<Vec<NodeId>>();
-        let mut masks = Vec::new();
+        let mut worn = Vec::new();
         for arrow in self
             .picture
             .arrows
@@ -28,10 +29,17 @@ impl Sheet<'_> {
             self.details.faces.insert(arrow.message, face);
             let length = arrow.from.distance(arrow.to);
             if length > MASK && !self.staging.is_strip {
-                masks.push((face, arrow.from.toward(arrow.to, (FROM_SEND / length).min(0.4))));
+                worn.push((length, face, arrow.from, arrow.to));
             }
         }
-        for (face, at) in masks {
+        // The mask of the longer arrow gives way, since that has more room for its chip.
+        worn.order_by(|one, other| one.0.total_cmp(&other.0));
+        let mut taken: Vec<Point> = Vec::new();
+        for (length, face, from, to) in worn {
+            let place = |nth: u32| from.toward(to, (FROM_SEND / length).min(0.4) + 0.05 * f64::from(nth));
+            let is_free = |at: &Point| taken.iter().all(|other| other.distance(*at) > MASK);
+            let at = (0..8).map(place).find(is_free).unwrap_or(place(0));
+            taken.push(at);
             self.details.signs.push(faces::mask(face, self.frame.turned(at), MASK));
             self.block(at, MASK / 2.0);
         }

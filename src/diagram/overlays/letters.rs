@@ -148,7 +148,9 @@ fn candidates(sheet: &Sheet<'_>) -> Vec<Candidate> {
 }
 
 fn has_chips(sheet: &Sheet<'_>) -> bool {
-    sheet.view.shows(OVERLAY.id) && !(sheet.staging.is_strip && sheet.frame.gap < MIN_GAP)
+    // A cut is judged by the arrows alone, and chips would hide where it crosses them.
+    let is_cut_judged = sheet.view.is_cut_asked && sheet.view.cut.is_some();
+    sheet.view.shows(OVERLAY.id) && !is_cut_judged && !(sheet.staging.is_strip && sheet.frame.gap < MIN_GAP)
 }
 
 /// Gives every lit arrow a chip: on it, whole or else short; and then, for those that are left, with a leader.

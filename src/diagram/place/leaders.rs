@@ -7,7 +7,7 @@ use crate::shape::{Point, Rect};
 const GRID: f64 = 5.0;
 /// The least length of a leader.
 const MIN_LENGTH: f64 = 9.0;
-/// What a leader costs for each arrow that it crosses, and for each label that it passes below.
+/// What a leader costs for each arrow that it crosses, and for each label that it passes below or leader that it crosses.
 const CROSSING: f64 = 20.0;
 const PASSING: f64 = FLAW / 2.0;
 
@@ -50,7 +50,7 @@ impl Field {
                     if cost < least {
                         let passed =
                             labels.iter().filter(|label| label.crossing(edge, foot).is_some()).count();
-                        cost += CROSSING * self.crossed(edge, foot) as f64 + PASSING * passed as f64;
+                        cost += self.crossed(edge, foot) + PASSING * passed as f64;
                     }
                     if cost < least {
                         (best, least) = (Some((area.middle(), foot, cost)), cost);
@@ -61,16 +61,17 @@ impl Field {
         best
     }
 
-    /// How many arrows a leader crosses before its foot.
-    fn crossed(&self, from: Point, foot: Point) -> usize {
+    /// The cost of what a leader crosses before its foot.
+    fn crossed(&self, from: Point, foot: Point) -> f64 {
         let side = |a: Point, b: Point, at: Point| (b.x - a.x) * (at.y - a.y) - (b.y - a.y) * (at.x - a.x);
         let to = foot.toward(from, 3.0 / foot.distance(from).max(3.0));
-        let crosses = |obstacle: &&Obstacle| match **obstacle {
-            Obstacle::Arrow(a, b, _) => {
-                side(a, b, from) * side(a, b, to) < 0.0 && side(from, to, a) * side(from, to, b) < 0.0
-            }
-            _ => false,
+        let crosses =
+            |a, b| side(a, b, from) * side(a, b, to) < 0.0 && side(from, to, a) * side(from, to, b) < 0.0;
+        let cost = |obstacle: &Obstacle| match *obstacle {
+            Obstacle::Arrow(a, b, _) if crosses(a, b) => CROSSING,
+            Obstacle::Line(a, b, cost) if cost >= FLAW && crosses(a, b) => PASSING,
+            _ => 0.0,
         };
-        self.obstacles.iter().filter(crosses).count()
+        self.obstacles.iter().map(cost).sum()
     }
 }

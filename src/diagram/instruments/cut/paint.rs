@@ -8,7 +8,7 @@ use super::sum::Amounts;
 use crate::hit::Hit;
 use crate::instruments::pen::{Pen, curve};
 use crate::instruments::{Direction, Effect, Handle, Input, Rect};
-use crate::place::Wish;
+use crate::place::{Wish, beside_arrow};
 use crate::shape::{Anchor, Font, Point, Style};
 use crate::source::QUEUED;
 use crate::theme::{Colour, Tone};
@@ -73,6 +73,10 @@ pub(super) fn position(cut: &Cut, lane: usize) -> String {
     say!("snapshot.position", inside = cut.lanes[lane].inside(), all = cut.lanes[lane].marks.len())
 }
 
+fn tag_extent(text: &str, font: Font) -> (f64, f64) {
+    (font.width(text) + font.size() * 0.9, font.size() * 1.55)
+}
+
 impl Painter<'_> {
     fn y(&self, lane: usize) -> f64 {
         let lanes = self.cut.lanes.len() as f64;
@@ -82,6 +86,16 @@ impl Painter<'_> {
 
     fn radius(&self) -> f64 {
         if self.is_narrow || self.cut.lanes.len() > 5 { 13.0 } else { 18.0 }
+    }
+
+    /// Whether a message from after the cut is on its way to a node that has yet to record. Where the cut will run between
+    /// their lanes is open, and any line would show that message crossing it backwards.
+    fn is_open(&self) -> bool {
+        let is_coming = |it: &Flight| {
+            !it.is_sent && it.received.is_none() && !it.is_lost && self.cut.lanes[it.to].named.is_none()
+        };
+        let is_moved = !self.input.positions.is_empty() || self.input.view.cut.is_some();
+        !is_moved && self.cut.flights.iter().any(is_coming)
     }
 
     fn past(&mut self) {
@@ -95,8 +109,17 @@ impl Painter<'_> {
         edge.push(Point::new(lanes[lanes.len() - 1].x, self.foot));
         self.pen.class("past");
         let corners = [Point::new(0.0, self.foot), Point::new(0.0, 0.0)];
-        self.pen.path([&edge[..], &corners].concat(), Style::fill(Tone::Past.filling()).faint(0.38));
-        self.pen.path(edge, Style::line(Tone::Accent, 3.0));
+        let shade = Style::fill(Tone::Past.filling()).faint(0.38);
+        if self.is_open() {
+            let radius = self.radius();
+            for (nth, lane) in lanes.iter().enumerate() {
+                let band = Rect::new(0.0, self.y(nth) - radius, lane.x, 2.0 * radius);
+                self.pen.rect(band, 0.0, shade);
+            }
+        } else {
+            self.pen.path([&edge[..], &corners].concat(), shade);
+            self.pen.path(edge, Style::line(Tone::Accent, 3.0));
+        }
         self.pen.class("name");
         let left = self.cut.x(f64::MIN);
         for (nth, lane) in lanes.iter().enumerate() {
@@ -207,7 +230,7 @@ impl Painter<'_> {
 
     /// A text in a box of these tones for fill, edge and letters, at the best free place. A needed one takes the first if none is.
     fn tag(&mut self, places: &[Point], text: &str, font: Font, tones: (Tone, Tone, Tone), is_needed: bool) {
-        let (width, height) = (font.width(text) + font.size() * 0.9, font.size() * 1.55);
+        let (width, height) = tag_extent(text, font);
         let inside = |at: &Point| {
             let x = at.x.min(self.input.view.width - width / 2.0 - 2.5).max(width / 2.0 + 2.5);
             Rect::around(Point::new(x, at.y.max(height / 2.0 + 1.0)), (width, height))
@@ -246,13 +269,9 @@ impl Painter<'_> {
             Crossing::None => ("message", Font::Bold, (Tone::Panel, tone, tone)),
         };
         self.pen.class(class);
-        self.tag(
-            &SHARES.map(|share| from.toward(to, share)),
-            &text,
-            font,
-            tones,
-            flight.crossing == Crossing::Orphan,
-        );
+        let mut places = SHARES.map(|share| from.toward(to, share)).to_vec();
+        places.extend(beside_arrow(from, to, tag_extent(&text, font)));
+        self.tag(&places, &text, font, tones, flight.crossing == Crossing::Orphan);
     }
 
     /// A remark above or below an event, on the side away from `other` if there is room.
@@ -296,7 +315,7 @@ impl Painter<'_> {
         {
             let rect = Rect::new(left, 3.0, Font::Aside.width(text), 18.0);
             let is_on_its_side = if text == before { rect.right() < x } else { x < left };
-            if is_on_its_side && !self.taken.iter().any(|other| other.overlaps(rect)) {
+            if is_on_its_side && !self.is_open() && !self.taken.iter().any(|other| other.overlaps(rect)) {
                 let (x, anchor) =
                     if text == before { (left, Anchor::Start) } else { (rect.right(), Anchor::End) };
                 self.pen.text(Point::new(x, rect.middle().y), text, Font::Aside, Tone::Ink, anchor);

@@ -13,6 +13,8 @@ use crate::theme::Tone;
 
 /// The distance between two dots at most, in pixels.
 const MAX_PITCH: f64 = 34.0;
+/// In a lower area the tile stands alone.
+const MIN_WITH_DOTS: f64 = 36.0;
 
 /// What a node has got. The tile is pale below the quorum.
 pub(super) fn draw(
@@ -22,9 +24,9 @@ pub(super) fn draw(
     area: Rect,
     input: &Input<'_>,
 ) {
-    let count = poll.seats.len() as f64;
+    let (count, has_dots) = (poll.seats.len() as f64, area.height >= MIN_WITH_DOTS);
     let pitch = (area.width / count).min(MAX_PITCH).min(0.45 * area.height);
-    for (nth, seat) in poll.seats.iter().enumerate() {
+    for (nth, seat) in poll.seats.iter().enumerate().filter(|_| has_dots) {
         let at =
             Point::new(area.middle().x + pitch * (nth as f64 - (count - 1.0) / 2.0), area.y + pitch / 2.0);
         let place = Rect::around(at, (0.9 * pitch, 0.9 * pitch));
@@ -34,8 +36,14 @@ pub(super) fn draw(
             None => pen.rect(place, 7.0, vacant()),
         }
     }
-    let Some(tally) = column.tally(voter) else { return };
-    let tile = Rect::new(area.x, area.y + pitch + 3.0, area.width, area.height - pitch - 3.0);
+    let dots = if has_dots { pitch + 3.0 } else { 0.0 };
+    let tile = Rect::new(area.x, area.y + dots, area.width, area.height - dots);
+    let Some(tally) = column.tally(voter) else {
+        if !has_dots {
+            pen.rect(tile, 7.0, vacant());
+        }
+        return;
+    };
     let below = Point::new(tile.middle().x, tile.bottom() + LINE / 2.0 + 1.0);
     let (font, text) = fitted(&tally.has, tile.width, tile.height);
     pen.class("votes-tally");

@@ -22,6 +22,8 @@ const MAX_CARD: (f64, f64) = (112.0, 160.0);
 /// The width of a seat at most, and of the columns for names and results where they stand beside the seats.
 const MAX_SEAT: f64 = 104.0;
 const SIDE: f64 = 88.0;
+/// The least height of a seat that holds a sender, a value and a note.
+const LOW_SEAT: f64 = 42.0;
 
 /// Where the columns are.
 struct Grid {
@@ -89,6 +91,10 @@ pub(super) fn all(pen: &mut Pen, poll: &Poll<'_>, input: &Input<'_>) -> Vec<Targ
             if column.is_brief {
                 brief::draw(pen, (poll, voter), column, area, input);
             } else {
+                // A low seat takes the line of the tally that it does not have.
+                let least =
+                    if column.tally(voter).is_none() { LOW_SEAT.min(area.height + LINE) } else { 0.0 };
+                let area = Rect { height: area.height.max(least), ..area };
                 seats(pen, (poll, voter), column, area, input, &mut targets);
             }
         }
@@ -310,7 +316,8 @@ pub(super) fn ground(pen: &mut Pen, vote: &Vote, seat: Rect, is_counted: bool) -
 
 /// A message on its seat: its sender on a band, and its value.
 fn vote(pen: &mut Pen, vote: &Vote, seat: Rect, is_counted: bool, input: &Input<'_>) {
-    let (ink, head) = (ground(pen, vote, seat, is_counted), (0.4 * seat.height).min(20.0));
+    let share = if vote.note.is_some() && seat.height <= LOW_SEAT { 0.33 } else { 0.4 };
+    let (ink, head) = (ground(pen, vote, seat, is_counted), (share * seat.height).min(20.0));
     let (mut at, mut room, mut name_ink) =
         (Point::new(seat.middle().x, seat.y + head / 2.0 + 1.0), seat.width - 2.0, ink);
     let name = input.trace().shown_name(input.trace().sender(vote.message));
@@ -334,15 +341,12 @@ fn vote(pen: &mut Pen, vote: &Vote, seat: Rect, is_counted: bool, input: &Input<
     let body = Rect::new(seat.x, seat.y + head, seat.width, seat.height - head);
     let mut middle = body.middle();
     let mut room = body.width - 1.0;
-    if let Some(note) = vote.note.as_ref().filter(|_| body.height >= 34.0) {
-        pen.text(
-            Point::new(middle.x, body.bottom() - 10.0),
-            &Font::Bold.cut(note, room),
-            Font::Bold,
-            ink,
-            Anchor::Middle,
-        );
-        middle.y -= 8.0;
+    let is_long = |note: &str| Font::Small.width(note) > 0.65 * room && body.height >= 24.0;
+    if let Some(note) = vote.note.as_ref().filter(|note| body.height >= 34.0 || is_long(note)) {
+        let (font, up, rise) =
+            if body.height >= 34.0 { (Font::Bold, 10.0, 8.0) } else { (Font::Small, 7.5, 6.0) };
+        pen.text(Point::new(middle.x, body.bottom() - up), &font.cut(note, room), font, ink, Anchor::Middle);
+        middle.y -= rise;
     } else if let Some(note) = &vote.note {
         let note = Font::Small.cut(note, 0.65 * room);
         pen.text(Point::new(body.right() - 4.0, middle.y), &note, Font::Small, ink, Anchor::End);
