@@ -1,9 +1,19 @@
 //! The geometric check of a drawing. It reads only shapes and their owners, and shares no geometry with the placer.
+//!
+//! Here are the rules common to all drawings. `rules` has stricter ones, and `survey` applies both to a screen.
+
+#![allow(unused_imports, reason = "each test binary uses some of the re-exports")]
+
+mod rules;
+mod survey;
 
 use std::fmt;
 
 use lightcone::diagram::Hit;
 use lightcone::diagram::shape::{Drawing, Figure, Point, Rect, Shape, Style};
+
+pub use self::rules::{Rules, extent, hard_to_hit, through_events};
+pub use self::survey::Survey;
 
 /// By so many pixels two boxes may overlap, since widths of texts are estimates from above.
 const SLACK: f64 = 1.0;
@@ -33,6 +43,16 @@ pub enum Flaw {
     StruckThrough,
     /// What a sentence names is drawn without a label.
     Unsaid,
+    /// Two leaders cross.
+    LeadersCross,
+    /// Two boxes or events are nearer than their [`Rules`] allow.
+    Crowded,
+    /// A text ends in an ellipsis.
+    Cut,
+    /// An arrow runs through an event that is none of its ends.
+    ThroughEvent,
+    /// A target is small, outside, or on another.
+    HardToHit,
 }
 
 /// A flaw, and the text that has it.
@@ -122,6 +142,14 @@ fn points_near((from, to): Segment, area: Rect, reach: f64) -> impl Iterator<Ite
     points.filter(move |at| off(area, *at) <= reach)
 }
 
+/// The shapes of an arrow, without the glow below one that is selected.
+fn without_glow(figure: &Figure) -> &[(Shape, Style)] {
+    match &figure.shapes[..] {
+        [glow, rest @ ..] if rest.len() > 1 && glow.1.opacity < rest[0].1.opacity => rest,
+        all => all,
+    }
+}
+
 /// The line of an arrow.
 struct Arrow<'d> {
     figure: &'d Figure,
@@ -133,7 +161,7 @@ impl<'d> Arrow<'d> {
     /// A hairline is background: it has no head and no label, and is faint.
     fn of(figure: &'d Figure) -> Option<Self> {
         let is_arrow = matches!(figure.class, "arrow" | "pending") || figure.kind == "arrow";
-        let line = figure.shapes.first().filter(|_| is_arrow)?;
+        let line = without_glow(figure).first().filter(|_| is_arrow)?;
         Some(Self { figure, style: line.1, segments: segments(line) }).filter(|it| !it.segments.is_empty())
     }
 
@@ -149,6 +177,14 @@ impl<'d> Arrow<'d> {
         let cosine =
             ((b.x - a.x) * (d.x - c.x) + (b.y - a.y) * (d.y - c.y)) / (a.distance(b) * c.distance(d));
         cosine < -0.98 && other.distance(Rect::around(a.toward(b, 0.5), (0.0, 0.0)), 3.0).is_some()
+    }
+
+    /// Whether it leaves with another in one direction, as an overheard copy does. No place lies on only one of the two.
+    fn runs_along(&self, other: &Self) -> bool {
+        let ends = |it: &Self| (it.segments[0].0, it.segments[it.segments.len() - 1].1);
+        let ((a, b), (c, d)) = (ends(self), ends(other));
+        let along = (b.x - a.x) * (d.x - c.x) + (b.y - a.y) * (d.y - c.y);
+        a.distance(c) < 1.0 && along > 0.995 * a.distance(b) * c.distance(d)
     }
 
     /// The copies of a broadcast have one label and one colour, and leave one place: their marks may be stacked.
@@ -169,7 +205,7 @@ fn head(figure: &Figure) -> Option<Point> {
     let is_head = figure.class == "head" || figure.kind == "head";
     let is_loss = matches!((figure.class, figure.kind), ("tip", "lost") | ("loss" | "failure", _));
     let (shape, style) = match figure.class {
-        "arrow" if figure.kind != "breaks-cut" => figure.shapes.get(1)?,
+        "arrow" if figure.kind != "breaks-cut" => without_glow(figure).get(1)?,
         _ => figure.shapes.first().filter(|_| is_head || is_loss)?,
     };
     match shape {
@@ -215,19 +251,26 @@ struct Reading<'d> {
     inks: Vec<Ink<'d>>,
     lines: Vec<(usize, &'d Figure, Segment)>,
     arrows: Vec<Arrow<'d>>,
+    /// Whether the figures of the class `arrow` name their messages.
+    has_owners: bool,
     found: Vec<Found>,
 }
 
 /// All flaws of a drawing, each once.
 pub fn flaws(drawing: &Drawing) -> Vec<Found> {
-    let mut reading =
-        Reading { drawing, inks: Vec::new(), lines: Vec::new(), arrows: Vec::new(), found: Vec::new() };
+    read(drawing, true)
+}
+
+fn read(drawing: &Drawing, has_owners: bool) -> Vec<Found> {
+    let (inks, lines, arrows, found) = Default::default();
+    let mut reading = Reading { drawing, inks, lines, arrows, has_owners, found };
     let shapes = figures(drawing).flat_map(|figure| figure.shapes.iter().map(move |shape| (figure, shape)));
     for (order, (figure, shape)) in shapes.enumerate() {
         reading.inks.extend(ink(shape).map(|area| Ink { order, figure, shape: &shape.0, area }));
         reading.lines.extend(segments(shape).into_iter().map(|segment| (order, figure, segment)));
     }
     (0..reading.inks.len()).for_each(|place| reading.check_text(place));
+    reading.check_leaders();
     let all = Vec::from_iter(figures(drawing));
     for (place, label) in all.iter().enumerate().filter(|(_, figure)| !words(figure).is_empty()) {
         reading.check_below(label, &all[..place]);
@@ -288,6 +331,18 @@ impl Reading<'_> {
         }
     }
 
+    fn check_leaders(&mut self) {
+        let leaders = Vec::from_iter(self.lines.iter().filter(|it| it.1.class == "leader").map(|it| it.2));
+        // Two may share their foot, or end on one dot.
+        let parts = |(a, b): Segment, (c, d): Segment| {
+            let side = |at: Point| ((b.x - a.x) * (at.y - a.y) - (b.y - a.y) * (at.x - a.x)) / a.distance(b);
+            side(c) * side(d) < 0.0 && side(c).abs().min(side(d).abs()) > 3.0
+        };
+        if leaders.iter().any(|one| leaders.iter().any(|other| parts(*one, *other) && parts(*other, *one))) {
+            self.found.push(Found(Flaw::LeadersCross, "two leaders".to_owned()));
+        }
+    }
+
     /// Whether a figure with a text hides a head or a dot of those painted before it.
     fn check_below(&mut self, label: &Figure, below: &[&Figure]) {
         let inks = Vec::from_iter(label.shapes.iter().filter_map(ink));
@@ -311,9 +366,13 @@ impl Reading<'_> {
         let (named, others): (Vec<_>, Vec<_>) = self.arrows.iter().partition(is_sibling);
         let mut crossing = others.iter().filter(|arrow| arrow.distance(shrunk(area, SLACK), 0.0).is_some());
         let is_on_other = match crossing.next() {
-            // An instrument's arrow without an owner may be the label's own, but two of them cannot.
-            Some(first) if first.figure.kind == "arrow" && first.figure.hit.is_none() => {
-                crossing.any(|other| !first.is_broadcast_with(other))
+            // An arrow without an owner may be the label's own, but two of them cannot.
+            Some(first)
+                if (first.figure.kind == "arrow" || !self.has_owners) && first.figure.hit.is_none() =>
+            {
+                crossing.any(|other| {
+                    !first.is_broadcast_with(other) && (self.has_owners || !first.runs_along(other))
+                })
             }
             first => first.is_some(),
         };

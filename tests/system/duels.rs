@@ -9,8 +9,9 @@ use lightcone_course::lesson::puzzle::PuzzleSpec;
 use lightcone_course::puzzle::{Referee, Ruling};
 
 use crate::cli::shell::{json, lightcone, refused};
-use crate::endings::{ending_flaws, marks};
-use crate::games::{flaws, follow_hints, puzzle, puzzles, settle};
+use crate::endings::{ending_faults, marks};
+use crate::games::{follow_hints, puzzle, puzzles, settle, survey_board};
+use crate::players::flaws::Survey;
 
 const EXAMPLE: &str = "examples/duel.md";
 const WIN: &str = "d0.1.1-d0.1.0";
@@ -44,7 +45,7 @@ fn in_words(ruling: Ruling) -> String {
 #[test]
 fn the_primary_button_leads_through_every_duel_and_each_choice_gets_its_ruling() {
     let (mut duels, mut patches, mut found) = (0, 0, std::collections::BTreeSet::new());
-    let mut forks = Vec::new();
+    let (mut survey, mut forks) = (Survey::new("#step duel", 5), Vec::new());
     for Puzzle { id, spec, .. } in puzzles().into_iter().filter(|puzzle| puzzle.spec.has_slots()) {
         let mut game = Game::new(&spec);
         follow_hints(&mut game, &mut |_| {});
@@ -80,14 +81,14 @@ fn the_primary_button_leads_through_every_duel_and_each_choice_gets_its_ruling()
             while game.next().and_then(Next::msg).is_some() {
                 assert!(!game.is_bug_known() && !game.shown().rules.is_empty(), "{name}");
                 if game.next() == Some(Next::Price) {
-                    found.extend(ending_flaws(&game, cure, &format!("{id}-fix-{}", nth + 1)));
+                    found.extend(ending_faults(&mut survey, &game, cure, (&id, &format!("fix {}", nth + 1))));
                 }
                 press(&mut game);
                 said.push(game.caption());
             }
-            found.extend(flaws(&game.shown().view).into_iter().map(|it| format!("{name} {it}")));
+            survey_board(&mut survey, &id, &game.shown().view);
             if cure.price_run.is_empty() {
-                found.extend(ending_flaws(&game, cure, &format!("{id}-fix-{}", nth + 1)));
+                found.extend(ending_faults(&mut survey, &game, cure, (&id, &format!("fix {}", nth + 1))));
             }
             if !cure.is_sound {
                 let words = Vec::from_iter(paused.iter().map(|(_, words)| words));
@@ -114,6 +115,7 @@ fn the_primary_button_leads_through_every_duel_and_each_choice_gets_its_ruling()
     assert!(found.is_empty() && duels == 9 && patches >= 5, "{duels} duels, {patches} patches: {found:#?}");
     // In the cache only the last move of round 1 is taken back.
     assert_eq!(forks, ["twice 0", "deposit 4", "cache 7", "commit 4", "orders 2"]);
+    survey.finish();
 }
 
 #[test]

@@ -1,18 +1,17 @@
 //! The laws of the picture on which a game ends, on every built-in puzzle's shortest win and on the attack on each cure.
-//!
-//! `LIGHTCONE_PICTURES=folder` writes the pictures there as SVG.
 
 use std::sync::Arc;
 
 use lightcone::app::lesson_file;
 use lightcone::diagram::board::{BoardView, Deed};
-use lightcone::diagram::instruments::Rect;
-use lightcone::diagram::shape::{Drawing, Figure, Point, Shape};
+use lightcone::diagram::shape::{Drawing, Figure, Shape};
 use lightcone::diagram::{Theme, svg};
 use lightcone_app::puzzle::{Game, GameMsg, Light};
 use lightcone_course::board::{Board, Move};
 use lightcone_course::lesson::puzzle::{Cure, PuzzleSpec};
 use lightcone_course::puzzle::Examined;
+
+use crate::players::flaws::{Rules, Survey, through_events, words};
 
 /// The picture's room on a desk and on a phone.
 const ROOMS: [(f64, f64); 2] = [(1010.0, 640.0), (376.0, 470.0)];
@@ -51,36 +50,27 @@ fn figures<'d>(drawing: &'d Drawing, class: &str) -> Vec<&'d Figure> {
     drawing.layers.iter().flatten().filter(|figure| figure.class == class).collect()
 }
 
-fn words(figure: &Figure) -> String {
-    let lines = figure.shapes.iter().filter_map(|(shape, _)| match shape {
-        Shape::Text { text, .. } => Some(text.as_str()),
-        _ => None,
-    });
-    Vec::from_iter(lines).join(" ")
+/// Has the last picture of a puzzle checked in each room, and returns what it leaves out.
+fn omissions(survey: &mut Survey, id: &str, case: &str, view: &BoardView) -> Vec<String> {
+    let rooms = ROOMS.into_iter().zip(["wide", "phone"]);
+    rooms
+        .flat_map(|(room, name)| omissions_in(survey, (&format!("{id}, {name}"), case), view, room))
+        .collect()
 }
 
-/// Points of a path, three pixels apart at most.
-fn trail(shape: &Shape) -> Vec<Point> {
-    let Shape::Path { points, .. } = shape else { panic!("no path: {shape:?}") };
-    let steps = |ends: &[Point]| {
-        let count = (ends[0].distance(ends[1]) / 3.0) as u32 + 1;
-        Vec::from_iter((0..=count).map(|nth| ends[0].toward(ends[1], f64::from(nth) / f64::from(count))))
-    };
-    points.windows(2).flat_map(steps).collect()
-}
-
-fn flaws(name: &str, view: &BoardView, (width, height): (f64, f64)) -> Vec<String> {
+fn omissions_in(
+    survey: &mut Survey,
+    (group, case): (&str, &str),
+    view: &BoardView,
+    (width, height): (f64, f64),
+) -> Vec<String> {
     let height = height.max(view.least_height(width));
     let picture = view.picture(width, height);
     let (marks, is_upright, whole) = (picture.events.clone(), picture.is_upright, picture.whole());
-    if let Ok(folder) = std::env::var("LIGHTCONE_PICTURES") {
-        std::fs::create_dir_all(&folder).expect("a folder");
-        std::fs::write(format!("{folder}/{name}-{width}.svg"), svg::write(&whole, Theme::Light))
-            .expect("a file");
-    }
+    survey.look(group, case, &whole, Rules::ENDING);
     let mut found = Vec::new();
     let mut law =
-        |holds: bool, flaw: &str| found.extend((!holds).then(|| format!("{name} at {width}: {flaw}")));
+        |holds: bool, flaw: &str| found.extend((!holds).then(|| format!("{group}, {case}: {flaw}")));
     let said = |class: &str| Vec::from_iter(figures(&whole, class).into_iter().map(words));
     law(whole.width <= width + 0.01 && whole.height <= height + 0.01, "the run does not fit");
     law(said("chip").len() == view.columns.len(), "a move has no label");
@@ -106,30 +96,11 @@ fn flaws(name: &str, view: &BoardView, (width, height): (f64, f64)) -> Vec<Strin
     };
     let sents =
         view.columns.iter().map(|it| sent(it.deed)).chain(view.withheld.iter().map(|it| Some(it.sent)));
-    let ends = (1..).zip(sents).filter_map(|(to, sent)| {
-        sent.map(|sent| [sent.copied_in.map_or(sent.origin.moves, |column| column + 1), to])
+    let ends = sents.enumerate().filter_map(|(to, sent)| {
+        let from = sent?.copied_in.or(sent?.origin.moves.checked_sub(1));
+        Some(Vec::from_iter(from.into_iter().chain([to])))
     });
-    let ends = Vec::from_iter(ends);
-    let (arrows, mut uncovered) = (figures(&whole, "arrow"), marks.clone());
-    law(arrows.len() == ends.len(), "a message has no arrow");
-    for (arrow, ends) in arrows.into_iter().zip(ends) {
-        let line = trail(&arrow.shapes[0].0);
-        for (nth, mark) in (1..).zip(&marks).filter(|(nth, _)| !ends.contains(nth)) {
-            law(
-                line.iter().all(|at| at.distance(*mark) > TOUCH),
-                &format!("the arrow {ends:?} touches move {nth}"),
-            );
-        }
-        uncovered.extend(arrow.shapes[1..].iter().flat_map(|(head, _)| trail(head)));
-    }
-    for label in
-        ["chip", "cause", "note", "withheld", "harm", "good"].into_iter().flat_map(|it| figures(&whole, it))
-    {
-        let Shape::Rect { at, width, height, .. } = label.shapes[0].0 else { panic!("no box: {label:?}") };
-        let is_covered =
-            |it: &Point| Rect::new(at.x, at.y, width, height).overlaps(Rect::around(*it, (1.0, 1.0)));
-        law(!uncovered.iter().any(is_covered), &format!("“{}” covers an arrowhead or a mark", words(label)));
-    }
+    survey.forbid(&format!("{group}, {case}"), through_events(&whole, &marks, &Vec::from_iter(ends), TOUCH));
     found
 }
 
@@ -140,10 +111,10 @@ pub fn marks(game: &Game) -> Vec<(usize, String)> {
 }
 
 /// What is wrong with the last frame of a cure. A wrong one must be blamed, and a right one have its good outcome.
-pub fn ending_flaws(game: &Game, cure: &Cure, name: &str) -> Vec<String> {
+pub fn ending_faults(survey: &mut Survey, game: &Game, cure: &Cure, (id, case): (&str, &str)) -> Vec<String> {
     let (shown, spec) = (game.shown(), game.spec().expect("a puzzle"));
-    let mut found = Vec::from_iter(ROOMS.into_iter().flat_map(|room| flaws(name, &shown.view, room)));
-    let mut law = |holds: bool, flaw: &str| found.extend((!holds).then(|| format!("{name}: {flaw}")));
+    let mut found = omissions(survey, id, case, &shown.view);
+    let mut law = |holds: bool, flaw: &str| found.extend((!holds).then(|| format!("{id}, {case}: {flaw}")));
     law(shown.view.is_over, "the run is not over");
     if cure.is_sound {
         law(shown.view.good.is_some() && shown.light == Light::Cure, "no good outcome is drawn");
@@ -167,12 +138,12 @@ pub fn ending_flaws(game: &Game, cure: &Cure, name: &str) -> Vec<String> {
 
 #[test]
 fn every_win_attack_and_victory_is_whole_and_no_arrow_or_label_misleads() {
-    let mut found = Vec::new();
+    let (mut survey, mut found) = (Survey::new("#step ending", 1), Vec::new());
     for (id, spec) in puzzles() {
         let win = won(&spec);
         let view = win.shown().view;
         assert!(view.is_over && (spec.picture.is_none() || view.picture == spec.picture), "{id}");
-        found.extend(ROOMS.into_iter().flat_map(|room| flaws(&id, &view, room)));
+        found.extend(omissions(&mut survey, &id, "win", &view));
         for (nth, cure) in spec.cures.iter().enumerate() {
             let mut game = Game::new(&spec);
             game.set_calm(true);
@@ -192,10 +163,11 @@ fn every_win_attack_and_victory_is_whole_and_no_arrow_or_label_misleads() {
             } else if cure.is_sound {
                 continue;
             }
-            found.extend(ending_flaws(&game, cure, &format!("{id}-cure-{}", nth + 1)));
+            found.extend(ending_faults(&mut survey, &game, cure, (&id, &format!("cure {}", nth + 1))));
         }
     }
     assert!(found.is_empty(), "{found:#?}");
+    survey.finish();
 }
 
 #[test]
@@ -221,7 +193,11 @@ fn a_waiting_message_is_drawn_if_its_arrival_would_have_avoided_the_harm() {
 fn an_overtaking_arrow_crosses_and_the_poster_has_goal_and_harm() {
     let game = won(&puzzle("oven"));
     let history = game.shown().view.picture(ROOMS[0].0, ROOMS[0].1).history;
-    let tails = Vec::from_iter(figures(&history, "arrow").iter().map(|it| trail(&it.shapes[0].0)[0].x));
+    let tail = |arrow: &Figure| match &arrow.shapes[0].0 {
+        Shape::Path { points, .. } => points[0].x,
+        other => panic!("no path: {other:?}"),
+    };
+    let tails = Vec::from_iter(figures(&history, "arrow").into_iter().map(tail));
     assert!(tails[0] > tails[1] + 40.0, "the first to arrive has left last: {tails:?}");
     let poster = svg::write(&game.poster("Leave it on.").expect("a win"), Theme::Light);
     assert!([">Leave it on.<", ">Still on<", "The oven stays on."].iter().all(|text| poster.contains(text)));

@@ -3,13 +3,16 @@
 use lightcone::app::lesson_file;
 use lightcone::diagram::board::{BoardPicture, BoardView};
 use lightcone::diagram::instruments::Rect;
-use lightcone::diagram::shape::{Drawing, Point, Shape};
+use lightcone::diagram::shape::Point;
 use lightcone::scenes::{self, RunSpec, sandbox};
 use lightcone_app::puzzle::{Address, Game, GameMsg, Group, Mood, Phase, Puzzle, Round, Stamps, Trial};
 use lightcone_app::route::Route;
 use lightcone_course::board::{Board, Budget, Move, Verb};
 use lightcone_course::lesson::puzzle::PuzzleSpec;
 use lightcone_course::lesson::syllabus::puzzle_sets;
+
+use crate::players::flaws::{Rules, Survey, hard_to_hit};
+use crate::players::pictures::texts;
 
 /// The picture's room on a desk and on a phone.
 const ROOMS: [(f64, f64); 2] = [(1010.0, 640.0), (376.0, 380.0)];
@@ -98,42 +101,18 @@ pub fn follow_hints(game: &mut Game, look: &mut dyn FnMut(&Game)) -> Option<Vec<
     won
 }
 
-fn texts(drawing: &Drawing) -> Vec<(&str, Rect)> {
-    let boxes = drawing.shapes().filter_map(|(shape, _)| {
-        let Shape::Text { at, text, anchor, font } = shape else { return None };
-        let (width, size) = (font.width(text), font.size());
-        Some((text.as_str(), Rect::new(anchor.start(at.x, width), at.y - 0.75 * size, width, 0.95 * size)))
-    });
-    boxes.collect()
-}
-
-/// What is wrong with a picture in each room: a text that is cut, outside or on another, or a target that is hard to hit.
-pub fn flaws(view: &BoardView) -> Vec<String> {
-    let mut found = Vec::new();
-    for (width, height) in ROOMS {
+/// Has a board's picture and targets checked in each room.
+pub fn survey_board(survey: &mut Survey, id: &str, view: &BoardView) {
+    for ((width, height), name) in ROOMS.into_iter().zip(["wide", "phone"]) {
         let picture =
             view.picture(width, height.max(view.harm.as_ref().map_or(0.0, |_| view.least_height(width))));
+        let (group, case) = (format!("{id}, {name}"), format!("move {}", view.columns.len()));
         for drawing in [&picture.history, &picture.front] {
-            let texts = texts(drawing);
-            for (nth, (text, rect)) in texts.iter().enumerate() {
-                let is_inside = rect.x >= 0.0
-                    && rect.y >= 0.0
-                    && rect.right() <= drawing.width
-                    && rect.bottom() <= drawing.height;
-                let under = texts[..nth].iter().find(|(_, other)| other.overlaps(*rect));
-                found.extend(text.ends_with('…').then(|| format!("{width}: “{text}” is cut")));
-                found.extend((!is_inside).then(|| format!("{width}: “{text}” is outside")));
-                found.extend(under.map(|(other, _)| format!("{width}: “{text}” is on “{other}”")));
-            }
+            survey.look(&group, &case, drawing, Rules::BOARD);
         }
         let targets = [&picture.waiting[..], &picture.cards].concat();
-        for (nth, rect) in targets.iter().enumerate() {
-            let is_good = rect.width.min(rect.height) >= 44.0
-                && targets[..nth].iter().all(|other| !other.overlaps(*rect));
-            found.extend((!is_good).then(|| format!("{width}: a target is small or covered")));
-        }
+        survey.forbid(&group, hard_to_hit(&targets, 44.0, (picture.front.width, picture.front.height)));
     }
-    found
 }
 
 /// What waits in a room, by its key, with its place from the corner at which the cards end.
@@ -146,11 +125,10 @@ fn seats(game: &Game, (width, height): (f64, f64)) -> Vec<(String, Point)> {
 
 #[test]
 fn hints_win_every_puzzle_at_par_and_each_cure_gets_its_verdict_in_a_legible_picture() {
-    let mut found = std::collections::BTreeSet::new();
+    let mut survey = Survey::new("#step", 5);
     let mut endings = Vec::new();
     for Puzzle { id, spec, .. } in puzzles() {
-        let mut look =
-            |game: &Game| found.extend(flaws(&game.shown().view).into_iter().map(|it| format!("{id}, {it}")));
+        let mut look = |game: &Game| survey_board(&mut survey, &id, &game.shown().view);
         let mut game = Game::new(&spec);
         game.update(GameMsg::Watch);
         while game.is_running() {
@@ -221,7 +199,8 @@ fn hints_win_every_puzzle_at_par_and_each_cure_gets_its_verdict_in_a_legible_pic
         game.update(GameMsg::Round(Round::Break));
         assert_eq!(game.board().moves(), won, "{id}");
     }
-    assert!(found.is_empty() && endings == FRAMED, "{found:#?} {endings:#?}");
+    assert_eq!(endings, FRAMED);
+    survey.finish();
 }
 
 #[test]
@@ -231,6 +210,7 @@ fn a_crowded_board_stays_legible_and_no_target_moves_under_a_second_tap() {
     spec.given.text = CROWD.to_owned();
     let mut game = Game::new(&spec.into());
     assert_eq!(game.shown().view.waiting.iter().filter(|it| it.lane == 0).count(), 8);
+    let mut survey = Survey::new("#step crowd", 5);
     for nth in 0..30 {
         let verb = [(3, Verb::Copy), (9, Verb::Lose), (20, Verb::Restart)].into_iter().find(|it| it.0 == nth);
         game.update(GameMsg::Tool(verb.map_or(Verb::Deliver, |it| it.1)));
@@ -245,8 +225,9 @@ fn a_crowded_board_stays_legible_and_no_target_moves_under_a_second_tap() {
             }
         }
         game.update(GameMsg::Stamps([Stamps::Hidden, Stamps::Lamport, Stamps::Vector][nth % 3]));
-        assert_eq!(flaws(&game.shown().view), [""; 0], "move {nth}");
+        survey_board(&mut survey, "free play", &game.shown().view);
     }
+    survey.finish();
 }
 
 #[test]
@@ -364,7 +345,7 @@ fn a_card_on_a_phone_shows_the_whole_of_a_short_list() {
         let mut game = puzzle(id);
         game.resume(moves).expect("moves");
         let front = game.shown().view.picture(ROOMS[1].0, ROOMS[1].1).front;
-        assert!(texts(&front).iter().any(|(text, _)| *text == list), "{id}: {:?}", texts(&front));
+        assert!(texts(&front, "").iter().any(|(text, _)| *text == list), "{id}: {:?}", texts(&front, ""));
     }
 }
 
@@ -374,7 +355,7 @@ fn on_a_phone_the_oven_s_commands_stand_in_the_order_of_sending() {
     let picture = view.picture(ROOMS[1].0, ROOMS[1].1);
     assert_eq!(Vec::from_iter(view.waiting.iter().map(|it| it.text.as_str())), ["Turn on", "Turn off"]);
     assert!(picture.waiting[0].y < picture.waiting[1].y);
-    assert!(texts(&picture.history).iter().any(|(text, _)| *text == "time ↓"));
+    assert!(texts(&picture.history, "").iter().any(|(text, _)| *text == "time ↓"));
 }
 
 #[test]

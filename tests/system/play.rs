@@ -4,6 +4,7 @@ mod credit;
 mod day;
 mod key;
 mod lanes;
+mod world;
 
 use lightcone::app::play::{Dares, Mood, PlayMsg, Playground};
 use lightcone::app::{Link, Model, Msg};
@@ -14,8 +15,6 @@ use lightcone::scenes::{
     self,
     shop::{Dare, Defence, Flip, Loss, Order, Outcome},
 };
-
-use crate::players::flaws::{Flaw, flaws};
 
 const FRAME: Duration = Duration::millis(100);
 const WORLD: (f64, f64) = (832.0, 232.0);
@@ -436,21 +435,4 @@ fn each_of_the_first_dares_begins_on_a_healthy_network_names_what_is_in_its_way_
     let row = &play.ledger().orders()[numbers[0] - 1..numbers[1]];
     assert_eq!((caption.mood, row.len()), (Mood::Good, 10), "{caption:?}");
     assert!(row.iter().all(|order| order.charges == 1 && order.took.is_some()), "{caption:?}");
-}
-
-#[test]
-fn on_a_phone_no_message_or_popup_covers_half_the_words_of_a_message() {
-    for flips in [&[LATENCY, RETRY][..], &[LOSS, Flip::Fault(2, true), RETRY]] {
-        let (mut play, mut covered, mut chips) = (flipped(flips), Vec::new(), 0);
-        for _ in 0..300 {
-            play.update(PlayMsg::Tick(FRAME));
-            let mut drawing = play.world((374.0, 150.0)).drawing;
-            for layer in &mut drawing.layers {
-                layer.retain(|figure| matches!(figure.class, "chip" | "callout"));
-                chips += layer.len();
-            }
-            covered.extend(flaws(&drawing).into_iter().filter(|found| found.0 == Flaw::Covered));
-        }
-        assert!(chips > 500 && covered.is_empty(), "{flips:?}, {chips} chips: {covered:?}");
-    }
 }

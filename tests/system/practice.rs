@@ -6,11 +6,12 @@ mod given;
 mod later;
 
 use lightcone::analysis::practice::{Answer, Kind, Problem, Size, Slip, log_part};
-use lightcone::diagram::instruments::Rect;
-use lightcone::diagram::lettered::{Gesture, Layout, Viewport};
+use lightcone::diagram::lettered::{End, Gesture, Layout, Viewport};
 use lightcone_app::practice::{Address, Attempt, Feedback, working_box};
 use lightcone_app::route::Route;
 use lightcone_formats::notation::source::{from_run, to_run};
+
+use crate::players::flaws::{Rules, Survey, through_events};
 
 const PHONE: (f64, f64) = (372.0, 480.0);
 const RELAY: &str = "P [a] -> Q [b]\nQ [c] -> R [d]\nP [e] does\n";
@@ -97,19 +98,18 @@ fn every_kind_is_solved_on_a_phone() {
 
 #[test]
 fn no_stamps_or_events_collide_and_a_phone_shows_all_lanes() {
+    let mut survey = Survey::new("#practice", 13);
     for address in figures(20) {
         let mut attempt = Attempt::new(address.problem());
         attempt.toggle(Feedback::Key);
         for room in [(342.0, 0.0), PHONE, (900.0, 0.0), (1_050.0, 680.0)] {
             let layout = layout(&attempt, room);
-            let dot = |event| Rect::around(layout.dot(event), (2.0 * layout.radius, 2.0 * layout.radius));
-            let boxes = Vec::from_iter((0..layout.figure.events.len()).map(dot).chain(layout.boxes()));
-            for (place, one) in boxes.iter().enumerate() {
-                assert!(!boxes[..place].iter().any(|other| one.overlaps(*other)), "{address:?} in {room:?}");
-            }
+            let (group, case) = (format!("{} px", room.0), format!("{address:?}"));
+            survey.look(&group, &case, &layout.draw(), Rules::lettered(layout.radius));
             assert!(layout.size().0 <= room.0, "{address:?} in {room:?}");
         }
     }
+    survey.finish();
 }
 
 #[test]
@@ -119,20 +119,15 @@ fn no_arrow_runs_through_another_event() {
         attempt.toggle(Feedback::Key);
         for width in [PHONE.0, 1_050.0] {
             let layout = layout(&attempt, (width, attempt.least_height(width)));
-            let courses = layout.figure.arrows.iter().map(|arrow| layout.course(arrow));
-            for (ends, [tail, head]) in courses.flat_map(|it| [(it, [it[0], it[1]]), (it, [it[1], it[2]])]) {
-                let dots = (0..layout.figure.events.len()).map(|event| layout.dot(event));
-                let (x, y) = (head.x - tail.x, head.y - tail.y);
-                for dot in dots.filter(|dot| ![ends[0], ends[2]].contains(dot)) {
-                    let share =
-                        (((dot.x - tail.x) * x + (dot.y - tail.y) * y) / (x * x + y * y)).clamp(0.0, 1.0);
-                    let (across, down) = (tail.x + share * x - dot.x, tail.y + share * y - dot.y);
-                    assert!(
-                        (across * across + down * down).sqrt() > layout.radius,
-                        "{address:?} at {width} px"
-                    );
-                }
-            }
+            let dots = Vec::from_iter((0..layout.figure.events.len()).map(|event| layout.dot(event)));
+            let event = |end| if let End::Event(event) = end { Some(event) } else { None };
+            let ends = layout
+                .figure
+                .arrows
+                .iter()
+                .map(|it| [it.from, it.to].into_iter().filter_map(event).collect());
+            let found = through_events(&layout.draw(), &dots, &Vec::from_iter(ends), layout.radius);
+            assert_eq!(found, [], "{address:?} at {width} px");
         }
     }
 }

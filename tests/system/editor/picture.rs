@@ -6,9 +6,11 @@ use lightcone_diagram::lettered::{Dot, Lettered, Target, Viewport};
 use lightcone_diagram::shape::{Drawing, Figure, Point, Shape};
 
 use super::Dice;
+use crate::players::flaws::{Rules, Survey, extent};
 
 #[test]
 fn stamps_overlap_nothing_and_a_tap_finds_each_event() {
+    let mut survey = Survey::new("#draw stamps", 9);
     for seed in 0..120 {
         let mut dice = Dice::new(seed);
         let lanes = 2 + dice.below(5);
@@ -18,22 +20,15 @@ fn stamps_overlap_nothing_and_a_tap_finds_each_event() {
         for (width, height) in [(1_400.0, 700.0), (700.0, 300.0), (376.0, 600.0), (300.0, 400.0)] {
             let layout = Lettered { has_grid: seed % 2 == 0, ..diagram.clone() }
                 .lay_out(&Viewport::new(width, height));
-            let mut boxes = Vec::from_iter(layout.boxes());
-            assert_eq!(boxes.len(), 24);
+            assert_eq!(layout.boxes().count(), 24);
             for event in 0..24 {
                 assert_eq!(layout.place(layout.dot(event)).target, Some(Target::Event(event)));
-                boxes.push(Rect::around(layout.dot(event), (2.0 * layout.radius, 2.0 * layout.radius)));
             }
-            for (index, rect) in boxes.iter().enumerate() {
-                let (right, bottom) = layout.size();
-                assert!(
-                    rect.x.min(rect.y) >= 0.0 && rect.right() <= right && rect.bottom() <= bottom,
-                    "{seed} {width}"
-                );
-                assert!(boxes[..index].iter().all(|other| !other.overlaps(*rect)), "seed {seed} at {width}");
-            }
+            let (group, case) = (format!("{width} px"), format!("seed {seed}"));
+            survey.look(&group, &case, &layout.draw(), Rules::lettered(layout.radius));
         }
     }
+    survey.finish();
 }
 
 #[test]
@@ -152,26 +147,15 @@ fn of_class<'a>(drawing: &'a Drawing, classes: &'a [&str]) -> impl Iterator<Item
     drawing.layers.iter().flatten().filter(|figure| classes.contains(&figure.class))
 }
 
-/// The bounds of a figure's boxes, discs, arrowhead or cross.
 fn bounds(figure: &Figure) -> Rect {
-    let corners = figure.shapes.iter().flat_map(|(shape, _)| match *shape {
-        Shape::Rect { at, width, height, .. } => vec![(at.x, at.y), (at.x + width, at.y + height)],
-        Shape::Circle { at, radius } => vec![(at.x - radius, at.y - radius), (at.x + radius, at.y + radius)],
-        Shape::Line(from, to) => vec![(from.x, from.y), (to.x, to.y)],
-        Shape::Path { ref points, closed: true } => points.iter().map(|at| (at.x, at.y)).collect(),
-        _ => Vec::new(),
-    });
-    let [left, top, right, bottom] = corners.fold([f64::MAX, f64::MAX, f64::MIN, f64::MIN], |all, (x, y)| {
-        [all[0].min(x), all[1].min(y), all[2].max(x), all[3].max(y)]
-    });
-    Rect::new(left, top, right - left, bottom - top)
+    extent(figure).expect("it has an area")
 }
 
 const WORDS: [&str; 5] = ["stamp", "label", "chip", "callout", "lane-name"];
 
 #[test]
 fn no_stamp_label_or_handle_covers_an_arrowhead_or_a_label_and_a_file_has_the_same_layout() {
-    let mut distances = Vec::new();
+    let (mut survey, mut distances) = (Survey::new("#draw", 5), Vec::new());
     for (seed, stamps) in (0..60).flat_map(|seed| [(seed, Stamps::Lamport), (seed, Stamps::Vector)]) {
         let editor = crowded(&mut Dice::new(seed), stamps);
         for room in [(1_400.0, 640.0), (376.0, 600.0)] {
@@ -184,17 +168,10 @@ fn no_stamp_label_or_handle_covers_an_arrowhead_or_a_label_and_a_file_has_the_sa
             let context = format!("in {room:?} with {stamps:?}:\n{}", editor.source());
             let (words, heads) = (boxes(&screen, &WORDS), boxes(&screen, &["arrow"]));
             assert!(words.len() > whole.figure.events.len() && heads.len() == whole.figure.arrows.len());
-            let covering = [words.clone(), boxes(&screen, &["handle"])].concat();
-            for (nth, rect) in covering.iter().enumerate() {
-                let covered = heads.iter().chain(words.iter().take(nth)).find(|other| other.overlaps(*rect));
-                assert_eq!(covered, None, "{rect:?} {context}");
-            }
-            assert_eq!((boxes(&file, &WORDS), boxes(&file, &["arrow"])), (words.clone(), heads), "{context}");
+            survey.look(&format!("{} px", room.0), &context, &screen, Rules::lettered(whole.radius));
+            assert_eq!((boxes(&file, &WORDS), boxes(&file, &["arrow"])), (words, heads), "{context}");
             assert!(boxes(&file, &["handle"]).is_empty());
-            assert!(
-                words.iter().all(|rect| rect.right() <= file.width && rect.bottom() <= file.height),
-                "{context}"
-            );
+            survey.forbid(&context, Rules::lettered(whole.radius).flaws(&file));
             // What is in sight does not depend on what is left out beyond it.
             let in_sight = |rect: &Rect| rect.x < room.0 && rect.y < room.1;
             assert!(layout.boxes().filter(in_sight).eq(whole.boxes().filter(in_sight)), "{context}");
@@ -209,6 +186,7 @@ fn no_stamp_label_or_handle_covers_an_arrowhead_or_a_label_and_a_file_has_the_sa
     distances.sort_by(f64::total_cmp);
     let [most, all] = [distances.len() * 95 / 100, distances.len() - 1].map(|nth| distances[nth]);
     assert!(most < 30.0 && all < 80.0, "stamps stay near their events: {most} and {all} px");
+    survey.finish();
 }
 
 /// Whether a point lies in a polygon, by the number of edges to its right.
@@ -258,30 +236,19 @@ fn a_concurrent_event_is_dashed_and_clear_of_both_cones() {
 
 #[test]
 fn on_a_phone_no_stamp_hides_an_arrow_on_screen_or_in_a_file() {
-    let (mut crossed, mut all) = (0, 0);
+    let (mut faint, mut all) = (0, 0);
     for (seed, stamps) in (0..100).flat_map(|seed| [(seed, Stamps::Lamport), (seed, Stamps::Vector)]) {
         let editor = crowded(&mut Dice::new(seed), stamps);
         for drawing in screen_and_file(&editor, (376.0, 600.0)) {
-            let mut ink = Vec::new();
-            for (shape, _) in of_class(&drawing, &["arrow"]).flat_map(|arrow| &arrow.shapes) {
-                let Shape::Path { points, closed: false } = shape else { continue };
-                for leg in points.windows(2) {
-                    ink.extend(
-                        (0..=60).map(|step| {
-                            Rect::around(leg[0].toward(leg[1], f64::from(step) / 60.0), (3.0, 3.0))
-                        }),
-                    );
-                }
-            }
+            assert_eq!(
+                Rules::NONE.with_stamps_off_arrows().flaws(&drawing),
+                [],
+                "seed {seed} with {stamps:?}"
+            );
             for stamp in of_class(&drawing, &["stamp"]) {
-                let rect = bounds(stamp);
-                if ink.iter().any(|it| it.overlaps(rect)) {
-                    assert!(stamp.shapes[0].1.opacity < 0.6, "seed {seed} with {stamps:?}: {rect:?}");
-                    crossed += 1;
-                }
-                all += 1;
+                (faint, all) = (faint + usize::from(stamp.shapes[0].1.opacity < 0.6), all + 1);
             }
         }
     }
-    assert!(1_000 * crossed < all, "{crossed} of {all} stamps found no room and are translucent");
+    assert!(1_000 * faint < all, "{faint} of {all} stamps found no room and are translucent");
 }

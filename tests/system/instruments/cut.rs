@@ -108,6 +108,17 @@ fn each_step_begins_at_the_cut_and_the_sum_that_the_stations_wrote_down() {
 }
 
 #[test]
+fn no_line_joins_the_lanes_until_the_markers_have_arrived() {
+    let has_line = |model: &Model| {
+        let drawing = shown(model, PHONE).drawing;
+        let mut past = drawing.layers.iter().flatten().filter(|it| it.class == "past");
+        past.any(|it| matches!(it.shapes[0].0, Shape::Path { .. }))
+    };
+    assert!(!has_line(&asked("audit", "marker")));
+    assert!(has_line(&solved("audit", "marker")) && has_line(&asked("audit", "noon")));
+}
+
+#[test]
 fn a_log_and_a_run_with_a_crash_show_consistency_alone() {
     let mut model = Model::new(scenes::find("audit").expect("a scene"));
     model.update(Msg::Seek(12));

@@ -7,13 +7,17 @@ use lightcone::diagram::shape::Drawing;
 
 use super::{DESKTOP, PHONE, asked, shown, solved, texts};
 use crate::lessons::pictures::wait;
+use crate::players::flaws::flaws;
 
 fn rows(model: &Model) -> Vec<String> {
     shown(model, DESKTOP).twin.rows.iter().map(|row| row.join(" | ")).collect()
 }
 
 fn masks(drawing: &Drawing) -> Vec<&str> {
-    drawing.layers.iter().flatten().filter(|it| it.class == "face").map(|it| it.kind).collect()
+    let faces = drawing.layers.iter().flatten().filter(|it| it.class == "face");
+    let mut kinds = Vec::from_iter(faces.map(|it| it.kind));
+    kinds.sort_unstable();
+    kinds
 }
 
 #[test]
@@ -63,6 +67,16 @@ fn no_value_or_name_is_cut_on_a_phone() {
             let all = texts(&shown(&model, PHONE).drawing, "");
             assert!(all.iter().all(|(text, _)| !text.contains('…')), "{step}: {all:?}");
         }
+    }
+}
+
+#[test]
+fn in_a_low_picture_the_tallies_and_the_proof_stay_whole() {
+    for model in [asked("pbft", "check-proof"), solved("pbft", "check-proof")] {
+        let drawing = shown(&model, (378.0, 268.0)).drawing;
+        let says = |wanted: &str| texts(&drawing, "").iter().any(|(text, _)| text == wanted);
+        assert!(says("proof: Rome") && says("3 × Rome"), "{:?}", texts(&drawing, ""));
+        assert_eq!(flaws(&drawing), []);
     }
 }
 

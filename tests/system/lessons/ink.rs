@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use lightcone::app::beats::BeatMsg;
 use lightcone::app::picture::{PictureCache, PictureKind};
-use lightcone::app::{LessonMsg, Model, Msg};
+use lightcone::app::{LessonMsg, Model, Msg, NetworkMsg};
 use lightcone::base::Duration;
 use lightcone::diagram::instruments::Rect;
 use lightcone::diagram::shape::{Drawing, Point, Shape};
@@ -112,6 +112,22 @@ fn messages_between_participants_glide_round_the_coordinator() {
             }
         }
         assert!(moves > 50, "{name}: {moves}");
+    }
+}
+
+/// The walk sees only the loss that reaches the goal.
+#[test]
+fn no_leaders_cross_whichever_message_is_lost_in_vain() {
+    let asked = || crate::instruments::asked("thruster", "key-window");
+    let first = asked();
+    for name in first.trace().message_ids().map(|message| first.trace().message_ref(message, 0)) {
+        let mut model = asked();
+        model.update(Msg::Network(NetworkMsg::Toggle(name)));
+        super::pictures::wait(&mut model);
+        for size in [sizes(&model)[0].0, sizes(&model)[1].0, (378.0, 390.0)] {
+            let drawing = PictureCache::default().lesson_drawing(&model, size, is_narrow(size));
+            assert!(flaws(&drawing).iter().all(|it| it.0 != Flaw::LeadersCross), "{name:?} at {size:?}");
+        }
     }
 }
 

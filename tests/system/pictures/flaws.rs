@@ -3,18 +3,20 @@
 use std::collections::BTreeSet;
 
 use lightcone::analysis::Causality;
-use lightcone::base::MessageId;
-use lightcone::diagram::shape::{Anchor, Drawing, Figure, Font, Point, Shape, Style};
-use lightcone::diagram::{Hit, Index, Source, Tone, View, space_time};
+use lightcone::base::{MessageId, NodeId};
+use lightcone::diagram::shape::{Anchor, Drawing, Figure, Font, Point, Rect, Shape, Style};
+use lightcone::diagram::{CutLine, Handle, Hit, Index, Source, Tone, View, space_time};
 use lightcone::formats::notation;
 use lightcone::scenes::lesson::syllabus;
 
-use crate::players::flaws::{Flaw, flaws, unsaid};
-use crate::players::known_flaws::{differences, listed};
+use crate::players::flaws::{Flaw, Found, Rules, flaws, hard_to_hit, through_events, unsaid};
+use crate::players::known_flaws::{counted, differences, listed};
 use crate::players::pictures::is_of_path;
 
-/// The lines of `tests/golden/flaws.txt`. Lower it when the list shrinks, and never raise it.
-const MAX_LISTED: usize = 36;
+/// The lessons' lines in `tests/golden/flaws.txt`, and the sum of the screens' counts. Lower them when the list shrinks, and
+/// never raise them.
+const MAX_LISTED: usize = 34;
+const MAX_OF_SCREENS: usize = 108;
 
 const INK: Style = Style::fill(Tone::Ink);
 
@@ -77,6 +79,77 @@ fn a_chip_that_is_moved_or_removed_is_found() {
 }
 
 #[test]
+fn a_cut_crosses_an_arrow_that_it_would_run_along_at_a_right_angle() {
+    let figure = notation::read("lanes a, b\na -> b").expect("a figure");
+    let (mut index, view) = (Index::new(), View::new(900.0, 400.0));
+    index.follow(&figure.trace, view.axis);
+    let causality = Causality::of(&figure.trace);
+    let mut picture = space_time(&Source::new(&figure.trace, &index, &causality), &view);
+    (picture.arrows[0].from, picture.arrows[0].to) = (Point::new(300.0, 100.0), Point::new(302.0, 300.0));
+    for (left, right, is_stepped) in [(290.0, 315.0, true), (100.0, 500.0, false), (310.0, 330.0, false)] {
+        let handle = |node, x, y| Handle { node: NodeId(node), at: Point::new(x, y), inside: 0 };
+        let handles = vec![handle(0, left, 100.0), handle(1, right, 300.0)];
+        picture.cut = Some(CutLine { handles, breaking: Vec::new(), breaches: 0, name: String::new() });
+        let drawing = picture.draw();
+        let cut = drawing.layers.iter().flatten().find(|it| it.class == "cut").expect("a cut");
+        let Shape::Path { points, .. } = &cut.shapes[0].0 else { panic!("no line: {cut:?}") };
+        assert_eq!(points.windows(2).any(|leg| leg[0].y == leg[1].y), is_stepped, "{points:?}");
+    }
+}
+
+#[test]
+fn each_stricter_rule_finds_its_flaw() {
+    let boxed = |class, x, y| {
+        let shape = Shape::Rect { at: Point::new(x, y), width: 20.0, height: 10.0, round: 0.0 };
+        Figure::new(class, "", Tone::Ink).with(shape, INK)
+    };
+    let word = |text: &str, y| {
+        let shape = Shape::Text {
+            at: Point::new(0.0, y),
+            text: text.into(),
+            anchor: Anchor::Start,
+            font: Font::Bold,
+        };
+        Figure::new("name", "", Tone::Ink).with(shape, INK)
+    };
+    let dot = |x| {
+        Figure::new("event", "", Tone::Ink).with(Shape::Circle { at: Point::new(x, 20.0), radius: 3.0 }, INK)
+    };
+    let path = |points: &[(f64, f64)], closed| Shape::Path {
+        points: points.iter().map(|&(x, y)| Point::new(x, y)).collect(),
+        closed,
+    };
+    let arrow = || {
+        Figure::new("arrow", "", Tone::Ink)
+            .with(path(&[(0.0, 30.0), (70.0, 30.0)], false), Style::line(Tone::Ink, 2.0))
+            .with(path(&[(80.0, 30.0), (70.0, 26.0), (70.0, 34.0)], true), INK)
+    };
+    let draw = |figures| Drawing { width: 100.0, height: 50.0, layers: vec![figures], ..Drawing::default() };
+    let kinds = |found: Vec<Found>| BTreeSet::from_iter(found.into_iter().map(|it| it.0));
+    let lettered = Rules::lettered(8.0).with_stamps_off_arrows();
+    for (rules, figures, wanted) in [
+        (lettered, vec![arrow(), boxed("stamp", 0.0, 0.0), boxed("chip", 20.5, 0.0), dot(60.0)], None),
+        (lettered, vec![boxed("stamp", 0.0, 0.0), boxed("chip", 19.5, 0.0)], Some(Flaw::Crowded)),
+        (lettered, vec![boxed("stamp", 80.5, 0.0)], Some(Flaw::Outside)),
+        (lettered, vec![dot(20.0), dot(35.0)], Some(Flaw::Crowded)),
+        (lettered, vec![arrow(), boxed("handle", 75.0, 33.0)], Some(Flaw::Crowded)),
+        (lettered, vec![arrow(), boxed("stamp", 10.0, 31.0)], Some(Flaw::OnOtherArrow)),
+        (Rules::ENDING, vec![dot(20.0), boxed("cause", 10.0, 15.0)], Some(Flaw::Crowded)),
+        (Rules::BOARD, vec![word("a", 15.0), word("b", 27.0)], Some(Flaw::Crowded)),
+        (Rules::BOARD, vec![word("a…", 15.0)], Some(Flaw::Cut)),
+        (Rules { pitch: 11.0, ..Rules::STRIP }, vec![dot(20.0), dot(30.0)], Some(Flaw::Crowded)),
+    ] {
+        let drawing = draw(figures);
+        assert_eq!(kinds(rules.flaws(&drawing)), BTreeSet::from_iter(wanted), "{drawing:?}");
+    }
+    let events = [(0.0, 30.0), (40.0, 22.0), (40.0, 45.0)].map(|(x, y)| Point::new(x, y));
+    assert_eq!(through_events(&draw(vec![arrow()]), &events, &[vec![0]], 10.0).len(), 1);
+    let targets =
+        [(0.0, 30.0), (25.0, 30.0), (60.0, 20.0), (90.0, 30.0)].map(|(x, it)| Rect::new(x, 0.0, it, it));
+    assert_eq!(hard_to_hit(&targets, 24.0, (100.0, 50.0)).len(), 3);
+}
+
+#[test]
 fn a_new_flaw_fails_and_rewriting_only_removes() {
     let lines = |all: &[&str]| Vec::from_iter(all.iter().map(|it| (*it).to_owned()));
     let found = BTreeSet::from_iter(lines(&["a/kept", "a/new"]));
@@ -84,12 +157,24 @@ fn a_new_flaw_fails_and_rewriting_only_removes() {
     assert_eq!(differences(&mut listed, "a", &found, false).len(), 2);
     assert_eq!(differences(&mut listed, "a", &found, true), ["new flaw: a/new"]);
     assert_eq!(listed, ["a/kept", "b/other"]);
+    let found = BTreeSet::from_iter(lines(&["#a/fewer × 2", "#a/more × 4"]));
+    let mut listed = lines(&["#a/fewer × 3", "#a/more × 3"]);
+    assert_eq!(differences(&mut listed, "#a", &found, true), ["new flaw: #a/more × 4"]);
+    assert_eq!(listed, ["#a/fewer × 2", "#a/more × 3"]);
 }
 
 #[test]
 fn the_list_of_flaws_does_not_grow_and_has_none_of_the_path() {
-    let listed = listed();
+    let (of_screens, listed): (Vec<_>, Vec<_>) = listed().into_iter().partition(|line| line.starts_with('#'));
+    let count: usize = of_screens.iter().map(|line| counted(line).1).sum();
+    assert!(count <= MAX_OF_SCREENS, "{count} flaws of {MAX_OF_SCREENS}: mend the picture instead");
     assert!(listed.len() <= MAX_LISTED, "{} lines of {MAX_LISTED}: mend the picture instead", listed.len());
+    for line in &of_screens {
+        let (scope, group) = line.split_once('/').unwrap_or_default();
+        let is_of_module =
+            ["oven,", "door,", "chat,", "photo,"].iter().any(|puzzle| group.starts_with(puzzle));
+        assert!(scope != "#play" && !is_of_module, "the shop and the module's puzzles may not have {line}");
+    }
     for line in &listed {
         let scope = line.split('/').next().unwrap_or_default();
         assert!(

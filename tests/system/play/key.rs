@@ -8,13 +8,14 @@ use lightcone::diagram::Drawing;
 use lightcone::scenes::shop::{Dare, Defence, Flip, MarkKind, Switches};
 
 use super::credit::round;
-use super::lanes::{PHONE, STRIP, texts};
+use super::lanes::{PHONE, STRIP};
 use super::{LATENCY, LOSS, RETRY, WORLD, remark};
+use crate::players::pictures::texts;
 
 const KEY: Flip = Flip::Defence(Defence::Key, true);
 
 fn shows(drawing: &Drawing, wanted: [&str; 2]) -> bool {
-    wanted.iter().all(|wanted| texts(drawing).iter().any(|(text, _)| text == wanted))
+    wanted.iter().all(|wanted| texts(drawing, "").iter().any(|(text, _)| text == wanted))
 }
 
 #[test]

@@ -6,11 +6,13 @@ use lightcone::app::play::{PlayMsg, Playground};
 use lightcone::base::Duration;
 use lightcone::diagram::Tone;
 use lightcone::diagram::exchange::{Diagram, End, Exchange, Viewport};
-use lightcone::diagram::shape::{Drawing, Figure, Shape};
+use lightcone::diagram::shape::{Figure, Shape};
 use lightcone::scenes::shop::{Defence, Flip, Kind, Outcome, Switches};
 
 use super::credit::round;
 use super::{LATENCY, LOSS, RETRY, flipped};
+use crate::players::flaws::{Rules, Survey};
+use crate::players::pictures::texts;
 
 pub const DESK: Viewport = Viewport { size: (830.0, 480.0), is_vertical: false, can_scroll: true };
 pub const STRIP: Viewport = Viewport { size: (830.0, 170.0), is_vertical: false, can_scroll: false };
@@ -37,25 +39,6 @@ pub fn cases() -> Vec<Vec<Flip>> {
     singles.chain([case(0..8, &Defence::ALL)]).collect()
 }
 
-/// Each text with the corners of its letters.
-pub fn texts(drawing: &Drawing) -> Vec<(&str, [f64; 4])> {
-    let mut texts = Vec::new();
-    for (shape, _) in drawing.shapes() {
-        if let Shape::Text { at, text, anchor, font } = shape {
-            let left = anchor.start(at.x, font.width(text));
-            texts.push((
-                text.as_str(),
-                [left, at.y - 0.8 * font.size(), left + font.width(text), at.y + 0.2 * font.size()],
-            ));
-        }
-    }
-    texts
-}
-
-fn is_apart(one: &[f64; 4], other: &[f64; 4]) -> bool {
-    (0..2).any(|axis| one[axis] > other[axis + 2] || other[axis] > one[axis + 2])
-}
-
 /// Shows the strip of each order of a seeded run, as it stands at that order's last event.
 fn for_each_strip(seed: u64, flips: &[Flip], mut check: impl FnMut(&Playground, &Exchange)) {
     let mut switches = Switches::default();
@@ -74,6 +57,7 @@ fn for_each_strip(seed: u64, flips: &[Flip], mut check: impl FnMut(&Playground, 
 
 #[test]
 fn the_strip_can_be_read_whatever_is_on() {
+    let mut survey = Survey::new("#play strip", 19);
     for flips in cases() {
         let (mut labels, mut missing) = (0, 0);
         for seed in 1..=3 {
@@ -81,26 +65,12 @@ fn the_strip_can_be_read_whatever_is_on() {
                 for size in [STRIP.size, (600.0, 150.0), (1_200.0, 240.0)] {
                     let case = format!("{}, seed {seed}, {flips:?}, {size:?}", exchange.title);
                     let diagram = exchange.diagram(Viewport { size, ..STRIP });
-                    let texts = texts(&diagram.drawing);
-                    for (place, (text, one)) in texts.iter().enumerate() {
-                        assert!(
-                            one[0] >= 0.0 && one[1] >= 0.0 && one[2] <= size.0 && one[3] <= size.1,
-                            "{case}: {text}"
-                        );
-                        assert!(
-                            texts[..place].iter().all(|(_, other)| is_apart(one, other)),
-                            "{case}: {text}"
-                        );
-                    }
+                    let rules = Rules { pitch: if size == STRIP.size { 11.0 } else { 0.0 }, ..Rules::STRIP };
+                    survey.look(&format!("{} px", size.0), &case, &diagram.drawing, rules);
                     if size != STRIP.size {
                         continue;
                     }
-                    for (place, (_, dot, name)) in diagram.targets.iter().enumerate() {
-                        let is_clear =
-                            diagram.targets[..place].iter().all(|other| other.1.distance(*dot) >= 11.0);
-                        assert!(is_clear, "{case}: the dot of {name} touches another");
-                    }
-                    let mut drawn = Vec::from_iter(texts.iter().map(|(text, _)| *text));
+                    let mut drawn = Vec::from_iter(texts(&diagram.drawing, "").into_iter().map(|it| it.0));
                     let mut take =
                         |text: &str| drawn.iter().position(|it| *it == text).map(|place| drawn.remove(place));
                     for note in &exchange.notes {
@@ -118,6 +88,7 @@ fn the_strip_can_be_read_whatever_is_on() {
         }
         assert!(100 * missing <= 15 * labels, "{flips:?}: {missing} of {labels} labels are left out");
     }
+    survey.finish();
 }
 
 #[test]
@@ -160,6 +131,7 @@ fn for_each_order(flips: &[Flip], mut check: impl FnMut(&Playground)) {
 
 #[test]
 fn every_message_loss_and_note_has_a_label_that_covers_no_other() {
+    let mut survey = Survey::new("#play order", 7);
     let faults: Vec<Flip> = (0..8).map(|fault| Flip::Fault(fault, true)).collect();
     let defences = Defence::ALL.map(|defence| Flip::Defence(defence, true));
     let singles = faults.iter().flat_map(|&fault| [vec![fault], vec![fault, RETRY]]);
@@ -170,23 +142,16 @@ fn every_message_loss_and_note_has_a_label_that_covers_no_other() {
                 exchange.messages.iter().filter(|message| matches!(message.end, End::Lost(..))).count();
             let wanted =
                 order.messages.len() + losses + order.marks.len() + usize::from(order.took.is_some());
-            for viewport in [DESK, PHONE] {
+            let case = format!("order {} of {flips:?}", order.number);
+            for (viewport, name) in [(DESK, "wide"), (PHONE, "phone")] {
                 let drawing = exchange.diagram(viewport).drawing;
-                let corners = |(shape, _): &(Shape, _)| match *shape {
-                    Shape::Rect { at, width, height, .. } => Some([at.x, at.y, at.x + width, at.y + height]),
-                    _ => None,
-                };
-                let boxes: Vec<[f64; 4]> = drawing.shapes().filter_map(corners).collect();
-                assert_eq!(boxes.len(), wanted, "order {} of {flips:?} in {viewport:?}", order.number);
-                for (place, one) in boxes.iter().enumerate() {
-                    assert!(
-                        one[0] >= 0.0 && one[1] >= 0.0 && one[2] <= drawing.width && one[3] <= drawing.height
-                    );
-                    assert!(boxes[..place].iter().all(|other| is_apart(one, other)));
-                }
+                let boxes = drawing.shapes().filter(|(shape, _)| matches!(shape, Shape::Rect { .. }));
+                assert_eq!(boxes.count(), wanted, "{name}, {case}");
+                survey.look(name, &case, &drawing, Rules::ORDER);
             }
         });
     }
+    survey.finish();
 }
 
 #[test]

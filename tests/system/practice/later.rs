@@ -5,23 +5,19 @@ use lightcone_app::practice::{Attempt, Feedback, paper};
 use lightcone_formats::notation::source::{from_run, to_run};
 
 use super::{addresses, on_figure, tap};
+use crate::players::flaws::{Rules, Survey, hard_to_hit};
 
 #[test]
 fn the_parts_of_a_sheet_lie_apart_and_can_be_hit_with_a_finger() {
+    let mut survey = Survey::new("#practice sheet", 4);
     for address in addresses(10).filter(|address| !address.kind.has_figure()) {
         let attempt = Attempt::new(address.problem());
         for room in [(342.0, 0.0), (520.0, 0.0), (1_050.0, 680.0)] {
             let sheet = attempt.sheet(room).expect("a sheet");
-            for (place, (_, name, area)) in sheet.parts.iter().enumerate() {
-                let is_inside = area.x.min(area.y) >= 0.0
-                    && area.right() <= room.0
-                    && area.bottom() <= sheet.drawing.height;
-                let is_apart = !sheet.parts[..place].iter().any(|(.., other)| area.overlaps(*other));
-                assert!(
-                    is_inside && is_apart && area.width.min(area.height) >= 32.0,
-                    "{address:?} {room:?}: {name}"
-                );
-            }
+            let (group, case) = (format!("{} px", room.0), format!("{address:?}"));
+            let parts = Vec::from_iter(sheet.parts.iter().map(|part| part.2));
+            survey.forbid(&case, hard_to_hit(&parts, 32.0, (room.0, sheet.drawing.height)));
+            survey.look(&group, &case, &sheet.drawing, Rules::NONE);
         }
         assert_ne!(
             paper(&attempt.problem, true, 900.0),
@@ -29,6 +25,7 @@ fn the_parts_of_a_sheet_lie_apart_and_can_be_hit_with_a_finger() {
             "{address:?}"
         );
     }
+    survey.finish();
 }
 
 #[test]

@@ -1,0 +1,187 @@
+//! The stricter rules of the check. They hold for the drawings whose placers promise them, and allow no slack.
+
+use lightcone::diagram::shape::{Drawing, Figure, Point, Rect, Shape};
+
+use super::{Flaw, Found, bounds, corners, figures, off, points_near, shrunk, words};
+
+/// Classes of figures. Beside those, `text` stands for each line of text, and `arrow` for an arrow's head or cross.
+type Classes = &'static [&'static str];
+
+/// What a kind of drawing promises.
+#[derive(Clone, Copy)]
+pub struct Rules {
+    /// The boxes of each first kind lie inside the picture, and share nothing with one of the second.
+    pub apart: &'static [(Classes, Classes)],
+    /// No opaque box of these lies on the line of any arrow.
+    pub off_arrows: Classes,
+    /// Whether no text is cut to an ellipsis.
+    pub is_uncut: bool,
+    /// How far a line of text reaches above its base line, as a share of its size.
+    pub ascent: f64,
+    /// The radius that an event's dot has at least.
+    pub dot: f64,
+    /// The least distance between two events.
+    pub pitch: f64,
+}
+
+const TEXTS: (Classes, Classes) = (&["text"], &["text"]);
+const WORDS: Classes = &["stamp", "label", "chip", "callout", "lane-name"];
+const TAGS: Classes = &["chip", "cause", "note", "withheld", "harm", "good"];
+
+impl Rules {
+    pub const NONE: Self =
+        Self { apart: &[], off_arrows: &[], is_uncut: false, ascent: 0.8, dot: 0.0, pitch: 0.0 };
+    /// Step's board, and its last picture.
+    pub const BOARD: Self = Self { apart: &[TEXTS], is_uncut: true, ascent: 0.75, ..Self::NONE };
+    pub const ENDING: Self = Self { apart: &[(TAGS, &["arrow", "event"])], ..Self::NONE };
+    /// An order of the shop, and the same as a strip.
+    pub const ORDER: Self = Self { apart: &[(WORDS, WORDS)], ..Self::NONE };
+    pub const STRIP: Self = Self { apart: &[TEXTS], ..Self::NONE };
+
+    /// A diagram of Draw or Practice whose events have this radius.
+    pub const fn lettered(dot: f64) -> Self {
+        const APART: &[(Classes, Classes)] = &[
+            (WORDS, WORDS),
+            (WORDS, &["event", "arrow", "handle"]),
+            (&["event"], &["event"]),
+            (&["handle"], &["arrow"]),
+        ];
+        Self { apart: APART, dot, ..Self::NONE }
+    }
+
+    /// The same with stamps that keep off the arrows.
+    pub const fn with_stamps_off_arrows(self) -> Self {
+        Self { off_arrows: &["stamp"], ..self }
+    }
+
+    /// Where a drawing breaks them.
+    pub fn flaws(self, drawing: &Drawing) -> Vec<Found> {
+        let mut found = Vec::new();
+        for (ones, others) in self.apart {
+            let others = self.boxes(drawing, others);
+            for (id, figure, area) in self.boxes(drawing, ones) {
+                let (name, area) =
+                    (|it: &Figure| format!("{} “{}”", it.class, words(it)), shrunk(area, 1e-6));
+                let outside = !is_within(area, (drawing.width, drawing.height));
+                found.extend(outside.then(|| Found(Flaw::Outside, name(figure))));
+                let met = others.iter().find(|other| other.2.overlaps(area) && other.0 != id);
+                found.extend(
+                    met.map(|it| Found(Flaw::Crowded, format!("{} and {}", name(figure), name(it.1)))),
+                );
+            }
+        }
+        let opaque =
+            self.boxes(drawing, self.off_arrows).into_iter().filter(|it| it.1.shapes[0].1.opacity >= 0.6);
+        let legs = Vec::from_iter(arrows(drawing).flat_map(|it| legs(line(it))));
+        for (_, figure, area) in opaque {
+            let is_on = legs.iter().any(|leg| points_near(*leg, shrunk(area, -1.5), 0.0).next().is_some());
+            found.extend(is_on.then(|| Found(Flaw::OnOtherArrow, format!("“{}”", words(figure)))));
+        }
+        let dots = self.boxes(drawing, if self.pitch > 0.0 { &["event"] } else { &[] });
+        for (nth, (.., dot)) in dots.iter().enumerate() {
+            let is_near =
+                dots[..nth].iter().any(|it| it.2.middle().distance(dot.middle()) < self.pitch - 1e-9);
+            found.extend(is_near.then(|| Found(Flaw::Crowded, format!("the event at {:?}", dot.middle()))));
+        }
+        for (shape, _) in drawing.shapes().filter(|_| self.is_uncut) {
+            let Shape::Text { text, .. } = shape else { continue };
+            found.extend(text.ends_with('…').then(|| Found(Flaw::Cut, format!("“{text}”"))));
+        }
+        found
+    }
+
+    /// The boxes of some classes, each with the places of its figure and its shape.
+    fn boxes(self, drawing: &Drawing, classes: Classes) -> Vec<((usize, usize), &Figure, Rect)> {
+        let (mut all, has_texts) = (Vec::new(), classes.contains(&"text"));
+        for (place, figure) in figures(drawing).enumerate().filter(|_| !classes.is_empty()) {
+            for (nth, (shape, _)) in (1..).zip(&figure.shapes).filter(|_| has_texts) {
+                let Shape::Text { at, text, anchor, font } = shape else { continue };
+                let (width, size) = (font.width(text), font.size());
+                let area = Rect::new(
+                    anchor.start(at.x, width),
+                    at.y - self.ascent * size,
+                    width,
+                    (self.ascent + 0.2) * size,
+                );
+                all.push(((place, nth), figure, area));
+            }
+            let area = match figure.shapes.first() {
+                _ if !classes.contains(&figure.class) => None,
+                Some(&(Shape::Circle { at, radius }, _)) if figure.class == "event" => {
+                    Some(Rect::around(at, (2.0 * radius.max(self.dot), 2.0 * radius.max(self.dot))))
+                }
+                _ => extent(figure),
+            };
+            all.extend(area.map(|area| ((place, 0), figure, area)));
+        }
+        all
+    }
+}
+
+/// The box around a figure's boxes, discs, arrowhead or cross, however faint.
+pub fn extent(figure: &Figure) -> Option<Rect> {
+    bounds(figure.shapes.iter().flat_map(|(shape, _)| match *shape {
+        Shape::Rect { at, width, height, .. } => corners(Rect::new(at.x, at.y, width, height)).to_vec(),
+        Shape::Circle { at, radius } => corners(Rect::around(at, (2.0 * radius, 2.0 * radius))).to_vec(),
+        Shape::Line(from, to) => vec![from, to],
+        Shape::Path { ref points, closed: true } => points.clone(),
+        _ => Vec::new(),
+    }))
+}
+
+fn is_within(area: Rect, (width, height): (f64, f64)) -> bool {
+    area.x.min(area.y) >= 0.0 && area.right() <= width && area.bottom() <= height
+}
+
+fn arrows(drawing: &Drawing) -> impl Iterator<Item = &Figure> {
+    figures(drawing).filter(|figure| figure.class == "arrow")
+}
+
+/// The points of an arrow's line.
+fn line(arrow: &Figure) -> &[Point] {
+    let open = arrow.shapes.iter().find_map(|(shape, _)| match shape {
+        Shape::Path { points, closed: false } => Some(&points[..]),
+        _ => None,
+    });
+    open.unwrap_or_default()
+}
+
+fn legs(points: &[Point]) -> impl Iterator<Item = (Point, Point)> {
+    points.windows(2).map(|it| (it[0], it[1]))
+}
+
+/// The arrows that come within `reach` pixels of an event at which they do not end. `ends` has the events of each arrow.
+pub fn through_events(drawing: &Drawing, events: &[Point], ends: &[Vec<usize>], reach: f64) -> Vec<Found> {
+    let mut found = Vec::new();
+    assert_eq!(arrows(drawing).count(), ends.len(), "each message has an arrow");
+    for (arrow, own) in arrows(drawing).zip(ends) {
+        let tip = arrow.shapes.last().and_then(|(shape, _)| match shape {
+            Shape::Path { points, closed: true } => points.first().copied(),
+            Shape::Line(from, to) => Some(from.toward(*to, 0.5)),
+            _ => None,
+        });
+        let course = Vec::from_iter(line(arrow).iter().copied().chain(tip));
+        for (nth, at) in events.iter().enumerate().filter(|(nth, _)| !own.contains(nth)) {
+            let spot = Rect::around(*at, (0.0, 0.0));
+            let is_near =
+                legs(&course).flat_map(|leg| points_near(leg, spot, reach)).any(|it| off(spot, it) <= reach);
+            found.extend(is_near.then(|| Found(Flaw::ThroughEvent, format!("{own:?} at {nth}"))));
+        }
+    }
+    found
+}
+
+/// The targets that are smaller than `least` pixels, leave a room, or lie on another.
+pub fn hard_to_hit(targets: &[Rect], least: f64, room: (f64, f64)) -> Vec<Found> {
+    let is_hard = |&(nth, area): &(usize, &Rect)| {
+        area.width.min(area.height) < least
+            || !is_within(*area, room)
+            || targets[..nth].iter().any(|other| other.overlaps(*area))
+    };
+    targets
+        .iter()
+        .enumerate()
+        .filter(is_hard)
+        .map(|it| Found(Flaw::HardToHit, format!("{:?}", it.1)))
+        .collect()
+}
