@@ -327,8 +327,8 @@ fn an_address_brings_back_the_game_and_a_bad_one_says_what_does_not_fit() {
     let bad = [
         ("d0.", "cannot be read", 0),
         (&format!("{won}-t0"), "Move 4", 3),
-        (&format!("{won}/cure-9"), "cure", 3),
-        ("/cure-1", "cure", 0),
+        (&format!("{won}/cure-9"), "names a fix", 3),
+        ("/cure-1", "names a fix", 0),
     ];
     for (text, why, moves) in bad {
         let mut game = puzzle("twice");
