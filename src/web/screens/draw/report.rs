@@ -1,5 +1,7 @@
 //! The row below the figure for a source in another notation: how a diagram was read, or the way to a history's verdict.
 
+use std::time::Duration;
+
 use js_sys::Uint8Array;
 use lightcone_app::LogFile;
 use lightcone_app::editor::Editor;
@@ -15,9 +17,12 @@ use super::export::Notice;
 use crate::kit::el::{El, button, el};
 use crate::kit::memo::Memo;
 use crate::kit::prelude::*;
-use crate::kit::reading;
 use crate::kit::words::say;
+use crate::kit::{dom, reading};
 use crate::shell::host::Request;
+
+/// By then the Lab has laid out a log.
+const LAB_SHOWN: Duration = Duration::from_millis(400);
 
 /// The row, which is empty for a figure's own source.
 pub fn view(drawing: Drawing) -> El {
@@ -99,10 +104,19 @@ fn judge(drawing: Drawing) {
         match reading::read(&ask, Uint8Array::from(text.as_bytes())).await {
             Ok(Answer::Log(Ok(read))) => {
                 let file = LogFile { title, format: read.format, executions: read.executions };
+                drawing.host.start_session().await;
                 drawing.host.request(Request::Log(file, Vec::new()));
+                set_timeout(reveal_verdicts, LAB_SHOWN);
             }
             Ok(Answer::Log(Err(why))) | Err(why) => drawing.notice.set(Some(Notice::Failure(why))),
             Ok(Answer::Figure(_)) => {}
         }
     });
+}
+
+/// On a phone the verdicts stand below the Lab's picture.
+fn reveal_verdicts() {
+    if let Ok(Some(verdicts)) = document().query_selector(".log-levels") {
+        dom::reveal(verdicts);
+    }
 }
