@@ -15,8 +15,7 @@ use crate::kit::{code_field, dom, frame, judge, loader, reading, texts};
 const DELAY: Duration = Duration::from_secs(10);
 
 /// The texts that screens show beside lessons and recaps.
-const TEXTS: [&str; 6] =
-    ["glossary.md", "notation.md", "reference.md", "topics.txt", "teach.md", "guides/index.md"];
+const TEXTS: [&str; 5] = ["notation.md", "reference.md", "topics.txt", "teach.md", "guides/index.md"];
 
 thread_local! {
     static WAS_INTERRUPTED: Cell<bool> = const { Cell::new(false) };
@@ -41,7 +40,9 @@ async fn load_all() -> bool {
     let lessons = syllabus::topics().chain(syllabus::beside_course());
     let lessons = lessons.map(|topic| format!("lessons/{}.md", topic.id));
     let recaps = syllabus::Recap::all().map(|recap| format!("recaps/{}.md", recap.id()));
-    let has_lessons = texts::prefetch(lessons.chain(recaps).collect()).await;
+    load_script("course-search", "search.js");
+    let has_lessons =
+        texts::prefetch(lessons.chain(recaps).chain(["glossary.md".to_owned()]).collect()).await;
     let Some(has_judge) = loader::rest().await else { return false };
     (!has_judge || load_tools().await) && has_lessons
 }
@@ -49,12 +50,15 @@ async fn load_all() -> bool {
 /// The content policy lets a worker start only from the server's script, so the workers are started now and kept.
 async fn load_tools() -> bool {
     code_field::preload();
-    for (tag, script) in [("course-maker", "maker.js"), ("course-search", "search.js")] {
-        if el(tag).raw().matches(":defined") != Ok(true) {
-            mount(&[el("script").attr("src", &format!("{script}{}", texts::build()))]);
-        }
-    }
+    load_script("course-maker", "maker.js");
     judge::preload().await
         && reading::preload().await
         && texts::prefetch(texts::GALLERY.into_iter().chain(TEXTS).map(str::to_owned).collect()).await
+}
+
+/// Loads the script that defines an element, unless it has come.
+fn load_script(tag: &str, script: &str) {
+    if el(tag).raw().matches(":defined") != Ok(true) {
+        mount(&[el("script").attr("src", &format!("{script}{}", texts::build()))]);
+    }
 }
