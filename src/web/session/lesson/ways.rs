@@ -84,9 +84,19 @@ pub fn of_map(page: Page) -> Option<El> {
     let course = page.read(Model::course);
     let mut links =
         if course.is_listed { Vec::new() } else { vec![link(None).text(say!("ways.all")), to_exam()] };
-    let pages = [(share::list_of_notes(course), say!("ways.notes")), (glossary(page), say!("ways.glossary"))];
-    links.extend(pages.into_iter().filter_map(|(to, name)| Some(el("a").attr("href", &to?).text(name))));
+    links.extend(to_pages(page));
     row(say!("ways.before-exam"), links)
+}
+
+/// The row below the search's results, for a learner who looked for the notes or the glossary.
+pub fn of_search(page: Page) -> Option<El> {
+    row(say!("ways.before-exam"), to_pages(page))
+}
+
+fn to_pages(page: Page) -> Vec<El> {
+    let notes = share::list_of_notes(page.read(Model::course));
+    let pages = [(notes, say!("ways.notes")), (glossary(page), say!("ways.glossary"))];
+    pages.into_iter().filter_map(|(to, name)| Some(el("a").attr("href", &to?).text(name))).collect()
 }
 
 fn glossary(page: Page) -> Option<String> {

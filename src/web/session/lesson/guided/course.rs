@@ -53,7 +53,12 @@ pub fn course(page: Page) -> El {
         .child(el("div").class(if course.is_listed { "parts is-listed" } else { "parts" }).children(parts))
         .maybe((!course.is_listed).then(|| extras(page)));
     let (field, results) = search.view();
-    let main = el("main").class("course-main").child(head.child(field)).child(results).child(map);
+    let main = el("main")
+        .class("course-main")
+        .child(head.child(field))
+        .child(results)
+        .shows_if(move || search.is_asked(), move || Vec::from_iter(ways::of_search(page)))
+        .child(map);
     dom::start_at(title.raw());
     main
 }
