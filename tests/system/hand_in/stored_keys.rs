@@ -28,6 +28,7 @@ const COMPUTED: &[(&str, usize, &str)] = &[
     ("new", 1, "own-lesson-a"),
     ("setting", 2, "unfinished-a/b"),
     ("setting(&exam)", 1, "exam-7"),
+    ("setting(id)", 1, "solved-lamport"),
     ("[name,address.kind.id()].concat()", 1, "practised-cut tried-cut"),
     ("round_key(id,round)", 1, "puzzle-oven puzzle-oven/patch puzzle-oven/cured"),
     ("moves_key(id)", 1, "puzzle-oven/moves"),
