@@ -1,4 +1,4 @@
-//! Finds room for labels. A [`Field`] holds what is in a picture: solids forbid a place, and arrows make it dear.
+//! Finds room for labels. A `Field` holds what is in a picture: solids forbid a place, and arrows make it dear.
 //!
 //! Callers list the places to try, and decide what becomes of a label without a clean one. All is in pixels of the screen.
 
