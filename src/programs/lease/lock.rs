@@ -58,7 +58,7 @@ impl Actor for Lock {
     }
 
     fn start(&mut self, cx: &mut Context<'_>) {
-        // Whoever had it when the lock crashed may still have it.
+        // A lease granted before the crash may still be valid, so wait for it to expire.
         self.token = cx.disk(TOKEN);
         self.is_lent = self.token.is_some();
         if self.is_lent {
