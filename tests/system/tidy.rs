@@ -3,6 +3,7 @@
 //! Each rule is a function from a file to sentences, and has a canary: a made-up file that breaks it.
 
 mod phrases;
+mod placeholders;
 mod styles;
 mod texts;
 mod vocabulary;

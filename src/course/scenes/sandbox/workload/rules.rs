@@ -203,7 +203,11 @@ fn causal(calls: &[Call], new: usize) -> Option<Finding> {
                         say!("workload.chat.without", author, post, cause, who),
                     ),
                 };
-                Some(Finding::new(fill_parts!(label, post, cause), sentence, [earlier, made, new]))
+                Some(Finding::new(
+                    fill_parts!(label, post = post, cause = cause),
+                    sentence,
+                    [earlier, made, new],
+                ))
             })
     })
 }
@@ -288,7 +292,7 @@ fn contradiction(calls: &[Call], witness: &[usize], new: usize) -> Finding {
         false if is_stale => say!("workload.register.stale.label"),
         false => say!("workload.impossible"),
     };
-    Finding::new(fill_parts!(label, value), sentence, told)
+    Finding::new(fill_parts!(label, value = value), sentence, told)
 }
 
 /// `Ada writes 7`
