@@ -14,7 +14,8 @@
 ///
 /// # Example
 /// ```
-/// use lightcone_analysis::ddmin;
+/// # mod lightcone { pub use lightcone_analysis as analysis; }
+/// use lightcone::analysis::ddmin;
 ///
 /// let all: Vec<u32> = (0..1_000).collect();
 /// let mut attempts = 0;

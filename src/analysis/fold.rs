@@ -100,9 +100,10 @@ impl Passages {
 /// The stamps of one clock for all events of a trace, in order.
 ///
 /// ```
-/// use lightcone_analysis::fold;
-/// use lightcone_engine::clocks::{Lamport, LamportStamp};
-/// use lightcone_engine::sim::Trace;
+/// # mod lightcone { pub use lightcone_analysis as analysis; pub use lightcone_engine::{clocks, sim}; }
+/// use lightcone::analysis::fold;
+/// use lightcone::clocks::{Lamport, LamportStamp};
+/// use lightcone::sim::Trace;
 ///
 /// fn largest(trace: &Trace) -> Option<LamportStamp> {
 ///     fold::run::<Lamport>(trace).max()

@@ -7,7 +7,8 @@
 //!
 //! # Example
 //! ```
-//! use lightcone_analysis::history::{Action, History, Level};
+//! # mod lightcone { pub use lightcone_analysis as analysis; }
+//! use lightcone::analysis::history::{Action, History, Level};
 //!
 //! let mut history = History::default();
 //! let one = history.value("1");

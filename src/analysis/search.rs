@@ -31,7 +31,8 @@ use crate::shapes::{Shape, Shapes};
 ///
 /// # Example
 /// ```
-/// use lightcone_analysis::search::Query;
+/// # mod lightcone { pub use lightcone_analysis as analysis; }
+/// use lightcone::analysis::search::Query;
 ///
 /// assert!(Query::parse("kind:receive node:G2 label:ack").is_ok());
 /// let bad = Query::parse("knid:receive").unwrap_err();

@@ -33,8 +33,9 @@ pub fn level(tally: &Tally) -> Level {
 /// A share as a percentage of at most three digits. Only all is 100 %, and only nothing is 0 %.
 ///
 /// ```
-/// use lightcone_app::matrix::percent;
-/// use lightcone_engine::base::Ratio;
+/// # mod lightcone { pub use lightcone_app as app; pub use lightcone_engine::base; }
+/// use lightcone::app::matrix::percent;
+/// use lightcone::base::Ratio;
 ///
 /// let texts = [1_000_000, 999_990, 954_321, 120_000, 4_400, 20, 0].map(|ppm| percent(Ratio::per_million(ppm)));
 /// assert_eq!(texts, ["100 %", "99.9 %", "95.4 %", "12 %", "0.4 %", "0.1 %", "0 %"]);

@@ -4,10 +4,15 @@
 //! name is made of the entry's ids, as in its package's `words.txt`.
 //!
 //! ```
-//! use lightcone_app::{Model, screen, titles};
+//! # mod lightcone {
+//! #     pub use lightcone_app as app;
+//! #     pub use lightcone_course::scenes;
+//! # }
+//! use lightcone::app::{Model, screen, titles};
 //!
-//! lightcone_words::load("scene.thruster: Zwei Zündungen\nfault.reliable: Das Netz ist zuverlässig".to_owned());
-//! let scene = lightcone_course::scenes::find("thruster").unwrap();
+//! // The page has loaded German texts for `scene.thruster` and `fault.reliable`.
+//! # lightcone_words::load("scene.thruster: Zwei Zündungen\nfault.reliable: Das Netz ist zuverlässig".to_owned());
+//! let scene = lightcone::scenes::find("thruster").unwrap();
 //! let model = Model::new(scene);
 //! assert_eq!(model.title(), "Zwei Zündungen");
 //! assert!(screen::assumptions(&model).iter().any(|row| row.name == "Das Netz ist zuverlässig"));

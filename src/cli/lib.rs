@@ -55,10 +55,11 @@ pub fn main_with_page(page: &'static [(&'static str, &'static [u8])]) -> ExitCod
 /// Does what `args` ask, the program's name first, and gives the exit status.
 ///
 /// ```
+/// # mod lightcone { pub use lightcone_cli as cli; }
 /// let (mut out, mut err) = (Vec::new(), Vec::new());
-/// assert_eq!(lightcone_cli::answer(["lightcone", "list", "--json"], &mut out, &mut err), 0);
+/// assert_eq!(lightcone::cli::answer(["lightcone", "list", "--json"], &mut out, &mut err), 0);
 /// assert!(out.starts_with(b"{\"scenes\":[") && err.is_empty());
-/// assert_eq!(lightcone_cli::answer(["lightcone", "run", "nowhere"], &mut out, &mut err), 2);
+/// assert_eq!(lightcone::cli::answer(["lightcone", "run", "nowhere"], &mut out, &mut err), 2);
 /// ```
 pub fn answer<A: Into<OsString> + Clone>(
     args: impl IntoIterator<Item = A>,

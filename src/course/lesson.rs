@@ -108,8 +108,11 @@ impl Lesson {
     ///
     /// # Example
     /// ```
-    /// use lightcone_course::scenes::find;
-    /// use lightcone_course::lesson::Lesson;
+    /// # mod lightcone {
+    /// #     pub mod scenes { pub use lightcone_course::lesson; pub use lightcone_course::scenes::*; }
+    /// # }
+    /// use lightcone::scenes::find;
+    /// use lightcone::scenes::lesson::Lesson;
     ///
     /// let text = [
     ///     "# Two burns\n\n## Did it burn?\n\n- No\n- **The ground can't tell**\n",

@@ -215,8 +215,9 @@ impl fmt::Display for CausalOrder {
 /// clocks' own methods, which ask for no more than each needs; this is for what treats all alike.
 ///
 /// ```
-/// use lightcone_engine::base::{NodeId, WallReading};
-/// use lightcone_engine::clocks::{Hybrid, Lamport, LogicalClock, Vector};
+/// # use lightcone_engine as lightcone;
+/// use lightcone::base::{NodeId, WallReading};
+/// use lightcone::clocks::{Hybrid, Lamport, LogicalClock, Vector};
 ///
 /// /// A letter and its answer: the stamps of the sending and of the two arrivals.
 /// fn answered<C: LogicalClock>() -> [C::Stamp; 3] {

@@ -6,8 +6,9 @@ use std::sync::LazyLock;
 /// What a learner reads for a program's label or a fault's effect: its text in `labels.txt`, or else the word itself.
 ///
 /// ```
-/// assert_eq!(lightcone_engine::label("borrow"), "lease?");
-/// assert_eq!(lightcone_engine::label("a word of my own"), "a word of my own");
+/// # mod lightcone { pub mod words { pub use lightcone_engine::label; } }
+/// assert_eq!(lightcone::words::label("borrow"), "lease?");
+/// assert_eq!(lightcone::words::label("a word of my own"), "a word of my own");
 /// ```
 pub fn label(word: &str) -> &str {
     static LABELS: LazyLock<BTreeMap<String, &str>> = LazyLock::new(|| {

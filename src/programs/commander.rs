@@ -65,8 +65,9 @@ impl Retry {
     /// The most that it pauses after this many attempts.
     ///
     /// ```
-    /// use lightcone_engine::base::Duration;
-    /// use lightcone_programs::commander::Retry;
+    /// # mod lightcone { pub use lightcone_engine::base; pub use lightcone_programs as programs; }
+    /// use lightcone::base::Duration;
+    /// use lightcone::programs::commander::Retry;
     ///
     /// let (base, cap) = (Duration::millis(500), Duration::secs(3));
     /// let retry = Retry { patience: Duration::secs(2), base, cap, attempts: 6, has_jitter: true };

@@ -55,13 +55,14 @@ pub type Records<V> = BTreeMap<char, (Version, V)>;
 ///
 /// # Example
 /// ```
-/// use lightcone_engine::base::NodeId;
-/// use lightcone_programs::fenced_store::{Keeper, Version};
+/// # mod lightcone { pub use lightcone_engine::base; pub use lightcone_programs as programs; }
+/// use lightcone::base::NodeId;
+/// use lightcone::programs::fenced_store::{Keeper, Version};
 ///
 /// let (old, new) = (NodeId(1), NodeId(2));
 /// let mut keeper = Keeper::default();
 /// assert!(keeper.ask(33, old).is_ok());
-/// // The lease went to the next one, which reads under its own number before it writes.
+/// // The next lease holder reads with its own term before it writes.
 /// assert!(keeper.ask(34, new).is_ok());
 /// let late = Version { term: 33, nth: 1, writer: old };
 /// assert_eq!(keeper.keep('x', late, "from the past").unwrap_err().term, 34);

@@ -13,8 +13,9 @@ use serde::Serialize;
 ///
 /// # Example
 /// ```
-/// use lightcone_engine::base::NodeId;
-/// use lightcone_programs::round::Round;
+/// # mod lightcone { pub use lightcone_engine::base; pub use lightcone_programs as programs; }
+/// use lightcone::base::NodeId;
+/// use lightcone::programs::round::Round;
 ///
 /// let mut round = Round::new(7, 2);
 /// assert!(!round.hear(7, NodeId(1), "yes"));

@@ -65,8 +65,9 @@ pub enum Refused {
 /// One end of a guarded conversation of two nodes: its keys, its counter and its window.
 ///
 /// ```
-/// use lightcone_engine::base::NodeId;
-/// use lightcone_programs::seal::{Channel, Guard, Refused};
+/// # mod lightcone { pub use lightcone_engine::base; pub use lightcone_programs as programs; }
+/// use lightcone::base::NodeId;
+/// use lightcone::programs::seal::{Channel, Guard, Refused};
 ///
 /// let secret = *b"thirty-two bytes that both have.";
 /// let mut ground = Channel::new(Guard::Encryption, &secret, NodeId(0), NodeId(1));

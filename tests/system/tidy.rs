@@ -2,6 +2,7 @@
 //!
 //! Each rule is a function from a file to sentences, and has a canary: a made-up file that breaks it.
 
+mod examples;
 mod phrases;
 mod placeholders;
 mod styles;

@@ -20,8 +20,9 @@ const HEAP: usize = 4_096;
 ///
 /// # Example
 /// ```
-/// use lightcone_analysis::{Comparison, ComparisonTask};
-/// use lightcone_engine::sim::Trace;
+/// # mod lightcone { pub use lightcone_analysis as analysis; pub use lightcone_engine::sim; }
+/// use lightcone::analysis::{Comparison, ComparisonTask};
+/// use lightcone::sim::Trace;
 ///
 /// /// Compares, and lets somebody else do something each time that a thousand events have been looked at.
 /// fn compare(left: &Trace, right: &Trace, mut others: impl FnMut()) -> Comparison {

@@ -7,7 +7,8 @@ pub use crate::scenes::extras::measured::Measured;
 ///
 /// # Example
 /// ```
-/// use lightcone_course::explore::measured;
+/// # use lightcone_course as lightcone;
+/// use lightcone::explore::measured;
 ///
 /// let mut remedies = measured::of("cascade").expect("remedies side by side");
 /// assert_eq!(remedies.progress().0, 0);

@@ -42,7 +42,8 @@ impl Row {
     ///
     /// # Example
     /// ```
-    /// use lightcone_course::explore::Row;
+    /// # use lightcone_course as lightcone;
+    /// use lightcone::explore::Row;
     ///
     /// let rows = Row::read("letters | Two letters: both are answered | crossed-letters both-answered").expect("a row");
     /// assert_eq!(rows[0].claim.says, "Both letters are answered in the end.");

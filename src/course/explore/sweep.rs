@@ -21,9 +21,14 @@ use crate::scenes::{Claim, Evidence, Finding, RunSpec};
 ///
 /// # Example
 /// ```
-/// use lightcone_engine::base::Seed;
-/// use lightcone_course::explore::Sweep;
-/// use lightcone_course::scenes::{self, RunSpec};
+/// # mod lightcone {
+/// #     pub use lightcone_engine::base;
+/// #     pub use lightcone_course::explore;
+/// #     pub use lightcone_course::scenes;
+/// # }
+/// use lightcone::base::Seed;
+/// use lightcone::explore::Sweep;
+/// use lightcone::scenes::{self, RunSpec};
 ///
 /// let scene = scenes::find("crossed-letters").expect("a scene of this id");
 /// let mut sweep = Sweep::new(RunSpec::of(scene));

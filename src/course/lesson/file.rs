@@ -21,7 +21,8 @@ pub fn is_file_name(name: &str) -> bool {
 /// The id of the lesson in a file: its name without folder and ending, in small letters, digits and hyphens.
 ///
 /// ```
-/// assert_eq!(lightcone_course::lesson::id_of("lessons/Week 3.md.txt"), "week-3");
+/// # mod lightcone { pub mod scenes { pub use lightcone_course::lesson; } }
+/// assert_eq!(lightcone::scenes::lesson::id_of("lessons/Week 3.md.txt"), "week-3");
 /// ```
 pub fn id_of(name: &str) -> &'static str {
     // Ids are as `'static` as those of scenes. Each is allocated once.

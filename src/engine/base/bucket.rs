@@ -13,7 +13,8 @@ const TOKEN: u64 = 1_000_000_000;
 /// A bucket that tokens drip into.
 ///
 /// ```
-/// use lightcone_engine::base::TokenBucket;
+/// # use lightcone_engine as lightcone;
+/// use lightcone::base::TokenBucket;
 ///
 /// let mut bucket = TokenBucket::full(2);
 /// assert!(bucket.take(0, 10) && bucket.take(0, 10), "both are there at first");

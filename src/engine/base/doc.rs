@@ -56,7 +56,8 @@ impl Doc {
 /// long texts.
 ///
 /// ```
-/// const DOC: &str = lightcone_engine::module_doc!("doc.rs");
+/// # use lightcone_engine as lightcone;
+/// const DOC: &str = lightcone::module_doc!("doc.rs");
 /// assert!(DOC.lines().next().is_some_and(|line| !line.is_empty()));
 /// ```
 #[cfg(not(target_arch = "wasm32"))]

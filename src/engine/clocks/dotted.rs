@@ -73,8 +73,9 @@ impl Context {
 /// known.
 ///
 /// ```
-/// use lightcone_engine::base::NodeId;
-/// use lightcone_engine::clocks::{Context, Siblings};
+/// # use lightcone_engine as lightcone;
+/// use lightcone::base::NodeId;
+/// use lightcone::clocks::{Context, Siblings};
 ///
 /// let (one, two) = (NodeId(0), NodeId(1));
 /// let mut here = Siblings::default();
@@ -86,7 +87,7 @@ impl Context {
 /// here.write(one, &seen, "attitude 15°");
 /// assert_eq!(here.values().collect::<Vec<_>>(), [&"attitude 12°", &"attitude 15°"]);
 ///
-/// // Another replica hears of it, and somebody decides there.
+/// // Another replica receives both values, and a client resolves the conflict there.
 /// let mut there = Siblings::default();
 /// there.merge(&here);
 /// let seen = there.context().clone();
@@ -94,7 +95,7 @@ impl Context {
 /// here.merge(&there);
 /// assert_eq!(here.values().collect::<Vec<_>>(), [&"attitude 13°"]);
 ///
-/// // The disappointing case: a client that never reads replaces nothing.
+/// // A client that writes without reading first replaces no value.
 /// here.write(one, &Context::default(), "attitude 0°");
 /// assert_eq!(here.values().count(), 2);
 /// ```

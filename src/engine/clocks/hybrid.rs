@@ -121,8 +121,9 @@ impl std::error::Error for TooFarAhead {}
 /// A node's hybrid logical clock.
 ///
 /// ```
-/// use lightcone_engine::base::WallReading;
-/// use lightcone_engine::clocks::Hybrid;
+/// # use lightcone_engine as lightcone;
+/// use lightcone::base::WallReading;
+/// use lightcone::clocks::Hybrid;
 ///
 /// // Alice's wall clock is at 500; bob's is 490 behind.
 /// let (mut alice, mut bob) = (Hybrid::default(), Hybrid::default());
@@ -131,7 +132,7 @@ impl std::error::Error for TooFarAhead {}
 /// assert!(arrived > sent, "though bob's own clock says that it arrived before it was sent");
 /// assert_eq!((arrived.wall, arrived.logical), (WallReading(500), 1));
 ///
-/// // It does not see concurrency: carol heard nothing of this, and her stamp is simply larger.
+/// // Concurrency is not detected: Carol's unrelated event simply has a larger timestamp.
 /// let mut carol = Hybrid::default();
 /// assert!(carol.tick(WallReading(501)) > arrived);
 /// ```

@@ -102,8 +102,9 @@ impl fmt::Display for Interval {
 /// since the last synchronisation, which it measures with the node's monotonic clock.
 ///
 /// ```
-/// use lightcone_engine::base::{MonotonicReading, WallReading};
-/// use lightcone_engine::clocks::IntervalClock;
+/// # use lightcone_engine as lightcone;
+/// use lightcone::base::{MonotonicReading, WallReading};
+/// use lightcone::clocks::IntervalClock;
 ///
 /// // Just synchronised: off by a millisecond at most.
 /// let clock = IntervalClock::default();
@@ -115,7 +116,7 @@ impl fmt::Display for Interval {
 /// let wait = clock.commit_wait(wall, up, stamp);
 /// assert_eq!(wait.to_string(), "2 ms", "twice the uncertainty, and a little for the drift meanwhile");
 ///
-/// // Half a minute later the clock admits 7 ms, so the same transaction would wait 14.
+/// // Half a minute later the uncertainty is 7 ms, so the same transaction would wait 14 ms.
 /// let (wall, up) = (WallReading(80_000_000_000), MonotonicReading(30_000_000_000));
 /// assert_eq!(clock.now(wall, up).to_string(), "80.000 ± 7 ms");
 /// ```

@@ -68,8 +68,9 @@ impl LamportStamp {
     /// This stamp in the total order of all events: by stamp, and by node where stamps are equal.
     ///
     /// ```
-    /// use lightcone_engine::base::NodeId;
-    /// use lightcone_engine::clocks::LamportStamp;
+    /// # use lightcone_engine as lightcone;
+    /// use lightcone::base::NodeId;
+    /// use lightcone::clocks::LamportStamp;
     ///
     /// let (alice, bob) = (NodeId(0), NodeId(1));
     /// assert!(LamportStamp(1).at(alice) < LamportStamp(1).at(bob), "some order, and the same for all");
@@ -103,13 +104,14 @@ pub struct TotalStamp {
 /// repairs at the price of one entry a node.
 ///
 /// ```
-/// use lightcone_engine::clocks::Lamport;
+/// # use lightcone_engine as lightcone;
+/// use lightcone::clocks::Lamport;
 ///
 /// let (mut alice, mut bob) = (Lamport::default(), Lamport::default());
 /// let sent = alice.tick();
 /// assert!(bob.merge(sent) > sent);
 ///
-/// // Carol has heard of nobody, yet her stamp is smaller than bob's. It tells nothing.
+/// // Carol's event is concurrent with Bob's, so a smaller timestamp does not imply causality.
 /// let mut carol = Lamport::default();
 /// assert!(carol.tick() < bob.latest());
 /// ```

@@ -71,8 +71,9 @@ pub struct ClockSpec {
 ///
 /// # Example
 /// ```
-/// use lightcone_engine::base::{Duration, TrueTime};
-/// use lightcone_engine::clocks::{ClockSpec, Oscillator, SLEW_PPM_NTP};
+/// # use lightcone_engine as lightcone;
+/// use lightcone::base::{Duration, TrueTime};
+/// use lightcone::clocks::{ClockSpec, Oscillator, SLEW_PPM_NTP};
 ///
 /// // 20 ppm too fast: after a day it is 1.728 s ahead.
 /// let mut clock = Oscillator::new(ClockSpec { drift_ppb: 20_000, ..ClockSpec::default() });
@@ -86,10 +87,10 @@ pub struct ClockSpec {
 /// let later = day + Duration::secs(1);
 /// assert!(clock.wall(later) < wall);
 ///
-/// // The monotonic clock knows nothing of the step. It still runs 20 ppm fast, though: nobody corrects it.
+/// // The monotonic clock is not affected by the step, and still runs 20 ppm fast.
 /// assert_eq!(clock.monotonic(later).since(monotonic), Duration::nanos(1_000_020_000));
 ///
-/// // A slew turns nothing back, but takes an hour for the same error.
+/// // Slewing never moves the clock backwards, but takes an hour to correct the same error.
 /// clock.slew(later, -1_728_000_000, SLEW_PPM_NTP);
 /// assert!(clock.wall(later + Duration::secs(1)) > clock.wall(later));
 /// assert!(clock.slew_left_ns(later + Duration::secs(3_400)) < 0);

@@ -135,8 +135,9 @@ impl fmt::Display for Entries<'_> {
 /// A node's vector clock, for a number of nodes that is known from the start.
 ///
 /// ```
-/// use lightcone_engine::base::NodeId;
-/// use lightcone_engine::clocks::{CausalOrder, Vector};
+/// # use lightcone_engine as lightcone;
+/// use lightcone::base::NodeId;
+/// use lightcone::clocks::{CausalOrder, Vector};
 ///
 /// let (mut alice, mut bob) = (Vector::new(NodeId(0), 2), Vector::new(NodeId(1), 2));
 /// let sent = alice.tick().clone();
@@ -144,7 +145,7 @@ impl fmt::Display for Entries<'_> {
 /// assert_eq!(arrived.to_string(), "[1 1]");
 /// assert_eq!(sent.compare(&arrived), CausalOrder::Before);
 ///
-/// // What alice does meanwhile is concurrent, and no clock will ever say which was first.
+/// // Alice's next event is concurrent with Bob's receive event.
 /// assert_eq!(alice.tick().compare(&arrived), CausalOrder::Concurrent);
 /// ```
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

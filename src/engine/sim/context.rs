@@ -285,7 +285,7 @@ impl Context<'_> {
     /// let write = cx.call(NoteKind::Write, "x", 3);
     /// # write }
     /// # fn later(cx: &mut Context<'_>, write: Call, read: Call) {
-    /// cx.answer(write, None); // It is done.
+    /// cx.answer(write, None); // A write returns no value.
     /// cx.answer(read, 3); // The value that was read.
     /// # }
     /// ```

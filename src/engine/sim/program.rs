@@ -34,8 +34,9 @@ pub struct Order {
 ///
 /// # Example
 /// ```
-/// use lightcone_engine::base::NodeId;
-/// use lightcone_engine::sim::{Actor, Context};
+/// # use lightcone_engine as lightcone;
+/// use lightcone::base::NodeId;
+/// use lightcone::sim::{Actor, Context};
 /// use serde::{Deserialize, Serialize};
 ///
 /// #[derive(Serialize, Deserialize)]

@@ -14,7 +14,8 @@ use serde::{Serialize, Serializer};
 ///
 /// # Example
 /// ```
-/// use lightcone_engine::sim::{TimerId, Word};
+/// # use lightcone_engine as lightcone;
+/// use lightcone::sim::{TimerId, Word};
 ///
 /// const ROUND: TimerId = TimerId::new("round", 0);
 /// let made = Word::from(format!("ro{}", "und"));

@@ -39,8 +39,9 @@ impl<'a> Record<'a> {
 ///
 /// # Example
 /// ```
-/// use lightcone_formats::trace_json::{Record, write_record};
-/// use lightcone_formats::{Execution, notation};
+/// # mod lightcone { pub use lightcone_formats as formats; }
+/// use lightcone::formats::trace_json::{Record, write_record};
+/// use lightcone::formats::{Execution, notation};
 ///
 /// let figure = notation::read("alice -> bob: hello").expect("a figure");
 /// let execution = Execution::drawn(figure.trace);

@@ -79,12 +79,13 @@ pub enum Gaps {
 ///
 /// # Example
 /// ```
-/// use lightcone_engine::base::Duration;
-/// use lightcone_programs::detectors::{Gaps, Phi};
+/// # mod lightcone { pub use lightcone_engine::base; pub use lightcone_programs as programs; }
+/// use lightcone::base::Duration;
+/// use lightcone::programs::detectors::{Gaps, Phi};
 ///
 /// let mut phi = Phi::new(Gaps::Normal, 8_000, Duration::secs(1));
 /// (0..200).for_each(|nth| phi.heard(Duration::millis(900 + 200 * (nth % 2))));
-/// // The mean is 1 s, the deviation 100 ms; longer than the mean is one gap in two: −log₁₀ ½.
+/// // The mean is 1 s, the deviation 100 ms. Half of all gaps exceed the mean, so φ = −log₁₀ ½.
 /// assert!((phi.after(Duration::secs(1)) - 0.301_029_995).abs() < 1e-6);
 /// assert!(phi.after(phi.patience()) >= 8.0);
 /// ```

@@ -7,7 +7,8 @@ use serde::{Deserialize, Serialize};
 /// A window of keys: the one that was inserted first is forgotten first.
 ///
 /// ```
-/// use lightcone_programs::thruster::Keys;
+/// # mod lightcone { pub use lightcone_programs as programs; }
+/// use lightcone::programs::thruster::Keys;
 ///
 /// let mut keys = Keys::default();
 /// (1..=4).for_each(|key| keys.insert(key, 3));

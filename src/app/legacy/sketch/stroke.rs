@@ -49,8 +49,9 @@ impl Stroke {
     ///
     /// # Example
     /// ```
-    /// use lightcone_app::sketch::{Spot, Stroke};
-    /// use lightcone_formats::notation;
+    /// # mod lightcone { pub use lightcone_app as app; pub use lightcone_formats as formats; }
+    /// use lightcone::app::sketch::{Spot, Stroke};
+    /// use lightcone::formats::notation;
     ///
     /// let text = "lanes ann, ben\n";
     /// let trace = notation::read(text).expect("two lanes").trace;
@@ -87,7 +88,8 @@ impl Stroke {
     /// before the next one, and events may move to make room; [`Self::pin`] moves none.
     ///
     /// ```
-    /// use lightcone_app::sketch::{Spot, Stroke};
+    /// # mod lightcone { pub use lightcone_app as app; }
+    /// use lightcone::app::sketch::{Spot, Stroke};
     ///
     /// let lanes = ["ann".to_owned(), "ben".to_owned()];
     /// let at = |lane, instant| Spot { lane, instant };

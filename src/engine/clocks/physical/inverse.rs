@@ -14,8 +14,9 @@ impl Oscillator {
     /// readings late, so its timers run out late and never early.
     ///
     /// ```
-    /// use lightcone_engine::base::{Duration, TrueTime};
-    /// use lightcone_engine::clocks::{ClockSpec, Oscillator};
+    /// # use lightcone_engine as lightcone;
+    /// use lightcone::base::{Duration, TrueTime};
+    /// use lightcone::clocks::{ClockSpec, Oscillator};
     ///
     /// let slow = Oscillator::new(ClockSpec { drift_ppb: -1_000, ..ClockSpec::default() });
     /// let due = slow.true_after(TrueTime::ZERO, Duration::secs(10));
