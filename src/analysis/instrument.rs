@@ -102,9 +102,11 @@ impl InstrumentSpec {
             Some(name) if known.is_empty() => {
                 Err(format!("`{}` takes no option; delete {name:?}", self.kind.id()))
             }
-            Some(name) => {
-                Err(format!("{name:?} is no option of `{}`; use one of {}", self.kind.id(), known.join(", ")))
-            }
+            Some(name) => Err(format!(
+                "{name:?} is not an option of `{}`; use one of {}",
+                self.kind.id(),
+                known.join(", ")
+            )),
         }
     }
 }
@@ -118,11 +120,11 @@ impl FromStr for InstrumentSpec {
         let (word, fields) = head.split_once(' ').unwrap_or((head, ""));
         let kind = InstrumentKind::ALL.into_iter().find(|kind| kind.id() == word).ok_or_else(|| {
             let ids = InstrumentKind::ALL.map(InstrumentKind::id).join(", ");
-            format!("{word:?} is no picture; choose one of lanes, world, {ids}")
+            format!("{word:?} is not a picture; choose one of lanes, world, {ids}")
         })?;
         let option = |part: &str| match part.split_once('=') {
             Some((name, value)) => Ok((name.trim().to_owned(), value.trim().to_owned())),
-            None => Err(format!("{part:?} is no option of the picture; write `name = value`")),
+            None => Err(format!("{part:?} is not an option of the picture; write `name = value`")),
         };
         Ok(Self {
             kind,

@@ -110,7 +110,7 @@ fn parse(text: &str) -> Result<Script, Vec<Mistake>> {
     for (line, text) in (1..).zip(text.lines()) {
         let read = match line {
             0..=MAX_LINES => script.take(line as u32, text).map_err(|wrong| foreign::advise(text, wrong)),
-            _ => Err((1, format!("there are more than {MAX_LINES} lines; make two figures of it"))),
+            _ => Err((1, format!("there are more than {MAX_LINES} lines; split it into two figures"))),
         };
         if let Err((column, says)) = read {
             mistakes.push(Mistake { line: line as u32, column: column as u32, says });
@@ -137,7 +137,7 @@ fn parse(text: &str) -> Result<Script, Vec<Mistake>> {
 /// The refusal of a sequence diagram of Mermaid, where only a figure's source is read.
 #[doc(hidden)]
 pub const MERMAID: &str =
-    "this is a diagram of Mermaid; paste it into Draw, which rewrites it as a figure's source, and use that";
+    "this is a Mermaid diagram; paste it into Draw, which rewrites it as a figure's source, and use that";
 
 /// The line on which a sequence diagram of Mermaid begins. Comments and front matter may stand above it.
 #[doc(hidden)]
@@ -272,7 +272,7 @@ impl Script {
 
     fn name_lanes(&mut self, names: Vec<line::Word>) -> Result<(), Wrong> {
         if self.is_closed || !self.deeds.is_empty() {
-            return Err((1, "the lanes are listed once, before anything happens".to_owned()));
+            return Err((1, "the lanes can be listed only once, before anything happens".to_owned()));
         }
         for word in names {
             if self.lanes.contains(&word.text) {
@@ -288,7 +288,7 @@ impl Script {
         if self.lanes.len() >= MAX_LANES {
             return Err((
                 word.column,
-                format!("there are more than {MAX_LANES} lanes; make two figures of it"),
+                format!("there are more than {MAX_LANES} lanes; split it into two figures"),
             ));
         }
         self.lanes.push(word.text.clone());
@@ -344,7 +344,7 @@ impl Script {
             What::Event(_) | What::FromOutside | What::ToOutside | What::Named(..) => 1,
         };
         if self.events > MAX_EVENTS {
-            return Err((1, format!("there are more than {MAX_EVENTS} events; make two figures of it")));
+            return Err((1, format!("there are more than {MAX_EVENTS} events; split it into two figures")));
         }
         let column = deed.lane.column as u32;
         let (instant, name, reading, text) = (self.now, text_of(deed.name), deed.reading, deed.text);

@@ -88,7 +88,7 @@ impl Search<'_> {
                     Err(why) => files.push((name, Err(why))),
                 }
             } else {
-                files.push((name, Err("it is a zip within two others; unpack it".to_owned())));
+                files.push((name, Err("it is a zip nested in two other zips; unpack it".to_owned())));
             }
             if self.entries > MAX_ENTRIES {
                 return Err(format!("the zip has more than {MAX_ENTRIES} entries; split it"));

@@ -55,7 +55,7 @@ pub const MAX_EXPRESSION_BYTES: usize = 4_096;
 pub const MAX_ERRORS: usize = 10_000;
 
 /// What every refusal for a limit says.
-const MARK: &str = "and that is the most";
+const MARK: &str = "which is the maximum";
 
 /// Refuses more than `max` of `what`.
 ///
@@ -65,7 +65,7 @@ pub fn check(count: usize, max: usize, what: &str) -> Result<(), BadLog> {
     if count <= max {
         return Ok(());
     }
-    Err(BadLog(format!("there are more than {max} {what}, {MARK}; cut out the part that matters")))
+    Err(BadLog(format!("there are more than {max} {what}, {MARK}; keep only the part that matters")))
 }
 
 /// Whether a refusal is for a limit, so that another way of reading the file would only take longer to say the same.

@@ -201,7 +201,8 @@ impl Log {
         for (&span, &line) in &other.spans {
             if self.spans.insert(span, line).is_some() {
                 self.doubts.add_by(line, || {
-                    "an earlier file has this span too, so it counts twice; name one of them".to_owned()
+                    "an earlier file has this span too, so it counts twice; open only one of the files"
+                        .to_owned()
                 });
             }
         }
@@ -383,8 +384,8 @@ impl Hosts {
             return Ok(());
         }
         Err(BadLog(format!(
-            "there are more than {MAX_HOSTS} hosts, and that is the most; an expression whose group `host` takes in \
-             too much would do that"
+            "there are more than {MAX_HOSTS} hosts, which is the maximum; if you use an expression, check \
+             whether its group `host` matches too much"
         )))
     }
 

@@ -18,15 +18,15 @@ use crate::text::{Part, Text, phrase};
 pub(crate) fn closest(text: &Text<'_>, format: &Format, options: &Options, unread: &Unread) -> BadLog {
     if options.parser.is_none() && NO_SPANS.iter().any(|name| text.head().contains(name)) {
         return BadLog(
-            "no event was found: these are logs or metrics of OpenTelemetry, which tell no causes; open its traces, whose \
-             lines begin with `resourceSpans`"
+            "no event was found: these are logs or metrics of OpenTelemetry, which do not record causes; \
+             open its traces, whose lines begin with `resourceSpans`"
                 .to_owned(),
         );
     }
     let reason = unread.lines.iter().find_map(|(line, why)| Some((line, why.as_ref()?)));
     BadLog(match (&options.parser, reason) {
         (Some(_), Some((line, why))) => {
-            format!("the expression fits, but line {line} cannot be read: {why}")
+            format!("the expression matches, but line {line} cannot be read: {why}")
         }
         (Some(parser), None) => {
             format!("the expression `{parser}` matches no event; try it on the first lines of the log")
@@ -52,9 +52,10 @@ const NO_SPANS: [&str; 6] = [
 ];
 
 /// The formats that are read, for a file in none of them.
-const KNOWN: &str = "What tells causes is read: vector clocks, as `host {\"host\":1}` on a line and what happened on the next, \
-                     or in JSON; JSON, tables and lines that name causes or messages, as `parent=e1`; spans of OpenTelemetry, Jaeger, Zipkin and X-Ray; error traces \
-                     of TLC. Other logs are read with an expression whose groups are named host, clock and event";
+const KNOWN: &str = "Lightcone reads logs that record causes: vector clocks, as `host {\"host\":1}` on a line and what \
+ happened on the next, or in JSON; JSON, tables and lines that name causes or messages, as \
+ `parent=e1`; spans from OpenTelemetry, Jaeger, Zipkin and X-Ray; TLC error traces. Other logs need \
+ a regular expression whose groups are named host, clock and event";
 
 /// Whether there is one event with lines before and behind it that are none: an example in a text, and no log.
 pub(crate) fn is_alone(log: &Log) -> bool {
@@ -67,7 +68,7 @@ pub(crate) fn is_alone(log: &Log) -> bool {
 /// What such a text lacks.
 pub(crate) fn alone(format: &Format, line: u32, others: u32) -> BadLog {
     BadLog(format!(
-        "line {line} alone looks like an event (\"{}\"), and {others} other lines do not; one event tells of no causes",
+        "only line {line} looks like an event (\"{}\"), and {others} other lines do not; a single event shows no causality",
         format.title
     ))
 }
@@ -76,12 +77,12 @@ pub(crate) fn alone(format: &Format, line: u32, others: u32) -> BadLog {
 pub(crate) fn check_no_diagram(text: &Text<'_>) -> Result<(), BadLog> {
     let Some(language) = notation::sequence::language(text.whole()) else { return Ok(()) };
     Err(BadLog(format!(
-        "no event was found: this is a diagram of {} and no log; `lightcone draw` draws a sequence diagram, and on the page \"Draw\"",
+        "no event was found: this is a {} diagram, not a log; draw a sequence diagram with `lightcone draw`, or with \"Draw\" on the page",
         language.name()
     )))
 }
 
-const FIGURE: &str = "no event was found: this is a figure in words and no log; `lightcone draw` draws it, and on the page \"Draw\"";
+const FIGURE: &str = "no event was found: this is the source of a figure, not a log; draw it with `lightcone draw`, or with \"Draw\" on the page";
 
 /// A longer text is not tried as a figure once it is read as a log.
 const MAX_FIGURE_BYTES: usize = 1 << 16;
@@ -106,40 +107,42 @@ pub(crate) fn unknown(text: &Text<'_>) -> BadLog {
     let code = || lines().filter(|(_, line)| vector_clock_lines::is_code(line) && line.contains(SIGNS));
     let code = code().next().filter(|_| code().count() * 4 > lines().count());
     BadLog(if is_yaml(lines().map(|(_, line)| line)) {
-        "no event was found: this is YAML, which is not read; save it as JSON, as `yq -o=json` does, and open that".to_owned()
+        "no event was found: this is YAML, which is not supported; save it as JSON, as `yq -o=json` does, and open that".to_owned()
     } else if !is_figure(notation::read(text.whole())) && packet_capture::figure_of(text).is_some() {
-        "no event was found: each line names both ends of a message, and none says when it was received, so that nobody can tell \
-         what its receiver had done by then; as a figure, where each arrives before the next line, `lightcone draw` draws it, and on \
-         the page \"Draw\""
+        "no event was found: each line names both ends of a message, but none says when it was received, \
+         so it is unknown what its receiver had done by then; `lightcone draw`, or \"Draw\" on the page, \
+         can draw it as a figure in which each message arrives before the next line"
             .to_owned()
     } else if is_figure(packet_capture::read(text)) {
         FIGURE.to_owned()
     } else if let Some(BadLog(why)) = textbook::first_refused(text) {
         why
     } else if let Some((line, _)) = lines().find(|(_, line)| line.contains(NO_ERROR)) {
-        format!("no event was found: by line {line}, TLC found no error, so that there is no trace of one")
+        format!(
+            "no event was found: according to line {line}, TLC found no error, so there is no error trace"
+        )
     } else if let Some((line, why)) = stamped::first_refused(text) {
         format!("no event was found; line {line} looks like a host and its clock, but {why}")
     } else if whole.strip_prefix('<').is_some_and(|it| it.starts_with(['!', '?']) || it.contains("</")) {
-        format!("no event was found: this is a page or another document in tags, and no log. {KNOWN}")
+        format!("no event was found: this is an HTML or XML document, not a log. {KNOWN}")
     } else if let Some((line, _)) = code {
         format!(
-            "no event was found: line {line} looks like the source of a program; what a program prints can be read. {KNOWN}"
+            "no event was found: line {line} looks like the source of a program; open the program's output instead. {KNOWN}"
         )
     } else if let Some((line, why)) = vector_clock_lines::first_refused(text) {
         format!("no event was found; line {line} {why}. {KNOWN}")
     } else if let Some((line, name)) = sent_twice(lines()) {
         format!(
-            "no event was found; line {line} sends {name:?} once more, so that nobody can tell which of them was received: \
-             messages need names of their own. {KNOWN}"
+            "no event was found; line {line} sends {name:?} again, so it is unknown which of them was \
+             received: messages need unique names. {KNOWN}"
         )
     } else if let Some((line, _)) = lines().find(|(_, line)| names_span(line)) {
         format!("no event was found; line {line} names no cause: {}", rows::NO_PARENT)
     } else if let Some((line, found)) = lines().next() {
         let found: String = found.trim().chars().take(MAX_SHOWN).collect();
         format!(
-            "no event was found; line {line}, {found:?}, holds no vector clock, and no message or cause with a name that \
-             another line knows. {KNOWN}"
+            "no event was found; line {line}, {found:?}, holds no vector clock, and no message or cause \
+             whose name appears on another line. {KNOWN}"
         )
     } else if whole.is_empty() {
         "no event was found: the file is empty".to_owned()

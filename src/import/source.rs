@@ -68,7 +68,7 @@ impl Source {
             Self::Run(run) => *run,
         };
         let size = execution.trace.nodes().saturating_mul(execution.trace.messages());
-        limits::check(size, MAX_HOSTS_BY_MESSAGES, "hosts times messages")?;
+        limits::check(size, MAX_HOSTS_BY_MESSAGES, "hosts multiplied by messages")?;
         Ok(execution)
     }
 }

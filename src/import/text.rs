@@ -307,7 +307,7 @@ mod tests {
 
     #[test]
     fn what_is_no_text_is_refused_and_what_is_garbled_is_not() {
-        assert!(Text::of_bytes(b"a\0b").is_err_and(|bad| bad.0.contains("zero bytes")));
+        assert!(Text::of_bytes(b"a\0b").is_err_and(|bad| bad.0.contains("NUL bytes")));
         assert!(Text::of_bytes(b"\x1f\x8b\0\0").is_err_and(|bad| bad.0.contains("gzip")));
         let garbled = Text::of_bytes(b"a\xff\r\nb").expect("a log with one bad byte");
         assert_eq!(garbled.whole(), "a\u{fffd}\nb");

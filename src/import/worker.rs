@@ -36,7 +36,9 @@ pub fn answer(asked: &[u8], file: impl AsRef<[u8]>) -> Vec<u8> {
                 None => notation::read(&text),
             }))
         }
-        Err(_) => pack_log(Err(BadLog("what was asked is not understood; reload the page".to_owned()))),
+        Err(_) => {
+            pack_log(Err(BadLog("the log reader did not understand the request; reload the page".to_owned())))
+        }
     }
 }
 

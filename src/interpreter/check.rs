@@ -348,7 +348,7 @@ impl<'a> Checker<'a> {
         }
         if self.slots.len() > 4_000 {
             return Err(Diagnostic::reading(Spot::default(), "a function has too many variables")
-                .help("make two of it"));
+                .help("split it into two functions"));
         }
         Ok(self.slots)
     }
@@ -440,8 +440,8 @@ fn words(of: &syn::Expr) -> String {
 }
 
 /// What is said where whole lists are compared, which a beginner takes for a comparison of all their items.
-const LISTS: &str =
-    "whole lists compare like words, by the first items that differ: go through the items one by one";
+const LISTS: &str = "lists are compared lexicographically, by the first items that differ: go through the items one by \
+     one";
 
 /// "did you mean …?", if a known word is near to a mistyped one, by the measure that `rustc` has.
 pub(crate) fn nearest<'w>(word: &str, known: impl IntoIterator<Item = &'w str>) -> String {

@@ -16,8 +16,10 @@ pub(crate) fn demand(world: &Declarations, expected: &str) -> Result<(), Diagnos
                 .help("it was in the starting program: *Start over* brings that back"));
         };
         if own.generics.len() != ty.generics.len() {
-            let fault =
-                Diagnostic::reading(own.at, format!("`{name}` has types in `<…>`, and was given without"));
+            let fault = Diagnostic::reading(
+                own.at,
+                format!("`{name}` has type parameters, but had none in the starting program"),
+            );
             return Err(fault.help("write the type itself where it is needed"));
         }
         let missing = ty.variants[0]
@@ -26,7 +28,7 @@ pub(crate) fn demand(world: &Declarations, expected: &str) -> Result<(), Diagnos
             .find(|field| !ty.is_enum && own.variants.first().is_none_or(|own| !own.fields.contains(field)));
         if let Some((field, of)) = missing {
             let fault = Diagnostic::reading(own.at, format!("`{name}` needs the field `{field}: {of}`"));
-            return Err(fault.help("it is read and set from outside"));
+            return Err(fault.help("code outside your program reads and sets this field"));
         }
         let same = |a: &crate::declarations::Type, b: &crate::declarations::Type| {
             let variants = |it: &crate::declarations::Type| {
@@ -44,8 +46,11 @@ pub(crate) fn demand(world: &Declarations, expected: &str) -> Result<(), Diagnos
                 }
             };
             let variants: Vec<String> = ty.variants.iter().map(shown).collect();
-            let fault = Diagnostic::reading(own.at, format!("`{name}` is not what was given"));
-            return Err(fault.help(format!("it is `enum {name}` with `{}`", variants.join("`, `"))));
+            let fault = Diagnostic::reading(
+                own.at,
+                format!("`{name}` differs from its definition in the starting program"),
+            );
+            return Err(fault.help(format!("it must be `enum {name}` with `{}`", variants.join("`, `"))));
         }
     }
     for ((of, name), wanted) in &demanded.world.functions {
@@ -63,15 +68,15 @@ pub(crate) fn demand(world: &Declarations, expected: &str) -> Result<(), Diagnos
             } else {
                 format!("there is no `{path}`")
             };
-            return Err(Diagnostic::reading(at, what).help(format!("it is called as `{line}`")));
+            return Err(Diagnostic::reading(at, what).help(format!("its signature must be `{line}`")));
         };
         // Whether a function changes what it is called on is its own business.
         let bare = |ty: &Ty| if let Ty::Ref(_, to) = ty { Ty::Ref(false, to.clone()) } else { ty.clone() };
         let receiver = |it: &Signature| it.params.first().filter(|_| it.has_self).map(bare);
         let rest = |it: &Signature| it.params[usize::from(it.has_self)..].to_vec();
         if receiver(found) != receiver(wanted) || rest(found) != rest(wanted) || found.gives != wanted.gives {
-            let what = format!("`{path}` is called as `{line}`, and here it is `{}`", show(found));
-            return Err(Diagnostic::reading(found.at, what).help("take the first line as it was given"));
+            let what = format!("`{path}` must have the signature `{line}`, but here it is `{}`", show(found));
+            return Err(Diagnostic::reading(found.at, what).help("restore the original signature"));
         }
     }
     Ok(())

@@ -65,7 +65,7 @@ impl Diagnostic {
 
     /// Refuses what may well be valid Rust.
     pub(crate) fn unsupported(at: impl Into<Spot>, what: &str, help: &str) -> Self {
-        Self::reading(at, format!("{what} isn't known here")).help(help)
+        Self::reading(at, format!("{what} isn't supported here")).help(help)
     }
 
     pub(crate) fn running(at: Spot, what: impl Into<String>) -> Self {

@@ -25,7 +25,7 @@ pub(crate) fn check(of: &Function, lambdas: &[Lambda], world: &Declarations) -> 
     let Err(fault) = check_with(of, lambdas, world, false) else { return Ok(()) };
     check_with(of, lambdas, world, true)?;
     let help = format!("clone or copy the value; if the borrow lasts, the error is: {}", fault.what);
-    Err(Diagnostic::unsupported(fault.at, "how long this borrow lasts", &help))
+    Err(Diagnostic::unsupported(fault.at, "inferring how long this borrow lasts", &help))
 }
 
 fn check_with(
@@ -379,7 +379,7 @@ impl Flow<'_, '_> {
             && let Some(slot) = self.slot(path.root)
         {
             let fault = Diagnostic::reading(at, format!("used binding `{}` isn't initialized", slot.name));
-            return Err(fault.help("give it a value on every way that leads here"));
+            return Err(fault.help("give it a value on every path that leads here"));
         }
         let empties = |moved: &Path| {
             let is_part = path.root == moved.root
@@ -391,7 +391,7 @@ impl Flow<'_, '_> {
             let verb = if matches!(deed, Deed::Borrow | Deed::BorrowMutably) { "borrow" } else { "use" };
             let what = format!("{verb} of moved value: `{}`", self.name(moved));
             let help = if *from == at {
-                "the loop comes here again: clone it, or borrow it with `&`".to_owned()
+                "the next iteration of the loop uses it again: clone it, or borrow it with `&`".to_owned()
             } else {
                 format!("it was moved in line {}: clone it there, or borrow it with `&`", from.line)
             };

@@ -108,7 +108,7 @@ fn misplaced(item: &Item) -> impl Iterator<Item = Tested> {
     parts.iter().filter_map(|part| {
         let syn::ImplItem::Fn(test) = part else { return None };
         attribute(&test.attrs, "test")?;
-        let fault = Diagnostic::reading(test.sig.ident.span(), "a test must stand outside `impl`");
+        let fault = Diagnostic::reading(test.sig.ident.span(), "a test must be outside `impl`");
         Some(Tested {
             name: test.sig.ident.to_string(),
             outcome: Outcome::NotRun(fault),
@@ -197,7 +197,7 @@ mod tests {
             [
                 "top failed, line 4: assertion `left == right` failed (left: 3, right: 4)",
                 r#"helped passed ["{2}"]"#,
-                "words not run, line 12: `i128` isn't known here",
+                "words not run, line 12: `i128` isn't supported here",
                 "zero passed []",
                 r#"other failed, line 1: panic did not contain "overflow": attempt to divide by zero"#,
                 "calm failed, line 15: test did not panic as expected",
@@ -205,7 +205,7 @@ mod tests {
                 "endless not run, line 17: still running after 100000 steps",
                 "given not run, line 18: functions used as tests can not have any arguments",
                 "later not run, line 19: it is marked `ignore`",
-                "inside not run, line 3: a test must stand outside `impl`",
+                "inside not run, line 3: a test must be outside `impl`",
             ]
         );
     }

@@ -111,20 +111,20 @@ const ABSENT: &[(&str, &str)] = &[
     ("u128", "use `u64`"),
     ("i128", "use `i64`"),
     ("Cow", "use a `String`"),
-    ("Rc", "let the struct have the value itself"),
-    ("Arc", "let the struct have the value itself"),
+    ("Rc", "store the value directly in the struct"),
+    ("Arc", "store the value directly in the struct"),
     ("RefCell", "take `&mut self`"),
     ("Cell", "take `&mut self`"),
     ("Mutex", "take `&mut self`; there are no threads here"),
     ("LinkedList", "use a `VecDeque`"),
-    ("PhantomData", "take it out: it says nothing to a program that runs here"),
+    ("PhantomData", "remove it: it has no effect on a program that runs here"),
     ("IntoIter", "write `impl Iterator<Item = …>`"),
     ("Iter", "write `impl Iterator<Item = …>`"),
     ("Peekable", "write `impl Iterator<Item = …>`"),
     ("Bound", "write a range: `a..b`, `a..=b`, `a..` or `..b`"),
-    ("unsafe", "take it out: everything here can be done without it"),
-    ("async", "take it out: a function is called when something arrives"),
-    ("await", "take it out: a function is called when something arrives"),
+    ("unsafe", "remove it: everything here can be done without it"),
+    ("async", "remove it: a function is called when something arrives"),
+    ("await", "remove it: a function is called when something arrives"),
     ("thread", NO_THREADS),
     ("mpsc", NO_THREADS),
     ("RwLock", NO_THREADS),
@@ -134,15 +134,15 @@ const ABSENT: &[(&str, &str)] = &[
     ("TcpStream", NO_IO),
     ("TcpListener", NO_IO),
     ("UdpSocket", NO_IO),
-    ("Instant", "a node is told the time where it may know it"),
-    ("SystemTime", "a node is told the time where it may know it"),
+    ("Instant", "use the time that the simulator passes to the node, where there is one"),
+    ("SystemTime", "use the time that the simulator passes to the node, where there is one"),
     ("DefaultHasher", "write a function that mixes the numbers, with `wrapping_mul`"),
 ];
 
 /// A fault that says that a word is not known here.
 pub(crate) fn unknown(at: impl Into<Spot>, what: &str) -> Diagnostic {
     let help = ABSENT.iter().find(|(name, _)| *name == what).map_or("", |(_, help)| help);
-    Diagnostic::reading(at, format!("`{what}` isn't known here")).help(help)
+    Diagnostic::reading(at, format!("`{what}` isn't supported here")).help(help)
 }
 
 /// Reads all declarations of a file.
@@ -228,12 +228,14 @@ impl<'a> Declared<'a> {
             Item::Macro(item) => {
                 let at =
                     item.mac.path.segments.first().map_or_else(Spot::default, |it| it.ident.span().into());
-                Err(Diagnostic::reading(at, "macros of your own aren't known here").help("write a function"))
+                Err(Diagnostic::reading(at, "macros of your own aren't supported here")
+                    .help("write a function"))
             }
             Item::Union(item) => {
-                Err(Diagnostic::reading(item.union_token.span, "`union` isn't known here").help("use `enum`"))
+                Err(Diagnostic::reading(item.union_token.span, "`union` isn't supported here")
+                    .help("use `enum`"))
             }
-            _ => Err(Diagnostic::reading(Spot::default(), "something is declared that isn't known here")
+            _ => Err(Diagnostic::reading(Spot::default(), "this declaration isn't supported here")
                 .help("use `struct`, `enum`, `impl`, `fn` and `const`")),
         }
     }
@@ -260,8 +262,10 @@ impl<'a> Declared<'a> {
             self.mode.recover(read.map_err(|bad| Diagnostic::reading(bad.span(), bad.to_string())), || ())?;
         }
         if let Some(param) = generics.type_params().find(|param| param.default.is_some()) {
-            let fault =
-                Diagnostic::reading(param.ident.span(), "a type parameter with a default isn't known here");
+            let fault = Diagnostic::reading(
+                param.ident.span(),
+                "a type parameter with a default isn't supported here",
+            );
             return Err(fault.help("write the type itself where it is needed"));
         }
         if generics.lifetimes().next().is_some() {
@@ -280,7 +284,7 @@ impl<'a> Declared<'a> {
         };
         match self.world.types.insert(ty.name.clone(), ty) {
             Some(before) if before.at.line > 0 && self.inner.iter().any(|(inner, ..)| name == inner) => {
-                let what = format!("a second `{name}`, in a function of its own, isn't known here");
+                let what = format!("a second `{name}`, in a function of its own, isn't supported here");
                 Err(Diagnostic::reading(at, what).help("give it another name"))
             }
             Some(before) if before.at.line > 0 => {
@@ -312,10 +316,7 @@ impl<'a> Declared<'a> {
                 }
                 let own = self.own(&item.ident);
                 if default.is_none() && own.traits.iter().any(|it| &**it == "Default") {
-                    let fault = Diagnostic::reading(
-                        item.ident.span(),
-                        "`Default` needs to know which variant it gives",
-                    );
+                    let fault = Diagnostic::reading(item.ident.span(), "`Default` needs a default variant");
                     return Err(fault.help("write `#[default]` above one"));
                 }
                 own.default = default.unwrap_or(0);
@@ -340,7 +341,7 @@ impl<'a> Declared<'a> {
             let name = field.ident.as_ref().map_or_else(|| place.to_string(), ToString::to_string);
             if let Some(at) = lifetimes::without_name(&field.ty) {
                 return Err(Diagnostic::reading(at, "missing lifetime specifier")
-                    .help("write `<'a>` behind the type's name, and `&'a` here; or keep a `Vec`"));
+                    .help("write `<'a>` after the type's name, and `&'a` here; or keep a `Vec`"));
             }
             if known.contains(&name) {
                 let at = field.ident.as_ref().map_or_else(Spot::default, |it| it.span().into());
@@ -428,7 +429,7 @@ impl<'a> Declared<'a> {
                     has_self = true;
                     let Some(on) = scope.on.clone() else {
                         let fault =
-                            Diagnostic::reading(receiver.self_token.span, "`self` is only known in `impl`");
+                            Diagnostic::reading(receiver.self_token.span, "`self` is only allowed in `impl`");
                         return Err(fault.help("move the function into `impl`, or give it a parameter"));
                     };
                     if receiver.colon_token.is_some() {
@@ -448,8 +449,10 @@ impl<'a> Declared<'a> {
         };
         let lenders = lifetimes::lenders(sig, &params, has_self, &self.lent)?;
         if gives.any(&mut |it| matches!(it, Ty::Fn(..))) {
-            let fault =
-                Diagnostic::reading(sig.ident.span(), "a function that gives a closure isn't known here");
+            let fault = Diagnostic::reading(
+                sig.ident.span(),
+                "a function that returns a closure isn't supported here",
+            );
             return Err(fault.help("write a function that does what the closure does"));
         }
         let is_open = |scope: &Scope, name: &syn::Ident| {
@@ -500,7 +503,7 @@ impl<'a> Declared<'a> {
                 sig.ident.span(),
                 format!("the name `{}` is defined multiple times", sig.ident),
             );
-            return Err(fault.help("take one of them out"));
+            return Err(fault.help("remove one of them"));
         }
         self.world.functions.insert(key, signature.clone());
         let place = self.bodies.len();

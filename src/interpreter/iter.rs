@@ -395,7 +395,7 @@ impl Iter {
                 *end = if length == step { from } else { *end - 1 };
                 Some(item)
             }
-            _ => return m.fail(Spot::default(), "this iterator can't be taken from the back"),
+            _ => return m.fail(Spot::default(), "this iterator can't be reversed"),
         })
     }
 
@@ -405,7 +405,7 @@ impl Iter {
         while let Some(item) = self.next(m)? {
             items.push(item);
             if items.len() > PARTS {
-                return m.full(Spot::default(), format!("a list can have {PARTS} items here"));
+                return m.full(Spot::default(), format!("a list can have at most {PARTS} items here"));
             }
         }
         Ok(items)

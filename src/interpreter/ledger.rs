@@ -71,8 +71,9 @@ impl Ledger {
         }
         let (steps, name, at) = &self.longest;
         let what = format!(
-            "this takes too long to be tried often: one call of `{name}` took {steps} steps, and all calls together may take {most}"
+            "this takes too long to test repeatedly: one call of `{name}` took {steps} steps, and all calls together may take at most {most}"
         );
-        Err(Diagnostic::reading(*at, what).help("let it do less: is there a loop that could be shorter?"))
+        Err(Diagnostic::reading(*at, what)
+            .help("make it do less work: is there a loop that could be shorter?"))
     }
 }

@@ -146,8 +146,10 @@ impl<'p> Machine<'p> {
         if let Ok(value) = &done
             && self.is_dangling(value)
         {
-            return self
-                .fail(at, format!("`{}` returns a reference to a value that ends with it", function.name));
+            return self.fail(
+                at,
+                format!("`{}` returns a reference to a value that is dropped when it returns", function.name),
+            );
         }
         done
     }
@@ -155,8 +157,7 @@ impl<'p> Machine<'p> {
     /// Makes a frame of so many slots; gives the one before it.
     fn begin(&mut self, start: usize, slots: usize, name: &str, at: Spot) -> Out<usize> {
         if self.calls.len() == usize::from(CALLS) || start + slots > usize::from(u16::MAX) {
-            let fault =
-                Diagnostic::deep(at, format!("`{name}` is called more than {CALLS} times within itself"));
+            let fault = Diagnostic::deep(at, format!("`{name}` recurses more than {CALLS} calls deep"));
             return Err(Stop::Diagnostic(Box::new(fault.help("does the recursion come to an end?"))));
         }
         self.stack.resize_with(start + slots, Value::default);
@@ -249,7 +250,7 @@ impl<'p> Machine<'p> {
         if self.steps == 0 {
             return self.pay(1, Spot::default()).map(|()| Value::Gone);
         }
-        self.fail(Spot::default(), "too many expressions and calls are under way within one another")
+        self.fail(Spot::default(), "expressions and calls are nested too deeply")
     }
 
     fn step(&mut self, ir: &Ir) -> Out {
@@ -381,7 +382,7 @@ impl<'p> Machine<'p> {
                         return self.run(&arm.body);
                     }
                 }
-                self.fail(*spot, "no pattern fits this value")
+                self.fail(*spot, "no pattern matches this value")
             }
             Ir::Loop(label, body, spot) => loop {
                 match self.run(body) {

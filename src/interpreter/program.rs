@@ -192,7 +192,7 @@ impl Program {
         }
         let printed = std::mem::take(&mut machine.printed);
         if done.is_ok() && weight > PARTS {
-            let fault = Diagnostic::full(Spot::default(), format!("more than {PARTS} values are kept"));
+            let fault = Diagnostic::full(Spot::default(), format!("more than {PARTS} values are stored"));
             return ((Err(fault.help("does something grow with every call?")), printed), steps);
         }
         ((done.map_err(Stop::into_fault), printed), steps)

@@ -97,7 +97,7 @@ impl Scan {
         (is_missing && !self.declared.contains(subject(fault)) || fault.what.contains(" here"))
             && !fault.what.contains(UNKNOWN)
 // A survey makes one pass, which does not infer the parameters of closures.
-&& !fault.what.starts_with("the type of this ")
+&& !fault.what.starts_with("inferring the type of this ")
     }
 
     /// `counts` is false within what no run uses: imports, tests and a hand-written `Debug` or `Error`.

@@ -26,13 +26,14 @@ pub(crate) fn parse(text: &str, build: Build) -> Result<syn::File, Diagnostic> {
     if text.len() > MAX_BYTES {
         let fault = Diagnostic::reading(
             Spot::default(),
-            format!("the program has {} bytes, and {MAX_BYTES} is the most", text.len()),
+            format!("the program has {} bytes, but the limit is {MAX_BYTES}", text.len()),
         );
         return Err(fault.help("leave out what the exercise does not need"));
     }
     brackets(text)?;
     let tokens: TokenStream = text.parse().map_err(|bad: proc_macro2::LexError| {
-        Diagnostic::reading(bad.span(), "this can't be read").help("is a quote missing, or a sign too many?")
+        Diagnostic::reading(bad.span(), "this can't be read")
+            .help("is a quote missing, or is there a stray character?")
     })?;
     measure(&tokens)?;
     let tokens = if text.contains("cfg") { build.configure(tokens, Delimiter::Brace) } else { Ok(tokens) };
@@ -92,7 +93,7 @@ fn way_out(text: &str, at: Spot, what: &str) -> String {
     let last = before.rsplit(|c| !is_letter(c)).next().unwrap_or_default();
     let help = match (last, next.as_str()) {
         _ if before.trim_start().starts_with("let self") => {
-            "`let` makes a new variable: take it out, to change a field"
+            "`let` makes a new variable: remove it to change a field"
         }
         _ if line.contains("++") => "Rust has no `++`: write `+= 1`",
         _ if before.ends_with('=') && rest.starts_with('+') => "write `+=`",
@@ -105,7 +106,7 @@ fn way_out(text: &str, at: Spot, what: &str) -> String {
         ("not", _) => FOREIGN_WORDS[2].1,
         ("elif" | "elsif" | "elseif", _) => "write `else if`",
         (word, _) if !next.is_empty() && Int::named(word).is_some() || word == "bool" => {
-            return format!("write the type behind the name: `let {next}: {word} = …`");
+            return format!("write the type after the name: `let {next}: {word} = …`");
         }
         ("int" | "var" | "auto" | "long" | "uint", _) if !next.is_empty() => {
             "write `let mut` before a new variable"
@@ -115,7 +116,7 @@ fn way_out(text: &str, at: Spot, what: &str) -> String {
         _ if before.ends_with("else") && what.contains("curly braces") => {
             "put what follows `else` into `{ }`"
         }
-        _ if what.contains("expected curly braces") => "put what is to be done into `{ }`",
+        _ if what.contains("expected curly braces") => "put the body into `{ }`",
         _ if !what.contains("expected `;`") || next.is_empty() => "",
         _ => {
             let keywords = ["return", "let", "while", "match", "if", "for"];
@@ -208,8 +209,10 @@ fn brackets(text: &str) -> Result<(), Diagnostic> {
             }
             c if !c.is_ascii() && c.is_whitespace() => {
                 let what = format!("unknown start of token: {}", c.escape_unicode());
-                return Err(Diagnostic::reading(at, what)
-                    .help("it looks like a space and is none, as in text from a web page: write a space"));
+                return Err(Diagnostic::reading(at, what).help(
+                    "this character only looks like a space, and may come from a web page: replace \
+                     it with a space",
+                ));
             }
             // A character such as '{', and not a lifetime.
             '\'' if before == 'b' || !before.is_alphanumeric() => {
@@ -247,14 +250,13 @@ fn brackets(text: &str) -> Result<(), Diagnostic> {
                         }
                     }
                     Some((it, from)) => {
-                        let what = format!("`{c}` does not fit the `{it}` of line {}", from.line);
+                        let what = format!("`{c}` does not match the `{it}` of line {}", from.line);
                         return Err(Diagnostic::reading(at, what)
-                            .help("close brackets in the order in which they were opened"));
+                            .help("close the most recently opened bracket first"));
                     }
                     None => {
-                        return Err(
-                            Diagnostic::reading(at, format!("`{c}` closes nothing")).help("take it out")
-                        );
+                        return Err(Diagnostic::reading(at, format!("`{c}` has no opening bracket"))
+                            .help("remove it"));
                     }
                 }
             }

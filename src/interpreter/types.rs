@@ -11,7 +11,7 @@ pub const MAX_TYPE_PARTS: usize = 500;
 
 /// The refusal of a type with more parts.
 pub(crate) fn too_large(at: Spot) -> Diagnostic {
-    Diagnostic::reading(at, format!("this type has more than {MAX_TYPE_PARTS} parts, and that is the most"))
+    Diagnostic::reading(at, format!("this type has more than {MAX_TYPE_PARTS} parts, which is the maximum"))
         .help("use a `Vec` or a struct instead of nested tuples; a type that holds itself needs a struct")
 }
 

@@ -105,7 +105,7 @@ fn what_was_given_is_told_in_full() {
     let named =
         named.replace("Ask(self.term)", "Ask { term: self.term }").replace("Ask(term)", "Ask { term }");
     let Verdict::Refused(mistake) = elector.judge(&named, SEEDS) else { panic!("it is taken") };
-    assert_eq!(mistake.help, "it is `enum Message` with `Ask(u64)`, `Yes(u64)`");
+    assert_eq!(mistake.help, "it must be `enum Message` with `Ask(u64)`, `Yes(u64)`");
     let from_one = elector.solution.replace("0..self.nodes", "1..=self.nodes");
     let Verdict::Broken(broken) = elector.judge(&from_one, SEEDS) else { panic!("it passes") };
     assert!(broken.why.ends_with("the last one, S2, is node 1."), "{}", broken.why);

@@ -89,7 +89,7 @@ if (ALL) pageTest("the run of another seed is compared, and a text that is none 
   await box.fill("seven");
   await box.press("Enter");
   await settled(page);
-  await eventually.match(() => inspector(page).locator(".compare-refused").innerText(), /a seed is a whole number/);
+  await eventually.match(() => inspector(page).locator(".compare-refused").innerText(), /neither a seed \(a whole number\)/);
   await box.fill("8");
   await box.press("Enter");
   await settled(page);

@@ -79,7 +79,7 @@ pageTest("the map, its search, a recap and a summary lead to Practice, and an ex
   await button(page, "2. Snapshots").waitFor();
 
   await go(page, "#practice/exam/7/<b>cuts");
-  await page.getByRole("alert").getByText("“<b>cuts” is no size and no kind").waitFor();
+  await page.getByRole("alert").getByText("“<b>cuts” is neither a size nor a kind").waitFor();
 
   await go(page, "#two-questions/summary");
   await page.locator('.say .to-drills a[href^="#practice/history/"]').waitFor();

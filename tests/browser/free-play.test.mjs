@@ -14,7 +14,7 @@ const tap = (page, name) => page.getByRole("button", { name }).first().click();
 pageTest("the Lab's run and the sandbox's program are played on the board, which a reload keeps", async ({ page, expectAccessible }) => {
   await scene(page, "herd");
   await button(page, "Free play").dispatchEvent("click");
-  await eventually.match(() => status(page), /up to 5 nodes, and this one has 13/);
+  await eventually.match(() => status(page), /up to 5 nodes, but this one has 13/);
   await scene(page, "crossed-letters");
   await button(page, "Free play").click();
   await tap(page, /^Run the script/);

@@ -314,7 +314,7 @@ if (ALL) pageTest("a folder is graded, whether it is chosen or dropped", at("#te
   };
   for (const give of [() => page.getByLabel("Or grade a whole folder").setInputFiles(folder), drop]) {
     await give();
-    await dialog(page, "Grading report").getByText("Skipped, as they are no hand-ins: 1").waitFor({ timeout: 300_000 });
+    await dialog(page, "Grading report").getByText("Skipped, as they are not hand-ins: 1").waitFor({ timeout: 300_000 });
     assert.deepEqual(await page.locator(".grades summary").allInnerTexts(), ["class/a/a.hand-in.txt", "class/b/a.hand-in.txt"]);
     await page.keyboard.press("Escape");
     await page.locator(".grades").waitFor({ state: "detached" });

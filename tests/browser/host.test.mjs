@@ -81,9 +81,9 @@ pageTest("a bad command gets an error and changes nothing, and only the parent i
   await send({ open: "fallacies/pay-twice" });
   await at("fallacies/pay-twice");
   for (const [command, error] of [
-    [null, /Send one of open, step and set/],
+    [null, /Send the command open, step or set/],
     [{ open: "The Moon" }, /no lesson “The Moon”/],
-    [{ open: "thruster", step: 2 }, /Send one of/],
+    [{ open: "thruster", step: 2 }, /Send the command/],
     [{ step: 99 }, /no step “99”.*pay-twice/],
     [{ open: "fallacies/luck" }, /no step “luck”/],
     [{ set: "secure" }, /Give set an object/],

@@ -109,10 +109,10 @@ pageTest("a missing lesson blocks the downloads, and a site built without Node s
   await context.route(/\/pack\.json/, (route) => route.fulfill({ json: { ...kit, single: null } }));
   const page = await another(TEACH);
   await add(page, { "course.txt": "ghost\nabsent.md" });
-  await page.getByText("Not here: drop its file").waitFor();
+  await page.getByText("File missing: drop it here").waitFor();
   await eventually.equal(() => page.locator(".maker-formats button:enabled").count(), 0);
   await button(page, "Take out: absent").click();
-  await eventually.deepEqual(() => page.locator(".maker-formats button:disabled").allTextContents(), ["One HTML file not from this site, which was built without Node"]);
+  await eventually.deepEqual(() => page.locator(".maker-formats button:disabled").allTextContents(), ["One HTML file not available from this site, which was built without Node"]);
 });
 
 if (ALL) pageTest("a course's single file opens on its map, is played, and makes another single file", TEACH, async ({ page, t }) => {

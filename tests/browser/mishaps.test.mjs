@@ -155,8 +155,8 @@ pageTest("a script's natural mistakes are said, and change nothing", async ({ pa
     return [says(() => run.seek(99_999)), says(() => run.step(-1)), says(() => run.seek(1.5)), says(() => new Lightcone(42)), run.turn, run.svg().slice(0, 4)];
   });
   assert.match(seen[0], /\S/);
-  assert.match(seen[1], /-1 is no number of turns/);
-  assert.match(seen[2], /1\.5 is no number of turns/);
+  assert.match(seen[1], /-1 is not a number of turns/);
+  assert.match(seen[2], /1\.5 is not a number of turns/);
   assert.match(seen[3], /id of a scene/);
   assert.deepEqual(seen.slice(4), [2, "<svg"]);
 });

@@ -72,7 +72,7 @@ pageTest("a switch and a dial change the run, and the switch says what it lets i
   await reliable.click();
   await eventually.equal(() => reliable.getAttribute("aria-checked"), "false");
   const says = page.locator(`#${await reliable.getAttribute("aria-describedby")}`);
-  await eventually.match(() => says.innerText(), /^loses, doubles/i);
+  await eventually.match(() => says.innerText(), /^loses, duplicates/i);
   const dials = page.getByRole("group", { name: "Dials of: The network is reliable" });
   const loss = dials.getByRole("slider").first();
   await loss.fill(await loss.getAttribute("max"));
@@ -125,7 +125,7 @@ pageTest("run until stops at the condition, and says what is wrong with one that
   const form = page.getByRole("dialog", { name: "Run until" });
   await form.getByRole("textbox", { name: "Lamport stamp" }).fill("many");
   await form.getByRole("button", { name: "Run", exact: true }).click();
-  await eventually.match(() => form.getByRole("alert").innerText(), /“many” is no stamp/);
+  await eventually.match(() => form.getByRole("alert").innerText(), /“many” is not a stamp/);
   await form.getByRole("textbox", { name: "Lamport stamp" }).fill("3");
   await form.getByRole("button", { name: "Run", exact: true }).click();
   await button(page, "Run").waitFor();

@@ -82,7 +82,7 @@ pageTest("what a script gets wrong is an error with place, value and way out", a
   const expected = [
     /there is no scene "nowhere"; choose one of /,
     /damaged/,
-    /"lucky" is no whole number/,
+    /"lucky" is not a whole number/,
     /there is no act "fly"; choose one of assume/,
     /`node` must be a whole number/,
     /77/,

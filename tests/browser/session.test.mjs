@@ -65,9 +65,9 @@ pageTest("stepping leaves the address alone, and a reload brings back the sessio
 
 for (const [what, hash, says] of firstUnlessAll([
   ["that was cut", (whole) => whole.slice(0, -9), /damaged/],
-  ["with a wrong character", (whole) => `${whole.slice(0, 20)}!${whole.slice(21)}`, /no link has/],
+  ["with a wrong character", (whole) => `${whole.slice(0, 20)}!${whole.slice(21)}`, /invalid characters/],
   ["of a newer version", (whole) => whole.replace("#v2:", "#v9:"), /newer/],
-  ["that is none", () => "#what_is_this", /not a link of Lightcone/],
+  ["that is none", () => "#what_is_this", /not a Lightcone link/],
 ])) {
   pageTest(`a link ${what} is refused, and the session stays`, async ({ page }) => {
     await scene(page, "crossed-letters");
@@ -290,7 +290,7 @@ pageTest("a bug that comes straight back sets the session aside", async ({ page 
   await card.getByRole("button", { name: "Reload from the last good turn" }).click();
   await at(page, 2);
   await page.evaluate(trap);
-  await card.getByText("It came straight after the last one").waitFor();
+  await card.getByText("The error came straight after another").waitFor();
   await card.getByRole("button", { name: "Reload and start afresh" }).click();
   await at(page, 0);
   await eventually.ok(() => page.evaluate(() => Object.keys(localStorage).some((name) => name.startsWith("lightcone-set-aside-"))));

@@ -174,9 +174,9 @@ fn paper_has_a_picture_for_each_beat() {
 fn the_linter_names_the_line_of_a_mistake() {
     assert_eq!(lesson_file::lint("beats.md", EXAMPLE).to_string().trim(), "beats.md: no problems");
     let cases = [
-        ("appears: burns", "appears: bruns", "line 14: error: \"bruns\" is no node, row or part"),
+        ("appears: burns", "appears: bruns", "line 14: error: \"bruns\" is not a node, row or part"),
         ("  appears: burns", "appears: burns", "line 14: error: this line would be shown as a sentence"),
-        ("appears: burns", "until: 2 s", "line 14: error: \"until\" is no key of a beat"),
+        ("appears: burns", "until: 2 s", "line 14: error: \"until\" is not a key of a beat"),
         ("appears: burns", "picture: logs luck", "line 12: error"),
         ("  appears: Vega\nKourou", "Kourou", "line 10: warning: nothing happens"),
         ("to: receive \"done 1\" at Kourou", "to: 0.9 s", "line 15: error: this beat begins at"),
@@ -185,7 +185,7 @@ fn the_linter_names_the_line_of_a_mistake() {
         ("at Vega = 2", "at Vega = 3", "line 37: error: with these settings"),
         ("answer 1 shows", "answer 2 shows", "line 38: error: this answer has no run of its own"),
         ("asked at: the end", "range: thruster.commands from 2 to 3", "lies outside this range"),
-        ("asked at: the end", "range: thruster.commands to 3", "is no range"),
+        ("asked at: the end", "range: thruster.commands to 3", "is not a range"),
         ("asked at: the end", "tap: cut", "add it to `by hand:`"),
     ];
     for (right, wrong, wanted) in cases {
@@ -235,10 +235,10 @@ fn a_mistake_in_an_answers_program_is_reported_at_its_block() {
     let line = text.lines().position(|line| line.ends_with("change for answer 2")).expect("the block") + 1;
     for (from, to, says) in [
         ("for answer 2", "for answer", "names no answer"),
-        ("for answer 2", "for answer 1", "has a change already"),
+        ("for answer 2", "for answer 1", "already has a change"),
         ("answer 2", "answer 9", "has no answer 9"),
         ("if last.is_some()", "if lost.is_some()", "of the changed program"),
-        ("if last.is_some()", "if false", "misses `until` or a `shows` fact"),
+        ("if last.is_some()", "if false", "never reaches `until`, or fails a `shows` fact"),
     ] {
         let report = lesson_file::lint("own.md", &text.replace(from, to));
         assert!(

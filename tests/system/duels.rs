@@ -238,9 +238,9 @@ fn the_linter_checks_patch_slots_and_guards() {
     assert_eq!(lesson_file::lint("p.md", &text).problems, []);
     // What is replaced, by what, words of the line that is blamed, and words of the report.
     let cases = [
-        ("price / number]", "price / number / name]", "slots:", "no fix is"),
+        ("price / number]", "price / number / name]", "slots:", "no fix matches"),
         ("price / number]", "price / number", "slots:", "not closed"),
-        ("choice: price", "choice: cost", "choice:", "is no option"),
+        ("choice: price", "choice: cost", "choice:", "is not an option"),
         ("choice: price", "choice: number", "choice:", "has this choice"),
         ("guilty: 1", "guilty: 2", "guilty:", "no rule 2"),
         ("`= (number, price)`", "`net.send`", "rule:", "on several lines"),
@@ -260,8 +260,8 @@ fn the_linter_checks_patch_slots_and_guards() {
         ("{Shop.price}", "{Shop.cost}", "```puzzle", "names no row"),
         ("price {price}", "price {cost}", "```puzzle", "no row \"cost\""),
         ("price {price}", "price", "band:", "in braces"),
-        ("picture: price", "picture: prize", "picture:", "is no picture"),
-        ("unknown:", "idea:", "```cure", "explains nothing"),
+        ("picture: price", "picture: prize", "picture:", "is not a picture"),
+        ("unknown:", "idea:", "```cure", "has no explanation"),
         ("fails: Prices", "holds: Prices", "```cure", "With a falling price"),
         ("holds: The", "fails: The", "```cure", "no run breaks"),
         ("run: d0.1.1", "run: d0.1.7", "```cure", "not offered"),
@@ -335,7 +335,7 @@ fn the_editor_states_the_model_and_a_cure_outside_it_is_told_its_line() {
         (
             right.replace("self.voted = self.disk;", "self.voted = self.disk; net.random(9);"),
             "net.random",
-            "no chance",
+            "nor randomness",
         ),
     ] {
         game.set_own(&text);

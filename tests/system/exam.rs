@@ -45,10 +45,10 @@ fn an_address_keeps_its_problems() {
 #[test]
 fn a_bad_address_names_its_bad_part() {
     for (path, says) in [
-        ("seven", "“seven” is no seed"),
-        ("-1/cut", "“-1” is no seed"),
-        ("7/huge", "“huge” is no size and no kind"),
-        ("7/cut,vectors", "“vectors” is no size and no kind"),
+        ("seven", "“seven” is not a seed"),
+        ("-1/cut", "“-1” is not a seed"),
+        ("7/huge", "“huge” is neither a size nor a kind"),
+        ("7/cut,vectors", "“vectors” is neither a size nor a kind"),
         ("7/cut,vector,cut", "“cut” twice"),
         ("7/small/large", "“large” is one part too many"),
         ("7/cut/vector", "“vector” is one part too many"),

@@ -270,7 +270,7 @@ fn a_programs_assertions_are_found_outside_comments_and_strings() {
 #[test]
 fn a_bad_address_says_what_is_wrong() {
     let why = |game: &str| FreePlay::read(game).expect_err("it is refused");
-    assert!(why("telemetry").contains("up to 5 nodes, and this one has 60"));
+    assert!(why("telemetry").contains("up to 5 nodes, but this one has 60"));
     assert!(why("nowhere/s").contains("“nowhere”"));
     for budget in ["lose-100", "ring-x/s", "lose", "lose-1,deliver-2", "restart-1-Vega"] {
         assert!(why(&format!("thruster/{budget}")).contains("budget"), "{budget}");

@@ -208,7 +208,7 @@ fn the_linter_names_the_line_and_the_way_out() {
     let line = |words: &str| LESSON.lines().position(|line| line.contains(words)).expect(words) + 1;
     let cases = [
         ("net.send(1, ", "net.sned(1, ", "net.send(1, ", "sned"),
-        ("-         self.count += 1;", "- self.total += 1;", "-         self.count", "no such place"),
+        ("-         self.count += 1;", "- self.total += 1;", "-         self.count", "does not contain"),
         ("-         self.count += 1;", "- }", "-         self.count", "quote more"),
         ("max(number)", "max(nmber)", "```mend", "line 24 of the changed program"),
         ("max(number)", "max(number + 1)", "```mend", "does not solve the goal"),
@@ -217,10 +217,10 @@ fn the_linter_names_the_line_and_the_way_out() {
             "+         self.count =",
             "+ self.count = 1;\n\n- // ends: 1 s\n+ // self.count =",
             "```mend",
-            "put the fix above it",
+            "put the fix between them",
         ),
         ("hint:", "otherwise: No.\nhint:", "hint:", "directly below a `shows` fact with `if`"),
-        ("line: fn timer ...", "line: fn tick ...", "line: fn timer", "no such place"),
+        ("line: fn timer ...", "line: fn tick ...", "line: fn timer", "does not contain"),
     ];
     for (old, new, at, why) in cases {
         let report = lesson_file::lint("counter.md", &LESSON.replace(old, new)).to_string();

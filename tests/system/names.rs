@@ -288,18 +288,18 @@ picture: waits; by = Karol
 ```
 ";
     expect![[r#"
-        own.md, line 5: error: "Fail" is no id; write up to 40 small letters, digits and hyphens, a letter first: `{#first-retry}`
+        own.md, line 5: error: "Fail" is not a valid id; write up to 40 lower-case letters, digits and hyphens, starting with a letter: `{#first-retry}`
         own.md, line 7: error: no event of this lesson is labelled "lookups"; perhaps write "lookup"
         own.md, line 9: error: there is no node "Karol" in this run; perhaps write Carol
-        own.md, line 14: error: "lane" is no key of a run; perhaps write lanes or line
+        own.md, line 14: error: "lane" is not a key of a run; perhaps write lanes or line
         own.md, line 15: error: there is no node "carol" in this run; perhaps write Carol
         own.md, line 15: error: there is no node "Host 4" in this run; perhaps write Host 1 or Host 2 or Host 3
         own.md, line 16: error: the card of Carol has no row "adress"; perhaps write address
         own.md, line 16: error: there is no node "Bobb" in this run; perhaps write Bob
         own.md, line 17: warning: the scene has no label "registre", so this hides nothing; perhaps write register
         own.md, line 18: error: no event of this lesson is labelled "call faild"; perhaps write "call failed"
-        own.md, line 19: error: the marked answer is not what the run shows: `count "call failed" at Carol = 8` is false; it measures 9
-        own.md, line 20: error: "c-within-tll" is no claim of the scene; perhaps write c-within-ttl
+        own.md, line 19: error: the marked answer is not what the run shows: `count "call failed" at Carol = 8` is false; the measured value is 9
+        own.md, line 20: error: "c-within-tll" is not a claim of the scene; perhaps write c-within-ttl
         own.md, line 21: error: there is no node "Nobody" in this run; choose one of Alice, Bob, Carol, Dave, Directory, Host 1, Host 2, Host 3
         own.md, line 27: error: there is no dial or assumption "ttl"; perhaps write addresses.ttl or topology.ttl
         own.md, line 27: error: there is no dial "addresses.tll"; perhaps write addresses.ttl
@@ -329,7 +329,7 @@ fn the_text_on_an_arrow_leads_to_its_label() {
     assert_eq!(record.about, "its arrow says “address”");
     for lines in ["until: send \"address\"", "until: 1 s\nshows: count send \"address\" > 0"] {
         let report = lesson_file::lint("own.md", &step("addresses", lines)).to_string();
-        assert!(report.contains("is what a message carries; write its label, \"record\""), "{report}");
+        assert!(report.contains("is a message's content; write its label, \"record\""), "{report}");
     }
 }
 
@@ -337,7 +337,7 @@ fn the_text_on_an_arrow_leads_to_its_label() {
 fn settings_with_a_comma_between_them_are_told_the_separator() {
     let text = step("in-doubt", "set: in-doubt.third = no, in-doubt.crash = never\nuntil: the end");
     let report = lesson_file::lint("own.md", &text).to_string();
-    assert!(report.contains("holds several settings; put `;` between them"), "{report}");
+    assert!(report.contains("contains several settings; put `;` between them"), "{report}");
     assert!(!lesson_file::lint("own.md", &text.replace(',', ";")).has_errors());
 }
 

@@ -118,7 +118,7 @@ fn figures_and_runs_take_turns_in_one_lesson() {
 #[test]
 fn the_linter_says_by_line_where_the_marked_answer_is_not_what_the_run_shows() {
     let moved = RETRIES.replace("- Once", "- **Once**");
-    let false_fact = "line 17: error: the marked answer is not what the run shows: `count \"burned 1\" at Vega = 1` is false; it measures 2";
+    let false_fact = "line 17: error: the marked answer is not what the run shows: `count \"burned 1\" at Vega = 1` is false; the measured value is 2";
     finds(&moved, "**Twice**", "Twice", false_fact);
     finds(&moved, "**Twice**", "Twice", "line 9: error: the run shows answer 2, but answer 1 is marked");
     // Where the answers are numbers, a plain `shows` tells them apart too.
@@ -236,7 +236,7 @@ fn a_program_lesson_is_warned_of_what_its_program_does_not_check() {
 
 #[test]
 fn front_matter_is_named_as_the_mistake() {
-    let wanted = "line 1: error: a lesson has no front matter, as here up to line 3; delete it";
+    let wanted = "line 1: error: a lesson cannot have front matter (here up to line 3); delete it";
     finds(RETRIES, "# Why", "---\ntitle: Retries\n---\n# Why", wanted);
 }
 

@@ -83,7 +83,7 @@ fn the_linter_runs_the_search_of_a_task() {
         ("one-leads breaks", "one-leads holds", "`one-leads holds` is false"),
         ("searches: antarctica.votes\ncontrols: antarctica.votes\n", "", "cannot set antarctica.votes"),
         ("search: any", "search: luck", "write one-leads or any"),
-        ("searches: antarctica.votes", "searches: antarctica.spread", "has no choices"),
+        ("searches: antarctica.votes", "searches: antarctica.spread", "has no named choices"),
         ("set: antarctica.satellites = 3", "scene: thruster\nsearch: any", "cannot be searched"),
     ] {
         assert!(report(from, to).contains(error), "{}", report(from, to));

@@ -233,7 +233,7 @@ fn running_until_stops_where_it_should() {
     let model = until(memory);
     assert!(model.engine().ended().is_some(), "a condition that never comes true ends with the run");
     assert!(
-        model.status.contains("It did not come to this: Alice has nothing.here = 1."),
+        model.status.contains("The condition was never met: Alice has nothing.here = 1."),
         "{}",
         model.status
     );

@@ -180,7 +180,7 @@ mod tests {
     fn a_task_of_what_does_not_exist_is_refused() {
         let task = Task::new(&matrix(), Cell::default(), 0..1);
         for (row, column, part) in [
-            ("letters | Letters | crossed-letters 99", "reliable", "\"99\" is no claim"),
+            ("letters | Letters | crossed-letters 99", "reliable", "\"99\" is not a claim"),
             ("", "reliable", "no row"),
             (task.row.as_str(), "gravity", "no assumption \"gravity\""),
         ] {

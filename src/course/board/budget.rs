@@ -52,8 +52,8 @@ impl Budget {
                 }
                 _ => {
                     return Err(format!(
-                        "{item:?} is no budget; write `deliver`, `ring`, `lose`, `copy` or `restart` with a number up to {MAX}, \
-                         as in `lose 1, restart 1`"
+                        "{item:?} is not a budget; write `deliver`, `ring`, `lose`, `copy` or `restart` \
+                         with a number up to {MAX}, as in `lose 1, restart 1`"
                     ));
                 }
             }

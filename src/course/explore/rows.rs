@@ -55,7 +55,7 @@ impl Row {
             let row = Self::of(line).map_err(|why| BadRow(format!("line {}: {why}", place + 1)))?;
             if rows.iter().any(|other| other.id == row.id) {
                 let why =
-                    format!("line {}: there is a row {:?} already; choose another name", place + 1, row.id);
+                    format!("line {}: the row {:?} already exists; choose another name", place + 1, row.id);
                 return Err(BadRow(why));
             }
             rows.push(row);
@@ -67,7 +67,8 @@ impl Row {
         let mut parts = line.split('|').map(str::trim);
         let (Some(id), Some(title), Some(what)) = (parts.next(), parts.next(), parts.next()) else {
             return Err(
-                "a row has at least three parts: its name, its title, and a scene with one of its claims"
+                "a row needs at least three parts: its name, its title, and a scene with one of its \
+                 claims"
                     .to_owned(),
             );
         };
@@ -75,7 +76,11 @@ impl Row {
         let scene = scenes::find(scene).ok_or_else(|| format!("there is no scene {scene:?}"))?;
         let claim = claim.trim();
         let claim = scene.claim(claim).ok_or_else(|| {
-            format!("{claim:?} is no claim of {}; choose one of {}", scene.id, scene.claim_ids().join(", "))
+            format!(
+                "{claim:?} is not a claim of {}; choose one of {}",
+                scene.id,
+                scene.claim_ids().join(", ")
+            )
         })?;
         let (mut breaks, mut dials) = (Vec::new(), BTreeMap::new());
         for dial in parts.next().unwrap_or_default().split_whitespace() {
@@ -86,14 +91,14 @@ impl Row {
             }
             let set = dial.split_once('=');
             let (name, value) =
-                set.ok_or_else(|| format!("{dial:?} sets no dial; write OWNER.DIAL=VALUE"))?;
+                set.ok_or_else(|| format!("{dial:?} is not a dial setting; write OWNER.DIAL=VALUE"))?;
             let (owner, dial) = RunSpec::of(scene).find_dial(name).map_err(|bad| bad.0)?;
             dials.insert(name.to_owned(), scenes::parse_dial(dial, owner, value).map_err(|bad| bad.0)?);
         }
         let until = match parts.next().unwrap_or_default() {
             "" => None,
             text => Some(seconds(text).ok_or_else(|| {
-                format!("{text:?} is no place to cut a run off; write how many seconds, such as 15 s")
+                format!("{text:?} is not a time limit; write a number of seconds, such as 15 s")
             })?),
         };
         let row = Self { id: id.to_owned(), title: title.to_owned(), scene, claim, breaks, dials, until };

@@ -13,8 +13,9 @@ use crate::scenes::{RunSpec, Scene};
 /// The words of `by hand` besides a scene's orders.
 const CONTROLS: [&str; 4] = ["timeout", "crash", "pause", "cut"];
 
-const FORMS: &str = "write `at 1 s` and then `timeout A`, `crash A`, `restart A`, `pause A`, `resume A`, `cut A from B`, `cut A to B`, \
-                     `isolate A`, `partition A, B`, `join A, B`, `heal`, `heal A`, `heal A from B`, or an order such as `write 3 at A`";
+const FORMS: &str = "write `at 1 s` and then `timeout A`, `crash A`, `restart A`, `pause A`, `resume A`, `cut A from B`, \
+ `cut A to B`, `isolate A`, `partition A, B`, `join A, B`, `heal`, `heal A`, `heal A from B`, or a \
+ command such as `write 3 at A`";
 
 /// What is done at an instant.
 enum Move {
@@ -91,7 +92,7 @@ fn on_message(run: &RunSpec, reader: &Reader, text: &str) -> Result<Act, String>
         .and_then(|(send, by)| Some((send, length_of(by)?)))
         .filter(|_| verb == "delay");
     if verb == "delay" && delay.is_none() {
-        return Err(format!("{rest:?} has no length; end it with `by 300 ms`"));
+        return Err(format!("{rest:?} has no duration; end it with `by 300 ms`"));
     }
     let send = delay.map_or(rest, |(send, _)| send);
     let name = Until::Event(reader.pick(send)?).reach(run).and_then(|sent| {
@@ -118,7 +119,7 @@ fn words_of(reader: &Reader, text: &str) -> Vec<String> {
 fn read(reader: &Reader, text: &str) -> Result<(TrueTime, Move), String> {
     let words = words_of(reader, text);
     let words: Vec<&str> = words.iter().skip(1).map(String::as_str).collect();
-    let no_act = || format!("{text:?} is no act; {FORMS}");
+    let no_act = || format!("{text:?} is not an act; {FORMS}");
     let (at, words) = match &words[..] {
         [length, rest @ ..] if length_of(length).is_some() => (time(length)?, rest),
         [number, unit, rest @ ..] => (time(&format!("{number} {unit}"))?, rest),
@@ -225,7 +226,7 @@ impl Recorder {
             Move::Links(change) => change.acts(&self.engine),
         };
         if acts.is_empty() {
-            return Err("this changes no link; check which are cut by then".to_owned());
+            return Err("this act changes no link; check which links are cut at that time".to_owned());
         }
         for act in &acts {
             self.engine.act(act)?;
@@ -265,7 +266,7 @@ pub(super) fn why_not_by_hand(moment: &Moment, offered: &[String]) -> Option<Str
     for action in moment.solving_actions() {
         let word = match &action.act {
             Act::Order { what, number: 1.., .. } => {
-                return Some(format!("the learner's button gives no number; write `{what} at …`"));
+                return Some(format!("the learner's button cannot pass a number; write `{what} at …`"));
             }
             Act::Drop(_) | Act::Delay(..) if !offered.is_empty() => {
                 return Some(
@@ -283,7 +284,7 @@ pub(super) fn why_not_by_hand(moment: &Moment, offered: &[String]) -> Option<Str
             _ => continue,
         };
         if !offered.iter().any(|it| it == word) {
-            return Some(format!("the learner cannot do this; add `{word}` to a line `by hand:`"));
+            return Some(format!("the learner cannot do this; add `{word}` to a `by hand:` line"));
         }
         is_timed = true;
     }

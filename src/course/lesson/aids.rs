@@ -71,7 +71,7 @@ impl Aids {
             let read = match keyword(key) {
                 None => continue,
                 Some("fuse" | "mark" | "deadline") if moment.look.along == Along::Causes => {
-                    Err(format!("a {key} needs an axis of time; leave out `along: causes`"))
+                    Err(format!("a {key} needs a time axis; leave out `along: causes`"))
                 }
                 Some("fuse") => FuseSpec::read(reader, &moment.run, value).map(|fuse| aids.fuses.push(fuse)),
                 Some("mark") => mark(reader, value).map(|mark| aids.marks.push(mark)),
@@ -96,7 +96,9 @@ impl Aids {
             Some(&(place, ..)) if staging.is_world || moment.look.chart.is_some() => {
                 bad.push((
                     place,
-                    "twins show lanes or an instrument; leave out `picture: world` and `chart`".to_owned(),
+                    "twin runs can only show lanes or an instrument; leave out `picture: world` and \
+                     `chart`"
+                        .to_owned(),
                 ));
             }
             Some(_) => {
@@ -111,7 +113,9 @@ impl Aids {
         self.outcomes.push(outcome);
         if self.outcome_count() > MAX_OUTCOMES {
             self.outcomes.pop();
-            return Err(format!("a step has {MAX_OUTCOMES} outcomes at most; use `tally` for the others"));
+            return Err(format!(
+                "a step can have at most {MAX_OUTCOMES} outcomes; use `tally` for the others"
+            ));
         }
         Ok(())
     }
@@ -153,7 +157,7 @@ impl Aids {
 fn deadline(reader: &Reader, text: &str) -> Result<TrueTime, String> {
     match reader.until(text) {
         Ok(Until::Time(at)) => Ok(at),
-        _ => Err(format!("{text:?} is no time; write `deadline: 4 s`")),
+        _ => Err(format!("{text:?} is not a time; write `deadline: 4 s`")),
     }
 }
 
@@ -161,7 +165,7 @@ fn deadline(reader: &Reader, text: &str) -> Result<TrueTime, String> {
 fn mark(reader: &Reader, text: &str) -> Result<(&'static str, Pick), String> {
     let (name, event) = text
         .split_once('=')
-        .ok_or_else(|| format!("{text:?} marks nothing; write `coin = \"charged\" at bank`"))?;
+        .ok_or_else(|| format!("{text:?} is not a valid `mark`; write `coin = \"charged\" at bank`"))?;
     Ok((icon(name.trim())?, reader.pick(event.trim())?))
 }
 

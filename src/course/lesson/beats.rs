@@ -121,12 +121,15 @@ fn split<'t>(block: &'t str, bad: &mut Vec<Bad>) -> Vec<Written<'t>> {
             (false, ..) => all.push(Written { place, sentence: line.trim(), lines: Vec::new() }),
             (true, Some((key, value)), Some(beat)) => beat.lines.push((place, key, value)),
             (true, ..) => {
-                refuse("write a beat's sentence on one line at the margin, and indent `key: value` below it");
+                refuse("write a beat's sentence on one unindented line, and indent `key: value` below it");
             }
         }
     }
     if let Some(extra) = all.get(MAX_BEATS) {
-        bad.push((extra.place, format!("a step has {MAX_BEATS} beats at most; make two steps of it")));
+        bad.push((
+            extra.place,
+            format!("a step can have at most {MAX_BEATS} beats; split it into two steps"),
+        ));
     }
     all.truncate(MAX_BEATS);
     all
@@ -149,7 +152,7 @@ fn replace_lines<'t>(
         match value {
             _ if is_of_task(key) || nearest::misspelt(key, &nearest::plain(&["appears"])).is_some() => {
                 let way_out = "write `to`, `from`, `appears`, `shows`, `set` or a key of the picture";
-                bad.push((place, format!("{key:?} is no key of a beat; {way_out}")));
+                bad.push((place, format!("{key:?} is not a key of a beat; {way_out}")));
             }
             "none" => {}
             "as the step" => {
@@ -247,7 +250,7 @@ pub(super) fn absent(run: &RunSpec, names: &Names, list: &str) -> Result<Vec<Str
         names.node_id(word).ok().or_else(|| names::row(&known, word).map(str::to_owned)).ok_or_else(|| {
             let all: Vec<&str> = cards.iter().map(|card| card.name.as_str()).chain(known.clone()).collect();
             let advice = nearest::advice(word, &nearest::plain(&all));
-            format!("{word:?} is no node, row or part of the picture; {advice}")
+            format!("{word:?} is not a node, row or part of the picture; {advice}")
         })
     };
     list.split(',').map(str::trim).filter(|word| !word.is_empty()).map(id).collect()

@@ -34,7 +34,7 @@ pub(super) fn lines_and_mistakes(block: &str) -> (Vec<Line<'_>>, Vec<Bad>) {
             Some((key, value)) => lines.push((place, key.trim(), value.trim())),
             None => bad.push((
                 place,
-                format!("{line:?} is no setting of the run; write `key: value` with one of {KEYS}"),
+                format!("{line:?} is not a setting of the run; write `key: value` with one of {KEYS}"),
             )),
         }
     }

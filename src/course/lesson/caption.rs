@@ -32,7 +32,7 @@ impl StepCaption {
                 .to_owned()
         })?;
         if text.is_empty() {
-            return Err("the caption has no text; write a sentence behind the colon".to_owned());
+            return Err("the caption has no text; write a sentence after the colon".to_owned());
         }
         Ok(Self {
             source: format!("{key}: {text}"),
@@ -71,7 +71,7 @@ impl StepCaption {
 pub(super) fn condition(reader: &Reader, text: &str) -> Result<Fact, String> {
     if text.contains(" if ") || text.starts_with("alike at ") {
         return Err(format!(
-            "{text:?} is about another run, and a caption is about the one on screen; move it to a `shows:` line"
+            "{text:?} refers to another run, but a caption describes the one on screen; move it to a `shows:` line"
         ));
     }
     reader.fact(text)

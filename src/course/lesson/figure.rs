@@ -38,7 +38,9 @@ impl Figure {
             match key {
                 "clock" if CLOCKS.contains(&value) => figure.clock = clocks::find(value),
                 "clock" => {
-                    return Err(at(format!("{value:?} is no clock of a figure; choose lamport or vector")));
+                    return Err(at(format!(
+                        "{value:?} is not a clock of a figure; choose lamport or vector"
+                    )));
                 }
                 "select" => {
                     let event = reader.pick(value).map_err(at)?.find(&figure.trace);
@@ -47,7 +49,9 @@ impl Figure {
                 }
                 _ if key.split(' ').next() == Some("shows") => {}
                 _ => {
-                    return Err(at(format!("{key:?} is no key beside a figure; use shows, select or clock")));
+                    return Err(at(format!(
+                        "{key:?} cannot be used with a figure; use shows, select or clock"
+                    )));
                 }
             }
             Ok(())

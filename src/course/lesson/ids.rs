@@ -131,7 +131,7 @@ pub(super) fn split<'h>(heading: &'h str, taken: &[String]) -> Result<(&'h str, 
         && id.chars().all(|it| it.is_ascii_lowercase() || it.is_ascii_digit() || it == '-');
     if !is_plain || id.len() > MAX_LENGTH {
         return Err(format!(
-            "{id:?} is no id; write up to {MAX_LENGTH} small letters, digits and hyphens, a letter first: `{{#first-retry}}`"
+            "{id:?} is not a valid id; write up to {MAX_LENGTH} lower-case letters, digits and hyphens, starting with a letter: `{{#first-retry}}`"
         ));
     }
     if RESERVED.contains(&id) || taken.iter().any(|other| other == id) {

@@ -153,7 +153,7 @@ impl Check<'_> {
         if moment.is_some() && !offered.is_empty() {
             self.error(
                 source.line("by hand"),
-                "a question has no hand controls; make two steps of it".to_owned(),
+                "a question cannot have `by hand` controls; split it into two steps".to_owned(),
             );
         }
         if !source.facts.iter().any(|it| it.choice.is_none_or(|choice| choice == marked)) {
@@ -167,7 +167,7 @@ impl Check<'_> {
             if !choice.is_right && choice.reply.is_empty() && moment.is_none_or(|it| it.picks.is_empty()) {
                 self.warn(*line, match step.choices[marked].reply.is_empty() {
                     true => "this wrong answer has no reply; indent a paragraph below it",
-                    false => "this answer has no reply and the marked one has; if this is the right one, move the bold here",
+                    false => "this answer has no reply but the marked one does; if this is the right one, move the bold here",
                 });
             }
         }
@@ -195,7 +195,7 @@ impl Check<'_> {
             if is_early && source.legible == Legible::Task {
                 self.error(
                     line,
-                    "this event has not happened when the step asks; set `asked at` later".to_owned(),
+                    "this event has not happened when the question is asked; set `asked at` later".to_owned(),
                 );
             }
         }
@@ -222,7 +222,10 @@ impl Check<'_> {
             if *nth >= self.step.choices.len() {
                 self.error(line, format!("the step has no answer {}", nth + 1));
             } else if self.staging.moment_of_answer(moment, *nth).is_some_and(|own| !is_so(&own, tried)) {
-                self.error(line, "with these settings the run misses `until` or a `shows` fact".to_owned());
+                self.error(
+                    line,
+                    "with these settings the run never reaches `until`, or fails a `shows` fact".to_owned(),
+                );
             }
         }
         false
@@ -314,7 +317,7 @@ impl Check<'_> {
             if !of_own_run.unwrap_or_else(|| text.is_known(evidence)) {
                 self.error(
                     line,
-                    "a measure in braces names an event or field that the run does not have by then"
+                    "a measure in braces names an event or field that the run does not have at that point"
                         .to_owned(),
                 );
             }
@@ -391,7 +394,13 @@ impl Check<'_> {
             most = most.max(words(&heading) + wrong + right + words(&step.answer.html(evidence)));
         }
         if most > MAX_WORDS {
-            self.warn(self.source.heading, &format!("the step shows {most} words at once, and a phone has room for {MAX_WORDS}; make two steps of it"));
+            self.warn(
+                self.source.heading,
+                &format!(
+                    "the step shows {most} words at once, but a phone has room for {MAX_WORDS}; split it \
+             into two steps"
+                ),
+            );
         }
     }
 }
@@ -413,7 +422,7 @@ fn not_shown(stated: &Stated, evidence: &Evidence<'_>) -> String {
         {
             text += &measure.read(evidence).map_or_else(
                 || "; there is nothing to measure".to_owned(),
-                |it| format!("; it measures {it}"),
+                |it| format!("; the measured value is {it}"),
             );
         }
     }
@@ -424,10 +433,10 @@ fn not_shown(stated: &Stated, evidence: &Evidence<'_>) -> String {
 fn never(until: &Until, run: &RunSpec) -> String {
     match (until, Until::End.reach(run)) {
         (Until::Claim { claim, holds }, _) => {
-            format!("never comes to where {claim} {}", if *holds { "holds" } else { "breaks" })
+            format!("never reaches a point where {claim} {}", if *holds { "holds" } else { "breaks" })
         }
         (Until::Event(pick), Some(whole)) => lacks(pick, &whole.engine, &Names::of(run)),
-        _ => "never comes there".to_owned(),
+        _ => "never reaches that point".to_owned(),
     }
 }
 

@@ -76,7 +76,7 @@ pub(super) fn moment(
             "board" => {
                 let ids = || board::of(scene.id).iter().map(|board| board.id).collect::<Vec<_>>().join(", ");
                 let found = board::find(scene.id, value)
-                    .ok_or_else(|| at(format!("{value:?} is no board of the scene; it has: {}", ids())))?;
+                    .ok_or_else(|| at(format!("{value:?} is not a board of the scene; it has: {}", ids())))?;
                 moment.board = Some(found);
             }
             "search" | "finds" | "searches" if !scene.is_searchable() => {
@@ -88,15 +88,22 @@ pub(super) fn moment(
                 match moment.search {
                     _ if value == "any" => {}
                     Some(orders) if orders.claim != value => {
-                        return Err(at(format!("{value:?} is not searched; write {} or any", orders.claim)));
+                        return Err(at(format!(
+                            "{value:?} cannot be searched; write {} or any",
+                            orders.claim
+                        )));
                     }
                     _ => _ = reader.claim(value).map_err(at)?,
                 }
             }
-            "finds" if is_goal => return Err(at("a step has `finds` or `solved by`, not both".to_owned())),
+            "finds" if is_goal => {
+                return Err(at("a step can have `finds` or `solved by`, not both".to_owned()));
+            }
             "finds" => staging.finds = Some(run_with(&own, &sets, (place, value))?.settings().clone()),
             "searches" if find_dial(&run, value).map_err(at)?.choices.is_empty() => {
-                return Err(at(format!("{value} has no choices to make rows of; name a dial that has")));
+                return Err(at(format!(
+                    "{value} has no named choices to use as rows; name a dial that has choices"
+                )));
             }
             "searches" => staging.searches = Some(value.to_owned()),
             _ if aids::keyword(key).is_some() => {}
@@ -107,10 +114,12 @@ pub(super) fn moment(
             "before" => moment.before = Some(run_with(&own, &sets, (place, value))?),
             "solved by" => moment.solution = Some(run_with(&own, &sets, (place, value))?),
             "hint" if is_goal || is_unsure() => staging.hints.push(inline(&marked(value))),
-            "hint" => return Err(at("only a goal has hints; add `solved by:`".to_owned())),
+            "hint" => return Err(at("only a goal can have hints; add `solved by:`".to_owned())),
             "otherwise" if is_mended => {}
             "otherwise" => {
-                return Err(at("only a step with a `mend` block has `otherwise`; use `miss:`".to_owned()));
+                return Err(at(
+                    "only a step with a `mend` block can have `otherwise`; use `miss:`".to_owned()
+                ));
             }
             "miss" => moment.miss = reader.sentence(value).map_err(at)?,
             "button" => moment.button = Some(value.to_owned()),
@@ -123,7 +132,9 @@ pub(super) fn moment(
                 let is_offered =
                     |line: &Line<'_>| line.1 == "by hand" && list(line.2).iter().any(|word| word == value);
                 if !lines.iter().any(is_offered) {
-                    return Err(at(format!("the step has no hand control {value:?}; add it to `by hand:`")));
+                    return Err(at(format!(
+                        "the step has no manual control {value:?}; add it to `by hand:`"
+                    )));
                 }
                 staging.tap = Some(value.to_owned());
             }
@@ -133,7 +144,7 @@ pub(super) fn moment(
             _ if let Some(nth) = key.strip_prefix("answer ") => {
                 let (nth, word) = nth.split_once(' ').unwrap_or((nth, ""));
                 let nth: usize = nth.parse().ok().filter(|nth| *nth > 0).ok_or_else(|| {
-                    at(format!("{key:?} is no answer; write `answer 2:` for the second one"))
+                    at(format!("{key:?} is not an answer; write `answer 2:` for the second one"))
                 })?;
                 let program = programs.iter().find(|program| program.answer == nth - 1);
                 let base = program.map_or(&own, |program| &program.run);
@@ -166,7 +177,7 @@ pub(super) fn moment(
     }
     if lines.iter().all(|line| line.1 != "until") && !is_unsure() {
         let way_out = "add `until:` with a claim (`until: burns-once breaks`), an event (`until: 1st \"alarm\" at G`), a time or `the end`";
-        bad.push((NO_LINE, format!("the run has no moment to go to; {way_out}")));
+        bad.push((NO_LINE, format!("the run has no stopping point; {way_out}")));
     }
     moment.until = until.unwrap_or(Until::End);
     staging.aids = Aids::read(&reader, (&moment, &staging), lines, bad);
@@ -189,7 +200,9 @@ fn quiz(text: &str) -> Result<Vec<Kind>, String> {
         let asked = Kind::named(name).zip(count.parse().ok().filter(|count| (1..=20).contains(count)));
         let (kind, count) = asked.ok_or_else(|| {
             let names = Kind::ALL.map(|(_, name)| name).join(", ");
-            format!("{part:?} can't be asked; write `relation 5`, with one of {names} and a number up to 20")
+            format!(
+                "{part:?} is not a valid quiz; write `relation 5`, with one of {names} and a number up to 20"
+            )
         })?;
         kinds.extend(std::iter::repeat_n(kind, count));
     }
@@ -200,5 +213,7 @@ fn controls(run: &RunSpec, text: &str) -> Result<Vec<String>, String> {
     let names = list(text);
     names.iter().try_for_each(|name| check_setting(run, name))?;
     let is_few = names.len() <= MAX_CONTROLS;
-    is_few.then_some(names).ok_or_else(|| "a step has two controls at most; make two steps of it".to_owned())
+    is_few
+        .then_some(names)
+        .ok_or_else(|| "a step can have at most two controls; split it into two steps".to_owned())
 }

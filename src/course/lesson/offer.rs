@@ -47,7 +47,7 @@ pub(super) fn read(block: &str, first_line: usize, given: &str, diff: &str) -> R
         let own = format!("{indent}{code}");
         let diff: Vec<&str> = diff.lines().map(|line| if line == new { &own } else { line }).collect();
         let (program, _) = program::changed(given, &diff.join("\n"))
-            .map_err(|_| (place, "the program has this line already; offer another".to_owned()))?;
+            .map_err(|_| (place, "the program already has this line; offer another".to_owned()))?;
         offers.push(Offer { code: code.to_owned(), program, is_right, line: first_line + place });
     }
     if !(2..=MAX_LINES).contains(&offers.len()) || offers.iter().all(|offer| !offer.is_right) {

@@ -60,7 +60,7 @@ pub(super) fn read_line(
         "clock" => {
             let ids = || clocks::ALL.iter().map(|clock| clock.id).collect::<Vec<_>>().join(", ");
             let found = clocks::find(value).ok_or_else(|| {
-                at(format!("{value:?} is no clock; choose one of {}, or leave the line out", ids()))
+                at(format!("{value:?} is not a clock; choose one of {}, or leave the line out", ids()))
             })?;
             look.clock = Some(found.id);
         }
@@ -70,7 +70,7 @@ pub(super) fn read_line(
         "strip" if matches!(value, "lanes" | "none") => staging.has_strip = value == "lanes",
         "strip" => return Err(at("write `strip: lanes` or `strip: none`".to_owned())),
         "proof" | "skew" => return Err(at("write `proof: hidden` or `skew: shown`".to_owned())),
-        _ => return Err(at(format!("{key:?} is no key of a run; {}", nearest::advice(key, &keys())))),
+        _ => return Err(at(format!("{key:?} is not a key of a run; {}", nearest::advice(key, &keys())))),
     }
     Ok(())
 }
@@ -80,9 +80,7 @@ fn along(text: &str) -> Result<Along, String> {
         "time" => Ok(Along::Time),
         "causes" => Ok(Along::Causes),
         "wall clocks" => Ok(Along::WallClocks),
-        _ => {
-            Err(format!("nothing runs along {text:?}; choose `time`, `true time`, `causes` or `wall clocks`"))
-        }
+        _ => Err(format!("{text:?} is not an axis; choose `time`, `true time`, `causes` or `wall clocks`")),
     }
 }
 

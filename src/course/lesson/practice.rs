@@ -50,11 +50,17 @@ impl ProblemSpec {
             let (key, value) = line.split_once(':').unwrap_or((line, ""));
             let (key, value) = (key.trim().to_lowercase(), value.trim());
             let unknown = |word: &str, what: &str, known: &[&str]| {
-                (place, format!("{word:?} is no {what}; {}", nearest::advice(word, &nearest::plain(known))))
+                (
+                    place,
+                    format!(
+                        "{word:?} is not a known {what}; {}",
+                        nearest::advice(word, &nearest::plain(known))
+                    ),
+                )
             };
             match (key.as_str(), figure.is_some()) {
                 _ if seen.contains(&key) => {
-                    return Err((place, format!("`{key}` stands twice; leave one out")));
+                    return Err((place, format!("`{key}` appears twice; leave one out")));
                 }
                 ("kind", _) => {
                     let named = Kind::named(&value.to_lowercase());
@@ -65,18 +71,18 @@ impl ProblemSpec {
                     size = named.ok_or_else(|| unknown(value, "size", &Size::ALL.map(Size::id)))?;
                 }
                 ("seed", false) => {
-                    let why = || (place, format!("{value:?} is no seed; write a whole number"));
+                    let why = || (place, format!("{value:?} is not a seed; write a whole number"));
                     seed = Some(value.parse().map_err(|_| why())?);
                 }
                 ("ask", true) => value.clone_into(&mut ask),
                 ("size" | "seed", true) => {
                     return Err((
                         place,
-                        format!("a problem on your own figure has no {key}; leave the line out"),
+                        format!("a problem on your own figure takes no {key}; leave the line out"),
                     ));
                 }
                 ("ask", false) => {
-                    return Err((place, "`ask` is about your own figure; add a `figure` block".to_owned()));
+                    return Err((place, "`ask` needs a figure of your own; add a `figure` block".to_owned()));
                 }
                 (_, false) if kind.is_some_and(|it: Kind| !it.has_figure()) => {
                     let (_, why) = unknown(&key, "key of a problem", &KEYS);

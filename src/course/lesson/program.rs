@@ -18,7 +18,7 @@ pub(super) fn changed(text: &str, diff: &str) -> Result<(String, Vec<Lines>), Ba
         let kept = hunk.iter().filter(|(_, line)| !line.starts_with('+'));
         let old: Vec<&str> = kept.map(|(_, line)| line.strip_prefix('-').unwrap_or(line).trim()).collect();
         if old.is_empty() {
-            let why = "nothing says where these lines go; add the unchanged line before them";
+            let why = "the position of these lines is unknown; add the unchanged line before them";
             return Err((hunk[0].0, why.to_owned()));
         }
         let is_here = |at: &usize| {
@@ -49,9 +49,9 @@ pub(super) fn changed(text: &str, diff: &str) -> Result<(String, Vec<Lines>), Ba
 fn only(mut places: impl Iterator<Item = usize>, words: &str) -> Result<usize, String> {
     match (places.next(), places.next()) {
         (Some(place), None) => Ok(place),
-        (None, _) => Err(format!("the program has no such place: `{words}`; copy the lines from it")),
+        (None, _) => Err(format!("the program does not contain `{words}`; copy the lines from it")),
         (Some(one), Some(other)) => Err(format!(
-            "`{words}` is on lines {} and {} of the program; quote more of the one that is meant",
+            "`{words}` is on lines {} and {} of the program; quote more of the one that you mean",
             one + 1,
             other + 1
         )),

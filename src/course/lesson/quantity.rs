@@ -52,11 +52,11 @@ pub(super) fn time(text: &str) -> Result<TrueTime, String> {
     let length = length_of(text.trim());
     length
         .map(|length| TrueTime::ZERO + length)
-        .ok_or_else(|| format!("{text:?} is no time; write `1.5 s` or `20 ms`"))
+        .ok_or_else(|| format!("{text:?} is not a time; write `1.5 s` or `20 ms`"))
 }
 
 pub(super) fn window(text: &str) -> Result<(TrueTime, TrueTime), String> {
-    let why = || format!("{text:?} is no stretch of time; write `0.9 s to 1.2 s`");
+    let why = || format!("{text:?} is not a time range; write `0.9 s to 1.2 s`");
     let (from, to) = text.split_once(" to ").ok_or_else(why)?;
     let (from, to) = (time(from)?, time(to)?);
     if from < to { Ok((from, to)) } else { Err(why()) }

@@ -19,7 +19,7 @@ pub struct DialRange {
 
 impl DialRange {
     pub(super) fn read(run: &RunSpec, text: &str) -> Result<Self, String> {
-        let why = || format!("{text:?} is no range; write `latency.jitter from 0 ms to 40 ms by 1 ms`");
+        let why = || format!("{text:?} is not a range; write `latency.jitter from 0 ms to 40 ms by 1 ms`");
         let (name, rest) = text.split_once(" from ").ok_or_else(why)?;
         let (least, rest) = rest.split_once(" to ").ok_or_else(why)?;
         let (most, notch) = rest.split_once(" by ").map_or((rest, None), |(most, notch)| (most, Some(notch)));

@@ -83,19 +83,20 @@ impl Source<'_> {
 
     fn lesson(&mut self, staged: &mut StagedLesson) -> Result<(), Problem> {
         if self.text.len() > MAX_LENGTH {
-            let why =
-                format!("the lesson has {} bytes and may have {MAX_LENGTH}; make two of it", self.text.len());
+            let why = format!(
+                "the lesson has {} bytes, but the limit is {MAX_LENGTH}; split it into two lessons",
+                self.text.len()
+            );
             return Err(Problem::error(0, why));
         }
         if self.text.contains('\0') {
-            return Err(Problem::error(0, "the file is no text; save it as plain text".to_owned()));
+            return Err(Problem::error(0, "the file is not a text file; save it as plain text".to_owned()));
         }
         if let Some(last) = front_matter_end(self.text) {
             let way_out =
                 "delete it, begin with a title such as `# Silence`, and write `scene: ID` below that";
-            return Err(
-                self.bad(0, &format!("a lesson has no front matter, as here up to line {last}; {way_out}"))
-            );
+            return Err(self
+                .bad(0, &format!("a lesson cannot have front matter (here up to line {last}); {way_out}")));
         }
         let pieces = marked(self.text);
         let mut rest = &pieces[..];
@@ -119,7 +120,7 @@ impl Source<'_> {
         self.steps(rest, staged);
         let is_whole = self.mistakes.borrow().is_empty();
         if staged.lesson.steps.is_empty() && is_whole {
-            return Err(self.bad(0, "the lesson has no steps; add one, `## Did it arrive?`"));
+            return Err(self.bad(0, "the lesson has no steps; add a heading such as `## Did it arrive?`"));
         }
         if self.scene.is_none() && is_whole && staged.staging.iter().all(|staging| staging.problem.is_none())
         {
@@ -170,7 +171,9 @@ impl Source<'_> {
         while let Some(&(ref event, at)) = rest.first() {
             let (heading, section) = (take_block(&mut rest), take_section(&mut rest));
             if !matches!(event, Event::Start(Tag::Heading { level: HeadingLevel::H2, .. })) {
-                self.note(self.bad(at, "a step begins with a heading of its own, `## Did it arrive?`"));
+                self.note(
+                    self.bad(at, "a step must begin with its own heading, such as `## Did it arrive?`"),
+                );
                 continue;
             }
             let heading = inline(&heading[1..heading.len() - 1]);

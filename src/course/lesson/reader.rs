@@ -59,7 +59,7 @@ impl Reader {
         let scene = self.scene()?;
         scene.claim(id).map(|claim| claim.id).ok_or_else(|| {
             let known = Vec::from_iter(scene.claims.iter().map(|it| (it.id.to_owned(), it.says.to_owned())));
-            format!("{id:?} is no claim of the scene; {}", nearest::advice(id, &known))
+            format!("{id:?} is not a claim of the scene; {}", nearest::advice(id, &known))
         })
     }
 
@@ -125,7 +125,10 @@ impl Reader {
     /// `ASSUMPTION, what is said of it`.
     pub(super) fn flip(&self, text: &str) -> Result<(&'static str, Said), String> {
         let (id, says) = text.split_once(", ").ok_or_else(|| {
-            format!("{text:?} says nothing of an assumption; write `reliable, a message is lost`")
+            format!(
+                "{text:?} is not an assumption followed by a description; write `reliable, a message is \
+             lost`"
+            )
         })?;
         Ok((assumption(id)?.id, self.sentence(says)?))
     }
@@ -137,20 +140,22 @@ impl Reader {
 
     /// `NAME = MEASURE`.
     pub(super) fn tally(&self, text: &str) -> Result<(String, Measure), String> {
-        let (name, measure) = text
-            .split_once(" = ")
-            .ok_or_else(|| format!("{text:?} counts nothing; write `burns = count \"burned 1\" at S`"))?;
+        let (name, measure) = text.split_once(" = ").ok_or_else(|| {
+            format!("{text:?} is not a valid `tally`; write `burns = count \"burned 1\" at S`")
+        })?;
         Ok((name.trim().to_owned(), self.measure(measure.trim())?))
     }
 
     /// `WORDS = EVENT`.
     pub(super) fn ring(&self, text: &str) -> Result<(Pick, String), String> {
         let (says, event) = text.split_once(" = ").ok_or_else(|| {
-            format!("{text:?} rings nothing; write `no second burn = 2nd receive \"burn 1\" at S`")
+            format!("{text:?} is not a valid `ring`; write `no second burn = 2nd receive \"burn 1\" at S`")
         })?;
         let pick = self.pick(event.trim())?;
         if pick.nth.is_none() {
-            return Err("the last event is another one after each step; count it, as in `3rd`".to_owned());
+            return Err(
+                "the last event changes as the run advances; give the event's number, as in `3rd`".to_owned()
+            );
         }
         Ok((pick, says.trim().to_owned()))
     }
@@ -158,7 +163,7 @@ impl Reader {
     /// `EVENT turns DIAL`.
     pub(super) fn drag(&self, run: &RunSpec, text: &str) -> Result<(Pick, String), String> {
         let (event, dial) = text.split_once(" turns ").ok_or_else(|| {
-            format!("{text:?} drags nothing; write `send at bob turns crossed-letters.later`")
+            format!("{text:?} is not a valid `drag`; write `send at bob turns crossed-letters.later`")
         })?;
         find_dial(run, dial)?;
         Ok((self.pick(event)?, dial.to_owned()))
@@ -254,8 +259,9 @@ impl Reader {
             .find_map(|(sign, ways)| text.split_once(sign).map(|(one, other)| (one, *ways, other)));
         let (one, ways, other) = found.ok_or_else(|| {
             format!(
-                "{text:?} is nothing that a run can show; write `burns-once breaks`, `count \"burned 1\" at S = 2`, `alike at G with …`, \
-                 `… is concurrent with …` or `… happened before …`, and perhaps ` if ` and settings"
+                "{text:?} is not a fact that a run can show; write `burns-once breaks`, `count \"burned \
+                 1\" at S = 2`, `alike at G with …`, `… is concurrent with …` or `… happened before …`, \
+                 optionally followed by ` if ` and settings"
             )
         })?;
         Ok(Fact::Compare(self.measure(one)?, ways, self.measure(other)?))
@@ -273,7 +279,7 @@ impl Reader {
         let mut rest = html;
         while let Some((before, after)) = rest.split_once('{') {
             let Some((measure, after)) = after.split_once('}') else {
-                mistakes.push("a `{` needs its `}`; between them stands a number of the run".to_owned());
+                mistakes.push("a `{` needs its `}`; write a measure of the run between them".to_owned());
                 break;
             };
             let plain = measure.replace("&quot;", "\"").replace("&amp;", "&");
@@ -317,8 +323,9 @@ fn no_event(text: &str) -> String {
 
 fn no_measure(text: &str) -> String {
     format!(
-        "{text:?} is no measure; write `count \"burned\" at S`, `time \"alarm\" at G`, `from \"ask\" at G to \"alarm\" at G`, \
-         `memory G.done`, `figure NAME` with a name from `figures` of the scene's `ENTRY`, a number or a length of time"
+        "{text:?} is not a measure; write `count \"burned\" at S`, `time \"alarm\" at G`, `from \"ask\" \
+         at G to \"alarm\" at G`, `memory G.done`, `figure NAME` with a name from `figures` of the \
+         scene's `ENTRY`, a number or a duration"
     )
 }
 

@@ -68,14 +68,15 @@ pub(super) fn run(own: &RunSpec, sets: &[(usize, &str)]) -> Result<RunSpec, Bad>
         let (name, value) =
             set.split_once('=').map(|(name, value)| (name.trim(), value.trim())).ok_or_else(|| {
                 at(format!(
-                    "{set:?} sets nothing; write `name = value`, such as `reliable = held` or `seed = 7`"
+                    "{set:?} is not a setting; write `name = value`, such as `reliable = held` or `seed = \
+                     7`"
                 ))
             })?;
         if value.contains('=') {
-            return Err(at(format!("{set:?} holds several settings; put `;` between them")));
+            return Err(at(format!("{set:?} contains several settings; put `;` between them")));
         } else if name == "seed" {
             let number =
-                value.parse().map_err(|_| at(format!("{value:?} is no seed; write a whole number")))?;
+                value.parse().map_err(|_| at(format!("{value:?} is not a seed; write a whole number")))?;
             seed = Some(Seed(number));
         } else {
             check_setting(own, name).map_err(at)?;

@@ -47,13 +47,16 @@ pub(super) fn read(block: &str) -> Result<Summary, Bad> {
     for (place, line) in block.lines().enumerate().filter(|(_, line)| !line.trim().is_empty()) {
         if let Some((_, id)) = line.split_once(':').filter(|(key, _)| key.trim() == ENDS_ON) {
             if ends_on.replace((place, id.trim().to_owned())).is_some() {
-                return Err((place, "a lesson ends on one picture; leave one `ends on` out".to_owned()));
+                return Err((
+                    place,
+                    "a lesson can end on only one picture; leave one `ends on` out".to_owned(),
+                ));
             }
             continue;
         }
         if let Some((_, id)) = line.split_once(':').filter(|(key, _)| key.trim() == "board") {
             if board.replace((place, id.trim().to_owned())).is_some() {
-                return Err((place, "a summary has one table; leave one `board` out".to_owned()));
+                return Err((place, "a summary can have only one table; leave one `board` out".to_owned()));
             }
             continue;
         }
@@ -65,7 +68,8 @@ pub(super) fn read(block: &str) -> Result<Summary, Bad> {
             (
                 place,
                 format!(
-                    "{:?} is no line of a summary; write `key: text` with one of {keys}, {ENDS_ON}, board",
+                    "{:?} is not a line of a summary; write `key: text` with one of {keys}, {ENDS_ON}, \
+                     board",
                     line.trim()
                 ),
             )

@@ -57,7 +57,7 @@ fn read(run: &RunSpec, reader: &Reader, text: &str) -> Result<Vec<(TrueTime, Dis
             (0..).zip(plain).filter(|(_, it)| !named.contains(it)).map(|it| it.0).collect();
         if named.len() != count || new.len() != replaced.len() {
             return Err(format!(
-                "name as many different nodes as the program's header has traitors: {count}"
+                "name one distinct node for each traitor in the program's header, which declares {count}"
             ));
         }
         let plan = |(nth, &node)| (TrueTime::ZERO, Disruption::Traitor { nth, node });

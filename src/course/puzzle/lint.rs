@@ -108,14 +108,19 @@ impl Check<'_> {
                 spec.given.rules.is_empty(),
                 "the puzzle has no `rule:`; say in a few sentences what the program does",
             ),
-            (spec.given.harms.is_empty(), "the puzzle has no `harm:`; give a few words to draw large"),
+            (
+                spec.given.harms.is_empty(),
+                "the puzzle has no `harm:`; describe the failure in a few words, which are shown as a \
+             headline",
+            ),
             (
                 spec.result.is_empty(),
                 "the puzzle does not name its bug; add a `###` heading below its blocks",
             ),
             (
                 spec.given.noted.is_none(),
-                "the puzzle marks no cause; add a `cause` block that prints at the guilty move",
+                "the puzzle marks no cause; add a `cause` block that prints at the move that causes the \
+                 failure",
             ),
             (
                 spec.cures.iter().all(|cure| !cure.is_sound),
@@ -126,7 +131,7 @@ impl Check<'_> {
         for quote in spec.given.ambiguous_quotes() {
             self.warn(
                 "rule",
-                &format!("`{quote}` is on several lines, and each lights the rule; quote more of it"),
+                &format!("`{quote}` is on several lines, and each highlights the rule; quote more of it"),
             );
         }
         for finding in Review::of(&run_of(&spec.given.text)).warnings {
@@ -136,8 +141,8 @@ impl Check<'_> {
         for cure in spec.cures.iter().filter(|cure| !cure.is_sound) {
             let guilty = cure.version.guilty.map(|rule| &cure.version.rules[rule].sentence);
             if sound().any(|rule| Some(&rule.sentence) == guilty) {
-                let why =
-                    "the guilty rule is also a rule of a fix that holds; name this fix's own in `guilty:`";
+                let why = "the guilty rule is also a rule of a fix that holds; name a rule specific to this fix \
+                     in `guilty:`";
                 self.report.add(Problem::warning(cure.line, why.to_owned()));
             }
         }
@@ -158,9 +163,11 @@ impl Check<'_> {
         let Ok((given, sentence)) = Examined::with_sentence(self.spec.board(None)) else { return };
         let Some(won) = given.shortest() else {
             let why = match &given.verdict {
-                Verdict::Safe => format!("no order breaks the program; allow more in `moves:`. {sentence}"),
+                Verdict::Safe => {
+                    format!("no order of events breaks the program; allow more in `moves:`. {sentence}")
+                }
                 Verdict::BreakableLater(_) => format!(
-                    "no order breaks the program within a game; allow more in `moves:`, or state the harm in `always`. {sentence}"
+                    "no order of events breaks the program within a game; allow more in `moves:`, or assert the invariant in `always`. {sentence}"
                 ),
                 _ => format!("the search found no way to win. {sentence}"),
             };
@@ -174,14 +181,16 @@ impl Check<'_> {
             Some(stated) if stated == par => {}
             // Release 0.6 missed some wins among several timers of a node, and accepted the longer par.
             Some(stated) if stated > par && given.solver.has_many_timers() => {
-                self.warn("par", &format!("the fewest moves are {par}; write `par: {par}`"));
+                self.warn("par", &format!("the minimum number of moves is {par}; write `par: {par}`"));
             }
-            Some(_) => self.error("par", &format!("the fewest moves are {par}; write `par: {par}`")),
+            Some(_) => {
+                self.error("par", &format!("the minimum number of moves is {par}; write `par: {par}`"))
+            }
             None => self.warn("puzzle", &format!("the puzzle has no par; write `par: {par}`")),
         }
         self.ending(&self.spec.given, &won, (self.line)("puzzle"));
         if self.spec.given.noted.is_some() && causes(&self.spec.given, &won).is_empty() {
-            let why = "this marks no move of the shortest win; print at the guilty move, and change no message or timer";
+            let why = "this marks no move of the shortest win; print at the move that causes the failure, and change no message or timer";
             self.error("cause", why);
         }
         let in_order = healthy(&given.start);
@@ -206,13 +215,13 @@ impl Check<'_> {
         let Some(harm) = game.harm() else { return };
         if has_handler_failed(game) {
             let why = format!(
-                "a handler fails at line {} ({}); state the harm in `always` or `at_end`",
+                "a handler fails at line {} ({}); assert the invariant in `always` or `at_end`",
                 harm.line, harm.what
             );
             self.report.add(Problem::error(line, why));
         } else if version.large(&harm.what).is_none() && !version.harms.is_empty() {
             self.report
-                .add(Problem::warning(line, format!("no `harm:` line fits the failure {:?}", harm.what)));
+                .add(Problem::warning(line, format!("no `harm:` line matches the failure {:?}", harm.what)));
         }
     }
 
@@ -258,7 +267,7 @@ fn refusal(spec: &PuzzleSpec, cure: Option<usize>) -> Option<String> {
         return Some(why.to_owned());
     }
     if sandbox::source(board.run().dials()).inputs() != (false, false) {
-        let why = "a search has no clocks and no chance; remove `net.now`, `net.wall` and `net.random` from the program";
+        let why = "a search supports neither clocks nor randomness; remove `net.now`, `net.wall` and `net.random` from the program";
         return Some(why.to_owned());
     }
     let cards = board.engine().cards(board.engine().now());

@@ -25,14 +25,14 @@ pub(super) fn advise(line: &str, (column, says): Wrong) -> Wrong {
         || words.next().map_or(statement.len() < line.len(), super::line::is_verb);
     let keyword = KEYWORDS.iter().find(|(words, _)| !is_lane && words.split(' ').any(|word| word == first));
     let says = match keyword {
-        Some((_, advice)) => format!("`{first}` is a word of PlantUML or Mermaid; {advice}"),
+        Some((_, advice)) => format!("`{first}` is a PlantUML or Mermaid keyword; {advice}"),
         None if statement.contains(">(") => {
-            "PlantUML and Mermaid delay a message so; write `a -> b +2: hello` for one that takes two lines"
+            "this is how PlantUML and Mermaid delay a message; write `a -> b +2: hello` for one that \
+             takes two lines"
                 .to_owned()
         }
         None if statement.contains("<-") || statement.contains('←') => {
-            "an arrow points to the right, and to one side only; write the sender first, as in `a -> b`"
-                .to_owned()
+            "an arrow can only point to the right; write the sender first, as in `a -> b`".to_owned()
         }
         None => says,
     };

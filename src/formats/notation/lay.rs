@@ -343,12 +343,12 @@ impl Stage {
                 self.stretches.push(Stretch { lane, name: name.to_owned(), from: at, to: None });
             }
             (Verb::Begins, Some(_)) => {
-                return Err(format!("{name:?} has begun at {own:?} already; let it end first"));
+                return Err(format!("{name:?} has already begun at {own:?}; end it first"));
             }
             (_, Some(stretch)) => stretch.to = Some(at),
             (_, None) => {
                 let line = format!("{} begins {}", spelt(own), spelt(name));
-                return Err(format!("{name:?} has not begun at {own:?}; write `{line}` before"));
+                return Err(format!("{name:?} has not begun at {own:?}; write `{line}` on an earlier line"));
             }
         }
         self.trace.advance(at);

@@ -100,10 +100,10 @@ impl Reader {
         let (line, advice) = if is_head && self.take_heading("lanes") || self.take_word("lanes") {
             (
                 Line::Lanes(self.names()?),
-                "put commas between the lanes, and a name with other signs in quotes",
+                "put commas between the lanes, and a name with special characters in quotes",
             )
         } else if self.take_word("wait") {
-            (Line::Wait(if self.is_at_end() { 1 } else { self.number()? }), "`wait` takes a number alone")
+            (Line::Wait(if self.is_at_end() { 1 } else { self.number()? }), "`wait` takes only a number")
         } else if self.take_last_word("pinned") {
             return Ok(Line::Pinned);
         } else {
@@ -118,9 +118,10 @@ impl Reader {
                     "put a name of several words in quotes, as in `a begins \"hard work\"`"
                 }
                 Some(Deed { what: What::Message(_), .. }) => {
-                    "put text behind a `:`, commas between receivers, and a name of several words in quotes"
+                    "put text after a `:`, commas between receivers, and a name of several words in \
+                     quotes"
                 }
-                _ => "put text behind a `:`",
+                _ => "put text after a `:`",
             };
             (Line::Deeds(deeds), advice)
         };
@@ -183,9 +184,10 @@ impl Reader {
             if self.is_at_end() || matches!(self.peek(), Some(':' | '&')) {
                 let (what, example) = match verb {
                     Verb::Receives | Verb::Delivers => ("the name that `as` gave a message", "m1"),
-                    Verb::Begins | Verb::Ends => ("the name of a stretch of time", "\"hard work\""),
+                    Verb::Begins | Verb::Ends => ("the name of an interval", "\"hard work\""),
                 };
-                let says = format!("behind `{word}` comes {what}, without a `:`, as in `a {word} {example}`");
+                let says =
+                    format!("`{word}` must be followed by {what}, without a `:`, as in `a {word} {example}`");
                 return Err((self.column(), says));
             }
             return Ok(What::Named(*verb, self.name()?));
@@ -193,7 +195,7 @@ impl Reader {
         VERBS.iter().find(|(verb, _)| *verb == word).map(|(_, kind)| What::Event(*kind)).ok_or_else(|| {
             let verbs: Vec<&str> =
                 VERBS.iter().map(|(verb, _)| *verb).chain(NAMED.iter().map(|(verb, _)| *verb)).collect();
-            let says = format!("behind a lane comes `->`, `-x`, `:` or one of {}", verbs.join(", "));
+            let says = format!("a lane must be followed by `->`, `-x`, `:` or one of {}", verbs.join(", "));
             (column, says)
         })
     }

@@ -11,7 +11,7 @@ use self::style::Style;
 use super::line::{self, spelt};
 use super::{Deed, Mistake, Script, What, Wrong};
 
-const CUT: &str = "a cut has a name, as in `cut C: P 2, Q 1`";
+const CUT: &str = "a cut needs a name, as in `cut C: P 2, Q 1`";
 const LIST: &str = "write each message on a line of its own, from lane to lane, with the names of its events in brackets, as in \
                     `P [a] -> Q [b]`";
 const REMARK: &str = "put `title` or `#` before a remark";
@@ -27,7 +27,8 @@ pub(super) fn first(script: &Script) -> Option<Mistake> {
         let stray = || {
             let (lane, advice) = lanes.stray(deed).filter(|_| !script.is_closed)?;
             let name = &script.lanes[lane];
-            let says = format!("{name:?} would become a lane; {advice}. If it is one, list all in `lanes`");
+            let says =
+                format!("{name:?} would become a lane; {advice}. If it is a lane, list all lanes in `lanes`");
             Some((deed.column as usize, says))
         };
         let (column, says) = stray().or_else(|| lanes.second_statement(deed))?;
@@ -147,7 +148,7 @@ impl<'s> Lanes<'s> {
         let advice = if name.starts_with('\'') && !name.ends_with('\'') {
             Some("a comment begins with `#`")
         } else if deed.spelling.is_bare && is_timed_message(name, &deed.text) {
-            Some("a time stands behind its lane, as in `a @10:05 -> b`")
+            Some("a time goes after its lane, as in `a @10:05 -> b`")
         } else if receivers(deed).any(|to| self.listing([name, self.names[to].as_str()]).is_some()) {
             Some(LIST)
         } else {
@@ -184,7 +185,7 @@ impl<'s> Lanes<'s> {
             }
             "events" | "steps" | "time" | "start" | "end" if text.is_empty() => "put `#` before a heading",
             "messages" | "markers" | "arrows" => LIST,
-            "m" | "msg" | "message" if is_numbered => "a label stands last, as in `a -> b: m1`",
+            "m" | "msg" | "message" if is_numbered => "a label goes last, as in `a -> b: m1`",
             "" | "t" | "step" if is_numbered && has_label => "leave it out, since each line is an instant",
             _ if count == 1 && message.and_then(|ends| self.listing(ends)).is_some_and(joins_lists) => LIST,
             _ if count == 1 && self.is_counts(&self.names[deed.lane], text) => CUT,
@@ -227,8 +228,8 @@ impl<'s> Lanes<'s> {
             line::statements_in(&deed.text).find(|(at, sign, it)| is_meant(*at, *sign, it))?;
         let sign = if sign.is_whitespace() { "blank".to_owned() } else { format!("`{sign}`") };
         let says = format!(
-            "a second statement seems to follow this {sign}; give it a line of its own, or ` & ` with blanks for the same \
-             instant. If it belongs to the label, put that in quotes"
+            "a second statement seems to follow this {sign}; give it a line of its own, or join the two \
+             with ` & ` for the same instant. If it belongs to the label, put that in quotes"
         );
         Some((column + before, says))
     }

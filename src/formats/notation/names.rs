@@ -33,8 +33,8 @@ impl Script {
                 self.names.messages.extend(message.name.iter().map(|name| name.text.clone()));
                 for ((receiver, copies), receives) in message.to.iter().zip(&message.receives) {
                     if receives.len() > copies.len() {
-                        let says =
-                            "this names a receive that the line does not make; name it where it `receives`";
+                        let says = "this names a receive that is not on this line; put the name on the \
+                             `receives` line";
                         return Err((receiver.column, says.to_owned()));
                     }
                     names.extend(receives.iter().flatten());
@@ -42,10 +42,7 @@ impl Script {
             }
             line::What::Named(Verb::Receives, send) => _ = self.refer(lane, send),
             line::What::Named(Verb::Begins | Verb::Ends, _) if !names.is_empty() => {
-                return Err((
-                    names[0].column,
-                    "a stretch of time is no event; leave this name out".to_owned(),
-                ));
+                return Err((names[0].column, "an interval is not an event; leave this name out".to_owned()));
             }
             _ => {}
         }
@@ -82,7 +79,10 @@ impl Script {
                 return wrong(name, format!("two cuts are named {:?}; give one another name", name.text));
             }
             if self.cuts.len() == MAX_CUTS {
-                return wrong(name, format!("there are more than {MAX_CUTS} cuts; make two figures of it"));
+                return wrong(
+                    name,
+                    format!("there are more than {MAX_CUTS} cuts; split it into two figures"),
+                );
             }
             let mut counts = vec![None; self.lanes.len()];
             for (word, count) in listed {

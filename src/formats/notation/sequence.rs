@@ -278,7 +278,7 @@ fn translated(found: &Found<'_>) -> Result<Diagram, Mistake> {
         return Err(refusal((found.line, head)));
     }
     if let Some((line, _)) = found.lines.get(MAX_LINES) {
-        let says = format!("there are more than {MAX_LINES} lines; make two diagrams of it");
+        let says = format!("there are more than {MAX_LINES} lines; split it into two diagrams");
         return Ok(Diagram::new(found, Err(vec![mistake(*line, says)])));
     }
     let Parsed { statements, mistakes } = parse(language, &found.lines);

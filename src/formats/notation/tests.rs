@@ -124,8 +124,8 @@ fn clocks_are_read_and_stretches_of_time_are_marked() {
         .collect();
     assert_eq!(notes, [("lease".to_owned(), 12_000_000, Some(48_000_000))]);
     mistake("a ends lease", 1, 1, "has not begun");
-    mistake("a begins lease\na begins lease", 2, 1, "let it end first");
-    mistake("a @ : x", 1, 4, "what the clock shows");
+    mistake("a begins lease\na begins lease", 2, 1, "end it first");
+    mistake("a @ : x", 1, 4, "a clock reading");
 }
 
 #[test]
@@ -165,14 +165,14 @@ fn mistakes_are_told_with_line_and_column() {
     mistake("a -> b: x\nlanes a, b", 2, 1, "before anything happens");
     mistake("lanes a, a", 1, 10, "listed twice");
     mistake("a -x: x", 1, 5, "name is missing");
-    mistake("a > b", 1, 3, "behind a lane comes");
+    mistake("a > b", 1, 3, "a lane must be followed by");
     mistake("a sings: x", 1, 3, "crashes");
     mistake("a -> b, b: x", 1, 9, "named twice");
     mistake("a -> b +0: x", 1, 9, "from 1 to 1000");
     mistake("a -> b +x: x", 1, 9, "from 1 to 1000");
-    mistake("a -x b +2: x", 1, 8, "takes no time");
-    mistake("a -> b by c: x", 1, 8, "only what is lost");
-    mistake("a -> b x", 1, 8, "behind a `:`");
+    mistake("a -x b +2: x", 1, 8, "has no travel time");
+    mistake("a -> b by c: x", 1, 8, "`by` applies only to a lost message");
+    mistake("a -> b x", 1, 8, "after a `:`");
     mistake("a: \"x", 1, 4, "not closed");
     mistake("wait long", 1, 6, "from 1 to 1000");
     mistake("a -> b +1 +1 +1 +1 +1 +1 +1 +1 +1: x", 1, 32, "copies");
@@ -235,14 +235,14 @@ fn each_advice_leads_to_a_line_that_is_read() {
     for (wrong, advice, mended) in [
         ("P begins hard work", "`a begins \"hard work\"`", "P begins \"hard work\""),
         ("P begins: work", "without a `:`", "P begins work"),
-        ("P begins", "the name of a stretch", "P begins work"),
+        ("P begins", "the name of an interval", "P begins work"),
         ("P -> Q as m\nQ receives: m", "without a `:`", "P -> Q as m\nQ receives m"),
-        ("P -> Q as m\nQ receives m now", "behind a `:`", "P -> Q as m\nQ receives m: now"),
-        ("P does work", "behind a `:`", "P does: work"),
+        ("P -> Q as m\nQ receives m now", "after a `:`", "P -> Q as m\nQ receives m: now"),
+        ("P does work", "after a `:`", "P does: work"),
         ("P: \"hard\" work", "one pair of quotes", "P: \"hard work\""),
         ("title \"hard\" work\nP: x", "one pair of quotes", "title \"hard work\"\nP: x"),
         ("lanes P; Q", "commas", "lanes P, Q"),
-        ("P: x\nwait 2 lines", "a number alone", "P: x\nwait 2"),
+        ("P: x\nwait 2 lines", "only a number", "P: x\nwait 2"),
         ("P ends \"a b\"", "`P begins \"a b\"`", "P begins \"a b\"\nP ends \"a b\""),
         ("P -> \"Q 1\" as m", "`\"Q 1\" receives m`", "P -> \"Q 1\" as m\n\"Q 1\" receives m"),
     ] {

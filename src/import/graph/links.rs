@@ -23,8 +23,8 @@ use super::rebuild::{Errors, Rebuilt};
 use crate::log::Log;
 
 /// What is missing where nothing is known but the order of events on each host.
-pub(crate) const NO_MESSAGES: &str = "nothing here tells what passed between processes: events of two of them may have an order \
-                                      all the same";
+pub(crate) const NO_MESSAGES: &str = "the log records no communication between processes, so events that appear concurrent may in fact be \
+ ordered";
 
 /// What an event says of a name.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

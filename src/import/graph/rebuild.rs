@@ -251,8 +251,8 @@ impl Work<'_> {
             previous = Some(event);
             if self.steps > MAX_STEPS {
                 return Err(BadLog(format!(
-                    "line {}: up to here, events have learnt of so many others at once that it takes too long; cut out \
-                     the part that matters",
+                    "line {}: the events up to here have so many direct causes that the analysis takes \
+                     too long; keep only the part that matters",
                     self.log.events[event as usize].line
                 )));
             }

@@ -85,7 +85,7 @@ fn read(text: &Text<'_>, _: &Options) -> Result<Vec<Source>, BadLog> {
         let [received, sent] = step.message.as_ref().map_or([0; 2], |message| counts[&message.way()]);
         if received > 0 && sent > 0 && received != sent {
             log.unread.add_by(step.line, || {
-                format!("{sent} such messages were sent and {received} received, so that nobody can tell which of them arrived")
+                format!("{sent} such messages were sent and {received} received, so it is unknown which of them arrived")
             });
             continue;
         }

@@ -46,15 +46,15 @@ pub(crate) const ENTRY: Format = Format {
 
 /// What is missing where there are answers alone.
 pub const NO_CALLS: &str =
-    "the calls are missing, so that nobody can tell which operation had ended before another began";
+    "the calls are missing, so it is unknown which operation had ended before another began";
 
 /// What is missing where a history begins with answers.
-pub const NO_BEGINNING: &str =
-    "the history has no beginning, so that nobody can tell what a key held before; --initial states it";
+pub const NO_BEGINNING: &str = "the history has no beginning, so the initial values of its keys are unknown; give them with \
+     --initial";
 
 /// What is wrong with a history whose reads find what no register holds.
-pub const SEVERAL_READ: &str = "this read found several values, and each write has one: what was read is a set, a list or a queue, and \
-                                only registers and key-value stores can be judged";
+pub const SEVERAL_READ: &str = "this read found several values, but each write has one: the data is a set, a list or a queue, but \
+ only registers and key-value stores can be judged";
 
 /// The most calls and answers in a history; an answer without a call counts for both.
 const MAX_ENTRIES: usize = 1_000_000;

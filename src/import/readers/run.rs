@@ -120,7 +120,7 @@ impl<'a> Parts<'a> {
             match &*name {
                 "format" if value.parse::<u64>().is_ok_and(|format| format > MAX_FORMAT) => {
                     return Err(format!(
-                        "the run has format {value}, and this Lightcone reads up to {MAX_FORMAT}; open it with the version that wrote it"
+                        "the run has format {value}, but this Lightcone reads up to {MAX_FORMAT}; open it with the version that wrote it"
                     ));
                 }
                 "scene" => parts.scene = value,
@@ -185,7 +185,8 @@ fn messages<'a>(whole: &'a str, table: &'a str, nodes: usize) -> Result<Vec<Mess
         let (from, to) = (usize::from(message.from), usize::from(message.to));
         if message.id != place || from >= nodes || to >= nodes {
             return Err(format!(
-                "the id is {}, from node {from} to node {to}; there is no such place",
+                "the id is {}, from node {from} to node {to}; the id is out of sequence, or a node does \
+                 not exist",
                 message.id
             ));
         }
@@ -237,7 +238,10 @@ impl<'a> Reader<'a> {
         let kind =
             EventKind::named(&event.kind).ok_or_else(|| format!("there is no kind {:?}", event.kind))?;
         if event.id != place || node >= nodes {
-            return Err(format!("the id is {}, at node {node}; there is no such place", event.id));
+            return Err(format!(
+                "the id is {}, at node {node}; the id is out of sequence, or the node does not exist",
+                event.id
+            ));
         }
         self.send_messages(place, event.node, kind)?;
         let made = &self.messages[..self.made];
@@ -256,10 +260,7 @@ impl<'a> Reader<'a> {
         let causes: Vec<u32> =
             self.last[node].into_iter().chain(heads().filter_map(|head| head.sent)).collect();
         if event.causes != causes {
-            return Err(format!(
-                "the causes are {causes:?} by its node and message, and not {:?}",
-                event.causes
-            ));
+            return Err(format!("its node and message imply the causes {causes:?}, not {:?}", event.causes));
         }
         self.last[node] = Some(place);
         let row = ForeignEvent {
@@ -293,7 +294,7 @@ impl<'a> Reader<'a> {
         let mut sent = self.messages[before..self.made].iter().filter(|head| head.sent.is_some());
         let can_send = matches!(kind, EventKind::Send | EventKind::Receive);
         match sent.find(|head| head.from != node || !can_send) {
-            Some(head) => Err(format!("message {} is said to be sent here, and cannot be", head.id)),
+            Some(head) => Err(format!("message {} is listed as sent here, which is impossible", head.id)),
             None => Ok(()),
         }
     }

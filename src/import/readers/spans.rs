@@ -181,7 +181,7 @@ impl Span<'_> {
                 false
             }
             Entry::Occupied(_) => {
-                log.unread.add_by(self.line, || format!("span {} comes a second time", self.id));
+                log.unread.add_by(self.line, || format!("span {} appears twice", self.id));
                 true
             }
         }

@@ -80,9 +80,10 @@ fn behaviours(
 fn by_clock(log: &mut Log, state: &State<'_>, before: Option<&State<'_>>) -> Result<(), BadLog> {
     let Some(place) = find(state, &CLOCKS) else {
         if state.number > 1 {
-            let why = "the state has no variable `Clock` with a vector clock, which TLC's module ShiViz adds, and none such as \
-                       `Host` that names the process; say which one does with `--fields host=NAME`, which may also be a \
-                       function such as `pc` in which each step changes the entry of its process";
+            let why = "the state has no variable `Clock` with a vector clock, which TLC's module ShiViz adds, \
+             and no variable such as `Host` that names the process; name that variable with \
+             `--fields host=NAME`, which may also be a function such as `pc` in which each step \
+             changes the entry of its process";
             log.unread.add(state.line, Some(why.to_owned()));
         }
         return Ok(());
@@ -106,10 +107,10 @@ fn by_clock(log: &mut Log, state: &State<'_>, before: Option<&State<'_>>) -> Res
         None if state.number == 1 => Ok(()),
         None => {
             let why = match is_meant {
-                true => "the state has a clock and no variable `Host`".to_owned(),
+                true => "the state has a clock but no variable `Host`".to_owned(),
                 false => format!(
-                    "`{name}` has one number for each process, as Lamport's clock has, which does not tell what came before \
-                     what; a vector clock for each process does, or TLC's module ShiViz"
+                    "`{name}` has one number for each process, like a Lamport clock, which does not \
+                     determine causal order; give each process a vector clock, or use TLC's module ShiViz"
                 ),
             };
             log.unread.add(*line, Some(why));
@@ -135,7 +136,7 @@ fn by_host(log: &mut Log, state: &State<'_>, before: Option<&State<'_>>) -> Resu
         Some(host) => add(log, state, state.line, &host, "{}"),
         None => {
             let why = match find(state, &HOSTS) {
-                Some(_) => "the variable of the host names no single process for this step",
+                Some(_) => "the host variable does not name a single process for this step",
                 None => "the state has no variable `Host`",
             };
             log.unread.add(state.line, Some(why.to_owned()));

@@ -95,7 +95,7 @@ const SHORT: usize = 1 << 10;
 fn read_any(text: &str, hosts: &mut Hosts, out: &mut Vec<Entry>) -> Result<(), String> {
     if is_number(text) {
         return Err(format!(
-            "the clock is the number {text} alone, as Lamport's is, which does not tell what came before what"
+            "the clock is the single number {text}, like a Lamport clock, which does not determine causal order"
         ));
     }
     if text.is_empty() {
@@ -125,7 +125,8 @@ fn read_any(text: &str, hosts: &mut Hosts, out: &mut Vec<Entry>) -> Result<(), S
 }
 
 /// Why a matrix clock is refused, and the way out.
-pub(crate) const MATRIX: &str = "a matrix, and matrix clocks are not read; print the row of the event's own host, which is its vector clock";
+pub(crate) const MATRIX: &str = "a matrix, and matrix clocks are not supported; print the row of the event's own host, which is its \
+ vector clock";
 
 /// What as many lists of numbers as each has places are.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -265,18 +266,15 @@ fn whole(text: &str) -> Result<u32, String> {
     }
     let text = without_point(text);
     if !is_number(text) {
-        return Err(format!(
-            "{:?} stands in the clock where a whole number from 0 on should",
-            start_of(text)
-        ));
+        return Err(format!("expected a non-negative whole number in the clock, found {:?}", start_of(text)));
     }
     // The largest number stands for "none" elsewhere.
     let fits = text.parse().ok().filter(|&count| count < u32::MAX);
-    fits.ok_or_else(|| format!("the clock counts {text} events, and {} is the most", u32::MAX - 1))
+    fits.ok_or_else(|| format!("the clock counts {text} events, but the limit is {}", u32::MAX - 1))
 }
 
 fn no_clock(text: &str) -> String {
-    format!("{:?} is no vector clock; one looks like {{\"a\":1, \"b\":2}} or [1, 2]", start_of(text))
+    format!("{:?} is not a vector clock; expected the form {{\"a\":1, \"b\":2}} or [1, 2]", start_of(text))
 }
 
 fn start_of(text: &str) -> String {
@@ -413,8 +411,8 @@ mod tests {
         check("{\"a\":-1}", Err("a whole number"));
         check("{\"a\":1.5}", Err("a whole number"));
         check("{\"a\":1e3}", Err("a whole number"));
-        check("{\"a\":4294967295}", Err("4294967294 is the most"));
-        check("{\"a\":99999999999999999999}", Err("is the most"));
+        check("{\"a\":4294967295}", Err("the limit is 4294967294"));
+        check("{\"a\":99999999999999999999}", Err("the limit is"));
         check("{\"a\":{\"b\":1},\"c\":2}", Err("is no vector clock"));
         check("{\"a\":1", Err("ends where"));
         check("{\"a", Err("no closing"));

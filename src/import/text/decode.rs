@@ -24,14 +24,14 @@ const BINARY: [(&[u8], &str); 9] = [
         b"PK\x03\x04",
         "it is an archive (zip); unpack it and open what is inside, or save a spreadsheet as CSV",
     ),
-    (b"\x28\xb5\x2f\xfd", "it is packed with zstd; unpack it with `zstd -d`"),
-    (b"\xfd7zXZ\0", "it is packed with xz; unpack it with `xz -d`"),
-    (b"BZh91AY", "it is packed with bzip2; unpack it with `bzip2 -d`"),
+    (b"\x28\xb5\x2f\xfd", "it is compressed with zstd; unpack it with `zstd -d`"),
+    (b"\xfd7zXZ\0", "it is compressed with xz; unpack it with `xz -d`"),
+    (b"BZh91AY", "it is compressed with bzip2; unpack it with `bzip2 -d`"),
     (b"%PDF-", "it is a PDF; copy the text of the log out of it"),
 ];
 
 const PACKETS: &str =
-    "it is a capture of packets; `tshark -r FILE` prints it as text, which can be drawn as a figure";
+    "it is a packet capture; `tshark -r FILE` prints it as text, which can be drawn as a figure";
 
 /// The characters of a file. Bytes that are not UTF-8 are replaced: one garbled line is no reason to refuse the others.
 pub(super) fn decode(bytes: &[u8]) -> Result<Cow<'_, str>, BadLog> {
@@ -41,7 +41,7 @@ pub(super) fn decode(bytes: &[u8]) -> Result<Cow<'_, str>, BadLog> {
     }
     let unpacked = gunzip(bytes)?;
     if unpacked.starts_with(GZIP) {
-        return Err(BadLog("the log is packed twice; unpack it once".to_owned()));
+        return Err(BadLog("the log is compressed twice; unpack it once".to_owned()));
     }
     // Plain UTF-8 keeps its buffer, which may be half a gigabyte.
     let length = match characters(&unpacked)? {
@@ -60,14 +60,14 @@ fn characters(bytes: &[u8]) -> Result<Cow<'_, str>, BadLog> {
         return Ok(Cow::Owned(text));
     }
     if let Some((_, why)) = BINARY.iter().find(|(begin, _)| bytes.starts_with(begin)) {
-        return Err(BadLog(format!("the log is no text: {why}")));
+        return Err(BadLog(format!("the log is not a text file: {why}")));
     }
     // A machine that lost its power may leave zeros behind what it wrote.
     let zeros = bytes.iter().rev().take_while(|&&byte| byte == 0).count();
     let bytes = &bytes[..bytes.len() - zeros];
     if bytes.iter().take(1 << 12).any(|&byte| byte == 0) {
         return Err(BadLog(
-            "the log holds zero bytes, so it is no text; unpack it or save it as text".to_owned(),
+            "the log contains NUL bytes, so it is not a text file; unpack it or save it as text".to_owned(),
         ));
     }
     if let Ok(text) = std::str::from_utf8(bytes) {
@@ -96,15 +96,15 @@ fn gunzip(bytes: &[u8]) -> Result<Vec<u8>, BadLog> {
         let room = MAX_BYTES + 1 - unpacked.len();
         GzDecoder::new(&mut rest).take(room as u64).read_to_end(&mut unpacked).map_err(|error| {
             BadLog(format!(
-                "the log is packed with gzip and is damaged or cut off ({error}); fetch it again, or read what `zcat` \
-                 can save of it"
+                "the log is compressed with gzip and is damaged or cut off ({error}); fetch it again, or \
+                 read what `zcat` can recover"
             ))
         })?;
         limits::check(unpacked.len(), MAX_BYTES, "bytes after unpacking")?;
     }
     if rest.iter().any(|&byte| byte != 0) {
         return Err(BadLog(format!(
-            "the log is packed with gzip, but its last {} bytes are not; `zcat -f` prints both parts, so read what it prints",
+            "the log is compressed with gzip, but its last {} bytes are not; `zcat -f` prints both parts, so read what it prints",
             rest.len()
         )));
     }

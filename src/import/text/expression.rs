@@ -37,7 +37,7 @@ impl Expression {
         let refused = |why: String| BadLog(format!("{what} {}: {why}", shown(written)));
         if written.len() > MAX_EXPRESSION_BYTES {
             return Err(refused(format!(
-                "it has {} letters, and {MAX_EXPRESSION_BYTES} is the most",
+                "it has {} bytes, but the limit is {MAX_EXPRESSION_BYTES}",
                 written.len()
             )));
         }
@@ -71,7 +71,7 @@ pub(crate) fn shown(written: &str) -> String {
 fn in_words(error: &regex::Error) -> String {
     match error {
         regex::Error::CompiledTooBig(_) => {
-            "it repeats so much that it grows too large; repeat less often".to_owned()
+            "its repetitions make it too large; use smaller repetition counts".to_owned()
         }
         // The engine draws the place below its own words, which is of no use in one line.
         other => {
@@ -130,7 +130,7 @@ impl<'a> Translation<'a> {
         }
         match self.groups.len() {
             1 => Ok(()),
-            _ => Err("a `(` has no `)`; close it, or write `\\(` for the letter".to_owned()),
+            _ => Err("a `(` has no `)`; close it, or write `\\(` to match it literally".to_owned()),
         }
     }
 
@@ -183,7 +183,7 @@ impl<'a> Translation<'a> {
         let ahead: String = self.written.chars().skip(place + 1).take(3).collect();
         let refused = |name: &str, way: &str| {
             Err(format!(
-                "column {}: {name} needs an engine that may take for ever, and is not offered; {way}",
+                "column {}: {name} is not supported, because matching could take too long; {way}",
                 place + 1
             ))
         };
@@ -219,7 +219,7 @@ impl<'a> Translation<'a> {
             }
             text => {
                 return Err(format!(
-                    "column {}: the group `({text}` is not known; write `(?:` or `(?<name>`",
+                    "column {}: the group `({text}` is not supported; write `(?:` or `(?<name>`",
                     place + 1
                 ));
             }
@@ -233,7 +233,7 @@ impl<'a> Translation<'a> {
     fn close(&mut self, place: usize) -> Result<(), String> {
         let held = self.groups.pop().unwrap_or_default();
         let Some(group) = self.groups.last_mut() else {
-            return Err(format!("column {}: a `)` has no `(`; write `\\)` for the letter", place + 1));
+            return Err(format!("column {}: a `)` has no `(`; write `\\)` to match it literally", place + 1));
         };
         *group += held;
         self.out.push(')');
@@ -250,11 +250,11 @@ impl<'a> Translation<'a> {
                 Ok(())
             }
             Some('B') => {
-                Err(format!("column {}: `\\B` is not offered; match the letters around it", place + 1))
+                Err(format!("column {}: `\\B` is not supported; match the characters around it", place + 1))
             }
             Some('1'..='9' | 'k') => Err(format!(
-                "column {}: referring back to a group needs an engine that may take for ever, and is not offered; \
-                 match the text once more",
+                "column {}: referring back to a group is not supported, because matching could take too \
+                 long; repeat the group's pattern instead",
                 place + 1
             )),
             _ => {
@@ -273,7 +273,7 @@ impl<'a> Translation<'a> {
     /// What stands behind a backslash, inside and outside a class.
     fn escaped(&mut self, place: usize) -> Result<Escape, String> {
         let Some((_, letter)) = self.rest.next() else {
-            return Err("it ends with a backslash; write two for the letter".to_owned());
+            return Err("it ends with a backslash; write two to match one literally".to_owned());
         };
         Ok(match letter {
             'd' => Escape::Class("0-9", false, false),
@@ -292,7 +292,7 @@ impl<'a> Translation<'a> {
             'u' => self.code(4, letter, place)?,
             'c' | 'p' | 'P' => {
                 return Err(format!(
-                    "column {}: `\\{letter}` is not offered; write the letters out",
+                    "column {}: `\\{letter}` is not supported; write the characters themselves",
                     place + 1
                 ));
             }
@@ -309,7 +309,10 @@ impl<'a> Translation<'a> {
         self.skip(digits);
         let found = u32::from_str_radix(&text, 16).ok().and_then(char::from_u32);
         found.map(Escape::Letter).ok_or_else(|| {
-            format!("column {}: `\\{letter}{text}` is half a letter; write the letter itself", place + 1)
+            format!(
+                "column {}: `\\{letter}{text}` is half of a surrogate pair; write the character itself",
+                place + 1
+            )
         })
     }
 
@@ -438,8 +441,8 @@ mod tests {
         check("*", "cannot be read");
         check("[b-a]", "cannot be read");
         check("(((a{99}){99}){99}){99}", "too large");
-        check("\\ud800", "half a letter");
-        check(&"a".repeat(5_000), "4096 is the most");
+        check("\\ud800", "half of a surrogate pair");
+        check(&"a".repeat(5_000), "the limit is 4096");
         check(&format!("{}a{}", "(".repeat(500), ")".repeat(500)), "cannot be read");
     }
 

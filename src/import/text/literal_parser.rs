@@ -115,7 +115,7 @@ impl<'a> Reader<'a> {
     /// Items up to the end or to a closing bracket.
     fn items(&mut self, close: Option<&str>, depth: usize) -> Result<Vec<Item>, String> {
         if depth > MAX_DEPTH {
-            return Err("brackets lie too deep in one another".to_owned());
+            return Err("brackets are nested too deeply".to_owned());
         }
         let mut found: Vec<Item> = Vec::new();
         // Whether the last item may have a value behind it, and whether it is a type whose brackets follow.
@@ -125,7 +125,7 @@ impl<'a> Reader<'a> {
             if self.rest().is_empty() {
                 return match close {
                     None => Ok(found),
-                    Some(close) => Err(format!("the clock ends where `{close}` should stand")),
+                    Some(close) => Err(format!("the clock ends before the closing `{close}`")),
                 };
             }
             if close.is_some_and(|close| self.take(close)) {
@@ -230,7 +230,7 @@ impl<'a> Reader<'a> {
     /// A value of Clojure with its type, which tells one record from another: `#app.Point{:x 1}`.
     fn tagged(&mut self, depth: usize) -> Result<Item, String> {
         if depth > MAX_DEPTH {
-            return Err("types lie too deep in one another".to_owned());
+            return Err("types are nested too deeply".to_owned());
         }
         let tag = self.bare()?;
         self.skip_blanks();
@@ -257,9 +257,7 @@ impl<'a> Reader<'a> {
                     // JSON lacks `\'`. Escaped backslashes are set aside first, since a quote may follow one.
                     let pieces: Vec<_> = inside.split(r"\\").map(|it| it.replace(r"\'", "'")).collect();
                     return serde_json::from_str(&format!("\"{}\"", pieces.join(r"\\"))).map_err(|_| {
-                        format!(
-                            "the name {quote}{inside}{quote} in the clock has an escape that is not known"
-                        )
+                        format!("the name {quote}{inside}{quote} in the clock has an unknown escape")
                     });
                 }
                 _ => {}
@@ -283,7 +281,7 @@ impl<'a> Reader<'a> {
         let word = &rest[..length];
         if word.is_empty() {
             let found: String = self.rest().chars().take(12).collect();
-            return Err(format!("{found:?} stands in the clock where a name or a number should"));
+            return Err(format!("expected a name or a number in the clock, found {found:?}"));
         }
         self.at += length;
         // `10.0.0.1:5000=1`

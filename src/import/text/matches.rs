@@ -65,8 +65,8 @@ fn within(
         left = left.saturating_sub((end - found.start()) as u64);
         if left == 0 {
             return Err(BadLog(format!(
-                "{what} looks at the same text again and again, which would take too long; let it begin at the start \
-                 of a line (`^`) and write `\\n` where a line ends"
+                "{what} scans the same text again and again, which would take too long; anchor it at the \
+                 start of a line (`^`) and write `\\n` where a line ends"
             )));
         }
     }

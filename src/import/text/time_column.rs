@@ -258,7 +258,7 @@ impl Survey {
             (
                 &self.either,
                 self.has_other_day && self.orders[0] == self.orders[1],
-                "is ambiguous: it is read with the month first, but the day may be; write dates as 2024-03-05",
+                "is ambiguous: it is read with the month first, but the day may come first; write dates as 2024-03-05",
             ),
             (
                 &self.serial,

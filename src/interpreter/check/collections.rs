@@ -43,7 +43,7 @@ impl Checker<'_> {
             let value = self.expr(of, None)?;
             let kinds = ["Range", "RangeInclusive", "RangeFrom"];
             let Some(kind) = kinds.into_iter().find(|kind| self.look(&value.ty).is(kind)) else {
-                let fault = Diagnostic::reading(at, "bounds other than a range aren't known here");
+                let fault = Diagnostic::reading(at, "bounds other than a range aren't supported here");
                 return Err(fault.help("write `a..b`, `a..=b`, `a..` or `..b`"));
             };
             let ty = Ty::named(kind, [key.clone()]);

@@ -24,15 +24,15 @@ impl Checker<'_> {
             let what = format!("mismatched types: expected `{}`, found `()`", self.show(gives));
             let fault = Diagnostic::reading(semicolon.span, what);
             return Err(fault.help(if is_value {
-                "take the `;` out: the last line without `;` is what the function gives"
+                "remove the `;`: a function returns its last expression only if no `;` follows it"
             } else {
-                "write what the function gives as its last line, without `;`"
+                "write the return value as the function's last line, without `;`"
             }));
         }
         if self.look(&body.ty) == Ty::unit() && *gives != Ty::unit() {
             let what = format!("mismatched types: expected `{}`, found `()`", self.show(gives));
             return Err(Diagnostic::reading(at, what)
-                .help("write what the function gives as its last line, without `;`"));
+                .help("write the return value as the function's last line, without `;`"));
         }
         self.fit(body, gives, at)
     }
@@ -124,7 +124,7 @@ impl Checker<'_> {
                     };
                     return Err(Diagnostic::reading(
                         at,
-                        "this declaration isn't known within a function here",
+                        "this declaration isn't supported within a function here",
                     )
                     .help("write it outside of the function"));
                 }
@@ -281,7 +281,7 @@ impl Checker<'_> {
                     self.show(&want)
                 );
                 return Err(Diagnostic::reading(test.if_token.span, what)
-                    .help("add `else { … }`, or write below it what is given otherwise"));
+                    .help("add `else { … }`, or write the value for the other case below it"));
             }
             let then = self.block(&test.then_branch, Some(&Ty::unit()))?;
             self.names.truncate(names);
@@ -368,9 +368,11 @@ impl Checker<'_> {
         if let Some(missing) = self.uncovered(&sure, &placed.ty) {
             let fault = Diagnostic::reading(at, format!("non-exhaustive patterns: `{missing}` not covered"));
             let help = match (sure.len() < arms.len(), missing.as_str()) {
-                (true, _) => "an arm with `if` may not match: add `_ => …` for all that is left".to_owned(),
-                (false, "_") => "add `_ => …` for all that is left".to_owned(),
-                (false, _) => format!("add a line `{missing} => …`, or `_ => …` for all that is left"),
+                (true, _) => {
+                    "an arm with `if` may not match: add `_ => …` for the remaining cases".to_owned()
+                }
+                (false, "_") => "add `_ => …` for the remaining cases".to_owned(),
+                (false, _) => format!("add a line `{missing} => …`, or `_ => …` for the remaining cases"),
             };
             return Err(fault.help(help));
         }
@@ -412,7 +414,7 @@ impl Checker<'_> {
         };
         let (Ty::Named(name, args), true) = (&ty, is_right) else {
             let what = format!(
-                "`?` on a `{}` can't be used where `{}` is given back",
+                "`?` on a `{}` can't be used where `{}` is returned",
                 self.show(&ty),
                 self.show(&wanted)
             );

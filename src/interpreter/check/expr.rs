@@ -84,9 +84,8 @@ impl Checker<'_> {
         let fitted = self.fit(value, ty, start(of));
         self.infer.check_size(None, || start(of))?;
         fitted.map_err(|fault| match assigned(of) {
-            Some(to) => {
-                fault.help(format!("this changes `{to}` and gives nothing: write `{to}` on its own after it"))
-            }
+            Some(to) => fault
+                .help(format!("this changes `{to}` and returns nothing: write `{to}` on its own after it")),
             None => fault,
         })
     }
@@ -94,7 +93,7 @@ impl Checker<'_> {
     /// An expression; `want` is the type that would fit, as far as it is known.
     pub(super) fn expr(&mut self, of: &Expr, want: Option<&Ty>) -> Result<Typed, Diagnostic> {
         if self.depth == DEPTH {
-            let what = format!("more than {DEPTH} expressions stand within one another");
+            let what = format!("expressions are nested more than {DEPTH} levels deep");
             return Err(Diagnostic::reading(start(of), what)
                 .help("use `match`, or give parts of it names with `let`"));
         }
@@ -193,12 +192,12 @@ impl Checker<'_> {
             Expr::Macro(of) => self.macro_call(&of.mac, want),
             Expr::Let(of) => Err(Diagnostic::reading(
                 of.let_token.span,
-                "`let` is only known as a statement and in the test of `if` and `while`",
+                "`let` is only supported as a statement and in the condition of `if` and `while`",
             )),
             Expr::Unsafe(of) => Err(unknown(of.unsafe_token.span, "unsafe")),
             Expr::Async(of) => Err(unknown(of.async_token.span, "async")),
             Expr::Await(of) => Err(unknown(of.await_token.span, "await")),
-            other => Err(Diagnostic::reading(start(other), "this expression isn't known here")),
+            other => Err(Diagnostic::reading(start(other), "this expression isn't supported here")),
         }
     }
 
@@ -223,7 +222,11 @@ impl Checker<'_> {
             let value = self.expr(item, Some(ty))?;
             if self.widens(ty, &value.ty) {
                 let help = format!("write the list's type, with items of `{}`", self.show(&value.ty));
-                return Err(Diagnostic::unsupported(start(item), "the common type of these items", &help));
+                return Err(Diagnostic::unsupported(
+                    start(item),
+                    "inferring the common type of these items",
+                    &help,
+                ));
             }
             self.fit(value, ty, start(item))
         };
@@ -271,7 +274,7 @@ impl Checker<'_> {
             syn::Lit::Byte(lit) => {
                 Ok(Typed { ir: Ir::Const(Value::Int(lit.value().into())), ty: Ty::Int(Int::U8) })
             }
-            other => Err(Diagnostic::reading(other.span(), "this value isn't known here")),
+            other => Err(Diagnostic::reading(other.span(), "this value isn't supported here")),
         }
     }
 
@@ -340,7 +343,7 @@ impl Checker<'_> {
         let placed = self.place(&assign.left)?;
         if placed.owner == Owner::Nobody {
             let fault = Diagnostic::reading(start(&assign.left), "invalid left-hand side of assignment");
-            return Err(fault.help("a variable or a field stands before `=`; `==` compares"));
+            return Err(fault.help("put a variable or a field before `=`; `==` compares"));
         }
         let value = self.expr(&assign.right, Some(&placed.ty))?;
         let found = value.ty.clone();
@@ -449,7 +452,8 @@ impl Checker<'_> {
             (Some(_), Some(_), syn::RangeLimits::Closed(_)) => "RangeInclusive",
             (Some(_), None, _) => "RangeFrom",
             _ => {
-                let fault = Diagnostic::reading(at, "a range without a start is only known in `[…]` here");
+                let fault =
+                    Diagnostic::reading(at, "a range without a start is only supported in `[…]` here");
                 return Err(fault.help("write where it starts"));
             }
         };

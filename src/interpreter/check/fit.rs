@@ -155,7 +155,7 @@ impl Checker<'_> {
             (Ty::Int(to), Ty::Int(_)) => format!("write `as {}` after it", Ty::Int(*to)),
             (Ty::Int(_), from) if from.is_float() => format!("write `as {shown_a}` after it"),
             (to, from) if to.is_float() && self.infer.is_open_number(from) => {
-                "write it with a point: `1.0`".to_owned()
+                "write it with a decimal point: `1.0`".to_owned()
             }
             (to, Ty::Int(_)) if to.is_float() => format!("write `as {shown_a}` after it"),
             (to, Ty::Ref(_, text)) if to.is(STRING) && self.look(text) == Ty::Str => {
@@ -185,13 +185,13 @@ impl Checker<'_> {
                 "take the value out with `match` or `unwrap_or`".to_owned()
             }
             (_, Ty::Tuple(parts)) if parts.is_empty() => {
-                "is the last line missing, or its `;` too much?".to_owned()
+                "is the last line missing, or does it end in an extra `;`?".to_owned()
             }
             (Ty::Tuple(parts), _) if parts.is_empty() && self.look(&self.gives) == a => {
-                format!("if the function gives this, write `-> {shown_b}` before its `{{`")
+                format!("if the function returns this, write `-> {shown_b}` before its `{{`")
             }
             (Ty::Tuple(parts), _) if parts.is_empty() => {
-                "if this is what the function gives, write `return` before it".to_owned()
+                "if this is what the function returns, write `return` before it".to_owned()
             }
             _ => String::new(),
         };

@@ -79,7 +79,7 @@ impl Checker<'_> {
                 pat_at,
                 format!("refutable pattern in `for` loop binding: `{missing}` not covered"),
             );
-            return Err(fault.help("take a name here, and `if let` within the loop"));
+            return Err(fault.help("bind a name here, and use `if let` within the loop"));
         }
         let (body, around) = self.inside(of.label.as_ref(), None, true, |checker| {
             let body = checker.block(&of.body, Some(&Ty::unit()))?;

@@ -132,7 +132,7 @@ impl Checker<'_> {
             "write" => self.write(&parts(of)?, "", at),
             "writeln" => self.write(&parts(of)?, "\n", at),
             "dbg" => self.dbg(of, want, at),
-            _ => Err(Diagnostic::reading(at, format!("`{name}!` isn't known here"))),
+            _ => Err(Diagnostic::reading(at, format!("`{name}!` isn't supported here"))),
         }
     }
 

@@ -43,10 +43,10 @@ const ABSENT: &[(&str, &[&str], &str)] = &[
     ("l", &["binary_search_by", "binary_search_by_key"], "write `.iter().position(…)`"),
     ("l", &["shrink_to_fit"], "leave it out: it changes no value"),
     ("l", &["par_iter"], "write `.iter()`: there are no threads here"),
-    ("i", &["try_fold"], "write a `for` loop, with a variable for what is carried on"),
+    ("i", &["try_fold"], "write a `for` loop, with a variable for the accumulator"),
     ("i", &["by_ref"], "write a `while let` loop with `.next()`"),
     ("i", &["size_hint"], "write `.count()`"),
-    ("i", &["rfind", "rfold"], "write `.rev()` before it, without the `r`"),
+    ("i", &["rfind", "rfold"], "write `.rev()` before it, and drop the `r` from the method's name"),
     ("i", &["next_if_eq"], "write `.next_if(…)`"),
     ("m", &["first_entry", "last_entry"], "write `.iter().next()` or `.iter().next_back()`"),
     ("m", &["append"], "write `.extend(…)`, or a `for` loop"),
@@ -361,7 +361,7 @@ impl Checker<'_> {
                 Expr::Path(_) => {
                     format!("write the type where `{}` gets its value: `let {}: u64`", words(of), words(of))
                 }
-                _ => "write the type behind the number that it began with, as in `0_u64`".to_owned(),
+                _ => "add a type suffix to its initial value, as in `0_u64`".to_owned(),
             };
             return Err(Diagnostic::reading(start(of), what).help(help));
         }
@@ -387,12 +387,12 @@ impl Checker<'_> {
         {
             let what = format!("can't call method `{name}` on ambiguous numeric type `{{integer}}`");
             return Diagnostic::reading(at, what)
-                .help("write the type behind the number that it began with, as in `0_u64`");
+                .help("add a type suffix to its initial value, as in `0_u64`");
         }
         let fault =
             Diagnostic::reading(at, format!("no method named `{name}` found for `{}`", self.show(whole)));
         if ty.is_opaque() && !matches!(name, "fmt" | "hash") {
-            return fault.help(format!("give `{ty}` a bound by a trait that has it"));
+            return fault.help(format!("add a trait bound to `{ty}` that provides this method"));
         }
         let kind = match ty {
             Ty::Int(_) => "n",
@@ -412,7 +412,7 @@ impl Checker<'_> {
             _ => "-",
         };
         if matches!((whole, name), (Ty::Array(..), "map")) {
-            let fault = Diagnostic::reading(at, "`map` of an array isn't known here");
+            let fault = Diagnostic::reading(at, "`map` of an array isn't supported here");
             return fault.help("write `.iter().map(…)`");
         }
         if let (Ty::Slice(_), "clone") = (ty, name) {
@@ -420,11 +420,11 @@ impl Checker<'_> {
             return Diagnostic::unsupported(at, &what, "write `.to_vec()`");
         }
         if name == "fmt" {
-            return Diagnostic::reading(at, "`fmt` of this type isn't known here")
+            return Diagnostic::reading(at, "`fmt` of this type isn't supported here")
                 .help("write `write!(f, \"{}\", …)`");
         }
         if let Some(help) = absent_method(kind, name) {
-            return Diagnostic::reading(at, format!("`{name}` isn't known here")).help(help);
+            return Diagnostic::reading(at, format!("`{name}` isn't supported here")).help(help);
         }
         let known = self.known_names(ty);
         // What other languages call it.

@@ -96,7 +96,7 @@ impl Checker<'_> {
         let placed = self.place(left)?;
         if placed.owner == Owner::Nobody {
             let fault = Diagnostic::reading(start(left), "invalid left-hand side of assignment");
-            return Err(fault.help(format!("a variable or a field stands before `{}=`", sign(math))));
+            return Err(fault.help(format!("put a variable or a field before `{}=`", sign(math))));
         }
         let ty = self.look(&placed.ty);
         if let Ty::Ref(_, to) = &ty {
@@ -170,7 +170,7 @@ impl Checker<'_> {
                 self.settle()?;
                 if self.is_unknown_sum(ty) {
                     let fault = Diagnostic::reading(start(side), "type annotations needed");
-                    return Err(fault.help("say what the sum is: `sum::<u64>()`"));
+                    return Err(fault.help("give the type of the sum: `sum::<u64>()`"));
                 }
                 let other = if std::ptr::eq(side, left) { b } else { a };
                 // What is not known yet is taken for a number if the other side is one.

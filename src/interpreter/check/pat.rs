@@ -72,7 +72,7 @@ impl Checker<'_> {
                     Some(missing) => {
                         let what = format!("refutable pattern in function argument: `{missing}` not covered");
                         Err(Diagnostic::reading(start(of), what)
-                            .help("take a name here, and `match` within the function"))
+                            .help("bind a name here, and use `match` within the function"))
                     }
                 }
             }
@@ -138,14 +138,17 @@ impl Checker<'_> {
                 let known = self.inferred(ty, at)?;
                 let Ty::Ref(_, to) = known else {
                     let fault = self.mismatch(&known, &self.look(&known).to(false), at);
-                    return Err(fault.help("take the `&` out"));
+                    return Err(fault.help("remove the `&`"));
                 };
                 if let Mode::Lent(_) = mode {
                     let fault = Diagnostic::reading(
                         at,
-                        "a `&` isn't known within a pattern whose outer `&` is left out",
+                        "a `&` isn't supported within a pattern whose outer `&` is left out",
                     );
-                    return Err(fault.help("write the outer `&` as well, or take this one out and write `*` where the value is used"));
+                    return Err(fault.help(
+                        "write the outer `&` as well, or remove this one and write `*` where the value \
+                     is used",
+                    ));
                 }
                 return Ok(Pat::Deref(Box::new(self.pat(&inner.pat, &to, mode, first)?)));
             }
@@ -244,7 +247,7 @@ impl Checker<'_> {
                 Ok(Pat::Value(value))
             }
             Target::Function(..) | Target::Default(_) => {
-                Err(Diagnostic::reading(at, "a function is no pattern"))
+                Err(Diagnostic::reading(at, "a function is not a pattern"))
             }
         }
     }
@@ -252,7 +255,7 @@ impl Checker<'_> {
     fn constant_pat(&self, ir: &Ir, at: Spot) -> Result<Pat, Diagnostic> {
         match ir {
             Ir::Const(value) => Ok(Pat::Value(value.clone())),
-            _ => Err(Diagnostic::reading(at, "this constant isn't known in a pattern here")
+            _ => Err(Diagnostic::reading(at, "this constant isn't supported in a pattern here")
                 .help("compare with `if`")),
         }
     }
@@ -304,7 +307,7 @@ impl Checker<'_> {
                             Ir::Const(Value::Int(value)) => Ok(value),
                             _ => Err(Diagnostic::reading(
                                 super::start(bound),
-                                "only whole numbers and characters are known as bounds here",
+                                "only whole numbers and characters are supported as bounds here",
                             )),
                         }
                     })
@@ -369,7 +372,7 @@ impl Checker<'_> {
                 Ok(self.variant_pat(&made, variant, parts))
             }
             Text::Slice(slice) => self.slice(slice, ty, mode, first, at),
-            _ => Err(Diagnostic::reading(at, "this pattern isn't known here")),
+            _ => Err(Diagnostic::reading(at, "this pattern isn't supported here")),
         }
     }
 
@@ -385,7 +388,7 @@ impl Checker<'_> {
         let rest = texts.iter().position(|it| matches!(it, Text::Rest(_)));
         let given = texts.len() - usize::from(rest.is_some());
         if given > types.len() || rest.is_none() && given < types.len() {
-            let what = format!("this pattern has {given} parts, and the value has {}", types.len());
+            let what = format!("this pattern has {given} parts, but the value has {}", types.len());
             return Err(Diagnostic::reading(at, what).help("write `_` for what does not matter"));
         }
         let left_out = types.len() - given;
@@ -413,7 +416,7 @@ impl Checker<'_> {
                     at,
                     format!("expected an array or slice, found `{}`", self.show(&other)),
                 );
-                return Err(fault.help("write `.as_slice()` behind the value"));
+                return Err(fault.help("write `.as_slice()` after the value"));
             }
         };
         let (mut front, mut between, mut back) = (Vec::new(), None, Vec::new());

@@ -79,7 +79,7 @@ impl Checker<'_> {
             Target::Value(value, ty) => Ok(Typed { ir: Ir::Const(value), ty }),
             Target::Constant(name) => self.constant(&name, at),
             Target::Default(_) => {
-                Err(Diagnostic::reading(at, "a function that is not called isn't known here")
+                Err(Diagnostic::reading(at, "a function that is not called isn't supported here")
                     .help("write `()` after it, or `|| …` before it"))
             }
             Target::Make(ty, of, variant) => {
@@ -168,7 +168,7 @@ impl Checker<'_> {
     pub(super) fn constant(&mut self, name: &str, at: Spot) -> Result<Typed, Diagnostic> {
         let constant = self.declared.constants.get(name).ok_or_else(|| self.no_value(name, at))?;
         if self.constants.iter().any(|it| it == name) {
-            return Err(Diagnostic::reading(at, format!("`{name}` needs its own value")));
+            return Err(Diagnostic::reading(at, format!("`{name}` is defined in terms of itself")));
         }
         self.constants.push(name.to_owned());
         // What is visible here is not visible there.
@@ -253,7 +253,7 @@ impl Checker<'_> {
     pub(super) fn target(&mut self, path: &syn::ExprPath) -> Result<Target, Diagnostic> {
         let at = path.path.segments.first().map_or_else(Spot::default, |it| it.ident.span().into());
         if path.qself.is_some() {
-            return Err(Diagnostic::reading(at, "`<…>::` isn't known here")
+            return Err(Diagnostic::reading(at, "`<…>::` isn't supported here")
                 .help("write the type's name, as in `u64::max`"));
         }
         if path.path.segments.first().is_some_and(|first| self.declared.is_elsewhere(&first.ident)) {
@@ -300,7 +300,7 @@ impl Checker<'_> {
                 }
                 self.member(of, name, &args, at, last)
             }
-            _ => Err(Diagnostic::reading(at, "this path isn't known here")),
+            _ => Err(Diagnostic::reading(at, "this path isn't supported here")),
         }?;
         if let Target::Make(ty, ..) | Target::Function(_, Some(ty)) | Target::Value(_, ty) = &target {
             self.declared.check_builtin(&path.path, ty, &self.scope)?;
@@ -422,7 +422,7 @@ impl Checker<'_> {
             if !fault.help.is_empty() {
                 return Err(fault);
             }
-            return Err(Diagnostic::reading(last, format!("`{of}::{name}` isn't known here"))
+            return Err(Diagnostic::reading(last, format!("`{of}::{name}` isn't supported here"))
                 .help(nearest(name, library::all(of))));
         }
         if of == "Default" && name == "default" {
@@ -514,7 +514,8 @@ impl Checker<'_> {
         }
         if matches!(&ty, Ty::Named(of, _) if &**of == "Vec") && library::find("Slice", name).is_some() {
             // `.map(Vec::len)`
-            let fault = Diagnostic::reading(last, format!("`Vec::{name}` without its list isn't known here"));
+            let fault =
+                Diagnostic::reading(last, format!("`Vec::{name}` without its list isn't supported here"));
             return Err(fault.help(format!("write a closure: `|it| it.{name}(…)`")));
         }
         if ty.is_opaque() {

@@ -63,7 +63,7 @@ impl Checker<'_> {
                         sign.spans[0],
                         format!("type `{}` cannot be dereferenced", self.show(&ty)),
                     );
-                    fault.help("take the `*` out")
+                    fault.help("remove the `*`")
                 })
             }
             _ => self.fresh_place(of),
@@ -143,7 +143,7 @@ impl Checker<'_> {
             if let Some((part, ty)) = self.part(&of.ty, &name) {
                 if self.scope.is_trait && self.scope.on == Some(self.infer.full(&of.ty)) {
                     return Err(Diagnostic::reading(at, format!("no field `{name}` on type `Self`"))
-                        .help("a trait knows no fields: let it ask for a function that gives the value"));
+                        .help("a trait has no fields: declare a method that returns the value"));
                 }
                 if let Ty::Named(owner, _) = self.look(&of.ty) {
                     self.made.uses.fields.push((owner, part));
@@ -253,7 +253,7 @@ impl Checker<'_> {
             let found = self.show(&place.ty);
             if !self.infer.unify(&place.ty, &Ty::Int(Int::Usize)) {
                 let fault =
-                    Diagnostic::reading(at, format!("a list is indexed by `usize`, and this is a `{found}`"));
+                    Diagnostic::reading(at, format!("a list is indexed by `usize`, but this is a `{found}`"));
                 return Err(fault.help(match self.look(&place.ty) {
                     Ty::Int(_) => "write `as usize` after it",
                     Ty::Ref(..) => "write `*` before it",
@@ -374,7 +374,7 @@ impl Checker<'_> {
                 let what = format!("cannot {deed} `{words}`{tail}, which is behind a `&` reference");
                 let name = slot.map(|slot| self.slots[usize::from(slot)].name.as_str());
                 Err(Diagnostic::reading(at, what).help(match name {
-                    Some("self") => "write `&mut self` in the function's first line",
+                    Some("self") => "write `&mut self` in the function's signature",
                     _ => "borrow it with `&mut`, or go through it with `iter_mut()`",
                 }))
             }
@@ -388,7 +388,7 @@ impl Checker<'_> {
             return Ok(Typed { ir: (**value).clone(), ty: placed.ty });
         }
         if matches!(self.look(&placed.ty), Ty::Slice(_) | Ty::Str) {
-            let what = format!("a `{}` has no size of its own", self.show(&placed.ty));
+            let what = format!("a `{}` has no size known at compile time", self.show(&placed.ty));
             return Err(Diagnostic::reading(at, what).help("borrow it with `&`, or copy it with `.to_vec()`"));
         }
         if let (Owner::Variable(slot), Ty::Ref(true, _)) = (&placed.owner, self.look(&placed.ty)) {

@@ -37,7 +37,9 @@ impl Checker<'_> {
     /// The same where `rustc` can wait for what follows.
     pub(super) fn inferred(&mut self, ty: &Ty, at: Spot) -> Result<Ty, Diagnostic> {
         self.known(ty, at).map_err(|fault| match fault.what.as_str() {
-            "type annotations needed" => Diagnostic::unsupported(at, "the type of this", &fault.help),
+            "type annotations needed" => {
+                Diagnostic::unsupported(at, "inferring the type of this", &fault.help)
+            }
             _ => fault,
         })
     }
@@ -100,9 +102,9 @@ impl Checker<'_> {
             if is_open(&question.ty) || args.iter().any(is_open) {
                 let fault = Diagnostic::reading(question.at, "type annotations needed");
                 return Err(fault.help(match &**of {
-                    "FromIterator" | "Extend" => "say what is collected: `collect::<Vec<_>>()`",
-                    "FromStr" => "say what is read: `parse::<u64>()`",
-                    "Sum" | "Product" => "say what the sum is: `sum::<u64>()`",
+                    "FromIterator" | "Extend" => "give the type of the collection: `collect::<Vec<_>>()`",
+                    "FromStr" => "give the type to parse: `parse::<u64>()`",
+                    "Sum" | "Product" => "give the type of the sum: `sum::<u64>()`",
                     _ => "write its type where it gets its value, as in `let x: u64`",
                 }));
             }
@@ -128,7 +130,11 @@ impl Checker<'_> {
             ("FromIterator", Some(item)) => self.collects(&ty, &item),
             ("Extend", Some(item)) => match self.collects(&ty, &item) {
                 Answer::No(..) if item.any(&mut |part| matches!(part, Ty::Ref(..))) => Answer::No(
-                    format!("copying `{}` into a `{}` isn't known here", self.show(&item), self.show(&ty)),
+                    format!(
+                        "copying `{}` into a `{}` isn't supported here",
+                        self.show(&item),
+                        self.show(&ty)
+                    ),
                     "copy the items first, with `.copied()` or `.map(…)`",
                 ),
                 answer => answer,
@@ -155,15 +161,15 @@ impl Checker<'_> {
             }
             ("Numeric", _) if self.infer.is_number(&ty) || ty.is_float() || ty.is(CHAR) => Answer::Yes,
             ("Numeric", _) if !matches!(ty, Ty::Var(_)) => Answer::No(
-                format!("a cast to `{}` isn't known here", self.show(&ty)),
-                "write the type behind `as`",
+                format!("a cast to `{}` isn't supported here", self.show(&ty)),
+                "write the type after `as`",
             ),
             ("Sum" | "Product", _) if ty.is("Option") || ty.is("Result") => Answer::No(
-                format!("summing into `{}` isn't known here", self.show(&ty)),
+                format!("summing into `{}` isn't supported here", self.show(&ty)),
                 "write a `for` loop",
             ),
             ("Debug", _) if ty.pointee().is("Iter") => {
-                Answer::No("`{:?}` of an iterator isn't known here".to_owned(), "collect its items first")
+                Answer::No("`{:?}` of an iterator isn't supported here".to_owned(), "collect its items first")
             }
             ("Pair", _) => match &ty {
                 Ty::Var(_) => Answer::NotYet,
@@ -173,7 +179,7 @@ impl Checker<'_> {
                 {
                     Answer::Yes
                 }
-                _ => Answer::No(format!("the items are no pairs, but `{}`", self.show(&ty)), ""),
+                _ => Answer::No(format!("expected pairs as items, found `{}`", self.show(&ty)), ""),
             },
             ("Sum" | "Product", Some(item)) => {
                 let number = if let Ty::Ref(_, to) = &item { (**to).clone() } else { item.clone() };
@@ -204,7 +210,7 @@ impl Checker<'_> {
                         Answer::No(format!("expected a `String` or a `&str`, found `{}`", self.show(&ty)), "")
                     }
                     _ => Answer::No(
-                        format!("a `{}` as a pattern isn't known here", self.show(&ty)),
+                        format!("a `{}` as a pattern isn't supported here", self.show(&ty)),
                         "write a `char` or a `&str`",
                     ),
                 }
@@ -216,8 +222,8 @@ impl Checker<'_> {
                     Ty::Bool => BOOL_ERROR,
                     _ if ty.is_float() => FLOAT_ERROR,
                     _ => {
-                        let what = format!("`parse` for a `{}` isn't known here", self.show(&ty));
-                        return Answer::No(what, "read a number or a `bool`");
+                        let what = format!("`parse` for a `{}` isn't supported here", self.show(&ty));
+                        return Answer::No(what, "parse a number or a `bool`");
                     }
                 };
                 self.same(&error, &Ty::named(found, []))
@@ -269,7 +275,7 @@ impl Checker<'_> {
                     } else {
                         let is_list = self.declared.world.items(&ty).is_some();
                         let help = if is_list { "write `.into_iter().collect()`" } else { "" };
-                        Answer::No(format!("`into` from `{from}` to `{to}` isn't known here"), help)
+                        Answer::No(format!("`into` from `{from}` to `{to}` isn't supported here"), help)
                     }
                 }
             }
@@ -277,7 +283,11 @@ impl Checker<'_> {
                 (Ty::Var(_), _) | (_, Ty::Var(_)) => Answer::NotYet,
                 (Ty::Int(_), Ty::Int(_)) => Answer::Yes,
                 _ => Answer::No(
-                    format!("`try_into` from `{}` to `{}` isn't known here", self.show(&ty), self.show(&to)),
+                    format!(
+                        "`try_into` from `{}` to `{}` isn't supported here",
+                        self.show(&ty),
+                        self.show(&to)
+                    ),
                     "",
                 ),
             },
@@ -302,7 +312,7 @@ impl Checker<'_> {
                     }
                     _ => "",
                 };
-                Answer::No(format!("`{}` has no `{name}`{way}", self.show(&ty)), help)
+                Answer::No(format!("`{}` does not implement `{name}`{way}", self.show(&ty)), help)
             }
         }
     }
@@ -339,7 +349,7 @@ impl Checker<'_> {
         };
         if let (Ty::Tuple(_), Ty::Tuple(_)) = (into, item) {
             return Answer::No(
-                format!("collecting into `{}` isn't known here", self.show(into)),
+                format!("collecting into `{}` isn't supported here", self.show(into)),
                 "write `.unzip()`, or a `for` loop",
             );
         }
@@ -388,7 +398,7 @@ impl Checker<'_> {
                     None if matches!(of.pointee(), Ty::Var(_)) && !self.infer.is_number(of.pointee()) => {
                         fault = Some(Diagnostic::unsupported(
                             at,
-                            "the type of these items",
+                            "inferring the type of these items",
                             "write it where the list is made",
                         ));
                         None
@@ -419,7 +429,7 @@ impl Checker<'_> {
                             "there is nothing to copy: the items are `{}` already",
                             self.infer.show(&of)
                         );
-                        fault = Some(Diagnostic::reading(at, what).help("take the call out"));
+                        fault = Some(Diagnostic::reading(at, what).help("remove the call"));
                         None
                     }
                 },

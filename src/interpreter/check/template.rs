@@ -49,7 +49,7 @@ pub(super) fn read(
         // What is printed has one line.
         let how = if how == "#?" && !is_value { "?" } else { how };
         let Some(style) = reader.style(how)?.filter(|_| c == '{') else {
-            let fault = Diagnostic::reading(lit.span(), format!("`{{{inner}}}` isn't known here"));
+            let fault = Diagnostic::reading(lit.span(), format!("`{{{inner}}}` isn't supported here"));
             return Err(fault.help("write `{}` or `{:?}`, with a width and a precision as in `{:>8.2}`"));
         };
         let place = reader.place(name)?;
@@ -81,7 +81,7 @@ impl Reader<'_> {
             let Some(known) = parsed.or_else(|| (name == "self").then(|| name.to_owned())) else {
                 let fault = Diagnostic::reading(
                     self.lit.span(),
-                    "invalid format string: only a name can stand in `{…}`",
+                    "invalid format string: only a name can appear in `{…}`",
                 );
                 return Err(fault.help(format!("write `{{}}`, and `{name}` after the format string")));
             };

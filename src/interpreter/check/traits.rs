@@ -147,7 +147,7 @@ impl Checker<'_> {
         let is_own = |ty: &Ty| ty.pointee().is_opaque() || self.declared.world.is_own(ty.pointee());
         if short(of) != of && !types.iter().any(is_own) {
             return Answer::No(
-                format!("the bound {bound} isn't known here"),
+                format!("the bound {bound} isn't supported here"),
                 "write the function for this type alone",
             );
         }

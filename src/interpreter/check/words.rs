@@ -91,7 +91,7 @@ impl Checker<'_> {
     /// `write!` and `writeln!`, to a `Formatter` or a `String`.
     pub(super) fn write(&mut self, parts: &[Expr], end: &str, at: Spot) -> Result<Typed, Diagnostic> {
         let Some((to, parts)) = parts.split_first() else {
-            return Err(Diagnostic::reading(at, "`write!` needs what it writes to"));
+            return Err(Diagnostic::reading(at, "`write!` needs a destination"));
         };
         let to = self.sink(to)?;
         let text = self.format(parts, end, at)?;

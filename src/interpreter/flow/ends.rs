@@ -66,13 +66,15 @@ pub(super) fn returned(flow: &Flow<'_, '_>, state: &State, value: Var) -> Result
     }
     if slot.name.is_empty() {
         let fault = Diagnostic::reading(loan.at, "cannot return value referencing temporary value");
-        return Err(fault.help("it is gone when the function ends: give the value itself, without `&`"));
+        return Err(fault.help("it is dropped when the function ends: return the value itself, without `&`"));
     }
     let kind = if loan.of.root < flow.graph.params { "function parameter" } else { "local variable" };
     let fault =
         Diagnostic::reading(loan.at, format!("cannot return value referencing {kind} `{}`", slot.name));
-    Err(fault
-        .help(format!("`{}` is gone when the function ends: give the value itself, without `&`", slot.name)))
+    Err(fault.help(format!(
+        "`{}` is dropped when the function ends: return the value itself, without `&`",
+        slot.name
+    )))
 }
 
 /// References are put into what a parameter refers to, which is there after the function: so must be what they refer to.
@@ -87,15 +89,16 @@ pub(super) fn put(flow: &Flow<'_, '_>, into: Var, put: &BTreeSet<usize>, at: Spo
             if takers >> param & 1 == 0 {
                 let (list, value) = (&graph.slots[into].name, &graph.slots[param].name);
                 return Err(Diagnostic::reading(at, "lifetime may not live long enough").help(format!(
-                    "by the function's first line `{list}` may be needed longer than what `{value}` refers to: give both \
-                     references the same name, as `&'a`"
+                    "according to the signature, `{list}` may outlive what `{value}` refers to: give both \
+                     references the same lifetime, such as `&'a`"
                 )));
             }
         } else if is_of(loan, |slot| slot < graph.slots.len()) {
             let name = &graph.slots[loan.of.root].name;
             let name = if name.is_empty() { "this value" } else { name };
             let fault = Diagnostic::reading(loan.at, format!("`{name}` does not live long enough"));
-            return Err(fault.help("it is gone when the function ends, and what it is put into is not"));
+            return Err(fault
+                .help("it is dropped when the function ends, but the value that borrows it lives longer"));
         }
     }
     Ok(())
@@ -111,7 +114,7 @@ fn wrong_parameter(flow: &Flow<'_, '_>, slot: usize) -> Diagnostic {
     let of = &flow.graph.slots[slot];
     let fault = Diagnostic::reading(uses.next_back().unwrap_or(of.at), "lifetime may not live long enough");
     fault.help(format!(
-        "by the function's first line the value refers to something else than `{}`: give both the same name, as `&'a`",
+        "according to the signature, the value does not borrow from `{}`: give both the same lifetime, such as `&'a`",
         of.name
     ))
 }
@@ -135,11 +138,12 @@ pub(super) fn ended(
     let slot = &flow.graph.slots[loan.of.root];
     if slot.name.is_empty() {
         let fault = Diagnostic::reading(loan.at, "temporary value dropped while borrowed");
-        return Err(fault.help("it is gone at the end of the statement: keep it in a variable first"));
+        return Err(fault.help("it is dropped at the end of the statement: keep it in a variable first"));
     }
     let fault = Diagnostic::reading(loan.at, format!("`{}` does not live long enough", slot.name));
     Err(fault.help(format!(
-        "it is gone at the end of its block, and needed later: copy it, or write line {} further out",
+        "it is dropped at the end of its block, but used later: copy it, or move line {} to an outer \
+         block",
         slot.at.line
     )))
 }

@@ -108,8 +108,11 @@ impl<'a> Declared<'a> {
         let (args, at) =
             (self.trait_args(&self.trait_item(of), written, subject, scope)?, written.ident.span());
         if scope.bounds.len() > MAX_BOUNDS {
-            return Err(Diagnostic::reading(at, format!("a function can have {MAX_BOUNDS} bounds here"))
-                .help("is a trait its own supertrait?"));
+            return Err(Diagnostic::reading(
+                at,
+                format!("a function can have at most {MAX_BOUNDS} bounds here"),
+            )
+            .help("is a trait its own supertrait?"));
         }
         if Ty::bound(of, &args).size(&mut |_| 1) > MAX_TYPE_PARTS {
             return Err(too_large(at.into()));

@@ -88,7 +88,7 @@ impl<'a> Declared<'a> {
                 at,
                 format!("conflicting implementations of trait `{of}` for type `{on}`"),
             )
-            .help("take one of them out")),
+            .help("remove one of them")),
             Some(_) => Err(Diagnostic::unsupported(
                 at,
                 &format!("a second `{of}` that may fit `{on}`"),
@@ -157,7 +157,7 @@ impl<'a> Declared<'a> {
                 }
                 of if written::WRITABLE.iter().any(|it| it.0 == of) => {}
                 of => {
-                    let fault = Diagnostic::reading(at, format!("`{of}` of your own isn't known here"));
+                    let fault = Diagnostic::reading(at, format!("`{of}` of your own isn't supported here"));
                     return Err(fault.help(match of {
                         "Into" => "write `impl From<…>` for the other type".to_owned(),
                         "Hash" => {
@@ -187,13 +187,13 @@ impl<'a> Declared<'a> {
                 syn::ImplItem::Type(own) if scope.associated.iter().any(|(name, _)| own.ident == name) => {}
                 syn::ImplItem::Type(own) => {
                     let fault =
-                        Diagnostic::reading(own.type_token.span, "a type within `impl` isn't known here");
-                    return Err(fault.help("write the type itself where its name stands"));
+                        Diagnostic::reading(own.type_token.span, "a type within `impl` isn't supported here");
+                    return Err(fault.help("write the type itself in place of its name"));
                 }
                 _ => {
                     return Err(Diagnostic::reading(
                         at,
-                        "only functions and constants are known in `impl` here",
+                        "only functions and constants are supported in `impl` here",
                     ));
                 }
             }

@@ -196,7 +196,7 @@ impl Declared<'_> {
         match known.insert(name.to_string(), at) {
             Some(first) if name != "_" => {
                 let fault = Diagnostic::reading(at, format!("the name `{name}` is defined multiple times"));
-                Err(fault.help(format!("it is taken in line {} already", first.line)))
+                Err(fault.help(format!("it is already used in line {}", first.line)))
             }
             _ => Ok(()),
         }
@@ -215,7 +215,7 @@ impl Declared<'_> {
             return if is_here || matches!(&*name, "std" | "core" | "alloc" | "crate" | "self" | "super") {
                 Ok(())
             } else {
-                fault("only `std` can be used here: take this line out".to_owned())
+                fault("only `std` can be used here: remove this line".to_owned())
             };
         };
         let all = MODULES.iter().find(|(module, _)| module == last).map_or(&[][..], |(_, all)| all);

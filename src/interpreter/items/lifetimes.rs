@@ -114,7 +114,7 @@ pub(super) fn lenders(
             && params.iter().any(|ty| ty.any(&mut |part| borrowing.iter().any(|name| part.is(name)))))
     {
         return Err(Diagnostic::reading(*at, "missing lifetime specifier").help(if lent == 0 {
-            "nothing is borrowed that this could refer to: give the value itself, without `&`"
+            "nothing is borrowed that this could refer to: return the value itself, without `&`"
         } else {
             "say which parameter it refers to: `fn f<'a>(x: &'a T, …) -> &'a T`"
         }));

@@ -70,9 +70,11 @@ impl<'a> Declared<'a> {
                 return Err(Diagnostic::reading(item.impl_token.span, what).help("write it in this `impl`"));
             };
             if !asked.generics.params.is_empty() {
-                let fault =
-                    Diagnostic::reading(asked.ident.span(), "an associated type with `<…>` isn't known here");
-                return Err(fault.help("write the type itself where its name stands"));
+                let fault = Diagnostic::reading(
+                    asked.ident.span(),
+                    "an associated type with `<…>` isn't supported here",
+                );
+                return Err(fault.help("write the type itself in place of its name"));
             }
             let (name, ty) = (own.ident.to_string(), self.ty(&own.ty, scope)?);
             // That `impl` may stand further down.
@@ -121,10 +123,12 @@ impl<'a> Declared<'a> {
                 let what = format!("method `{}` has an incompatible type for trait `{of}`", own.ident);
                 let fault = Diagnostic::reading(own.ident.span(), what);
                 if !self.traits.contains_key(&of) {
-                    return Err(fault.help(format!("take and give the types that `impl {of}` names")));
+                    return Err(
+                        fault.help(format!("use the parameter and return types that `impl {of}` names"))
+                    );
                 }
                 let line = asked.ident.span().start().line;
-                return Err(fault.help(format!("take and give the same as in line {line}")));
+                return Err(fault.help(format!("use the same parameter and return types as in line {line}")));
             }
         }
         let has_body = |sig: &syn::Signature| {
@@ -194,9 +198,9 @@ impl<'a> Declared<'a> {
             }
         }
         if known.contains(&ty.name) {
-            let what = format!("a value contains itself, which isn't known here: `{}`", ty.name);
+            let what = format!("a value contains itself, which isn't supported here: `{}`", ty.name);
             return Err(Diagnostic::reading(ty.at, what)
-                .help("keep the values in a `Vec`, and let them name one another by index"));
+                .help("keep the values in a `Vec`, and let them refer to one another by index"));
         }
         Ok(())
     }
@@ -221,7 +225,7 @@ impl<'a> Declared<'a> {
             if let Some((_, needed)) = NEEDS.iter().find(|(it, needed)| *it == bare && !has(needed)) {
                 let what = format!("`{bare}` needs `{needed}` as well");
                 return Err(Diagnostic::reading(ty.at, what)
-                    .help(format!("write it into `derive` above `{}`", ty.name)));
+                    .help(format!("add it to the `derive` above `{}`", ty.name)));
             }
             // Unlike a derive, a manual impl puts no bounds on the fields.
             if of.starts_with("impl ") && bare != "Copy" {
@@ -237,14 +241,15 @@ impl<'a> Declared<'a> {
                     return Err(Diagnostic::unsupported(
                         ty.at,
                         &format!("`{bare}` of a function"),
-                        "take it out of `derive`",
+                        "remove it from `derive`",
                     ));
                 }
                 let what = format!(
-                    "`{}` can't have `{bare}`: its part `{field}` is a `{of_field}`, which has not",
+                    "`{}` can't derive `{bare}`: its field `{field}` is a `{of_field}`, which does not \
+                     implement it",
                     ty.name
                 );
-                return Err(Diagnostic::reading(ty.at, what).help(format!("take `{bare}` out of `derive`")));
+                return Err(Diagnostic::reading(ty.at, what).help(format!("remove `{bare}` from `derive`")));
             }
         }
         Ok(())

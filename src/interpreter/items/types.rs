@@ -31,7 +31,7 @@ impl Declared<'_> {
                 GenericParam::Const(param) => {
                     let fault = Diagnostic::reading(
                         param.ident.span(),
-                        "a number as a type parameter isn't known here",
+                        "a number as a type parameter isn't supported here",
                     );
                     return Err(fault.help("use a slice, such as `&[u64]`"));
                 }
@@ -221,10 +221,10 @@ impl Declared<'_> {
                 return Err(Diagnostic::unsupported(*span, what, help));
             }
             syn::Type::Ptr(to) => {
-                let fault = Diagnostic::reading(to.star_token.span, "a raw pointer isn't known here");
-                return Err(fault.help("write `&`, or let the struct have the value itself"));
+                let fault = Diagnostic::reading(to.star_token.span, "a raw pointer isn't supported here");
+                return Err(fault.help("write `&`, or store the value directly in the struct"));
             }
-            _ => return Err(Diagnostic::reading(Spot::default(), "a type is written that isn't known here")),
+            _ => return Err(Diagnostic::reading(Spot::default(), "this type isn't supported here")),
         })
     }
 
@@ -254,7 +254,7 @@ impl Declared<'_> {
                 return scope
                     .on
                     .clone()
-                    .ok_or_else(|| Diagnostic::reading(at, "`Self` is only known in `impl` here"));
+                    .ok_or_else(|| Diagnostic::reading(at, "`Self` is only supported in `impl` here"));
             }
             if let Some((name, closure)) = scope.generics.iter().find(|(it, _)| **it == *name) {
                 return Ok(closure.clone().unwrap_or_else(|| Ty::Param(name.clone())));
@@ -327,9 +327,9 @@ impl Declared<'_> {
             return Err(wrong_count(at.into(), &name, expected, args.len()));
         }
         let boxed = args.first().filter(|_| name == "Box").and_then(|of| match of {
-            Ty::Slice(_) => Some(("a list in a `Box` isn't known here", "use a `Vec`")),
+            Ty::Slice(_) => Some(("a list in a `Box` isn't supported here", "use a `Vec`")),
             Ty::Fn(..) => {
-                Some(("a closure in a `Box` isn't known here", "write the closure without its `Box`"))
+                Some(("a closure in a `Box` isn't supported here", "write the closure without its `Box`"))
             }
             _ => None,
         });
@@ -396,7 +396,7 @@ impl Declared<'_> {
     pub(crate) fn length(&self, length: &syn::Expr) -> Result<usize, Diagnostic> {
         let items = self.evaluate_length(length, &mut 0)?;
         usize::try_from(items).ok().filter(|items| *items <= PARTS).ok_or_else(|| {
-            let what = format!("a list can have {PARTS} items here, and not {items}");
+            let what = format!("a list can have at most {PARTS} items here, not {items}");
             Diagnostic::reading(crate::check::start(length), what)
         })
     }
@@ -406,10 +406,8 @@ impl Declared<'_> {
         const MAX_TERMS: u32 = 100;
         *terms += 1;
         if *terms > MAX_TERMS {
-            let fault = Diagnostic::reading(
-                crate::check::start(length),
-                "this length of an array can't be worked out",
-            );
+            let fault =
+                Diagnostic::reading(crate::check::start(length), "this array length can't be evaluated");
             return Err(fault.help("does a constant refer to itself?"));
         }
         let mut number = |length: &syn::Expr| self.evaluate_length(length, terms);
@@ -434,17 +432,16 @@ impl Declared<'_> {
             syn::Expr::Binary(syn::ExprBinary { left, op: syn::BinOp::Mul(_), right, .. }) => {
                 Ok(number(left)?.saturating_mul(number(right)?))
             }
-            other => Err(Diagnostic::reading(
-                crate::check::start(other),
-                "this length of an array isn't known here",
-            )
-            .help("write it as a number, or use a `Vec`")),
+            other => {
+                Err(Diagnostic::reading(crate::check::start(other), "this array length isn't supported here")
+                    .help("write it as a number, or use a `Vec`"))
+            }
         }
     }
 }
 
 fn wrong_count(at: Spot, name: &str, expected: usize, written: usize) -> Diagnostic {
-    Diagnostic::reading(at, format!("`{name}` takes {expected} types in `<…>`, and {written} are written"))
+    Diagnostic::reading(at, format!("`{name}` takes {expected} types in `<…>`, but has {written}"))
 }
 
 /// A closure behind a reference is called as the closure itself.

@@ -33,8 +33,9 @@ impl Declared<'_> {
             _ => None,
         });
         if let Some(other) = functions.find(|it| *it != method) {
-            let fault = Diagnostic::reading(other.span(), format!("`{other}` of your own isn't known here"));
-            return Err(fault.help(format!("take it out: it follows from `{method}`")));
+            let fault =
+                Diagnostic::reading(other.span(), format!("`{other}` of your own isn't supported here"));
+            return Err(fault.help(format!("remove it: it follows from `{method}`")));
         }
         let Some(found) = self
             .world
@@ -60,7 +61,7 @@ impl Declared<'_> {
         }
         let param = |arg: &Ty| if let Ty::Param(name) = arg { Some(name.clone()) } else { None };
         let Some(generics) = args.iter().map(param).collect() else {
-            let fault = Diagnostic::reading(at, format!("`{of}` for `{on}` alone isn't known here"));
+            let fault = Diagnostic::reading(at, format!("`{of}` for `{on}` alone isn't supported here"));
             return Err(fault.help(format!("write it for every `{name}<T>`")));
         };
         let method = if of == "Debug" { DEBUG } else { method };
@@ -77,14 +78,14 @@ impl Declared<'_> {
         let own = self.world.types.get_mut(name).expect("it is there");
         if own.traits.iter().any(|it| **it == *of) {
             let what = format!("conflicting implementations of trait `{of}` for type `{name}`");
-            return Err(Diagnostic::reading(at, what).help(format!("take `{of}` out of `derive`")));
+            return Err(Diagnostic::reading(at, what).help(format!("remove `{of}` from `derive`")));
         }
         // Equal keys with different hashes are found or missed by chance.
         if of == "PartialEq" && own.traits.iter().any(|derived| &**derived == "Hash") {
             return Err(Diagnostic::unsupported(
                 at,
                 "`PartialEq` of your own beside a derived `Hash`",
-                "derive both, or take `Hash` out and use a `BTreeMap` or `BTreeSet`",
+                "derive both, or remove `Hash` and use a `BTreeMap` or `BTreeSet`",
             ));
         }
         own.traits.push(format!("impl {of}").into());
@@ -103,8 +104,9 @@ impl Declared<'_> {
         let number = match &variant.discriminant {
             None => before.last().map_or(0, |last| last.number + 1),
             Some(_) if item.variants.iter().any(|it| !it.fields.is_empty()) => {
-                let fault = Diagnostic::reading(at, "a number beside variants with fields isn't known here");
-                return Err(fault.help("write a function that gives the number"));
+                let fault =
+                    Diagnostic::reading(at, "a discriminant in an enum with fields isn't supported here");
+                return Err(fault.help("write a function that returns the number"));
             }
             Some((_, number)) => {
                 let (sign, size) = match number {
@@ -112,7 +114,7 @@ impl Declared<'_> {
                     size => (1, size),
                 };
                 let size = self.evaluate_length(size, &mut 0).map_err(|fault| {
-                    Diagnostic::reading(fault.at, "this number of a variant isn't known here")
+                    Diagnostic::reading(fault.at, "this discriminant isn't supported here")
                         .help("write it as a number")
                 });
                 sign * i128::from(size?)

@@ -50,7 +50,7 @@ impl Machine<'_> {
                 Ok(value) => Ok(Value::Int(value)),
                 Err(what) => {
                     let is_below = math == Math::Sub && !int.is_signed();
-                    let help = if is_below { "a number without a sign can't go below 0" } else { "" };
+                    let help = if is_below { "an unsigned number can't go below 0" } else { "" };
                     Err(Stop::Diagnostic(Box::new(Diagnostic::running(spot, what).help(help))))
                 }
             },

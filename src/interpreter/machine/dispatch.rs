@@ -46,7 +46,7 @@ impl Machine<'_> {
     ) -> Out {
         let world = &self.program.world;
         let Some(function) = world.functions.get(&(block.owner.clone(), name.into())) else {
-            return self.fail(at, format!("`{name}` of `{}` isn't known here", block.of));
+            return self.fail(at, format!("`{name}` of `{}` isn't supported here", block.of));
         };
         let start = self.stack.len();
         self.stack.extend(args);

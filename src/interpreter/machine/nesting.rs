@@ -20,7 +20,7 @@ impl Machine<'_> {
     pub(super) fn bounded(&mut self, made: Value, at: Spot) -> Out {
         let mut count = Count(0);
         if !count.value(&made, LEVELS) {
-            return self.full(at, format!("more than {LEVELS} iterators or closures hold one another"));
+            return self.full(at, format!("more than {LEVELS} iterators or closures are nested"));
         }
         self.pay(count.0 / PARTS_A_STEP, at).map(|()| made)
     }

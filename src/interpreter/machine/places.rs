@@ -13,7 +13,7 @@ impl Machine<'_> {
     pub(crate) fn count(&self, value: &Value, at: Spot) -> Out<usize> {
         match value.number().and_then(|count| usize::try_from(count).ok()) {
             Some(count) if count <= PARTS => Ok(count),
-            _ => self.full(at, format!("a list can have {PARTS} items here, and not {value}")),
+            _ => self.full(at, format!("a list can have at most {PARTS} items here, not {value}")),
         }
     }
 
@@ -87,7 +87,7 @@ impl Machine<'_> {
     pub(crate) fn part(&self, of: Place, part: usize) -> Out<Place> {
         match of.part(part) {
             Some(place) => Ok(place),
-            None => self.fail(Spot::default(), "a value is nested more deeply than can be followed here"),
+            None => self.fail(Spot::default(), "a value is nested more deeply than is allowed here"),
         }
     }
 

@@ -100,7 +100,8 @@ impl Machine<'_> {
     /// Stops if a `String` cannot have so many bytes.
     pub(crate) fn check_length(&self, bytes: usize) -> Out<()> {
         if bytes > MAX_STRING {
-            return self.full(Spot::default(), format!("a `String` can have {MAX_STRING} bytes here"));
+            return self
+                .full(Spot::default(), format!("a `String` can have at most {MAX_STRING} bytes here"));
         }
         Ok(())
     }

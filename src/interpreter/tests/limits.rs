@@ -54,7 +54,7 @@ fn all_that_a_text_lacks_is_told_at_once() {
         }
         #[test] fn unseen() { 1.0.sin(); }";
     let fault = Program::read(text).unwrap_err();
-    assert_eq!(fault.to_string(), "line 3: `static mut` isn't known here");
+    assert_eq!(fault.to_string(), "line 3: `static mut` isn't supported here");
     let named: Vec<&str> = fault.help.split(". Also ").map(|it| it.split(" isn't").next().unwrap()).collect();
     let expected = [
         "keep the value in a field of your struct",

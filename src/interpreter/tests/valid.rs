@@ -57,7 +57,7 @@ fn valid_rust_agrees_with_rustc_or_is_refused_as_unsupported() {
         });
         match (found, case.starts_with(UNSUPPORTED)) {
             (Ok(Ok(value)), false) if value == expected => {}
-            (Ok(Err(refusal)), true) if refusal.contains("known") && refusal.contains(" here") => {}
+            (Ok(Err(refusal)), true) if refusal.contains("supported") && refusal.contains(" here") => {}
             (found, _) => different.push(format!("{case}\n    rustc: {expected}, found: {:?}", found.ok())),
         }
     }

@@ -62,7 +62,9 @@ impl Build {
             let attributes = self.expand(brackets.stream().into_iter().collect());
             return match attributes.iter().all(|attribute| self.allows(attribute)) {
                 true => Ok(()),
-                false => Err(syn::Error::new(brackets.span(), "`#![cfg]` isn't known here, only `#[cfg]`")),
+                false => {
+                    Err(syn::Error::new(brackets.span(), "`#![cfg]` isn't supported here, only `#[cfg]`"))
+                }
             };
         }
         kept.push(match input.parse()? {
@@ -147,5 +149,5 @@ fn skip_element(input: ParseStream<'_>, within: Delimiter) -> syn::Result<()> {
     }
     // A mistake in an item or a statement is reported at its own place.
     input.fork().parse::<syn::Stmt>()?;
-    Err(input.error("`#[cfg]` before this isn't known here"))
+    Err(input.error("`#[cfg]` before this isn't supported here"))
 }

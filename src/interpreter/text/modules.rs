@@ -135,7 +135,7 @@ fn joined(path: impl IntoIterator<Item = TokenTree>) -> Vec<TokenTree> {
 fn ambiguous(at: proc_macro2::Span, name: &str) -> Error {
     Error::new(
         at,
-        format!("this `{name}` beside another module's isn't known here: give one of them another name"),
+        format!("this `{name}` beside another module's isn't supported here: give one of them another name"),
     )
 }
 

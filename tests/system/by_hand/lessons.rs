@@ -75,13 +75,13 @@ fn drops_mix_with_timed_acts() {
 #[test]
 fn a_wrong_act_is_refused_with_its_line_and_the_way_out() {
     for (set, why) in [
-        ("at 1 s explode", "is no act; write `at 1 s` and then"),
-        ("at 1 s crash at S1", "is no act"),
-        ("at noon crash S1", "is no time"),
+        ("at 1 s explode", "is not an act; write `at 1 s` and then"),
+        ("at 1 s crash at S1", "is not an act"),
+        ("at noon crash S1", "is not a time"),
         ("at 1 s crash S9", "there is no node \"S9\""),
         ("at 1 s restart S1", "S1 is not down"),
         ("at 1 s crash S1; at 2 s write at S1", "S1 is down; restart it first"),
-        ("at 1 s heal", "this changes no link"),
+        ("at 1 s heal", "this act changes no link"),
         ("at 7 s crash S1", "the run ends at"),
     ] {
         let refused = run(set).err().unwrap();
@@ -163,8 +163,8 @@ fn the_linter_knows_what_the_hand_controls_can_do() {
     let all = "by hand: write, timeout, cut";
     assert!(lint(format!("{SOLUTION}\n{all}")).contains("no problems"));
     for (lines, why) in [
-        (format!("{SOLUTION}\nby hand: write, cut"), "add `timeout` to a line `by hand:`"),
-        (format!("{}\n{all}", SOLUTION.replace("write at S1", "write 4 at S1")), "gives no number"),
+        (format!("{SOLUTION}\nby hand: write, cut"), "add `timeout` to a `by hand:` line"),
+        (format!("{}\n{all}", SOLUTION.replace("write at S1", "write 4 at S1")), "cannot pass a number"),
         (format!("{SOLUTION}\n{all}\nset: at 3 s crash S3"), "act after them"),
         (format!("{SOLUTION}\nby hand: read"), "choose from write, timeout, crash, pause, cut"),
     ] {

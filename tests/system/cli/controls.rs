@@ -74,6 +74,6 @@ fn no_output_holds_a_control_character_of_the_log() {
 #[test]
 fn an_endless_file_is_refused() {
     for args in [&["import", "/dev/zero"][..], &["judge", "/dev/zero"]] {
-        super::refused(args, &["/dev/zero", "bytes, and that is the most"]);
+        super::refused(args, &["/dev/zero", "bytes, which is the maximum"]);
     }
 }

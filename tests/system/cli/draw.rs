@@ -115,7 +115,7 @@ fn mistakes_are_told_one_a_line() {
     let lines: Vec<&str> = answer.err.lines().collect();
     assert_eq!(lines.len(), 2, "{}", answer.err);
     assert!(lines[0].contains("line 2, column 10: there is no lane \"carol\""), "{}", lines[0]);
-    assert!(lines[1].contains("line 3, column 5: behind a lane comes"), "{}", lines[1]);
+    assert!(lines[1].contains("line 3, column 5: a lane must be followed by"), "{}", lines[1]);
     // Nothing but messages is a figure as well.
     for (text, place) in [
         ("a -> b as q: when\nb -> a: reply\n", "line 1, column 1: no line says when"),

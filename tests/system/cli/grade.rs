@@ -63,7 +63,7 @@ fn the_built_in_course_is_graded_without_a_checkout_and_damaged_files_are_named(
         "{rows:?}"
     );
     assert_eq!((rows[1][2], rows[0].len()), ("", rows[2].len()));
-    for part in ["cut.txt: ", "photo.txt: it is no hand-in", "gone.txt: cannot be read", "3 of 4"] {
+    for part in ["cut.txt: ", "photo.txt: it is not a hand-in", "gone.txt: cannot be read", "3 of 4"] {
         assert!(answer.err.contains(part), "{part}: {}", answer.err);
     }
 }
@@ -211,7 +211,7 @@ fn class_zip() -> Vec<u8> {
 fn a_zip_is_graded_with_student_numbers_and_first_answers() {
     let folder = Folder::new("zip", &[THRUSTER, ("c.zip", &class_zip())]);
     let csv = folder.grade(&["c.zip", "--lessons", "lessons", "--csv"]);
-    assert_eq!(csv.err, "lightcone: c.zip/Bob Smith_105/essay.pdf: skipped, as it is no hand-in\n");
+    assert_eq!(csv.err, "lightcone: c.zip/Bob Smith_105/essay.pdf: skipped, as it is not a hand-in\n");
     let ends = |line: &str| {
         let cells: Vec<&str> = line.split(',').collect();
         [&cells[..3], &cells[cells.len() - 6..cells.len() - 2]]

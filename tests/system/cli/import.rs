@@ -141,7 +141,7 @@ fn a_log_is_written_for_others() {
 #[test]
 fn a_clock_of_an_unknown_shape_is_not_called_missing() {
     let log = file("nested", &"{\"host\":\"S\",\"clock\":[[[\"S\",\"1\"],1]]}\n".repeat(2));
-    refused(&["import", &log], &["line 1", "is no vector clock; one looks like"]);
+    refused(&["import", &log], &["line 1", "is not a vector clock; expected the form"]);
 }
 
 #[test]
@@ -155,7 +155,7 @@ fn matrix_clocks_are_refused_as_such() {
     for log in
         [lines(three), lines(two), lines(three).replace(", 0", " 0").replace(", 1", " 1"), objects(three)]
     {
-        refused(&["import", &file("matrix", &log)], &["matrix clocks are not read", "the row"]);
+        refused(&["import", &file("matrix", &log)], &["matrix clocks are not supported", "the row"]);
     }
     // The rows that the advice asks for, and pairs of host and count in the shape of a matrix.
     for clocks in [["[1, 0, 0]", "[1, 1, 0]"], ["[[0, 1], [1, 0]]", "[[0, 1], [1, 1]]"]] {

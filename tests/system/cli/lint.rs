@@ -40,7 +40,10 @@ fn a_site_is_linted_by_file_by_folder_and_by_list() {
 
     write("lessons/week-3.md", b"PK\x03\x04\x00\x00word");
     let (status, out) = lint("", &[]);
-    assert!(status == 1 && out.contains("has the same id, week-3") && out.contains("is no text"), "{out}");
+    assert!(
+        status == 1 && out.contains("has the same id, week-3") && out.contains("is not a text file"),
+        "{out}"
+    );
     assert!(out.ends_with("in all: 3 errors, 1 warning\n"), "{out}");
 
     write("lessons/Ghost.md", text.as_bytes());

@@ -86,7 +86,7 @@ fn options_that_contradict_one_another_are_refused() {
 fn a_broken_link_is_refused_with_a_reason() {
     for (link, why) in [
         ("", "--link"),
-        ("crossed-letters", "not a link"),
+        ("crossed-letters", "not a Lightcone link"),
         ("https://example.org/#v3:AAAA", "newer"),
         ("#v1:", "damaged"),
         ("#v1:%%%", "damaged"),

@@ -33,8 +33,8 @@ fn mistakes_in_names_and_cuts_have_a_place_and_a_way_out() {
     for (last, column, advice) in [
         ("b [x]", 4, "another name"),
         ("b [y", 5, "in brackets"),
-        ("b [y] begins work", 4, "no event"),
-        ("a -x b [y]", 6, "where it `receives`"),
+        ("b [y] begins work", 4, "not an event"),
+        ("a -x b [y]", 6, "on the `receives` line"),
         ("cut C a 1", 7, "`cut C: P 2, Q 1`"),
         ("cut C: a 2", 8, "0 to 1"),
         ("cut C: z 1", 8, "one of a, b"),

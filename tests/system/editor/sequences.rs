@@ -189,12 +189,15 @@ fn a_diagram_is_found_however_it_is_wrapped_and_is_never_a_log() {
             "lanes Shop, Depot, Van | Shop -> Depot: Send parcel | Depot -> Van: Deliver parcel [1,1,0]";
         assert_eq!(translation(&text), meant, "{text}");
         let refusal = import(text.as_bytes(), &Options::default()).expect_err(&text).0;
-        assert!(refusal.contains("and no log"), "{refusal}");
+        assert!(refusal.contains("diagram, not a log"), "{refusal}");
     }
     assert!(import(body.replace("activate Depot\n", "").as_bytes(), &Options::default()).is_err());
     let figure = "Shop -> Depot: Send parcel\nDepot -> Van: Deliver parcel\nVan -> Shop: done";
     assert!(
-        import(figure.as_bytes(), &Options::default()).expect_err(figure).0.contains("a figure in words")
+        import(figure.as_bytes(), &Options::default())
+            .expect_err(figure)
+            .0
+            .contains("the source of a figure")
     );
     let mention = "a {\"a\":1}\nsequenceDiagram\nb {\"a\":1, \"b\":1}\nreads\n";
     assert!(import(mention.as_bytes(), &Options::default()).is_ok());
@@ -206,7 +209,7 @@ fn mistakes_and_other_kinds_are_refused_by_their_line() {
     for (text, line, says) in [
         (mermaid("A->>B: x\nA=>B: y"), 3, "`A->>B: text`"),
         (mermaid("A->>B: x\nalt a\nelse b"), 3, "“alt a” is not closed"),
-        (mermaid("A->>B: x\nend"), 3, "is in no block"),
+        (mermaid("A->>B: x\nend"), 3, "is outside any block"),
         (mermaid(""), 1, "no participant"),
         (mermaid(&crowd), 66, "more than 64"),
         (plantuml("A -> B\nnote left\nA -> B"), 4, "`end note`"),

@@ -243,13 +243,13 @@ fn a_problem_made_from_a_figure_is_a_lesson_that_marks_any_learners_stamps() {
 fn the_linter_names_the_line_of_a_mistake_in_a_problem() {
     let figure = format!("```figure\n{FIGURE}\n```");
     for (keys, rest, wanted) in [
-        ("kind: vectr", "", "line 6: error: \"vectr\" is no kind"),
+        ("kind: vectr", "", "line 6: error: \"vectr\" is not a known kind"),
         ("size: small", "", "line 6: error: the problem has no kind"),
-        ("kind: cut\nseed: -1", "", "line 7: error: \"-1\" is no seed"),
-        ("kind: cut\nkind: cut", "", "line 7: error: `kind` stands twice"),
-        ("kind: cut\nask: C", "", "line 7: error: `ask` is about your own figure"),
-        ("kind: cut\nsize: small", &figure, "line 7: error: a problem on your own figure has no size"),
-        ("kind: cut", "```run\nuntil: the end\n```", "line 8: error: a step with a problem has no room"),
+        ("kind: cut\nseed: -1", "", "line 7: error: \"-1\" is not a seed"),
+        ("kind: cut\nkind: cut", "", "line 7: error: `kind` appears twice"),
+        ("kind: cut\nask: C", "", "line 7: error: `ask` needs a figure of your own"),
+        ("kind: cut\nsize: small", &figure, "line 7: error: a problem on your own figure takes no size"),
+        ("kind: cut", "```run\nuntil: the end\n```", "line 8: error: a step with a problem cannot also have"),
         ("kind: relation\nask: before z", &figure, "line 5: error:"),
         ("kind: vector", &figure.replace("Q [d]", "R [d]"), "line 12: error: there is no lane"),
     ] {

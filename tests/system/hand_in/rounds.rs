@@ -181,7 +181,7 @@ fn the_command_line_grades_a_listed_puzzle_and_prints_each_written_fix() {
 fn a_round_that_does_not_fit_its_puzzle_is_refused_with_the_way_out() {
     let text = text_of("puzzle-oven-fix");
     for (old, new, why) in [
-        ("round: fix", "round: mend", "is no round"),
+        ("round: fix", "round: mend", "is not a round"),
         ("round: fix", "round: patch", "add `patch:`"),
         ("round: fix", "round: write", "add a `goal` block"),
         ("round: fix", "round: fix\npar: 2", "only prose"),

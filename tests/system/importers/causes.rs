@@ -239,7 +239,7 @@ fn lamports_clocks_are_held_against_the_messages() {
     assert!(errors[0].says.contains("should say 5 or more"), "{errors:?}");
     let alone = "{\"node\":\"a\",\"clock\":4}\n{\"node\":\"b\",\"clock\":5}";
     let bad = import(alone.as_bytes(), &Options::default()).expect_err("nothing tells causes").0;
-    assert!(bad.contains("as Lamport's is"), "{bad}");
+    assert!(bad.contains("like a Lamport clock"), "{bad}");
 }
 
 #[test]

@@ -77,11 +77,11 @@ fn missing(short: &str, expected: &[(u32, &str)]) {
 #[test]
 fn a_part_of_a_log_is_a_log() {
     missing("a a1; a a3; a a4", &[(2, "from 1 (line 1) to 3")]);
-    missing("a a2; a a3", &[(1, "counts 2: those before it")]);
+    missing("a a2; a a3", &[(1, "has the count 2: its earlier events")]);
     missing("a a1; a a3; b b1 a2", &[(2, "from 1 (line 1) to 3")]);
     missing("a a1; a a2 z1; a a3 z4; b b1 a2 z2", &[(2, "\"z\", which has no event")]);
     // One whose last events are missing, beside one that is not there at all.
-    missing("a a1 z1; b b1 a5", &[(1, "\"z\""), (2, "no event beyond 1")]);
+    missing("a a1 z1; b b1 a5", &[(1, "\"z\""), (2, "no event of that host beyond 1")]);
     let found = report(&log("a a2; b b3 a2; a a5; b b7 a2"));
     assert_eq!((found.ordered_pairs, found.concurrent_pairs), (4, 2));
 }
@@ -119,7 +119,10 @@ fn counts_that_stand_still_or_fall_are_not_monotone() {
 
 #[test]
 fn what_a_cause_knew_must_be_known() {
-    check("a a1; b b1 a1; c c1 b1", &[(3, "intransitive", "\"b\":1 (line 3), which knew more of others")]);
+    check(
+        "a a1; b b1 a1; c c1 b1",
+        &[(3, "intransitive", "\"b\":1 (line 3), whose clock is higher for other hosts")],
+    );
     check("a a1; b b1 a1; c c1 b1", &[(3, "intransitive", "\"a\":1 or more")]);
     check("a a1; a a2; b b1 a2; c c1 b1 a1", &[(4, "intransitive", "says \"a\":1")]);
     // The effects of what is told are not told again.
@@ -186,7 +189,7 @@ fn a_number_that_contradicts_several_clocks_is_one_error() {
 
 #[test]
 fn the_last_lines_of_a_host_may_be_missing() {
-    missing("a a1; b b1 a2", &[(2, "no event beyond 1")]);
+    missing("a a1; b b1 a2", &[(2, "no event of that host beyond 1")]);
     missing("a a1; b b1 a50; b b2 a60", &[(2, "counts 50"), (3, "counts 60")]);
     check("a a1; a a2; b b1 a2; b b2 a2; b b3 a5", &[(5, "too-much", "which has only 2")]);
     // Here they are not: whoever knows of b's event would know of them.

@@ -183,8 +183,8 @@ fn objects_that_are_no_events_are_listed() {
         .collect();
     assert_eq!(told.iter().map(|(line, _)| *line).collect::<Vec<_>>(), [2, 3, 6]);
     assert!(told[0].1.contains("no field of the host"), "{told:?}");
-    assert!(told[1].1.contains("no JSON object"), "{told:?}");
-    assert!(told[2].1.contains("no vector clock"), "{told:?}");
+    assert!(told[1].1.contains("not a JSON object"), "{told:?}");
+    assert!(told[2].1.contains("not a vector clock"), "{told:?}");
     let array = "[{\"host\":\"a\",\"clock\":{\"a\":1}},\n7,\n{\"node\":\"a\",\"vc\":{\"a\":2}}]";
     let found = story("ndjson", array);
     assert_eq!((found.format, found.executions[0].trace.len()), ("json", 2));
@@ -389,13 +389,10 @@ fn tables_are_read_as_spreadsheets_save_them() {
 fn what_is_no_log_is_refused_for_what_it_is() {
     for (text, expected) in [
         ("", "is empty"),
-        ("<!doctype html>\n<p>a {\"a\":1}</p>\n", "no log"),
+        ("<!doctype html>\n<p>a {\"a\":1}</p>\n", "not a log"),
         ("let a = clock(1);\nassert_eq!(a, [1, 2]);\n", "the source of a program"),
         ("name,age\nAnn,30\nBen,25\n", "line 1, \"name,age\", holds no vector clock"),
-        (
-            "It writes\n\n    a {\"a\":1}\n    sends\n\nand so on.\nMore.\n",
-            "line 3 alone looks like an event",
-        ),
+        ("It writes\n\n    a {\"a\":1}\n    sends\n\nand so on.\nMore.\n", "only line 3 looks like an event"),
         ("{\"name\":\"x\",\"version\":\"1\"}", "its fields are name, version"),
     ] {
         let bad = import(text.as_bytes(), &Options::default()).expect_err("no log").0;
@@ -433,7 +430,7 @@ fn rows_of_numbers_are_no_clocks() {
         "A (1, 2)\nB (3, 4)\n",
     ] {
         let why = import(log.as_bytes(), &Options::default()).expect_err(log).0;
-        assert!(why.contains("no place in it counts the events of one host"), "{why}");
+        assert!(why.contains("no position in it counts the events of one host"), "{why}");
     }
     for (log, messages) in [
         ("P1 [1, 0] sends\nP2 [1, 1] hears\n", 1),

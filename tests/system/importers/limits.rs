@@ -18,7 +18,7 @@ fn the_table_of_the_manual_has_every_limit_as_it_is() {
         ("bytes of one line", MAX_LINE_BYTES),
         ("events of an execution", MAX_EVENTS),
         ("hosts of an execution", MAX_HOSTS),
-        ("hosts times messages", MAX_HOSTS_BY_MESSAGES),
+        ("hosts multiplied by messages", MAX_HOSTS_BY_MESSAGES),
         ("executions", MAX_EXECUTIONS),
         ("columns", MAX_COLUMNS),
         ("lines of a log whose messages", MAX_WORDED_LINES),

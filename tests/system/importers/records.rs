@@ -156,9 +156,9 @@ fn a_record_that_contradicts_itself_is_refused_with_the_place() {
     let check = |from, to, expected| super::assert_refused(&text, (from, to), expected);
     check("\"kind\":\"non-monotone\"", "\"kind\":\"hole\"", "line 1: log: unknown variant `hole`");
     check("\"now_ns\":", "\"then_ns\":", "log: missing field `now_ns`");
-    check("\"received\":[0,", "\"received\":[1,", "the causes are");
+    check("\"received\":[0,", "\"received\":[1,", "imply the causes");
     check("\"received\":[0,1]", "\"received\":[0,9]", "message 9 is not in the table of messages");
-    check("\"sent\":1", "\"sent\":0", "message 1 is said to be sent here");
+    check("\"sent\":1", "\"sent\":0", "message 1 is listed as sent here");
 }
 
 #[test]

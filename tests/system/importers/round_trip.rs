@@ -225,7 +225,7 @@ fn an_exported_run_that_contradicts_itself_is_refused_with_the_place() {
     let check = |from, to, expected| super::assert_refused(&text, (from, to), expected);
     check("\"events\":[{\"id\":0", "\"events\":[{\"id\":1", "events[0]: the id is 1");
     check("\"kind\":\"receive\"", "\"kind\":\"perceive\"", "there is no kind \"perceive\"");
-    check("\"causes\":[]", "\"causes\":[0]", "the causes are []");
+    check("\"causes\":[]", "\"causes\":[0]", "imply the causes []");
     check("\"events\":[", "\"happenings\":[", "no table `events`");
     check("\"sent\":0", "\"sent\":2", "messages[1]: it was sent before");
     check("\"sent\":0", "\"sent\":null", "events[0]: it sends a message");

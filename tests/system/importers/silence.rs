@@ -57,7 +57,7 @@ fn what_is_ambiguous_or_left_out_is_named_with_its_line() {
             "3: the time \"2023-02-29 10:00:01\" cannot be read",
         ),
         (table(["1.5", "soon"]), "3: the time \"soon\" cannot be read"),
-        (good.clone() + "k3;oven;3;a;b;k2\n", "4: the row has more cells than the head"),
+        (good.clone() + "k3;oven;3;a;b;k2\n", "4: the row has more cells than the header"),
         (good.clone() + "k3;oven;3;\"open;k2\nk4;mill;4;x;k3\n", "4: a quote is never closed"),
         (good.clone() + "k3;oven;;x;\nk4;oven;1;y;\n", "4: this event has no time"),
         ("id,host,parent,host\n1,a,,x\n2,b,1,y\n".to_owned(), "1: two columns are called \"host\""),

@@ -37,7 +37,7 @@ fn lines_of_loki_are_read_as_if_they_stood_alone() {
     let wrong = report(&answer("{\"clock\":{\"web\":1}}", "{\"clock\":{\"web\":5,\"cart\":1}}"));
     assert_eq!(wrong.errors.iter().map(|error| error.line).collect::<Vec<_>>(), [2]);
     let bad = import(answer("started", "started").as_bytes(), &Options::default()).expect_err("no causes").0;
-    assert!(bad.contains("an answer of Loki"), "{bad}");
+    assert!(bad.contains("a response from Loki"), "{bad}");
 }
 
 #[test]
@@ -99,7 +99,7 @@ fn flows_between_threads_are_messages() {
     }
     let without = flow.replace("\"s\"", "\"n\"").replace("\"f\"", "\"n\"") + "]";
     let bad = import(without.as_bytes(), &Options::default()).expect_err("no flows").0;
-    assert!(bad.contains("a trace of Chrome") && bad.contains("flow events"), "{bad}");
+    assert!(bad.contains("a Chrome trace") && bad.contains("flow events"), "{bad}");
 }
 
 #[test]
@@ -117,7 +117,7 @@ fn what_has_a_name_is_refused_by_it() {
         ("services:\n  web:\n    image: nginx\n    ports:\n      - \"80:80\"\n", "YAML"),
         ("- host: a\n  clock: {a: 1}\n- host: b\n  clock: {a: 1, b: 1}\n", "YAML"),
         ("sequenceDiagram\n    A->>B: hello\n", "Mermaid"),
-        ("a -> b: hello\nb -> a: hi\n", "figure in words"),
+        ("a -> b: hello\nb -> a: hi\n", "source of a figure"),
         (
             "TLC2 Version 2.18\nModel checking completed. No error has been found.\n3 states generated.\n",
             "TLC found no error",

@@ -260,7 +260,7 @@ fn files_of_one_name_are_called_after_their_folders() {
 fn an_id_for_a_whole_piece_of_work_tells_no_causes() {
     let log = "{\"service\":\"a\",\"correlation_id\":\"c\",\"message\":\"loads\"}\n{\"service\":\"b\",\"correlation_id\":\"c\",\"message\":\"done\"}\n";
     let why = refused(log);
-    assert!(why.contains("tells what belongs together"), "{why}");
+    assert!(why.contains("groups related events"), "{why}");
     let why = refused(
         r#"{"resourceLogs":[{"resource":{"attributes":[]},"scopeLogs":[{"logRecords":[{"traceId":"5b"}]}]}]}"#,
     );

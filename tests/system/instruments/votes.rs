@@ -108,7 +108,7 @@ fn wrong_settings_and_plans_name_the_way_out() {
         ("set: at Vega talks with both faces", "`at 1 s A talks with`"),
         ("set: at 9 s Vega talks with both faces", "act earlier"),
         ("set: Rigel is the traitor", "choose one of Draco"),
-        ("set: Vega, Lyra are the traitors", "header has traitors: 1"),
+        ("set: Vega, Lyra are the traitors", "header, which declares 1"),
         // An honest primary tells one story.
         ("set: Lyra is the traitor", "never"),
     ] {

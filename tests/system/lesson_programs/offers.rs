@@ -45,7 +45,7 @@ fn the_linter_wants_exactly_the_marked_lines_to_pass() {
         ("[ ] self.count = number.max(self.count);".to_owned(), Some("this line passes")),
         ("[ ] self.cuont = 1;".to_owned(), Some("does not run")),
         (format!("[ ] {RIGHT}"), Some("offered twice")),
-        (format!("[ ] {WRONG}"), Some("has this line already")),
+        (format!("[ ] {WRONG}"), Some("already has this line")),
         (IDLE.to_owned(), Some("begin a line")),
     ] {
         let (text, first) = offering(&[format!("[x] {RIGHT}"), line.clone()]);

@@ -366,10 +366,10 @@ fn a_caption_about_harm_that_was_avoided_is_not_red_beside_another_breach() {
 fn the_linter_refuses_other_runs_and_warns_of_a_caption_that_is_never_shown_or_too_long() {
     let long = format!("caption if burns-once breaks: {}", "word ".repeat(19));
     for (line, says) in [
-        ("caption if burns-once holds if thruster.lost = nothing: No.", "is about another run"),
+        ("caption if burns-once holds if thruster.lost = nothing: No.", "refers to another run"),
         (
             "caption if burns-once breaks; alike at G with seed = 2; thruster.window = 2: No.",
-            "is about another run",
+            "refers to another run",
         ),
         ("caption: No.", "needs a condition"),
         ("caption if burns-once breaks:", "has no text"),

@@ -156,7 +156,7 @@ fn the_linter_reports_an_ending_on_no_earlier_picture() {
     let said = |text: &str| lesson_file::lint("burns.md", text).to_string();
     for id in ["nothing", "summary", ""] {
         let wanted = format!(
-            "line {line}: error: {id:?} is no earlier step with a run or a figure; choose one of ask, mend, figure, letters"
+            "line {line}: error: {id:?} is not an earlier step with a run or a figure; choose one of ask, mend, figure, letters"
         );
         let report = said(&text(&format!("ends on: {id}")));
         assert!(report.contains(&wanted), "{report}");
@@ -164,9 +164,9 @@ fn the_linter_reports_an_ending_on_no_earlier_picture() {
     assert!(!lesson_file::lint("burns.md", &text("ends on: mend")).has_errors());
     assert!(said(&text("ends on: ask\nends on: mend")).contains("leave one `ends on` out"));
     let with_prose = text("ends on: prose").replace("## Retries", "## Prose {#prose}\n\n## Retries");
-    assert!(said(&with_prose).contains("\"prose\" is no earlier step"));
+    assert!(said(&with_prose).contains("\"prose\" is not an earlier step"));
     let with_run = text("ends on: ask") + "\n```run\nuntil: the end\n```\n";
-    assert!(said(&with_run).contains("has no run and no answers of its own"));
+    assert!(said(&with_run).contains("cannot have a run or answers of its own"));
 }
 
 #[test]
@@ -175,7 +175,7 @@ fn only_the_summary_shows_its_board_and_the_linter_reports_an_unknown_one() {
     let board = |step| screen::board(&at(&lesson, step, true)).map(|view| view.board);
     assert_eq!([0, lesson.staging.len() - 1].map(board), [None, Some("choices")]);
     let report = lesson_file::lint("burns.md", &text("ends on: ask\nboard: choices")).to_string();
-    assert!(report.contains("\"choices\" is no board"), "{report}");
+    assert!(report.contains("\"choices\" is not a board"), "{report}");
 }
 
 pub fn every_lesson_ends_on_the_run_and_caption_of_its_step(lesson: &Walked) -> Vec<String> {

@@ -288,7 +288,7 @@ fn a_steps_harm_replaces_the_scenes_and_the_linter_finds_what_cannot_be_marked()
     assert_eq!((model.name(model.trace().node(mark.event)), mark.is_failure()), ("G", true));
     for (line, says) in [
         ("harm: down = crash at S", "has no such event"),
-        ("about: receive at S\nasked at: send at G", "has not happened when the step asks"),
+        ("about: receive at S\nasked at: send at G", "has not happened when the question is asked"),
         ("about: Vgea", "there is no node"),
     ] {
         let report = lesson_file::lint("own.md", &one_step(&format!("until: the end\n{line}")));

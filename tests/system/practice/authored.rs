@@ -108,8 +108,8 @@ fn the_linter_names_what_a_problem_refuses_or_leaves_out_as_it_is_written() {
         ("vector", "P -> Q\nQ crashes", "and not “crash”"),
         ("lamport", "P @5 -> Q", "and not “@5”"),
         ("vector", "P -> Q as m\nQ receives m\nQ delivers m", "and not “delivers m”"),
-        ("vector", "P begins lease\nP -> Q", "the stretch “lease”"),
-        ("vector", "P -> Q: b", "line 6: warning: The problem letters an event “b”"),
+        ("vector", "P begins lease\nP -> Q", "the interval “lease”"),
+        ("vector", "P -> Q: b", "line 6: warning: The problem labels an event “b”"),
         ("vector", "P [e1] -> Q [e2]: b\nQ does", "no problems"),
     ] {
         let report = lint(kind, figure);

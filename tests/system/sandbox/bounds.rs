@@ -28,7 +28,7 @@ fn a_run_that_exceeds_a_bound_stops_with_a_sentence_and_a_line() {
     let busy = "for i in 0..9000 { self.count += i; } net.timer(name, 1);";
     let cases = [
         (text("loop {}", "", "", ""), 6, "100000 steps"),
-        (text("down(0);", "", "", "fn down(n: u64) -> u64 { down(n + 1) + 1 }"), 10, "within itself"),
+        (text("down(0);", "", "", "fn down(n: u64) -> u64 { down(n + 1) + 1 }"), 10, "recurses more than"),
         (text(ping, "", ping, ""), 8, "10,000 events"),
         (text(tick, "net.timer(name, 0);", "", ""), 7, "10,000 events"),
         (text("for _ in 0..500 { net.send(0, Message::Ping); }", "", "", ""), 6, "more than 200 messages"),
@@ -37,7 +37,7 @@ fn a_run_that_exceeds_a_bound_stops_with_a_sentence_and_a_line() {
         (text(tick, busy, "", ""), 7, "10,000,000 steps"),
         (text("", "", "", "fn always(_: &[Node]) { loop {} }"), 10, "100000 steps"),
         (text("net.send(3, Message::Ping);", "", "", ""), 6, "there is no node 3"),
-        (text("let mut it = (0..3).skip(0); loop { it = it.skip(0); }", "", "", ""), 6, "hold one another"),
+        (text("let mut it = (0..3).skip(0); loop { it = it.skip(0); }", "", "", ""), 6, "are nested"),
         (text("let mut it = (0..3).skip(0); loop { it = it.cycle(); }", "", "", ""), 6, "100000 steps"),
         (text("net.random(0);", "", "", ""), 6, "no number is below 0"),
         (text("self.count -= 1;", "", "", ""), 6, "overflow"),

@@ -136,7 +136,7 @@ fn another_seed_is_compared_and_what_cannot_be_is_refused_in_a_sentence() {
     assert!(view(&model).counts.iter().sum::<usize>() > 0, "{}", view(&model).says);
     let elsewhere = letters().link().write();
     for (text, says) in
-        [(elsewhere.as_str(), "Two runs of one scene"), ("-3", "whole number"), ("#v1:zz", "damaged")]
+        [(elsewhere.as_str(), "Only runs of the same scene"), ("-3", "whole number"), ("#v1:zz", "damaged")]
     {
         model.update(Msg::Compare(Comparing::With(CompareTarget::Written(text.to_owned()))));
         assert!(model.status.contains(says), "{text}: {}", model.status);

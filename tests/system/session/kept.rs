@@ -80,7 +80,7 @@ fn a_link_beyond_the_end_opens_at_the_end_and_says_so() {
     link.position.turn += 1_000;
     let opened = Model::open(Link::parse(&link.write()).expect("a link"));
     assert!(
-        opened.notices.iter().any(|notice| notice.text.contains("ends before the place")),
+        opened.notices.iter().any(|notice| notice.text.contains("ends before the turn")),
         "{:?}",
         opened.notices
     );
@@ -111,6 +111,10 @@ fn a_link_that_would_compute_for_hours_waits_and_says_so() {
     while model.is_moving() {
         model.update(Msg::Tick { passed: Duration::ZERO, turns_most: 2_000 });
     }
-    assert!(model.notices.iter().any(|notice| notice.text.contains("It waits here")), "{:?}", model.notices);
+    assert!(
+        model.notices.iter().any(|notice| notice.text.contains("It is paused here")),
+        "{:?}",
+        model.notices
+    );
     assert!(model.trace().len() < 150_000, "{} events", model.trace().len());
 }

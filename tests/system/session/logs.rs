@@ -256,8 +256,8 @@ fn two_executions_of_a_log_are_compared_as_two_runs_are() {
     assert_eq!(model.others().len(), 1);
     for (against, why) in [
         (CompareTarget::Execution(7), "no such execution"),
-        (CompareTarget::Written("8".to_owned()), "only another execution"),
-        (CompareTarget::Seeds, "only another execution"),
+        (CompareTarget::Written("8".to_owned()), "only be compared with another of its executions"),
+        (CompareTarget::Seeds, "only be compared with another of its executions"),
     ] {
         model.update(Msg::Compare(Comparing::With(against)));
         assert!(model.status.contains(why), "{}", model.status);

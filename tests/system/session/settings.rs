@@ -94,7 +94,7 @@ fn the_selected_event_is_found_again_and_what_a_hand_did_is_done_again() {
     assert_eq!(model.trace().message(found).map(|m| model.trace().message_ref(m, 0)), Some(letter.name));
     let message = model.trace().message(found).expect("a letter");
     assert_eq!(model.trace().state(message), MessageState::Lost, "{}", model.status);
-    assert!(!model.status.contains("not done again"), "{}", model.status);
+    assert!(!model.status.contains("could not be replayed"), "{}", model.status);
 }
 
 #[test]
@@ -111,7 +111,7 @@ fn what_cannot_be_done_again_is_said() {
             dials: [("reliable.loss".to_owned(), 1_000_000)].into(),
         },
     ));
-    assert!(model.status.contains("is not done again: message 2"), "{}", model.status);
+    assert!(model.status.contains("could not be replayed: message 2"), "{}", model.status);
 }
 
 #[test]

@@ -91,12 +91,12 @@ fn a_link_that_shows_runs_that_cannot_be_is_refused() {
         with(&mut model, CompareTarget::Written((100 + seed).to_string()));
     }
     assert_eq!(model.others().len(), MAX_BESIDE);
-    assert!(model.status.contains("room for no more"), "{}", model.status);
+    assert!(model.status.contains("which is the maximum"), "{}", model.status);
     let mut link = model.link();
     let first = link.view.beside.rivals[0].clone();
     link.view.beside.rivals.push(first.clone());
     let refused = Link::parse(&link.write()).expect_err("six beside it are too many").to_string();
-    assert!(refused.contains("5 is the most"), "{refused}");
+    assert!(refused.contains("the limit is 5"), "{refused}");
     let mut named = (*first).clone();
     named.name = "x".repeat(500);
     link.view.beside.rivals = vec![named.into()];

@@ -89,7 +89,7 @@ fn a_goal_may_be_about_every_end_or_about_what_follows_a_state() {
         (format!("after: {second}\nnever: {first}"), ""),
         (format!("after: {first}\nnever: {second}"), "a run breaks this fix"),
         (format!("after: nodes[1].cost > 0\nnever: {second}"), "cost"),
-        (format!("after: {first}\nreach: {second}"), "only with `never:`"),
+        (format!("after: {first}\nreach: {second}"), "only be used with `never:`"),
     ] {
         let goal = format!("```goal\nsay: A goal.\nelse: It is missed.\n{keys}\n```\n\n```variation");
         let report = lesson_file::lint("p.md", &with(&text, "```variation", &goal));

@@ -10,7 +10,7 @@ use crate::lesson::settings::find_dial;
 use crate::scenes::RunSpec;
 
 const FORMS: &str =
-    "write `\"timeout\" at G`, perhaps with `until EVENT` and `turns DIAL`, or `from EVENT for 2 s`";
+    "write `\"timeout\" at G`, optionally with `until EVENT` and `turns DIAL`, or `from EVENT for 2 s`";
 
 /// Which timeouts are drawn.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -52,7 +52,7 @@ impl FuseSpec {
         let (text, until) = split_off(text, " until ");
         let pick = |event: &str| {
             reader.pick(event).map_err(|why| match why.contains("names no event") {
-                true => format!("{line:?} is no fuse; {FORMS}"),
+                true => format!("{line:?} is not a valid `fuse`; {FORMS}"),
                 false => why,
             })
         };
@@ -66,7 +66,7 @@ impl FuseSpec {
         if let Some(name) = dial
             && find_dial(run, name)?.unit != Unit::Nanos
         {
-            return Err(format!("{name} is no length of time; name the dial that sets this timeout"));
+            return Err(format!("{name} is not a duration; name the dial that sets this timeout"));
         }
         Ok(Self { start, until: until.map(pick).transpose()?, dial: dial.map(str::to_owned) })
     }

@@ -72,10 +72,10 @@ impl OutcomeSpec {
         }
         match (&spec.measure, &spec.target) {
             (Some(_), None) if spec.good.is_some() || spec.bad.is_some() || spec.too_few.is_some() => {
-                Err("nothing says which value is good; add `should be`, `at most` or `at least`".to_owned())
+                Err("the outcome has no target value; add `should be`, `at most` or `at least`".to_owned())
             }
             (None, target) if target.is_some() || spec.good.is_some() && spec.bad.is_some() => {
-                Err("`outcome if` has no target; end it with either `good` or `bad`".to_owned())
+                Err("`outcome if` takes no target; end it with either `good` or `bad`".to_owned())
             }
             _ => Ok(spec),
         }
@@ -86,7 +86,7 @@ impl OutcomeSpec {
         match name {
             "icon" => self.icon = Some(super::icon(value)?),
             "should be" | "at most" | "at least" if self.target.is_some() => {
-                return Err(format!("an outcome has one target; leave out `{name}`"));
+                return Err(format!("an outcome can have only one target; leave out `{name}`"));
             }
             "should be" => self.target = Some((reader.measure(value)?, &[Equal])),
             "at most" => self.target = Some((reader.measure(value)?, &[Less, Equal])),
@@ -96,7 +96,7 @@ impl OutcomeSpec {
             "too few" => self.too_few = Some(reader.said(value)?),
             _ => {
                 let advice = nearest::advice(name, &nearest::plain(&OPTIONS));
-                return Err(format!("{name:?} is no option of an outcome; {advice}"));
+                return Err(format!("{name:?} is not an option of an outcome; {advice}"));
             }
         }
         Ok(())

@@ -27,7 +27,7 @@ impl Twins {
             .find_map(|&(place, key, title)| Some((place, key.strip_prefix("twin with ")?, title)));
         let is_pair = lines.len() == 2 && lines.iter().all(|(.., title)| !title.is_empty());
         let Some((own, (place, with, title))) = own.zip(other).filter(|_| is_pair) else {
-            let why = "twins take two lines; write `twin: TITLE` for the step's run, and `twin with SETTINGS: TITLE` for the other";
+            let why = "twin runs need two lines; write `twin: TITLE` for the step's run, and `twin with SETTINGS: TITLE` for the other";
             return Err((lines[0].0, why.to_owned()));
         };
         let twins = Self {

@@ -24,7 +24,8 @@ impl Check<'_> {
             if !runs().any(|run| spec.find(&run, to).iter().any(|fuse| from < fuse.due)) {
                 self.warn(
                     line,
-                    "no run of the step lights this fuse in its window; check the timer's name and node",
+                    "no run of the step starts this fuse's timer within the step's window; check the \
+                     timer's name and node",
                 );
             }
         }
@@ -51,7 +52,7 @@ impl Check<'_> {
             Some((trace.hash(), Vec::from_iter(trace.events().map(|event| trace.label(event)))))
         };
         if own.iter().all(|run| seen(run) == seen(&twins.of(run))) {
-            self.warn(line, "the twins are the same run; write their difference behind `with`");
+            self.warn(line, "the twin runs are identical; write the settings that differ after `with`");
         }
         if twins.titles.iter().any(|title| title.chars().count() > MAX_TITLE) {
             self.warn(

@@ -49,11 +49,12 @@ impl Check<'_> {
             sentence.html(&evidence).split(['<', '>']).step_by(2).map(|text| text.chars().count()).sum();
         if length > MAX_LENGTH {
             let why = format!(
-                "the sentence has {length} characters and may have {MAX_LENGTH}; make two beats of it"
+                "the sentence has {length} characters, but the limit is {MAX_LENGTH}; split it into two \
+                 beats"
             );
             self.warn(beat.line, &why);
         }
-        let why = "a measure in braces names an event or field that the run does not have by then";
+        let why = "a measure in braces names an event or field that the run does not have at that point";
         if sentence.is_known(&evidence) { Ok(()) } else { Err(why.to_owned()) }
     }
 }

@@ -27,7 +27,7 @@ impl Check<'_> {
                 None => self.warn(*line, "this caption holds in none of the step's runs, so it is never shown; check its conditions and its measures in braces"),
                 Some(length) if length > MAX_CHARACTERS => self.warn(
                     *line,
-                    &format!("the caption has {length} characters, and the stage has room for {MAX_CHARACTERS}; shorten it"),
+                    &format!("the caption has {length} characters, but the stage has room for {MAX_CHARACTERS}; shorten it"),
                 ),
                 Some(_) => {}
             }

@@ -29,14 +29,14 @@ pub fn lint_challenges(staged: &StagedLesson, submit: &dyn Fn(&RunSpec) -> Outco
             continue;
         };
         if matches!(submit(&challenge.given), Outcome::Passed(_)) {
-            let text = "the starting program passes, so the learner has nothing to do; \
-                        take a part of the solution out, or allow more faults in `// faults:`";
+            let text = "the starting program passes, so the learner has nothing to do; remove part of the \
+             solution, or allow more faults in `// faults:`";
             report.add(Problem::error(source.line("challenge"), text.to_owned()));
         }
         match moment.solution.as_ref().map(submit) {
             Some(Outcome::Failed(failure)) => {
                 let text = format!(
-                    "this fix fails run {} ({}); `lightcone judge` on the fixed program tells the story",
+                    "this fix fails run {} ({}); run `lightcone judge` on the fixed program for details",
                     failure.number,
                     failure.breach.sentence.trim_end_matches('.')
                 );

@@ -10,13 +10,15 @@ impl Check<'_> {
             self.error(
                 *line,
                 format!(
-                    "{id:?} is no board of the scene that `ends on` shows; name one, or leave the line out"
+                    "{id:?} is not a board of the scene that `ends on` shows; name one, or leave the line \
+                     out"
                 ),
             );
         }
         let Some((line, id)) = &self.source.ends_on else { return };
         if self.step.moment.is_some() || !self.step.choices.is_empty() {
-            let why = "a step with `ends on` has no run and no answers of its own; make two steps of it";
+            let why =
+                "a step with `ends on` cannot have a run or answers of its own; split it into two steps";
             return self.error(*line, why.to_owned());
         }
         let pictured = (0..place).filter(|earlier| staged.has_picture(*earlier));
@@ -27,7 +29,7 @@ impl Check<'_> {
             } else {
                 format!("choose one of {}", ids.join(", "))
             };
-            self.error(*line, format!("{id:?} is no earlier step with a run or a figure; {way_out}"));
+            self.error(*line, format!("{id:?} is not an earlier step with a run or a figure; {way_out}"));
         }
     }
 }

@@ -11,7 +11,7 @@ impl Check<'_> {
                 .reach_question()
                 .or_else(|| moment.solution.as_ref().and_then(|_| Until::End.reach(&moment.run)));
             if asked.is_none_or(|asked| pick.find(asked.engine.trace()).is_none()) {
-                self.warn(source.line("about"), "an event of `about` has not happened when the step asks; set `asked at` later, or name its node");
+                self.warn(source.line("about"), "an event of `about` has not happened when the question is asked; set `asked at` later, or name its node");
             }
         }
         // Acts by hand lead to runs that the step does not name.

@@ -20,6 +20,6 @@ impl Names {
         let trace = engine.trace();
         let event = in_english(|| trace.events().find(|it| text(engine, *it).is_some_and(|it| it == chip)))?;
         let label = self.written(trace.label_word(event));
-        Some(format!("{chip:?} is what a message carries; write its label, {label:?}"))
+        Some(format!("{chip:?} is a message's content; write its label, {label:?}"))
     }
 }

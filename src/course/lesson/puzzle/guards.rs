@@ -123,7 +123,7 @@ impl PuzzleSpec {
             ));
         };
         if after.is_some() && demand != Demand::Never {
-            return Err((0, "`after:` goes only with `never:`; leave it out".to_owned()));
+            return Err((0, "`after:` can only be used with `never:`; leave it out".to_owned()));
         }
         self.guards.goals.push(Goal { sentence, missed, demand, condition, after, without, budget, line });
         Ok(())
@@ -132,7 +132,7 @@ impl PuzzleSpec {
     /// Reads a `variation` block at a line, after the goals.
     pub(in crate::lesson) fn add_variation(&mut self, block: &str, line: usize) -> Result<(), Bad> {
         if self.guards.variation.is_some() {
-            return Err((0, "a puzzle has one variation at most; merge the two blocks".to_owned()));
+            return Err((0, "a puzzle can have only one variation; merge the two blocks".to_owned()));
         }
         let mut variation = Variation { line, ..Variation::default() };
         let is_known = |old: &str| {

@@ -67,11 +67,13 @@ impl PuzzleSpec {
             }
             "picture" => {
                 let found = PICTURES.into_iter().find(|known| *known == value);
-                let why = || format!("{value:?} is no picture; {}", advice(value, &PICTURES));
+                let why = || format!("{value:?} is not a picture; {}", advice(value, &PICTURES));
                 self.picture = Some(found.ok_or_else(why)?);
             }
             "model" => match quotes(value) {
-                (_, "") => return Err("the words are missing; write them behind the quoted code".to_owned()),
+                (_, "") => {
+                    return Err("the description is missing; write it after the quoted code".to_owned());
+                }
                 (signs, sentence) => self.model.push((signs, sentence.to_owned())),
             },
             "locked" => match quotes(value) {
@@ -82,12 +84,13 @@ impl PuzzleSpec {
                 (labels, shown) if labels.len() == 1 && !shown.is_empty() => {
                     self.messages.push((labels.concat(), shown.to_owned()));
                 }
-                _ => return Err("write a label in backticks, and then the words for it".to_owned()),
+                _ => return Err("write a label in backticks, followed by the text to show for it".to_owned()),
             },
             "moves" => self.budget = Budget::read(value, nodes)?,
             "par" => {
-                let par =
-                    value.parse().map_err(|_| format!("{value:?} is no par; write a number of moves"))?;
+                let par = value
+                    .parse()
+                    .map_err(|_| format!("{value:?} is not a valid par; write a number of moves"))?;
                 self.par = Some(par);
             }
             "rule" => {
@@ -106,7 +109,7 @@ impl PuzzleSpec {
         if nodes.len() != self.given.cards.len() {
             return Err((
                 keys.len(),
-                "a fix keeps the puzzle's nodes; leave `// nodes:` as it is".to_owned(),
+                "a fix must keep the puzzle's nodes; leave `// nodes:` as it is".to_owned(),
             ));
         }
         let new_line = |(number, _): &(u32, u32)| text.lines().nth(*number as usize - 1);
@@ -124,7 +127,7 @@ impl PuzzleSpec {
         {
             return Err((
                 0,
-                "a fix begins with `say:` and its sentence, and `holds:` or `fails:` with the reason"
+                "a fix must begin with `say:` and its sentence, and `holds:` or `fails:` with the reason"
                     .to_owned(),
             ));
         }
@@ -159,7 +162,10 @@ impl PuzzleSpec {
             |choice: &Vec<usize>| self.has_slots() && self.cures.iter().all(|cure| cure.choice != *choice);
         self.slots.choices().into_iter().find(is_open).map_or(Ok(()), |choice| {
             let sentence = self.slots.sentence(&choice);
-            Err((place_of("slots", block), format!("no fix is {sentence:?}; add one with that `choice:`")))
+            Err((
+                place_of("slots", block),
+                format!("no fix matches {sentence:?}; add one with that `choice:`"),
+            ))
         })
     }
 }
@@ -177,18 +183,21 @@ impl Cure {
             "price" => self.price = html(value),
             "price run" => {
                 self.price_run =
-                    Move::read(value).ok_or("these are no moves; copy them from a game's address")?;
+                    Move::read(value).ok_or("these moves cannot be read; copy them from a game's address")?;
             }
             "hidden" if ["yes", "no"].contains(&value) => self.is_hidden = value == "yes",
             "hidden" => return Err("write `hidden: yes`, or leave this line out".to_owned()),
             "patch" if spec.patch().is_some() => {
-                return Err("a puzzle has one patch at most; leave this line out".to_owned());
+                return Err("a puzzle can have only one patch; leave this line out".to_owned());
             }
             "patch" => self.patch = html(value),
             "choice" => {
                 self.choice = spec.slots.choice(value)?;
                 if let Some(other) = spec.cures.iter().find(|other| other.choice == self.choice) {
-                    return Err(format!("the fix at line {} has this choice; name another", other.line));
+                    return Err(format!(
+                        "the fix at line {} already has this choice; name another",
+                        other.line
+                    ));
                 }
             }
             _ if let Some(number) = key.strip_prefix("rule") => {
@@ -233,7 +242,7 @@ impl Version {
             "guilty" => {
                 let rule = value.parse::<usize>().ok().and_then(|number| number.checked_sub(1));
                 self.guilty =
-                    Some(rule.ok_or_else(|| format!("{value:?} is no rule; write its number, from 1"))?);
+                    Some(rule.ok_or_else(|| format!("{value:?} is not a rule; write its number, from 1"))?);
             }
             "harm" => {
                 let (quotes, large) = self.quoted(value)?;
@@ -245,7 +254,7 @@ impl Version {
                 let icon = icon.trim().trim_end_matches(')');
                 let found = ICONS.into_iter().find(|known| *known == icon);
                 if found.is_none() && !icon.is_empty() {
-                    return Err(format!("{icon:?} is no icon; {}", advice(icon, &ICONS)));
+                    return Err(format!("{icon:?} is not an icon; {}", advice(icon, &ICONS)));
                 }
                 for name in list(names) {
                     let card = &mut self.cards[node(&name, nodes)?];
@@ -263,10 +272,10 @@ impl Version {
         if let Some(quote) =
             quotes.iter().find(|quote| quote.is_empty() || !self.text.contains(quote.as_str()))
         {
-            return Err(format!("the program has no such place: `{quote}`; copy a part of one line"));
+            return Err(format!("the program does not contain `{quote}`; copy a part of one line"));
         }
         match value.is_empty() {
-            true => Err("the words are missing; write them behind the quoted code".to_owned()),
+            true => Err("the description is missing; write it after the quoted code".to_owned()),
             false => Ok((quotes, value)),
         }
     }
@@ -309,7 +318,7 @@ fn advice(word: &str, known: &[&str]) -> String {
 }
 
 pub(super) fn unknown_key(key: &str, known: &[&str]) -> String {
-    format!("{key:?} is no key of this block; {}", advice(key, known))
+    format!("{key:?} is not a key of this block; {}", advice(key, known))
 }
 
 pub(super) fn node(name: &str, nodes: &[String]) -> Result<usize, String> {

@@ -38,7 +38,7 @@ impl StepRound {
     pub(in crate::lesson) fn of_block(block: &str) -> Result<Option<Self>, Bad> {
         let line = block.lines().map(split).enumerate().find(|(_, (key, _))| key == "round");
         let Some((place, (_, name))) = line else { return Ok(None) };
-        let why = || (place, format!("{name:?} is no round; write break, patch, fix or write"));
+        let why = || (place, format!("{name:?} is not a round; write break, patch, fix or write"));
         Self::named(name).map(Some).ok_or_else(why)
     }
 }
@@ -67,7 +67,8 @@ impl PuzzleSpec {
     ) -> Result<Self, &'static str> {
         match round {
             _ if self.round.is_none() => {
-                Err("the puzzle before has all its rounds; add `round: break` to its block")
+                Err("the previous step already plays all rounds of the puzzle; add `round: break` to its \
+                 block")
             }
             _ if self.round >= Some(round) => {
                 Err("rounds come in the order break, patch, fix, write; move this step")

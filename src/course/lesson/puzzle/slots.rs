@@ -48,7 +48,7 @@ impl Slots {
         }
         let index = |(name, (_, options)): (&&str, &(String, Vec<String>))| {
             let found = options.iter().position(|option| option.eq_ignore_ascii_case(name));
-            found.ok_or_else(|| format!("{name:?} is no option; choose one of {}", options.join(" / ")))
+            found.ok_or_else(|| format!("{name:?} is not an option; choose one of {}", options.join(" / ")))
         };
         names.iter().zip(&self.slots).map(index).collect()
     }

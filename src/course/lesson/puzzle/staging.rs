@@ -49,7 +49,8 @@ fn braces(text: &str) -> Option<(&str, &str, &str)> {
 impl Version {
     /// Reads `Vega, Lyra = vote for {voted} except nobody`. Without words, those nodes have no band.
     pub(super) fn set_bands(&mut self, value: &str, nodes: &[String]) -> Result<(), String> {
-        const FORM: &str = "write nodes, `=` and words with a row in braces, as in `Bank = key {keys}`";
+        const FORM: &str =
+            "write node names, `=` and a text template with a card row in braces, as in `Bank = key {keys}`";
         let (names, words) = value.split_once('=').ok_or(FORM)?;
         let (words, except) = words.split_once(" except ").unwrap_or((words, ""));
         let (words, except) = (words.trim(), except.trim());

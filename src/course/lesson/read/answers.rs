@@ -20,7 +20,8 @@ impl Source<'_> {
         let mut choices: Vec<Choice> = items.iter().map(|item| self.choice(item, reader)).collect();
         let right = choices.iter().filter(|choice| choice.is_right).count();
         if !choices.is_empty() && (choices.len() < 2 || right != 1) {
-            let what = "a question needs two choices or more, and exactly one of them in bold, `- **choice**`, the right one";
+            let what =
+                "a question needs two choices or more, with only the right one in bold: `- **choice**`";
             self.note(self.bad(at, what));
             choices.iter_mut().for_each(|choice| choice.is_right = false);
             source.legible = source.legible.min(Legible::Run);
@@ -59,7 +60,8 @@ pub(super) fn stated(
 ) -> Result<Stated, Problem> {
     let choice = nth.parse::<usize>().ok().filter(|nth| (1..=choices).contains(nth)).map(|nth| nth - 1);
     if choice.is_none() && !nth.is_empty() {
-        let why = format!("the step has no answer {nth}; write `shows 2:` for the second of its {choices}");
+        let why =
+            format!("the step has no answer {nth}; write `shows 2:` for the second of its {choices} answers");
         return Err(Problem::error(line, why));
     }
     let fact = reader.fact(text).map_err(|why| Problem::error(line, why))?;

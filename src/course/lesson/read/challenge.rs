@@ -34,7 +34,7 @@ impl Source<'_> {
         task.find(|(event, _)| matches!(event, Event::Start(Tag::List(_)))).map_or(Ok(()), |(_, at)| {
             Err(self.bad(
                 *at,
-                "a list holds the answers of a question, and a challenge has none; write a paragraph",
+                "a list is read as the answers to a question, but a challenge has none; write a paragraph",
             ))
         })
     }
@@ -49,7 +49,7 @@ impl Source<'_> {
         let mut kept = Vec::new();
         for &(place, key, value) in lines {
             let why = match key {
-                "par" if !is_challenge => "only a step with a `challenge` block has `par`".to_owned(),
+                "par" if !is_challenge => "only a step with a `challenge` block can have `par`".to_owned(),
                 _ if !is_challenge || SHARED_KEYS.contains(&key) => {
                     kept.push((place, key, value));
                     continue;
@@ -58,7 +58,7 @@ impl Source<'_> {
                 _ => {
                     let keys = [&OWN_KEYS[..], &SHARED_KEYS].concat().join(", ");
                     format!(
-                        "{key:?} is no key of a challenge, whose workload makes and judges the runs; use {keys}"
+                        "{key:?} is not a key of a challenge, whose workload generates and judges the runs; use {keys}"
                     )
                 }
             };
@@ -83,8 +83,9 @@ impl Source<'_> {
         let mut par = None;
         moment.run.seed = workload.seed;
         for &(place, key, value) in lines {
-            let bad =
-                |way_out: &str| self.in_block(run_at, (place, format!("{value:?} is no {key}; {way_out}")));
+            let bad = |way_out: &str| {
+                self.in_block(run_at, (place, format!("{value:?} is not a valid {key}; {way_out}")))
+            };
             if key == "seed" {
                 moment.run.seed = Seed(value.parse().map_err(|_| bad("write a whole number"))?);
             } else if key == "par" {

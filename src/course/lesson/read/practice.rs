@@ -39,7 +39,7 @@ impl Source<'_> {
         for piece in before.iter().chain(after) {
             if let Some(name) = EXCLUDED.iter().find(|name| is_fenced(name, piece)) {
                 let why = format!(
-                    "a step with a problem has no room for this `{name}` block; make two steps of it"
+                    "a step with a problem cannot also have this `{name}` block; split it into two steps"
                 );
                 return Err(self.bad(piece.1, &why));
             }

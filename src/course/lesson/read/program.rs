@@ -66,7 +66,8 @@ impl Source<'_> {
         for name in BLOCKS {
             let (Some((at, block)), rest) = take_fenced(name, &section) else { continue };
             if let Some((_, at)) = rest.iter().find(|piece| is_fenced(name, piece)) {
-                return Err(self.bad(*at, &format!("a step has one `{name}` block; make two steps of it")));
+                return Err(self
+                    .bad(*at, &format!("a step can have only one `{name}` block; split it into two steps")));
             }
             let (run, changed) = self.apply(name, (at, block.clone()), shown.program.as_ref())?;
             let text = run.program().map(str::to_owned);
@@ -82,7 +83,9 @@ impl Source<'_> {
             }
         }
         if let Some((_, at)) = section.iter().find(|piece| is_fenced(offer::BLOCK, piece)) {
-            return Err(self.bad(*at, "a step has one `mend choices` block, and only with a `mend` block"));
+            return Err(
+                self.bad(*at, "a step can have only one `mend choices` block, and only with a `mend` block")
+            );
         }
         while let Some(name) = section.iter().find_map(answer_block)
             && let (Some((at, block)), rest) = take_fenced(&name, &section)
@@ -93,7 +96,7 @@ impl Source<'_> {
                 self.bad(at, "this block names no answer; write `change for answer 2` for the second one")
             })?;
             if program.answers.iter().any(|known| known.answer == answer) {
-                return Err(self.bad(at, "this answer has a change already; join the two"));
+                return Err(self.bad(at, "this answer already has a change; merge the two blocks"));
             }
             let (run, changed) = self.apply(&name, (at, block), program.run.as_ref())?;
             program.answers.push(AnswerProgram { answer, line: self.line(at), run, changed });
@@ -151,7 +154,9 @@ impl Source<'_> {
         let mut named = lines.iter().filter(|(_, key, _)| *key == "line").peekable();
         let Some(text) = moment.run.program() else {
             let at = program.at.or(named.peek().map(|_| run_at));
-            return at.map_or(Ok(()), |at| Err(self.bad(at, "this step runs another scene, and no program")));
+            return at.map_or(Ok(()), |at| {
+                Err(self.bad(at, "this step runs another scene, so it cannot have a program"))
+            });
         };
         for (place, _, words) in named {
             staging
@@ -174,7 +179,8 @@ impl Source<'_> {
         if !program::keeps_checks(text, mended) {
             return Err(self.bad(
                 at,
-                "a learner must keep the header and all from the first check on; put the fix above it",
+                "a learner must keep the header and everything from the first check onwards; put the fix \
+                 between them",
             ));
         }
         staging.first_line.get_or_insert(program::first_difference(text, mended));

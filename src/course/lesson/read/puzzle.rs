@@ -41,8 +41,9 @@ impl Source<'_> {
         let (cause, section) = take_fenced("cause", section);
         for piece in section.iter().filter(|(_, at)| *at != own) {
             if let Some(name) = EXCLUDED.iter().find(|name| is_fenced(name, piece)) {
-                let why =
-                    format!("a step with a puzzle has no room for this `{name}` block; make two steps of it");
+                let why = format!(
+                    "a step with a puzzle cannot also have this `{name}` block; split it into two steps"
+                );
                 return Err(self.bad(piece.1, &why));
             }
         }
@@ -101,13 +102,14 @@ fn later_round(
     if block.trim().lines().count() > 1 || blocks.any(|name| rest.iter().any(|piece| is_fenced(name, piece)))
     {
         return Err(
-            "a later round has only prose and `round:`; move the other keys and blocks to the first round",
+            "a later round can have only prose and `round:`; move the other keys and blocks to the first \
+             round",
         );
     }
     let last =
         staged.staging.last_mut().and_then(|staging| staging.puzzle.as_mut()).zip(staged.lesson.steps.last());
     let (spec, step) =
-        last.ok_or("the step before is no puzzle; put this round directly after its puzzle")?;
+        last.ok_or("the previous step is not a puzzle; put this round directly after its puzzle")?;
     Arc::make_mut(spec).continued(round, &step.heading)
 }
 

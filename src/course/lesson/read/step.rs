@@ -41,10 +41,10 @@ impl Source<'_> {
         let run = after.first().filter(|piece| is_run(piece)).map(|(_, at)| *at);
         let run = run.map(|at| (at, text_of(take_block(&mut after))));
         if let Some((_, at)) = after.iter().find(|piece| is_run(piece)) {
-            return Err(self.bad(*at, "a step has one run; make two steps of it"));
+            return Err(self.bad(*at, "a step can have only one run; split it into two steps"));
         }
         if let Some((_, at)) = section.iter().find(|piece| is_fenced("figure", piece)) {
-            return Err(self.bad(*at, "a step has one figure; make two steps of it"));
+            return Err(self.bad(*at, "a step can have only one figure; split it into two steps"));
         }
         // A program without a `run` block runs to its end.
         let run = run.or_else(|| Some((program.at?, "until: the end".to_owned())));
@@ -64,7 +64,10 @@ impl Source<'_> {
                 source.legible = self.or_note(staged).map_or(Legible::Labels, |()| source.legible);
             }
             (None, Some(at)) => {
-                return Err(self.bad(at, "a step shows a figure or a program; make two steps of it"));
+                return Err(self.bad(
+                    at,
+                    "a step can show a figure or a program, but not both; split it into two steps",
+                ));
             }
             (None, None) => {}
         }
@@ -77,7 +80,7 @@ impl Source<'_> {
             source.keys.push((self.line(at), "solved by".to_owned()));
         }
         if let Some((_, at)) = section.iter().find(|piece| is_fenced("beats", piece)) {
-            self.note(self.bad(*at, "a step has one `beats` block; join the two"));
+            self.note(self.bad(*at, "a step can have only one `beats` block; merge the two"));
         }
         let beats = beats.filter(|_| unread.is_empty());
         shown.staging.beats =
@@ -90,11 +93,14 @@ impl Source<'_> {
             items.iter().map(|item| self.line(item.first().map_or(list_at, |it| it.1))).collect();
         let choices = self.choices(&items, list_at, reader, source);
         if let Some((_, at)) = list.first() {
-            self.note(self.bad(*at, "nothing stands between the choices and the run; put it after the run"));
+            self.note(self.bad(
+                *at,
+                "nothing may come between the choices and the `run` block; move this below the block",
+            ));
         }
         if !choices.is_empty() && moment.is_none() && shown.figure.is_none() {
             return Err(
-                self.bad(list_at, "a question needs a run that answers it: a block of code marked `run`")
+                self.bad(list_at, "a question needs a run that answers it; add a code block marked `run`")
             );
         }
         for &(place, key, value) in &lines {
@@ -142,7 +148,7 @@ impl Source<'_> {
         lines: &[Line<'_>],
     ) -> Arc<[Beat]> {
         let Some(scene) = moment.map(|moment| moment.run.scene) else {
-            self.note(self.bad(*at, "beats play a run; add a `run` block with `until`, and no figure"));
+            self.note(self.bad(*at, "beats need a run; add a `run` block with `until`, and no figure"));
             return Arc::default();
         };
         let own =

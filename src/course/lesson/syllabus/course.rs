@@ -79,7 +79,7 @@ impl List {
                 if list.title.is_empty() {
                     list.title = printable(title.trim()).chars().take(MAX_TITLE).collect();
                 } else {
-                    let why = "the course has a title already; leave one out, or write `[A part]`";
+                    let why = "the course already has a title; leave one out, or write `[A part]`";
                     list.problems.push(Problem::error(line, why.to_owned()));
                 }
                 continue;
@@ -98,11 +98,12 @@ impl List {
             let id = id_of(name);
             if name.contains(['/', '\\', '[', '<']) {
                 let why = format!(
-                    "{text:?} is no lesson; write an id, the name of a file in `lessons`, or `[A part]`"
+                    "{text:?} is not a lesson; write an id, the name of a file in `lessons`, or `[A \
+                     part]`"
                 );
                 list.problems.push(Problem::error(line, why));
             } else if let Some(first) = list.entries.iter().find(|entry| entry.id == id) {
-                let why = format!("{id} stands on line {} already; leave one out", first.line);
+                let why = format!("{id} is already listed on line {}; leave one out", first.line);
                 list.problems.push(Problem::error(line, why));
             } else {
                 let file = if is_file_name(name) { name.to_owned() } else { format!("{id}.md") };

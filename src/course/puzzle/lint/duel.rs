@@ -15,7 +15,7 @@ impl Check<'_> {
         let (spec, guarded) = (self.spec, Guarded::of(self.spec));
         let (text, guards) = (&spec.given.text, &spec.guards);
         if spec.has_guards() && guards.checks.is_empty() {
-            self.warn("puzzle", "the checklist lacks the assertions; say them in `check:`");
+            self.warn("puzzle", "the checklist does not mention the assertions; describe them in `check:`");
         }
         if let Some(mistake) = guarded.changed_lock(text) {
             self.error(
@@ -59,7 +59,7 @@ impl Check<'_> {
             let why = match Referee::new(spec, text).run() {
                 CureVerdict::Broken(_) | CureVerdict::Missed(_) => continue,
                 CureVerdict::Holds(_) => {
-                    "this cheat passes; add a goal or a variation that refuses it".to_owned()
+                    "this cheat passes; add a goal or a variation that rejects it".to_owned()
                 }
                 CureVerdict::Undecided(why) => format!("the search cannot judge this cheat. {why}"),
                 CureVerdict::Refused(it) => format!("this cheat is never searched: {}; {}", it.what, it.help),
@@ -85,7 +85,7 @@ impl Check<'_> {
                 let is_explained =
                     !cure.unknown.is_empty() && guilty_move(&cure.version, &attack.end).is_some();
                 if !is_explained && !cure.choice.is_empty() {
-                    let why = "the attack explains nothing; name a rule that it runs in `guilty:`, and write `unknown:`";
+                    let why = "the attack on this fix has no explanation; name a rule that the attack triggers in `guilty:`, and write `unknown:`";
                     self.report.add(Problem::warning(cure.line, why.to_owned()));
                 }
                 return;
@@ -96,7 +96,7 @@ impl Check<'_> {
                 format!("a run breaks this fix ({moves}); correct it, or write `fails:`. {}", attack.setting)
             }
             (CureVerdict::Missed(why), true) => {
-                format!("this fix misses a goal; correct one of the two. {why}")
+                format!("this fix misses a goal; correct the fix or the goal. {why}")
             }
             (CureVerdict::Undecided(why), _) => format!("the search cannot judge this fix. {why}"),
             (CureVerdict::Refused(it), _) => format!("{}; {}", it.what, it.help),

@@ -12,7 +12,7 @@ impl Reader {
             Ok(name) if self.take("]") => Ok(Some(name)),
             _ => Err((
                 self.column(),
-                "an event's name stands in brackets, as in `P [a]` or `P [\"a b\"]`".to_owned(),
+                "an event's name goes in brackets, as in `P [a]` or `P [\"a b\"]`".to_owned(),
             )),
         }
     }
@@ -29,8 +29,8 @@ impl Reader {
     /// Reads the line again from `start`, if it begins with the word `cut`.
     pub(super) fn cut(&mut self, start: usize) -> Option<Result<Line, Wrong>> {
         self.at = start;
-        let advice =
-            "a cut has a name, and says how many events of each lane are inside, as in `cut C: P 2, Q 1`";
+        let advice = "a cut needs a name and, for each lane, the number of events inside it, as in `cut C: P 2, Q \
+             1`";
         self.take_word("cut").then(|| self.counts().ok_or_else(|| (self.column(), advice.to_owned())))
     }
 

@@ -23,14 +23,14 @@ impl Reader {
         let arrives = message.reached == message.to.len();
         if self.take_word("by") {
             if arrives {
-                return Err((self.column() - 2, "only what is lost (`-x`) is lost by something".to_owned()));
+                return Err((self.column() - 2, "`by` applies only to a lost message (`-x`)".to_owned()));
             }
             message.by = self.name()?.text;
         }
         if self.take_word("after") {
             if arrives {
-                let says =
-                    "`after` is for what is lost (`-x`); write `+3` for a message that takes three lines";
+                let says = "`after` applies only to a lost message (`-x`); write `+3` for a message that takes \
+                     three lines";
                 return Err((self.column() - "after".len(), says.to_owned()));
             }
             message.after = Some(self.number()?);
@@ -62,7 +62,7 @@ impl Reader {
             if !arrives {
                 return Err((
                     column,
-                    "what is lost takes no time; leave the number out, or write `->`".to_owned(),
+                    "a lost message has no travel time; leave the number out, or write `->`".to_owned(),
                 ));
             }
             copies.push(self.number()?);

@@ -127,7 +127,7 @@ impl Reader {
                 self.at = from + length + 1;
                 Ok(self.letters[from..from + length].iter().collect())
             }
-            None => Err((column, "a quote is not closed; put another `\"` behind it".to_owned())),
+            None => Err((column, "a quote is not closed; add the closing `\"`".to_owned())),
         }
     }
 
@@ -139,8 +139,7 @@ impl Reader {
         }
         let digits: String = self.letters[from..self.at].iter().collect();
         let number = digits.parse().ok().filter(|number| (1..=MAX_INSTANTS).contains(number));
-        number
-            .ok_or_else(|| (column, format!("a number of lines from 1 to {MAX_INSTANTS} should stand here")))
+        number.ok_or_else(|| (column, format!("expected a number of lines from 1 to {MAX_INSTANTS}")))
     }
 
     /// What a clock shows, up to a blank; a colon at its end begins the text, and a comma the next receiver.
@@ -155,7 +154,7 @@ impl Reader {
         if self.at == from {
             return Err((
                 column,
-                "behind `@` stands what the clock shows, such as `@10:05` or `@17`".to_owned(),
+                "`@` must be followed by a clock reading, such as `@10:05` or `@17`".to_owned(),
             ));
         }
         Ok(self.letters[from..self.at].iter().collect())

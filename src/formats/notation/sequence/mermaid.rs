@@ -62,7 +62,7 @@ pub(super) fn parse(lines: &[(u32, &str)]) -> Parsed {
 
 fn refusal(text: &str) -> String {
     format!(
-        "{} is no statement of a Mermaid sequence diagram; a message is written `A->>B: text`",
+        "{} is not a statement of a Mermaid sequence diagram; a message is written `A->>B: text`",
         quoted(text)
     )
 }

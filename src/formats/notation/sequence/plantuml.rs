@@ -61,11 +61,11 @@ pub(super) fn parse(lines: &[(u32, &str)]) -> Parsed {
 
 fn refusal(line: &str) -> String {
     let advice = match first_word(line.trim_start_matches('$')) {
-        ("return", _) => "no message stands above it",
+        ("return", _) => "there is no message above it",
         (_, rest) if rest.starts_with('(') => "macros are not expanded, so write out what it stands for",
         _ => "a message is written `A -> B: text`",
     };
-    format!("{} is no statement of a PlantUML sequence diagram; {advice}", quoted(line))
+    format!("{} is not a statement of a PlantUML sequence diagram; {advice}", quoted(line))
 }
 
 /// The lines that hold more than comments. One that ends in a backslash is joined with the next.

@@ -83,7 +83,8 @@ impl Run {
         for (line, statement) in statements {
             self.add(line, statement)?;
             if self.lanes.len() > MAX_LANES {
-                let says = format!("there are more than {MAX_LANES} participants; make two diagrams of it");
+                let says =
+                    format!("there are more than {MAX_LANES} participants; split it into two diagrams");
                 return Err(mistake(line, says));
             }
         }
@@ -105,7 +106,10 @@ impl Run {
         let stray = |text: &str| {
             mistake(
                 line,
-                format!("{} is in no block; delete it, or begin one above, such as `alt`", quoted(text)),
+                format!(
+                    "{} is outside any block; delete it, or begin one above, such as `alt`",
+                    quoted(text)
+                ),
             )
         };
         match statement {

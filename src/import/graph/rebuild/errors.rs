@@ -73,7 +73,7 @@ impl Errors {
     /// An event has no time, and others have.
     pub(crate) fn no_time(&mut self, log: &Log, event: u32) {
         self.miss(log, event, || match log.links.is_unordered {
-            true => "this event has no time, so its place among those of its host is not known".to_owned(),
+            true => "this event has no time, so its position among its host's events is unknown".to_owned(),
             false => "this event has no time, so the events of each host are in the order of the file, although their times \
                       say otherwise"
                 .to_owned(),
@@ -89,7 +89,7 @@ impl Errors {
     pub(crate) fn circle_of_names(&mut self, log: &Log, event: u32, cause: u32) {
         self.tell(log, event, ErrorKind::Cycle, || {
             format!(
-                "this event names a cause ({}) that follows from it; one of the two should not name the other",
+                "this event names a cause ({}) that is also its effect; remove one of the two references",
                 log.place(log.events[cause as usize].line)
             )
         });
@@ -100,7 +100,7 @@ impl Errors {
         self.tell(log, event, ErrorKind::NonMonotone, || {
             let [before, here] = [cause, event].map(|event| &log.events[event as usize]);
             format!(
-                "the clock says {}, and its cause ({}) {}; it should say {} or more",
+                "the clock says {}, but its cause ({}) says {}; it should say {} or more",
                 here.lamport,
                 log.place(before.line),
                 before.lamport,
@@ -115,7 +115,8 @@ impl Errors {
             let [here, after] = [event, effect].map(|event| &log.events[event as usize]);
             let (says, place, next) = (here.lamport, log.place(after.line), after.lamport);
             format!(
-                "the clock says {says}, and a later event ({place}) {next}; it should say less than {next}"
+                "the clock says {says}, but a later event ({place}) says {next}; it should say less than \
+                 {next}"
             )
         });
     }
@@ -148,10 +149,11 @@ impl Errors {
             let name = own_name(log, event);
             match before {
                 None => format!(
-                    "the first event of {name} here counts {own}: those before it are not in this log"
+                    "the first event of {name} here has the count {own}: its earlier events are not in \
+                     this log"
                 ),
                 Some(before) => format!(
-                    "{name} goes from {} ({}) to {own}: what lies between is not in this log",
+                    "{name} goes from {} ({}) to {own}: the events in between are not in this log",
                     before.count,
                     log.place(before.line)
                 ),
@@ -167,9 +169,10 @@ impl Errors {
         self.miss(log, event, || {
             let (name, count) = (quoted(log, entry.host), entry.count);
             match highest {
-                0 => format!("the clock counts {count} of {name}, which has no event in this log"),
+                0 => format!("the clock counts {count} for {name}, which has no event in this log"),
                 _ => format!(
-                    "the clock counts {count} of {name}, of which this log has no event beyond {highest}"
+                    "the clock counts {count} for {name}, but this log has no event of that host beyond \
+                     {highest}"
                 ),
             }
         });
@@ -186,7 +189,7 @@ impl Errors {
         self.tell(log, event, kind, || {
             let name = own_name(log, event);
             format!(
-                "{name} stands at {} on {}, and here at {own}; this clock should say {name}:{expected}",
+                "{name} is at {} on {}, but at {own} here; this clock should say {name}:{expected}",
                 expected - 1,
                 log.place(line)
             )
@@ -198,8 +201,8 @@ impl Errors {
         self.tell(log, event, ErrorKind::NonMonotone, || {
             let name = quoted(log, entry.host);
             format!(
-                "the clock counts {} of {name}, and the next event of this host only {expected}; this clock should say \
-                 {name}:{expected}, or the next one more",
+                "the clock counts {} for {name}, but the next event of this host counts only {expected}; \
+                 this clock should say {name}:{expected}, or the next one should be higher",
                 entry.count
             )
         });
@@ -211,7 +214,7 @@ impl Errors {
 let or = rival.map_or_else(String::new, |line| format!(", or else {} is wrong", log.place(line)));
             let name = quoted(log, entry.host);
             format!(
-                "the clock counts {} of {name}, which contradicts other clocks; with {name}:{} here they all agree{or}",
+                "the clock counts {} for {name}, which contradicts other clocks; with {name}:{} here they all agree{or}",
                 entry.count,
                 log.count(event, entry.host)
             )
@@ -223,7 +226,7 @@ let or = rival.map_or_else(String::new, |line| format!(", or else {} is wrong", 
         self.tell(log, event, ErrorKind::UnknownHost, || {
             let [name, meant] = [entry.host, meant].map(|host| quoted(log, host));
             format!(
-                "the clock counts {} of {name}, which has no event in this log; {meant} has, if that is what is meant",
+                "the clock counts {} for {name}, which has no event in this log; you may mean {meant}",
                 entry.count
             )
         });
@@ -233,7 +236,7 @@ let or = rival.map_or_else(String::new, |line| format!(", or else {} is wrong", 
         self.tell(log, event, ErrorKind::NonMonotone, || {
             let Mention { name, count, line } = before;
             format!(
-                "{name} stands at {count} already on {}; each event counts one more, so this clock should say {name}:{}",
+                "{name} is already at {count} on {}; each event adds one, so this clock should say {name}:{}",
                 log.place(line),
                 u64::from(count) + 1
             )
@@ -252,8 +255,8 @@ let or = rival.map_or_else(String::new, |line| format!(", or else {} is wrong", 
         self.tell(log, event, ErrorKind::NonMonotone, || {
             let name = quoted(log, first.host);
             format!(
-                "{name} falls from {} ({}) to {count}, but what a host knows it never forgets; this clock should say {} \
-                 or more",
+                "{name} falls from {} ({}) to {count}, but an entry of a vector clock never decreases; \
+                 this clock should say {} or more",
                 first.count,
                 log.place(line),
                 list(log, std::iter::once(first).chain(fallen.map(|(before, _)| before)))
@@ -276,7 +279,7 @@ let or = rival.map_or_else(String::new, |line| format!(", or else {} is wrong", 
                 _ => format!("says {}:{count}", quoted(log, first.host)),
             };
             format!(
-                "this event knows of {}:{} ({}), which knew more of others, and {what}; this clock should say {} or more",
+                "this event knows of {}:{} ({}), whose clock is higher for other hosts, yet it {what}; this clock should say {} or more",
                 cause.name,
                 cause.count,
                 log.place(cause.line),

@@ -32,7 +32,7 @@ pub(crate) fn compile(written: &str) -> Result<Expression, BadLog> {
     match needed.iter().find(|group| !expression.has(group)) {
         None => Ok(expression),
         Some(missing) => Err(BadLog(format!(
-            "{NAME} {} has no group {missing}; put `(?<{missing}>…)` around what is the {missing} of an event",
+            "{NAME} {} has no group {missing}; put `(?<{missing}>…)` around the part that matches the {missing} of an event",
             shown(written)
         ))),
     }

@@ -36,7 +36,7 @@ fn read(text: &Text<'_>, options: &Options) -> Result<Vec<Source>, BadLog> {
     let Some(whole) = spread(text) else { return Ok(Vec::new()) };
     let Whole { title, text, lines, unread } = whole?;
     let (_, mut sources) = crate::detect::read_entries(&text, options)
-        .map_err(|bad| BadLog(format!("this is {title}; with each entry of it as a line, {bad}")))?;
+        .map_err(|bad| BadLog(format!("this is {title}; reading each entry as a line, {bad}")))?;
     sources.iter_mut().for_each(|source| source.renumber(&lines));
     sources.iter_mut().take(1).for_each(|source| source.unread().append(&unread));
     Ok(sources)
@@ -53,18 +53,18 @@ struct Way {
 }
 
 const WAYS: [Way; 4] = [
-    Way { title: "an answer of Loki", marks: &["\"stream\"", "\"values\""], read: |out, it| out.find(it, 0) },
+    Way {
+        title: "a response from Loki",
+        marks: &["\"stream\"", "\"values\""],
+        read: |out, it| out.find(it, 0),
+    },
     Way { title: "a table in JSON", marks: &["\"columns\""], read: |out, it| out.find(it, 0) },
     Way {
-        title: "what an agent of Elastic APM sends",
+        title: "the output of an Elastic APM agent",
         marks: &["{\"metadata\"", "\"service\""],
         read: |out, it| out.agent(it),
     },
-    Way {
-        title: "a trace of Chrome",
-        marks: &["\"ph\"", "\"pid\"", "\"ts\""],
-        read: |out, it| out.chrome(it),
-    },
+    Way { title: "a Chrome trace", marks: &["\"ph\"", "\"pid\"", "\"ts\""], read: |out, it| out.chrome(it) },
 ];
 
 impl Way {
@@ -195,7 +195,7 @@ impl Spread<'_> {
         let labels = members(labels);
         for entry in elements(values) {
             let [time, line, ..] = elements(entry)[..] else {
-                self.leave_out(entry, || "this entry is no pair of a time and a line".to_owned());
+                self.leave_out(entry, || "this entry is not a pair of a time and a line".to_owned());
                 continue;
             };
             let text = string(line).unwrap_or_default();

@@ -131,7 +131,7 @@ pub(crate) fn drop_repeated(log: &mut Log) {
         !repeated.contains(&(event - 1))
     });
     lines.into_iter().for_each(|line| {
-        log.unread.add(line, Some("it shows the clock of the line before once more".to_owned()));
+        log.unread.add(line, Some("it repeats the clock of the previous line".to_owned()));
     });
 }
 

@@ -291,13 +291,13 @@ fn node_of(span: &str) -> Option<String> {
 const NO_SPAN: &str = "-1";
 
 /// What is missing where programs note in which span they are, and no more.
-pub(crate) const NO_PARENT: &str = "it names its trace and its span, but not the parent of that span, so that nobody can tell which \
-    caused which; open the spans themselves, as the tracing tool gives them out, or let the program write the parent as well, \
-    as `parentId=…`";
+pub(crate) const NO_PARENT: &str = "it names its trace and its span, but not the parent of that span, so it is unknown which caused \
+ which; open the spans themselves, as the tracing tool exports them, or make the program log the \
+ parent as well, as `parentId=…`";
 
 /// What is missing where events share the name of a whole piece of work.
-const NO_VERB: &str = "its id tells what belongs together, and not what caused what; let each message have an \
-    id of its own, as `msg_id`, where it is `sent` and where it is `received`, or let each event name its `parent`";
+const NO_VERB: &str = "its id groups related events, but does not show what caused what; log a unique id for each message, \
+ as `msg_id`, where it is `sent` and where it is `received`, or make each event name its `parent`";
 
 /// How many fields are named in a sentence.
 const MAX_NAMED: usize = 8;

@@ -72,8 +72,8 @@ fn read(text: &Text<'_>, options: &Options) -> Result<Vec<Source>, BadLog> {
         if let Some(cell) = row.iter().skip(head.len()).find(|cell| !cell.is_empty()) {
             doubts.add_by(line, || {
                 format!(
-                    "the row has more cells than the head, so {:?} is left out and others may be shifted; put a cell that \
-                     holds the separator in quotes",
+                    "the row has more cells than the header, so {:?} is left out and others may be \
+                     shifted; put a cell that holds the separator in quotes",
                     cell.chars().take(40).collect::<String>()
                 )
             });

@@ -258,7 +258,8 @@ pub(crate) fn first_refused(text: &Text<'_>) -> Option<(u32, String)> {
     // `[rank 1]` may be anything.
     let first = sample.sighted.first().filter(|_| clocks().any(|clock| clock.names.len() > 1))?;
     let why = if sample.sighted.iter().any(|it| it.line.has_more()) {
-        "holds several clocks, and no more; put each event on a line of its own, as `P1 (1,0) sends`"
+        "holds several clocks instead of one event; put each event on a line of its own, as `P1 (1,0) \
+         sends`"
             .to_owned()
     } else if sample.sighted.len() < 2 || !sample.is_dense() {
         "holds what may be a vector clock, but most lines around it hold none; `grep` finds those that do"
@@ -273,8 +274,8 @@ pub(crate) fn first_refused(text: &Text<'_>) -> Option<(u32, String)> {
             false => "put the word `clock` before each list",
         };
         format!(
-            "holds a list of numbers, but no place in it counts the events of one host clearly enough to tell that it is a \
-             vector clock; if it is one, {advice}"
+            "holds a list of numbers, but no position in it counts the events of one host clearly enough \
+             to tell that it is a vector clock; if it is one, {advice}"
         )
     } else {
         let names = first.line.clocks.first().map(|clock| clock.names.join(", ")).unwrap_or_default();

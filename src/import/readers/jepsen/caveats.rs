@@ -131,8 +131,8 @@ impl UnusedFields {
                 }
             };
             let why = format!(
-                "the field :{name} is not read and may be the {role}; rename it to :{role}, or check with --ignore-field \
-                 {name} if it has no bearing"
+                "the field :{name} is not read and may be the {role}; rename it to :{role}, or check with \
+                 --ignore-field {name} if it is irrelevant"
             );
             caveats.refuse(field.line, &why);
         }

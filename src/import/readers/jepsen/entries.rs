@@ -65,7 +65,7 @@ fn names_process(line: &str) -> bool {
 fn no_operation(text: &str) -> Entry {
     let found: String = text.chars().take(40).collect();
     Entry::Bad(format!(
-        "{found:?} is no operation; one is a map with a :type (invoke, ok, fail or info) and an :f"
+        "{found:?} is not an operation; expected a map with a :type (invoke, ok, fail or info) and an :f"
     ))
 }
 

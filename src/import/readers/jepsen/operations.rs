@@ -70,8 +70,8 @@ fn has_keys_in_values(steps: &[Step], calls: &[Call], caveats: &mut Caveats) -> 
                  the same :key"
             }
             false => {
-                "the first of each pair as a key, since this read is called with none; all count as values of one \
-                 register. If they are [key value], call each read with [key nil]"
+                "the first of each pair as a key, since this read is called without one; all count as \
+                 values of one register. If they are [key value], call each read with [key nil]"
             }
         },
     );
@@ -99,14 +99,18 @@ pub(super) fn extract_keys(steps: &mut [Step], calls: &[Call], caveats: &mut Cav
             continue;
         }
         let Some((key, value)) = split(&steps[call]) else {
-            caveats.refuse(steps[call].line, "this value is no [key value], as those of the other calls are");
+            caveats.refuse(
+                steps[call].line,
+                "this value is not a [key value] pair, unlike the values of the other calls",
+            );
             continue;
         };
         if let Some(answer) = answer.map(|it| &mut steps[it]) {
             match split(answer).filter(|(own, _)| *own == key) {
                 Some((_, value)) => answer.value = value,
                 None if answer.kind == Kind::Ok && answer.is(Function::Read) && !answer.value.is_nil() => {
-                    caveats.refuse(answer.line, "this value is no [key value] with the key of its call");
+                    caveats
+                        .refuse(answer.line, "this value is not a [key value] pair with the key of its call");
                 }
                 None => {}
             }
@@ -184,7 +188,10 @@ impl<'a> Operation<'a> {
                     );
                 }
                 Some(ok) => {
-                    caveats.warn(ok.line, "the value in the answer to a write; that of its call counts");
+                    caveats.warn(
+                        ok.line,
+                        "the value in the answer to a write; the value in its call is used instead",
+                    );
                 }
                 None => {}
             },
@@ -226,7 +233,7 @@ fn check_all<'a>(all: impl Iterator<Item = Operation<'a>>, caveats: &mut Caveats
     if let Some(line) = keyless.filter(|_| has_key) {
         caveats.warn(
             line,
-            "the keys of other entries for this one, which has none; it is taken for a register of its own",
+            "the keys of other entries for this one, which has none; it is treated as a separate register",
         );
     }
     if let Some(&line) = read_arguments.values().min().filter(|_| read_arguments.len() > 1) {

@@ -29,7 +29,10 @@ pub(super) fn put_in_order(steps: &mut [Step], caveats: &mut Caveats) {
         _ if has_indices => steps.sort_by_cached_key(|step| step.index),
         None => steps.sort_by_cached_key(|step| step.time),
         Some(step) if !steps.iter().filter_map(|it| it.time).is_sorted() => {
-            caveats.warn(step.line, "the times, since this entry has none; the order of the lines counts");
+            caveats.warn(
+                step.line,
+                "the times, since this entry has none; the order of the lines is used instead",
+            );
         }
         Some(_) => {}
     }
@@ -51,7 +54,7 @@ pub(super) fn name_processes(steps: &mut [Step], caveats: &mut Caveats) {
     for step in steps.iter_mut().filter(|step| step.process.is_empty()) {
         let fitting = open.entry(request(step)).or_default();
         if step.kind != Kind::Invoke && fitting.len() > 1 {
-            caveats.refuse(step.line, "this answer fits several open calls; give each entry a :process");
+            caveats.refuse(step.line, "this answer matches several open calls; give each entry a :process");
         }
         step.process = (step.kind != Kind::Invoke).then(|| fitting.pop()).flatten().unwrap_or_else(|| {
             count += 1;
@@ -123,8 +126,8 @@ pub(super) fn pair(steps: &[Step], unread: &mut Unread, caveats: &mut Caveats) -
                 let has_two_keys = !call.key.is_nil() && !step.key.is_nil() && call.key != step.key;
                 // A transaction that is named after what it does is no transaction without its value.
                 if has_two_keys || call.function != step.function && !call.is(Function::Transaction) {
-                    let why = "this answer has another :f or :key than the last call of its process; a process makes one \
-                               call at a time";
+                    let why = "this answer has a different :f or :key from the last call of its process; a \
+                     process makes one call at a time";
                     caveats.refuse(step.line, why);
                 }
                 calls[nth].answer = Some(place);
@@ -132,8 +135,9 @@ pub(super) fn pair(steps: &[Step], unread: &mut Unread, caveats: &mut Caveats) -
             (None, kind) => unread.add_by(step.line, || {
                 let (process, kind) = (&step.process, kind.name());
                 format!(
-                    "process {process:.40} is answered {kind}, and has called nothing; its :invoke is missing. If the history \
-                     was cut from a longer one, put that :invoke in front, and state with --initial what a key held"
+                    "process {process:.40} is answered {kind}, but has made no call; its :invoke is \
+                     missing. If the history was cut from a longer one, put that :invoke in front, and \
+                     state with --initial what a key held"
                 )
             }),
         }

@@ -4,7 +4,7 @@ use super::edn::{Edn, Parser};
 use crate::text::times;
 
 /// What the text behind the value in a line of the log is called among the unused fields.
-const TRAILING: &str = "(behind the value)";
+const TRAILING: &str = "(after the value)";
 
 /// The `:type` of an entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -95,7 +95,7 @@ fn listed<'t>(
             process(line).filter(|(name, rest)| !rest.is_empty() || !is_heading(name))
         else {
             if process(line).is_none() && !is_caption(line) {
-                return Err(bad(number, line, "is no process with reads and writes"));
+                return Err(bad(number, line, "is not a process with reads and writes"));
             }
             caveats.warn(number, "the text above or below the processes");
             caption = caption.or(has_begun.then_some((number, line)));
@@ -103,25 +103,29 @@ fn listed<'t>(
         };
         // It may begin a second history, which must not be merged with the first.
         if let Some((number, line)) = caption.filter(|_| !rest.is_empty()) {
-            return Err(bad(number, line, "stands between the processes, and a file holds one history"));
+            return Err(bad(number, line, "is between the processes, but a file can hold only one history"));
         }
         let mut first_index = None;
         while !rest.is_empty() {
             let found = rest;
             let operation = operation(&mut rest)
-                .ok_or_else(|| bad(number, found, "is no read or write with a key and a value"))?;
+                .ok_or_else(|| bad(number, found, "is not a read or write with a key and a value"))?;
             // `H: W1(x)1 R2(x)1` is a whole history.
             if (name.starts_with('H') || name == "S")
                 && *first_index.get_or_insert(operation.index) != operation.index
             {
-                return Err(bad(number, found, "is of another process, and each has its own line"));
+                return Err(bad(
+                    number,
+                    found,
+                    "belongs to another process, and each process needs its own line",
+                ));
             }
             has_begun = true;
             let (found, has_times) = (rest, rest.starts_with("from"));
             let span = take_span(&mut rest);
             if has_times && span.is_none() {
                 let advice = "write two whole numbers, the smaller first, as in `W(x)1 from 0 to 3`";
-                return Err(BadLog(format!("line {number}: \"{found:.20}\" are no times; {advice}")));
+                return Err(BadLog(format!("line {number}: \"{found:.20}\" is not a time range; {advice}")));
             }
             take((number, name, operation), span)?;
         }
@@ -183,7 +187,7 @@ fn check_names(all: &[Listed<'_>]) -> Result<(), BadLog> {
         let first = *spellings.entry(name.to_lowercase().replace([' ', '_'], "")).or_insert(*name);
         if first != *name {
             return Err(BadLog(format!(
-                "line {number}: {name:?} differs from {first:?} only in spelling; spell one process alike, or rename the other"
+                "line {number}: {name:?} differs from {first:?} only in spelling; use one spelling if they are the same process, or else rename one"
             )));
         }
     }
@@ -203,7 +207,8 @@ fn check_times(all: &[Listed<'_>], spans: &[Span]) -> Result<(), BadLog> {
                 "an operation begins just when another ends, which leaves their order open; move one of them"
             }
             Some((start, end)) if last_ends.insert(*name, end).is_some_and(|last| last > start) => {
-                "an operation begins before the last one of its process has ended; give it later times"
+                "an operation begins before the previous operation of its process has ended; give it \
+                 later times"
             }
             _ => continue,
         };

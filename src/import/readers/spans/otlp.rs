@@ -139,7 +139,7 @@ fn read(text: &Text<'_>, _: &Options) -> Result<Vec<Source>, BadLog> {
         let line = lines.of_piece(piece.get());
         match serde_json::from_str::<Row<'_>>(piece.get()) {
             Ok(row) => row.span(line, host).add_to(&mut log)?,
-            Err(error) => log.unread.add(line, Some(format!("this is no span ({error})"))),
+            Err(error) => log.unread.add(line, Some(format!("this is not a span ({error})"))),
         }
         Ok(())
     })?;
@@ -159,7 +159,7 @@ fn resources<'a, S: Deserialize<'a>>(whole: &'a str) -> serde_json::Result<(Vec<
             Some(Err(error))
                 if !error.is_data() && !resources.is_empty() && !rest.trim_end().contains('\n') =>
             {
-                unread.add(lines.of_piece(rest), Some("the last line is cut off, or no JSON".to_owned()));
+                unread.add(lines.of_piece(rest), Some("the last line is cut off, or is not JSON".to_owned()));
                 return Ok((resources, unread));
             }
             Some(Err(error)) => return Err(error),

@@ -100,7 +100,7 @@ fn read(text: &Text<'_>, _: &Options) -> Result<Vec<Source>, BadLog> {
                         Part::Server,
                     )?;
                 }
-                Err(error) => log.unread.add(line, Some(format!("this is no segment ({error})"))),
+                Err(error) => log.unread.add(line, Some(format!("this is not a segment ({error})"))),
             }
         }
     }

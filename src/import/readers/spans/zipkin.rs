@@ -125,7 +125,7 @@ fn read(text: &Text<'_>, _: &Options) -> Result<Vec<Source>, BadLog> {
         let line = lines.of_piece(piece.get());
         match serde_json::from_str::<Row<'_>>(piece.get()) {
             Ok(row) => rows.push((line, row)),
-            Err(error) => log.unread.add(line, Some(format!("this is no span ({error})"))),
+            Err(error) => log.unread.add(line, Some(format!("this is not a span ({error})"))),
         }
     }
     log_of(log, rows)

@@ -117,7 +117,7 @@ fn take<'a>(state: &mut State<'a>, line: u32, text: &'a str) {
 /// What the Toolbox copies: a sequence of records.
 fn copied(text: &str) -> Result<Vec<State<'static>>, BadLog> {
     let records = literal_parser::read(text)
-        .map_err(|why| BadLog(format!("the trace is not as the Toolbox copies it: {why}")))?;
+        .map_err(|why| BadLog(format!("the trace is not in the format that the Toolbox copies: {why}")))?;
     let mut lines = text.match_indices("_TEAction").scan((0, 1), |(from, line), (at, _)| {
         *line += crate::text::lines_in(&text[*from..at]);
         *from = at;

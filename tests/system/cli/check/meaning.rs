@@ -113,7 +113,7 @@ fn comments_and_discarded_entries_are_not_judged() {
     assert_eq!(status("odd.edn", &odd.replace("{:process", "#jepsen.history.Op{:process"), &[]), 0);
     refused(
         &["check", &file("slashes.edn", &format!("{first}{}{last}", marked("// ")))],
-        &["line 3", "no operation"],
+        &["line 3", "not an operation"],
     );
 }
 
@@ -139,7 +139,7 @@ fn a_field_that_may_be_the_key_or_the_value_forbids_a_verdict() {
             ],
             "may hold its key",
         ),
-        (&["0 :f :write :value 1 -> :ok :f :read :value 1"], "another :f or :key"),
+        (&["0 :f :write :value 1 -> :ok :f :read :value 1"], "a different :f or :key"),
         (&["0 :f :read :value [1 nil] -> :ok :f :read :value [2 nil]"], "with the key of its call"),
         (
             &["0 :f :write :value [1 2]", "0 :f :read :value [2 nil]", "0 :f :read :value nil"],
@@ -179,7 +179,7 @@ fn other_fields_and_text_are_named_beside_the_verdict() {
 #[test]
 fn a_broken_entry_is_found_behind_any_amount_of_other_text() {
     let history = write_and_read("1", "1").repeat(20) + &"text\n".repeat(2_000) + "{:process 0 :type :ok";
-    refused(&["check", &file("late.edn", &history)], &["line 2081", "where `}` should stand"]);
+    refused(&["check", &file("late.edn", &history)], &["line 2081", "before the closing `}`"]);
 }
 
 #[test]
@@ -293,11 +293,11 @@ fn a_serial_order_that_turns_a_client_round_is_pointed_out() {
         answer.out
     };
     assert!(
-        told(0).contains("of client 0 round: that of line 3 to 4 stands before that of line 1 to 2"),
+        told(0).contains("of client 0: the one at line 3 to 4 comes before the one at line 1 to 2"),
         "{}",
         told(0)
     );
-    assert!(!told(1).contains("round"), "{}", told(1));
+    assert!(!told(1).contains("reverses"), "{}", told(1));
 }
 
 #[test]

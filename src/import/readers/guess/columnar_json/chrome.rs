@@ -10,8 +10,8 @@ use super::{Spread, elements, members, quoted, text};
 /// Nanoseconds in a microsecond.
 const MICRO: f64 = 1e3;
 
-const NO_FLOWS: &str = "it holds no flow events (`\"ph\":\"s\"` and `\"f\"`, or slices with `flow_out`), which alone tell what \
-                        one thread caused in another; record them as well";
+const NO_FLOWS: &str = "it holds no flow events (`\"ph\":\"s\"` and `\"f\"`, or slices with `flow_out`), which are the only \
+ record of what one thread caused in another; record them as well";
 
 /// The ids of a process and of one of its threads.
 type Thread = (Option<String>, Option<String>);

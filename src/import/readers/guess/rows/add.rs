@@ -273,8 +273,8 @@ impl<'a> Row<'a> {
                 return NO_VERB.to_owned();
             }
             (Some(_), _) if self.lamport().is_some() => {
-                return "the clock is a number alone, as Lamport's is, which does not tell what came before what; a vector \
-                        clock does, or messages or causes with names"
+                return "the clock is a single number, like a Lamport clock, which does not determine causal \
+                 order; log a vector clock, or the ids of messages or causes"
                     .to_owned();
             }
             (Some(_), _) => (
@@ -286,6 +286,8 @@ impl<'a> Row<'a> {
             [] => String::new(),
             _ => format!("; its fields are {}", names.join(", ")),
         };
-        format!("the object has no field of {what} that is known; name it with `--fields {example}`{others}")
+        format!(
+            "the object has no field of {what} with a known name; name it with `--fields {example}`{others}"
+        )
     }
 }

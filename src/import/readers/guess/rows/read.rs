@@ -130,7 +130,7 @@ pub(super) fn read_by<'a>(
                 let log = executions.last();
                 // One that was cut off may have been an event.
                 log.lacks_events |= object.trim_start().starts_with('{');
-                log.unread.add(line, Some("this is no JSON object".to_owned()));
+                log.unread.add(line, Some("this is not a JSON object".to_owned()));
             }
         }
     }

@@ -101,7 +101,7 @@ impl<'a> Parser<'a> {
             '#' if !self.is_json => self.dispatch(depth),
             '\\' if !self.is_json => self.character(),
             _ => match self.token(false) {
-                "" => Err(format!("`{first}` stands where a value should")),
+                "" => Err(format!("expected a value, found `{first}`")),
                 token => Ok(self.atom(token)),
             },
         }
@@ -111,7 +111,7 @@ impl<'a> Parser<'a> {
     fn is_closed(&mut self, close: &str, depth: usize) -> Parsed<bool> {
         self.skip(depth)?;
         if self.rest().is_empty() {
-            return Err(format!("the text ends where `{close}` should stand"));
+            return Err(format!("the text ends before the closing `{close}`"));
         }
         Ok(self.take(close))
     }
@@ -158,7 +158,7 @@ impl<'a> Parser<'a> {
         };
         self.skip_blanks();
         let has_sign = [":", "=>", "="].into_iter().any(|sign| self.take(sign));
-        if has_sign { Ok(key) } else { Err("a name has no `:` behind it".to_owned()) }
+        if has_sign { Ok(key) } else { Err("a name has no `:` after it".to_owned()) }
     }
 
     /// The characters up to the next delimiter.
@@ -223,7 +223,7 @@ impl<'a> Parser<'a> {
     fn character(&mut self) -> Parsed<Edn> {
         self.take("\\");
         let start = self.at;
-        let first = self.rest().chars().next().ok_or("the text ends behind `\\`")?;
+        let first = self.rest().chars().next().ok_or("the text ends after `\\`")?;
         self.at += first.len_utf8();
         if first.is_alphabetic() {
             self.token(false);
@@ -238,7 +238,7 @@ impl<'a> Parser<'a> {
             name if name.len() == first.len_utf8() => first,
             name => {
                 let code = name.strip_prefix('u').and_then(|hex| u32::from_str_radix(hex, 16).ok());
-                code.and_then(char::from_u32).ok_or("a `\\` is followed by no known character")?
+                code.and_then(char::from_u32).ok_or("a `\\` is followed by an unknown character")?
             }
         };
         let spelt = if letter.is_alphanumeric() {

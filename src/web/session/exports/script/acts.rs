@@ -119,7 +119,7 @@ impl Fields<'_> {
             deed.as_f64().filter(|nth| *nth >= 0.0 && nth.fract() == 0.0).map(|nth| nth as u32)
         };
         let deeds: Option<Vec<u32>> = self.array("deeds")?.iter().map(deed).collect();
-        deeds.ok_or_else(|| "`deeds` must hold whole numbers from 0 on".to_owned())
+        deeds.ok_or_else(|| "`deeds` must hold non-negative whole numbers".to_owned())
     }
 
     fn array(&self, name: &str) -> Result<Array, String> {

@@ -51,7 +51,7 @@ impl Driven {
         dials: Option<JsValue>,
     ) -> Result<Self, JsError> {
         let Some(scene_or_link) = scene_or_link.as_string() else {
-            let says = "a run is opened by the id of a scene or by a link, both as strings; `Lightcone.scenes()` has the ids";
+            let says = "to open a run, pass the id of a scene or a link as a string; `Lightcone.scenes()` lists the ids";
             return Err(JsError::new(says));
         };
         // The address of a lesson's step names its scene.
@@ -67,10 +67,12 @@ impl Driven {
         let seed = seed.map(|seed| digits(seed).unwrap_or_default());
         let seed = seed.map(|text| text.trim().parse().map(lightcone_engine::base::Seed).map_err(|_| text));
         let seed = seed.transpose().map_err(|text| {
-            JsError::new(&format!("the seed {text:?} is no whole number; give one from 0 to {}", u64::MAX))
+            JsError::new(&format!("the seed {text:?} is not a whole number; give one from 0 to {}", u64::MAX))
         })?;
         let dials: Option<_> = serde_wasm_bindgen::from_value(dials.unwrap_or_default()).map_err(|_| {
-            JsError::new("dials are whole numbers by their ids, as in { \"thruster.commands\": 1 }")
+            JsError::new(
+                "dials must be an object that maps ids to whole numbers, as in { \"thruster.commands\": 1 }",
+            )
         })?;
         let settings = Settings { dials: dials.unwrap_or_default(), ..Settings::default() };
         let spec = RunSpec::new(scene, seed, settings, Tape::default())?;
@@ -235,7 +237,7 @@ fn whole(count: f64) -> Result<u32, JsError> {
     if count.fract() == 0.0 && (0.0..=f64::from(u32::MAX)).contains(&count) {
         return Ok(count as u32);
     }
-    Err(JsError::new(&format!("{count} is no number of turns; give a whole number that is not below 0")))
+    Err(JsError::new(&format!("{count} is not a number of turns; give a non-negative whole number")))
 }
 
 #[expect(clippy::needless_pass_by_value, reason = "it is mapped over results")]
