@@ -40,7 +40,7 @@ pub(super) fn draw(input: &Input<'_>) -> Result<Instrument, String> {
 fn node(input: &Input<'_>, option: &str) -> Result<Option<NodeId>, String> {
     let (Some(id), trace) = (input.spec.option(option), input.trace()) else { return Ok(None) };
     match NodeId::first(trace.nodes()).find(|node| trace.name(*node) == id) {
-        None => Err(format!("{id:?} in `{option}` is no node; use one of {}", trace.names().join(", "))),
+        None => Err(format!("{id:?} in `{option}` is not a node; use one of {}", trace.names().join(", "))),
         found => Ok(found),
     }
 }

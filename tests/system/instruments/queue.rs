@@ -350,7 +350,7 @@ fn wrong_settings_name_the_way_out() {
         ("queue line", "no card has a queue"),
         ("queue line; at = F", "it has pool, queue"),
         ("queue queue; at = G", "use one of C1"),
-        ("queue queue; limit = cascade.room", "is no dial"),
+        ("queue queue; limit = cascade.room", "is not a dial"),
         ("queue queue; scale = many", "a number of places"),
         ("queue queue; at = F; pool = lake", "it has pool, queue"),
         ("queue queue; useful = served; seconds = few", "a whole number"),

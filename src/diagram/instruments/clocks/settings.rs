@@ -71,7 +71,7 @@ impl Settings {
             None => None,
             Some("ms") => Some(MILLISECOND),
             Some("s") => Some(SECOND),
-            Some(other) => return Err(format!("{other:?} is no unit of `clocks`; use `ms` or `s`")),
+            Some(other) => return Err(format!("{other:?} is not a unit of `clocks`; use `ms` or `s`")),
         };
         for option in ["monotonic", "vectors"] {
             if spec.option(option).is_some_and(|value| value != "shown") {
@@ -89,7 +89,7 @@ impl Settings {
 fn node(input: &Input<'_>, name: &str) -> Result<NodeId, String> {
     let (names, name) = (input.trace().names(), name.trim());
     let place = names.iter().position(|own| own == name).map(|place| NodeId(place as u16));
-    place.ok_or_else(|| format!("{name:?} is no node; use one of {}", names.join(", ")))
+    place.ok_or_else(|| format!("{name:?} is not a node; use one of {}", names.join(", ")))
 }
 
 fn check_dials(input: &Input<'_>) -> Result<(), String> {
@@ -101,7 +101,7 @@ fn check_dials(input: &Input<'_>) -> Result<(), String> {
             return Err(format!("`{word}` takes no node; delete {owner:?}"));
         }
         if (HANDLES.contains(&word) || word == "bound") && (input.dial)(dial).is_none() {
-            return Err(format!("{dial:?} is no dial of this run; `lightcone list` names them"));
+            return Err(format!("{dial:?} is not a dial of this run; `lightcone list` names them"));
         }
     }
     Ok(())
@@ -116,7 +116,7 @@ fn check_row(input: &Input<'_>, nodes: &[NodeId]) -> Result<(), String> {
     if labels.is_empty() || labels.contains(&label) {
         return Ok(());
     }
-    Err(format!("{label:?} is no row of {}; use one of {}", input.trace().name(nodes[0]), labels.join(", ")))
+    Err(format!("{label:?} is not a row of {}; use one of {}", input.trace().name(nodes[0]), labels.join(", ")))
 }
 
 /// The option `window`, repeated by `every` up to the last named event; or else the step's window.
@@ -127,11 +127,11 @@ fn window(input: &Input<'_>, nodes: &[NodeId]) -> Result<Option<(f64, f64)>, Str
     let ends = text.split_once(" to ").and_then(|(from, to)| time(from).zip(time(to)));
     let (from, to) = ends
         .filter(|(from, to)| from < to)
-        .ok_or_else(|| format!("{text:?} is no window; write `window = 100 ms to 200 ms`"))?;
+        .ok_or_else(|| format!("{text:?} is not a window; write `window = 100 ms to 200 ms`"))?;
     let Some(text) = input.spec.option("every") else { return Ok(Some((from, to))) };
     let every = time(text)
         .filter(|every| *every > 0.0)
-        .ok_or_else(|| format!("{text:?} is no length of time; write `every = 1 s`"))?;
+        .ok_or_else(|| format!("{text:?} is not a length of time; write `every = 1 s`"))?;
     let trace = input.trace();
     let last = trace.events().rfind(|&it| nodes.contains(&trace.node(it)) && field_of(input, it).is_some());
     let later = last.map_or(0.0, |last| ((trace.at(last).0 as f64 - from) / every).floor().max(0.0) * every);
