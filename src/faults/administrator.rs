@@ -1,26 +1,32 @@
-//! Agencies: each rules its own nodes and links, and nobody rules them all.
+//! Divides the network among agencies that each set their own policies.
 //!
 //! # What it does
-//! The scene's nodes belong to agencies (where it says nothing, to two, half of them each). At a border each
-//! agency turns away kinds of message that it has not allowed (`filter`), and what comes from another agency
-//! faster than `rate` a second, with `burst` at once after a quiet time; each further agency takes only the
-//! share `stricter` of what the one before it takes. Every `window` each closes its border
-//! for `maintenance`, each at its own time. The second agency's clocks follow another time than the first's, `gap`
-//! ahead, the third's twice that. A new version of the software takes hold with the first agency after
-//! `rollout`, with each further one `lag` later. And your hands reach only the nodes of your own agency, unless
-//! `reach` says otherwise. If `closer` names an agency, only that one closes its border, and first does so at once.
+//! Each node belongs to an *agency*, an organisation that manages its own part of the network. Unless the
+//! scene defines its own agencies, there are two, with half of the nodes each.
+//!
+//! - **Firewalls.** Each agency blocks a fraction of the message types at its border (`filter`).
+//! - **Rate limits.** An agency accepts `rate` messages per second from each other agency, and up to `burst`
+//!   at once after a quiet period. Each agency's rate is the previous agency's multiplied by `stricter`.
+//! - **Maintenance.** Each agency closes its border at regular intervals (`window`) for a fixed duration
+//!   (`maintenance`), at a different time from the others. If `closer` selects an agency, only that one
+//!   closes its border, starting immediately.
+//! - **Time sources.** Each agency's clocks are ahead of the previous agency's by a fixed amount (`gap`).
+//! - **Upgrades.** The first agency installs a new software version after a delay (`rollout`), and each of
+//!   the others follows after a further delay (`lag`).
+//! - **Permissions.** You can control only your own agency's nodes, unless you change `reach`.
 //!
 //! # The assumption it breaks
-//! *There is one administrator.* Someone can see everything, allow everything and put everything right.
+//! *There is one administrator.* One person can observe, configure and repair the whole system.
 //!
 //! # What to look for
-//! Within an agency all is well, and no one there can see why half of the world does not answer. What was
-//! tried at home is turned away abroad. For a while two versions speak with each other.
+//! Everything works within an agency, so nobody there can see why the rest of the network does not reply. A
+//! message that passed every local test is rejected at another agency's border. During an upgrade, two
+//! versions of the software have to talk to each other.
 //!
 //! # Sources
-//! Turner 1986 and RFC 2697 for token buckets. GPS time does not follow leap seconds and is 18 s ahead of UTC
-//! since 2017: IS-GPS-200, section 3.3.4, and Bulletin C 52 of the IERS. Rollouts by steps: *Site Reliability
-//! Engineering* (Beyer and others 2016), chapter 8.
+//! Token buckets: Turner (1986) and RFC 2697. GPS time ignores leap seconds and has been 18 s ahead of UTC
+//! since 2017: IS-GPS-200, section 3.3.4, and IERS Bulletin C 52. Staged rollouts: Beyer and others, *Site
+//! Reliability Engineering* (2016), chapter 8.
 
 use std::sync::Arc;
 

@@ -1,25 +1,30 @@
-//! Links carry so many bits a second, and what comes faster waits or is lost.
+//! Limits the bit rate of links, so that excess packets are queued or dropped.
 //!
 //! # What it does
-//! Each direction of a link sends one frame after the other, each for as long as its bits need at the link's
-//! `capacity`. Frames that come meanwhile wait in a queue of so many bytes (`queue`); one that finds no room is
-//! lost. The queue serves whoever came first, or (`discipline`) whoever matters most to its sender, with room of
-//! its own for each class.
+//! A link transmits one packet at a time in each direction. The transmission time is the packet's size
+//! divided by the link's bit rate (`capacity`). Packets that arrive while the link is busy wait in a queue of
+//! limited size (`queue`), and a packet that does not fit is dropped.
+//!
+//! The queue is served in order of arrival, or by the priority that the sender gave each packet
+//! (`discipline`). With priorities, each traffic class has its own queue space.
 //!
 //! # The assumption it breaks
-//! *Bandwidth is infinite.* How much one says costs nothing, and what others say at the same time does not
-//! matter.
+//! *Bandwidth is infinite.* It does not matter how much data you send, or how much others send at the same
+//! time.
 //!
 //! # What to look for
-//! A megabyte of debug output goes out in one go, and the command behind it waits until all of it has left: eight
-//! seconds at 1 Mbit/s. A longer queue does not help; it turns loss into delay, until what arrives is too old to
-//! be of use. Waiting times grow long before the line is full: at 90 % of its capacity a frame waits, in the mean,
-//! nine times as long as at 50 %. A retry that comes because of the queue goes into the queue.
+//! A large transfer delays everything behind it. At 1 Mbit/s, a command that is queued behind a megabyte of
+//! debug output waits eight seconds. A longer queue only turns loss into delay, until packets arrive too late
+//! to be useful.
+//!
+//! Delays grow long before the link is full. With random arrivals, the mean wait at 90 % load is nine times
+//! the wait at 50 %. If the delay causes a timeout, the retry joins the same queue and makes it longer.
 //!
 //! # Sources
-//! L. Peter Deutsch, *The Eight Fallacies of Distributed Computing*, the third. Waiting times: F. Pollaczek (1930)
-//! and A. Y. Khinchine (1932), W = λ E(S²) / 2 (1 − ρ). Queues that are too long: J. Gettys, K. Nichols,
-//! *Bufferbloat* (2011). Priorities: IEEE 802.1Q, with a queue for each traffic class.
+//! L. Peter Deutsch, *The Eight Fallacies of Distributed Computing*, third fallacy. Mean waiting time:
+//! F. Pollaczek (1930) and A. Y. Khinchine (1932), W = λE(S²) / (2(1 − ρ)), for arrival rate λ, transmission
+//! time S and load ρ. Oversized queues: J. Gettys and K. Nichols, *Bufferbloat* (2011). One queue per traffic
+//! class: IEEE 802.1Q.
 
 use lightcone_engine::base::{LinkId, TrueTime};
 use lightcone_engine::sim::{

@@ -1,23 +1,28 @@
-//! Clocks are off, drift, and are set back and forth by those who correct them.
+//! Makes clocks disagree, drift, and jump when they are corrected.
 //!
 //! # What it does
-//! Each node's wall clock starts off by up to `offset`, early or late, and its oscillator runs up to `drift`
-//! too fast or too slow. Now and then (`sync`) a time service measures the error, itself wrong by up to
-//! `sync-error`, and corrects it: a large error in one step, which may turn the clock back, a small one by
-//! letting the clock run a little faster or slower for a while, as NTP does.
+//! Each node's wall clock starts ahead or behind by a random amount (at most `offset`). It also runs slightly
+//! fast or slow (by at most `drift`).
+//!
+//! At regular intervals (`sync`), a time service measures each clock's error and corrects it. The measurement
+//! has an error of its own (at most `sync-error`). By default, corrections work as in NTP (`method`). A large
+//! error is corrected in one *step*, which can move the clock backwards. A small error is corrected by
+//! *slewing*: the clock runs a little faster or slower for a while.
 //!
 //! # The assumption it breaks
-//! *Clocks are accurate.* A later event has a later timestamp, wherever it was stamped; a difference of two
-//! readings is the time that passed.
+//! *Clocks are accurate.* A later event always has a later timestamp, even on another node, and the
+//! difference between two clock readings is the time that passed.
 //!
 //! # What to look for
-//! An answer that is stamped before its question. A node whose clock went back between two of its own
-//! events. A timeout that runs too long, because it was measured by a clock that somebody corrected. The
-//! monotonic clock is never stepped, but it drifts too, and its readings mean nothing on another node.
+//! A reply can have an earlier timestamp than its request. A node's clock can go backwards between two of its
+//! own events. A timeout lasts too long if the clock that measures it is set back.
+//!
+//! The monotonic clock never jumps, but it still drifts, and its readings cannot be compared between nodes.
 //!
 //! # Sources
-//! D. L. Mills and others, *Network Time Protocol Version 4* (RFC 5905): steps from 128 ms on, below that
-//! slews of at most 500 ppm. An ordinary quartz is wrong by up to 50 ppm, or 4 seconds a day.
+//! D. L. Mills and others, *Network Time Protocol Version 4* (RFC 5905). NTP steps the clock for errors of
+//! 128 ms or more, and otherwise slews it by at most 500 parts per million (ppm). An ordinary quartz clock
+//! drifts by up to 50 ppm, or about 4 seconds a day.
 
 use lightcone_engine::base::{Duration, NodeId};
 use lightcone_engine::clocks::{Oscillator, SLEW_PPM_NTP, STEP_THRESHOLD_NS};

@@ -1,22 +1,26 @@
-//! Nodes crash, lose what they had in memory, and come back, or don't.
+//! Crashes nodes, which lose their in-memory state and may or may not restart.
 //!
 //! # What it does
-//! Each node among the share `nodes` crashes after `every` in the mean. Its memory and its timers are gone,
-//! what reaches it is lost, and its disk stays. After `down` in the mean it starts again, except for the
-//! share `for-good`, which never does. Of the crashes, the share `torn` falls between two commands of a
-//! turn: the message is out but not on the disk, or on the disk but not out.
+//! A fraction of the nodes (`nodes`) crash at random times, after running for a mean time of `every`. A
+//! crashed node loses its memory and its timers, but keeps the data on its disk. Messages that reach it while
+//! it is down are lost.
+//!
+//! The node restarts after a random time (with mean `down`), unless the crash is permanent (with probability
+//! `for-good`). A crash can also interrupt a node partway through handling an event (with probability
+//! `torn`). For example, the node may have sent a message without recording it on disk, or the other way
+//! round.
 //!
 //! # The assumption it breaks
-//! *Nodes don't crash.* What a node has begun it ends, and what it knew it knows.
+//! *Nodes don't crash.* A node finishes everything that it starts, and never forgets anything.
 //!
 //! # What to look for
-//! To all others a crashed node looks like a slow one, or like one behind a bad line. After its restart it
-//! may say the opposite of what it promised before, unless the promise was on the disk before it was sent.
-//! A work that is done in two commands is done by halves.
+//! Other nodes cannot tell a crashed node from a slow node or a faulty link. After a restart, a node may
+//! contradict an earlier promise, unless it wrote the promise to disk before sending it. An operation that
+//! takes two steps may be left half done.
 //!
 //! # Sources
-//! F. Cristian, *Understanding Fault-Tolerant Distributed Systems* (1991), for the kinds of crash.
-//! T. D. Chandra and S. Toueg, *Unreliable Failure Detectors* (1996), for what others can tell of it.
+//! Types of crash: F. Cristian, *Understanding Fault-Tolerant Distributed Systems* (1991). Detecting crashes:
+//! T. D. Chandra and S. Toueg, *Unreliable Failure Detectors* (1996).
 
 use lightcone_engine::base::{Duration, NodeId, Ratio};
 use lightcone_engine::sim::{Act, Dial, Fault, FaultEntry, FaultKind, NodeStatus, Stage, World, WorldActs};

@@ -1,25 +1,33 @@
-//! Links, processors and codecs differ: fibre beside a narrow radio link, a new machine beside an old one.
+//! Mixes fast and slow links, fast and slow processors, and different message encodings.
 //!
 //! # What it does
-//! The line between a satellite and the ground is a narrow one, S-band by way of a relay far up; of the other lines
-//! the share `narrow` is. It carries few bits a second, takes `narrow-delay` longer, and takes short frames only
-//! (`narrow-mtu`): a longer message is split, and arrives when all its parts have. The rest is fibre. Satellites and
-//! the share `slow` of the other nodes have slow processors. The share `codecs` of the nodes runs another version,
-//! which writes in the other codec; each reads both, or (`readers`) its own only. So does the node with the number `upgraded`.
+//! - **Links.** Every link between a satellite and the ground becomes a narrowband radio link, like S-band
+//!   through a relay in high orbit. So does a fraction of the other links (`narrow`); the rest are fibre. A
+//!   narrowband link has a low bit rate (`narrow-capacity`), an extra delay (`narrow-delay`) and a small
+//!   maximum frame size (`narrow-mtu`). A larger message is split into fragments, and is delivered only when
+//!   all of them have arrived.
+//! - **Processors.** All satellites and a fraction of the other nodes (`slow`) have slow processors.
+//! - **Encodings.** A fraction of the nodes (`codecs`) run another software version, which sends JSON instead
+//!   of the compact encoding, or the other way round. So does the node selected by `upgraded`. Nodes can
+//!   decode either both encodings or only their own (`readers`).
 //!
 //! # The assumption it breaks
-//! *The network is homogeneous.* What was measured on one link or one machine holds for all, and everyone talks
-//! alike.
+//! *The network is homogeneous.* All links and machines perform like the one that you measured, and all nodes
+//! use the same message format.
 //!
 //! # What to look for
-//! A timeout that suits the fibre suspects everyone behind a narrow line. Of a message in k parts, each lost with
-//! probability p, the share 1 − (1 − p)^k is lost: long messages are far less reliable than short ones, and only
-//! where a narrow line lies on their way. The slowest node of those that are asked decides how long asking all
-//! takes.
+//! A timeout chosen for fibre makes every node behind a narrowband link look dead.
+//!
+//! If a message has k fragments and each is lost with probability p, the message is lost with probability 1 −
+//! (1 − p)^k. Large messages are therefore much less reliable than small ones, but only on routes that
+//! fragment them.
+//!
+//! A request that needs replies from several nodes takes as long as the slowest of them.
 //!
 //! # Sources
-//! J. Gosling's eighth of the *Fallacies of Distributed Computing*. Fragments: RFC 791, section 3.2, and C. Kent and
-//! J. Mogul, *Fragmentation Considered Harmful* (1987). Frames of 256 bytes at 9,600 bit/s: AX.25, version 2.2.
+//! J. Gosling, the eighth of the *Fallacies of Distributed Computing*. Fragmentation: RFC 791, section 3.2,
+//! and C. Kent and J. Mogul, *Fragmentation Considered Harmful* (1987). Frames of 256 bytes at 9,600 bit/s:
+//! AX.25, version 2.2.
 
 use lightcone_engine::base::{Duration, LinkId, NodeId, Ratio, TrueTime};
 use lightcone_engine::sim::{

@@ -1,26 +1,34 @@
-//! Packets take time: as long as light needs for the distance, and then some.
+//! Delays packets by propagation time, jitter and queueing.
 //!
 //! # What it does
-//! On each hop a packet takes the time that light needs along the link (`distance` scales it), a fixed time
-//! more (`extra`), a different time for each packet (`jitter`, in one of three shapes), and now and then a
-//! very long one (`tail`): of those, the longer are rarer, yet never too rare to be met. Others may use the links as
-//! well (`load`): then it waits behind their frames, and ever longer as they come nearer to taking all of it. With the assumption
-//! held, a hop takes one microsecond, below what the clocks resolve.
+//! Without this fault, crossing a link takes one microsecond, which is too short for the nodes' clocks to
+//! measure. With it, the delay on each link is the sum of five parts:
+//!
+//! - **Propagation:** the time that light needs to travel along the link, multiplied by `distance`.
+//! - **A fixed delay** (`extra`).
+//! - **Jitter:** a random delay for each packet (`jitter`), with a uniform, normal or exponential
+//!   distribution (`shape`).
+//! - **A heavy tail:** a fraction of the packets (`tail`) take much longer. Extreme delays are rare, but not
+//!   rare enough to ignore.
+//! - **Queueing** behind background traffic (`load`). The wait grows steeply as the load approaches 100 %.
 //!
 //! # The assumption it breaks
-//! *Latency is zero.* Asking is as cheap as knowing, a hundred calls in a row cost as much as one, and what
-//! was sent first arrives first.
+//! *Latency is zero.* A remote call is as fast as a local one, a hundred calls in a row take no longer than
+//! one, and messages arrive in the order in which they were sent.
 //!
 //! # What to look for
-//! No timeout is right: a short one gives up on answers that are on their way, a long one waits for those that
-//! are not. With a heavy tail the mean of what was seen says little, since the next answer may take longer than
-//! all before together. And an answer is old when it arrives: it tells how things were.
+//! No timeout is always right. A short one gives up on replies that are still in flight, and a long one
+//! wastes time on replies that will never come.
+//!
+//! With a heavy tail, the average delay is a poor guide: the next reply may take longer than all earlier ones
+//! together. Every reply also describes the past, because the sender's state may have changed since it was
+//! sent.
 //!
 //! # Sources
-//! L. Peter Deutsch, *The Eight Fallacies of Distributed Computing*, the second. Heavy tails: J. Dean and
-//! L. A. Barroso, *The Tail at Scale* (2013). Queues: an M/D/1 queue of load ρ makes one wait ρ / 2 (1 − ρ) frames in
-//! the mean. The Pareto distribution has P(X > x) = (least / x)^shape; with a
-//! shape of 1 or less it has no mean. Light takes 3.336 µs for a kilometre of vacuum.
+//! L. Peter Deutsch, *The Eight Fallacies of Distributed Computing*, second fallacy. Heavy tails: J. Dean and
+//! L. A. Barroso, *The Tail at Scale* (2013). Background traffic is an M/D/1 queue, whose mean wait at load ρ
+//! is ρ / (2(1 − ρ)) frame times. The tail is a Pareto distribution, P(X > x) = (minimum / x)^shape, which
+//! has no finite mean if the shape is 1 or less. Light takes 3.336 µs per kilometre in a vacuum.
 
 mod load;
 

@@ -1,22 +1,27 @@
-//! Some nodes lie: what they send is well formed, bears a checksum that fits, and is not true.
+//! Makes some nodes send false messages that are well formed and have valid checksums.
 //!
 //! # What it does
-//! So many of the nodes (`liars`), drawn by the seed, put something else into what they send, as the program on
-//! them offers it: another reading, another version, another count. They lie in the share `lies` of their
-//! messages. With the same face to all a liar tells everyone one lie; with another face to each it tells every
-//! receiver its own, and sticks to it. Programs that offer no lie stay honest.
+//! A number of randomly chosen nodes (`liars`) put false data into a fraction of their messages (`lies`).
+//! This is called a *Byzantine* fault. A liar either tells all receivers the same lie, or consistently tells
+//! each receiver a lie of its own (`faces`).
+//!
+//! Each program defines how its messages can be falsified, for example with a different reading, version or
+//! count. A node whose program defines no lies stays honest.
 //!
 //! # The assumption it breaks
-//! *Nodes don't lie.* What a node says it also holds for true, and it says the same to all.
+//! *Nodes don't lie.* A node sends only what it believes to be true, and tells every other node the same
+//! thing.
 //!
 //! # What to look for
-//! No checksum and no signature keeps a node from lying, as the liar makes them itself; a signature keeps it from
-//! changing what others said. Two who were told different things can both be sure. With a third of liars or more no
-//! protocol without signatures makes the honest agree.
+//! Checksums and signatures do not stop a node from lying, because the liar computes them itself. Signatures
+//! only stop it from altering what other nodes said.
+//!
+//! Two honest nodes that were told different things can both be sure that they are right. If a third or more
+//! of the nodes lie, no protocol without signatures can guarantee that the honest nodes agree.
 //!
 //! # Sources
-//! L. Lamport, R. Shostak and M. Pease, *The Byzantine Generals Problem* (1982).
-//! K. Driscoll and others, *Byzantine Fault Tolerance, from Theory to Reality* (2003), for such nodes in flight.
+//! L. Lamport, R. Shostak and M. Pease, *The Byzantine Generals Problem* (1982). Byzantine faults in flight
+//! systems: K. Driscoll and others, *Byzantine Fault Tolerance, from Theory to Reality* (2003).
 
 use lightcone_engine::base::{NodeId, Ratio, Sort};
 use lightcone_engine::sim::{

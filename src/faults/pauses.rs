@@ -1,24 +1,32 @@
-//! Processes stop for a while, and don't notice.
+//! Pauses processes at random times, without their noticing.
 //!
 //! # What it does
-//! Each node among the share `nodes` is paused again and again: after `every` in the mean, for `length` in
-//! the mean, with lengths that are all alike, exponential, or with a heavy tail. Meanwhile its clocks go on,
-//! its timers run out and messages reach it, and all of that piles up; when it goes on, it takes them one
-//! after the other, at once, as if no time had passed.
+//! A fraction of the nodes (`nodes`) are paused repeatedly. You can set the mean time between pauses
+//! (`every`), their mean duration (`length`), and whether the durations are fixed, exponential or
+//! heavy-tailed (`shape`).
+//!
+//! During a pause, the node's clocks keep running, and incoming messages and expired timers pile up. When the
+//! node resumes, it immediately handles them one after another, as if no time had passed.
+//!
+//! Real processes are paused by garbage collection, swapping, the migration of a virtual machine, or a closed
+//! laptop lid.
 //!
 //! # The assumption it breaks
-//! *The process is not paused.* Between two lines of a program next to no time passes: what was true at
-//! the first is true at the second.
+//! *The process is not paused.* Almost no time passes between two lines of a program, so a condition checked
+//! in one line still holds in the next.
 //!
 //! # What to look for
-//! A node that checks its lease, is paused, and acts when the lease is long over: to itself it acted at once.
-//! Others take it for dead and elect a successor; then there are two. Nothing that the node can look at
-//! before it acts protects it, since the pause may come after it has looked; the one who is acted upon can,
-//! by refusing whoever comes with an old number.
+//! A node checks that its *lease* (a lock with an expiry time) is valid, is paused, and then writes long
+//! after the lease has expired. Meanwhile the other nodes have declared it dead and chosen a successor, so
+//! two nodes believe that they are in charge.
+//!
+//! Checking again does not solve this, because the pause can come just after the check. The receiver of the
+//! write can solve it: each lease gets a higher number, called a *fencing token*, and the receiver rejects
+//! requests with an outdated one.
 //!
 //! # Sources
-//! Collectors of garbage, swapping, a virtual machine that moves, a closed lid. *Leases*, in the proceedings of
-//! SOSP (1989); M. Kleppmann, *How to do distributed locking* (2016), with the fencing token as the remedy.
+//! *Leases*, in the proceedings of SOSP (1989). Fencing tokens: M. Kleppmann, *How to do distributed locking*
+//! (2016).
 
 use lightcone_engine::base::{Duration, NodeId, Ratio};
 use lightcone_engine::sim::{Act, Dial, Fault, FaultEntry, FaultKind, NodeStatus, Stage, World, WorldActs};

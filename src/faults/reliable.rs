@@ -1,26 +1,34 @@
-//! Packets are lost, doubled, overtaken and garbled, and links fail for a while.
+//! Loses, duplicates, reorders and corrupts packets, and makes links fail temporarily.
 //!
 //! # What it does
-//! On each hop, each packet may be lost by itself (`loss`), or because its link is in a burst of errors
-//! (`burst`, with a mean length and a mean gap between bursts). One that gets through may arrive twice
-//! (`duplicate`), may be held back so that later ones overtake it (`reorder`), and may have bits flipped
-//! (`corrupt`). With the checksum on, the receiver throws a garbled packet away; with it off, the program gets
-//! the garbled bytes. All this befalls packets on the share `links` of the links. A share of the lines may flap:
-//! cut for a while, healed for a while, and nobody is told.
+//! Each time a packet crosses a link, it may be:
+//!
+//! - **Lost**, either independently of other packets (`loss`) or during a burst of errors on the link
+//!   (`burst`). You can set the mean length of the bursts and the mean gap between them.
+//! - **Duplicated**, so that it arrives twice (`duplicate`).
+//! - **Delayed**, so that later packets can overtake it (`reorder`).
+//! - **Corrupted** by flipped bits (`corrupt`). If `checksum` is on, the receiver discards the packet.
+//!   Otherwise the program receives the corrupted bytes.
+//!
+//! These errors can be limited to a fraction of the links (`links`). Links can also *flap*: they repeatedly
+//! fail and recover, and no node is notified (`flap`).
 //!
 //! # The assumption it breaks
-//! *The network is reliable.* What was sent arrives once, in order and as it was, or at least somebody says
-//! that it did not.
+//! *The network is reliable.* Every message arrives exactly once, in order and unchanged, or else the sender
+//! gets an error.
 //!
 //! # What to look for
-//! The sender's view is the same whether the request was lost or the answer: silence. Repeating a request
-//! fixes both, and does the work twice in the second case. Losses that come in bursts take a message and all
-//! its repetitions; the same share of independent loss would have let one through.
+//! The sender cannot tell whether its request or the reply was lost, because in both cases it hears nothing.
+//! Retrying helps in both cases, but if the reply was lost, the receiver does the work twice.
+//!
+//! A burst can destroy a message and all its retries. With independent losses at the same average rate, one
+//! of them would probably get through.
 //!
 //! # Sources
-//! L. Peter Deutsch, *The Eight Fallacies of Distributed Computing*, the first of them. Bursts: E. N. Gilbert,
+//! L. Peter Deutsch, *The Eight Fallacies of Distributed Computing*, first fallacy. Bursts: E. N. Gilbert,
 //! *Capacity of a Burst-Noise Channel* (1960), and E. O. Elliott, *Estimates of Error Rates for Codes on
-//! Burst-Noise Channels* (1963). Checksum: CRC-32 of IEEE 802.3, which finds every burst of up to 32 flipped bits.
+//! Burst-Noise Channels* (1963). Checksum: CRC-32 from IEEE 802.3, which detects every burst of up to 32
+//! flipped bits.
 
 mod bursts;
 mod flapping;

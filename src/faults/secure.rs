@@ -1,24 +1,33 @@
-//! An attacker on some of the lines: it listens, sends again, holds back, changes and makes up.
+//! Adds an attacker who reads, replays, delays, alters and forges packets.
 //!
 //! # What it does
-//! The attacker is a node of its own and sits on `taps` directed links, drawn by the seed, or on all links of the node
-//! with the number `at`. Of the packets that pass there it hears the share `eavesdrop`; of those it sends the share
-//! `replay` again, `again` later. It holds back the share `delay` for `hold`. In the share `tamper` it flips a bit and
-//! puts the checksum right. Every `inject` in the mean it makes up a message, out of one that it has heard, in
-//! the name of that one's sender. In the share `alter` of its replays it changes the last digit, as of a serial number.
-//! With `targets` it leaves all but urgent packets alone.
+//! The attacker is an extra node. It taps a number of randomly chosen links, counting each direction
+//! separately (`taps`), or all the links of one node (`at`). It attacks either all packets on those links or
+//! only the urgent ones (`targets`), in five ways:
+//!
+//! - **Eavesdropping.** It reads a fraction of the packets (`eavesdrop`).
+//! - **Replay.** It resends a fraction of the packets that it has read (`replay`) after a delay (`again`). In
+//!   some replays (`alter`) it changes the last digit, which may be part of a serial number.
+//! - **Delay.** It holds a fraction of the packets (`delay`) for a fixed time (`hold`).
+//! - **Tampering.** It flips one bit in a fraction of the packets (`tamper`), and recomputes the checksum.
+//! - **Forgery.** At random intervals (with mean `inject`), it modifies a message that it has read, and sends
+//!   the result in the original sender's name.
 //!
 //! # The assumption it breaks
-//! *The network is secure.* What arrives was sent by whom it names, once, as it is, and nobody else has read it.
+//! *The network is secure.* Every message comes from the sender that it names, and nobody has read, changed
+//! or replayed it.
 //!
 //! # What to look for
-//! The attacker's own lane: every message that it sends has a cause there, and its memory shows what it has learned.
-//! A checksum keeps out noise and no attacker. Against forging helps a code that needs a key, against replay
-//! a counter that both ends keep, against reading encryption; nothing helps against who cuts the line.
+//! The attacker has its own lane in the diagram. Every message that it sends starts there, and its state
+//! shows what it has learned.
+//!
+//! A checksum detects noise, but does not stop an attacker. A message authentication code, which needs a
+//! secret key, protects against forgery. A counter kept by both ends protects against replay, and encryption
+//! protects against eavesdropping. None of these helps if the attacker cuts the link.
 //!
 //! # Sources
-//! D. Dolev and A. C. Yao, *On the Security of Public Key Protocols* (1983): who carries the messages can do all this.
-//! RFC 3552, section 3, for the kinds of attack by their names.
+//! An attacker who controls the network: D. Dolev and A. C. Yao, *On the Security of Public Key Protocols*
+//! (1983). Names of the attacks: RFC 3552, section 3.
 
 mod attacker;
 

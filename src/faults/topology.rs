@@ -1,28 +1,37 @@
-//! Who is linked with whom changes: satellites pass by, relays move, and addresses with them.
+//! Moves nodes, so that links come and go and cached addresses become stale.
 //!
 //! # What it does
-//! In a scene with orbits a station is in contact with the satellites that are above its horizon, at most
-//! `antennas` of them. When one sets, the one that will stay longest takes its place, after the time that it
-//! takes to be found (`handover`). Distances are measured anew every `refresh`, and routes follow. Elsewhere
-//! the share `movers` of the nodes moves now and then, every `every` in the mean: it is out of contact for
-//! `handover`, and back at another distance. Whoever has moved has a new address. Others look an address up once
-//! in `ttl`, each pair at its own time, the share `sticky` never again, unless a program does it on its own accord;
-//! what is sent to an address that is out of date is lost. If `mover` names a node, only that one moves: at once, then
-//! exactly every `every`, and always at the worst moment, when the others have just renewed their records.
+//! **Satellites pass overhead.** In a scene with orbits, a ground station connects to a limited number of the
+//! satellites above its horizon (`antennas`). When one sets, the station switches to the satellite that will
+//! stay visible longest, which takes time (`handover`). Distances and routes are recalculated at regular
+//! intervals (`refresh`).
+//!
+//! **Other nodes move.** A fraction of the remaining nodes (`movers`) move at random intervals (with mean
+//! `every`). A moving node is disconnected for the `handover` time, and then reconnects at a different
+//! distance.
+//!
+//! **Addresses go stale.** A node that has moved gets a new address, and packets sent to its old address are
+//! lost. Each sender caches an address for a *time to live* (`ttl`), and the caches expire at different
+//! times. A fraction of the cached addresses (`sticky`) are never refreshed, unless the program looks them up
+//! itself.
+//!
+//! If `mover` selects a node, it is the only one of the remaining nodes that moves: immediately, and then at
+//! fixed intervals (`every`). It always moves at the worst moment, just after the others have refreshed their
+//! caches.
 //!
 //! # The assumption it breaks
-//! *Topology doesn't change.* Who is a neighbour stays one, and an address is good for ever. Held, the
-//! contacts of the start stay as they are.
+//! *Topology doesn't change.* Neighbours stay neighbours, and an address is valid for ever. While this
+//! assumption is on, the links stay as they were at the start.
 //!
 //! # What to look for
-//! A packet under way when the last contact goes is lost at the next relay: no route. A list of addresses that
-//! was right in the morning is wrong within hours, and only for some, as their records grow old at different
-//! times.
+//! If the last link to a node disappears while a packet is in flight, the next relay has no route and drops
+//! the packet. A list of addresses that was correct in the morning can be wrong within hours. Only some
+//! senders fail, because their caches expire at different times.
 //!
 //! # Sources
-//! Walker 1984, "Satellite constellations", and Wertz and Larson 1999 for passes. Mockapetris 1987, RFC 1035,
-//! section 3.2.1, for the time to live of a record; Jung and others 2002, "DNS Performance and the
-//! Effectiveness of Caching", for what is kept longer. Perkins 2010, RFC 5944, for addresses of what moves.
+//! Satellite passes: Walker, *Satellite constellations* (1984), and Wertz and Larson (1999). Time to live:
+//! Mockapetris, RFC 1035 (1987), section 3.2.1. Records that are cached for longer: Jung and others, *DNS
+//! Performance and the Effectiveness of Caching* (2002). Addresses of mobile nodes: Perkins, RFC 5944 (2010).
 
 mod roaming;
 mod sky;

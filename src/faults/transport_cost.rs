@@ -1,25 +1,30 @@
-//! Messages cost processor time, energy and money, at both ends and on the way.
+//! Makes messages cost processor time, energy and money.
 //!
 //! # What it does
-//! A node's processor takes a while to write a message down and send it, and to take it in and read it: a fixed time
-//! (`message`) and so much for each byte, by codec and direction. All of it is `slowness` times what it was on the
-//! machine where it was measured. Meanwhile the node takes no other input: what comes waits in its run queue. The
-//! processor draws `power` while it is at that, each byte on a hop costs energy (`radio`) and money (`price`), and
-//! each frame something more (`frame-price`).
+//! - **Processor time.** Sending or receiving a message takes a fixed time (`message`), plus a time per byte
+//!   to encode or decode it, which depends on the format. These times were measured on a real machine, and
+//!   are multiplied by `slowness`. While a node is busy, its other inputs wait in a queue.
+//! - **Energy.** The processor uses power while it is busy (`power`), and each byte sent over a link uses
+//!   energy too (`radio`).
+//! - **Money.** Each link charges per 1,000 bytes (`price`), plus a fixed amount per frame (`frame-price`).
 //!
 //! # The assumption it breaks
-//! *Transport cost is zero.* Turning a structure into bytes and back takes no time, and the line is paid for anyway.
+//! *Transport cost is zero.* Converting data to bytes and back takes no time, and using the network is free.
 //!
 //! # What to look for
-//! JSON is quick to write and four times as long as the compact codec; on the line, and for whoever has to read it,
-//! that is what counts. A hundred small messages cost more than one with the same content, since each pays the fixed
-//! part. A node that gets more than it can read falls behind, and looks from outside like a slow network.
+//! JSON is quick to encode per byte, but about four times as large as the compact format, so it costs more to
+//! transmit and to decode.
+//!
+//! A hundred small messages cost more than one large message with the same content, because each pays the
+//! fixed cost. A node that receives messages faster than it can decode them falls behind. To other nodes,
+//! this looks like a slow network.
 //!
 //! # Sources
-//! L. Peter Deutsch and J. Gosling, *The Eight Fallacies*, the seventh. Times: `benches/codecs.rs`, with the
-//! codecs that the simulator uses (postcard 1, serde_json 1) on lists of 100 readings, 2.5 kB and 10.6 kB long, on a
-//! core of an AMD EPYC; the fixed part is half of a datagram to oneself. A computer that stands the radiation in
-//! orbit is about a hundred times slower, and draws 5 W (BAE Systems, *RAD750*).
+//! L. Peter Deutsch and J. Gosling, *The Eight Fallacies*, seventh fallacy. The times were measured by
+//! `benches/codecs.rs` on one core of an AMD EPYC. It uses the simulator's codecs (postcard 1 and
+//! serde_json 1) on lists of 100 readings, which encode to 2.5 kB and 10.6 kB. The fixed time is half of the
+//! time needed to send and receive a loopback datagram. A radiation-hardened computer is about a hundred
+//! times slower and uses 5 W (BAE Systems, *RAD750*).
 
 use lightcone_engine::base::Duration;
 use lightcone_engine::sim::{
