@@ -100,6 +100,8 @@ fn about_faults() -> Done<Vec<(String, String)>> {
             found.push((name.replace('_', "-"), sections(&fs::read_to_string(&path).map_err(cannot)?)));
         }
     }
+    // Helper modules have no sections, and are not faults.
+    found.retain(|(_, text)| !text.is_empty());
     Ok(found)
 }
 
@@ -138,6 +140,9 @@ mod tests {
         put_all(&mut files).expect("the sources are there");
         assert!(files.0.contains_key(WORDS) && files.0.contains_key(OPENING_LESSON));
         assert!(files.0.keys().any(|name| name.starts_with("faults/")));
+        for (name, text) in files.0.iter().filter(|(name, _)| name.starts_with("faults/")) {
+            assert!(text.starts_with(b"# What it does\n"), "{name} does not explain a fault");
+        }
         assert!(!files.0.contains_key("faults/lib.md"));
         assert!(files.0.contains_key("editions/9f2a4489/fallacies.md"));
         assert!(!files.0.contains_key("editions/448f7403/challenge-ids.md"));
