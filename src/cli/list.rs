@@ -35,7 +35,7 @@ pub(crate) fn print_names(scene: &str, json: bool, out: &mut dyn Write) -> Resul
         ("labels", "Labels of states, and of events under other settings", labels),
         ("cards", "Rows of cards, for `cards:`", cards),
         ("dials", "Dials, for `set:`, and their values", dials),
-        ("assumptions", "Assumptions, for `set:`; `lightcone list` has the dials of each", assumptions),
+        ("assumptions", "Assumptions, for `set:`; `lightcone list` shows their dials", assumptions),
         ("claims", "Claims, for `shows:` and `until:`, with `holds` or `breaks`", claims),
     ];
     if json {
@@ -202,12 +202,12 @@ fn print_text(out: &mut dyn Write) -> io::Result<()> {
         writeln!(out, "  {:<18} {}: {}", scene.id, scene.title, scene.effect)?;
         print_dials(scene.id, scene.dials, out)?;
     }
-    writeln!(out, "\nAssumptions, and what breaking each lets in")?;
+    writeln!(out, "\nAssumptions (turning an assumption off injects its fault)")?;
     for entry in faults::ALL {
         writeln!(out, "  {:<18} {}: {}", entry.id, entry.assumption, entry.effect)?;
         print_dials(entry.id, entry.dials, out)?;
     }
-    writeln!(out, "\nPresets of these")?;
+    writeln!(out, "\nFault presets, for --preset")?;
     for preset in presets::ALL {
         writeln!(out, "  {:<18} {}: {}", preset.id, preset.title, preset.story)?;
     }
@@ -230,7 +230,7 @@ fn print_dials(owner: &str, dials: &[Dial], out: &mut dyn Write) -> io::Result<(
         let ids: Vec<&str> = dial.choices.iter().map(|choice| choice.id).collect();
         let may_be = if ids.is_empty() { dial.range() } else { ids.join(", ") };
         let first = if ids.is_empty() { dial.show(dial.default) } else { dial.write(dial.default) };
-        writeln!(out, "    {name:<26} {} ({may_be}; at first {})", dial.effect, first)?;
+        writeln!(out, "    {name:<26} {} ({may_be}; default {})", dial.effect, first)?;
     }
     Ok(())
 }

@@ -24,7 +24,7 @@ use crate::ProgramEntry;
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "asker",
     title: "Asker",
-    effect: "asks, gives up after a while, and asks again",
+    effect: "sends a request, and retries after a timeout",
     doc: lightcone_engine::module_doc!("asker.rs"),
 };
 

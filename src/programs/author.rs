@@ -30,7 +30,7 @@ use crate::replica::{Attitude, Record, Stamped, Store, Versions, Write, counts, 
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "author",
     title: "Station that writes",
-    effect: "writes a record when it is asked to, and trims what others wrote",
+    effect: "writes a record on command, and adjusts values that others wrote",
     doc: lightcone_engine::module_doc!("author.rs"),
 };
 

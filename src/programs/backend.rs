@@ -27,7 +27,7 @@ use crate::ProgramEntry;
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "backend",
     title: "Backend",
-    effect: "does one piece of work after the other, and may become slow",
+    effect: "handles requests one at a time, and may slow down",
     doc: lightcone_engine::module_doc!("backend.rs"),
 };
 

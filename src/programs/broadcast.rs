@@ -29,7 +29,7 @@ use crate::counts::spaced;
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "herald",
     title: "Herald",
-    effect: "tells everyone the news, and reads what it is told when its causes have been read",
+    effect: "broadcasts messages, and delivers each one after its causes",
     doc: lightcone_engine::module_doc!("broadcast.rs"),
 };
 

@@ -24,7 +24,7 @@ use crate::recent::Recent;
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "callee",
     title: "Callee",
-    effect: "runs a function as often as it is asked to",
+    effect: "runs a function once for every request that it receives",
     doc: lightcone_engine::module_doc!("callee.rs"),
 };
 

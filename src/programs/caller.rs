@@ -28,7 +28,7 @@ use crate::recent::Recent;
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "caller",
     title: "Caller",
-    effect: "calls a function on its own machine or on another one",
+    effect: "calls a function locally or remotely",
     doc: lightcone_engine::module_doc!("caller.rs"),
 };
 

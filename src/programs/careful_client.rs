@@ -30,7 +30,7 @@ use crate::relay::{CONNECT, Call, REQUEST};
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "careful-client",
     title: "Careful client",
-    effect: "connects within 2 s, asks and reads within one budget of 5 s, and says which step failed",
+    effect: "allows 2 s to connect and 5 s for request and reply, and reports which step failed",
     doc: lightcone_engine::module_doc!("careful_client.rs"),
 };
 

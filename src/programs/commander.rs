@@ -31,7 +31,7 @@ use crate::thruster::{Command, Form, STEP, speed};
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "commander",
     title: "Commander",
-    effect: "sends each command again until it is answered, after pauses that grow and are drawn",
+    effect: "retries each command until it is acknowledged, with backoff and jitter",
     doc: lightcone_engine::module_doc!("commander.rs"),
 };
 

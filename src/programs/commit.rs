@@ -34,7 +34,7 @@ use crate::fenced_store::Version;
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "commit",
     title: "Commit by a coordinator",
-    effect: "goes together with all others, or not at all",
+    effect: "commits a transaction on all nodes or on none",
     doc: lightcone_engine::module_doc!("commit.rs"),
 };
 

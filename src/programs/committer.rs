@@ -27,7 +27,7 @@ use crate::ProgramEntry;
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "committer",
     title: "Station that stamps orders",
-    effect: "stamps orders, and may wait until their stamps have passed",
+    effect: "timestamps commands, and can wait until each timestamp is in the past",
     doc: lightcone_engine::module_doc!("committer.rs"),
 };
 

@@ -28,7 +28,7 @@ use crate::ProgramEntry;
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "crowd",
     title: "Crowd of clients",
-    effect: "asks at random and asks again whatever is not answered in time",
+    effect: "sends requests at random times, and retries those that time out",
     doc: lightcone_engine::module_doc!("crowd.rs"),
 };
 

@@ -27,7 +27,7 @@ use crate::store::{Message, Op, RECORDS, assigned, on};
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "customer",
     title: "Client of a store",
-    effect: "writes and reads a record, one operation after the other",
+    effect: "writes and reads a record, one operation at a time",
     doc: lightcone_engine::module_doc!("customer.rs"),
 };
 

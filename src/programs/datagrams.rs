@@ -25,7 +25,7 @@ use crate::multiplexer::Frame;
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "datagrams",
     title: "Sender of datagrams",
-    effect: "sends frames and never asks what became of them",
+    effect: "sends frames without acknowledgements or retries",
     doc: lightcone_engine::module_doc!("datagrams.rs"),
 };
 

@@ -27,7 +27,7 @@ use crate::backend::{Task, WORK};
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "deployer",
     title: "Deployer",
-    effect: "installs a new version and goes on, fixes it, or takes it back",
+    effect: "installs a new version, then continues the rollout, fixes it or rolls it back",
     doc: lightcone_engine::module_doc!("deployer.rs"),
 };
 

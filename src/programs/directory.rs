@@ -24,7 +24,7 @@ use crate::ProgramEntry;
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "directory",
     title: "Directory",
-    effect: "tells where a service is, as far as its instances have said so",
+    effect: "returns the address that a service's instances have registered",
     doc: lightcone_engine::module_doc!("directory.rs"),
 };
 

@@ -25,7 +25,7 @@ use crate::ProgramEntry;
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "flood",
     title: "Rounds and deadlines",
-    effect: "tells all that it knows, twice, and takes the smallest",
+    effect: "broadcasts all known values in two rounds, then picks the smallest",
     doc: lightcone_engine::module_doc!("flood.rs"),
 };
 

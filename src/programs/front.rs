@@ -43,7 +43,7 @@ use remedy::{Guards, Sign};
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "front",
     title: "Front",
-    effect: "hands requests on to backends, with one fix against a cascade or none",
+    effect: "forwards requests to backends, with an optional defence against cascading failure",
     doc: lightcone_engine::module_doc!("front.rs"),
 };
 

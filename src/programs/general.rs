@@ -30,7 +30,7 @@ use crate::recent::Recent;
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "general",
     title: "General",
-    effect: "agrees by messengers on whether to attack, with so many acknowledgements",
+    effect: "coordinates an attack by messenger, with a set number of acknowledgements",
     doc: lightcone_engine::module_doc!("general.rs"),
 };
 

@@ -27,7 +27,7 @@ use crate::ProgramEntry;
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "impulses",
     title: "Account of impulses",
-    effect: "reports burns and notes those of others, in the unit of its version",
+    effect: "exchanges reports of thruster burns, in a unit that depends on its version",
     doc: lightcone_engine::module_doc!("impulses.rs"),
 };
 

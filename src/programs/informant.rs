@@ -25,7 +25,7 @@ use crate::ProgramEntry;
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "informant",
     title: "Informant",
-    effect: "passes on all that it has heard of",
+    effect: "forwards everything that it has learned",
     doc: lightcone_engine::module_doc!("informant.rs"),
 };
 

@@ -35,7 +35,7 @@ use crate::ProgramEntry;
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "lease",
     title: "Lease",
-    effect: "lends a lock for a while; its holder changes a record, which may go by tokens",
+    effect: "grants a time-limited lock on a record, with optional fencing tokens",
     doc: lightcone_engine::module_doc!("lease.rs"),
 };
 

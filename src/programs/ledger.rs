@@ -27,7 +27,7 @@ use crate::ProgramEntry;
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "ledger",
     title: "Station with a ledger",
-    effect: "pays and is paid, and writes down what it has when a marker comes",
+    effect: "exchanges payments, and records its balance when a snapshot marker arrives",
     doc: lightcone_engine::module_doc!("ledger.rs"),
 };
 

@@ -24,7 +24,7 @@ use crate::ProgramEntry;
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "letters",
     title: "Letter writer",
-    effect: "writes when it is asked to, and answers every letter once",
+    effect: "sends a letter on command, and answers every letter once",
     doc: lightcone_engine::module_doc!("letters.rs"),
 };
 

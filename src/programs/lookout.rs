@@ -24,7 +24,7 @@ use crate::ProgramEntry;
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "lookout",
     title: "Lookout",
-    effect: "passes on a warning, with a Lamport stamp and a vector stamp",
+    effect: "relays a warning with Lamport and vector timestamps",
     doc: lightcone_engine::module_doc!("lookout.rs"),
 };
 

@@ -30,7 +30,7 @@ use crate::ProgramEntry;
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "multiplexer",
     title: "Multiplexer",
-    effect: "shares a line between callers, in reserved slots or in one queue",
+    effect: "shares a link between senders, using reserved slots or one queue",
     doc: lightcone_engine::module_doc!("multiplexer.rs"),
 };
 

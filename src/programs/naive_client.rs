@@ -29,7 +29,7 @@ use crate::relay::{CONNECT, Call, REQUEST};
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "naive-client",
     title: "Naive client",
-    effect: "connects, writes and reads to the end, without a timeout, and panics at an error",
+    effect: "connects, writes and reads without a timeout, and panics on any error",
     doc: lightcone_engine::module_doc!("naive_client.rs"),
 };
 

@@ -30,7 +30,7 @@ use crate::ProgramEntry;
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "oral",
     title: "Generals by word of mouth",
-    effect: "does what most say that the commander has ordered",
+    effect: "follows the commander's order as reported by the majority",
     doc: lightcone_engine::module_doc!("oral.rs"),
 };
 

@@ -28,7 +28,7 @@ use crate::ProgramEntry;
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "pair",
     title: "Pair of file servers",
-    effect: "two that watch each other, and a power supply that they may call",
+    effect: "two servers that monitor each other and can cut each other's power",
     doc: lightcone_engine::module_doc!("pair.rs"),
 };
 

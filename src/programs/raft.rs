@@ -37,7 +37,7 @@ use crate::round::majority;
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "raft",
     title: "Raft server",
-    effect: "keeps a replicated log together with others, through an elected leader",
+    effect: "replicates a log through an elected leader",
     doc: lightcone_engine::module_doc!("raft.rs"),
 };
 

@@ -27,7 +27,7 @@ use crate::sensors::{Sensed, Survey};
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "reader",
     title: "Reader",
-    effect: "asks for many readings in turn, at once, or in one batch",
+    effect: "requests readings one by one, pipelined or in a batch",
     doc: lightcone_engine::module_doc!("reader.rs"),
 };
 

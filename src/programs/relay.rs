@@ -30,7 +30,7 @@ use crate::ProgramEntry;
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "relay",
     title: "Relay",
-    effect: "accepts calls, thinks for a moment, and answers each in parts",
+    effect: "accepts calls, and answers each in several parts after a short delay",
     doc: lightcone_engine::module_doc!("relay.rs"),
 };
 

@@ -30,7 +30,7 @@ use crate::counts::spaced;
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "replica",
     title: "Replica of a record",
-    effect: "keeps the write with the highest stamp, or siblings, and passes them on",
+    effect: "stores and replicates the write with the highest timestamp, or all concurrent writes",
     doc: lightcone_engine::module_doc!("replica.rs"),
 };
 

@@ -23,7 +23,7 @@ use crate::ProgramEntry;
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "roster",
     title: "Guards and roster",
-    effect: "a guard signs out if the roster has the other on duty",
+    effect: "a guard signs out if the roster shows that the other guard is on duty",
     doc: lightcone_engine::module_doc!("roster.rs"),
 };
 

@@ -29,7 +29,7 @@ use crate::ProgramEntry;
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "satellite",
     title: "Satellite",
-    effect: "records and answers pulls of telemetry that are still valid",
+    effect: "records and answers telemetry requests that have not expired",
     doc: lightcone_engine::module_doc!("satellite.rs"),
 };
 

@@ -28,7 +28,7 @@ use crate::directory::{CALL, LOOK_UP, Word, address};
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "seeker",
     title: "Seeker",
-    effect: "calls a service by an address from a list or from the directory",
+    effect: "calls a service at an address taken from a fixed list or a directory",
     doc: lightcone_engine::module_doc!("seeker.rs"),
 };
 

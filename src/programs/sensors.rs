@@ -25,7 +25,7 @@ use crate::ProgramEntry;
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "sensors",
     title: "Sensors",
-    effect: "tells what its sensors show, one by one or all at once",
+    effect: "returns sensor readings, individually or in a batch",
     doc: lightcone_engine::module_doc!("sensors.rs"),
 };
 

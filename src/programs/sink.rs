@@ -28,7 +28,7 @@ use crate::stream::Ack;
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "sink",
     title: "Sink",
-    effect: "delivers datagrams as they come and streams in their order",
+    effect: "delivers datagrams on arrival and streams in order",
     doc: lightcone_engine::module_doc!("sink.rs"),
 };
 

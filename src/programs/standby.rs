@@ -25,7 +25,7 @@ use crate::pair::{BEAT, IN_CHARGE, OFF, SHOOT, TAKES_OVER, power};
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "standby",
     title: "Server and standby",
-    effect: "one writes a file, and the other takes over when it hears nothing",
+    effect: "one server writes a file, and a standby takes over when heartbeats stop",
     doc: lightcone_engine::module_doc!("standby.rs"),
 };
 

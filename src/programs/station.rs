@@ -28,7 +28,7 @@ use crate::satellite::Telemetry;
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "station",
     title: "Ground station",
-    effect: "pulls telemetry in turn, waits a while, and raises an alarm after two pulls without answer",
+    effect: "polls satellites for telemetry, and raises an alarm after two unanswered requests",
     doc: lightcone_engine::module_doc!("station.rs"),
 };
 

@@ -28,7 +28,7 @@ use crate::ProgramEntry;
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "stopwatch",
     title: "Station with a stopwatch",
-    effect: "measures how long relays take, and pulls through the faster one",
+    effect: "measures the response times of relays, and uses the faster one",
     doc: lightcone_engine::module_doc!("stopwatch.rs"),
 };
 

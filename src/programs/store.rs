@@ -35,7 +35,7 @@ use leading::Role;
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "store",
     title: "Member of a store",
-    effect: "keeps a record together with others, by majorities, through a leader or alone",
+    effect: "replicates a record, answering through quorums, through a leader or locally",
     doc: lightcone_engine::module_doc!("store.rs"),
 };
 

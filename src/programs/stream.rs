@@ -33,7 +33,7 @@ use window::Window;
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "stream",
     title: "Sender of a stream",
-    effect: "sends again what is not acknowledged, within a congestion window",
+    effect: "retransmits unacknowledged frames, within a congestion window",
     doc: lightcone_engine::module_doc!("stream.rs"),
 };
 

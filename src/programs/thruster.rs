@@ -35,7 +35,7 @@ use crate::ProgramEntry;
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "thruster",
     title: "Thruster",
-    effect: "burns when it is told to, and with a fix not twice for the same command",
+    effect: "fires a thruster on command, with optional protection against duplicates",
     doc: lightcone_engine::module_doc!("thruster.rs"),
 };
 

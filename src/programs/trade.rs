@@ -28,7 +28,7 @@ use crate::ProgramEntry;
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "trade",
     title: "Trade",
-    effect: "buys, has it charged and sends the goods, with care or without",
+    effect: "orders, charges for and ships goods, with or without error handling",
     doc: lightcone_engine::module_doc!("trade.rs"),
 };
 

@@ -26,7 +26,7 @@ use crate::ProgramEntry;
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "vote",
     title: "Vote in rounds",
-    effect: "agrees on yes or no with whoever is heard first, without waiting for the last",
+    effect: "agrees on yes or no using the first votes to arrive, without waiting for the rest",
     doc: lightcone_engine::module_doc!("vote.rs"),
 };
 

@@ -27,7 +27,7 @@ use crate::ProgramEntry;
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "watched",
     title: "Watched server",
-    effect: "answers pings and sends heartbeats by its heart, and works by a worker that can get stuck",
+    effect: "answers pings and sends heartbeats even when its worker is stuck",
     doc: lightcone_engine::module_doc!("watched.rs"),
 };
 

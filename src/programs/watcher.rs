@@ -33,7 +33,7 @@ use crate::watched::{Probe, Word};
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "watcher",
     title: "Watcher",
-    effect: "probes others, or listens to their heartbeats, and suspects those that are silent for too long",
+    effect: "monitors nodes by probes or heartbeats, and suspects those that stay silent too long",
     doc: lightcone_engine::module_doc!("watcher.rs"),
 };
 

@@ -25,7 +25,7 @@ use crate::asker::{ANSWER, Errand, forged};
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "worker",
     title: "Worker",
-    effect: "does what it is asked for as often as it is asked",
+    effect: "executes every request that it receives, including duplicates",
     doc: lightcone_engine::module_doc!("worker.rs"),
 };
 

@@ -19,7 +19,7 @@ for (const colorScheme of firstUnlessAll(["dark", "light"])) {
     const sheet = await presets(page);
     const stories = await sheet.getByRole("region").count();
     assert.ok(stories >= 12, `${stories} stories`);
-    await sheet.getByText("by way of a relay in a high orbit").waitFor();
+    await sheet.getByText("through a relay in high orbit").waitFor();
     await expectAccessible();
     await page.keyboard.press("Escape");
     await sheet.waitFor({ state: "hidden" });

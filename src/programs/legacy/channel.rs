@@ -28,7 +28,7 @@ use crate::seal::{Channel, Counters, Frame, Guard, Refused};
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "channel",
     title: "Commander and thruster",
-    effect: "sends commands and carries them out, over a channel that is guarded or not",
+    effect: "sends and executes commands over a secured or unsecured channel",
     doc: lightcone_engine::module_doc!("channel.rs"),
 };
 

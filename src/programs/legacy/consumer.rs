@@ -28,7 +28,7 @@ use crate::thruster::Keys;
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "consumer",
     title: "Consumer",
-    effect: "applies records from a broker, and commits how far it has come",
+    effect: "applies records from a broker, and commits its offset",
     doc: lightcone_engine::module_doc!("consumer.rs"),
 };
 

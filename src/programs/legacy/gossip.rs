@@ -30,7 +30,7 @@ use crate::counts::spaced;
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "gossip",
     title: "Satellite that gossips",
-    effect: "notes what it observes with the stamps of three clocks, and passes all notes on",
+    effect: "timestamps its observations with three clocks, and spreads them by gossip",
     doc: lightcone_engine::module_doc!("gossip.rs"),
 };
 

@@ -27,7 +27,7 @@ use crate::ProgramEntry;
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "log-broker",
     title: "Log broker",
-    effect: "keeps records in a log, and how far its consumer has come",
+    effect: "stores a log of records and its consumer's offset",
     doc: lightcone_engine::module_doc!("log_broker.rs"),
 };
 

@@ -28,7 +28,7 @@ use crate::log_broker::{Policy, Topic};
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "producer",
     title: "Producer",
-    effect: "hands records to a broker, once or until each is acknowledged",
+    effect: "sends records to a broker, either once or until each is acknowledged",
     doc: lightcone_engine::module_doc!("producer.rs"),
 };
 

@@ -24,7 +24,7 @@ use crate::pair::{PARTS, Word};
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "visitor",
     title: "Visitor",
-    effect: "wants a page of several parts in time, and shows a dated certificate",
+    effect: "requests a multi-part page with a deadline, and presents a dated certificate",
     doc: lightcone_engine::module_doc!("visitor.rs"),
 };
 

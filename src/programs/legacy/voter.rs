@@ -25,7 +25,7 @@ use crate::ProgramEntry;
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "voter",
     title: "Voter and sensors",
-    effect: "believes a value that one sensor tells, or that several agree on",
+    effect: "accepts a value from one sensor, or a value that several agree on",
     doc: lightcone_engine::module_doc!("voter.rs"),
 };
 
