@@ -373,7 +373,7 @@ impl RunArgs {
         let form = [("--width", self.width.is_some()), ("--theme", self.theme.is_some())];
         if let Some((option, _)) = form.into_iter().find(|(_, is_given)| *is_given && self.svg.is_none()) {
             return Err(Stop::Refused(format!(
-                "{option} is of a figure alone; add --svg FILE, or leave it out"
+                "{option} applies only to SVG output; add --svg FILE, or leave it out"
             )));
         }
         let output = match (self.json, self.text, self.svg) {

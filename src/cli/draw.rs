@@ -60,7 +60,7 @@ impl Order {
         ];
         if let Some((option, _)) = form.into_iter().find(|(_, is_given)| *is_given && self.svg.is_none()) {
             return Err(Stop::Refused(format!(
-                "{option} is of a figure alone; add --svg OUT, or leave it out"
+                "{option} applies only to SVG output; add --svg OUT, or leave it out"
             )));
         }
         let width = self.width.as_deref().map_or(Ok(figure::WIDTH), values::width)?;
@@ -71,8 +71,8 @@ impl Order {
             let others =
                 clocks::ALL.iter().filter(|clock| can_be_told(clock, &drawn.trace)).map(|clock| clock.id);
             return Err(Stop::Refused(format!(
-                "--clock {}: its stamps are made of what the nodes' own clocks show, and {} does not say that of every \
-                 event; choose one of {}",
+                "--clock {}: this clock needs readings of the nodes' own clocks at every event, which {} \
+                 does not provide; choose one of {}",
                 clock.id,
                 self.file.display(),
                 others.collect::<Vec<_>>().join(", ")

@@ -59,7 +59,7 @@ pub(crate) fn stream_file(
     });
     done.map_err(|error| {
         Stop::Refused(format!(
-            "{option}: {file:?} cannot be written ({error}); name a file in a folder that is there and may be written to"
+            "{option}: {file:?} cannot be written ({error}); check that its folder exists and is writable"
         ))
     })
 }

@@ -77,8 +77,8 @@ fn fields_of(written: &[String]) -> Result<Fields, Stop> {
     for text in written {
         let refused = || {
             Stop::Refused(format!(
-                "--fields: {text:?} is not understood; write host=FIELD, clock=FIELD, event=FIELD, time=FIELD, \
-                 message=FIELD, cause=FIELD or execution=FIELD, with commas between"
+                "--fields: {text:?} is not understood; write host=FIELD, clock=FIELD, event=FIELD, \
+                 time=FIELD, message=FIELD, cause=FIELD or execution=FIELD, separated by commas"
             ))
         };
         let (role, field) = text.split_once('=').ok_or_else(refused)?;
@@ -136,7 +136,7 @@ pub(crate) fn read_at_most(file: &Path, max: usize) -> Result<Vec<u8>, Stop> {
         }),
     };
     read.map_err(|error| {
-        Stop::Refused(format!("{name} cannot be read ({error}); name a file that is there and may be read"))
+        Stop::Refused(format!("{name} cannot be read ({error}); check the path and permissions"))
     })?;
     limits::check(bytes.len(), max, "bytes").map_err(|bad| Stop::Refused(format!("{name}: {bad}")))?;
     bytes.shrink_to_fit();
@@ -156,9 +156,9 @@ pub(crate) fn tell_unread(remarks: &Remarks, err: &mut dyn Write) {
         }
     };
     tell(&remarks.unread, " is left out", "lines are left out");
-    tell(&remarks.gaps, "", "lines speak of what is not in this log");
+    tell(&remarks.gaps, "", "lines refer to something that is not in this log");
     if remarks.more_errors > 0 {
-        say(err, &format!("and {} more errors are not told", remarks.more_errors));
+        say(err, &format!("and {} more errors are not shown", remarks.more_errors));
     }
 }
 

@@ -92,7 +92,7 @@ fn find(id: &str) -> Result<&'static Exercise, Stop> {
     Exercise::find(id).ok_or_else(|| {
         let known: Vec<&str> = ALL.iter().map(|exercise| exercise.id).collect();
         let what = if id.is_empty() {
-            "which exercise?".to_owned()
+            "no exercise was given;".to_owned()
         } else {
             format!("there is no exercise {id:?};")
         };
@@ -132,7 +132,7 @@ impl Order {
     pub(crate) fn carry_out(self, out: &mut dyn Write, err: &mut dyn Write) -> Result<Status, Stop> {
         let name = self.file.display().to_string();
         let text = String::from_utf8(read_at_most(&self.file, MAX_FILE)?)
-            .map_err(|_| Stop::Refused(format!("{name} is no text in UTF-8; save it as one")))?;
+            .map_err(|_| Stop::Refused(format!("{name} is not valid UTF-8; save it in that encoding")))?;
         if let Some(id) = &self.puzzle {
             return puzzle::judge(&self, id, &text, out);
         }
@@ -152,7 +152,7 @@ impl Order {
             )));
         }
         if self.all_steps {
-            let way = "an exercise's run is always told in full, so leave it out";
+            let way = "an exercise's run is always printed in full, so leave it out";
             return Err(Stop::Refused(format!("--all-steps is for a program with a workload; {way}")));
         }
         let seeds = self.seeds.as_deref().map_or(Ok(SEEDS), values::seeds)?;

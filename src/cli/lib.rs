@@ -123,7 +123,7 @@ impl From<io::Error> for Stop {
     fn from(error: io::Error) -> Self {
         match error.kind() {
             io::ErrorKind::BrokenPipe => Self::Closed,
-            _ => Self::Refused(format!("stdout cannot be written ({error}); send it somewhere else")),
+            _ => Self::Refused(format!("stdout cannot be written ({error}); redirect the output")),
         }
     }
 }

@@ -106,7 +106,7 @@ fn of_folder(folder: &Path) -> Result<Vec<Report>, Stop> {
     }
     if reports.is_empty() {
         return Err(Stop::Refused(format!(
-            "{} holds no lesson; name a folder with .md files",
+            "{} contains no lessons; name a folder with .md files",
             folder.display()
         )));
     }
@@ -226,7 +226,7 @@ fn is_placeholder(file: &Path) -> bool {
 /// The lessons' files in a folder, by name.
 pub(crate) fn files_in(folder: &Path) -> Result<Vec<PathBuf>, Stop> {
     let entries = std::fs::read_dir(folder).map_err(|error| {
-        Stop::Refused(format!("{} cannot be read ({error}); name a folder that is there", folder.display()))
+        Stop::Refused(format!("{} cannot be read ({error}); check that the folder exists", folder.display()))
     })?;
     // Editors and macOS leave files whose names begin with a dot.
     let is_lesson = |name: &str| {

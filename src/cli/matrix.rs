@@ -80,7 +80,7 @@ impl Args {
         };
         let output = match (self.json, self.svg, &self.theme) {
             (_, None, Some(_)) => {
-                let why = "--theme is of a picture alone; add --svg FILE, or leave it out";
+                let why = "--theme applies only to SVG output; add --svg FILE, or leave it out";
                 return Err(Stop::Refused(why.to_owned()));
             }
             (true, ..) => Output::Json,

@@ -94,7 +94,7 @@ impl Order {
     fn base(&self) -> Result<Option<BaseUrl>, Stop> {
         let parse = |address: &String| match self.zip {
             Some(_) => address.parse(),
-            None => Err("only a zip is hosted at an address; add --zip FILE".to_owned()),
+            None => Err("this option applies only to a zip; add --zip FILE".to_owned()),
         };
         self.base_url
             .as_ref()
@@ -133,7 +133,7 @@ fn course(folder: &Path, site: &Files) -> Result<(Course, usize, Vec<Report>), S
         List::parse(&lint::text(&path)?)
     } else if let Some(stray) = lint::stray_lists(folder).first() {
         return Err(Stop::Refused(format!(
-            "--lessons: {} is not read; save it as {}",
+            "--lessons: {} has the wrong name or location; save it as {}",
             stray.name,
             path.display()
         )));
@@ -143,7 +143,8 @@ fn course(folder: &Path, site: &Files) -> Result<(Course, usize, Vec<Report>), S
     };
     if list.entries.is_empty() && list.problems.is_empty() {
         return Err(Stop::Refused(format!(
-            "--lessons: {folder:?} has no course; list lessons in its {}, or without that file add lessons as NAME.md",
+            "--lessons: {folder:?} has no course; list lessons in its {}, or omit that file and add lessons \
+             as NAME.md",
             List::FILE
         )));
     }

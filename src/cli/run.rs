@@ -94,7 +94,7 @@ impl Order {
         }
         let left = engine.tape().actions().len() - engine.actions_done();
         if left > 0 && ended.is_some() {
-            say(err, &format!("the run ends before {left} of the tape's actions have their turn"));
+            say(err, &format!("the run ends before {left} of the tape's actions are applied"));
         }
         let is_over = ended.as_ref().is_some_and(Ended::is_over);
         let findings = self.spec.findings(&engine, is_over);
@@ -189,7 +189,10 @@ fn compare(engine: &mut Engine, shared: &Shared, until: Until, err: &mut dyn Wri
     let (then, now) = (&shared.hash, engine.trace().hash().short());
     let differs = then != NO_HASH && *then != now;
     if differs {
-        say(err, &format!("at turn {turn} the run differs from what was shared: hash {now}, and not {then}"));
+        say(
+            err,
+            &format!("at turn {turn} the run differs from what was shared: hash {now} instead of {then}"),
+        );
     }
     Ok(differs)
 }
@@ -205,7 +208,7 @@ fn status(until: Until, turns: u64, ended: Option<&Ended>, err: &mut dyn Write) 
             Status::Done
         }
         (Until::Idle, Some(ended @ Ended::Horizon)) => {
-            say(err, &format!("after {turns} turns something is still left to happen: {ended}"));
+            say(err, &format!("after {turns} turns the run is still not idle: {ended}"));
             Status::Failed
         }
         (_, Some(ended @ (Ended::Limit(_) | Ended::Refused(_) | Ended::Halted(_)))) => {

@@ -114,7 +114,8 @@ pub(crate) fn turns(spec: &RunSpec, has_seed: bool, text: Option<&str>) -> Resul
     if spec.program().is_none() && (has_seed || text.is_some()) {
         let id = spec.scene.id;
         return Err(Stop::Refused(format!(
-            "--seed and --turns are for the search of a program; that of {id} draws nothing, so leave them out"
+            "--seed and --turns apply only with --program; the search of {id} is not random, so leave them \
+             out"
         )));
     }
     match text.map(|text| values::whole("--turns", text)).transpose()? {
@@ -128,7 +129,7 @@ pub(crate) fn turns(spec: &RunSpec, has_seed: bool, text: Option<&str>) -> Resul
 fn unsearchable(id: &str) -> Stop {
     let ids: Vec<&str> =
         scenes::ALL.iter().filter(|it| searcher::is_searchable(it)).map(|it| it.id).collect();
-    Stop::Refused(format!("{id:?} is no scene that can be searched; choose one of {}", ids.join(", ")))
+    Stop::Refused(format!("{id:?} is not a searchable scene; choose one of {}", ids.join(", ")))
 }
 
 impl Order {

@@ -32,18 +32,16 @@ pub(crate) fn whole(option: &str, text: &str) -> Result<u64, Stop> {
 /// A range of seeds, `A..B`, without `B`.
 pub(crate) fn seeds(text: &str) -> Result<Range<u64>, Stop> {
     let refused = |why: String| {
-        Err(Stop::Refused(format!(
-            "--seeds: {text:?} {why}; write A..B such as 0..100, which leaves out 100"
-        )))
+        Err(Stop::Refused(format!("--seeds: {text:?} {why}; write A..B such as 0..100, which excludes 100")))
     };
     let Some((first, end)) = text.split_once("..") else { return refused("is not a range".to_owned()) };
     let (Ok(first), Ok(end)) = (first.parse::<u64>(), end.parse::<u64>()) else {
         return refused("is not a range of whole numbers".to_owned());
     };
     match end.checked_sub(first) {
-        None | Some(0) => refused("holds no seed".to_owned()),
+        None | Some(0) => refused("is an empty range".to_owned()),
         Some(count) if count > MAX_SEEDS => {
-            refused(format!("holds {count} seeds, and {MAX_SEEDS} is the most"))
+            refused(format!("contains {count} seeds, but the limit is {MAX_SEEDS}"))
         }
         Some(_) => Ok(first..end),
     }
@@ -116,14 +114,14 @@ fn preset_settings(id: &str) -> Result<Settings, Stop> {
 fn assumption(text: &str) -> Result<(&str, bool), Stop> {
     let refused = |why: &str| {
         Err(Stop::Refused(format!(
-            "--assume: {text:?} {why}; write ID=true to hold an assumption or ID=false to break it, such as \
-             reliable=false"
+            "--assume: {text:?} {why}; write ID=true or ID=false, such as reliable=false (turning an \
+             assumption off injects its fault)"
         )))
     };
     match text.split_once('=') {
         Some((id, "true")) => Ok((id, true)),
         Some((id, "false")) => Ok((id, false)),
-        Some(_) => refused("says neither true nor false"),
+        Some(_) => refused("is neither true nor false"),
         None => refused("has no value"),
     }
 }

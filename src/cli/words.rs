@@ -152,7 +152,7 @@ fn files_of(path: &Path) -> Result<Vec<File>, Stop> {
     };
     if files.is_empty() {
         return Err(Stop::Refused(format!(
-            "{name} holds no lesson; name lessons, or none for the whole catalogue"
+            "{name} contains no lessons; name a lesson, or omit the argument to print the whole catalogue"
         )));
     }
     Ok(files)

@@ -109,7 +109,7 @@ fn add(site: &mut Files, kit: &mut Kit, course: &Course) -> Done {
     }
     for (id, text) in &course.lessons {
         if id.is_empty() || !id.chars().all(|it| it.is_alphanumeric() || it == '-') {
-            return Err(format!("{id:?} is no id of a lesson; use letters, digits and hyphens"));
+            return Err(format!("{id:?} is not a valid lesson id; use letters, digits and hyphens"));
         }
         site.put(&format!("{LESSONS}{id}.md"), text.clone());
     }

@@ -40,8 +40,8 @@ impl FromStr for BaseUrl {
         };
         let is_plain = |it: char| it.is_ascii_alphanumeric() || "-._~!$&'()*+,;=:@/%".contains(it);
         match rest.chars().find(|it| !is_plain(*it)) {
-            Some('?' | '#') => return refused("the address has a part behind `?` or `#`"),
-            Some(other) => return refused(&format!("the address has {other:?}, which needs encoding")),
+            Some('?' | '#') => return refused("the address contains `?` or `#`"),
+            Some(other) => return refused(&format!("the address contains {other:?}, which needs encoding")),
             None => {}
         }
         let (authority, path) = rest.split_once('/').unwrap_or((rest, ""));
@@ -49,7 +49,7 @@ impl FromStr for BaseUrl {
         let is_host =
             !host.is_empty() && host.chars().all(|it| it.is_ascii_alphanumeric() || "-._".contains(it));
         if !is_host || port.parse::<u16>().is_err() {
-            return refused(&format!("{authority:?} is no host"));
+            return refused(&format!("{authority:?} is not a valid host"));
         }
         if path.ends_with(".html") {
             return refused("the address names a file");

@@ -62,7 +62,7 @@ impl Inline {
         replaced.into_iter().rev().for_each(|tag| page.replace_range(tag, ""));
         if page.contains("<script src=") {
             return Err(
-                "index.html loads a script from another file, which the single file cannot".to_owned()
+                "index.html loads a script from another file, which a single HTML file cannot do".to_owned()
             );
         }
 

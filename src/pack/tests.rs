@@ -97,7 +97,7 @@ fn a_teachers_text_stays_text() {
         assert!(
             pack(site(None), Some(&course(id)), Format::Zip, MODIFIED, None)
                 .unwrap_err()
-                .contains("is no id"),
+                .contains("is not a valid lesson id"),
             "{id}"
         );
     }
@@ -273,10 +273,10 @@ fn a_bad_address_is_refused_with_its_fault_and_an_example() {
     for (address, fault) in [
         ("", "does not begin"),
         ("example.org/course", "does not begin"),
-        ("https://", "is no host"),
-        ("https://me:secret@example.org", "is no host"),
-        ("https://example.org:port/", "is no host"),
-        ("https://example.org/#course", "behind `?` or `#`"),
+        ("https://", "is not a valid host"),
+        ("https://me:secret@example.org", "is not a valid host"),
+        ("https://example.org:port/", "is not a valid host"),
+        ("https://example.org/#course", "contains `?` or `#`"),
         ("https://example.org/a\"b", "'\"', which needs encoding"),
         ("https://example.org/week 3", "' ', which needs encoding"),
         ("https://example.org/index.html", "names a file"),

@@ -62,7 +62,7 @@ impl Server {
     /// # Errors
     /// A sentence for the user, when the port is taken or forbidden.
     pub fn bind(port: u16) -> Result<Self, String> {
-        let failed = |why| format!("cannot serve at port {port} ({why}); choose another with --port");
+        let failed = |why| format!("cannot listen on port {port} ({why}); choose another with --port");
         let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, port)).map_err(failed)?;
         Ok(Self { address: listener.local_addr().map_err(failed)?, listener })
     }

@@ -18,13 +18,13 @@ const MAX_OPERATIONS: usize = 500_000;
 const NO_EVENT: &str = "no event was found";
 
 /// What can be judged.
-const HISTORIES: &str = "In a history of Jepsen each call and each answer is a map, as \
-                         `{:process 0, :type :invoke, :f :write, :value 1}` and `{:process 0, :type :ok, :f :write, :value 1}`, or \
-                         the same in JSON; what `lightcone run SCENE --json` prints of a scene with a store is read as well, \
-                         and so is a file whose lines are all like `P1: W(x)1 R(x)2`";
+const HISTORIES: &str = "In a Jepsen history, each call and each response is a map, such as `{:process 0, \
+    :type :invoke, :f :write, :value 1}` and `{:process 0, :type :ok, :f :write, :value 1}`, or the same in \
+    JSON; you can also use the output of `lightcone run SCENE --json` for a scene with a store, or a file \
+    whose lines all look like `P1: W(x)1 R(x)2`";
 
 /// What a file without operations lacks.
-const NO_HISTORY: &str = "nobody called an operation in it";
+const NO_HISTORY: &str = "the file contains no operations";
 
 pub(super) fn import(file: &Path) -> Result<Import, Stop> {
     let bytes = read_file(file)?;
@@ -44,7 +44,7 @@ fn first_line(bytes: &[u8]) -> Option<String> {
     let mut lines = lines.filter(|(_, line)| !line.is_empty() && !line.starts_with('#'));
     let (number, line) =
         lines.clone().find(|(_, line)| line.contains([':', '('])).or_else(|| lines.next())?;
-    Some(format!("line {number}: {:?} is no operation", line.chars().take(40).collect::<String>()))
+    Some(format!("line {number}: {:?} is not an operation", line.chars().take(40).collect::<String>()))
 }
 
 /// Refuses a history of Jepsen with a broken entry or an unknown operation: a verdict on a part is none on the whole.
@@ -58,8 +58,9 @@ pub(super) fn check_entries(name: &str, execution: &Execution) -> Result<(), Sto
     let line = note.began.and_then(|event| execution.trace.line(event)).unwrap_or(0);
     let found: String = note.words.chars().take(80).collect();
     Err(Stop::Refused(format!(
-        "{name}, line {line}: {found:?} is none of read, write, cas, append, delete and transactions of them, where a cas \
-         has the :value [old new]; a history of registers or of a key-value store can be judged"
+        "{name}, line {line}: {found:?} is not a supported operation; use a history of registers or of a \
+         key-value store, with read, write, cas (with :value [old new]), append, delete or transactions of \
+         these"
     )))
 }
 
@@ -89,16 +90,15 @@ pub(super) fn history(order: &Order, name: &str, execution: &Execution) -> Resul
     let trace = &execution.trace;
     if trace.notes().filter(|note| note.kind.is_operation()).nth(MAX_OPERATIONS).is_some() {
         return refuse(&format!(
-            "there are more than {MAX_OPERATIONS} operations, and that is the most; split the history by key, or cut off its end"
+            "there are more than {MAX_OPERATIONS} operations, which is the limit; split the history by key, \
+             or truncate it"
         ));
     }
     let mut history = if order.strict_cas { History::with_failed_cas(trace) } else { History::of(trace) };
     if history.operations().is_empty() {
         let has_calls = trace.notes().any(|note| note.is_refused || note.kind.is_operation());
         return match has_calls {
-            true => refuse(
-                "all its operations failed or are reads without an answer, so that there is nothing to judge",
-            ),
+            true => refuse("all its operations failed or are unanswered reads, so there is nothing to check"),
             false => refuse(&format!("{NO_HISTORY}. {HISTORIES}")),
         };
     }
@@ -115,8 +115,8 @@ pub(super) fn history(order: &Order, name: &str, execution: &Execution) -> Resul
         }
         None if history.text(history.initial().0) == "0" && may_read_failed_zero(trace) => {
             return refuse(
-                "0 is read after a write of 0 that failed, so it is either the first value or a dirty read; say which with \
-                 --initial 0 or --initial nil",
+                "0 is read after a write of 0 that failed, so it is either the initial value or a dirty \
+                 read; say which with --initial 0 or --initial nil",
             );
         }
         None => {}

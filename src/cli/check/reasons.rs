@@ -102,15 +102,13 @@ impl<'a> Reasons<'a> {
 
     pub(super) fn doubt(&self, doubt: Doubt, is_asked: bool) -> String {
         match doubt {
-            Doubt::Limit if is_asked => "the search came to its limit".to_owned(),
-            Doubt::Limit => "the search came to its limit; --level gives it more work".to_owned(),
+            Doubt::Limit if is_asked => "the search reached its limit".to_owned(),
+            Doubt::Limit => "the search reached its limit; use --level to search for longer".to_owned(),
             Doubt::Twice(value) => format!(
-                "{} was read and could come from several writes, so that nobody can tell what was a cause of what",
+                "{} was read and could come from several writes, so the causal order is ambiguous",
                 Some(self.history.text(value)).filter(|it| !it.is_empty()).unwrap_or("an empty value")
             ),
-            Doubt::OnlyReads => {
-                "the reads alone break it already, so that nothing is known of the writes".to_owned()
-            }
+            Doubt::OnlyReads => "the reads alone violate it, so the writes cannot be checked".to_owned(),
         }
     }
 
@@ -119,8 +117,8 @@ impl<'a> Reasons<'a> {
         let mut lines = lines.iter().filter(|_| Level::ISOLATION.contains(&level));
         lines.find_map(|line| self.history.turned_round(line)).map_or(String::new(), |(earlier, later)| {
             format!(
-                "The order that was found turns the transactions of {} round: that of {} stands before that of {}. The level \
-                 allows this; its session form does not.",
+                "The order that was found reverses two transactions of {}: the one at {} comes before the \
+                 one at {}. The level allows this; its session form does not.",
                 self.name(self.history.operations()[earlier].client),
                 self.stretch(later),
                 self.stretch(earlier)
@@ -156,8 +154,8 @@ impl<'a> Reasons<'a> {
         if let Action::Refused(value) = operation.action {
             let value = Some(self.history.shown(value)).filter(|text| !text.is_empty()).unwrap_or("nothing");
             let sentence = format!(
-                "This rests on the compare-and-set of {who} that failed: it is taken to say that the key did not hold {value} \
-                 then. If the store refuses for other reasons as well, leave out --strict-cas."
+                "This verdict assumes that the compare-and-set of {who} failed because the key did not hold \
+                 {value}. If it can also fail for other reasons, leave out --strict-cas."
             );
             return Some((sentence, false));
         }
@@ -192,8 +190,8 @@ impl<'a> Reasons<'a> {
         };
         let is_plain = history.text(found).chars().all(|it| it.is_alphanumeric() || "-.:_".contains(it));
         let advice = match (history.keys().len(), is_plain) {
-            (1, true) => format!("--initial {text} states what the key held before"),
-            _ => "put a write of what each key held in front; --initial states one value for all keys"
+            (1, true) => format!("--initial {text} sets the key's initial value"),
+            _ => "begin it with a write of each key's initial value; --initial sets one value for all keys"
                 .to_owned(),
         };
         format!(" If the history was cut from a longer one, {advice}.")

@@ -182,7 +182,8 @@ impl<'a> Report<'a> {
         {
             writeln!(
                 out,
-                "Every key is taken to hold {initial} at first, for {initial} was read before it was written; --initial states it"
+                "Every key is assumed to start at {initial}, because {initial} was read before it was \
+                 written; set this with --initial"
             )?;
         }
         if let Some((level, row)) = self.rows.iter().find(|(_, row)| row.holds() == Some(true)) {

@@ -27,7 +27,7 @@ pub(super) fn gather(paths: &[PathBuf], err: &mut dyn Write) -> Result<Gradebook
         }
     }
     for file in book.skipped() {
-        say(err, &format!("{}: skipped, as it is no hand-in", printable(file)));
+        say(err, &format!("{}: skipped, as it is not a hand-in", printable(file)));
     }
     if book.rows().is_empty() {
         let folders: Vec<_> = paths.iter().map(|path| path.to_string_lossy()).collect();
@@ -60,7 +60,7 @@ fn add_found(book: &mut Gradebook, file: &Path) {
 fn start(file: &Path, length: usize) -> Result<Vec<u8>, String> {
     let mut bytes = Vec::new();
     let read = File::open(file).and_then(|open| open.take(length as u64).read_to_end(&mut bytes));
-    read.map_err(|error| format!("cannot be read ({error}); name a file that is there and may be read"))?;
+    read.map_err(|error| format!("cannot be read ({error}); check the path and permissions"))?;
     Ok(bytes)
 }
 
@@ -70,7 +70,7 @@ fn files_below(folder: &Path) -> Result<Vec<PathBuf>, Stop> {
         std::fs::read_dir(folder).and_then(Iterator::collect::<io::Result<Vec<_>>>).map_err(|error| {
             let folder = folder.to_string_lossy();
             Stop::Refused(format!(
-                "{} cannot be read ({error}); name a folder that may be read",
+                "{} cannot be read ({error}); check the folder's permissions",
                 printable(&folder)
             ))
         })?;

@@ -143,8 +143,8 @@ fn runs(order: &Order, workload: &Workload) -> Result<u64, Stop> {
     let Some(text) = &order.runs else { return Ok(least) };
     let asked = text.parse::<u64>().ok().filter(|runs| (least.min(RELEASED_RUNS)..=MAX_RUNS).contains(runs));
     asked.map(|runs| runs.max(least)).ok_or_else(|| {
-        let way = format!("choose a whole number from {least}, the runs of a submission, to {MAX_RUNS}");
-        Stop::Refused(format!("--runs: {text:?} does not fit the workload {name}; {way}"))
+        let way = format!("choose a whole number from {least} (one full submission) to {MAX_RUNS}");
+        Stop::Refused(format!("--runs: {text:?} is not valid for the workload {name}; {way}"))
     })
 }
 

@@ -40,7 +40,7 @@ pub(super) fn find(id: &str, lesson: Option<&Path>) -> Result<Puzzle, Stop> {
         known => format!("choose one of {known}"),
     };
     let found = all.into_iter().find(|puzzle| puzzle.id == id);
-    found.ok_or_else(|| Stop::Refused(format!("no puzzle {id:?} takes a fix of your own; {way}")))
+    found.ok_or_else(|| Stop::Refused(format!("no puzzle {id:?} accepts a fix of your own; {way}")))
 }
 
 /// What `--json` prints.
@@ -75,7 +75,7 @@ pub(super) fn judge(order: &Order, id: &str, text: &str, out: &mut dyn Write) ->
             let meant = all(order.lesson.as_deref())?.into_iter().find(|it| fits(&it.spec.given));
             let why = match meant.filter(|_| !fits(&spec.given)).map(|it| it.id) {
                 Some(meant) => {
-                    format!("its header is that of the puzzle {meant}, not {id}; write --puzzle {meant}")
+                    format!("its header belongs to the puzzle {meant}, not {id}; write --puzzle {meant}")
                 }
                 None => shown(&mistake, text),
             };

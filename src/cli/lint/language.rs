@@ -320,7 +320,7 @@ fn of_lesson(folder: &Path, file: &Path) -> Result<Report, Stop> {
         Some((_, text)) => (*text).to_owned(),
         None => {
             let says = format!(
-                "the site has no lesson in a file of this name; name it as the original, such as {id}.md"
+                "the site has no lesson with this file name; use the original's name, such as {id}.md"
             );
             report.add(Problem::warning(0, says));
             return Ok(report);
@@ -352,17 +352,17 @@ fn differences(own: &StagedLesson, original: &StagedLesson) -> Vec<String> {
             && own.ends_on.is_none()
             && !own.aids.is_translation_of(&original.aids)
         {
-            found.push(format!("step {id} has other fuses, marks, outcomes or twins than the original; translate only their words"));
+            found.push(format!("step {id} has different fuses, marks, outcomes or twins from the original; translate only their text"));
         }
     }
     for (id, (own, original)) in ids.iter().zip(own.lesson.steps.iter().zip(&original.lesson.steps)) {
         if answers(own) != answers(original) {
             found.push(format!(
-                "step {id} has other answers than the original; keep their order and the bold one"
+                "step {id} has different answers from the original; keep their order and the bold one"
             ));
         }
         if run(own) != run(original) {
-            found.push(format!("step {id} has another run than the original; copy its `run` block"));
+            found.push(format!("step {id} has a different run from the original; copy its `run` block"));
         }
     }
     let movements = |beats: &[Beat]| {
@@ -372,8 +372,9 @@ fn differences(own: &StagedLesson, original: &StagedLesson) -> Vec<String> {
     for (id, (own, original)) in ids.iter().zip(own.staging.iter().zip(&original.staging)) {
         // A translation may be older than the original's beats.
         if !own.beats.is_empty() && movements(&own.beats) != movements(&original.beats) {
-            found
-                .push(format!("step {id} has other beats than the original; translate only their sentences"));
+            found.push(format!(
+                "step {id} has different beats from the original; translate only their sentences"
+            ));
         }
     }
     found

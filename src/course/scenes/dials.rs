@@ -72,7 +72,7 @@ impl Dials<'_> {
     /// What the scene's dial is set to.
     pub fn get<T>(self, dial: DialOf<T>) -> T {
         let DialOf { dial, read } = dial;
-        debug_assert!(self.scene.dials.contains(&dial), "{} is no dial of {}", dial.id, self.scene.id);
+        debug_assert!(self.scene.dials.contains(&dial), "{} is not a dial of {}", dial.id, self.scene.id);
         read(self.value(self.scene.id, &dial))
     }
 

@@ -111,8 +111,8 @@ pub struct TooFarAhead {
 impl fmt::Display for TooFarAhead {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Self { ahead, ahead_max } = self;
-        write!(f, "the stamp is {ahead} ahead of this clock, and at most {ahead_max} is believed; ")?;
-        write!(f, "one of the two clocks must be set right")
+        write!(f, "the stamp is {ahead} ahead of this clock, but the limit is {ahead_max}; ")?;
+        write!(f, "one of the two clocks must be corrected")
     }
 }
 

@@ -34,7 +34,7 @@ impl Codec {
             Self::Json => serde_json::to_writer(bytes, message).map_err(|e| e.to_string()),
         };
         if let Err(error) = written {
-            panic!("a message type must be writable in every codec, and this one is not: {error}");
+            panic!("a message type must be serialisable in every codec, and this one is not: {error}");
         }
     }
 

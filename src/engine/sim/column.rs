@@ -39,14 +39,14 @@ impl<T: Copy + Default> Column<T> {
     /// The value at `index`, which must be below the length.
     #[inline]
     pub fn get(&self, index: usize) -> T {
-        debug_assert!(index < self.length, "{index} is behind the end, {}", self.length);
+        debug_assert!(index < self.length, "{index} is out of bounds for length {}", self.length);
         self.chunks[index / CHUNK][index % CHUNK]
     }
 
     /// Replaces the value at `index`, which must be below the length.
     #[inline]
     pub fn set(&mut self, index: usize, value: T) {
-        debug_assert!(index < self.length, "{index} is behind the end, {}", self.length);
+        debug_assert!(index < self.length, "{index} is out of bounds for length {}", self.length);
         self.chunks[index / CHUNK][index % CHUNK] = value;
     }
 

@@ -290,7 +290,7 @@ impl Context<'_> {
     /// # }
     /// ```
     pub fn call(&mut self, kind: NoteKind, key: impl Into<Word>, value: impl Into<Option<u32>>) -> Call {
-        debug_assert!(kind.is_operation(), "stretches begin, and beliefs are believed");
+        debug_assert!(kind.is_operation(), "`kind` must be an operation, such as a read or a write");
         let call = Call { nth: *self.calls };
         *self.calls += 1;
         self.remark(Remark::Call(call, kind, Label { word: key.into(), number: value.into() }));

@@ -216,7 +216,7 @@ impl Engine {
         assert_eq!(
             self.tape.prefix(self.state.actions),
             tape.prefix(self.state.actions),
-            "a tape is followed from where it agrees with what was done"
+            "a tape is followed only if it starts with the actions already applied"
         );
         if self.tape != tape {
             self.trace.forget_future();

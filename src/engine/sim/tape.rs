@@ -219,7 +219,7 @@ impl Tape {
     pub(crate) fn push(&mut self, action: Action) {
         assert!(
             self.actions.last().is_none_or(|last| last.after_turn <= action.after_turn),
-            "an action is added after the turn that the run is at, which never goes back within a tape"
+            "an action is added out of order: the turns of a tape must not decrease"
         );
         self.actions.push(action);
     }

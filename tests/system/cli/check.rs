@@ -59,8 +59,8 @@ fn a_verdict_says_what_it_rests_on() {
     // With --strict-cas a failed cas says that the key held something else.
     let refused = ["0 invoke write 1", "0 ok write 1", "1 invoke cas [1 2]", "1 fail cas [1 2]"];
     let answer = lightcone(&["check", &file("refused.edn", &edn(&refused)), "--strict-cas"]);
-    assert!(answer.out.contains("compare-and-set of client 1 that failed"), "{}", answer.out);
-    assert!(answer.out.contains("the key did not hold 1 then"), "{}", answer.out);
+    assert!(answer.out.contains("compare-and-set of client 1 failed"), "{}", answer.out);
+    assert!(answer.out.contains("because the key did not hold 1."), "{}", answer.out);
     let unwritten = ["0 invoke write 5", "0 ok write 5", "1 invoke read nil", "1 ok read 4"];
     let answer = lightcone(&["check", &file("unwritten.edn", &edn(&unwritten))]);
     assert!(answer.out.contains("4 was never written, and client 1 read it"), "{}", answer.out);
@@ -105,11 +105,11 @@ fn what_cannot_be_judged_is_refused_with_its_line() {
     refused(&["check", &no_type], &["no-type.edn, line 3", ":type"]);
     let counter =
         file("counter.edn", &edn(&["0 invoke write 1", "0 ok write 1", "0 invoke add 5", "0 ok add 5"]));
-    refused(&["check", &counter], &["line 3", "add 5", "read, write, cas, append"]);
+    refused(&["check", &counter], &["line 3", "add 5", "read, write, cas (with :value [old new]), append"]);
     let cut = file("cut.edn", &edn(&["0 invoke write 1", "1 ok read 1", "0 ok write 1"]));
     refused(&["check", &cut], &["line 2", "process 1", ":invoke"]);
     let log = file("log.log", "a {\"a\":1}\nsays\n");
-    refused(&["check", &log], &["nobody called an operation", "--json"]);
+    refused(&["check", &log], &["contains no operations", "--json"]);
     refused(&["check", &log, "--level", "strong"], &["strong", "linearizable, sequential"]);
 }
 

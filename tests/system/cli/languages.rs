@@ -76,8 +76,8 @@ fn a_lesson_must_keep_the_steps_answers_and_runs_of_its_original() {
     assert_eq!((translated.status, translated.out.contains("thruster.md: no problems")), (0, true));
     for (from, to, says) in [
         ("{#silence}", "{#stille}", "the steps differ from the original's"),
-        ("- Vega did not burn", "- Vielleicht\n- Nein", "step silence has other answers"),
-        ("\nset: thruster.commands = 1", "\nset: thruster.commands = 2", "step silence has another run"),
+        ("- Vega did not burn", "- Vielleicht\n- Nein", "step silence has different answers"),
+        ("\nset: thruster.commands = 1", "\nset: thruster.commands = 2", "step silence has a different run"),
     ] {
         let answer = changed(from, to);
         assert_says(&answer, &[says]);

@@ -129,7 +129,7 @@ fn what_cannot_be_packed_is_refused_with_the_way_out() {
     };
     refusal("has no course");
     desk.save("own/course.txt.txt", "ghost");
-    refusal("course.txt.txt is not read");
+    refusal("course.txt.txt has the wrong name or location");
     desk.save("own/course.txt", "ghost");
     desk.save("site/pack.json", r#"{"files": ["index.html"], "page": "", "scorm": {}, "single": null}"#);
     refusal("--html: this site was built without Node");

@@ -99,7 +99,7 @@ macro_rules! table {
                 /// The value of this column in a row, which must be below the length.
                 #[inline]
                 pub(super) fn $field(&self, row: usize) -> $type {
-                    debug_assert!(row < self.length, "row {row} is behind the end, {}", self.length);
+                    debug_assert!(row < self.length, "row {row} is out of bounds for length {}", self.length);
                     self.chunks[row / ROWS].$field[row % ROWS]
                 }
             )*

@@ -65,7 +65,7 @@ fn a_history_cut_from_the_middle_gets_advice_that_mends_it() {
     assert!(told(&cut, &[]).out.contains("cut from a longer one, --initial 4 states"));
     assert_eq!(told(&cut, &["--initial", "4"]).status, 0);
     let two_keys = ["write [:a 1]", "write [:b 2]", "read [:a 4]", "read [:b 7]"];
-    assert!(told(&two_keys[2..], &[]).out.contains("put a write of what each key held in front"));
+    assert!(told(&two_keys[2..], &[]).out.contains("begin it with a write of each key's initial value"));
     // No first value explains a read behind a write, nor one that differs from the value stated.
     for answer in [told(&["write 5", "read 4"], &[]), told(&two_keys, &[]), told(&cut, &["--initial", "3"])] {
         assert!(answer.out.contains("never written") && !answer.out.contains("--initial"), "{}", answer.out);
