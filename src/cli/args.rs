@@ -17,8 +17,8 @@ use lightcone_diagram::Theme;
 use crate::batch::Batch;
 use crate::run::{Order, Output, Shared, Until};
 use crate::{
-    Status, Stop, check, claims, draw, grade, import, judge, lint, list, matrix, pack, practice, search,
-    serve, sweep, values, words,
+    Status, Stop, check, claims, draw, grade, help_examples, import, judge, lint, list, matrix, pack,
+    practice, search, serve, sweep, values, words,
 };
 
 /// The packages' version stays the same in all releases, since dependents may require it.
@@ -128,10 +128,15 @@ fn in_one_sentence(text: &str) -> String {
     }
 }
 
-/// A seeded, unreliable network that can be stepped, drawn and checked.
+/// Simulate, draw and check distributed systems on an unreliable network.
 ///
-/// The exit status is 0 if it did what was asked, 1 where a check failed, and 2 for bad input. Ctrl-C ends claims, sweep,
-/// search, matrix and the judge of a challenge with what was counted until then, and status 130.
+/// A scene is a simulated system. Its dials are adjustable parameters, and its claims are statements that are
+/// checked against each run. The network and the nodes follow assumptions, such as "the network is reliable";
+/// turning an assumption off injects its fault. The same seed and settings always produce the same run.
+///
+/// The exit status is 0 on success, 1 if a check failed, and 2 for invalid input. Ctrl-C stops `claims`,
+/// `sweep`, `search`, `matrix` and the judging of a challenge, reports the progress so far, and exits with
+/// status 130.
 #[derive(Debug, Parser)]
 #[command(name = "lightcone", version = VERSION.as_str(), disable_help_subcommand = true)]
 struct Cli {
@@ -141,61 +146,79 @@ struct Cli {
 
 #[derive(Debug, Subcommand)]
 enum Asked {
-    /// Show the playground in a browser on this machine
+    /// Serve the playground to a browser on this machine
+    #[command(after_help = help_examples::SERVE)]
     Serve(serve::Order),
-    /// List the scenes and faults with their dials, the incidents, clocks, programs and exercises
+    /// List the scenes, faults, dials, presets, clocks, programs and exercises
+    #[command(after_help = help_examples::LIST)]
     List {
-        /// List only this scene's nodes, labels, dials and claims, as a lesson writes them
+        /// List only this scene's nodes, labels, dials and claims, in the syntax of lesson files
         scene: Option<String>,
         /// Print one JSON object
         #[arg(long)]
         json: bool,
     },
     /// Run a scene, or replay a shared link
+    #[command(after_help = help_examples::RUN)]
     Run(RunArgs),
-    /// Check a scene's claims, over a range of seeds if one is given, and print the counts as JSON
+    /// Check a scene's claims and print the results as JSON; exit with 1 if a claim does not hold
+    #[command(after_help = help_examples::CLAIMS)]
     Claims {
-        /// The scene's id, as in `lightcone list`
+        /// Scene id, as shown by `lightcone list`
         scene: String,
-        /// The seeds from A on and below B; without it, the scene's own seed
+        /// Run once for each seed from A up to but excluding B (default: only the scene's own seed)
         #[arg(long, value_name = "A..B", allow_hyphen_values = true)]
         seeds: Option<String>,
     },
-    /// Count in which share of many runs each claim was kept
+    /// Run a scene with many seeds and report how often each claim holds
+    #[command(after_help = help_examples::SWEEP)]
     Sweep(SweepArgs),
-    /// Search a scene for a run that breaks a claim; status 1 if it finds one
+    /// Search for a run that violates a claim; exit with 1 if one is found
+    #[command(after_help = help_examples::SEARCH)]
     Search(SearchArgs),
-    /// Count how many runs of each client and protocol stay right while each assumption is broken
+    /// Measure how often each client and protocol stays correct under each fault
+    #[command(after_help = help_examples::MATRIX)]
     Matrix(matrix::Args),
-    /// Read a log from elsewhere, rebuild its causality and check its clocks; status 1 if something is wrong
+    /// Read a log, reconstruct its causal order and check its clocks; exit with 1 if it has errors
+    #[command(after_help = help_examples::IMPORT)]
     Import(import::Order),
-    /// Draw a figure from a few lines of text, or from a log
+    /// Draw a space-time diagram from a text description or a log
+    #[command(after_help = help_examples::DRAW)]
     Draw(draw::Order),
-    /// Generate a problem on clocks, cuts, snapshots, delivery order, histories or Raft logs, with its key
+    /// Generate a practice problem on clocks, cuts, snapshots, delivery order, histories or Raft logs
+    #[command(after_help = help_examples::PRACTICE)]
     Practice(practice::Order),
-    /// Judge which consistency levels a history of operations keeps, from linearizable to read your writes and from
-    /// serializable to read committed; status 1 if the level asked for is broken or not decided
+    /// Check a history of operations against consistency or isolation levels; exit with 1 if the requested
+    /// level is violated or undecided
+    #[command(after_help = help_examples::CHECK)]
     Check(check::Order),
-    /// Print the starting program of an exercise or a puzzle, to be edited and judged
+    /// Print the starter code of an exercise or a puzzle
+    #[command(after_help = help_examples::EXERCISE)]
     Exercise(judge::Ask),
-    /// Judge your solution of an exercise or a challenge, or your fix for a puzzle; status 1 if a promise is broken
+    /// Test your solution to an exercise, a challenge or a puzzle; exit with 1 if it fails
+    #[command(after_help = help_examples::JUDGE)]
     Judge(judge::Order),
-    /// Grade hand-ins: check each answer, replay each goal and judge each program
+    /// Grade learners' hand-in files by checking their answers, replaying their goals and testing their
+    /// programs
+    #[command(after_help = help_examples::GRADE)]
     Grade(grade::Order),
-    /// Run each step of a lesson and say by line what is wrong; status 1 if there is an error
+    /// Check lessons, course lists or translations and report problems by line; exit with 1 on errors
+    #[command(after_help = help_examples::LINT)]
     Lint(lint::Order),
-    /// Pack a folder of lessons as one HTML file, a SCORM package or a site; status 1 if a lesson has an error
+    /// Package a course as one HTML file, a SCORM package or a website; exit with 1 if a lesson has errors
+    #[command(after_help = help_examples::PACK)]
     Pack(pack::Order),
-    /// Print the lines of the English catalogue that chosen lessons need, for a translator
+    /// Print the English strings that need translating for the given lessons
+    #[command(after_help = help_examples::WORDS)]
     Words(words::Order),
 }
 
 #[derive(Debug, Args)]
 struct SweepArgs {
-    /// The scene's id, as in `lightcone list`
+    /// Scene id, as shown by `lightcone list`
     #[arg(required_unless_present = "program")]
     scene: Option<String>,
-    /// The seeds from A on and below B
+    /// Run once for each seed from A up to but excluding B
     #[arg(long, value_name = "A..B", default_value = "0..1000", allow_hyphen_values = true)]
     seeds: String,
     #[command(flatten)]
@@ -207,50 +230,52 @@ struct SweepArgs {
 
 #[derive(Debug, Args)]
 struct SearchArgs {
-    /// The id of a scene that can be searched, such as ghost
+    /// Id of a searchable scene, such as ghost
     #[arg(required_unless_present = "program")]
     scene: Option<String>,
     #[command(flatten)]
     settings: SettingArgs,
-    /// What the random faults of a program's search grow from; without it, 1
+    /// Random seed for the faults injected into a program (default: 1)
     #[arg(long, value_name = "N", allow_negative_numbers = true)]
     seed: Option<String>,
-    /// Give up a program's search after this many turns of all its runs; without it, 300000
+    /// Stop searching a program after this many turns (simulation steps), summed over all runs (default:
+    /// 300000)
     #[arg(long, value_name = "K", allow_negative_numbers = true)]
     turns: Option<String>,
     /// Print one JSON object
     #[arg(long)]
     json: bool,
-    /// Draw the space-time diagram of the counterexample into this file
+    /// Write the counterexample's space-time diagram to this file
     #[arg(long, value_name = "FILE")]
     svg: Option<PathBuf>,
-    /// Tell every handler on the way to a program's failure, with the lines that it ran and what it printed
+    /// Print every handler call that leads to a program's failure, with the lines it ran and its output
     #[arg(long)]
     all_steps: bool,
-    /// Try every order of a program's messages and timers, in place of random faults
+    /// Try every ordering of a program's messages and timers, instead of injecting random faults
     #[arg(long, requires = "program", conflicts_with_all = ["scene", "seed", "turns", "preset", "assume", "dial"])]
     orders: bool,
-    /// What else those orders may hold, such as "lose 1, copy 1, restart 1, ring 3"
+    /// Maximum losses, duplicates, restarts and timer firings for --orders, such as "lose 1, copy 1, restart
+    /// 1, ring 3"
     #[arg(long, value_name = "BUDGET", requires = "orders")]
     moves: Option<String>,
-    /// End with status 1 also if the search is undecided
+    /// Also exit with 1 if the search ends without a proof
     #[arg(long)]
     prove: bool,
 }
 
-/// What is let in, and how much of it.
+/// Options shared by `run`, `sweep` and `search` that select the faults, dial values and program.
 #[derive(Debug, Args)]
 struct SettingArgs {
-    /// Set the faults as they were somewhere, such as github-2012; --assume and --dial go on top of it
+    /// Start from a fault preset, such as github-2012; --assume and --dial override its settings
     #[arg(long, value_name = "ID")]
     preset: Option<String>,
-    /// Hold an assumption or break it, such as reliable=false
+    /// Turn an assumption on or off, such as reliable=false; turning an assumption off injects its fault
     #[arg(long, value_name = "ID=true|false")]
     assume: Vec<String>,
-    /// Turn a dial, such as reliable.loss=7% or latency.jitter=40ms
+    /// Set a dial (a parameter of a scene or fault), such as reliable.loss=7% or latency.jitter=40ms
     #[arg(long, value_name = "ID.DIAL=VALUE")]
     dial: Vec<String>,
-    /// Instead of a scene, run the protocol in this Rust file in the sandbox
+    /// Run the protocol in this Rust file in the sandbox, instead of a scene
     #[arg(long, value_name = "FILE", conflicts_with = "scene")]
     program: Option<PathBuf>,
 }
@@ -267,18 +292,18 @@ impl SettingArgs {
 #[command(group(ArgGroup::new("what").required(true).args(["scene", "link", "program"])))]
 #[command(group(ArgGroup::new("output")))]
 struct RunArgs {
-    /// The scene's id, as in `lightcone list`
+    /// Scene id, as shown by `lightcone list`
     scene: Option<String>,
-    /// A shared link, which brings seed, settings and tape of its own
+    /// Replay a shared link, which includes the seed, the settings and the user's actions
     #[arg(long, value_name = "LINK", conflicts_with_all = ["seed", "preset", "assume", "dial"])]
     link: Option<String>,
-    /// What chance grows from; without it, the scene's own seed
+    /// Random seed (default: the scene's own seed)
     #[arg(long, value_name = "N", allow_negative_numbers = true)]
     seed: Option<String>,
-    /// Take this many turns; without it, run to the scene's own end
+    /// Stop after this many turns (simulation steps) instead of at the end of the scene
     #[arg(long, value_name = "K", allow_negative_numbers = true, conflicts_with = "until_idle")]
     turns: Option<String>,
-    /// Run until nothing is left to happen; status 1 if the scene or a limit ends it before
+    /// Run until no events are pending; exit with 1 if the scene ends or a limit is reached first
     #[arg(long)]
     until_idle: bool,
     #[command(flatten)]
@@ -286,22 +311,22 @@ struct RunArgs {
     /// Print the whole run as one JSON object
     #[arg(long, group = "output")]
     json: bool,
-    /// Print the run as a drawing for the terminal, one event a line
+    /// Print the run as a text diagram, one event per line
     #[arg(long, group = "output")]
     text: bool,
-    /// Draw the space-time diagram of the run into this file
+    /// Write the run's space-time diagram to this file
     #[arg(long, group = "output", value_name = "FILE")]
     svg: Option<PathBuf>,
-    /// Write the events with their vector clocks into this file, for ShiViz
+    /// Write the events and their vector clocks to this file, in ShiViz format
     #[arg(long, group = "output", value_name = "FILE")]
     shiviz: Option<PathBuf>,
-    /// Write the messages as a sequence diagram for Mermaid into this file, without times and crossings
+    /// Write a Mermaid sequence diagram to this file; it does not show times or messages that cross
     #[arg(long, group = "output", value_name = "FILE")]
     mermaid: Option<PathBuf>,
-    /// How wide the diagram is, in pixels
+    /// Width of the SVG diagram in pixels
     #[arg(long, value_name = "PIXELS", allow_negative_numbers = true)]
     width: Option<String>,
-    /// The diagram's colours: light for paper, dark for a dark slide
+    /// Colour theme of the SVG diagram (default: light)
     #[arg(long, value_name = "light|dark")]
     theme: Option<String>,
 }

@@ -17,29 +17,29 @@ use report::Report;
 /// The arguments of `check`.
 #[derive(Debug, clap::Args)]
 pub(crate) struct Order {
-    /// A history of Jepsen (EDN, JSON or its log), lines such as `P1: W(x)1 R(x)2`, or what `lightcone run --json`
-    /// printed; - is standard input. Several are judged one by one
+    /// History files, each checked separately, or - for standard input. Accepts Jepsen histories (EDN, JSON
+    /// or log), lines such as `P1: W(x)1 R(x)2`, and the output of `lightcone run --json`
     #[arg(value_name = "HISTORY", required = true)]
     histories: Vec<PathBuf>,
-    /// What a history must keep for status 0; it is judged and printed first. One of linearizable (the default),
-    /// sequential, causal, writes-follow-reads, monotonic-writes, monotonic-reads, read-your-writes; for transactions one
-    /// of strictly-serializable (the default), serializable, snapshot-isolation, read-committed
+    /// Level that determines the exit status and is checked first: linearizable (default), sequential,
+    /// causal, writes-follow-reads, monotonic-writes, monotonic-reads or read-your-writes. For transactions:
+    /// strictly-serializable (default), serializable, snapshot-isolation or read-committed
     #[arg(long, value_name = "LEVEL")]
     level: Option<String>,
-    /// Give the verdict on that level alone: no other level, and no search for the operations that break it
+    /// Check only the requested level, and do not search for the operations that violate it
     #[arg(long)]
     only: bool,
-    /// What every key holds at first, nil for nothing. Without it that is nothing, or 0 where 0 was read before it was written
+    /// Initial value of every key, or nil for none (default: nil, or 0 if 0 is read before it is written)
     #[arg(long, value_name = "VALUE", allow_hyphen_values = true)]
     initial: Option<String>,
-    /// Take a compare-and-set that failed without an :error to say that the key held another value. Without this, :fail
-    /// says only that it did not happen, as in Jepsen
+    /// Treat a compare-and-set that failed without an :error as evidence that the key held another value. By
+    /// default, :fail means only that the operation had no effect, as in Jepsen
     #[arg(long)]
     strict_cas: bool,
-    /// Judge the history although this field of its entries looks like a key or a value; may be repeated
+    /// Ignore this field of the history's entries even if it looks like a key or a value; may be repeated
     #[arg(long, value_name = "NAME")]
     ignore_field: Vec<String>,
-    /// Print one JSON object for each history, on a line of its own
+    /// Print one JSON object per history, one per line
     #[arg(long)]
     json: bool,
 }

@@ -23,27 +23,28 @@ use crate::{Status, Stop, say, values};
 #[derive(Debug, clap::Args)]
 #[command(group(clap::ArgGroup::new("figure").required(true)))]
 pub(crate) struct Order {
-    /// The figure's source: see www/notation.md; a sequence diagram of Mermaid or PlantUML; or a log as for `import`
+    /// File in Lightcone's figure notation (see www/notation.md), a Mermaid or PlantUML sequence diagram, or
+    /// a log that `import` accepts
     file: PathBuf,
-    /// Draw the space-time diagram into this file
+    /// Write the space-time diagram to this file
     #[arg(long, group = "figure", value_name = "OUT")]
     svg: Option<PathBuf>,
-    /// Print it as a drawing for the terminal, one event a line
+    /// Print a text diagram, one event per line
     #[arg(long, group = "figure")]
     text: bool,
-    /// How wide the diagram is, in pixels
+    /// Width of the SVG diagram in pixels
     #[arg(long, value_name = "PIXELS", allow_negative_numbers = true)]
     width: Option<String>,
-    /// The diagram's colours: light for paper, dark for a dark slide
+    /// Colour theme of the SVG diagram (default: light)
     #[arg(long, value_name = "light|dark")]
     theme: Option<String>,
-    /// Write the stamp of this clock at every event, such as vector or lamport: see `lightcone list`
+    /// Label every event with its timestamp from this clock, such as vector or lamport; see `lightcone list`
     #[arg(long, value_name = "ID")]
     clock: Option<String>,
-    /// Let time run down instead of to the right
+    /// Draw time from top to bottom instead of from left to right
     #[arg(long)]
     down: bool,
-    /// Which execution of a log is drawn, by name; or which diagram of a file, by number or name
+    /// If the file has several executions or diagrams, draw the one with this name (or number, for diagrams)
     #[arg(long, value_name = "NAME")]
     execution: Option<String>,
     #[command(flatten)]

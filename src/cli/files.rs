@@ -15,13 +15,14 @@ const MAX_NAMED: usize = 20;
 /// The file that is wanted: one of these, as `run` writes one.
 #[derive(Debug, clap::Args)]
 pub(crate) struct Files {
-    /// Write it into this file as JSON, as `run --json` prints a run; `import` and the page read it back
+    /// Write the execution to this file in the format of `run --json`, which `import` and the playground can
+    /// read
     #[arg(long, group = "figure", value_name = "FILE")]
     run: Option<PathBuf>,
-    /// Write the events with their vector clocks into this file, for ShiViz
+    /// Write the events and their vector clocks to this file, in ShiViz format
     #[arg(long, group = "figure", value_name = "FILE")]
     shiviz: Option<PathBuf>,
-    /// Write the messages as a sequence diagram for Mermaid into this file, without times and crossings
+    /// Write a Mermaid sequence diagram to this file; it does not show times or messages that cross
     #[arg(long, group = "figure", value_name = "FILE")]
     mermaid: Option<PathBuf>,
 }

@@ -19,13 +19,14 @@ use crate::{Status, Stop, lint, say};
 /// Hand-ins that are to be graded.
 #[derive(Debug, clap::Args)]
 pub(crate) struct Order {
-    /// The files that learners saved with "Hand in", or folders and zips that hold them
+    /// Files that learners saved with "Hand in", or folders and zips that contain them
     #[arg(required = true, value_name = "FILES")]
     files: Vec<PathBuf>,
-    /// Print a table for a spreadsheet, with a row for each file
+    /// Print CSV for a spreadsheet, with one row per file
     #[arg(long)]
     csv: bool,
-    /// Grade against this folder instead of the course that each file names: the lessons that its course.txt lists, or else all its files
+    /// Grade against the lessons in this folder instead of the course that each hand-in names. Uses the
+    /// lessons listed in course.txt, or all lessons if that file is missing
     #[arg(long, value_name = "DIR")]
     lessons: Option<PathBuf>,
 }

@@ -19,19 +19,20 @@ const MAX_TOLD: usize = 20;
 /// A log that is to be read.
 #[derive(Debug, clap::Args)]
 pub(crate) struct Order {
-    /// The log, as text; several files of one run are read together, and - is standard input
+    /// Log files, or - for standard input; several files are merged into one run
     #[arg(value_name = "LOG", required = true)]
     logs: Vec<PathBuf>,
-    /// An expression for events with the groups host, clock and event, such as "(?<event>.*)\n(?<host>\S*) (?<clock>{.*})"
+    /// Regular expression that matches an event, with the named groups host, clock and event, such as
+    /// "(?<event>.*)\n(?<host>\S*) (?<clock>{.*})"
     #[arg(long, value_name = "RE", allow_hyphen_values = true)]
     parser: Option<String>,
-    /// An expression for what separates executions; its group trace names them
+    /// Regular expression that separates executions; the named group `trace` captures each execution's name
     #[arg(long, value_name = "RE", allow_hyphen_values = true)]
     delimiter: Option<String>,
-    /// Which fields of JSON objects hold the host, the clock, the event, the time, the message, the cause and the execution
+    /// Names of the JSON fields to use as host, clock, event, time, message, cause and execution
     #[arg(long, value_name = "host=FIELD,…", value_delimiter = ',')]
     fields: Vec<String>,
-    /// Only the execution of this name
+    /// Read only the execution with this name
     #[arg(long, value_name = "NAME")]
     execution: Option<String>,
     /// Print one JSON object

@@ -18,15 +18,15 @@ use crate::{Status, Stop, say, values};
 /// An exercise whose text is to be printed.
 #[derive(Debug, clap::Args)]
 pub(crate) struct Ask {
-    /// The exercise's id, as in `lightcone list`, or that of a puzzle that takes your own fix
+    /// Id of an exercise (see `lightcone list`), or of a puzzle that accepts your own fix
     exercise: Option<String>,
-    /// Print a solution instead
+    /// Print a solution instead of the starter code
     #[arg(long)]
     solution: bool,
     /// Print the program of this puzzle
     #[arg(long, value_name = "ID", conflicts_with = "exercise")]
     puzzle: Option<String>,
-    /// The lesson that has the puzzle, unless that is built in
+    /// Lesson file that defines the puzzle, if the puzzle is not built in
     #[arg(long, value_name = "FILE")]
     lesson: Option<PathBuf>,
 }
@@ -57,33 +57,35 @@ const MAX_FILE: usize = 1 << 20;
 /// A text that is to be judged.
 #[derive(Debug, clap::Args)]
 pub(crate) struct Order {
-    /// The program: an exercise, as `lightcone exercise ID` prints it, or a challenge with a line `// workload: NAME`
+    /// Your program: an edited copy of the output of `lightcone exercise`, or a challenge solution with a
+    /// `// workload: NAME` line
     file: PathBuf,
-    /// The exercise it is for; without it, what its line `// exercise: ID` says
+    /// Exercise to test against (default: the one in the program's `// exercise: ID` line)
     #[arg(long, value_name = "ID")]
     exercise: Option<String>,
-    /// Judge it as a fix for this puzzle; status 0 only if it holds
+    /// Test the program as a fix for this puzzle; exit with 0 only if the fix holds
     #[arg(long, value_name = "ID", conflicts_with_all = ["exercise", "seeds", "seed", "runs", "all_steps", "svg"])]
     puzzle: Option<String>,
-    /// The lesson that has the puzzle, unless that is built in
+    /// Lesson file that defines the puzzle, if the puzzle is not built in
     #[arg(long, value_name = "FILE", requires = "puzzle")]
     lesson: Option<PathBuf>,
-    /// For an exercise: one run is drawn for each seed from A on and below B
+    /// For an exercise: generate one random run for each seed from A up to but excluding B
     #[arg(long, value_name = "A..B", allow_hyphen_values = true)]
     seeds: Option<String>,
-    /// For a workload: what its runs are drawn from; without it, the seed of the built-in challenge
+    /// For a challenge: random seed for the runs (default: the built-in challenge's seed)
     #[arg(long, value_name = "N", allow_hyphen_values = true)]
     seed: Option<String>,
-    /// For a workload: go on after the runs of a submission, up to so many in all
+    /// For a challenge: continue past the usual number of runs, up to N in total
     #[arg(long, value_name = "N", allow_hyphen_values = true)]
     runs: Option<String>,
-    /// For a workload: tell every handler on the way to a failure, with the lines that it ran and what it printed
+    /// For a challenge: print every handler call that leads to a failure, with the lines it ran and its
+    /// output
     #[arg(long)]
     all_steps: bool,
     /// Print one JSON object
     #[arg(long)]
     json: bool,
-    /// Draw the smallest run that breaks a promise into this file
+    /// Write a diagram of the smallest failing run to this file
     #[arg(long, value_name = "FILE")]
     svg: Option<PathBuf>,
 }

@@ -16,6 +16,7 @@ mod claims;
 mod draw;
 mod files;
 mod grade;
+mod help_examples;
 mod import;
 mod judge;
 mod lint;

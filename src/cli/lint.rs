@@ -21,13 +21,14 @@ const MAX_FILE: usize = 16 << 20;
 /// The arguments.
 #[derive(Debug, clap::Args)]
 pub(crate) struct Order {
-    /// A lesson in Markdown, a folder of lessons, a course.txt, or a language's folder
+    /// A Markdown lesson, a folder of lessons, a course.txt, or a translation folder
     #[arg(required = true, value_name = "FILE")]
     files: Vec<PathBuf>,
-    /// Fail for warnings too
+    /// Treat warnings as errors
     #[arg(long)]
     strict: bool,
-    /// Also print each puzzle's par, a shortest win, how often blind tapping wins, and the verdicts on its fixes
+    /// Also print each puzzle's par (fewest moves to win), a shortest solution, how often random play wins,
+    /// and whether each fix holds
     #[arg(long)]
     puzzles: bool,
 }

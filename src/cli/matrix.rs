@@ -25,25 +25,26 @@ use crate::{Status, Stop, values};
 #[derive(Debug, clap::Args)]
 #[command(group(clap::ArgGroup::new("output")))]
 pub(crate) struct Args {
-    /// The seeds of each cell, from A on and below B
+    /// Run each cell once for each seed from A up to but excluding B
     #[arg(long, value_name = "A..B", default_value = "0..1000", allow_hyphen_values = true)]
     seeds: String,
-    /// Count this row alone; may be given several times
+    /// Include only this row (a client or protocol), such as retry; may be repeated
     #[arg(long, value_name = "ROW")]
     row: Vec<String>,
-    /// Count this column alone, such as reliable, or reliable+crashes for a pair; may be given several times
+    /// Include only this column: a fault such as reliable, or a pair such as reliable+crashes; may be
+    /// repeated
     #[arg(long, value_name = "FAULT[+FAULT]", conflicts_with = "pairs")]
     column: Vec<String>,
-    /// Break each two assumptions together instead of each alone
+    /// Inject every pair of faults instead of one fault at a time
     #[arg(long)]
     pairs: bool,
     /// Print one JSON object
     #[arg(long, group = "output")]
     json: bool,
-    /// Draw the matrix into this file
+    /// Write a picture of the matrix to this file
     #[arg(long, group = "output", value_name = "FILE")]
     svg: Option<PathBuf>,
-    /// The picture's colours: light for paper, dark for a dark slide
+    /// Colour theme of the SVG picture (default: light)
     #[arg(long, value_name = "light|dark")]
     theme: Option<String>,
 }

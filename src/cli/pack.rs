@@ -23,11 +23,11 @@ const UNTITLED: &str = "Lightcone";
 #[derive(Debug, clap::Args)]
 #[command(group(clap::ArgGroup::new("files").required(true).multiple(true)))]
 pub(crate) struct Order {
-    /// Pack the lessons that this folder's course.txt lists, built-in ones included, or else all its lessons (*.md);
-    /// without this option the page keeps its course
+    /// Package the lessons listed in this folder's course.txt, which may include built-in ones, or all its
+    /// lessons (*.md) if that file is missing (default: the site's existing course)
     #[arg(long, value_name = "DIR")]
     lessons: Option<PathBuf>,
-    /// Pack the built page in this folder, instead of the one inside the program
+    /// Use the built site in this folder instead of the one embedded in the program
     #[arg(long, value_name = "DIR")]
     site: Option<PathBuf>,
     /// Write one HTML file that opens without a server
@@ -39,7 +39,7 @@ pub(crate) struct Order {
     /// Write a zip of the site for a web server
     #[arg(long, group = "files", value_name = "FILE")]
     zip: Option<PathBuf>,
-    /// The address at which the zip will be hosted, for link previews and a sitemap
+    /// URL at which the zip's contents will be hosted, used for link previews and a sitemap
     #[arg(long, value_name = "URL")]
     base_url: Option<String>,
 }

@@ -19,21 +19,22 @@ const WIDTH: f64 = 900.0;
 /// A problem that is to be printed.
 #[derive(Debug, clap::Args)]
 pub(crate) struct Order {
-    /// One of lamport, vector, relation, arrows, cut, snapshot, delivery, construct, broadcast, holdback, history and raft-logs
+    /// Kind of problem: lamport, vector, relation, arrows, cut, snapshot, delivery, construct, broadcast,
+    /// holdback, history or raft-logs
     kind: String,
-    /// Which problem of that kind; for construct, 1 to 10 are its ten tasks
+    /// Random seed that selects the problem; for construct, seeds 1 to 10 select its ten tasks
     #[arg(long, value_name = "N", default_value = "1", allow_negative_numbers = true)]
     seed: String,
-    /// How large the figure is
+    /// Size of the problem
     #[arg(long, value_name = "small|medium|large", default_value = "medium")]
     size: String,
-    /// Draw the figure into this file
+    /// Write the problem's figure to this file
     #[arg(long, value_name = "FILE")]
     svg: Option<PathBuf>,
-    /// Add the answer to the text and the figure
+    /// Include the answer in the text and the figure
     #[arg(long)]
     key: bool,
-    /// Print one JSON object, which always has the answer
+    /// Print one JSON object, which always includes the answer
     #[arg(long)]
     json: bool,
 }

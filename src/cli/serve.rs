@@ -21,13 +21,13 @@ const WAY_TO_A_SITE: &str =
 /// What to serve, and where.
 #[derive(Debug, clap::Args)]
 pub(crate) struct Order {
-    /// Serve the built page in this folder, instead of the one inside the program
+    /// Serve the built site in this folder instead of the one embedded in the program
     #[arg(long, value_name = "DIR")]
     site: Option<PathBuf>,
-    /// Show the lessons (*.md) and the course.txt of this folder, and reload the page when they change
+    /// Serve the lessons (*.md) and course.txt in this folder, and reload the page when they change
     #[arg(long, value_name = "DIR")]
     lessons: Option<PathBuf>,
-    /// The port on 127.0.0.1; 0 takes any free one
+    /// Port to listen on at 127.0.0.1; 0 picks a free port
     #[arg(long, value_name = "PORT", default_value_t = 8080)]
     port: u16,
     /// Open the page in the default browser

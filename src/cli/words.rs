@@ -41,13 +41,14 @@ pub(crate) type File = (String, String);
 /// The arguments.
 #[derive(Debug, clap::Args)]
 pub(crate) struct Order {
-    /// The id of a built-in lesson, a lesson's file, a folder of them, or a course.txt; without any, the whole catalogue
+    /// A built-in lesson's id, a lesson file, a folder of lessons, or a course.txt (default: print all
+    /// strings)
     #[arg(value_name = "LESSON")]
     lessons: Vec<PathBuf>,
-    /// Add the lessons of the module
+    /// Include the lessons of the core course
     #[arg(long)]
     core: bool,
-    /// Leave out the lines that this language's folder has already
+    /// Print only the strings that are missing from this translation folder
     #[arg(long, value_name = "FOLDER")]
     missing_in: Option<PathBuf>,
 }

@@ -8,6 +8,7 @@ mod controls;
 mod draw;
 mod fields;
 mod grade;
+mod help;
 mod import;
 mod judge;
 mod languages;
