@@ -1,6 +1,6 @@
-//! The arguments: read into a command that can be carried out, or refused in one sentence.
+//! Parses the command-line arguments into a command, or rejects them with a one-line error.
 //!
-//! Must not know what a command prints.
+//! Must not depend on the commands' output formats.
 
 use std::ffi::OsString;
 use std::io::Write;
@@ -21,14 +21,15 @@ use crate::{
     practice, search, serve, sweep, values, words,
 };
 
-/// The packages' version stays the same in all releases, since dependents may require it.
+/// The text of `--version`. It includes the release number, because the package version never changes:
+/// dependent crates may require it.
 static VERSION: LazyLock<String> =
     LazyLock::new(|| format!("{} (release {})", env!("CARGO_PKG_VERSION"), VERSIONS[VERSIONS.len() - 1]));
 
-/// What was asked for, valid in every part.
+/// A parsed command, ready to run.
 #[derive(Debug)]
 pub(crate) enum Command {
-    /// Help or the version: a text that is ready.
+    /// Prints the given help or version text.
     Tell(String),
     Serve(serve::Order),
     List {
@@ -101,7 +102,7 @@ impl Command {
     }
 }
 
-/// Reads arguments, the program's name first.
+/// Parses the command line. The first argument is the program's name.
 pub(crate) fn parse<A: Into<OsString> + Clone>(args: impl IntoIterator<Item = A>) -> Result<Command, Stop> {
     match Cli::try_parse_from(args) {
         Ok(cli) => cli.command.check(),
@@ -116,7 +117,7 @@ pub(crate) fn parse<A: Into<OsString> + Clone>(args: impl IntoIterator<Item = A>
     }
 }
 
-/// What clap has to say, with its tip and without the usage that it adds below.
+/// Condenses a clap error into one line, keeping its tip and dropping the usage text.
 fn in_one_sentence(text: &str) -> String {
     let mut paragraphs =
         text.split("\n\n").map(|paragraph| paragraph.split_whitespace().collect::<Vec<_>>().join(" "));

@@ -1,6 +1,6 @@
-//! A batch of runs on all cores: one sweep a thread, and the tallies added up.
+//! Runs a scene with many seeds on all cores, and sums the results of the threads.
 //!
-//! Must not know what is asked of the tallies.
+//! Must not depend on how the results are used.
 
 use std::num::NonZero;
 use std::ops::Range;
@@ -13,7 +13,7 @@ use serde::Serialize;
 
 use crate::cancel::{self, Extent};
 
-/// Runs like one another but for their seeds.
+/// A set of runs that differ only in their seed.
 #[derive(Clone, Debug)]
 pub(crate) struct Batch {
     pub(crate) spec: RunSpec,
@@ -25,13 +25,14 @@ impl Batch {
         self.seeds.end - self.seeds.start
     }
 
-    /// The range as it is exported: seeds are decimal strings, since JavaScript would lose digits.
+    /// Returns the start and end of the seed range as decimal strings, because JavaScript would round large
+    /// numbers.
     pub(crate) fn seeds(&self) -> [String; 2] {
         [self.seeds.start.to_string(), self.seeds.end.to_string()]
     }
 
-    /// The scene's claims, each with its tally over all seeds. Which thread takes which seed makes no difference
-    /// to the sums. If it is cancelled, the tallies are those of the first seeds.
+    /// Runs all seeds in parallel and tallies the outcomes of each claim. The totals do not depend on thread
+    /// scheduling. After Ctrl-C, they cover a prefix of the seed range.
     pub(crate) fn count(&self) -> Counted {
         let runs = self.runs();
         cancel::listen();
@@ -67,19 +68,20 @@ impl Batch {
     }
 }
 
-/// What became of a batch.
+/// The result of a batch: a tally for each claim, and the number of runs that finished.
 pub(crate) struct Counted {
     pub(crate) claims: Vec<(&'static Claim, Tally)>,
     pub(crate) extent: Extent,
 }
 
-/// What was counted of a claim, as it is exported.
+/// The JSON form of one claim's tally.
 #[derive(Serialize)]
 pub(crate) struct Counts {
     id: &'static str,
     says: &'static str,
     scope: Scope,
-    /// The least share of runs that a rate asks for, in millionths.
+    /// Minimum fraction of runs in which the claim must hold, in millionths, or `None` unless it is a rate
+    /// claim.
     least_ppm: Option<u32>,
     held: u64,
     broken: u64,

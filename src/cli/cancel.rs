@@ -1,6 +1,6 @@
-//! Ctrl-C while runs are counted: what is under way is finished, and what was counted is told.
+//! Handles Ctrl-C in long commands, so that they finish the runs in progress and report partial results.
 //!
-//! Must not know what is counted.
+//! Must not depend on what the commands compute.
 
 use std::io::Write;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -10,31 +10,31 @@ use serde::Serialize;
 
 use crate::{Status, say};
 
-/// The status with which shells report what Ctrl-C ended: 128 and the number of SIGINT.
+/// The conventional exit status after Ctrl-C: 128 plus the number of SIGINT.
 pub(crate) const STATUS: u8 = 130;
 
-/// Whether Ctrl-C was pressed. A signal is of the whole process, and so is this.
+/// Whether Ctrl-C was pressed. This is global because signals apply to the whole process.
 static WAS_ASKED: AtomicBool = AtomicBool::new(false);
 
-/// From now on Ctrl-C no longer ends the process, but has [`was_asked`] say so. Who presses it twice does not want to
-/// wait: the second one ends the process as it is.
+/// Installs the Ctrl-C handler. The first press makes [`was_asked`] return true, and the second exits
+/// immediately.
 pub(crate) fn listen() {
     let on_signal = || {
         if WAS_ASKED.swap(true, Ordering::Relaxed) {
             std::process::exit(STATUS.into());
         }
     };
-    // It is in force although a shell has a job in the background ignore Ctrl-C: who sends the signal there means it.
-    // Where it cannot be, because someone listens already, say, Ctrl-C does what it did before.
+    // Install the handler even in a background job that ignores SIGINT, because a signal sent there is
+    // deliberate. If this fails, for example because a handler exists, Ctrl-C keeps its previous behaviour.
     let _is_as_before = ctrlc::set_handler(on_signal);
 }
 
-/// Whether to stop.
+/// Returns whether the user has pressed Ctrl-C.
 pub(crate) fn was_asked() -> bool {
     WAS_ASKED.load(Ordering::Relaxed)
 }
 
-/// How much of what was asked for was counted, as it is exported.
+/// The numbers of completed and requested runs, as reported in JSON.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub(crate) struct Extent {
     complete: bool,
@@ -51,13 +51,14 @@ impl Extent {
         self.runs_counted
     }
 
-    /// What there is to say if not all was counted.
+    /// Returns the cancellation message, or `None` if all runs finished.
     pub(crate) fn sentence(&self) -> Option<String> {
         let [counted, asked] = [self.runs_counted, self.runs_asked].map(thousands);
         (!self.complete).then(|| format!("cancelled: {counted} of {asked} runs were counted"))
     }
 
-    /// The status of a command that otherwise ends with `status`. Whoever cancelled it is told what became of it.
+    /// Returns `status` if all runs finished. Otherwise prints the cancellation message and returns
+    /// `Cancelled`.
     pub(crate) fn conclude(&self, status: Status, err: &mut dyn Write) -> Status {
         match self.sentence() {
             None => status,

@@ -1,4 +1,4 @@
-//! `check`: which consistency levels a history of operations keeps.
+//! The `check` command, which determines the consistency levels that a history of operations satisfies.
 
 mod input;
 mod reasons;
@@ -52,7 +52,7 @@ impl Order {
         for file in &crate::wildcards::expand(&self.histories) {
             match self.judge_file(file, wanted, out, err) {
                 Ok(holds) => is_kept &= holds,
-                // The others are judged all the same.
+                // Continue with the remaining files.
                 Err(Stop::Refused(why)) => refused.push(why),
                 Err(stop) => return Err(stop),
             }
@@ -64,7 +64,7 @@ impl Order {
         }
     }
 
-    /// Whether all histories of a file keep the level.
+    /// Checks and reports every history in `file`. Returns whether all of them satisfy the requested level.
     fn judge_file(
         &self,
         file: &Path,
@@ -126,7 +126,7 @@ impl Order {
     }
 }
 
-/// Runs `work` within a budget, and shows on a terminal how much of that is spent.
+/// Runs `work` with a budget of `limit`, showing the percentage used if stderr is a terminal.
 fn with_progress(what: &str, limit: u64, err: &mut dyn Write, work: impl FnOnce(&mut Budget<'_>)) {
     let mut waiting = Waiting::new(err);
     let mut tell = |spent: u64| {

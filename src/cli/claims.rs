@@ -1,8 +1,8 @@
-//! `claims`: a scene's claims checked over a batch of runs, one a seed.
+//! The `claims` command, which checks a scene's claims with one run per seed.
 //!
-//! A claim holds if it holds in every run that was asked for, whether it speaks of every run or of the one that
-//! is looked at. A rate holds if it held in as large a share of them as it says; one run alone says nothing of it.
-//! Must not know what is claimed.
+//! An ordinary claim must hold in every requested run, whether its scope is one run or all runs. A rate claim
+//! must hold in at least its stated fraction of the runs, and is not judged on a single run. Must not depend
+//! on any particular claim.
 
 use std::io::{self, Write};
 
@@ -14,7 +14,7 @@ use crate::batch::{Batch, Counts};
 use crate::cancel::Extent;
 use crate::{Status, Stop, say};
 
-/// Counts, prints and judges.
+/// Runs the batch and prints the tallies as JSON. Returns `Failed` if a claim is violated or undecided.
 pub(crate) fn carry_out(batch: &Batch, out: &mut dyn Write, err: &mut dyn Write) -> Result<Status, Stop> {
     let counted = batch.count();
     let row = |(claim, tally): &(&'static Claim, Tally)| Row {
@@ -44,7 +44,7 @@ pub(crate) fn carry_out(batch: &Batch, out: &mut dyn Write, err: &mut dyn Write)
     Ok(counted.extent.conclude(status, err))
 }
 
-/// What is printed.
+/// The JSON output of `claims`.
 #[derive(Serialize)]
 struct Report {
     scene: &'static str,
@@ -62,7 +62,7 @@ struct Row {
     holds: Option<bool>,
 }
 
-/// What there is to say of a claim that was judged and does not hold.
+/// Returns the diagnostic for a violated or undecided claim, or `None` for any other claim.
 fn complaint(batch: &Batch, claim: &Claim, tally: &Tally) -> Option<String> {
     let says = claim.says;
     match tally.judge(claim.scope) {
@@ -74,7 +74,8 @@ fn complaint(batch: &Batch, claim: &Claim, tally: &Tally) -> Option<String> {
                 }
                 (Scope::Rate(_) | Scope::ThisRun | Scope::EveryRun, _) => "broken".to_owned(),
             };
-            // Where it never came true, no run broke it; then the first shows as much as any.
+            // A claim can fail by never becoming true, with no violating run. Any seed shows that, so use the
+            // first.
             let seed = tally.first_broken.map_or(batch.seeds.start, |seed| seed.0);
             Some(format!("{how}: {says:?}; see `lightcone run {} --seed {seed}`", batch.spec.scene.id))
         }

@@ -1,4 +1,5 @@
-//! `draw`: a figure from a few lines of text, from a sequence diagram of Mermaid or PlantUML, or from a log.
+//! The `draw` command, which draws a figure from text notation, a Mermaid or PlantUML sequence diagram, or a
+//! log.
 
 use std::io::Write;
 use std::path::PathBuf;
@@ -19,7 +20,7 @@ use crate::import::{read_file, tell_skew, tell_unread};
 use crate::run::write_file;
 use crate::{Status, Stop, say, values};
 
-/// A figure that is to be drawn.
+/// The arguments of `draw`.
 #[derive(Debug, clap::Args)]
 #[command(group(clap::ArgGroup::new("figure").required(true)))]
 pub(crate) struct Order {
@@ -98,7 +99,8 @@ impl Order {
         Ok(Status::Done)
     }
 
-    /// What is to be drawn, its title for a name, and along which axis.
+    /// Parses the input file, and returns the execution to draw and its time axis. A figure's title becomes
+    /// the execution's name.
     fn read(&self, err: &mut dyn Write) -> Result<(Execution, Axis), Stop> {
         let name = self.file.display();
         let bytes = read_file(&self.file)?;
@@ -113,18 +115,19 @@ impl Order {
         }
         let figure = packet_capture::read(&text);
         let options = Options { execution: self.execution.clone(), ..Options::default() };
-        // `ann: sends m1` is a line of both. Without any message in it, a text is a figure if it tells nothing as a log.
+        // A line such as `ann: sends m1` is valid in both a figure and a log. If the figure has no messages,
+        // try the text as a log first.
         let has_messages = figure.as_ref().is_ok_and(|figure| figure.trace.messages() > 0);
         let import = (!has_messages).then(|| lightcone_import::import_text(&text, &options));
         let is_log = |import: &Result<lightcone_formats::Import, _>| match (import, &figure) {
             (_, Ok(_)) if text.without_times().is_some() => true,
-            // `P: W(x)1` is also an event with a label.
+            // The history notation `P: W(x)1` is also a labelled event in a figure.
             (Ok(import), Ok(_)) if import.format == "textbook" => false,
             (Ok(import), Ok(_)) => import.executions.iter().all(|it| it.remarks.unread.count == 0),
             (Err(_), Ok(figure)) => packet_capture::is_log(figure),
             (_, Err(_)) if notation::is_meant(text.whole()) => false,
             (Err(bad), Err(_)) if limits::is_exceeded(bad) => true,
-            // What looks like no log at all is a figure with mistakes.
+            // Treat text that resembles no log format as a figure with errors.
             (import, Err(_)) => import.is_ok() || lightcone_import::recognise(&text).is_some(),
         };
         if let Some(import) = import.filter(is_log) {
@@ -135,7 +138,7 @@ impl Order {
                 say(err, &format!("{name}, line {}: {}: {}", error.line, error.kind, printable(&error.says)));
             }
             tell_unread(&execution.remarks, err);
-            // On any other axis an effect is moved behind its cause, which would hide the skew.
+            // Any other axis would move each effect after its cause, and hide the clock skew.
             let has_skew = tell_skew(&execution, err);
             let axis = if has_skew { Axis::Wall } else { log_figure::axis_of_log(&execution.trace) };
             return Ok((execution, axis));
@@ -151,7 +154,7 @@ impl Order {
         self.drawn(figure, err)
     }
 
-    /// The diagram that `--execution` names, or else the first.
+    /// Returns the diagram selected by `--execution`, or the first one by default.
     fn choose<'d>(&self, diagrams: &'d [Diagram], err: &mut dyn Write) -> Result<Option<&'d Diagram>, Stop> {
         let (name, numbered) = (self.file.display(), || (1_usize..).zip(diagrams));
         let entry = |(number, it): (usize, &Diagram)| format!("{number} {:?} (line {})", it.name, it.line);
@@ -170,7 +173,7 @@ impl Order {
         }
     }
 
-    /// A figure along its lines, or its mistakes.
+    /// Converts a parsed figure into an execution and its time axis, or reports the parse errors.
     fn drawn(
         &self,
         figure: Result<Figure, Vec<Mistake>>,

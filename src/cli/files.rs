@@ -1,4 +1,4 @@
-//! Exports a log or a figure: as a run of Lightcone, for ShiViz, or for Mermaid.
+//! Exports a log or a figure in Lightcone's JSON format, for ShiViz, or for Mermaid.
 
 use std::fs::File;
 use std::io::{self, BufWriter, Write};
@@ -9,10 +9,10 @@ use lightcone_formats::{Execution, Import, mermaid, shiviz_file};
 
 use crate::Stop;
 
-/// How many executions a refusal names.
+/// Maximum number of execution names listed in an error message.
 const MAX_NAMED: usize = 20;
 
-/// The file that is wanted: one of these, as `run` writes one.
+/// The mutually exclusive export options of `import` and `draw`.
 #[derive(Debug, clap::Args)]
 pub(crate) struct Files {
     /// Write the execution to this file in the format of `run --json`, which `import` and the playground can
@@ -28,12 +28,12 @@ pub(crate) struct Files {
 }
 
 impl Files {
-    /// Whether a file is wanted.
+    /// Returns whether an export option was given.
     pub(crate) fn is_wanted(&self) -> bool {
         self.run.is_some() || self.shiviz.is_some() || self.mermaid.is_some()
     }
 
-    /// Writes the files.
+    /// Exports `execution` to the requested file, if any.
     pub(crate) fn write(&self, execution: &Execution) -> Result<(), Stop> {
         if let Some(file) = &self.run {
             stream_file("--run", file, |out| export::write_log_json(execution, out))?;
@@ -48,7 +48,8 @@ impl Files {
     }
 }
 
-/// Writes the file that `option` names, without holding it in memory: an export may be many times its log.
+/// Creates `file` and streams output into it, because an export can be many times larger than its log. Errors
+/// name the command-line `option`.
 pub(crate) fn stream_file(
     option: &str,
     file: &Path,
@@ -65,7 +66,7 @@ pub(crate) fn stream_file(
     })
 }
 
-/// Refuses a file with several executions, which do not go into one.
+/// Returns an error unless `import` has exactly one execution, because an output file can hold only one.
 pub(crate) fn check_one(name: &str, import: &Import) -> Result<(), Stop> {
     if import.executions.len() == 1 {
         return Ok(());

@@ -16,7 +16,7 @@ use lightcone_words::controls::printable;
 
 use crate::{Status, Stop, lint, say};
 
-/// Hand-ins that are to be graded.
+/// The arguments of `grade`.
 #[derive(Debug, clap::Args)]
 pub(crate) struct Order {
     /// Files that learners saved with "Hand in", or folders and zips that contain them
@@ -82,7 +82,8 @@ fn grade_in_all_editions(book: &mut Gradebook, lesson: &StagedLesson) -> Result<
     Ok(())
 }
 
-/// The built-in course, or the one that a learner finds with `serve --lessons`, and the teacher's files.
+/// Returns the course to grade against and the teacher's lesson files. The course is the one that
+/// `serve --lessons` shows for `folder`, or the built-in one by default.
 fn course(folder: Option<&Path>) -> Result<(GradedCourse, Vec<PathBuf>), Stop> {
     let (mut ids, mut own, mut title) = (Vec::new(), Vec::new(), String::new());
     if let Some(folder) = folder {
@@ -115,7 +116,7 @@ fn course(folder: Option<&Path>) -> Result<(GradedCourse, Vec<PathBuf>), Stop> {
     Ok((GradedCourse { title, lessons: ids }, own))
 }
 
-/// The text of a built-in lesson, also of a derived one.
+/// Returns the Markdown of a built-in lesson, including lessons generated from other lessons.
 pub(crate) fn built_in_text(id: &str) -> Option<String> {
     match derived::source(id) {
         Some(source) => derived::text(id, &built_in_text(source)?),
@@ -125,7 +126,7 @@ pub(crate) fn built_in_text(id: &str) -> Option<String> {
     }
 }
 
-/// The lesson of an id: from one of the teacher's files, or else the built-in one.
+/// Loads the lesson `id` from the teacher's files in `own`, falling back to the built-in lessons.
 fn lesson(id: &str, own: &[PathBuf]) -> Result<StagedLesson, Stop> {
     let file = own.iter().find(|file| id_of(&file.to_string_lossy()) == id);
     let (name, text) = match (file, built_in_text(id)) {
@@ -140,7 +141,8 @@ fn lesson(id: &str, own: &[PathBuf]) -> Result<StagedLesson, Stop> {
     lesson_file::read(&name, &text).map_err(|bad| Stop::Refused(bad.to_string()))
 }
 
-/// Each learner's totals, and below them the attempts that gave no point, or none at first, the challenges and the written fixes.
+/// Prints each learner's totals, followed by failed or initially wrong attempts, challenge results and
+/// submitted fixes.
 fn report(book: &Gradebook, out: &mut dyn Write) -> io::Result<()> {
     for (row, remarks) in book.rows().iter().zip(book.remarks()).filter(|(row, _)| row.hand_in.is_ok()) {
         let [answers, goals, programs] = [Task::Question, Task::Goal, Task::Program].map(|it| row.passed(it));

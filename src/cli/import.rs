@@ -1,4 +1,4 @@
-//! `import`: a log from elsewhere, what it holds and what is wrong with it.
+//! The `import` command, which summarises an external log and reports its errors.
 
 use std::fs::File;
 use std::io::{self, Read, Write};
@@ -13,10 +13,10 @@ use lightcone_words::controls::printable;
 use crate::files::{self, Files};
 use crate::{Status, Stop, say};
 
-/// How many unread lines are told one by one; the others are counted.
+/// Maximum number of skipped lines that are reported individually. The rest are only counted.
 const MAX_TOLD: usize = 20;
 
-/// A log that is to be read.
+/// The arguments of `import`.
 #[derive(Debug, clap::Args)]
 pub(crate) struct Order {
     /// Log files, or - for standard input; several files are merged into one run
@@ -72,7 +72,7 @@ impl Order {
     }
 }
 
-/// Reads `host=node` and the like.
+/// Parses the values of `--fields`, such as `host=node`.
 fn fields_of(written: &[String]) -> Result<Fields, Stop> {
     let mut fields = Fields::default();
     for text in written {
@@ -100,7 +100,7 @@ fn fields_of(written: &[String]) -> Result<Fields, Stop> {
     Ok(fields)
 }
 
-/// Reads files of one run, and says what they are called.
+/// Imports the log files of one run. Returns their comma-separated names and the imported log.
 pub(crate) fn read_logs(logs: &[PathBuf], options: &Options) -> Result<(String, Import), Stop> {
     let names: Vec<String> = logs.iter().map(|file| file.display().to_string()).collect();
     let (mut bytes, mut total) = (Vec::new(), 0);
@@ -120,12 +120,13 @@ pub(crate) fn read_logs(logs: &[PathBuf], options: &Options) -> Result<(String, 
     Ok((name, import))
 }
 
-/// Reads a file, or standard input where it is called `-`.
+/// Reads a file, or standard input if the path is `-`.
 pub(crate) fn read_file(file: &Path) -> Result<Vec<u8>, Stop> {
     read_at_most(file, MAX_BYTES)
 }
 
-/// The same for a file of at most `max` bytes. An endless pipe is read no further.
+/// Reads a file, or standard input for `-`. Fails as soon as the input exceeds `max` bytes, even on an
+/// endless pipe.
 pub(crate) fn read_at_most(file: &Path, max: usize) -> Result<Vec<u8>, Stop> {
     let (name, mut bytes) = (file.display(), Vec::new());
     let limit = max as u64 + 1;
@@ -144,7 +145,7 @@ pub(crate) fn read_at_most(file: &Path, max: usize) -> Result<Vec<u8>, Stop> {
     Ok(bytes)
 }
 
-/// Names the lines that belong to no event, and what is missing: nothing is left out in silence.
+/// Prints warnings about skipped lines and gaps in the log, so that nothing is dropped silently.
 pub(crate) fn tell_unread(remarks: &Remarks, err: &mut dyn Write) {
     let mut tell = |unread: &Unread, what: &str, rest: &str| {
         for (line, why) in unread.lines.iter().take(MAX_TOLD) {
@@ -163,7 +164,7 @@ pub(crate) fn tell_unread(remarks: &Remarks, err: &mut dyn Write) {
     }
 }
 
-/// Says where the hosts' own clocks contradict the causes, and returns whether they do.
+/// Warns if the hosts' clocks show a message arriving before it was sent. Returns whether it warned.
 pub(crate) fn tell_skew(Execution { trace, remarks, .. }: &Execution, err: &mut dyn Write) -> bool {
     let early = || anomalies::backward(trace).filter(|_| trace.states_walls());
     let Some(worst) = early().max_by_key(|it| it.by().0) else { return false };
@@ -182,7 +183,7 @@ pub(crate) fn tell_skew(Execution { trace, remarks, .. }: &Execution, err: &mut 
     true
 }
 
-/// The reports in a few lines for a person.
+/// Prints a short human-readable summary of each execution, with its errors.
 fn summary(import: &Import, out: &mut dyn Write) -> io::Result<()> {
     for execution in &import.executions {
         let report = report::Report::of(execution);

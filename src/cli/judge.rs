@@ -1,4 +1,4 @@
-//! `exercise` and `judge`: a file of the learner's own, outside the page.
+//! The `exercise` and `judge` commands, which let learners solve exercises in their own editor.
 
 mod challenge;
 mod puzzle;
@@ -15,7 +15,7 @@ use crate::import::read_at_most;
 use crate::run::write_file;
 use crate::{Status, Stop, say, values};
 
-/// An exercise whose text is to be printed.
+/// The arguments of `exercise`.
 #[derive(Debug, clap::Args)]
 pub(crate) struct Ask {
     /// Id of an exercise (see `lightcone list`), or of a puzzle that accepts your own fix
@@ -31,7 +31,7 @@ pub(crate) struct Ask {
     lesson: Option<PathBuf>,
 }
 
-/// What stands above the program in a file, so that it can be judged and compiled as it is.
+/// Header added to an exercise's source code so that the file can be judged and compiled unchanged.
 const HEAD: &str = "// Judge it:   lightcone judge FILE\n// Compile it: rustc --edition 2024 FILE\n#![crate_type = \"lib\"]\n#![allow(dead_code)]\n\n";
 
 impl Ask {
@@ -51,10 +51,10 @@ impl Ask {
     }
 }
 
-/// How much of a file is read. The interpreter takes far less, and says so with the size of the text.
+/// Maximum file size in bytes. The interpreter has a much lower limit, and its error reports the actual size.
 const MAX_FILE: usize = 1 << 20;
 
-/// A text that is to be judged.
+/// The arguments of `judge`.
 #[derive(Debug, clap::Args)]
 pub(crate) struct Order {
     /// Your program: an edited copy of the output of `lightcone exercise`, or a challenge solution with a
@@ -102,28 +102,28 @@ fn find(id: &str) -> Result<&'static Exercise, Stop> {
     })
 }
 
-/// What `--json` prints.
+/// The JSON output of `judge` for an exercise.
 #[derive(Serialize)]
 struct Row<'a> {
     exercise: &'static str,
-    /// How many runs were drawn, if all were right.
+    /// Number of random runs tested, or `None` unless the solution passed.
     runs: Option<u64>,
     claim: Option<&'a str>,
     why: Option<&'a str>,
-    /// A string, because it may have more digits than JavaScript keeps.
+    /// The random seed, as a string because JavaScript would round large numbers.
     seed: Option<String>,
     link: String,
     fault: Option<&'a Mistake>,
-    /// The smallest run, step by step.
+    /// The steps of the smallest failing run, if any.
     run: Option<&'a Run>,
-    /// The example run with the learner's stamps.
+    /// The example run, with the timestamps computed by the learner's code.
     example: Option<&'a Run>,
-    /// The learner's own tests.
+    /// Results of the tests that the learner wrote.
     tests: &'a [Test],
 }
 
 impl Row<'_> {
-    /// Without a verdict.
+    /// Creates a report for `exercise` with no results.
     fn empty(exercise: &'static str) -> Self {
         let (runs, claim, why, seed, link, fault, run, example, tests) = Default::default();
         Self { exercise, runs, claim, why, seed, link, fault, run, example, tests }
@@ -195,7 +195,7 @@ impl Order {
                 Ok(Status::Failed)
             }
             Verdict::Refused(mistake) => {
-                // The page has a button for it.
+                // The hint mentions a button in the browser, so substitute the equivalent command.
                 let shown = shown(mistake, &text).replace(
                     "*Start over* brings that back",
                     &format!("`lightcone exercise {}` prints it", exercise.id),
@@ -228,7 +228,7 @@ fn row<'a>(exercise: &'static Exercise, text: &str, report: &'a Report) -> Row<'
     }
 }
 
-/// A mistake with its line below, as `rustc` shows it.
+/// Formats an error with its source line and a caret, in the style of `rustc`.
 fn shown(mistake: &Mistake, text: &str) -> String {
     let Mistake { line, column, what, help } = mistake;
     let mut shown = if *line > 0 { format!("line {line}, column {column}: {what}") } else { what.clone() };
@@ -246,7 +246,7 @@ fn shown(mistake: &Mistake, text: &str) -> String {
     shown
 }
 
-/// What the learner asked for: the outcomes of the tests, and the example run if something is printed in it.
+/// Prints the results of the learner's tests, and the example run if the program printed anything during it.
 fn tell_own(report: &Report, out: &mut dyn Write) -> io::Result<()> {
     for test in &report.tests {
         writeln!(out, "{}", test.says)?;
@@ -255,7 +255,7 @@ fn tell_own(report: &Report, out: &mut dyn Write) -> io::Result<()> {
     report.example.iter().filter(|run| run.has_printed()).try_for_each(|run| tell_run(run, out))
 }
 
-/// A run, one event a line, each with what was printed at it.
+/// Prints a run with one event per line, each followed by the program's output at that event.
 fn tell_run(run: &Run, out: &mut dyn Write) -> io::Result<()> {
     tell_printed(&run.printed, out)?;
     let width = run.nodes.iter().map(String::len).max().unwrap_or(0);
@@ -271,7 +271,7 @@ fn tell_printed(lines: &[String], out: &mut dyn Write) -> io::Result<()> {
     lines.iter().try_for_each(|line| writeln!(out, "      | {line}"))
 }
 
-/// The broken promise and the run that shows it.
+/// Prints a failing run and the claim that it violates.
 fn tell(broken: &Broken, text: &str, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "{}\n", broken.why)?;
     tell_run(&broken.run, out)?;

@@ -1,10 +1,12 @@
-//! The command line: arguments in; stdout, stderr and an exit status out. `docs/cli.md` is its manual.
+//! The `lightcone` command-line program. `docs/cli.md` is its manual.
 //!
-//! [`main`] runs it for the process, [`answer`] for given arguments and writers, and [`check()`] only parses arguments. `args`
-//! defines the commands, and each is carried out by the module of its name; `judge` also has `exercise`.
+//! [`main`] runs the program with the process's arguments, [`answer`] runs it with given arguments and
+//! writers, and [`check()`] only parses arguments. The `args` module defines the subcommands. Each is
+//! implemented by the module of the same name, except that `exercise` is in `judge`.
 //!
-//! Results go to stdout, and diagnostics to stderr, one sentence a line. The status is 0 on success, 1 if a check failed, 2 for
-//! bad input or a file error, and 130 after Ctrl-C. A closed pipe ends the program quietly.
+//! Results go to stdout, and diagnostics to stderr, one sentence per line. The exit status is 0 on success, 1
+//! if a check failed, 2 for invalid input or a file error, and 130 after Ctrl-C. If stdout is a closed pipe,
+//! the program exits silently.
 
 #![cfg(not(target_arch = "wasm32"))]
 
@@ -40,20 +42,20 @@ use std::process::ExitCode;
 
 use lightcone_words::controls::Escaping;
 
-/// Runs the command line of this process.
+/// Runs the program with this process's arguments and standard streams.
 pub fn main() -> ExitCode {
     main_with_page(&[])
 }
 
-/// [`main`] for a program that holds the page: each file's path and content, for `serve` and `pack`.
+/// Runs [`main`] with an embedded website for `serve` and `pack`. `page` lists each file's path and contents.
 #[doc(hidden)]
 pub fn main_with_page(page: &'static [(&'static str, &'static [u8])]) -> ExitCode {
-    // Standard output breaks lines into writes of their own; a run of a million events is one line.
+    // Stdout is only line-buffered, and the JSON of a run with a million events is a single line.
     let mut out = io::BufWriter::with_capacity(1 << 16, io::stdout().lock());
     ExitCode::from(answer_with_page(page, std::env::args_os(), &mut out, &mut io::stderr().lock()))
 }
 
-/// Does what `args` ask, the program's name first, and gives the exit status.
+/// Runs the command in `args` and returns its exit status. The first argument is the program's name.
 ///
 /// ```
 /// let (mut out, mut err) = (Vec::new(), Vec::new());
@@ -75,7 +77,7 @@ fn answer_with_page<A: Into<OsString> + Clone>(
     out: &mut dyn Write,
     err: &mut dyn Write,
 ) -> u8 {
-    // Any command may print what a foreign file holds.
+    // Escape control characters, because any command may print text from an untrusted file.
     let out = &mut Escaping(out);
     let command = args::parse(args);
     let done = command.and_then(|command| command.carry_out(page, out, err));
@@ -91,10 +93,10 @@ fn answer_with_page<A: Into<OsString> + Clone>(
     }
 }
 
-/// Reads arguments as [`answer`] does, and does nothing of what they ask.
+/// Parses and validates arguments as [`answer`] does, without running the command.
 ///
 /// # Errors
-/// The sentence with which they are refused.
+/// Returns the error message if the arguments are invalid.
 pub fn check<A: Into<OsString> + Clone>(args: impl IntoIterator<Item = A>) -> Result<(), String> {
     match args::parse(args) {
         Ok(_) => Ok(()),
@@ -103,7 +105,7 @@ pub fn check<A: Into<OsString> + Clone>(args: impl IntoIterator<Item = A>) -> Re
     }
 }
 
-/// Whether a command that was carried out found what it checks to be right, and came to its end.
+/// The outcome of a command that ran without an error: success, a failed check, or cancellation by Ctrl-C.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Status {
     Done,
@@ -111,12 +113,12 @@ enum Status {
     Cancelled,
 }
 
-/// Why a command was not carried out to its end.
+/// An error that stops a command early.
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Stop {
-    /// What was asked for cannot be done; the sentence names place, value and way out.
+    /// The request cannot be executed. The message names the location, the invalid value and the fix.
     Refused(String),
-    /// Nobody reads on.
+    /// The reader of stdout closed the pipe.
     Closed,
 }
 
@@ -135,8 +137,8 @@ impl From<lightcone_engine::sim::BadSetting> for Stop {
     }
 }
 
-/// A sentence for whoever sits at the terminal. If stderr is closed there is nobody to tell, and no reason to
-/// stop.
+/// Prints a diagnostic to `err`. Write errors are ignored, because a closed stderr should not stop the
+/// command.
 fn say(err: &mut dyn Write, sentence: &str) {
     let _nobody_listens = writeln!(Escaping(err), "lightcone: {sentence}");
 }

@@ -1,4 +1,4 @@
-//! `lint`: checks lessons' files, a folder of them, a course's list, or a translation.
+//! The `lint` command, which checks lesson files, folders of lessons, course lists and translations.
 
 mod language;
 pub(crate) mod puzzles;
@@ -15,10 +15,10 @@ use lightcone_course::lesson::{self, Problem, Report};
 use crate::import::read_at_most;
 use crate::{Status, Stop};
 
-/// The largest file that is read, in bytes. The reader of lessons has a lower limit of its own.
+/// Maximum file size in bytes. The lesson parser has its own, lower limit.
 const MAX_FILE: usize = 16 << 20;
 
-/// The arguments.
+/// The arguments of `lint`.
 #[derive(Debug, clap::Args)]
 pub(crate) struct Order {
     /// A Markdown lesson, a folder of lessons, a course.txt, or a translation folder
@@ -50,7 +50,7 @@ impl Order {
                 count += 1;
             }
         }
-        // The last line is read as the verdict on everything.
+        // End with the totals, because users read the last line as the overall result.
         if count > 1 {
             writeln!(out, "{}", all.summary())?;
         }
@@ -76,7 +76,7 @@ fn reports(path: &Path) -> Result<Vec<Report>, Stop> {
         let (list, files) = of_list(path)?;
         return files.iter().map(|file| of_lesson(file)).chain([Ok(list)]).collect();
     }
-    // Windows hides the ending that Notepad adds.
+    // Notepad appends `.txt` to file names, and Windows hides that extension.
     let saved = with_txt(path);
     Ok(vec![of_lesson(if !path.exists() && saved.is_file() { &saved } else { path })?])
 }
@@ -85,7 +85,7 @@ fn of_lesson(file: &Path) -> Result<Report, Stop> {
     Ok(lesson_file::lint(&file.display().to_string(), &text(file)?))
 }
 
-/// The lessons in a folder, or in the `lessons` of a site, and its list if it has one.
+/// Lints the lessons in `folder` or its `lessons` subfolder, and its course list if there is one.
 fn of_folder(folder: &Path) -> Result<Vec<Report>, Stop> {
     let (files, mut reports) = (files_in(&lessons_of(folder))?, Vec::new());
     let id = |file: &Path| lesson::id_of(&file.to_string_lossy());
@@ -114,7 +114,8 @@ fn of_folder(folder: &Path) -> Result<Vec<Report>, Stop> {
     Ok(reports)
 }
 
-/// A warning for each file that is meant as the site's list, but whose name or place keeps the page from reading it.
+/// Returns a warning for each file that looks like a course list but has the wrong name or location to be
+/// loaded.
 pub(crate) fn stray_lists(site: &Path) -> Vec<Report> {
     let mut folders = vec![site.to_owned(), lessons_of(site)];
     folders.dedup();
@@ -135,7 +136,7 @@ pub(crate) fn stray_lists(site: &Path) -> Vec<Report> {
     entries.map(|entry| entry.path()).filter(is_list).map(warn).collect()
 }
 
-/// The report on a list, and the files that it names.
+/// Lints a course list. Returns the report and the paths of the listed lesson files.
 pub(crate) fn of_list(path: &Path) -> Result<(Report, Vec<PathBuf>), Stop> {
     let content = text(path)?;
     let list = List::parse(&content);
@@ -150,7 +151,7 @@ pub(crate) fn of_list(path: &Path) -> Result<(Report, Vec<PathBuf>), Stop> {
         ));
     }
     for entry in list.entries {
-        // Names are compared, since a web server minds case where this file system may not.
+        // Compare the names, because a web server is case-sensitive even if this file system is not.
         let wanted = folder.join(&entry.file);
         let file = there.iter().find(|file| **file == wanted || **file == with_txt(&wanted));
         let like = there.iter().find(|file| lesson::id_of(&file.to_string_lossy()) == entry.id);
@@ -183,13 +184,13 @@ pub(crate) fn of_list(path: &Path) -> Result<(Report, Vec<PathBuf>), Stop> {
     Ok((report, files))
 }
 
-/// What to do about a listed lesson without a file.
+/// Returns advice for a course list entry that has no lesson file.
 pub(crate) fn missing_advice(id: &str) -> String {
     puzzle_advice(id)
         .unwrap_or_else(|| "add the file, or write the id of a built-in lesson as in its address".to_owned())
 }
 
-/// The same if the id names a built-in puzzle, without a round that it offers.
+/// Suggests valid lesson ids if `id` refers to a built-in puzzle but not to one of its rounds.
 pub(crate) fn puzzle_advice(id: &str) -> Option<String> {
     let name = id.strip_prefix("puzzle-").unwrap_or(id);
     let find = |name: &str| SinglePuzzle::all().find(|single| single.puzzle == name);
@@ -200,12 +201,13 @@ pub(crate) fn puzzle_advice(id: &str) -> Option<String> {
     ))
 }
 
-/// A site has its lessons in a folder of that name.
+/// Returns the `lessons` subfolder of `folder` if it exists, as in a built site, or else `folder` itself.
 pub(crate) fn lessons_of(folder: &Path) -> PathBuf {
     Some(folder.join("lessons")).filter(|it| it.is_dir()).unwrap_or_else(|| folder.to_owned())
 }
 
-/// The files that a folder's list may name: those in it, then those in its `lessons`.
+/// Returns the lesson files that a course list can refer to: those in `folder`, then those in its `lessons`
+/// subfolder.
 pub(crate) fn listable_in(folder: &Path) -> Result<Vec<PathBuf>, Stop> {
     let (mut files, below) = (files_in(folder)?, lessons_of(folder));
     if below != folder {
@@ -224,7 +226,7 @@ fn is_placeholder(file: &Path) -> bool {
     text(file).is_ok_and(|content| content == lightcone_pack::placeholders::CONTENT)
 }
 
-/// The lessons' files in a folder, by name.
+/// Returns the lesson files in `folder`, sorted by name.
 pub(crate) fn files_in(folder: &Path) -> Result<Vec<PathBuf>, Stop> {
     let entries = std::fs::read_dir(folder).map_err(|error| {
         Stop::Refused(format!("{} cannot be read ({error}); check that the folder exists", folder.display()))
@@ -240,7 +242,7 @@ pub(crate) fn files_in(folder: &Path) -> Result<Vec<PathBuf>, Stop> {
     Ok(files)
 }
 
-/// The text of a file, whichever editor saved it.
+/// Reads a text file, normalising its encoding and line endings.
 pub(crate) fn text(file: &Path) -> Result<String, Stop> {
     Ok(lesson::decode(&read_at_most(file, MAX_FILE)?))
 }

@@ -1,4 +1,5 @@
-//! `list`: what there is, from the catalogues. Must not know any entry of them.
+//! The `list` command, which prints the catalogues of scenes, faults and other components. Must not depend on
+//! any particular entry.
 
 use std::collections::BTreeMap;
 use std::io::{self, Write};
@@ -14,7 +15,7 @@ use serde::Serialize;
 
 use crate::{Status, Stop, values};
 
-/// Prints the catalogues.
+/// Prints all scenes, faults, presets, clocks, programs and exercises.
 pub(crate) fn print(json: bool, out: &mut dyn Write) -> Result<Status, Stop> {
     if json {
         serde_json::to_writer(&mut *out, &catalogue()).map_err(io::Error::from)?;
@@ -25,7 +26,7 @@ pub(crate) fn print(json: bool, out: &mut dyn Write) -> Result<Status, Stop> {
     Ok(Status::Done)
 }
 
-/// Prints what a lesson can name in a scene.
+/// Prints the nodes, events, dials and other names that a lesson can refer to in `scene`.
 pub(crate) fn print_names(scene: &str, json: bool, out: &mut dyn Write) -> Result<Status, Stop> {
     let run = values::spec(scene, None, None, &[], &[])?;
     let Listing { nodes, events, labels, cards, dials, assumptions, claims } = Listing::of(&run);
@@ -79,7 +80,8 @@ struct SceneRow {
     number: &'static str,
     title: &'static str,
     effect: &'static str,
-    /// As in an exported run: a string, because it may have more digits than JavaScript keeps.
+    /// The scene's default seed. As in an exported run, it is a string because JavaScript would round large
+    /// numbers.
     seed: String,
     nodes: Vec<String>,
     breaks: &'static [&'static str],
@@ -93,7 +95,8 @@ struct ClaimRow {
     id: &'static str,
     says: &'static str,
     scope: Scope,
-    /// The least share of runs that a rate asks for, in millionths; null for other scopes.
+    /// Minimum fraction of runs in which the claim must hold, in millionths, or `null` unless it is a rate
+    /// claim.
     least_ppm: Option<u32>,
 }
 
@@ -106,7 +109,7 @@ struct FaultRow {
     dials: Vec<DialRow>,
 }
 
-/// A named setting of faults, told as it is written in `--assume` and `--dial`.
+/// The JSON form of a fault preset, using the names that `--assume` and `--dial` accept.
 #[derive(Serialize)]
 struct PresetRow {
     id: &'static str,
@@ -116,7 +119,7 @@ struct PresetRow {
     dials: BTreeMap<&'static str, i64>,
 }
 
-/// An entry without dials.
+/// The id, title and summary of a clock, program or exercise.
 #[derive(Serialize)]
 struct PlainRow {
     id: &'static str,
@@ -124,7 +127,7 @@ struct PlainRow {
     effect: &'static str,
 }
 
-/// A dial, and how it is called in `--dial`.
+/// The JSON form of a dial, with the full name that `--dial` accepts.
 #[derive(Serialize)]
 struct DialRow {
     name: String,

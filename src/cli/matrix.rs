@@ -1,6 +1,7 @@
-//! `matrix`: clients and protocols against broken assumptions, on all cores.
+//! The `matrix` command, which runs each client and protocol under each fault, on all cores.
 //!
-//! The figures are the page's. It reports and does not judge. Must not know what a row is about.
+//! The results match those in the browser. Violated claims do not affect the exit status. Must not depend on
+//! any particular row.
 
 use std::io::{self, Write};
 use std::num::NonZero;
@@ -21,7 +22,7 @@ use crate::run::write_file;
 use crate::waiting::Waiting;
 use crate::{Status, Stop, values};
 
-/// A matrix that is to be counted.
+/// The arguments of `matrix`.
 #[derive(Debug, clap::Args)]
 #[command(group(clap::ArgGroup::new("output")))]
 pub(crate) struct Args {
@@ -49,7 +50,7 @@ pub(crate) struct Args {
     theme: Option<String>,
 }
 
-/// The same, valid in every part.
+/// The validated arguments of `matrix`.
 #[derive(Debug)]
 pub(crate) struct Order {
     matrix: Matrix,
@@ -119,11 +120,11 @@ impl Order {
     }
 }
 
-/// Does all chunks on all cores: each thread takes the next one, and which it is makes no difference to the sums. Whoever
-/// waits at a terminal is told how far it is. If it is cancelled, what was taken is done to its end.
+/// Runs the matrix in chunks on all cores, showing progress on a terminal. The totals do not depend on thread
+/// scheduling. After Ctrl-C, chunks in progress still finish.
 fn count(matrix: &Matrix, err: &mut dyn Write) -> Result<Figures, BadSetting> {
     let board = Mutex::new(Board::new(matrix.clone()));
-    // A thread that panicked has ended the program before anybody finds the lock poisoned.
+    // Poisoning can be ignored, because a panic in any thread ends the program.
     let lock = || board.lock().unwrap_or_else(PoisonError::into_inner);
     let work = |id: u32, after_each: &mut dyn FnMut()| {
         let mut worker = Worker::default();
@@ -157,12 +158,13 @@ fn count(matrix: &Matrix, err: &mut dyn Write) -> Result<Figures, BadSetting> {
     Ok(figures)
 }
 
-/// What is printed with `--json`. Shares are in millionths; `low` and `high` are the ends of Wilson's interval at 95 %.
+/// The JSON output of `matrix`. Fractions are in millionths; `low_ppm` and `high_ppm` bound the 95 % Wilson
+/// confidence interval.
 #[derive(Serialize)]
 struct Report<'m> {
     seeds: [String; 2],
     runs: u64,
-    /// All cells together.
+    /// Numbers of completed and requested runs, summed over all cells.
     #[serde(flatten)]
     extent: Extent,
     columns: Vec<String>,
@@ -225,7 +227,7 @@ fn write_json(matrix: &Matrix, figures: &Figures, out: &mut dyn Write) -> io::Re
     out.write_all(b"\n")
 }
 
-/// A block for each row: the terminal is too narrow for all columns side by side.
+/// Prints each matrix row as a block of lines, because the columns would not fit side by side in a terminal.
 fn write_text(matrix: &Matrix, figures: &Figures, out: &mut dyn Write) -> io::Result<()> {
     let Range { start, end } = matrix.seeds;
     writeln!(

@@ -1,4 +1,5 @@
-//! `pack`: a folder of lessons and the page as one HTML file, a SCORM package or a zip for a web server.
+//! The `pack` command, which packages the site and a folder of lessons as one HTML file, a SCORM package or a
+//! zip.
 
 use std::io::Write;
 use std::path::{Path, PathBuf};
@@ -16,10 +17,10 @@ use crate::files::stream_file;
 use crate::serve::{Base, Page};
 use crate::{Status, Stop, lint, say};
 
-/// The title of a course whose list gives none.
+/// Default title for a course whose `course.txt` has none.
 const UNTITLED: &str = "Lightcone";
 
-/// What to pack, and into which files.
+/// The arguments of `pack`.
 #[derive(Debug, clap::Args)]
 #[command(group(clap::ArgGroup::new("files").required(true).multiple(true)))]
 pub(crate) struct Order {
@@ -73,7 +74,7 @@ impl Order {
             return Ok(Status::Failed);
         }
         let modified = archive::now().map_err(Stop::Refused)?;
-        // All are made first, so that a format which the site cannot make leaves no file behind.
+        // Build every format before writing, so that an unsupported format leaves no partial output.
         let make = |(option, format, _): &(&str, Format, &Path)| {
             pack(site.clone(), course.as_ref(), *format, modified, base.as_ref())
                 .map_err(|why| Stop::Refused(format!("{option}: {why}")))
@@ -103,7 +104,7 @@ impl Order {
             .map_err(|why| Stop::Refused(format!("--base-url: {why}")))
     }
 
-    /// Each file to write, with its option and format.
+    /// Returns the option name, format and path of each requested output. Fails if two share a path.
     fn wanted(&self) -> Result<Vec<(&'static str, Format, &Path)>, Stop> {
         let all = [
             ("--html", Format::Html, &self.html),
@@ -124,7 +125,8 @@ impl Order {
     }
 }
 
-/// The course of a folder, its number of lessons, and the linter's reports on its list and its own lessons.
+/// Loads the course in `folder`. Returns the course, its number of lessons, and lint reports for its list and
+/// custom lessons.
 fn course(folder: &Path, site: &Files) -> Result<(Course, usize, Vec<Report>), Stop> {
     let own = lint::listable_in(folder)?;
     let id = |file: &Path| id_of(&file.to_string_lossy());
@@ -174,7 +176,7 @@ fn course(folder: &Path, site: &Files) -> Result<(Course, usize, Vec<Report>), S
                 continue;
             }
         };
-        // An unpacked site holds the built-in lessons too.
+        // Skip linting unchanged built-in lessons, which an unpacked site also contains.
         if !lightcone_www::LESSONS.contains(&(entry.id, &text)) {
             reports.push(lesson_file::lint(&name, &text));
         }

@@ -1,4 +1,4 @@
-//! `practice`: a generated problem in words, as a picture or as JSON.
+//! The `practice` command, which generates a problem as text, SVG or JSON.
 
 use std::io::Write;
 use std::path::PathBuf;
@@ -16,7 +16,7 @@ use crate::{Status, Stop, values};
 /// The picture's width, in pixels.
 const WIDTH: f64 = 900.0;
 
-/// A problem that is to be printed.
+/// The arguments of `practice`.
 #[derive(Debug, clap::Args)]
 pub(crate) struct Order {
     /// Kind of problem: lamport, vector, relation, arrows, cut, snapshot, delivery, construct, broadcast,
@@ -65,7 +65,7 @@ impl Order {
         }
         writeln!(out, "{} ({})", address.kind.title(), Route::Practice(Some(address)).to_fragment())?;
         let task = problem.paper_instruction();
-        // In `delivery` the remark would tell the answer.
+        // Only drawing tasks show their note with the question. In `delivery` it would reveal the answer.
         let is_open = address.kind == Kind::Construct;
         writeln!(out, "{}\n{}", if is_open { with_remark(&problem, &task) } else { task }, problem.rule())?;
         if !is_open {
@@ -79,7 +79,7 @@ impl Order {
     }
 }
 
-/// All that the picture gives, as text.
+/// Returns a text version of the problem's figure, with the same information.
 fn figure_lines(problem @ Problem { run, task }: &Problem) -> Vec<String> {
     let (vectors, hides_messages) = (problem.vectors(), *task == Task::Arrows);
     let mut lines = Vec::new();
@@ -188,7 +188,7 @@ fn by_event(run: &Run, values: impl Iterator<Item = Value>) -> Value {
 fn run_json(run: &Run) -> Value {
     let event =
         |event: &Event| json!({ "name": event.name, "lane": run.lanes[event.lane], "column": event.at });
-    // Lane by lane, so that the lanes first appear in the order of a vector's entries.
+    // Group events by lane, so that lanes first appear in the same order as a vector clock's entries.
     let events =
         (0..run.lanes.len()).flat_map(|lane| run.events.iter().filter(move |event| event.lane == lane));
     json!({ "lanes": run.lanes, "events": Value::from_iter(events.map(event)), "messages": messages_json(run, |_| true) })

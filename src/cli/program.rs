@@ -1,4 +1,4 @@
-//! `--program FILE`: reads a protocol for the sandbox, and reports its mistakes as `file:line`.
+//! Implements `--program FILE`: loads a protocol for the sandbox, and reports its errors as `file:line`.
 
 use std::io::Write;
 use std::path::Path;
@@ -9,10 +9,10 @@ use lightcone_judge::Mistake;
 
 use crate::{Status, Stop, say};
 
-/// How many bytes of the file are read; the sandbox has a lower limit of its own.
+/// Maximum file size in bytes. The sandbox has its own, lower limit.
 const MAX_FILE: usize = 1 << 20;
 
-/// A run with the program of this file, if one is given.
+/// Loads the program in `file` into `spec`. Returns `spec` unchanged if there is no file.
 pub(crate) fn apply(file: Option<&Path>, spec: RunSpec) -> Result<RunSpec, Stop> {
     let Some(file) = file else { return Ok(spec) };
     let text = decode(&crate::import::read_at_most(file, MAX_FILE)?);
@@ -21,7 +21,8 @@ pub(crate) fn apply(file: Option<&Path>, spec: RunSpec) -> Result<RunSpec, Stop>
     spec.with_program(&text).map_err(refused)
 }
 
-/// Says what the program of a run leaves unchecked. A test that fails turns the command's success into a failure.
+/// Prints warnings about the user's program, such as missing assertions, and then runs `command`. Turns
+/// success into failure if one of the program's own tests fails.
 pub(crate) fn reviewed(
     file: Option<&Path>,
     spec: &RunSpec,
@@ -37,7 +38,7 @@ pub(crate) fn reviewed(
     Ok(if status == Status::Done && !review.failed_tests.is_empty() { Status::Failed } else { status })
 }
 
-/// A mistake as compilers and editors write it: `paxos.rs:12: …`.
+/// Formats an error in the usual compiler style: `paxos.rs:12: …`.
 pub(crate) fn located(file: &Path, Mistake { line, what, help, .. }: &Mistake) -> String {
     let line = if *line > 0 { format!(":{line}") } else { String::new() };
     let help = if help.is_empty() { String::new() } else { format!("; {help}") };

@@ -1,6 +1,6 @@
-//! `run`: one run, from its start to where it was asked to go, and what there is to see of it.
+//! The `run` command, which simulates one run and prints or exports the result.
 //!
-//! Must not know what the run is about.
+//! Must not depend on any particular scene.
 
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
@@ -15,19 +15,19 @@ use lightcone_formats::{mermaid, shiviz_file};
 
 use crate::{Status, Stop, say};
 
-/// A run that was asked for.
+/// The validated arguments of `run`.
 #[derive(Debug)]
 pub(crate) struct Order {
     pub(crate) spec: RunSpec,
-    /// What the link said of the run, if it came from one.
+    /// The state saved in the shared link, or `None` without `--link`.
     pub(crate) shared: Option<Shared>,
     pub(crate) until: Until,
     pub(crate) output: Output,
-    /// The file that holds the program, in the sandbox.
+    /// Path of the user's sandbox program, or `None` without `--program`.
     pub(crate) program: Option<PathBuf>,
 }
 
-/// Where a link was made and what was seen there.
+/// The position in the run, trace hash and view saved in a shared link.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Shared {
     position: Position,
@@ -43,19 +43,19 @@ impl Shared {
     }
 }
 
-/// How far it is to go.
+/// The condition for stopping a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Until {
-    /// To the scene's own end.
+    /// Stop when the scene ends.
     End,
-    /// So many turns, with what the tape does after the last of them.
+    /// Stop after this many turns, once the recorded actions that follow the last turn have been applied.
     Turns(u64),
-    /// Until nothing is left to happen.
+    /// Stop when no events are pending.
     Idle,
 }
 
 impl Until {
-    /// How many turns it may take.
+    /// Returns the maximum number of turns to simulate.
     fn turns(self) -> u64 {
         match self {
             Self::End | Self::Idle => u64::MAX,
@@ -64,20 +64,20 @@ impl Until {
     }
 }
 
-/// What is printed.
+/// The output format of `run`.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Output {
-    /// A few lines for a person.
+    /// A short human-readable summary.
     Summary,
     /// The whole run as one JSON object.
     Json,
-    /// A drawing for a terminal.
+    /// A text diagram for the terminal.
     Text,
-    /// The space-time diagram, into this file: so many pixels wide, and with these colours.
+    /// An SVG space-time diagram, with its output path, width in pixels and colour theme.
     Svg(PathBuf, f64, Theme),
-    /// The events and their clocks, into this file.
+    /// A ShiViz log of the events and their vector clocks, written to this path.
     Shiviz(PathBuf),
-    /// The messages as a sequence diagram, into this file.
+    /// A Mermaid sequence diagram, written to this path.
     Mermaid(PathBuf),
 }
 
@@ -86,7 +86,7 @@ impl Order {
         let mut engine = self.spec.start();
         let compared =
             self.shared.as_ref().map_or(Ok(false), |shared| compare(&mut engine, shared, self.until, err));
-        // A run that ends before the link's turn is not the one that was shared either.
+        // A run that ends before the link's position also counts as different from the shared run.
         let link_differs = !matches!(compared, Ok(false));
         let ended = compared.and_then(|_| go(&mut engine, self.until)).err();
         if let Some(Ended::Refused(sentence)) = ended {
@@ -134,7 +134,7 @@ impl Order {
 }
 
 impl Order {
-    /// The link to where the run stands.
+    /// Returns a shareable link to the run's current position.
     fn link(&self, engine: &Engine) -> Link {
         Link {
             spec: self.spec.clone(),
@@ -145,19 +145,19 @@ impl Order {
         }
     }
 
-    /// How the run is looked at: as the link says, or as the scene is at first.
+    /// Returns the view saved in the shared link, or else the scene's default view.
     fn view(&self, engine: &Engine) -> View {
         let first = || figure::first_view(self.spec.scene, engine);
         self.shared.as_ref().map_or_else(first, |shared| shared.view.clone())
     }
 }
 
-/// Writes a file that an option names.
+/// Writes `text` to `file`. Errors name the command-line `option`.
 pub(crate) fn write_file(option: &str, file: &Path, text: &[u8]) -> Result<(), Stop> {
     crate::files::stream_file(option, file, |out| out.write_all(text))
 }
 
-/// Goes as far as was asked.
+/// Advances the engine until the stopping condition is met or the run ends.
 fn go(engine: &mut Engine, until: Until) -> Result<(), Ended> {
     while engine.turns() < until.turns() {
         engine.step()?;
@@ -166,8 +166,8 @@ fn go(engine: &mut Engine, until: Until) -> Result<(), Ended> {
     Ok(())
 }
 
-/// Goes to where a link was made, unless that is further than was asked, and says so if what is seen there
-/// differs from what was shared. Returns whether it differs.
+/// Replays to the shared link's position, unless that is beyond `until`. Warns and returns true if the trace
+/// hash there differs from the link's.
 fn compare(engine: &mut Engine, shared: &Shared, until: Until, err: &mut dyn Write) -> Result<bool, Ended> {
     if shared.format < FORMAT {
         let then = shared.format;
@@ -197,7 +197,7 @@ fn compare(engine: &mut Engine, shared: &Shared, until: Until, err: &mut dyn Wri
     Ok(differs)
 }
 
-/// Whether the run got as far as was asked; if not, that is said.
+/// Returns the command's status, and prints the reason if the run did not stop where requested.
 fn status(until: Until, turns: u64, ended: Option<&Ended>, err: &mut dyn Write) -> Status {
     match (until, ended) {
         (_, None) | (Until::End, Some(Ended::Idle | Ended::Horizon)) | (Until::Idle, Some(Ended::Idle)) => {

@@ -1,4 +1,5 @@
-//! `search`: looks for a run that breaks a claim, as the page's button does, and tells it.
+//! The `search` command, which finds and explains a run that violates a claim. It uses the same search as the
+//! browser.
 
 mod calls;
 mod orders;
@@ -24,37 +25,37 @@ use crate::waiting::Waiting;
 use crate::{Status, Stop, cancel, say, values};
 use calls::Call;
 
-/// How many states are expanded between two looks at Ctrl-C.
+/// Number of states expanded between checks for Ctrl-C.
 const SLICE: usize = 256;
 
-/// A search that was asked for.
+/// The validated arguments of `search`.
 #[derive(Debug)]
 pub(crate) struct Order {
     pub(crate) spec: RunSpec,
-    /// After how many turns the search of a program gives up, if that was given.
+    /// Maximum total number of turns when searching a program, or `None` for the default.
     pub(crate) turns: Option<u64>,
     pub(crate) json: bool,
     pub(crate) svg: Option<PathBuf>,
-    /// Whether a program's whole story is printed, with the lines that ran.
+    /// Whether to print every step of a counterexample, with the source lines that ran.
     pub(crate) all_steps: bool,
-    /// The file that holds the program, in the sandbox.
+    /// Path of the user's sandbox program, or `None` without `--program`.
     pub(crate) program: Option<PathBuf>,
-    /// If every order of the program is tried, the text of the budget.
+    /// The value of `--moves` (empty by default), or `None` without `--orders`.
     pub(crate) moves: Option<String>,
-    /// Whether anything but a proof fails.
+    /// Whether the command fails unless the search proves that no counterexample exists.
     pub(crate) prove: bool,
 }
 
-/// What is printed.
+/// The result of `search`, printed as text or JSON.
 #[derive(Serialize)]
 struct Report {
     scene: &'static str,
     settings: Settings,
-    /// `counterexample`, `proven`, `none-found` or `cancelled`.
+    /// The outcome of the search: `counterexample`, `proven`, `none-found` or `cancelled`.
     result: &'static str,
     /// Whether the result is `proven`.
     proved: bool,
-    /// The result as a sentence.
+    /// A human-readable description of the result.
     says: String,
     states: usize,
     max_states: usize,
@@ -67,16 +68,16 @@ pub(crate) struct Found {
     claim: &'static str,
     says: &'static str,
     turns: usize,
-    /// Of an endless run: how many of its last moves repeat for ever.
+    /// Number of final moves that repeat for ever, or `None` if the run is finite.
     #[serde(skip_serializing_if = "Option::is_none")]
     lap: Option<usize>,
-    /// Whether no shorter one exists within the bounds.
+    /// Whether the search showed that no shorter counterexample exists within its bounds.
     is_shortest: bool,
     pub(crate) narration: Vec<Sentence>,
-    /// Of a program: the narration with the handlers that it leaves out.
+    /// The full explanation of a program's failure, including the handler calls that `narration` omits.
     pub(crate) story: Vec<Step>,
     pub(crate) link: String,
-    /// The run as a drawing for the terminal.
+    /// A text diagram of the run for the terminal.
     #[serde(skip)]
     drawing: String,
 }
@@ -90,18 +91,19 @@ pub(crate) struct Sentence {
 #[derive(Serialize)]
 pub(crate) struct Step {
     turn: u64,
-    /// After a search of orders, the number of its move. Losses, copies and restarts are moves, but take no turn.
+    /// The step's move number, set only with `--orders`. It differs from the turn, because losses,
+    /// duplications and restarts are moves that take no turn.
     #[serde(rename = "move", skip_serializing_if = "Option::is_none")]
     nth_move: Option<usize>,
     event: u32,
     text: String,
-    /// Whether it is in the narration.
+    /// Whether the short explanation also includes this step.
     is_main: bool,
-    /// The handlers that it tells of, or the check that failed.
+    /// The handler calls that this step describes, or the check that failed.
     calls: Vec<Call>,
 }
 
-/// Refuses a scene that cannot be searched.
+/// Returns an error unless `id` names a searchable scene.
 pub(crate) fn check_scene(id: &str) -> Result<(), Stop> {
     match scenes::find(id) {
         Some(scene) if searcher::is_searchable(scene) => Ok(()),
@@ -109,7 +111,7 @@ pub(crate) fn check_scene(id: &str) -> Result<(), Stop> {
     }
 }
 
-/// Reads `--turns`. It and `--seed` are refused for a search that draws nothing.
+/// Parses `--turns`. Rejects both `--turns` and `--seed` if the search is not random.
 pub(crate) fn turns(spec: &RunSpec, has_seed: bool, text: Option<&str>) -> Result<Option<u64>, Stop> {
     if spec.program().is_none() && (has_seed || text.is_some()) {
         let id = spec.scene.id;
@@ -198,7 +200,7 @@ impl Order {
     }
 }
 
-/// Runs a counterexample to where its claim breaks, and draws it if that was asked for.
+/// Replays a counterexample until `claim` is violated, and writes its diagram to `svg` if given.
 pub(crate) fn replay(
     run: RunSpec,
     claim: &'static Claim,
@@ -254,7 +256,7 @@ fn steps(told: &Counterexample, engine: &Engine) -> Vec<Step> {
     steps
 }
 
-/// Searches to the end; `None` after Ctrl-C.
+/// Runs the search to completion. Returns `None` if it is cancelled by Ctrl-C.
 fn finish(search: &mut dyn Searcher, err: &mut dyn Write) -> Option<Searched> {
     cancel::listen();
     let (mut waiting, mut searched) = (Waiting::new(err), None);
@@ -296,14 +298,14 @@ fn write_text(report: &Report, all_steps: bool, out: &mut dyn Write) -> io::Resu
         out.write_all(found.drawing.as_bytes())?;
     }
     write_story(found, all_steps, out)?;
-    // A story ends in the assertion's own sentence.
+    // A program's explanation already ends with the failed assertion's message.
     if found.story.is_empty() {
         writeln!(out, "broken: {}", found.says)?;
     }
     writeln!(out, "link {}", found.link)
 }
 
-/// The short story, or the whole one with the lines that ran.
+/// Prints the main steps of a counterexample, or with `all_steps` every step and the source lines that ran.
 pub(crate) fn write_story(found: &Found, all_steps: bool, out: &mut dyn Write) -> io::Result<()> {
     let hidden = found.story.iter().filter(|step| !step.is_main && !all_steps).count();
     if hidden > 0 {

@@ -1,4 +1,5 @@
-//! `serve`: the page on loopback, from inside the program or from a folder, with a teacher's lessons over it.
+//! The `serve` command, which serves the embedded site or a site folder on loopback, optionally with a
+//! teacher's lessons.
 
 use std::fs;
 use std::hash::{DefaultHasher, Hash as _, Hasher as _};
@@ -9,16 +10,16 @@ use lightcone_server::{Content, Server, Site};
 
 use crate::{Status, Stop, lint, say};
 
-/// The page inside the program: each file's path and content. Empty without the feature `page`.
+/// The site embedded in the program, as each file's path and contents. Empty without the `page` feature.
 pub(crate) type Page = &'static [(&'static str, &'static [u8])];
 
-/// The file that chooses and orders the lessons.
+/// Name of the file that lists a course's lessons in order.
 const COURSE: &str = "course.txt";
 
 const WAY_TO_A_SITE: &str =
     "unpack lightcone-site.zip, or run `cargo xtask build` in a checkout, which makes target/dist";
 
-/// What to serve, and where.
+/// The arguments of `serve`.
 #[derive(Debug, clap::Args)]
 pub(crate) struct Order {
     /// Serve the built site in this folder instead of the one embedded in the program
@@ -36,7 +37,7 @@ pub(crate) struct Order {
 }
 
 impl Order {
-    /// Returns only if the server cannot start.
+    /// Runs the web server. Returns only if the server cannot start.
     pub(crate) fn carry_out(
         self,
         page: Page,
@@ -64,7 +65,7 @@ impl Order {
     }
 }
 
-/// Where the page comes from.
+/// The source of the site's files: embedded in the program, or a folder on disk.
 pub(crate) enum Base {
     Inside(Page),
     Folder(PathBuf),
@@ -94,7 +95,7 @@ impl Base {
     }
 }
 
-/// A teacher's folder. It is read anew for every request, and only its lessons and course list are served.
+/// A teacher's lesson folder. It is reread on every request, and only its lessons and course list are served.
 struct Lessons(PathBuf);
 
 impl Lessons {
@@ -107,7 +108,7 @@ impl Lessons {
         }
     }
 
-    /// The names of the lesson files, sorted.
+    /// Returns the sorted names of the lesson files.
     fn names(&self) -> Vec<String> {
         let files = lint::files_in(&self.0).unwrap_or_default();
         files.iter().filter_map(|file| Some(file.file_name()?.to_str()?.to_owned())).collect()
@@ -118,20 +119,21 @@ impl Lessons {
             return lightcone_server::read(&self.0, COURSE).or_else(|| self.list());
         }
         let (name, names) = (name.strip_prefix("lessons/")?, self.names());
-        // A list may name `Week 3.md` by its id.
+        // A course list may refer to a file such as `Week 3.md` by its lesson id.
         let by_id = || {
             names.iter().find(|file| name.strip_suffix(".md") == Some(lightcone_course::lesson::id_of(file)))
         };
         lightcone_server::read(&self.0, names.iter().find(|file| *file == name).or_else(by_id)?)
     }
 
-    /// A course of all lessons, if there are any.
+    /// Generates a course list of all lessons in the folder, or returns `None` if there are none.
     fn list(&self) -> Option<Content> {
         let list = self.names().iter().fold(String::new(), |list, name| list + name + "\n");
         (!list.is_empty()).then(|| list.into_bytes().into())
     }
 
-    /// A hash of the contents: time stamps are too coarse on the file systems of USB sticks.
+    /// Hashes the lessons and course list to detect changes. Modification times are too coarse on the file
+    /// systems of USB sticks.
     fn version(&self) -> u64 {
         let mut hasher = DefaultHasher::new();
         for name in self.names().iter().map(String::as_str).chain([COURSE]) {
@@ -155,7 +157,7 @@ impl Site for Served {
         self.lessons.as_ref().map(Lessons::version)
     }
 
-    /// A teacher who edits a file of the site leaves its compressed copies stale.
+    /// Returns false, because compressed copies become stale when a teacher edits the site's files.
     fn is_precompressed(&self) -> bool {
         false
     }

@@ -1,6 +1,7 @@
-//! `sweep`: in which share of a batch of runs each claim of a scene was kept, and how sure that is.
+//! The `sweep` command, which reports the fraction of runs in which each claim holds, with a confidence
+//! interval.
 //!
-//! It reports and does not judge: see `claims` for that. Must not know what is claimed.
+//! Unlike in `claims`, violations do not affect the exit status. Must not depend on any particular claim.
 
 use std::io::{self, Write};
 
@@ -15,7 +16,7 @@ use crate::batch::{Batch, Counted, Counts};
 use crate::cancel::Extent;
 use crate::{Status, Stop};
 
-/// Counts and prints, as one JSON object or as lines for a person.
+/// Runs the batch and prints the results as JSON or text.
 pub(crate) fn carry_out(
     batch: &Batch,
     json: bool,
@@ -31,7 +32,7 @@ pub(crate) fn carry_out(
     Ok(counted.extent.conclude(Status::Done, err))
 }
 
-/// What is printed.
+/// The JSON output of `sweep`.
 #[derive(Serialize)]
 struct Report {
     scene: &'static str,
@@ -39,17 +40,18 @@ struct Report {
     runs: u64,
     #[serde(flatten)]
     extent: Extent,
-    /// Those in force at the start, as in an exported run.
+    /// The settings at the start of each run, in the same format as in an exported run.
     settings: Settings,
     claims: Vec<Row>,
 }
 
-/// Shares are in millionths. `low` and `high` are the ends of Wilson's interval at 95 %.
+/// One claim's results. Fractions are in millionths; `low_ppm` and `high_ppm` bound the 95 % Wilson
+/// confidence interval.
 #[derive(Serialize)]
 struct Row {
     #[serde(flatten)]
     counts: Counts,
-    /// False where a program has no assertion that could break the claim.
+    /// Whether the claim was checked. False if the program has no assertion that could violate it.
     checked: bool,
     kept_ppm: Option<u32>,
     low_ppm: Option<u32>,
@@ -107,7 +109,7 @@ fn write_text(batch: &Batch, counted: &Counted, out: &mut dyn Write) -> io::Resu
     Ok(())
 }
 
-/// A percentage with two decimals. Only none is 0.00, and only all is 100.00.
+/// Formats a percentage with two decimals, never rounding to 0.00 or 100.00 unless that is exact.
 fn percent(share: Ratio) -> String {
     let nearest = (share.millionths() + 50) / 100;
     let hundredths =

@@ -1,5 +1,6 @@
-//! What people write on the command line, read into values or refused with a sentence that names the option,
-//! the value and the way out. Must not know what is done with the values.
+//! Parses the values of command-line options. Each error names the option, the invalid value and the fix.
+//!
+//! Must not depend on how the values are used.
 
 use std::ops::{Range, RangeInclusive};
 
@@ -13,13 +14,13 @@ use lightcone_faults::presets;
 
 use crate::Stop;
 
-/// How many seeds a batch may have, so that a slip of the keyboard does not run for a year.
+/// Maximum number of seeds in a batch, so that a typo cannot start an extremely long job.
 const MAX_SEEDS: u64 = 1_000_000;
 
-/// The widths that a figure may have: from a narrow column to a poster, in pixels.
+/// Allowed figure widths in pixels, from a narrow column to a poster.
 const WIDTHS: RangeInclusive<u32> = 320..=10_000;
 
-/// A whole number from 0 on.
+/// Parses the value of `option` as a non-negative integer.
 pub(crate) fn whole(option: &str, text: &str) -> Result<u64, Stop> {
     text.parse().map_err(|_| {
         Stop::Refused(format!(
@@ -29,7 +30,7 @@ pub(crate) fn whole(option: &str, text: &str) -> Result<u64, Stop> {
     })
 }
 
-/// A range of seeds, `A..B`, without `B`.
+/// Parses a non-empty seed range `A..B`, which excludes `B`.
 pub(crate) fn seeds(text: &str) -> Result<Range<u64>, Stop> {
     let refused = |why: String| {
         Err(Stop::Refused(format!("--seeds: {text:?} {why}; write A..B such as 0..100, which excludes 100")))
@@ -47,7 +48,8 @@ pub(crate) fn seeds(text: &str) -> Result<Range<u64>, Stop> {
     }
 }
 
-/// The run of a scene with these settings, each as it was written.
+/// Builds a run specification from a scene id and the raw values of `--seed`, `--preset`, `--assume` and
+/// `--dial`.
 pub(crate) fn spec(
     scene: &str,
     seed: Option<&str>,
@@ -75,7 +77,7 @@ pub(crate) fn spec(
     Ok(spec)
 }
 
-/// A width of a figure, in pixels.
+/// Parses `--width`, a figure's width in pixels.
 pub(crate) fn width(text: &str) -> Result<f64, Stop> {
     match text.parse() {
         Ok(width) if WIDTHS.contains(&width) => Ok(f64::from(width)),
@@ -87,7 +89,7 @@ pub(crate) fn width(text: &str) -> Result<f64, Stop> {
     }
 }
 
-/// The clock of this id.
+/// Looks up the clock named by `--clock`.
 pub(crate) fn clock(id: &str) -> Result<&'static ClockEntry, Stop> {
     clocks::find(id).ok_or_else(|| {
         let ids: Vec<&str> = clocks::ALL.iter().map(|clock| clock.id).collect();
@@ -95,7 +97,7 @@ pub(crate) fn clock(id: &str) -> Result<&'static ClockEntry, Stop> {
     })
 }
 
-/// The colours of a figure.
+/// Parses `--theme`, which must be `light` or `dark`.
 pub(crate) fn theme(text: &str) -> Result<Theme, Stop> {
     match text {
         "light" => Ok(Theme::Light),
@@ -132,7 +134,8 @@ fn dial_value<'t>(spec: &RunSpec, text: &'t str) -> Result<(&'t str, i64), Stop>
             "--dial: {text:?} has no value; write ID.DIAL=VALUE, such as reliable.loss=70000"
         )));
     };
-    // Only a value with a unit is read as in a lesson, where a bare factor of 2 means 2000 thousandths.
+    // Use the lesson syntax only for values with a unit, because it reads a bare factor of 2 as 2000
+    // thousandths.
     if name.contains('.') && value.ends_with(['s', '%']) {
         let mut settings = Settings::default();
         read_setting(spec, name, value, &mut settings)

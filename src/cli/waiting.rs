@@ -1,4 +1,4 @@
-//! Whoever waits at a terminal is told how far it is. Must not know what is done.
+//! Shows the progress of a long command on the terminal. Must not depend on any particular command.
 
 #![expect(
     clippy::disallowed_types,
@@ -10,7 +10,7 @@ use std::time::Instant;
 
 use lightcone_engine::base::Duration;
 
-/// Somebody who waits at a terminal, if there is one.
+/// A progress line on stderr, shown only if stderr is a terminal.
 pub(crate) struct Waiting<'e> {
     err: Option<&'e mut dyn Write>,
     told: Instant,
@@ -21,7 +21,8 @@ impl<'e> Waiting<'e> {
         Self { err: io::stderr().is_terminal().then_some(err), told: Instant::now() }
     }
 
-    /// Tells how far it is, once a second: in a line that the next one takes the place of.
+    /// Redraws the progress line, at most once per second. The callback receives the time since the last
+    /// update and returns the new text.
     pub(crate) fn tell(&mut self, says: impl FnOnce(Duration) -> String) {
         let passed = self.told.elapsed();
         if let Some(err) = &mut self.err
@@ -33,7 +34,7 @@ impl<'e> Waiting<'e> {
         }
     }
 
-    /// Leaves the terminal as it was.
+    /// Clears the progress line.
     pub(crate) fn end(self) {
         if let Some(err) = self.err {
             let _nobody_listens = write!(err, "\r\x1b[K").and_then(|()| err.flush());

@@ -1,4 +1,4 @@
-//! `words`: the lines of the English catalogue that chosen lessons need, for a translator.
+//! The `words` command, which prints the English strings that a translator needs for the chosen lessons.
 
 mod page;
 mod play;
@@ -32,13 +32,13 @@ const PACKAGES: [Catalogue; 10] = [
     lightcone_programs::WORDS,
 ];
 
-/// The English texts by name.
+/// The English interface strings, by key.
 pub(crate) type English = BTreeMap<String, &'static str>;
 
-/// A lesson's file: its name and its text.
+/// The name and contents of a lesson file.
 pub(crate) type File = (String, String);
 
-/// The arguments.
+/// The arguments of `words`.
 #[derive(Debug, clap::Args)]
 pub(crate) struct Order {
     /// A built-in lesson's id, a lesson file, a folder of lessons, or a course.txt (default: print all
@@ -97,7 +97,7 @@ fn section(name: &str) -> usize {
     }
 }
 
-/// The texts of `languages/en/words.txt`.
+/// Returns all English strings, as published in `languages/en/words.txt`.
 pub(crate) fn english() -> English {
     let compiled = PACKAGES.iter().flat_map(|catalogue| catalogue.0.iter().flatten().copied());
     let named = compiled.chain(entries(lightcone_www::WORDS)).chain(entries(lightcone_www::STAGE_WORDS));
@@ -105,14 +105,15 @@ pub(crate) fn english() -> English {
     named.map(|(name, text)| (name.to_owned(), text)).chain(labels).collect()
 }
 
-/// The names of a built-in lesson's term, and of its title.
+/// Returns the catalogue keys of a built-in lesson's topic and title.
 pub(crate) fn title_names(id: &str) -> Option<[String; 2]> {
     let title = syllabus::find(id)?.title();
     let is_of_scene = scenes::find(id).is_some_and(|scene| Some(scene.title) == title);
     Some([format!("term.{id}"), format!("{}.{id}", if is_of_scene { "scene" } else { "title" })])
 }
 
-/// For each lesson, the names of the texts that playing it shows. One that cannot be read has none.
+/// Returns the keys of the strings that each lesson displays. The set is empty for a lesson that fails to
+/// parse.
 pub(crate) fn needed<'e>(english: &'e English, files: &[File]) -> Vec<BTreeSet<&'e str>> {
     let mut all = play::shown(english, files);
     for ((name, text), names) in files.iter().zip(&mut all) {

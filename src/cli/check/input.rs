@@ -1,4 +1,4 @@
-//! Reads a history for `check`, and refuses one that is not understood as a whole.
+//! Reads a history for `check`, and rejects it unless it can be interpreted completely.
 
 use std::path::Path;
 
@@ -11,19 +11,20 @@ use super::Order;
 use crate::Stop;
 use crate::import::read_file;
 
-/// The most operations that are judged, counting each part of a transaction. It bounds the memory of a search.
+/// Maximum number of operations in a history, counting each part of a transaction. This bounds the search's
+/// memory use.
 const MAX_OPERATIONS: usize = 500_000;
 
-/// How the refusal of a file in no known format begins.
+/// Prefix of the importer's error for a file in an unknown format.
 const NO_EVENT: &str = "no event was found";
 
-/// What can be judged.
+/// Description of the accepted history formats, appended to error messages.
 const HISTORIES: &str = "In a Jepsen history, each call and each response is a map, such as `{:process 0, \
     :type :invoke, :f :write, :value 1}` and `{:process 0, :type :ok, :f :write, :value 1}`, or the same in \
     JSON; you can also use the output of `lightcone run SCENE --json` for a scene with a store, or a file \
     whose lines all look like `P1: W(x)1 R(x)2`";
 
-/// What a file without operations lacks.
+/// Error message for a file without operations.
 const NO_HISTORY: &str = "the file contains no operations";
 
 pub(super) fn import(file: &Path) -> Result<Import, Stop> {
@@ -37,7 +38,7 @@ pub(super) fn import(file: &Path) -> Result<Import, Stop> {
     })
 }
 
-/// The line at which a file in no known format should have had its first operation.
+/// Returns an error message that quotes the line most likely meant as an unrecognised file's first operation.
 fn first_line(bytes: &[u8]) -> Option<String> {
     let text = Text::of_bytes(bytes).ok()?;
     let lines = (1_u32..).zip(text.whole().lines().map(str::trim));
@@ -47,7 +48,8 @@ fn first_line(bytes: &[u8]) -> Option<String> {
     Some(format!("line {number}: {:?} is not an operation", line.chars().take(40).collect::<String>()))
 }
 
-/// Refuses a history of Jepsen with a broken entry or an unknown operation: a verdict on a part is none on the whole.
+/// Rejects a Jepsen history with a malformed entry or an unknown operation, because skipping it could change
+/// the verdict.
 pub(super) fn check_entries(name: &str, execution: &Execution) -> Result<(), Stop> {
     if let Some((line, Some(why))) = execution.remarks.unread.lines.iter().find(|(_, why)| why.is_some()) {
         return Err(Stop::Refused(format!("{name}, line {line}: {why}")));
@@ -64,12 +66,12 @@ pub(super) fn check_entries(name: &str, execution: &Execution) -> Result<(), Sto
     )))
 }
 
-/// The reader's remarks on a history, with their lines.
+/// Returns the importer's warnings about a history, each with its line number.
 pub(super) fn remarks(execution: &Execution) -> impl Iterator<Item = (u32, &str)> {
     execution.remarks.gaps.lines.iter().filter_map(|(line, why)| Some((*line, why.as_deref()?)))
 }
 
-/// The operations of an execution, read as the arguments say.
+/// Builds the history of `execution`, applying the command-line options in `order`.
 pub(super) fn history(order: &Order, name: &str, execution: &Execution) -> Result<History, Stop> {
     let refuse = |why: &str| Err(Stop::Refused(format!("{name}: {why}")));
     let is_ignored = |why: &str| {
@@ -79,7 +81,7 @@ pub(super) fn history(order: &Order, name: &str, execution: &Execution) -> Resul
             .any(|it| why.contains(&format!("--ignore-field {} ", it.trim_start_matches(':'))))
     };
     let forbids = |why: &str| why == SEVERAL_READ || why.starts_with(NOT_UNDERSTOOD) && !is_ignored(why);
-    // An unread field is the cause of other remarks, such as that of a missing value.
+    // Report an unrecognised field first, because it causes other warnings, such as a missing value.
     let forbidding = remarks(execution).filter(|(_, why)| forbids(why));
     if let Some((line, why)) = forbidding.min_by_key(|(_, why)| !why.contains("--ignore-field")) {
         return Err(Stop::Refused(format!(
@@ -103,7 +105,7 @@ pub(super) fn history(order: &Order, name: &str, execution: &Execution) -> Resul
         };
     }
     match order.initial.as_deref() {
-        // Jepsen writes nothing as nil, and JSON as null.
+        // An absent value is nil in Jepsen and null in JSON.
         Some("nil" | "null") => history.begin_with(""),
         Some(text) => {
             // A keyword may be given without its colon.
@@ -124,7 +126,7 @@ pub(super) fn history(order: &Order, name: &str, execution: &Execution) -> Resul
     Ok(history)
 }
 
-/// Whether the first read of 0 ended after a failed write of 0 to its key was called.
+/// Returns whether the first read of 0 ended after the start of a failed write of 0 to the same key.
 fn may_read_failed_zero(trace: &Trace) -> bool {
     let zeros = |kind| trace.notes().filter(move |note| note.kind == kind && note.number == Some(0));
     let reads = zeros(NoteKind::Read).filter(|read| !read.is_refused);

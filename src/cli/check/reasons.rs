@@ -1,4 +1,4 @@
-//! The sentences that explain a verdict, with the lines of the operations.
+//! Explains the verdicts of `check` in sentences that cite the operations' line numbers.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -8,18 +8,20 @@ use lightcone_engine::sim::{Note, NoteKind, Trace};
 use lightcone_formats::{Execution, untimed};
 use lightcone_words::controls::printable;
 
-/// How many reads of a witness are examined for a value that was not written.
+/// Maximum number of reads in a counterexample that are examined for a value that was never written.
 const MAX_EXAMINED: usize = 30;
 
-/// A key of more operations is not explained by its bands, which takes quadratic time.
+/// Maximum number of operations on a key for `by_bands`, which takes quadratic time.
 const MAX_BANDED: usize = 20_000;
 
-/// The most characters of a word, such as a list, and of an operation or a reason in the text. JSON has them whole.
+/// Maximum lengths in characters of a word (such as a list value), an operation and an explanation in text
+/// output. JSON output is not shortened.
 const MAX_WORD: usize = 80;
 const MAX_OPERATION: usize = 160;
 pub(super) const MAX_REASON: usize = 800;
 
-/// A text for the terminal, without the middle of its long words, and then without its own middle if it is still too long.
+/// Shortens `text` for the terminal. Elides the middle of each long word, and then the middle of the whole
+/// text if it still exceeds `max_length`.
 pub(super) fn abridged(text: &str, max_length: usize) -> String {
     let without_middle = |text: &str, max_length: usize| match text.chars().count() {
         length if length <= max_length => text.to_owned(),
@@ -36,7 +38,8 @@ pub(super) fn abridged(text: &str, max_length: usize) -> String {
 pub(super) struct Reasons<'a> {
     history: &'a History,
     trace: &'a Trace,
-    /// Whether calls and answers are numbered by their lines. If there are none, or one has several calls, events count.
+    /// Whether calls and responses are identified by line number. Event numbers are used instead if line
+    /// numbers are missing or ambiguous.
     has_lines: bool,
 }
 
@@ -49,11 +52,11 @@ impl<'a> Reasons<'a> {
             let call = event(operation.call);
             let is_own = |it| trace.line(it).is_some_and(|line| *calls.entry(line).or_insert(call) == call);
             let answer = operation.answer.and_then(event);
-            // One line cannot tell a call's moment from its answer's.
+            // A call and its response on the same line cannot be distinguished by line number.
             let line = |it: Option<EventId>| it.and_then(|it| trace.line(it));
             [call, answer].into_iter().flatten().all(is_own) && (answer == call || line(answer) != line(call))
         });
-        // Without times, the numbers of events would suggest an order between clients.
+        // In a history without times, event numbers would wrongly suggest an order between clients.
         Self { history, trace, has_lines: has_lines || untimed::is_marked(&execution.remarks) }
     }
 
@@ -69,13 +72,13 @@ impl<'a> Reasons<'a> {
         Some(self.number(self.history.moment(instant)?.event?))
     }
 
-    /// The numbers of an operation's call and answer.
+    /// Returns the line or event numbers of an operation's call and response.
     pub(super) fn numbers(&self, place: usize) -> (Option<u32>, Option<u32>) {
         let operation = &self.history.operations()[place];
         (self.number_at(operation.call), operation.answer.and_then(|it| self.number_at(it)))
     }
 
-    /// `line 3 to 5`
+    /// Formats an operation's location, such as `line 3 to 5`.
     pub(super) fn stretch(&self, place: usize) -> String {
         self.between(self.numbers(place))
     }
@@ -94,7 +97,7 @@ impl<'a> Reasons<'a> {
         History::client_name(self.trace, NodeId(client))
     }
 
-    /// `client 1 read 3`
+    /// Formats an operation with its client, such as `client 1 read 3`.
     pub(super) fn operation(&self, place: usize) -> String {
         let client = self.name(self.history.operations()[place].client);
         abridged(&format!("{client} {}", self.history.says(place)), MAX_OPERATION)
@@ -112,7 +115,8 @@ impl<'a> Reasons<'a> {
         }
     }
 
-    /// A sentence if the order of an isolation level reverses two transactions of one client, which these levels allow.
+    /// Returns a note if the ordering found for an isolation level reverses two transactions of one client,
+    /// which these levels allow. Otherwise returns an empty string.
     pub(super) fn turned_round(&self, level: Level, lines: &[Line]) -> String {
         let mut lines = lines.iter().filter(|_| Level::ISOLATION.contains(&level));
         lines.find_map(|line| self.history.turned_round(line)).map_or(String::new(), |(earlier, later)| {
@@ -126,7 +130,7 @@ impl<'a> Reasons<'a> {
         })
     }
 
-    /// What a witness rests on, and whether it has a read of a write that failed.
+    /// Explains why `witness` violates `level`. Also returns whether it reads the value of a failed write.
     pub(super) fn broken(&self, level: Level, witness: &Witness) -> (String, bool) {
         let looks = witness.operations.iter().filter(|&&it| self.history.operations()[it].action.looks());
         let (premise, is_failed) = looks.take(MAX_EXAMINED).find_map(|&place| self.premise(place)).unzip();
@@ -147,7 +151,8 @@ impl<'a> Reasons<'a> {
         (sentences.into_iter().flatten().collect::<Vec<_>>().join(" "), is_failed == Some(true))
     }
 
-    /// A read of a value that was not written, or a failed cas that counts as a read. The flag is set for a failed write.
+    /// Explains an operation that read a value which was never written, or a failed compare-and-set that
+    /// counts as a read. The returned flag is true if the value came from a failed write.
     fn premise(&self, place: usize) -> Option<(String, bool)> {
         let operation = self.history.operations()[place];
         let who = self.name(operation.client);
@@ -176,7 +181,8 @@ impl<'a> Reasons<'a> {
         Some((sentence, true))
     }
 
-    /// A sentence if a value that was never written may be what its key held before the history begins.
+    /// Suggests `--initial` if a value that was never written could be the key's initial value. Otherwise
+    /// returns an empty string.
     fn hint_at_initial(&self, key: u32, text: &str) -> String {
         let history = self.history;
         let own = || history.operations().iter().filter(|it| it.key == key);
@@ -197,13 +203,13 @@ impl<'a> Reasons<'a> {
         format!(" If the history was cut from a longer one, {advice}.")
     }
 
-    /// The value, or the element of a list, that no operation wrote to a key.
+    /// Returns `value`, or one of its list elements, if no operation wrote it to `key`.
     fn unwritten(&self, key: u32, value: Value) -> Option<&'a str> {
         let history = self.history;
         let (mut written, mut is_list) = (BTreeSet::from([history.shown(history.initial().0)]), false);
         for operation in history.operations().iter().filter(|it| it.key == key) {
             if let Action::Append(more) = operation.action {
-                // Concatenated strings cannot be told apart again.
+                // Give up on appended strings, because their concatenation cannot be split into its parts.
                 history.text(more).strip_suffix(',').filter(|it| !it.contains(','))?;
                 is_list = true;
                 written.insert(history.shown(more));
@@ -231,7 +237,8 @@ impl<'a> Reasons<'a> {
         })
     }
 
-    /// The first contradiction among the bands of an operation's key.
+    /// Describes the first conflict among the time intervals (bands) in which an operation's key must have
+    /// held each value.
     fn by_bands(&self, place: usize) -> Option<String> {
         let all = self.history.operations();
         let key = all[place].key;
@@ -243,7 +250,7 @@ impl<'a> Reasons<'a> {
         Some(self.history.explain(&bands, *bands.contradictions.first()?, when, |client| self.name(client)))
     }
 
-    /// A sentence if the lines do not stand in the order of what happened.
+    /// Returns a note if the file's lines are not in chronological order.
     fn order_of_lines(&self) -> Option<String> {
         let trace = self.trace;
         let events =
@@ -254,7 +261,7 @@ impl<'a> Reasons<'a> {
         if lines.is_sorted() {
             return None;
         }
-        // A missing call stands on the line of its answer.
+        // Skip shared lines, because a missing call is assigned the line of its response.
         let mut seen = BTreeMap::new();
         lines.iter().for_each(|(line, _)| *seen.entry(*line).or_insert(0) += 1);
         lines.retain(|(line, _)| seen[line] == 1);

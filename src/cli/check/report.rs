@@ -1,4 +1,4 @@
-//! The verdicts on one history: the order in which they are worked out, and their text and JSON.
+//! Computes the verdicts for one history, and formats them as text or JSON.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, Write};
@@ -14,7 +14,8 @@ use super::input::remarks;
 use super::reasons::{MAX_REASON, Reasons, abridged};
 use crate::say;
 
-/// Of a longer witness the text has the last operations, and of a longer order the first; JSON has all.
+/// Maximum number of operations listed in text output: the last ones of a counterexample, or the first ones
+/// of a valid ordering. JSON lists all of them.
 const MAX_LISTED: usize = 30;
 
 pub(super) struct Report<'a> {
@@ -24,16 +25,16 @@ pub(super) struct Report<'a> {
     reasons: Reasons<'a>,
     checker: Checker<'a>,
     asked: Level,
-    /// The levels judged so far, the strongest first.
+    /// Results for the consistency levels checked so far, strongest first.
     rows: BTreeMap<Level, Row>,
 }
 
 struct Row {
-    /// `None` where the history lacks what the level is about.
+    /// The verdict, or `None` if the history lacks information that this level needs, such as times.
     verdict: Option<Arc<Verdict>>,
     witness: Option<Witness>,
     anomaly: Option<Anomaly>,
-    /// Why it is broken or not decided, or what is odd about its order.
+    /// Explanation of a violation, an undecided result or a surprising ordering. May be empty.
     why: String,
 }
 
@@ -61,7 +62,7 @@ impl<'a> Report<'a> {
         Self { file, history, execution, reasons, checker, asked, rows: BTreeMap::new() }
     }
 
-    /// What the reader did not use.
+    /// Returns warnings about the parts of the input that the importer ignored.
     fn warnings(&self) -> impl Iterator<Item = String> {
         let unused = remarks(self.execution).filter(|(_, what)| what.starts_with(NOT_USED));
         unused.map(|(line, what)| format!("line {line}: {what}"))
@@ -79,8 +80,9 @@ impl<'a> Report<'a> {
         self.judge(self.asked, budget);
     }
 
-    /// The other levels, and the witnesses: all of them, or those that the text shows. Each gets a share of the budget, so
-    /// that a hard one leaves some to the others.
+    /// Checks the remaining levels and finds counterexamples: for every violated level if `wants_all`,
+    /// otherwise only for those in the text output. The budget is divided so that one hard search cannot
+    /// starve the others.
     pub(super) fn judge_rest(&mut self, wants_all: bool, budget: &mut Budget<'_>) {
         let asked = self.asked;
         budget.share(3, |budget| self.checker.witness(self.judged_as(asked), budget));
@@ -101,7 +103,8 @@ impl<'a> Report<'a> {
         }
     }
 
-    /// Without times, only a history that is not sequential is known not to be linearizable.
+    /// Returns the level to check in place of `level`. Without times, linearizability can be refuted only by
+    /// refuting sequential consistency.
     fn judged_as(&self, level: Level) -> Level {
         if level == Level::Linearizable && self.is_untimed() { Level::Sequential } else { level }
     }
@@ -138,7 +141,8 @@ impl<'a> Report<'a> {
         self.rows.iter().filter(|(_, row)| row.holds() == Some(false)).map(|(level, _)| *level)
     }
 
-    /// The levels whose witness the text shows: the one asked for and the weakest, as far as they are broken.
+    /// Returns the levels whose counterexamples appear in text output: the requested level if it is violated,
+    /// and the weakest violated level.
     fn explained(&self) -> Vec<Level> {
         let weakest = self.broken().next_back();
         self.broken().filter(|&it| Some(it) == weakest || it == self.asked).collect()
@@ -158,7 +162,7 @@ impl<'a> Report<'a> {
         self.history.operations().iter().map(|it| it.client).collect::<BTreeSet<_>>().len()
     }
 
-    /// The size of the history and the verdict on the level asked for.
+    /// Prints the size of the history and the verdict for the requested level.
     pub(super) fn print_verdict(&self, out: &mut dyn Write) -> io::Result<()> {
         let many = |count: usize, one: &str| format!("{count} {one}{}", if count == 1 { "" } else { "s" });
         let operations = many(self.history.operations().len(), "operation");
@@ -167,7 +171,8 @@ impl<'a> Report<'a> {
         self.rows[&self.asked].print(self.asked, out)
     }
 
-    /// The other verdicts, the orders of the strongest level that is kept, and the witnesses.
+    /// Prints the remaining verdicts, the valid orderings for the strongest satisfied level, and the
+    /// counterexamples.
     pub(super) fn print_rest(&self, is_only: bool, out: &mut dyn Write) -> io::Result<()> {
         self.rows
             .iter()
@@ -205,7 +210,7 @@ impl<'a> Report<'a> {
             }
         }
         let mut levels = self.explained();
-        // A short witness against the weaker level is one against the stronger too.
+        // A minimal counterexample to the weaker level also refutes the stronger one.
         if let [stronger, weaker] = levels[..]
             && stronger.implies(weaker)
             && let Some(witness) = &self.rows[&weaker].witness
@@ -239,11 +244,11 @@ struct HistoryJson<'a> {
     keys: &'a [String],
     clients: usize,
     operations: usize,
-    /// What calls and answers are numbered by: `line` or `event`.
+    /// How calls and responses are numbered: by `line` or by `event`.
     counts: &'static str,
-    /// What every key holds at first; `null` is nothing.
+    /// Initial value of every key, or `null` if keys start empty.
     initial: Option<&'a str>,
-    /// The level that decides the status.
+    /// Id of the requested consistency level, which determines the exit status.
     asked: &'static str,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     warnings: Vec<String>,
@@ -254,11 +259,11 @@ struct HistoryJson<'a> {
 struct LevelJson<'a> {
     id: &'static str,
     says: &'static str,
-    /// `null` where it was not decided.
+    /// Whether the history satisfies the level, or `null` if undecided.
     holds: Option<bool>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     orders: Vec<OrderJson<'a>>,
-    /// The witness.
+    /// The operations that demonstrate a violation of the level, if any.
     #[serde(skip_serializing_if = "Option::is_none")]
     least: Option<OperationsJson<'a>>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -269,12 +274,13 @@ struct LevelJson<'a> {
 
 #[derive(Serialize)]
 struct OrderJson<'a> {
-    /// `null` where it is one order for all.
+    /// The client that observes this ordering, or `null` if all clients share it.
     client: Option<String>,
     operations: OperationsJson<'a>,
 }
 
-/// Operations that are spelt out only as they are written, since an order may be long.
+/// A list of operation indices. Each operation is formatted only during serialisation, because the list may
+/// be long.
 struct OperationsJson<'a>(&'a Report<'a>, &'a [usize]);
 
 #[derive(Serialize)]

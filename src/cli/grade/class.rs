@@ -1,14 +1,14 @@
-//! Prints how a class answered each question at first.
+//! Prints the distribution of a class's first answers to each question.
 
 use std::io::{self, Write};
 
 use lightcone_app::hand_in::Gradebook;
 use lightcone_words::controls::printable;
 
-/// The length of a bar that stands for the whole class, in characters.
+/// Length in characters of a histogram bar that represents the whole class.
 const BAR: usize = 20;
 
-/// Each question with a bar for each of its answers.
+/// Prints each question with a histogram of the learners' first answers.
 pub(super) fn report(book: &Gradebook, out: &mut dyn Write) -> io::Result<()> {
     let (tallies, class) = (book.tallies(), book.rows().iter().filter(|row| row.hand_in.is_ok()).count());
     if !tallies.is_empty() {

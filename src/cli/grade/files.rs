@@ -1,4 +1,4 @@
-//! Finds the hand-ins that `grade` is given: files, folders and zips.
+//! Collects the hand-ins for `grade` from files, folders and zips.
 
 use std::fs::File;
 use std::io::{self, Read, Write};
@@ -13,7 +13,7 @@ use lightcone_words::controls::printable;
 use crate::import::read_at_most;
 use crate::{Stop, say, wildcards};
 
-/// A gradebook of the files that are named, and of the hand-ins in each named folder or zip.
+/// Builds a gradebook from `paths`, which may be hand-in files or folders and zips that contain them.
 pub(super) fn gather(paths: &[PathBuf], err: &mut dyn Write) -> Result<Gradebook, Stop> {
     let mut book = Gradebook::default();
     for path in wildcards::expand(paths) {
@@ -56,7 +56,7 @@ fn add_found(book: &mut Gradebook, file: &Path) {
     }
 }
 
-/// The first bytes of a file.
+/// Reads up to `length` bytes from the start of `file`.
 fn start(file: &Path, length: usize) -> Result<Vec<u8>, String> {
     let mut bytes = Vec::new();
     let read = File::open(file).and_then(|open| open.take(length as u64).read_to_end(&mut bytes));
@@ -64,7 +64,8 @@ fn start(file: &Path, length: usize) -> Result<Vec<u8>, String> {
     Ok(bytes)
 }
 
-/// The files below a folder, sorted and without hidden ones. Learning platforms export a subfolder for each learner.
+/// Lists the non-hidden files in `folder` in sorted order. Recurses, because learning platforms export one
+/// subfolder per learner.
 fn files_below(folder: &Path) -> Result<Vec<PathBuf>, Stop> {
     let entries =
         std::fs::read_dir(folder).and_then(Iterator::collect::<io::Result<Vec<_>>>).map_err(|error| {
@@ -87,7 +88,7 @@ fn files_below(folder: &Path) -> Result<Vec<PathBuf>, Stop> {
     Ok(files)
 }
 
-/// Why a file cannot be read. Its row has the name already.
+/// Returns a read error's message without the file name, which the gradebook already shows.
 fn without_name(stop: Stop, file: &Path) -> String {
     let Stop::Refused(sentence) = stop else { return "cannot be read".to_owned() };
     let rest = sentence.strip_prefix(&file.display().to_string()).unwrap_or(&sentence);

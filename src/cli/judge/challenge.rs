@@ -1,4 +1,5 @@
-//! `judge` for a sandbox text with a workload: submits it, and tells the failing run or the score.
+//! Implements `judge` for challenges: tests a program against its workload, and prints a failing run or the
+//! score.
 
 use std::io::{self, Write};
 use std::path::Path;
@@ -19,30 +20,32 @@ use crate::search::{self, Step};
 use crate::waiting::Waiting;
 use crate::{Status, Stop, cancel, program, say, values};
 
-/// The size of the picture of a failure, in pixels.
+/// Width and height of the diagram of a failing run, in pixels.
 const PICTURE: (f64, f64) = (960.0, 560.0);
 
-/// The most that `--runs` takes.
+/// Maximum value of `--runs`.
 const MAX_RUNS: u64 = 1_000_000_000;
 
-/// The most runs of a submission in a release. `--runs` goes on taking that number, which then gives a whole submission.
+/// Largest number of runs that a submission had in an earlier release. For compatibility, `--runs` still
+/// accepts this value and raises it to a full submission.
 const RELEASED_RUNS: u64 = 750;
 
-/// What `--json` prints: the fields of an exercise's object, and those of a submission.
+/// The JSON output of `judge` for a challenge, which extends the output for an exercise.
 #[derive(Serialize)]
 struct Report<'a> {
     #[serde(flatten)]
     row: Row<'a>,
     workload: &'static str,
     score: Option<Score>,
-    /// Of a pass: the runs whose history was not decided, and those that ended at a limit.
+    /// Number of runs whose history the checker could not decide; `cut_short_runs` counts those that hit a
+    /// limit. Both are `None` unless the program passed.
     undecided_runs: Option<u64>,
     cut_short_runs: Option<u64>,
-    /// Which run failed, counted from 1.
+    /// One-based number of the failing run, if any.
     failed_run: Option<u64>,
     calls: Vec<Call>,
     story: Vec<&'a str>,
-    /// The whole story, as `search` gives it.
+    /// All steps of the failing run's explanation, in the same format as for `search`.
     steps: &'a [Step],
 }
 
@@ -51,11 +54,11 @@ struct Score {
     messages: f64,
     ms: u32,
     bytes: Option<u32>,
-    /// `call` or `change`.
+    /// The unit that messages are counted per: `call` or `change`.
     per: &'static str,
 }
 
-/// A call of the failing run.
+/// A client's request and its reply in the failing run.
 #[derive(Serialize)]
 struct Call {
     client: String,
@@ -63,11 +66,11 @@ struct Call {
     answer: Option<String>,
     called_ms: u64,
     answered_ms: Option<u64>,
-    /// Whether the failure is about it.
+    /// Whether this call is involved in the failure.
     is_concerned: bool,
 }
 
-/// Whether a text has a workload, or a line that was meant to name one.
+/// Returns whether the source code declares a workload, even with a malformed header line.
 pub(super) fn is_meant(text: &str) -> bool {
     let comments =
         text.lines().filter_map(|line| line.trim_start_matches('\u{feff}').trim().strip_prefix("//"));
@@ -137,7 +140,8 @@ pub(super) fn judge(
     })
 }
 
-/// How many runs to try. Fewer than a submission's would pass what the page and the grader fail.
+/// Returns the number of runs to test. It is never below a full submission's, so that this command cannot
+/// pass a program that the browser and the grader would fail.
 fn runs(order: &Order, workload: &Workload) -> Result<u64, Stop> {
     let (least, name) = (workload.runs(), workload.name);
     let Some(text) = &order.runs else { return Ok(least) };
@@ -158,7 +162,7 @@ fn link(run: &RunSpec) -> String {
     lightcone_app::screen::run_link(run.clone())
 }
 
-/// The outcome; `None` after Ctrl-C.
+/// Runs the submission while showing progress. Returns `None` if it is cancelled by Ctrl-C.
 fn submit(base: &RunSpec, runs: u64, err: &mut dyn Write) -> Option<Outcome> {
     cancel::listen();
     let (mut submission, mut waiting, mut outcome) =

@@ -1,4 +1,4 @@
-//! `exercise` and `judge` for a puzzle's fix.
+//! Implements `exercise` and `judge` for puzzles in which the learner writes a fix.
 
 use std::io::{self, Write};
 use std::path::Path;
@@ -17,7 +17,8 @@ use super::{Order, shown};
 use crate::lint::puzzles::write_game;
 use crate::{Status, Stop, lint};
 
-/// The puzzles that take an own fix: those of a lesson's file, or the built-in ones.
+/// Returns the puzzles that accept a learner's own fix, from the `lesson` file or else from the built-in
+/// lessons.
 pub(super) fn all(lesson: Option<&Path>) -> Result<Vec<Puzzle>, Stop> {
     let built_in =
         lightcone_www::LESSONS.iter().filter(|(id, _)| puzzle_sets::ALL.iter().any(|set| set.id == *id));
@@ -43,18 +44,18 @@ pub(super) fn find(id: &str, lesson: Option<&Path>) -> Result<Puzzle, Stop> {
     found.ok_or_else(|| Stop::Refused(format!("no puzzle {id:?} accepts a fix of your own; {way}")))
 }
 
-/// What `--json` prints.
+/// The JSON output of `judge` for a puzzle.
 #[derive(Serialize)]
 struct Row<'a> {
     puzzle: &'a str,
     verdict: &'a str,
     why: &'a str,
-    /// The attack, as in an address.
+    /// The moves that defeat the fix, if any, in the notation used in URLs.
     moves: Option<String>,
 }
 
 pub(super) fn judge(order: &Order, id: &str, text: &str, out: &mut dyn Write) -> Result<Status, Stop> {
-    // Lines may end in a bare carriage return, which the interpreter takes for a blank.
+    // Normalise line endings, because the interpreter treats a bare carriage return as a space.
     let (text, spec) = (&decode(text.as_bytes()), find(id, order.lesson.as_deref())?.spec);
     let mut referee = Referee::new(&spec, text);
     let (verdict, why, attack) = match referee.run() {

@@ -1,4 +1,4 @@
-//! `lint` for a language's folder: compares its catalogue and its texts with the English ones of this program.
+//! Lints a translation folder by comparing its strings and lessons with the built-in English ones.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
@@ -12,10 +12,10 @@ use super::{files_in, text};
 use crate::Stop;
 use crate::words::{self, English, File};
 
-/// The file that makes a folder a language's.
+/// Name of the string catalogue, whose presence marks a folder as a translation.
 pub(super) const CATALOGUE: &str = "words.txt";
 
-/// Names of released texts that are no longer used. A catalogue may still have them.
+/// Keys of released strings that are no longer used. Translations may still contain them.
 const RETIRED: &[&str] = &[
     "board.two-questions.answer-all",
     "board.two-questions.go-stale",
@@ -166,10 +166,11 @@ const RETIRED: &[&str] = &[
     "puzzle.searched",
 ];
 
-/// How many warnings of one kind are listed. More are counted.
+/// Maximum number of warnings of one kind that are listed individually. Larger numbers are summarised.
 const MAX_LISTED: usize = 5;
 
-/// The reports on what is missing, on each lesson and on the catalogue. Those with errors come last, where they are seen.
+/// Lints a translation, and returns reports on missing content, each lesson and the catalogue. Reports with
+/// errors come last, where they are most visible.
 pub(super) fn reports(folder: &Path) -> Result<Vec<Report>, Stop> {
     let (english, catalogue, lessons) = (words::english(), folder.join(CATALOGUE), folder.join("lessons"));
     let content = text(&catalogue)?;
@@ -191,7 +192,7 @@ pub(super) fn reports(folder: &Path) -> Result<Vec<Report>, Stop> {
     Ok(reports)
 }
 
-/// Warns of the lines that a translated lesson needs and the catalogue lacks.
+/// Warns about strings that a translated lesson needs but the translation's catalogue lacks.
 fn warn_of_lacking(
     report: &mut Report,
     file: &File,
@@ -228,7 +229,7 @@ fn quoted(path: &Path) -> String {
     if path.contains(' ') { format!("\"{path}\"") } else { path }
 }
 
-/// What stays English.
+/// Reports the strings and files that are untranslated, and will therefore appear in English.
 fn of_missing(folder: &Path, texts: &[&str], english: &English) -> Report {
     let mut report = Report::new(&format!("{} (shown in English)", folder.display()));
     let mut warn = |text: String| report.add(Problem::warning(0, text));
@@ -260,10 +261,10 @@ fn of_missing(folder: &Path, texts: &[&str], english: &English) -> Report {
     report
 }
 
-/// The report on a catalogue's lines, and the names that it has.
+/// Lints a translated catalogue. Returns the report and the keys that the catalogue defines.
 fn of_catalogue<'c>(file: &str, content: &'c str, english: &English) -> (Report, BTreeSet<&'c str>) {
     let (mut report, mut lines, mut empty) = (Report::new(file), BTreeMap::new(), Vec::new());
-    // An editor may have trimmed the blank after the colon of an empty text.
+    // An editor may have trimmed the space after the colon of an empty string.
     for (line, row) in
         (1..).zip(content.lines()).filter(|it| !it.1.starts_with('#') && !it.1.trim().is_empty())
     {
@@ -308,7 +309,7 @@ fn listed(text: &str) -> String {
     if all.is_empty() { "no placeholder".to_owned() } else { all.join(" ") }
 }
 
-/// A lesson's own problems, and where it differs from the original in what progress and grades depend on.
+/// Lints a translated lesson, and reports differences from the original that would affect progress or grades.
 fn of_lesson(folder: &Path, file: &Path) -> Result<Report, Stop> {
     let (name, own) = (file.display().to_string(), text(file)?);
     let mut report = lesson_file::lint(&name, &own);
@@ -347,7 +348,7 @@ fn differences(own: &StagedLesson, original: &StagedLesson) -> Vec<String> {
     };
     let mut found = Vec::new();
     for (id, (own, original)) in ids.iter().zip(own.staging.iter().zip(&original.staging)) {
-        // A translation of an earlier edition has none.
+        // A translation of an earlier edition may have no visual aids.
         if own.aids != Default::default()
             && own.ends_on.is_none()
             && !own.aids.is_translation_of(&original.aids)

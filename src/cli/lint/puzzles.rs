@@ -1,4 +1,4 @@
-//! `lint --puzzles`: how hard each puzzle of a lesson is, and how its fixes fare.
+//! Implements `lint --puzzles`, which reports each puzzle's difficulty and whether its fixes hold.
 
 use std::io::{self, Write};
 
@@ -8,7 +8,7 @@ use lightcone_course::lesson::puzzle::Version;
 use lightcone_course::puzzle::{self, CureVerdict, Examined, Referee};
 use lightcone_words::controls::printable;
 
-/// How many games blind tapping plays.
+/// Number of games played with random moves to estimate a puzzle's difficulty.
 const BLIND_GAMES: usize = 1_000;
 
 pub(super) fn write(lesson: &StagedLesson, out: &mut dyn Write) -> io::Result<()> {
@@ -45,7 +45,7 @@ pub(super) fn write(lesson: &StagedLesson, out: &mut dyn Write) -> io::Result<()
     Ok(())
 }
 
-/// A line for each move, with the rules that it lights and its marks.
+/// Prints one line per move, with the rules that the move triggered and its annotations.
 pub(crate) fn write_game(version: &Version, game: &Board, out: &mut dyn Write) -> io::Result<()> {
     let (trace, causes) = (game.engine().trace(), puzzle::causes(version, game));
     for (place, column) in game.columns().iter().enumerate() {

@@ -1,21 +1,22 @@
-//! The calls behind a sentence of a story: the lines that they ran, and what they printed.
+//! Describes the function calls in one step of a counterexample: the lines that ran and the output that they
+//! printed.
 
 use lightcone_course::scenes::sandbox::turns::{OutputKind, Turns};
 use serde::Serialize;
 
-/// A call of a handler or a check.
+/// One call of a handler or check function in the user's program.
 #[derive(Serialize, PartialEq)]
 pub(super) struct Call {
     function: String,
-    /// Those that ran, at least in part.
+    /// Numbers of the source lines that ran, at least in part.
     lines: Vec<u32>,
-    /// Those of them that ran only in part, such as an `if` whose block stands in the same line.
+    /// Numbers of the source lines that ran only in part, such as a one-line `if` whose body was skipped.
     partial_lines: Vec<u32>,
     printed: Vec<String>,
 }
 
 impl Call {
-    /// `None` if the turn ran none of the program's code.
+    /// Returns the call made in `turn`, or `None` if that turn ran none of the program's code.
     pub(super) fn of(turns: &Turns, turn: usize) -> Option<Self> {
         let function = turns.all().get(turn)?.function.clone()?.name;
         let lines = turns.lines(turn);
@@ -28,7 +29,8 @@ impl Call {
         Some(Self { function, lines: lines.ran, partial_lines, printed: printed.collect() })
     }
 
-    /// `fn message ran lines 30-33, 36`, and a row for each printed line.
+    /// Returns a heading such as `fn message ran lines 30-33, 36`, followed by each line that the call
+    /// printed.
     pub(super) fn rows(&self) -> impl Iterator<Item = String> {
         let noun = if self.lines.len() == 1 { "line" } else { "lines" };
         let mut ran = format!("fn {} ran {noun} {}", self.function, ranges(&self.lines));

@@ -1,4 +1,5 @@
-//! `search --orders`: tries every order of a program's messages and timers, as the board of a puzzle offers them.
+//! Implements `search --orders`, which tries every ordering of a program's messages and timers, using the
+//! same moves as a puzzle.
 
 use lightcone_app::matrix::thousands;
 use lightcone_course::board::{Board, Budget, Column, Verb};
@@ -11,7 +12,7 @@ use lightcone_words::controls::printable;
 use super::Found;
 use crate::Stop;
 
-/// The verdict on a program that no run can break.
+/// The result message for a program without assertions.
 pub(super) const NO_ASSERTION: &str =
     "Undecided, because the program has no assertion; try stating in `always` or `at_end` what must hold.";
 
@@ -19,12 +20,12 @@ pub(super) struct AllOrders {
     start: Board,
     solver: Solver,
     solving: Solving,
-    /// Once the search has ended, its verdict in words, and the run that breaks the program.
+    /// The verdict's text and the failing run, if there is one. `None` until the search has ended.
     result: Option<(String, Option<Board>)>,
 }
 
 impl AllOrders {
-    /// `moves` is the value of `--moves`.
+    /// Starts an exhaustive search of `spec`, within the limits given to `--moves`.
     pub(super) fn new(spec: &RunSpec, moves: &str) -> Result<Self, Stop> {
         let budget = Budget::read(moves, spec.start().trace().names());
         let start = Board::new(spec, budget.map_err(|why| Stop::Refused(format!("--moves: {why}")))?);
@@ -32,12 +33,12 @@ impl AllOrders {
         Ok(Self { solving: solver.search(&start), start, solver, result: None })
     }
 
-    /// The verdict, once there is one.
+    /// Returns the verdict's text, or `None` if the search has not ended.
     pub(super) fn sentence(&self) -> Option<String> {
         self.result.as_ref().map(|(sentence, _)| sentence.clone())
     }
 
-    /// Adds the numbers of the moves to the story of the failing run, and its lap.
+    /// Adds move numbers to the steps of `found`, and the length of its repeating cycle if it has one.
     pub(super) fn number_moves(&self, found: &mut Found) {
         let Some((_, Some(game))) = &self.result else { return };
         found.lap = game.lap_start().map(|first| game.columns().len() - first);
@@ -47,7 +48,8 @@ impl AllOrders {
     }
 }
 
-/// The moves that repeat, which the story omits unless they change what the check reads.
+/// Describes the repeating moves of an endless run. The step list omits them unless they change state that
+/// the check reads.
 fn lap(game: &Board) -> Option<String> {
     let told = |column: &Column| {
         let node = column.node.map_or("", |node| game.engine().trace().name(node));

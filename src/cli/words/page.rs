@@ -1,7 +1,8 @@
-//! The texts that playing a lesson natively cannot find: those that only the page's elements say, and those of workers.
+//! Lists the strings used only by the browser interface and its workers, which playing a lesson natively
+//! cannot discover.
 //!
-//! A pattern is a name, `AREA.` for the names directly in an area, or `AREA.*` for all below it. A leading `-` excludes its matches.
-//! `tests/browser/languages.test.mjs` compares the result with what the page shows.
+//! A pattern is a key, `AREA.` for the keys directly in an area, or `AREA.*` for all keys below it. A leading
+//! `-` excludes the matches. `tests/browser/languages.test.mjs` compares the result with what the page shows.
 
 use lightcone_analysis::practice::Kind;
 use lightcone_app::next::{Learner, Thing};
@@ -44,11 +45,12 @@ const SEARCHES: &str = "searches. board.back";
 const PROGRAM: &str = "sandbox.divider sandbox.whole sandbox.read-only sandbox.open sandbox.verdict sandbox.loading sandbox.held \
     sandbox.line narration. write.code write.keys write.over debugger.open debugger.invite";
 
-/// What the learner types may end in any story or mistake.
+/// Key patterns for steps with a code editor, where the learner's code can produce any explanation or error.
 const EDITOR: &str = "mend. story.* survived. editor. dialogs.close dialogs.close-key sandbox.* -sandbox.new -sandbox.examples \
     -sandbox.earlier -sandbox.none -sandbox.download -sandbox.share write.again";
 
-// Exclusions for lessons without that feature. A mend must keep its header, so it cannot add traitors or a workload.
+// Exclusions for lessons that lack a feature. A fix must keep the program's header, so it cannot add traitors
+// or a workload.
 const FIXED_HEADER: &str = "-sandbox.header -sandbox.header. -sandbox.traitors.*";
 const NO_TRAITORS: &str = "-sandbox.faces. -sandbox.lie.* -story.traitor* -story.talk* -story.first-face -story.second-face \
     -story.gets-altered";
@@ -57,7 +59,7 @@ const NO_SEARCH: &str = "-sandbox.break -sandbox.search.";
 
 const WORKLOAD: &str = "submit. workload.* calls. claim.sandbox.* challenge. ladder.prepare";
 
-/// The patterns for a lesson's steps.
+/// Returns the key patterns of the browser strings that `lesson` needs.
 pub(super) fn patterns(lesson: &StagedLesson) -> Vec<String> {
     let mut all = vec![ALWAYS.to_owned()];
     let offered = syllabus::challenges_after(lesson.id);
@@ -124,7 +126,7 @@ pub(super) fn patterns(lesson: &StagedLesson) -> Vec<String> {
     all.iter().flat_map(|patterns| patterns.split_whitespace()).map(str::to_owned).collect()
 }
 
-/// The patterns for what follows a lesson on the path, unless that is a lesson.
+/// Returns the key patterns for the recap, puzzle or problem that follows `lesson` in the course, if any.
 fn next_thing(lesson: &'static str) -> Option<String> {
     let (learner, own) = (Learner { stored: &|_| None, listed: &[], own: &|_| None }, Thing::Lesson(lesson));
     match learner.path().contains(&own).then(|| learner.next(Some(own)))? {

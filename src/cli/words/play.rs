@@ -1,7 +1,8 @@
-//! Finds the texts that a lesson shows, by playing it in a language in which each text carries its own number.
+//! Finds the strings that a lesson displays, by playing it with a pseudo-translation that tags each string
+//! with its index.
 //!
-//! The player gives each answer, moves each control, loses messages, and looks at each kind of event on a wide screen and on
-//! a phone.
+//! The simulated learner tries each answer, moves each control, drops messages, and views each kind of event
+//! on both a wide screen and a phone.
 
 use std::collections::BTreeSet;
 use std::fmt::Debug;
@@ -19,24 +20,26 @@ use lightcone_words::{install_translation, translate};
 
 use super::{English, File};
 
-/// The mark of the first text, in a plane of Unicode for private use.
+/// The private-use Unicode code point that tags the first string. Later strings use the following code
+/// points.
 const FIRST_MARK: u32 = 0xf_0000;
 
-/// The pictures of a wide screen and of a phone, and whether time runs down.
+/// The picture size on a wide screen and on a phone, each with whether the time axis is vertical.
 const SCREENS: [((f64, f64), bool); 2] = [((1_040.0, 700.0), false), ((360.0, 480.0), true)];
 
-/// How many kinds of message are lost in a step, one at a time.
+/// Maximum number of message types to drop, one at a time, in each lesson step.
 const MAX_LOST: usize = 6;
 
-/// How many messages of a picture are pointed at.
+/// Maximum number of messages per picture whose hover text is collected.
 const MAX_CHIPS: usize = 50;
 
-/// The interpreter recurses.
+/// Stack size of a worker thread in bytes. It is large because the interpreter is recursive.
 const STACK: usize = 16 << 20;
 
-/// For each lesson, the names of the texts that were shown.
+/// Plays each lesson, and returns the keys of the strings that it displayed.
 pub(super) fn shown<'e>(english: &'e English, files: &[File]) -> Vec<BTreeSet<&'e str>> {
-    // As in the site's catalogue, a label or a card's text is the first with its English.
+    // As in the site's catalogue, labels and card texts take precedence over other keys with the same
+    // English.
     let mut names: Vec<&str> = english.keys().map(String::as_str).collect();
     names.sort_by_key(|name| (!name.starts_with("label."), !name.starts_with("stage.")));
     let (mut plain, mut marked) = (String::new(), String::new());
@@ -45,7 +48,7 @@ pub(super) fn shown<'e>(english: &'e English, files: &[File]) -> Vec<BTreeSet<&'
         marked += &format!("{name}: {mark}{}\n", english[*name]);
     }
     let next = AtomicUsize::new(0);
-    // A translation stays with its thread.
+    // Translations are thread-local, so each worker installs its own.
     let work = || {
         install_translation(&plain, &marked);
         let places = std::iter::repeat_with(|| next.fetch_add(1, Ordering::Relaxed));
@@ -74,16 +77,16 @@ fn play((name, text): &File) -> BTreeSet<usize> {
     player.model.update(Msg::Guide(LessonMsg::Calm(true)));
     player.model.begin_lesson(lesson.clone(), None);
     (0..lesson.lesson.steps.len()).for_each(|place| player.step(&lesson, place));
-    // The choice of lanes outlasts a step, so it comes last.
+    // Switching to the lane view persists across steps, so do it last.
     (0..lesson.lesson.steps.len()).for_each(|place| player.lanes(&lesson, place));
     player.marks
 }
 
 struct Player {
     model: Model,
-    /// The numbers of the texts that were seen.
+    /// Indices of the strings displayed so far.
     marks: BTreeSet<usize>,
-    /// The kinds of event that were looked at in this step.
+    /// The kinds of event already viewed in the current lesson step.
     visited: BTreeSet<String>,
 }
 
@@ -100,7 +103,7 @@ impl Player {
         }
     }
 
-    /// Enters a step anew, does something, and looks at what comes of it.
+    /// Restarts a lesson step, applies `messages`, and records the strings that are displayed.
     fn attempt(&mut self, place: usize, messages: Vec<Msg>) {
         self.send(Msg::Guide(LessonMsg::Step(place)));
         messages.into_iter().for_each(|message| self.send(message));
@@ -134,7 +137,8 @@ impl Player {
         self.search(place, moment, &lesson.staging[place]);
     }
 
-    /// Looks at the lanes that a learner can choose in place of a step's instrument.
+    /// Records the strings of the space-time diagram, if the step offers it as an alternative to a
+    /// specialised view.
     fn lanes(&mut self, lesson: &StagedLesson, place: usize) {
         self.send(Msg::Guide(LessonMsg::Step(place)));
         if self.model.offered_instruments().is_empty() {
@@ -148,7 +152,8 @@ impl Player {
         self.look();
     }
 
-    /// Reads the step's controls, and returns their other positions.
+    /// Records the strings of the step's controls, and returns messages that set the controls to other
+    /// values.
     fn controls(&mut self, moment: &Moment) -> Vec<Msg> {
         let names = moment.controls.iter().map(String::as_str).chain(moment.flips.iter().map(|it| it.0));
         let (held, mut changes) = (moment.run.all_settings().assume, Vec::new());
@@ -157,7 +162,7 @@ impl Player {
             if let Some(fault) = lightcone_faults::find(name) {
                 self.read(&[titles::fault(fault), titles::fault_effect(fault)].concat());
                 changes.push(Msg::Assume(name.to_owned(), held.get(name) != Some(&true)));
-                // A broken assumption in `controls` shows its dials.
+                // An assumption listed in `controls` shows its dials when it is turned off.
                 let shown = fault.dials.iter().filter(|_| moment.controls.iter().any(|it| it == name));
                 dials.extend(shown.map(|dial| (fault.id, dial)));
             }
@@ -176,7 +181,8 @@ impl Player {
         changes
     }
 
-    /// A loss of each kind of message in the picture, where a tap loses one.
+    /// Returns one action to drop each type of message in the picture, if the step lets the learner drop
+    /// messages.
     fn losses(&self) -> Vec<Msg> {
         let (model, trace, mut words) = (&self.model, self.model.trace(), BTreeSet::new());
         let stage = PictureCache::default().stage(model, &model.lesson_view(SCREENS[0].0, false), 0.0);
@@ -186,7 +192,8 @@ impl Player {
         first.take(MAX_LOST).map(|it| Msg::Network(NetworkMsg::Toggle(trace.message_ref(it, 0)))).collect()
     }
 
-    /// Reads the claims of a search or a board, and follows the counterexample that a search task asks for.
+    /// Records the claim texts of a search or comparison table, and steps through the counterexample if the
+    /// task asks for one.
     fn search(&mut self, place: usize, moment: &Moment, staging: &Staging) {
         let scene = moment.run.scene;
         if staging.has_search || staging.searches.is_some() || moment.board.is_some() {
@@ -207,7 +214,8 @@ impl Player {
         }
     }
 
-    /// Steps back to the first event of each kind that this step has not shown yet.
+    /// Rewinds to the first event of each kind not yet viewed in this step, and records the displayed
+    /// strings.
     fn rewind(&mut self) {
         let (trace, mut turns) = (self.model.trace(), BTreeSet::from([0]));
         if self.model.guide().figure().is_some() {
@@ -227,7 +235,7 @@ impl Player {
         }
     }
 
-    /// Reads all that is on screen or spoken.
+    /// Records every string that is currently displayed or announced to screen readers.
     fn look(&mut self) {
         let model = &self.model;
         let mut texts =
@@ -248,7 +256,7 @@ impl Player {
         if model.guide().figure().is_none() {
             texts.push(svg::write(&model.world(&model.world_view(size)).draw(), Theme::Page));
             let stage = PictureCache::default().stage(model, &model.lesson_view(size, false), 0.0);
-            // The table for screen readers has the events that the picture hides, too.
+            // The table for screen readers also lists events that the picture hides.
             let (trace, mut seen) = (model.trace(), BTreeSet::new());
             for event in
                 trace.events().filter(|it| seen.insert((trace.kind(*it).name(), trace.label_word(*it))))
@@ -287,7 +295,7 @@ impl Player {
     }
 }
 
-/// The marks in the texts of a view-model, which `Debug` writes as escapes.
+/// Extracts the tag characters from a view model's `Debug` output, where they appear as Unicode escapes.
 fn marks_of(view: &dyn Debug) -> String {
     let code = |rest: &str| char::from_u32(u32::from_str_radix(rest.split('}').next()?, 16).ok()?);
     format!("{view:?}").split("\\u{").skip(1).filter_map(code).collect()
