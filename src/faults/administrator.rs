@@ -39,7 +39,7 @@ use lightcone_words::{say, translated};
 
 use crate::dials::{each, nanos, share};
 
-/// The line of the catalogue.
+/// The catalogue entry for the `administrator` fault.
 pub(crate) const ENTRY: FaultEntry = FaultEntry {
     id: "administrator",
     assumption: say!("fault.administrator"),
@@ -140,10 +140,10 @@ const DIALS: [Dial; 12] = [
     ),
 ];
 
-/// The version that is rolled out.
+/// The software version that the agencies upgrade to.
 const NEW_VERSION: u16 = 2;
 
-/// The dials as they stand.
+/// The current settings of the `administrator` fault, converted from its dial values.
 #[derive(Clone, Copy, Debug, Default)]
 struct Dials {
     yours: usize,
@@ -187,15 +187,16 @@ struct Administrator {
     dials: Dials,
     agencies: Arc<Agencies>,
     since: TrueTime,
-    /// How many messages a second each agency takes from each other.
+    /// Each agency's rate limit, in messages per second from any one other agency.
     rates: Vec<u32>,
-    /// Of each pair of agencies, row by row, what the one still takes from the other.
+    /// One token bucket per pair of agencies, indexed by `receiver * agency count + sender`.
     buckets: Vec<TokenBucket>,
-    /// Which borders are closed.
+    /// Whether each agency's border is closed for maintenance.
     closed: Vec<bool>,
 }
 
-/// What a wake-up is about: a border closes, opens, or a version takes hold; behind it the agency.
+/// The kinds of scheduled wake-up: close a border, open it, or install an upgrade. A wake-up token is
+/// `agency * KINDS + kind`.
 const CLOSE: u32 = 0;
 const OPEN: u32 = 1;
 const ROLLOUT: u32 = 2;
@@ -230,7 +231,7 @@ impl Fault for Administrator {
     }
 
     fn remembers(&self, now: TrueTime) -> Vec<i64> {
-        // Row by row: what an agency takes from each.
+        // All buckets in a row use the receiving agency's rate.
         let agencies = self.rates.len().max(1);
         let rates = self.rates.iter().flat_map(|&rate| std::iter::repeat_n(rate, agencies));
         let levels = self.buckets.iter().zip(rates).map(|(bucket, rate)| bucket.level(now.0, rate) as i64);
@@ -278,7 +279,8 @@ impl Fault for Administrator {
             return None;
         }
         let is_yours = |node: NodeId| self.agencies.owner(node).is_none_or(|owner| owner == self.dials.yours);
-        // Where there is no such agency, you are nobody's and reach nothing; the sentence says what to turn.
+        // If the user's agency does not exist, every owned node is foreign. The error names the dial to
+        // change.
         let foreign = match act {
             Act::Assume { .. }
             | Act::Turn { .. }
@@ -328,15 +330,15 @@ impl Administrator {
         self.agencies.nodes(agency).collect()
     }
 
-    /// Sets each agency's rate.
+    /// Recomputes each agency's rate limit from the dials.
     fn limit(&mut self) {
         let share = u64::from(self.dials.stricter.millionths());
-        // At most what it was before, so that it fits.
+        // The rate never increases, so the cast cannot overflow.
         let next = |&rate: &u32| Some((u64::from(rate) * share / 1_000_000) as u32);
         self.rates = std::iter::successors(Some(self.dials.rate), next).take(self.agencies.len()).collect();
     }
 
-    /// Asks for each agency's next window and for its rollout.
+    /// Schedules each agency's next maintenance window and its upgrade.
     fn plan(&self, world: &World<'_>, acts: &mut WorldActs) {
         let agencies = self.agencies.len() as u64;
         for agency in 0..agencies {
@@ -345,7 +347,7 @@ impl Administrator {
                 && self.dials.closer.is_none_or(|closer| closer == agency)
             {
                 let window = self.dials.window.0;
-                // Spread over the time between two, so that they do not fall together.
+                // Stagger the agencies across the interval, so that their windows do not coincide.
                 let first =
                     if self.dials.closer.is_some() { 0 } else { window / (agencies + 1) * (agency + 1) };
                 let passed = world.now.since(self.since).0;
@@ -370,7 +372,7 @@ impl Administrator {
         (0..self.closed.len()).for_each(|agency| self.open(agency, acts));
     }
 
-    /// Lets each agency go by a time so far ahead of that of the one before it.
+    /// Sets each agency's time source `gap` nanoseconds ahead of the previous agency's.
     fn set_clocks(&self, gap: i64, acts: &mut WorldActs) {
         for agency in 1..self.agencies.len() {
             let ahead = gap.saturating_mul(agency as i64);

@@ -35,7 +35,7 @@ use lightcone_words::say;
 use crate::dials::each;
 use crate::lines::{Discipline, Lines, Rule};
 
-/// The line of the catalogue.
+/// The catalogue entry for the `bandwidth` fault.
 pub(crate) const ENTRY: FaultEntry = FaultEntry {
     id: "bandwidth",
     assumption: say!("fault.bandwidth"),
@@ -96,7 +96,7 @@ impl Fault for Bandwidth {
     }
 
     fn retune(&mut self, values: &[i64], _: &World<'_>, _: &mut WorldActs) {
-        // A frame that is on a line stays on it for as long as it was to; the next one goes by the new rule.
+        // A frame in transmission keeps its finish time. The new settings apply from the next frame.
         self.rule = rule(values);
     }
 

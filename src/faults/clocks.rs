@@ -31,7 +31,7 @@ use lightcone_words::say;
 
 use crate::dials::{each, nanos};
 
-/// The line of the catalogue.
+/// The catalogue entry for the `clocks` fault.
 pub(crate) const ENTRY: FaultEntry = FaultEntry {
     id: "clocks",
     assumption: say!("fault.clocks"),
@@ -96,7 +96,7 @@ enum Method {
     Slew,
 }
 
-/// The dials as they stand.
+/// The current settings of the `clocks` fault, converted from its dial values.
 #[derive(Clone, Copy, Debug)]
 struct Dials {
     offset: Duration,
@@ -112,7 +112,7 @@ impl Dials {
         Self {
             offset: nanos(offset),
             drift_ppb: drift_ppm.unsigned_abs() * 1_000,
-            // So short that it is always, and not so short that a run does nothing else.
+            // Enforce a minimum interval, so that corrections cannot swamp the run.
             sync: if sync == 0 { Duration::ZERO } else { nanos(sync).max(Duration::millis(1)) },
             sync_error: nanos(sync_error),
             method: match method {
@@ -123,12 +123,12 @@ impl Dials {
         }
     }
 
-    /// How far a node's clock is off at first. Turning the dial scales it.
+    /// Returns a node's initial clock offset in nanoseconds, which is proportional to the `offset` dial.
     fn offset_of(&self, node: NodeId, world: &World<'_>) -> i64 {
         scaled(world.draw("offset", node, 0).bits(), self.offset.0)
     }
 
-    /// How much too fast a node's oscillator runs, in parts per billion.
+    /// Returns a node's clock drift in parts per billion. Positive values mean a fast clock.
     fn drift_of(&self, node: NodeId, world: &World<'_>) -> i64 {
         scaled(world.draw("drift", node, 0).bits(), self.drift_ppb)
     }
@@ -137,9 +137,9 @@ impl Dials {
 #[derive(Clone, Debug)]
 struct Clocks {
     dials: Dials,
-    /// The clocks as they went before, and the times that they went by.
+    /// Each node's oscillator and time-source offset from before the fault was enabled.
     found: Vec<(Oscillator, i64)>,
-    /// How often each has been corrected.
+    /// Number of corrections applied to each node's clock.
     syncs: Vec<u64>,
 }
 
@@ -175,7 +175,7 @@ impl Fault for Clocks {
     fn wake(&mut self, token: u32, world: &World<'_>, acts: &mut WorldActs) {
         let node = NodeId(token as u16);
         acts.wake_at(world.now + self.dials.sync, token);
-        // Nobody corrects the clock of a machine on which nothing runs.
+        // Only a running node has its clock corrected.
         if world.status(node) == lightcone_engine::sim::NodeStatus::Up {
             self.correct(node, world, acts);
         }
@@ -185,7 +185,7 @@ impl Fault for Clocks {
         for (node, (found, source)) in world.nodes().zip(&self.found) {
             acts.slew_clock(node, 0, SLEW_PPM_NTP);
             acts.drift_clock(node, found.drift_ppb());
-            // It may go by another time than it did before.
+            // The node's time source may have changed since the fault was enabled.
             let right = found.wall(world.now).0 - source + world.time_source(node);
             step(acts, node, right - world.clock(node).wall(world.now).0);
         }
@@ -193,7 +193,7 @@ impl Fault for Clocks {
 }
 
 impl Clocks {
-    /// Lets each node's first correction come at an instant of its own within the first interval.
+    /// Schedules each node's first clock correction at a random time within the first interval.
     fn start_syncing(&self, world: &World<'_>, acts: &mut WorldActs) {
         if self.dials.sync == Duration::ZERO {
             return;
@@ -218,14 +218,14 @@ impl Clocks {
     }
 }
 
-/// Steps a clock, unless there is nothing to step.
+/// Makes a node's clock jump by `by` nanoseconds, unless that is zero.
 fn step(acts: &mut WorldActs, node: NodeId, by: i64) {
     if by != 0 {
         acts.step_clock(node, by);
     }
 }
 
-/// Uniform bits as a number from `-most` to `most`, which grows with `most`.
+/// Maps uniform random bits to the range `-most..=most`. For fixed bits, the result scales with `most`.
 fn scaled(bits: u64, most: u64) -> i64 {
     let size = ((u128::from(bits >> 1) * (u128::from(most) + 1)) >> 63) as i64;
     if bits & 1 == 0 { size } else { -size }

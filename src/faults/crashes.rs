@@ -29,7 +29,7 @@ use lightcone_words::say;
 use crate::dials::{each, nanos, share};
 use crate::stays::Spread;
 
-/// The line of the catalogue.
+/// The catalogue entry for the `crashes` fault.
 pub(crate) const ENTRY: FaultEntry = FaultEntry {
     id: "crashes",
     assumption: say!("fault.crashes"),
@@ -43,7 +43,8 @@ pub(crate) const ENTRY: FaultEntry = FaultEntry {
 const MILLISECOND: i64 = 1_000_000;
 const HOUR: i64 = 3_600_000 * MILLISECOND;
 
-/// A torn turn breaks off after fewer commands than this. Turns rarely give more.
+/// Exclusive upper bound on the commands that a handler executes before a crash interrupts it. Handlers
+/// rarely issue more.
 const COMMANDS: u64 = 4;
 
 const DIALS: [Dial; 5] = [
@@ -66,7 +67,7 @@ const DIALS: [Dial; 5] = [
     Dial::share("nodes", say!("dial.crashes.nodes"), say!("dial.crashes.nodes.effect"), 1_000_000),
 ];
 
-/// The dials as they stand.
+/// The current settings of the `crashes` fault, converted from its dial values.
 #[derive(Clone, Copy, Debug)]
 struct Dials {
     every: Duration,
@@ -88,7 +89,7 @@ impl Dials {
         }
     }
 
-    /// Whether what was asked for under these dials comes when it should under the others.
+    /// Returns whether `other` has the same crash timing, so that scheduled wake-ups remain valid.
     fn has_times_of(&self, other: &Self) -> bool {
         (self.every, self.down, self.nodes) == (other.every, other.down, other.nodes)
     }
@@ -100,24 +101,24 @@ struct Crashes {
     nodes: Vec<Crashed>,
 }
 
-/// What was done to a node.
+/// The crash state of one node.
 #[derive(Clone, Copy, Debug, Default)]
 struct Crashed {
-    /// How many stays, up and down, have been drawn.
+    /// Number of uptimes and downtimes sampled so far.
     stays: u64,
     phase: Phase,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 enum Phase {
-    /// Nothing was done to it that still lasts.
+    /// The node is not currently affected by this fault.
     #[default]
     Well,
-    /// It was crashed.
+    /// The node has crashed and will restart.
     Struck,
-    /// It is to crash in its next turn, or has.
+    /// The node will crash partway through its next turn, or has already done so.
     Doomed,
-    /// It was crashed and stays down.
+    /// The node has crashed permanently.
     Gone,
 }
 
@@ -143,16 +144,16 @@ impl Fault for Crashes {
         let node = NodeId(token as u16);
         let (phase, is_down) = (self.nodes[node.index()].phase, world.status(node) == NodeStatus::Down);
         self.nodes[node.index()].phase = match phase {
-            // Down already, by another's doing, who will see to its restart.
+            // Something else crashed the node, and is responsible for restarting it.
             Phase::Well if is_down => Phase::Well,
             Phase::Well => self.strike(node, world, acts),
             Phase::Struck | Phase::Doomed if is_down => {
                 acts.act(Act::Restart(node));
                 Phase::Well
             }
-            // Somebody else has restarted it.
+            // Something else has already restarted the node.
             Phase::Struck => Phase::Well,
-            // No turn has come, or it came and somebody else has restarted the node since.
+            // Either the node has not had a turn yet, or it crashed and something else restarted it.
             Phase::Doomed => self.strike(node, world, acts),
             Phase::Gone => Phase::Gone,
         };
@@ -183,7 +184,7 @@ impl Crashes {
         }
     }
 
-    /// Asks for the instant at which a node's state changes next, if it does.
+    /// Schedules the node's next crash or restart, if it has one.
     fn stay(&mut self, node: NodeId, world: &World<'_>, acts: &mut WorldActs) {
         let Crashed { stays, phase } = &mut self.nodes[node.index()];
         let mut draw = world.draw("stay", node, *stays);

@@ -1,30 +1,31 @@
-//! Dial values as the types that the faults reckon with.
+//! Converts raw dial values into the types that faults use.
 //!
-//! Values have been checked against their dials before a fault sees them, so that these never fail on what a
-//! person chose. Must not know any fault.
+//! Values are validated before they reach a fault, so these conversions never fail on user input. Must not
+//! depend on any fault.
 
 use lightcone_engine::base::{Duration, NodeId, Ratio};
 
-/// The values, one a dial. A caller written against an earlier release gives none for the later dials, whose default is 0.
+/// Returns one value per dial, padded with zeros. Callers written for an earlier release omit the newer
+/// dials, whose default is 0.
 ///
 /// # Panics
-/// When there are more than the fault has dials, which the catalogue makes impossible.
+/// Panics if there are more than `N` values, which cannot happen with the catalogue's dials.
 pub(crate) fn each<const N: usize>(values: &[i64]) -> [i64; N] {
     assert!(values.len() <= N, "{} values for a fault of {N} dials", values.len());
     std::array::from_fn(|place| values.get(place).copied().unwrap_or(0))
 }
 
-/// The value of a dial that counts nodes from 1, with 0 for none.
+/// Converts a one-based node number to an id. Returns `None` for 0.
 pub(crate) fn node(value: i64) -> Option<NodeId> {
     u16::try_from(value - 1).ok().map(NodeId)
 }
 
-/// The value of a dial that counts millionths.
+/// Converts a dial value in millionths to a ratio.
 pub(crate) fn share(value: i64) -> Ratio {
     Ratio::per_million(u32::try_from(value).unwrap_or(0))
 }
 
-/// The value of a dial that counts nanoseconds.
+/// Converts a dial value in nanoseconds to a duration.
 pub(crate) fn nanos(value: i64) -> Duration {
     Duration(value.unsigned_abs())
 }

@@ -39,7 +39,7 @@ use lightcone_words::say;
 use crate::dials::{each, nanos, node, share};
 use crate::lines::{Discipline, Lines, Rule};
 
-/// The line of the catalogue.
+/// The catalogue entry for the `homogeneous` fault.
 pub(crate) const ENTRY: FaultEntry = FaultEntry {
     id: "homogeneous",
     assumption: say!("fault.homogeneous"),
@@ -139,7 +139,7 @@ const DIALS: [Dial; 13] = [
     ),
 ];
 
-/// One kind of line.
+/// The bit rate, extra delay and MTU of one type of link.
 #[derive(Clone, Copy, Debug, Default)]
 struct Kind {
     capacity: u64,
@@ -147,7 +147,7 @@ struct Kind {
     mtu: usize,
 }
 
-/// The dials as they stand.
+/// The current settings of the `homogeneous` fault, converted from its dial values.
 #[derive(Clone, Copy, Debug, Default)]
 struct Dials {
     narrow_share: Ratio,
@@ -207,7 +207,7 @@ impl Dials {
 struct Homogeneous {
     dials: Dials,
     lines: Lines,
-    /// What each node is.
+    /// Each node's role, such as satellite, indexed by node id.
     roles: Vec<Role>,
     /// Whether each node's processor is slow.
     slow: Vec<bool>,
@@ -259,7 +259,7 @@ impl Fault for Homogeneous {
     }
 
     fn service(&self, work: &Work) -> Duration {
-        // What is sent was reckoned with the input that it answers.
+        // The cost of sending is included in that of the input which triggered it.
         match (work.kind, self.slow.get(work.node.index())) {
             (lightcone_engine::sim::WorkKind::Send, _) => Duration::ZERO,
             (_, Some(true)) => self.dials.slow_work,
@@ -277,7 +277,8 @@ impl Fault for Homogeneous {
 }
 
 impl Homogeneous {
-    /// Gives each node its processor and its codec. Turning a share up adds nodes and takes none away.
+    /// Assigns each node a processor speed and a codec. Raising a fraction only adds to the set of affected
+    /// nodes.
     fn equip(&mut self, world: &World<'_>, acts: &mut WorldActs) {
         let dials = &self.dials;
         let is_slow = |node| {
@@ -300,7 +301,8 @@ impl Homogeneous {
         self.roles.get(node.index()).copied()
     }
 
-    /// What kind of line a link is one direction of.
+    /// Returns the properties of `link`. It is narrowband if it joins a satellite to the ground or was chosen
+    /// at random.
     fn kind(&self, link: &Link, is_drawn: bool) -> Kind {
         let is_up = |node| self.role(node) == Some(Role::Satellite);
         let is_narrow = is_up(link.from) != is_up(link.to) || is_drawn;

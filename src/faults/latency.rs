@@ -41,7 +41,7 @@ use lightcone_words::say;
 use crate::dials::{each, nanos, share};
 use load::{Backlog, Load};
 
-/// The line of the catalogue.
+/// The catalogue entry for the `latency` fault.
 pub(crate) const ENTRY: FaultEntry = FaultEntry {
     id: "latency",
     assumption: say!("fault.latency"),
@@ -56,7 +56,7 @@ const MICROSECOND: i64 = 1_000;
 const MILLISECOND: i64 = 1_000 * MICROSECOND;
 const MINUTE: i64 = 60_000 * MILLISECOND;
 
-/// The longest that a single draw holds a packet up, so that none outlives every scene.
+/// Upper limit on a single random delay, so that no packet outlasts every scene.
 const MAX_DRAW: Duration = Duration::secs(3_600);
 
 const DIALS: [Dial; 9] = [
@@ -120,7 +120,7 @@ const DIALS: [Dial; 9] = [
     ),
 ];
 
-/// How jitter is spread.
+/// The probability distribution of jitter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Shape {
     Uniform,
@@ -138,7 +138,7 @@ struct Latency {
     tail_least: Duration,
     tail_shape_thousandths: u32,
     load: Option<Load>,
-    /// What is known of each link's queue, by id.
+    /// Cached state of each link's background-traffic queue, indexed by link id.
     backlogs: Vec<Option<Backlog>>,
 }
 
@@ -162,7 +162,7 @@ impl Latency {
         }
     }
 
-    /// How long light takes along a link, less what a hop takes anyway.
+    /// Returns the scaled propagation delay of a link, minus the microsecond that every hop already takes.
     fn way(&self, link: Duration) -> Duration {
         let scaled = u128::from(link.0) * u128::from(self.distance_thousandths) / 1_000;
         Duration(u64::try_from(scaled).unwrap_or(u64::MAX).saturating_sub(Duration::MICROSECOND.0))
@@ -189,7 +189,8 @@ impl Fault for Latency {
             return;
         }
         let mut draw = hop.draw("way");
-        // Whether it is in the tail is drawn first and always, so that neither dial moves the other's draws.
+        // Always sample the tail decision first, so that the tail and jitter dials do not shift each other's
+        // random numbers.
         let is_in_tail = draw.happens(self.tail);
         if self.jitter > Duration::ZERO {
             effects.delay("jitter", jitter(&mut draw, self.shape, self.jitter));
@@ -201,7 +202,7 @@ impl Fault for Latency {
     }
 }
 
-/// A delay that differs from packet to packet, by `spread` or by about as much.
+/// Samples one packet's jitter. `spread` is the maximum delay, or the mean for the exponential distribution.
 fn jitter(draw: &mut Draw, shape: Shape, spread: Duration) -> Duration {
     match shape {
         Shape::Uniform => Duration(draw.between(0, spread.0)),
@@ -210,9 +211,10 @@ fn jitter(draw: &mut Draw, shape: Shape, spread: Duration) -> Duration {
     }
 }
 
-/// A normal delay around half of `spread`, with a sixth of it as its deviation, cut off at both ends.
+/// Samples a normal delay with mean `spread / 2` and standard deviation `spread / 6`, truncated to
+/// `0..=spread`.
 ///
-/// By Box and Muller (1958) with the functions of `libm`; what falls outside, 0.27 %, is drawn again.
+/// Uses the Box–Muller transform (1958) with `libm`. The 0.27 % of samples outside the range are resampled.
 fn normal(draw: &mut Draw, spread: Duration) -> Duration {
     loop {
         let radius = (-2.0 * libm::log(draw.unit())).sqrt();

@@ -31,7 +31,7 @@ use lightcone_words::say;
 
 use crate::dials::{each, share};
 
-/// The line of the catalogue.
+/// The catalogue entry for the `liars` fault.
 pub(crate) const ENTRY: FaultEntry = FaultEntry {
     id: "liars",
     assumption: say!("fault.liars"),
@@ -57,7 +57,7 @@ const DIALS: [Dial; 3] = [
     ),
 ];
 
-/// The dials as they stand.
+/// The current settings of the `liars` fault, converted from its dial values.
 #[derive(Clone, Copy, Debug)]
 struct Dials {
     liars: usize,
@@ -75,7 +75,7 @@ impl Dials {
 #[derive(Clone, Debug)]
 struct Liars {
     dials: Dials,
-    /// Who lies, ascending.
+    /// Ids of the lying nodes, in ascending order.
     liars: Vec<NodeId>,
 }
 
@@ -94,7 +94,7 @@ impl Fault for Liars {
     }
 
     fn hop(&mut self, hop: &Hop<'_>, effects: &mut Effects) {
-        // A lie is told where the message is written, and then goes its way like a true word.
+        // A message is falsified only at its sender, and is then forwarded like any other.
         let is_told =
             hop.hop == 0 && hop.link.from == hop.from && self.liars.binary_search(&hop.from).is_ok();
         if !is_told || !hop.draw("lies").happens(self.dials.lies) {
@@ -107,7 +107,7 @@ impl Fault for Liars {
     }
 }
 
-/// So many nodes, drawn: with one more, those that there are stay liars.
+/// Picks `liars` nodes at random. Raising the count keeps the nodes that were already picked.
 fn chosen(liars: usize, world: &World<'_>) -> Vec<NodeId> {
     let mut ranked: Vec<(u64, NodeId)> =
         world.nodes().map(|node| (world.draw("liar", node, 0).bits(), node)).collect();

@@ -1,12 +1,14 @@
-//! The catalogue of faults: the eight fallacies of distributed computing, and wrong clocks, pauses, crashes and liars.
+//! The faults that a simulation can inject: one for each of the eight fallacies of distributed computing,
+//! plus inaccurate clocks, pauses, crashes and lying nodes.
 //!
-//! Each fault implements [`Fault`](lightcone_engine::sim::Fault) and is active while its assumption is broken. [`presets`]
-//! sets the faults as they were in real incidents.
+//! Each fault implements [`Fault`](lightcone_engine::sim::Fault) and belongs to an assumption; turning an
+//! assumption off injects its fault. [`presets`] has fault settings modelled on real incidents.
 //!
-//! A new fault is a file, a `mod` line and an entry in [`ALL`]; the page shows the file's opening comment. Faults do not import
-//! one another. They share the helpers `dials`, `lines` and `stays`.
+//! To add a fault, add a file, a `mod` line and an entry in [`ALL`]. The page shows the file's opening
+//! comment to learners. Faults do not import one another, but share the helper modules `dials`, `lines` and
+//! `stays`.
 
-// The tests of this package are native. Those for WebAssembly are in `tests/web`.
+// This package's tests run only natively. The WebAssembly tests are in `tests/web`.
 #![cfg(not(all(any(test, doctest), target_arch = "wasm32")))]
 
 mod administrator;
@@ -28,13 +30,13 @@ mod transport_cost;
 
 use lightcone_engine::sim::FaultEntry;
 
-/// The texts of this package, for `say!`.
+/// This package's translatable strings, used by `say!`.
 #[doc(hidden)]
 pub const WORDS: lightcone_words::Catalogue = lightcone_words::catalogue!(include_str!("words.txt"));
 use lightcone_words::english as plain_text;
 
-/// All faults that work, in the order of the list of fallacies, the hazards after them. Packets pass them stage
-/// by stage, and within a stage in this order.
+/// All faults: the eight fallacies in their usual order, followed by the node faults. Faults are applied to a
+/// packet by processing stage, and in this order within a stage.
 pub static ALL: &[FaultEntry] = &[
     reliable::ENTRY,
     latency::ENTRY,
@@ -50,7 +52,7 @@ pub static ALL: &[FaultEntry] = &[
     liars::ENTRY,
 ];
 
-/// The fault of this id.
+/// Returns the fault with the given id, if there is one.
 pub fn find(id: &str) -> Option<&'static FaultEntry> {
     ALL.iter().find(|entry| entry.id == id)
 }

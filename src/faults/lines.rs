@@ -1,54 +1,54 @@
-//! Lines that take one frame after the other, and the frames that wait at their near ends.
+//! Transmission queues for links that send one frame at a time.
 //!
-//! A frame takes up its line for as long as its bits need at the line's capacity. What comes meanwhile waits, if
-//! there is room, and is turned away if not. A line that is idle costs nothing: nobody is woken for it. Must not
-//! know how fast which line is, or why.
+//! A frame occupies its link for its size divided by the link's capacity. Frames that arrive meanwhile are
+//! queued, or dropped if the queue is full. An idle link schedules no wake-ups. Must not depend on how link
+//! capacities are chosen.
 
 use std::collections::VecDeque;
 
 use lightcone_engine::base::{Duration, LinkId, TrueTime};
 use lightcone_engine::sim::{Class, Effects, FateUnit, Gauge, Hop, MessageRef, Release, World, WorldActs};
 
-/// The longest that a frame takes up a line, far beyond every scene.
+/// Upper limit on a frame's transmission time in nanoseconds, far longer than any scene.
 const MAX_FRAME: u128 = Duration::secs(86_400).0 as u128;
 
-/// The word under which a frame's fate says how many bytes wait, itself included.
+/// Trace label for the queue's size in bytes when a frame arrives, including that frame if it is accepted.
 const WAITING: &str = "queue";
 
-/// The word under which it says how many were left when it went.
+/// Trace label for the bytes that remain queued when a frame leaves the queue.
 const LEFT: &str = "left in queue";
 
-/// Which frame of those that wait goes next.
+/// The order in which queued frames are sent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Discipline {
-    /// The one that has waited longest. All share the room, and a frame for which there is none is lost: tail drop.
+    /// Oldest frame first. All classes share one buffer, and a frame that does not fit is dropped (tail
+    /// drop).
     Fifo,
-    /// One that matters most; of those, the one that has waited longest. Each class has room of its own, as in a
-    /// switch with a queue for each: a flood of one cannot take the others' room. A frame that is on the line is
-    /// not interrupted.
+    /// Highest traffic class first, and oldest first within a class. Each class has its own buffer, so a
+    /// flood in one cannot crowd out the others. A transmission in progress is never interrupted.
     Priority,
 }
 
-/// How one line is, as far as a frame that meets it has to know.
+/// The capacity and queue settings of a link.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Rule {
-    /// Bits a second.
+    /// The link's capacity in bits per second.
     pub(crate) capacity: u64,
-    /// How many bytes may wait.
+    /// Maximum size of the queue in bytes.
     pub(crate) room: u64,
-    /// Which goes next.
+    /// The order in which queued frames are sent.
     pub(crate) discipline: Discipline,
 }
 
 impl Rule {
-    /// How long a frame of so many bytes takes up the line.
+    /// Returns the time needed to transmit a frame of size `bytes`.
     pub(crate) fn transmission(&self, bytes: u64) -> Duration {
         let nanos = (u128::from(bytes) * 8 * 1_000_000_000).div_ceil(u128::from(self.capacity.max(1)));
         Duration(nanos.min(MAX_FRAME) as u64)
     }
 }
 
-/// The lines of a network, by the ids of their links.
+/// The transmission queues of all links, indexed by link id.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Lines {
     lines: Vec<Line>,
@@ -56,11 +56,11 @@ pub(crate) struct Lines {
 
 #[derive(Clone, Debug, Default)]
 struct Line {
-    /// When the frame that is on it has left.
+    /// The time at which the current transmission finishes.
     free_at: TrueTime,
-    /// Those that wait, in the order in which they came.
+    /// The queued frames, in order of arrival.
     waiting: VecDeque<Waiting>,
-    /// How many bytes wait, by class.
+    /// Number of queued bytes in each traffic class.
     bytes: [u64; Class::COUNT],
 }
 
@@ -72,7 +72,7 @@ struct Waiting {
 }
 
 impl Lines {
-    /// A frame meets its line: it goes at once, waits, or is turned away. Says whether it goes sooner or later.
+    /// Transmits, queues or drops a frame that arrives at its link. Returns false if the frame is dropped.
     pub(crate) fn meet(&mut self, hop: &Hop<'_>, rule: Rule, effects: &mut Effects) -> bool {
         let place = hop.id.index();
         if place >= self.lines.len() {
@@ -105,11 +105,11 @@ impl Lines {
         true
     }
 
-    /// A frame has left this line, and the next one goes.
+    /// Starts transmitting the next queued frame once `link` has become free.
     pub(crate) fn wake(&mut self, link: LinkId, rule: Rule, world: &World<'_>, acts: &mut WorldActs) {
         let Some(line) = self.lines.get_mut(link.index()) else { return };
         while let Some(next) = line.next(rule.discipline) {
-            // A hand may have taken it away.
+            // The user may have removed the frame while it was queued.
             if !world.is_held(next.name) {
                 continue;
             }
@@ -125,7 +125,8 @@ impl Lines {
         }
     }
 
-    /// For how long each line is still taken and what waits at it, for [`lightcone_engine::sim::Fault::remembers`].
+    /// Encodes each busy link's remaining transmission time and queue, for
+    /// [`lightcone_engine::sim::Fault::remembers`].
     pub(crate) fn remembers(&self, now: TrueTime) -> Vec<i64> {
         let is_taken = |line: &Line| line.free_at > now || !line.waiting.is_empty();
         let row = |(place, line): (usize, &Line)| {
@@ -136,7 +137,7 @@ impl Lines {
         self.lines.iter().enumerate().filter(|(_, line)| is_taken(line)).flat_map(row).collect()
     }
 
-    /// How many bytes wait at each line where any do.
+    /// Returns the size in bytes of each non-empty queue.
     pub(crate) fn gauges(&self, world: &World<'_>) -> Vec<Gauge> {
         let gauge = |(place, line): (usize, &Line)| Gauge {
             link: Some(LinkId(place as u32)),
@@ -150,12 +151,12 @@ impl Lines {
 }
 
 impl Line {
-    /// How many bytes wait.
+    /// Returns the total number of queued bytes.
     fn bytes(&self) -> u64 {
         self.bytes.iter().sum()
     }
 
-    /// Takes the frame that goes next.
+    /// Removes and returns the next frame to transmit.
     fn next(&mut self, discipline: Discipline) -> Option<Waiting> {
         let first = match discipline {
             Discipline::Fifo => 0,

@@ -35,7 +35,7 @@ use lightcone_words::say;
 use crate::dials::{each, nanos, share};
 use crate::stays::Spread;
 
-/// The line of the catalogue.
+/// The catalogue entry for the `pauses` fault.
 pub(crate) const ENTRY: FaultEntry = FaultEntry {
     id: "pauses",
     assumption: say!("fault.pauses"),
@@ -74,7 +74,7 @@ const DIALS: [Dial; 4] = [
     Dial::share("nodes", say!("dial.pauses.nodes"), say!("dial.pauses.nodes.effect"), 1_000_000),
 ];
 
-/// The dials as they stand.
+/// The current settings of the `pauses` fault, converted from its dial values.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Dials {
     every: Duration,
@@ -101,12 +101,12 @@ struct Pauses {
     nodes: Vec<Paused>,
 }
 
-/// What was done to a node.
+/// The pause state of one node.
 #[derive(Clone, Copy, Debug, Default)]
 struct Paused {
-    /// How many stays, running and paused, have been drawn.
+    /// Number of running and paused intervals sampled so far.
     stays: u64,
-    /// Whether the pause that may last is this fault's.
+    /// Whether this fault has paused the node and not yet resumed it.
     is_paused: bool,
 }
 
@@ -147,8 +147,8 @@ impl Fault for Pauses {
 }
 
 impl Pauses {
-    /// Asks for the instant at which a node's state changes next, if it does. A node that is paused goes on in
-    /// any case.
+    /// Schedules the node's next pause or resumption. A paused node always resumes, even if it is no longer
+    /// selected for pauses.
     fn stay(&mut self, node: NodeId, world: &World<'_>, acts: &mut WorldActs) {
         let Paused { stays, is_paused } = &mut self.nodes[node.index()];
         let mut draw = world.draw("stay", node, *stays);

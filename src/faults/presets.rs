@@ -1,7 +1,7 @@
-//! Presets: settings of the faults that have happened somewhere, by the name under which people tell of them.
+//! Named fault settings that are modelled on real incidents.
 //!
-//! A preset breaks some assumptions and turns some dials. It is nothing but these settings, and has no mechanism of
-//! its own. Must not know any scene.
+//! A preset only turns assumptions off and sets dials; it has no behaviour of its own. Must not depend on any
+//! scene.
 
 mod all;
 
@@ -11,7 +11,7 @@ use lightcone_engine::base::map_of;
 use lightcone_engine::sim::Settings;
 
 impl Preset {
-    /// The settings that it stands for. What it does not name stays as it was.
+    /// Returns the preset's assumptions and dial values. Applying them leaves all other settings unchanged.
     pub fn settings(&self) -> Settings {
         Settings {
             assume: map_of(self.breaks.iter().map(|id| ((*id).to_owned(), false))),
@@ -20,7 +20,7 @@ impl Preset {
     }
 }
 
-/// The preset of this id.
+/// Returns the preset with the given id, if there is one.
 pub fn find(id: &str) -> Option<&'static Preset> {
     ALL.iter().find(|preset| preset.id == id)
 }

@@ -43,7 +43,7 @@ use crate::dials::{each, nanos, share};
 use bursts::Bursts;
 use flapping::Flapping;
 
-/// The line of the catalogue.
+/// The catalogue entry for the `reliable` fault.
 pub(crate) const ENTRY: FaultEntry = FaultEntry {
     id: "reliable",
     assumption: say!("fault.reliable"),
@@ -120,7 +120,7 @@ const DIALS: [Dial; 14] = [
     Dial::share("links", say!("dial.reliable.links"), say!("dial.reliable.links.effect"), 1_000_000),
 ];
 
-/// The dials as they stand.
+/// The current settings of the `reliable` fault, converted from its dial values.
 #[derive(Clone, Copy, Debug)]
 struct Rates {
     loss: Ratio,
@@ -183,7 +183,7 @@ impl Fault for Reliable {
     fn retune(&mut self, values: &[i64], world: &World<'_>, acts: &mut WorldActs) {
         let next = Self::new(values);
         self.rates = next.rates;
-        // Turning another dial must not start the flapping anew.
+        // Changing an unrelated dial must not restart the flapping.
         if !next.flapping.is_set_like(&self.flapping) {
             self.flapping.end(acts);
             self.flapping = next.flapping;
@@ -197,13 +197,14 @@ impl Fault for Reliable {
 
     fn hop(&mut self, hop: &Hop<'_>, effects: &mut Effects) {
         let rates = &self.rates;
-        // Directed links: a card may lose what it receives and send all.
+        // Choose each direction separately: a faulty network card may lose incoming packets but no outgoing
+        // ones.
         if rates.links != Ratio::ONE && !hop.draw_link("bad", 0).happens(rates.links) {
             return;
         }
         let mut draw = hop.draw("packet");
-        // All are drawn, used or not and always in this order, so that turning one dial leaves the others'
-        // draws alone. What only a hit needs comes from the stream behind them.
+        // Always sample all five values in this order, so that changing one dial does not shift the others'
+        // random numbers. The details of an error are sampled separately, only when it occurs.
         let [loss, burst, duplicate, reorder, corrupt] = std::array::from_fn(|_| draw.bits());
         if rates.loss.covers(loss) {
             return effects.lose("loss");
@@ -236,7 +237,8 @@ impl Fault for Reliable {
     }
 }
 
-/// A uniform lag of at least a microsecond, below which no scene shows that two packets are two.
+/// Samples a uniform delay of up to `most`. The minimum is one microsecond, because no scene can distinguish
+/// packets that are closer together.
 fn lag(draw: &mut Draw, most: Duration) -> Duration {
     Duration(draw.between(Duration::MICROSECOND.0, most.0.max(Duration::MICROSECOND.0)))
 }

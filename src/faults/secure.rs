@@ -42,7 +42,7 @@ use crate::dials::{each, nanos, node, share};
 use crate::stays::Spread;
 use attacker::{ALTERED, Attacker, INJECT};
 
-/// The line of the catalogue.
+/// The catalogue entry for the `secure` fault.
 pub(crate) const ENTRY: FaultEntry = FaultEntry {
     id: "secure",
     assumption: say!("fault.secure"),
@@ -99,7 +99,7 @@ const DIALS: [Dial; 11] = [
     Dial::share("alter", say!("dial.secure.alter"), say!("dial.secure.alter.effect"), 0),
 ];
 
-/// The dials as they stand.
+/// The current settings of the `secure` fault, converted from its dial values.
 #[derive(Clone, Copy, Debug, Default)]
 struct Dials {
     taps: usize,
@@ -137,9 +137,9 @@ impl Dials {
 #[derive(Clone, Debug, Default)]
 struct Secure {
     dials: Dials,
-    /// The links that are tapped, ascending. Those that come into contact later are not among them.
+    /// Ids of the tapped links, in ascending order. Links that connect later are not tapped.
     taps: Vec<LinkId>,
-    /// How many forgeries have been asked for.
+    /// Number of forgeries scheduled so far.
     forgeries: u64,
 }
 
@@ -177,7 +177,7 @@ impl Fault for Secure {
             Some(node) => hop.link.from == node || hop.link.to == node,
             None => self.taps.binary_search(&hop.id).is_ok(),
         };
-        // What the attacker sends itself, it leaves alone.
+        // The attacker does not attack its own packets.
         if !is_tapped || hop.is_from_agent() || (self.dials.is_urgent_only && hop.class != Class::Urgent) {
             return;
         }
@@ -219,7 +219,7 @@ impl Secure {
         self.taps.order();
     }
 
-    /// Asks for the instant of the next forgery.
+    /// Schedules the next forged message, if forgery is enabled.
     fn plan(&mut self, world: &World<'_>, acts: &mut WorldActs) {
         if self.dials.inject > Duration::ZERO {
             self.forgeries += 1;

@@ -1,40 +1,40 @@
-//! How long things stay as they are: a line well, a process paused, a node down.
+//! Samples random durations, such as a link's uptime, a process's pause or a node's downtime.
 //!
-//! Must not know what stays.
+//! Must not depend on what the durations are used for.
 
 use lightcone_engine::base::{Draw, Duration};
 use lightcone_engine::sim::DialChoice;
 use lightcone_words::say;
 
-/// The shortest stay, so that each is seen and none can flood a run.
+/// Minimum sampled duration, so that every state is visible and changes cannot flood a run.
 const MIN: Duration = Duration::millis(1);
 
-/// The longest stay, far beyond every scene.
+/// Maximum sampled duration, far longer than any scene.
 const MAX: Duration = Duration::secs(86_400);
 
-/// The shape of a heavy tail, in thousandths. With 1.5 the mean exists, and is three times the least value.
+/// The Pareto shape parameter, in thousandths. At 1.5 the mean is finite, and is three times the minimum.
 const SHAPE_THOUSANDTHS: u32 = 1_500;
 
-/// How stays differ around their mean.
+/// The probability distribution of a duration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Spread {
-    /// Not at all.
+    /// Every duration equals the mean.
     Fixed,
-    /// Exponentially: whatever was, what is still to come is drawn anew.
+    /// An exponential distribution: the remaining time does not depend on the time elapsed.
     Exponential,
-    /// By Pareto: most are short, and a few longer than all others together.
+    /// A Pareto distribution: most durations are short, but a few are extremely long.
     HeavyTail,
 }
 
 impl Spread {
-    /// The choices of a dial, in the order of [`Spread::chosen`].
+    /// The dial choices for selecting a distribution, in the order that [`Spread::chosen`] expects.
     pub(crate) const CHOICES: &'static [DialChoice] = &[
         DialChoice { id: "fixed", title: say!("dial.stays.fixed") },
         DialChoice { id: "exponential", title: say!("dial.stays.exponential") },
         DialChoice { id: "heavy-tail", title: say!("dial.stays.heavy-tail") },
     ];
 
-    /// The spread that a dial's value stands for.
+    /// Returns the distribution selected by a dial value.
     pub(crate) const fn chosen(value: i64) -> Self {
         match value {
             0 => Self::Fixed,
@@ -43,7 +43,7 @@ impl Spread {
         }
     }
 
-    /// A stay of this mean.
+    /// Samples a duration with the given mean, clamped to `MIN..=MAX`.
     pub(crate) fn draw(self, draw: &mut Draw, mean: Duration) -> Duration {
         let stay = match self {
             Self::Fixed => mean,
@@ -77,9 +77,9 @@ mod tests {
         let stays = stays(Spread::Exponential);
         let n = stays.len() as f64;
         let mean = stays.iter().sum::<f64>() / n;
-        // The deviation of an exponential is its mean.
+        // An exponential distribution's standard deviation equals its mean.
         assert!((mean - MEAN.0 as f64).abs() < 5.0 * MEAN.0 as f64 / n.sqrt(), "mean {mean}");
-        // Of those that lasted a mean, the share 1/e lasts another.
+        // Of the durations that exceed the mean, a fraction 1/e also exceed twice the mean.
         let lasted = |least: f64| stays.iter().filter(|&&stay| stay > least).count() as f64;
         let (one, two) = (lasted(MEAN.0 as f64), lasted(2.0 * MEAN.0 as f64));
         let (share, expected) = (two / one, libm::exp(-1.0));

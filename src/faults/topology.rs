@@ -49,7 +49,7 @@ use crate::dials::{each, nanos, node, share};
 use roaming::Roaming;
 use sky::Sky;
 
-/// The line of the catalogue.
+/// The catalogue entry for the `topology` fault.
 pub(crate) const ENTRY: FaultEntry = FaultEntry {
     id: "topology",
     assumption: say!("fault.topology"),
@@ -113,7 +113,7 @@ const DIALS: [Dial; 8] = [
     ),
 ];
 
-/// The dials as they stand.
+/// The current settings of the `topology` fault, converted from its dial values.
 #[derive(Clone, Copy, Debug, Default)]
 struct Dials {
     antennas: usize,
@@ -145,21 +145,21 @@ impl Dials {
 #[derive(Clone, Debug, Default)]
 struct Topology {
     dials: Dials,
-    /// Contacts and distances as they were before, and since when they are not.
+    /// The links and distances from before the fault was enabled.
     before: Arc<Map>,
     sky: Sky,
     roaming: Roaming,
-    /// When each node got the address that it has; `None` for the one that it began with.
+    /// When each node last changed its address, or `None` if it still has its original one.
     moved: Vec<Option<TrueTime>>,
-    /// Who has looked up whose address by themselves, and when last.
+    /// Time of the last explicit address lookup, keyed by the requesting node and the target node.
     looked_up: BTreeMap<(NodeId, NodeId), TrueTime>,
 }
 
-/// What a wake-up is about: a rise, a set or the end of a handover.
+/// Wake-up token for a satellite rising or setting, or the end of a handover.
 const SKY: u32 = 0;
-/// Distances are measured.
+/// Wake-up token for recalculating distances.
 const REFRESH: u32 = 1;
-/// A node moves or is back: behind the others, by the node.
+/// Base wake-up token for a node starting or finishing a move. The node's id is added to it.
 const NODE: u32 = 2;
 
 impl Fault for Topology {
@@ -181,14 +181,14 @@ impl Fault for Topology {
         self.sky = Sky::of(world.topology);
         self.measure(world, acts);
         self.sky.darken(world, acts);
-        // Who is up now has been tracked for a while.
+        // Satellites that are already visible need no handover.
         self.look_up_at_the_sky(world, acts, Duration::ZERO);
         self.roaming = Roaming::of(world.topology);
         self.roaming.plan(&self.dials, world, acts);
     }
 
     fn remembers(&self, now: TrueTime) -> Vec<i64> {
-        // Who looked an address up before the node moved has the old one.
+        // These times matter because a lookup from before a move yields a stale address.
         let moved = self.moved.iter().map(|moved| moved.map_or(-1, |at| now.since(at).0 as i64));
         let looked_up = self.looked_up.iter();
         let looked_up = looked_up
@@ -246,7 +246,8 @@ impl Topology {
         }
     }
 
-    /// Measures the links that are in contact as yet, so that it comes before what takes contacts away.
+    /// Updates the delays of connected satellite links, and schedules the next update. Must be called before
+    /// disconnecting links, or it would reconnect them.
     fn measure(&mut self, world: &World<'_>, acts: &mut WorldActs) {
         if self.sky.has_orbits() {
             sky::measure(world, acts);
@@ -254,13 +255,15 @@ impl Topology {
         }
     }
 
-    /// When the sender last looked the receiver's address up, by itself or because its record had grown old.
+    /// Returns when the sender last looked up the receiver's address, either explicitly or because its cache
+    /// expired.
     fn looked_up(&self, hop: &Hop<'_>, moved: TrueTime) -> TrueTime {
         let by_itself = self.looked_up.get(&(hop.from, hop.to)).copied().unwrap_or_default();
         by_itself.max(self.record_since(hop, moved))
     }
 
-    /// Since when the sender has had the record that it keeps for its time to live.
+    /// Returns when the sender's cached address of the receiver was last refreshed by its time to live
+    /// expiring.
     fn record_since(&self, hop: &Hop<'_>, moved: TrueTime) -> TrueTime {
         if self.dials.ttl == Duration::ZERO {
             return hop.at;

@@ -35,7 +35,7 @@ use lightcone_words::say;
 
 use crate::dials::each;
 
-/// The line of the catalogue.
+/// The catalogue entry for the `transport-cost` fault.
 pub(crate) const ENTRY: FaultEntry = FaultEntry {
     id: "transport-cost",
     assumption: say!("fault.transport-cost"),
@@ -48,7 +48,7 @@ pub(crate) const ENTRY: FaultEntry = FaultEntry {
 
 const SECOND: i64 = 1_000_000_000;
 
-/// The longest that one message takes a processor, far beyond every scene.
+/// Upper limit on the processor time for one message in nanoseconds, far longer than any scene.
 const MAX_WORK: u128 = Duration::secs(86_400).0 as u128;
 
 const DIALS: [Dial; 10] = [
@@ -129,11 +129,12 @@ const DIALS: [Dial; 10] = [
     ),
 ];
 
-/// The dials as they stand.
+/// The current settings of the `transport-cost` fault, converted from its dial values.
 #[derive(Clone, Copy, Debug)]
 struct Rates {
     message: u64,
-    /// For 1,000 bytes, by codec: writing and reading.
+    /// Nanoseconds needed to encode and to decode 1,000 bytes in the compact format. `json` has the same
+    /// layout.
     compact: [u64; 2],
     json: [u64; 2],
     slowness_thousandths: u64,
@@ -187,7 +188,7 @@ impl Fault for TransportCost {
     fn hop(&mut self, hop: &Hop<'_>, effects: &mut Effects) {
         let bytes = hop.frame as u64;
         let rates = &self.rates;
-        // The price of a thousand bytes is rounded up frame by frame, as those do who send the bill.
+        // Round the price up for each frame, as a provider would.
         let charge = (bytes * rates.price).div_ceil(1_000) + rates.frame_price;
         let counted = [
             ("carried", bytes, FateUnit::Bytes),
@@ -212,7 +213,7 @@ impl Fault for TransportCost {
         let for_a_thousand = match work.kind {
             WorkKind::Send => write,
             WorkKind::Receive => read,
-            // What a program does besides is not transport.
+            // Handling timers and commands is not a transport cost.
             WorkKind::Timer | WorkKind::Order => return Duration::ZERO,
         };
         let measured = u128::from(rates.message) * 1_000 + u128::from(for_a_thousand) * work.bytes as u128;

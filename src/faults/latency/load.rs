@@ -1,25 +1,29 @@
-//! The queue that others' traffic makes at a link: the busier the link, the longer a packet waits.
+//! Models the queueing delay that background traffic causes on a link.
 //!
-//! Frames of others come at random (Poisson) and each takes up the link for the same time, so that what a packet finds
-//! before it is the unfinished work of an M/D/1 queue. Time falls into blocks. A block's frames follow from its number
-//! alone, and the work at an instant from the frames of its block and of the one before: nothing depends on which
-//! packets ask, and since work falls no faster than time passes, none overtakes another. Must not know packets.
+//! Background frames arrive as a Poisson process and have equal transmission times, so a packet waits for the
+//! unfinished work of an M/D/1 queue. Time is divided into blocks. A block's arrivals depend only on its
+//! index, and the backlog at any time depends only on the current and previous blocks. The delay is therefore
+//! independent of earlier queries. The backlog shrinks no faster than time passes, so packets never overtake
+//! one another.
+//!
+//! Must not depend on packets.
 
 use lightcone_engine::base::{Draw, Duration, TrueTime};
 
-/// How many frame times a block has. By then a queue has been empty, unless the link is next to full.
+/// Length of a time block, in frame transmission times. The queue empties within a block unless the link is
+/// nearly saturated.
 const BLOCK_FRAMES: u64 = 1_024;
 
-/// The traffic of others on every link.
+/// Parameters of the background traffic on every link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Load {
-    /// The mean time between two frames.
+    /// Mean time between frame arrivals, in nanoseconds.
     gap: u64,
-    /// How long a frame takes up the link.
+    /// Transmission time of one frame, in nanoseconds.
     frame: u64,
 }
 
-/// What is known of one link: the work that was left at an instant, and when the next frame comes.
+/// A snapshot of one link's queue: its unfinished work at a given time, and the next frame's arrival time.
 #[derive(Clone, Debug)]
 pub(super) struct Backlog {
     block: u64,
@@ -30,15 +34,16 @@ pub(super) struct Backlog {
 }
 
 impl Load {
-    /// Others take so many millionths of each link's time, in frames of this length; `None` if they take nothing.
+    /// Creates background traffic that uses `share_ppm` millionths of each link, in frames of duration
+    /// `frame`. Returns `None` if either is zero.
     pub(super) fn new(share_ppm: u64, frame: Duration) -> Option<Self> {
         let gap = u128::from(frame.0) * 1_000_000 / u128::from(share_ppm.max(1));
         (share_ppm > 0 && frame > Duration::ZERO)
             .then(|| Self { gap: u64::try_from(gap).unwrap_or(u64::MAX), frame: frame.0 })
     }
 
-    /// How long a packet that comes now waits. `draws` gives the stream of a block; `known` is what was found out
-    /// about the link before.
+    /// Returns the queueing delay of a packet that arrives at `now`. `draws` returns the random stream of a
+    /// time block, and `known` caches the link's state between calls.
     pub(super) fn wait(
         &self,
         now: TrueTime,
@@ -58,7 +63,7 @@ impl Load {
         self.frame.saturating_mul(BLOCK_FRAMES)
     }
 
-    /// The backlog at the beginning of a block: what the block before it leaves, if that began with none.
+    /// Computes the backlog at the start of `block` by simulating the previous block from an empty queue.
     fn enter(&self, block: u64, draws: &impl Fn(u64) -> Draw) -> Backlog {
         let begin = |block: u64, work| {
             let at = block.saturating_mul(self.block());
@@ -72,7 +77,7 @@ impl Load {
         begin(block, backlog.work)
     }
 
-    /// Lets time pass until `until`.
+    /// Advances `backlog` to the time `until`, adding the frames that arrive in between.
     fn pass(&self, backlog: &mut Backlog, until: u64) {
         while backlog.next <= until {
             let passed = backlog.next - backlog.at;
@@ -101,7 +106,7 @@ mod tests {
     fn waits_are_those_of_pollaczek_and_khinchine() {
         for load in [300_000, 600_000, 800_000] {
             let queue = Load::new(load, FRAME).expect("there is traffic");
-            // Looked at so seldom that what was found last time does not matter any more.
+            // Space the samples far enough apart to be nearly independent.
             let means: Vec<f64> = (0..20)
                 .map(|seed| {
                     let (draws, mut known) = (draws(seed), None);

@@ -1,26 +1,27 @@
-//! The presets themselves, as plain data.
+//! The definitions of the fault presets.
 
 use lightcone_words::say;
 
-/// A named setting of the faults.
+/// A named combination of faults and dial values, modelled on a real incident.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Preset {
-    /// The name in commands: `lossy-card`.
+    /// The preset's id on the command line, such as `lossy-card`.
     pub id: &'static str,
-    /// The name in the page.
+    /// The preset's display name.
     pub title: &'static str,
-    /// What happened, and what to look for.
+    /// A description of the incident, and of what to look for in the simulation.
     pub story: &'static str,
-    /// The assumptions that it breaks, by the ids of their faults.
+    /// Ids of the faults that the preset injects.
     pub breaks: &'static [&'static str],
-    /// The dials that it turns, such as `("reliable.loss", 70_000)`.
+    /// Names and values of the dials that the preset sets, such as `("reliable.loss", 70_000)`.
     pub dials: &'static [(&'static str, i64)],
 }
 
 const MILLISECOND: i64 = 1_000_000;
 const SECOND: i64 = 1_000 * MILLISECOND;
 
-/// What `reliable` lets in besides is shut off, so that one thing can be seen.
+/// Builds a list of dial values that also disables duplication, reordering and corruption, to show one effect
+/// in isolation.
 macro_rules! reliable {
     ($($dial:expr),*) => {
         &[

@@ -1,29 +1,30 @@
-//! Bursts of errors on a link: the chain of two states by Gilbert and Elliott, by time and without memory.
+//! A stateless, time-based Gilbert–Elliott model of error bursts on a link.
 //!
-//! Time falls into slots. In each, one draw may turn a good link bad, may turn a bad one good, or leaves it
-//! as it is; so the state now follows from the last draw that settled it, and is found by looking backward
-//! from now until there is one. (This is coupling from the past, Propp and Wilson 1996, for a chain of two
-//! states: what comes out is exactly stationary.) Nothing is kept, so it cannot matter which packets ask.
-//! Must not know packets.
+//! Time is divided into slots. In each slot, one random number makes the link bad, makes it good, or leaves
+//! it unchanged. The current state is found by scanning backwards to the last slot that set it. This is
+//! coupling from the past (Propp and Wilson 1996) for a two-state Markov chain, so the result is exactly
+//! stationary. Nothing is stored, so the result does not depend on earlier queries.
+//!
+//! Must not depend on packets.
 
 use lightcone_engine::base::{Duration, TrueTime};
 
-/// How many slots the shorter of a mean burst and a mean gap takes. With so few, the state is found after
-/// four draws in the mean at most; more would not show.
+/// Number of time slots in the mean burst or the mean gap, whichever is shorter. A lookup needs at most this
+/// many samples on average, and finer slots would make no visible difference.
 const SLOTS: u64 = 4;
 
-/// The chain of one link.
+/// The two-state Markov chain that determines when a link has a burst of errors.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Bursts {
     slot: u64,
-    /// A draw below this turns the link bad.
+    /// Threshold below which a random value puts the link in the bad state.
     bad_below: u64,
-    /// A draw from here on turns it good.
+    /// Threshold at or above which a random value puts the link in the good state.
     good_from: u64,
 }
 
 impl Bursts {
-    /// A chain whose bursts and gaps last so long in the mean.
+    /// Creates a model with the given mean burst `length` and mean `gap` between bursts.
     pub(super) fn new(length: Duration, gap: Duration) -> Self {
         let slot = (length.min(gap).0 / SLOTS).max(1);
         // The time in a state is geometric with mean slot / probability, so the probability is slot / mean.
@@ -31,11 +32,12 @@ impl Bursts {
         Self { slot, bad_below: share(gap), good_from: u64::MAX - share(length) + 1 }
     }
 
-    /// Whether the link is in a burst at `at`. `draw` gives the 64 bits of a slot.
+    /// Returns whether the link is in a burst at time `at`. `draw` returns 64 random bits for a time slot.
     pub(super) fn lasts(&self, at: TrueTime, draw: impl Fn(u64) -> u64) -> bool {
         let mut slot = at.0 / self.slot;
-        // Each draw settles it with a chance of at least one in SLOTS, so this ends soon; below the first
-        // slot come numbers of slots that no run reaches, for the past before the run.
+        // Each sample determines the state with probability at least 1 / SLOTS, so the loop ends quickly.
+        // Below slot 0, the index wraps to values that no run reaches, which represent the time before the
+        // run.
         loop {
             let bits = draw(slot);
             if bits < self.bad_below {
@@ -63,7 +65,7 @@ mod tests {
         Chance::new(Seed(5), "reliable").draw("burst", cause).bits()
     }
 
-    /// The state in each of so many slots, found by walking the chain forward as the definition has it.
+    /// Returns whether the link is bad in each of the first `slots` slots, by simulating the chain forwards.
     fn forward(bursts: &Bursts, slots: u64) -> Vec<bool> {
         let mut is_bad = bursts.lasts(TrueTime(0), draw);
         let mut states = vec![is_bad];
@@ -118,7 +120,8 @@ mod tests {
             for n in 0..1_000 {
                 let _ = bursts.lasts(TrueTime(n * 7_919), count);
             }
-            // A geometric number of draws with mean 4 at most: 5 deviations of the sum above its mean.
+            // The samples per lookup are geometric with mean at most 4. Allow 5 standard deviations of their
+            // sum.
             assert!(asked.get() < 4_000 + 5 * 110, "{} draws for {length} and {gap}", asked.get());
         }
     }

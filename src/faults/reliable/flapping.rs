@@ -1,14 +1,14 @@
-//! Lines that fail again and again: cut for a while, healed for a while, by a clock of their own.
+//! Makes links fail and recover repeatedly, each on its own random schedule.
 //!
-//! The cuts are acts, so that they are spans of the trace and seen. A line is both directions of a link.
-//! Must not know packets.
+//! A failure cuts both directions of a link. Cuts are applied as acts, so they appear as spans in the trace.
+//! Must not depend on packets.
 
 use lightcone_engine::base::{Duration, NodeId, Ratio, Sort};
 use lightcone_engine::sim::{Act, World, WorldActs};
 
 use crate::stays::Spread;
 
-/// The lines that flap.
+/// The settings and state of all flapping links.
 #[derive(Clone, Debug)]
 pub(super) struct Flapping {
     share: Ratio,
@@ -17,27 +17,28 @@ pub(super) struct Flapping {
     lines: Vec<Line>,
 }
 
-/// A line that flaps.
+/// A bidirectional link that repeatedly fails and recovers.
 #[derive(Clone, Copy, Debug)]
 struct Line {
     ends: (NodeId, NodeId),
-    /// How often it has changed.
+    /// Number of times that the link has failed or recovered.
     changes: u64,
     is_cut: bool,
 }
 
 impl Flapping {
-    /// A share of the lines flaps, up and down for so long in the mean.
+    /// Creates a model in which the given fraction of links flap, with mean uptime `up` and mean downtime
+    /// `down`.
     pub(super) fn new(share: Ratio, up: Duration, down: Duration) -> Self {
         Self { share, up, down, lines: Vec::new() }
     }
 
-    /// Whether the other was made with the same values.
+    /// Returns whether `other` has the same settings.
     pub(super) fn is_set_like(&self, other: &Self) -> bool {
         (self.share, self.up, self.down) == (other.share, other.up, other.down)
     }
 
-    /// Chooses the lines and lets them be well for a first while.
+    /// Chooses the flapping links and schedules their first failures.
     pub(super) fn begin(&mut self, world: &World<'_>, acts: &mut WorldActs) {
         if self.share == Ratio::ZERO {
             return;
@@ -51,7 +52,7 @@ impl Flapping {
         (0..self.lines.len()).for_each(|place| self.stay(place, world, acts));
     }
 
-    /// A line changes.
+    /// Cuts or restores the link with index `token`, and schedules its next change.
     pub(super) fn wake(&mut self, token: u32, world: &World<'_>, acts: &mut WorldActs) {
         let place = token as usize;
         let Some(line) = self.lines.get_mut(place) else { return };
@@ -62,7 +63,7 @@ impl Flapping {
         self.stay(place, world, acts);
     }
 
-    /// Heals all and stops.
+    /// Restores all cut links and cancels the scheduled changes.
     pub(super) fn end(&mut self, acts: &mut WorldActs) {
         for line in self.lines.drain(..).filter(|line| line.is_cut) {
             let (from, to) = line.ends;
@@ -71,7 +72,7 @@ impl Flapping {
         acts.sleep();
     }
 
-    /// Asks for the instant at which a line changes next.
+    /// Schedules a link's next failure or recovery.
     fn stay(&self, place: usize, world: &World<'_>, acts: &mut WorldActs) {
         let Line { ends: (a, b), changes, is_cut } = self.lines[place];
         let mean = if is_cut { self.down } else { self.up };

@@ -1,6 +1,6 @@
-//! The attacker's program: what it has heard, what it has made of it, and what it sends.
+//! The attacker's program, which records intercepted messages and sends replays and forgeries.
 //!
-//! It knows how the programs write their messages and none of their secrets. Must not know the true time.
+//! The attacker knows the programs' message formats, but none of their secrets. Must not depend on true time.
 
 use std::collections::VecDeque;
 
@@ -8,40 +8,41 @@ use lightcone_engine::base::{Duration, NodeId};
 use lightcone_engine::sim::{Card, Context, Disguise, Incoming, Order, Overheard, Posing, Program, TimerId};
 use serde::Serialize;
 
-/// The order to make up a message; its number is what chance has to say about it.
+/// Name of the command to forge a message. The command's number supplies the random bits.
 pub(super) const INJECT: &str = "inject";
 
-/// In the number of an overheard packet, the bit that asks to alter the replay. The rest is its delay plus 1, or 0 for none.
+/// Flag in `Overheard::number` that tells the attacker to alter the replay. The other bits hold the replay
+/// delay plus 1, or 0 for no replay.
 pub(super) const ALTERED: u64 = 1 << 63;
 
-/// How many messages it keeps to make others from.
+/// Maximum number of intercepted messages stored as templates for forgeries.
 const KEPT: usize = 16;
-/// How many of those that it could read it shows.
+/// Maximum number of decoded messages shown in the attacker's state.
 const SHOWN: usize = 8;
 
-/// The program and its memory, which is what the attacker has learned.
+/// The attacker's program. Its state records what the attacker has learned.
 #[derive(Clone, Debug, Default, Serialize)]
 pub(super) struct Attacker {
-    /// How many packets it has heard.
+    /// Number of packets intercepted.
     overheard: u32,
-    /// How many bytes they had.
+    /// Total size of the intercepted packets, in bytes.
     bytes: u64,
-    /// How often it has sent one again.
+    /// Number of packets replayed unchanged.
     replayed: u32,
-    /// How many it has made up.
+    /// Number of messages forged, including altered replays.
     forged: u32,
-    /// Who talks with whom, and how much: what no encryption hides.
+    /// Traffic volume for each sender and receiver, which encryption does not hide.
     talks: Vec<Talk>,
-    /// What it could read lately.
+    /// Contents of the most recent messages that the attacker could decode.
     learned: VecDeque<String>,
-    /// The messages that it keeps, the latest last.
+    /// The most recently intercepted messages, oldest first.
     kept: VecDeque<Kept>,
-    /// Those that it will send again, with the number of the timer.
+    /// Messages waiting to be replayed, each with the number of its timer.
     again: Vec<(u32, Kept)>,
     timers: u32,
 }
 
-/// How much one node has said to another.
+/// The volume of intercepted traffic from one node to another.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 struct Talk {
     from: NodeId,
@@ -50,7 +51,7 @@ struct Talk {
     bytes: u64,
 }
 
-/// A message that was heard, ready to be sent.
+/// An intercepted message, stored for replay or forgery.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 struct Kept {
     from: NodeId,
@@ -92,9 +93,9 @@ impl Attacker {
         });
     }
 
-    /// A message like one that it has heard, with another bit somewhere.
+    /// Sends a copy of a random intercepted message with one bit flipped.
     fn forge(&mut self, chance: u64, cx: &mut Context<'_>) {
-        // The remainder comes before the cast: a usize of a browser holds half of what is drawn.
+        // Take the remainder before casting, because `usize` has only 32 bits in WebAssembly.
         let which = (chance % self.kept.len().max(1) as u64) as usize;
         let Some(mut forged) = self.kept.get(which).cloned() else { return };
         let bits = forged.bytes.len() as u64 * 8;

@@ -1,6 +1,6 @@
-//! Nodes that are in no orbit and move all the same: out of contact for a while, then back elsewhere.
+//! Moves nodes that do not follow orbits: each disconnects for a while, then reconnects at a new distance.
 //!
-//! Must not know what is sent to whom.
+//! Must not depend on message traffic.
 
 use lightcone_engine::base::{Duration, NodeId};
 use lightcone_engine::sim::{Link, Place, Topology, World, WorldActs};
@@ -8,25 +8,25 @@ use lightcone_engine::sim::{Link, Place, Topology, World, WorldActs};
 use super::{Dials, NODE};
 use crate::stays::Spread;
 
-/// Who moves.
+/// The movement state of all nodes.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Roaming {
     nodes: Vec<Roamer>,
 }
 
-/// A node's moves so far.
+/// The movement state of one node.
 #[derive(Clone, Copy, Debug, Default)]
 struct Roamer {
-    /// Whether it has no orbit to keep it where it is.
+    /// Whether the node may move at random, because the orbital model does not determine its position.
     is_free: bool,
-    /// How many moves have begun.
+    /// Number of moves that the node has started.
     moves: u64,
-    /// Whether it is on its way, out of all contact.
+    /// Whether the node is currently moving, and therefore disconnected.
     is_away: bool,
 }
 
 impl Roaming {
-    /// The nodes of a map, all where they are.
+    /// Creates the initial state for `topology`, in which no node has moved.
     pub(super) fn of(topology: &Topology) -> Self {
         let roamer = |place: &Place| {
             let is_free = topology.constellation.is_none() || matches!(place, Place::Fixed { .. });
@@ -35,12 +35,12 @@ impl Roaming {
         Self { nodes: topology.places.iter().map(roamer).collect() }
     }
 
-    /// Asks for each node's next change, under these dials.
+    /// Schedules each node's next departure or return.
     pub(super) fn plan(&self, dials: &Dials, world: &World<'_>, acts: &mut WorldActs) {
         world.nodes().for_each(|node| self.wait(node, dials, world, acts));
     }
 
-    /// A node moves, or is back from a move. Says whether it has moved.
+    /// Starts or finishes a node's move. Returns true if a move started.
     pub(super) fn stir(
         &mut self,
         node: NodeId,
@@ -78,7 +78,7 @@ impl Roaming {
         }
         let stay = match roamer.is_away {
             true => dials.handover,
-            // Later than the records from the start of the run.
+            // Move just after time zero, so that the addresses cached at the start become stale.
             false if dials.mover.is_some() && roamer.moves == 0 => Duration::MICROSECOND,
             false if dials.mover.is_some() => dials.every,
             false => Spread::Exponential.draw(&mut world.draw("stay", node, roamer.moves), dials.every),
@@ -86,7 +86,8 @@ impl Roaming {
         acts.wake_at(world.now + stay, NODE + u32::from(node.0));
     }
 
-    /// How long a link is where its ends are now: from half to twice what it was at first, both ways alike.
+    /// Returns a link's delay after its endpoints have moved: between half and twice the original, with the
+    /// same factor in both directions.
     fn distance(&self, link: &Link, world: &World<'_>) -> Duration {
         let (a, b) = (link.from.min(link.to), link.from.max(link.to));
         let moves = self.nodes[a.index()].moves + self.nodes[b.index()].moves;

@@ -1,6 +1,6 @@
-//! Stations and the satellites above them: which are tracked, handed over and lost.
+//! Tracks which satellites each ground station is connected to, and handles handovers between them.
 //!
-//! Must not know what is sent to whom.
+//! Must not depend on message traffic.
 
 use std::sync::Arc;
 
@@ -8,32 +8,32 @@ use lightcone_engine::base::{Duration, NodeId, Sort, TrueTime};
 use lightcone_engine::sim::orbit::Pass;
 use lightcone_engine::sim::{FateUnit, Gauge, Link, Place, Topology, World, WorldActs};
 
-/// What stations see and what they track.
+/// The satellite passes over all ground stations, and the satellites that each station tracks.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Sky {
-    /// All passes, those of a station side by side. They never change, so that copies share them.
+    /// All satellite passes, grouped by station. They are immutable, so clones share them.
     passes: Arc<[Pass]>,
     stations: Vec<Station>,
 }
 
-/// A station and the satellites that it tracks; the first is the one from which it has its address.
+/// A ground station and the satellites that it tracks. The first satellite determines the station's address.
 #[derive(Clone, Debug)]
 struct Station {
     node: NodeId,
     tracked: Vec<Tracked>,
 }
 
-/// A satellite that is tracked.
+/// A satellite that a ground station is connected or connecting to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Tracked {
     satellite: NodeId,
-    /// From when on it can be used.
+    /// The time at which the handover ends and the link becomes usable.
     from: TrueTime,
     is_in_contact: bool,
 }
 
 impl Sky {
-    /// The sky over the stations of a map; nothing is tracked yet.
+    /// Computes the satellite passes for `topology`. No satellite is tracked initially.
     pub(super) fn of(topology: &Topology) -> Self {
         let passes = topology.passes();
         let mut nodes: Vec<NodeId> = passes.iter().map(|pass| pass.station).collect();
@@ -42,12 +42,12 @@ impl Sky {
         Self { passes: passes.into(), stations }
     }
 
-    /// Whether anything passes by at all.
+    /// Returns whether any satellite ever passes over a station.
     pub(super) fn has_orbits(&self) -> bool {
         !self.passes.is_empty()
     }
 
-    /// Takes all contacts between stations and satellites away.
+    /// Disconnects all links between stations and the satellites that pass over them.
     pub(super) fn darken(&self, world: &World<'_>, acts: &mut WorldActs) {
         for (_, link) in world.topology.contacts() {
             let is_tracking = |station: NodeId, satellite: NodeId| {
@@ -60,8 +60,8 @@ impl Sky {
         }
     }
 
-    /// Lets go what has set and takes up what is there instead. `moves` is told which stations have lost the
-    /// satellite that their address came from.
+    /// Disconnects satellites that have set, and starts tracking visible replacements. Calls `moves` for each
+    /// station that lost the satellite which determined its address.
     pub(super) fn turn(
         &mut self,
         antennas: usize,
@@ -85,7 +85,7 @@ impl Sky {
                 }
                 is_up
             });
-            // Those that stay longest first.
+            // Prefer the satellites that will stay visible longest.
             up.order_by_key(|pass| (std::cmp::Reverse(pass.next_change(now)), pass.satellite));
             for pass in up {
                 let is_tracked = station.tracked.iter().any(|tracked| tracked.satellite == pass.satellite);
@@ -107,7 +107,7 @@ impl Sky {
         }
     }
 
-    /// How long it still takes until what was found can be used: a handover each, on its link if there ever was one.
+    /// Returns the remaining time of each handover in progress, with its link if that link already exists.
     pub(super) fn gauges(&self, world: &World<'_>) -> Vec<Gauge> {
         let of_station = |station: &Station| {
             let coming = station.tracked.iter().filter(|tracked| !tracked.is_in_contact);
@@ -123,7 +123,7 @@ impl Sky {
         self.stations.iter().flat_map(of_station).collect()
     }
 
-    /// When something rises, sets or can be used next.
+    /// Returns the next time at which a satellite rises or sets, or a handover ends.
     pub(super) fn next_change(&self, now: TrueTime) -> Option<TrueTime> {
         let found = self.stations.iter().flat_map(|station| &station.tracked);
         let found = found.filter(|tracked| !tracked.is_in_contact).map(|tracked| tracked.from);
@@ -131,7 +131,7 @@ impl Sky {
     }
 }
 
-/// Gives every link in contact whose ends are in space or on the ground below the delay of its present length.
+/// Updates the delay of every connected satellite link to match its current length.
 pub(super) fn measure(world: &World<'_>, acts: &mut WorldActs) {
     for (_, link) in world.topology.contacts() {
         let is_in_orbit = |node: NodeId| matches!(world.topology.places[node.index()], Place::Orbit { .. });
