@@ -75,7 +75,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_what_is_incomplete_is_cancelled() {
+    fn status_is_cancelled_only_if_runs_are_missing() {
         let mut err = Vec::new();
         assert_eq!(Extent::new(7, 7).conclude(Status::Failed, &mut err), Status::Failed);
         assert!(err.is_empty());

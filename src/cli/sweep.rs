@@ -122,7 +122,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn only_all_is_100_and_only_none_is_0() {
+    fn percentages_never_round_to_0_or_100() {
         let shown =
             |held, broken| percent(Tally { held, broken, ..Tally::default() }.share().expect("runs").kept);
         assert_eq!([shown(29_999, 1), shown(9_999_999, 1), shown(30_000, 0)], ["99.99", "99.99", "100.00"]);

@@ -164,7 +164,7 @@ mod tests {
     }
 
     #[test]
-    fn a_range_leaves_out_its_end() {
+    fn seeds_must_be_a_non_empty_half_open_range() {
         assert_eq!(seeds("3..5"), Ok(3..5));
         assert_eq!(seeds("18446744073709551614..18446744073709551615").map(Iterator::count), Ok(1));
         for wrong in
@@ -176,7 +176,7 @@ mod tests {
     }
 
     #[test]
-    fn a_number_is_whole_and_fits() {
+    fn integer_options_accept_only_u64_values() {
         assert_eq!(whole("--seed", "18446744073709551615"), Ok(u64::MAX));
         for wrong in ["", "-1", "1.5", "7 ", "0x10", "18446744073709551616", "sieben"] {
             let sentence = refusal(whole("--seed", wrong));
@@ -185,7 +185,7 @@ mod tests {
     }
 
     #[test]
-    fn an_assumption_is_held_or_broken() {
+    fn assume_accepts_only_true_or_false() {
         assert_eq!(assumption("reliable=false"), Ok(("reliable", false)));
         assert_eq!(assumption("clocks=true"), Ok(("clocks", true)));
         for wrong in ["reliable", "reliable=", "reliable=no", "reliable=true=false", "=", ""] {

@@ -63,14 +63,14 @@ mod tests {
     use lightcone_engine::base::Doc;
 
     #[test]
-    fn every_entry_says_what_it_is_under_the_fixed_headings() {
+    fn every_fault_explanation_has_the_required_headings() {
         for entry in ALL {
             assert!(Doc::parse(entry.doc).is_whole(), "{}", entry.id);
         }
     }
 
     #[test]
-    fn ids_are_unique_and_dials_start_within_their_range() {
+    fn ids_are_unique_and_dial_defaults_are_in_range() {
         for (place, entry) in ALL.iter().enumerate() {
             assert!(ALL[..place].iter().all(|other| other.id != entry.id), "{} twice", entry.id);
             for (place, dial) in entry.dials.iter().enumerate() {
@@ -81,7 +81,7 @@ mod tests {
     }
 
     #[test]
-    fn a_fault_can_be_made_at_both_ends_of_every_dial() {
+    fn every_fault_accepts_minimum_and_maximum_dial_values() {
         for entry in ALL {
             let at = |pick: fn(&lightcone_engine::sim::Dial) -> i64| {
                 entry.dials.iter().map(pick).collect::<Vec<_>>()

@@ -30,7 +30,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn presets_name_faults_and_dials_that_there_are_and_stay_within_their_range() {
+    fn presets_use_existing_faults_and_valid_dial_values() {
         for (place, preset) in ALL.iter().enumerate() {
             assert!(ALL[..place].iter().all(|other| other.id != preset.id), "{} twice", preset.id);
             assert!(!preset.breaks.is_empty() && !preset.story.is_empty());
@@ -52,7 +52,7 @@ mod tests {
     }
 
     #[test]
-    fn every_fallacy_and_every_hazard_has_happened_somewhere() {
+    fn every_fault_appears_in_a_preset() {
         for fault in crate::ALL {
             assert!(ALL.iter().any(|preset| preset.breaks.contains(&fault.id)), "no preset of {}", fault.id);
         }

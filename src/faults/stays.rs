@@ -68,12 +68,12 @@ mod tests {
     }
 
     #[test]
-    fn a_fixed_stay_is_its_mean() {
+    fn fixed_durations_equal_the_mean() {
         assert!(stays(Spread::Fixed).iter().all(|&stay| stay == MEAN.0 as f64));
     }
 
     #[test]
-    fn exponential_stays_have_their_mean_and_forget_how_long_it_was() {
+    fn exponential_durations_have_the_given_mean_and_are_memoryless() {
         let stays = stays(Spread::Exponential);
         let n = stays.len() as f64;
         let mean = stays.iter().sum::<f64>() / n;
@@ -88,7 +88,7 @@ mod tests {
     }
 
     #[test]
-    fn heavy_tails_follow_their_law() {
+    fn heavy_tailed_durations_follow_the_pareto_distribution() {
         let stays = stays(Spread::HeavyTail);
         let n = stays.len() as f64;
         let least = MEAN.0 as f64 / 3.0;

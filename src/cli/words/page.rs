@@ -155,7 +155,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_pattern_names_a_text() {
+    fn every_pattern_matches_a_catalogue_key() {
         let english = crate::words::english();
         let all = [
             ALWAYS,

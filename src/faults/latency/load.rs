@@ -103,7 +103,7 @@ mod tests {
     }
 
     #[test]
-    fn waits_are_those_of_pollaczek_and_khinchine() {
+    fn mean_wait_matches_the_pollaczek_khinchine_formula() {
         for load in [300_000, 600_000, 800_000] {
             let queue = Load::new(load, FRAME).expect("there is traffic");
             // Space the samples far enough apart to be nearly independent.
@@ -130,7 +130,7 @@ mod tests {
     }
 
     #[test]
-    fn nobody_overtakes_and_it_does_not_matter_who_asks() {
+    fn delays_preserve_order_and_do_not_depend_on_earlier_queries() {
         let queue = Load::new(900_000, FRAME).expect("there is traffic");
         let draws = draws(4);
         let (mut known, mut last) = (None, 0);
@@ -146,7 +146,7 @@ mod tests {
     }
 
     #[test]
-    fn an_idle_link_makes_nobody_wait() {
+    fn zero_load_or_frame_time_disables_background_traffic() {
         assert_eq!(Load::new(0, FRAME), None);
         assert_eq!(Load::new(500_000, Duration::ZERO), None);
     }

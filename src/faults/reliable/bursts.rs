@@ -78,7 +78,7 @@ mod tests {
     }
 
     #[test]
-    fn looking_backward_agrees_with_walking_forward() {
+    fn backward_lookup_matches_forward_simulation() {
         let bursts = Bursts::new(Duration(LENGTH), Duration(GAP));
         let states = forward(&bursts, 20_000);
         for (slot, is_bad) in states.into_iter().enumerate() {
@@ -88,7 +88,7 @@ mod tests {
     }
 
     #[test]
-    fn the_share_of_bad_time_and_the_lengths_are_those_of_the_closed_form() {
+    fn burst_fraction_and_mean_length_match_theory() {
         let bursts = Bursts::new(Duration(LENGTH), Duration(GAP));
         let states = forward(&bursts, 400_000);
         let n = states.len() as f64;
@@ -109,7 +109,7 @@ mod tests {
     }
 
     #[test]
-    fn the_state_is_settled_after_a_few_draws_whatever_the_dials() {
+    fn lookup_needs_few_samples_even_with_extreme_settings() {
         for (length, gap) in [(1_000, 1_000), (1_000, u64::MAX / 4), (u64::MAX / 4, 1_000), (4, 4)] {
             let bursts = Bursts::new(Duration(length), Duration(gap));
             let asked = std::cell::Cell::new(0);
