@@ -404,16 +404,16 @@ mod tests {
 
     #[test]
     fn what_is_no_clock_is_refused_in_words() {
-        check("", Err("is no vector clock"));
+        check("", Err("is not a vector clock"));
         check("7", Err("as Lamport's is"));
-        check("soon", Err("is no vector clock"));
+        check("soon", Err("is not a vector clock"));
         check("<1;0>", Err("where a name or a number should"));
         check("{\"a\":-1}", Err("a whole number"));
         check("{\"a\":1.5}", Err("a whole number"));
         check("{\"a\":1e3}", Err("a whole number"));
         check("{\"a\":4294967295}", Err("the limit is 4294967294"));
         check("{\"a\":99999999999999999999}", Err("the limit is"));
-        check("{\"a\":{\"b\":1},\"c\":2}", Err("is no vector clock"));
+        check("{\"a\":{\"b\":1},\"c\":2}", Err("is not a vector clock"));
         check("{\"a\":1", Err("ends where"));
         check("{\"a", Err("no closing"));
         check("{\"a\\", Err("no closing"));
