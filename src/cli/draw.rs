@@ -1,4 +1,5 @@
-//! `draw`: a figure from a few lines of text, from a sequence diagram of Mermaid or PlantUML, or from a log.
+//! The `draw` command, which draws a figure from text notation, a Mermaid or PlantUML sequence diagram, or a
+//! log.
 
 use std::io::Write;
 use std::path::PathBuf;
@@ -19,31 +20,32 @@ use crate::import::{read_file, tell_skew, tell_unread};
 use crate::run::write_file;
 use crate::{Status, Stop, say, values};
 
-/// A figure that is to be drawn.
+/// The arguments of `draw`.
 #[derive(Debug, clap::Args)]
 #[command(group(clap::ArgGroup::new("figure").required(true)))]
 pub(crate) struct Order {
-    /// The figure's source: see www/notation.md; a sequence diagram of Mermaid or PlantUML; or a log as for `import`
+    /// File in Lightcone's figure notation (see www/notation.md), a Mermaid or PlantUML sequence diagram, or
+    /// a log that `import` accepts
     file: PathBuf,
-    /// Draw the space-time diagram into this file
+    /// Write the space-time diagram to this file
     #[arg(long, group = "figure", value_name = "OUT")]
     svg: Option<PathBuf>,
-    /// Print it as a drawing for the terminal, one event a line
+    /// Print a text diagram, one event per line
     #[arg(long, group = "figure")]
     text: bool,
-    /// How wide the diagram is, in pixels
+    /// Width of the SVG diagram in pixels
     #[arg(long, value_name = "PIXELS", allow_negative_numbers = true)]
     width: Option<String>,
-    /// The diagram's colours: light for paper, dark for a dark slide
+    /// Colour theme of the SVG diagram (default: light)
     #[arg(long, value_name = "light|dark")]
     theme: Option<String>,
-    /// Write the stamp of this clock at every event, such as vector or lamport: see `lightcone list`
+    /// Label every event with its timestamp from this clock, such as vector or lamport; see `lightcone list`
     #[arg(long, value_name = "ID")]
     clock: Option<String>,
-    /// Let time run down instead of to the right
+    /// Draw time from top to bottom instead of from left to right
     #[arg(long)]
     down: bool,
-    /// Which execution of a log is drawn, by name; or which diagram of a file, by number or name
+    /// If the file has several executions or diagrams, draw the one with this name (or number, for diagrams)
     #[arg(long, value_name = "NAME")]
     execution: Option<String>,
     #[command(flatten)]
@@ -60,7 +62,7 @@ impl Order {
         ];
         if let Some((option, _)) = form.into_iter().find(|(_, is_given)| *is_given && self.svg.is_none()) {
             return Err(Stop::Refused(format!(
-                "{option} is of a figure alone; add --svg OUT, or leave it out"
+                "{option} applies only to SVG output; add --svg OUT, or leave it out"
             )));
         }
         let width = self.width.as_deref().map_or(Ok(figure::WIDTH), values::width)?;
@@ -71,8 +73,8 @@ impl Order {
             let others =
                 clocks::ALL.iter().filter(|clock| can_be_told(clock, &drawn.trace)).map(|clock| clock.id);
             return Err(Stop::Refused(format!(
-                "--clock {}: its stamps are made of what the nodes' own clocks show, and {} does not say that of every \
-                 event; choose one of {}",
+                "--clock {}: this clock needs readings of the nodes' own clocks at every event, which {} \
+                 does not provide; choose one of {}",
                 clock.id,
                 self.file.display(),
                 others.collect::<Vec<_>>().join(", ")
@@ -97,7 +99,8 @@ impl Order {
         Ok(Status::Done)
     }
 
-    /// What is to be drawn, its title for a name, and along which axis.
+    /// Parses the input file, and returns the execution to draw and its time axis. A figure's title becomes
+    /// the execution's name.
     fn read(&self, err: &mut dyn Write) -> Result<(Execution, Axis), Stop> {
         let name = self.file.display();
         let bytes = read_file(&self.file)?;
@@ -112,18 +115,19 @@ impl Order {
         }
         let figure = packet_capture::read(&text);
         let options = Options { execution: self.execution.clone(), ..Options::default() };
-        // `ann: sends m1` is a line of both. Without any message in it, a text is a figure if it tells nothing as a log.
+        // A line such as `ann: sends m1` is valid in both a figure and a log. If the figure has no messages,
+        // try the text as a log first.
         let has_messages = figure.as_ref().is_ok_and(|figure| figure.trace.messages() > 0);
         let import = (!has_messages).then(|| lightcone_import::import_text(&text, &options));
         let is_log = |import: &Result<lightcone_formats::Import, _>| match (import, &figure) {
             (_, Ok(_)) if text.without_times().is_some() => true,
-            // `P: W(x)1` is also an event with a label.
+            // The history notation `P: W(x)1` is also a labelled event in a figure.
             (Ok(import), Ok(_)) if import.format == "textbook" => false,
             (Ok(import), Ok(_)) => import.executions.iter().all(|it| it.remarks.unread.count == 0),
             (Err(_), Ok(figure)) => packet_capture::is_log(figure),
             (_, Err(_)) if notation::is_meant(text.whole()) => false,
             (Err(bad), Err(_)) if limits::is_exceeded(bad) => true,
-            // What looks like no log at all is a figure with mistakes.
+            // Treat text that resembles no log format as a figure with errors.
             (import, Err(_)) => import.is_ok() || lightcone_import::recognise(&text).is_some(),
         };
         if let Some(import) = import.filter(is_log) {
@@ -134,7 +138,7 @@ impl Order {
                 say(err, &format!("{name}, line {}: {}: {}", error.line, error.kind, printable(&error.says)));
             }
             tell_unread(&execution.remarks, err);
-            // On any other axis an effect is moved behind its cause, which would hide the skew.
+            // Any other axis would move each effect after its cause, and hide the clock skew.
             let has_skew = tell_skew(&execution, err);
             let axis = if has_skew { Axis::Wall } else { log_figure::axis_of_log(&execution.trace) };
             return Ok((execution, axis));
@@ -150,7 +154,7 @@ impl Order {
         self.drawn(figure, err)
     }
 
-    /// The diagram that `--execution` names, or else the first.
+    /// Returns the diagram selected by `--execution`, or the first one by default.
     fn choose<'d>(&self, diagrams: &'d [Diagram], err: &mut dyn Write) -> Result<Option<&'d Diagram>, Stop> {
         let (name, numbered) = (self.file.display(), || (1_usize..).zip(diagrams));
         let entry = |(number, it): (usize, &Diagram)| format!("{number} {:?} (line {})", it.name, it.line);
@@ -169,7 +173,7 @@ impl Order {
         }
     }
 
-    /// A figure along its lines, or its mistakes.
+    /// Converts a parsed figure into an execution and its time axis, or reports the parse errors.
     fn drawn(
         &self,
         figure: Result<Figure, Vec<Mistake>>,

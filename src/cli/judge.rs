@@ -1,4 +1,4 @@
-//! `exercise` and `judge`: a file of the learner's own, outside the page.
+//! The `exercise` and `judge` commands, which let learners solve exercises in their own editor.
 
 mod challenge;
 mod puzzle;
@@ -15,23 +15,23 @@ use crate::import::read_at_most;
 use crate::run::write_file;
 use crate::{Status, Stop, say, values};
 
-/// An exercise whose text is to be printed.
+/// The arguments of `exercise`.
 #[derive(Debug, clap::Args)]
 pub(crate) struct Ask {
-    /// The exercise's id, as in `lightcone list`, or that of a puzzle that takes your own fix
+    /// Id of an exercise (see `lightcone list`), or of a puzzle that accepts your own fix
     exercise: Option<String>,
-    /// Print a solution instead
+    /// Print a solution instead of the starter code
     #[arg(long)]
     solution: bool,
     /// Print the program of this puzzle
     #[arg(long, value_name = "ID", conflicts_with = "exercise")]
     puzzle: Option<String>,
-    /// The lesson that has the puzzle, unless that is built in
+    /// Lesson file that defines the puzzle, if the puzzle is not built in
     #[arg(long, value_name = "FILE")]
     lesson: Option<PathBuf>,
 }
 
-/// What stands above the program in a file, so that it can be judged and compiled as it is.
+/// Header added to an exercise's source code so that the file can be judged and compiled unchanged.
 const HEAD: &str = "// Judge it:   lightcone judge FILE\n// Compile it: rustc --edition 2024 FILE\n#![crate_type = \"lib\"]\n#![allow(dead_code)]\n\n";
 
 impl Ask {
@@ -51,39 +51,41 @@ impl Ask {
     }
 }
 
-/// How much of a file is read. The interpreter takes far less, and says so with the size of the text.
+/// Maximum file size in bytes. The interpreter has a much lower limit, and its error reports the actual size.
 const MAX_FILE: usize = 1 << 20;
 
-/// A text that is to be judged.
+/// The arguments of `judge`.
 #[derive(Debug, clap::Args)]
 pub(crate) struct Order {
-    /// The program: an exercise, as `lightcone exercise ID` prints it, or a challenge with a line `// workload: NAME`
+    /// Your program: an edited copy of the output of `lightcone exercise`, or a challenge solution with a
+    /// `// workload: NAME` line
     file: PathBuf,
-    /// The exercise it is for; without it, what its line `// exercise: ID` says
+    /// Exercise to test against (default: the one in the program's `// exercise: ID` line)
     #[arg(long, value_name = "ID")]
     exercise: Option<String>,
-    /// Judge it as a fix for this puzzle; status 0 only if it holds
+    /// Test the program as a fix for this puzzle; exit with 0 only if the fix holds
     #[arg(long, value_name = "ID", conflicts_with_all = ["exercise", "seeds", "seed", "runs", "all_steps", "svg"])]
     puzzle: Option<String>,
-    /// The lesson that has the puzzle, unless that is built in
+    /// Lesson file that defines the puzzle, if the puzzle is not built in
     #[arg(long, value_name = "FILE", requires = "puzzle")]
     lesson: Option<PathBuf>,
-    /// For an exercise: one run is drawn for each seed from A on and below B
+    /// For an exercise: generate one random run for each seed from A up to but excluding B
     #[arg(long, value_name = "A..B", allow_hyphen_values = true)]
     seeds: Option<String>,
-    /// For a workload: what its runs are drawn from; without it, the seed of the built-in challenge
+    /// For a challenge: random seed for the runs (default: the built-in challenge's seed)
     #[arg(long, value_name = "N", allow_hyphen_values = true)]
     seed: Option<String>,
-    /// For a workload: go on after the runs of a submission, up to so many in all
+    /// For a challenge: continue past the usual number of runs, up to N in total
     #[arg(long, value_name = "N", allow_hyphen_values = true)]
     runs: Option<String>,
-    /// For a workload: tell every handler on the way to a failure, with the lines that it ran and what it printed
+    /// For a challenge: print every handler call that leads to a failure, with the lines it ran and its
+    /// output
     #[arg(long)]
     all_steps: bool,
     /// Print one JSON object
     #[arg(long)]
     json: bool,
-    /// Draw the smallest run that breaks a promise into this file
+    /// Write a diagram of the smallest failing run to this file
     #[arg(long, value_name = "FILE")]
     svg: Option<PathBuf>,
 }
@@ -92,7 +94,7 @@ fn find(id: &str) -> Result<&'static Exercise, Stop> {
     Exercise::find(id).ok_or_else(|| {
         let known: Vec<&str> = ALL.iter().map(|exercise| exercise.id).collect();
         let what = if id.is_empty() {
-            "which exercise?".to_owned()
+            "no exercise was given;".to_owned()
         } else {
             format!("there is no exercise {id:?};")
         };
@@ -100,28 +102,28 @@ fn find(id: &str) -> Result<&'static Exercise, Stop> {
     })
 }
 
-/// What `--json` prints.
+/// The JSON output of `judge` for an exercise.
 #[derive(Serialize)]
 struct Row<'a> {
     exercise: &'static str,
-    /// How many runs were drawn, if all were right.
+    /// Number of random runs tested, or `None` unless the solution passed.
     runs: Option<u64>,
     claim: Option<&'a str>,
     why: Option<&'a str>,
-    /// A string, because it may have more digits than JavaScript keeps.
+    /// The random seed, as a string because JavaScript would round large numbers.
     seed: Option<String>,
     link: String,
     fault: Option<&'a Mistake>,
-    /// The smallest run, step by step.
+    /// The steps of the smallest failing run, if any.
     run: Option<&'a Run>,
-    /// The example run with the learner's stamps.
+    /// The example run, with the timestamps computed by the learner's code.
     example: Option<&'a Run>,
-    /// The learner's own tests.
+    /// Results of the tests that the learner wrote.
     tests: &'a [Test],
 }
 
 impl Row<'_> {
-    /// Without a verdict.
+    /// Creates a report for `exercise` with no results.
     fn empty(exercise: &'static str) -> Self {
         let (runs, claim, why, seed, link, fault, run, example, tests) = Default::default();
         Self { exercise, runs, claim, why, seed, link, fault, run, example, tests }
@@ -132,7 +134,7 @@ impl Order {
     pub(crate) fn carry_out(self, out: &mut dyn Write, err: &mut dyn Write) -> Result<Status, Stop> {
         let name = self.file.display().to_string();
         let text = String::from_utf8(read_at_most(&self.file, MAX_FILE)?)
-            .map_err(|_| Stop::Refused(format!("{name} is no text in UTF-8; save it as one")))?;
+            .map_err(|_| Stop::Refused(format!("{name} is not valid UTF-8; save it in that encoding")))?;
         if let Some(id) = &self.puzzle {
             return puzzle::judge(&self, id, &text, out);
         }
@@ -152,7 +154,7 @@ impl Order {
             )));
         }
         if self.all_steps {
-            let way = "an exercise's run is always told in full, so leave it out";
+            let way = "an exercise's run is always printed in full, so leave it out";
             return Err(Stop::Refused(format!("--all-steps is for a program with a workload; {way}")));
         }
         let seeds = self.seeds.as_deref().map_or(Ok(SEEDS), values::seeds)?;
@@ -193,7 +195,7 @@ impl Order {
                 Ok(Status::Failed)
             }
             Verdict::Refused(mistake) => {
-                // The page has a button for it.
+                // The hint mentions a button in the browser, so substitute the equivalent command.
                 let shown = shown(mistake, &text).replace(
                     "*Start over* brings that back",
                     &format!("`lightcone exercise {}` prints it", exercise.id),
@@ -226,7 +228,7 @@ fn row<'a>(exercise: &'static Exercise, text: &str, report: &'a Report) -> Row<'
     }
 }
 
-/// A mistake with its line below, as `rustc` shows it.
+/// Formats an error with its source line and a caret, in the style of `rustc`.
 fn shown(mistake: &Mistake, text: &str) -> String {
     let Mistake { line, column, what, help } = mistake;
     let mut shown = if *line > 0 { format!("line {line}, column {column}: {what}") } else { what.clone() };
@@ -244,7 +246,7 @@ fn shown(mistake: &Mistake, text: &str) -> String {
     shown
 }
 
-/// What the learner asked for: the outcomes of the tests, and the example run if something is printed in it.
+/// Prints the results of the learner's tests, and the example run if the program printed anything during it.
 fn tell_own(report: &Report, out: &mut dyn Write) -> io::Result<()> {
     for test in &report.tests {
         writeln!(out, "{}", test.says)?;
@@ -253,7 +255,7 @@ fn tell_own(report: &Report, out: &mut dyn Write) -> io::Result<()> {
     report.example.iter().filter(|run| run.has_printed()).try_for_each(|run| tell_run(run, out))
 }
 
-/// A run, one event a line, each with what was printed at it.
+/// Prints a run with one event per line, each followed by the program's output at that event.
 fn tell_run(run: &Run, out: &mut dyn Write) -> io::Result<()> {
     tell_printed(&run.printed, out)?;
     let width = run.nodes.iter().map(String::len).max().unwrap_or(0);
@@ -269,7 +271,7 @@ fn tell_printed(lines: &[String], out: &mut dyn Write) -> io::Result<()> {
     lines.iter().try_for_each(|line| writeln!(out, "      | {line}"))
 }
 
-/// The broken promise and the run that shows it.
+/// Prints a failing run and the claim that it violates.
 fn tell(broken: &Broken, text: &str, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "{}\n", broken.why)?;
     tell_run(&broken.run, out)?;

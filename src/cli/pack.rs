@@ -1,4 +1,5 @@
-//! `pack`: a folder of lessons and the page as one HTML file, a SCORM package or a zip for a web server.
+//! The `pack` command, which packages the site and a folder of lessons as one HTML file, a SCORM package or a
+//! zip.
 
 use std::io::Write;
 use std::path::{Path, PathBuf};
@@ -16,18 +17,18 @@ use crate::files::stream_file;
 use crate::serve::{Base, Page};
 use crate::{Status, Stop, lint, say};
 
-/// The title of a course whose list gives none.
+/// Default title for a course whose `course.txt` has none.
 const UNTITLED: &str = "Lightcone";
 
-/// What to pack, and into which files.
+/// The arguments of `pack`.
 #[derive(Debug, clap::Args)]
 #[command(group(clap::ArgGroup::new("files").required(true).multiple(true)))]
 pub(crate) struct Order {
-    /// Pack the lessons that this folder's course.txt lists, built-in ones included, or else all its lessons (*.md);
-    /// without this option the page keeps its course
+    /// Package the lessons listed in this folder's course.txt, which may include built-in ones, or all its
+    /// lessons (*.md) if that file is missing (default: the site's existing course)
     #[arg(long, value_name = "DIR")]
     lessons: Option<PathBuf>,
-    /// Pack the built page in this folder, instead of the one inside the program
+    /// Use the built site in this folder instead of the one embedded in the program
     #[arg(long, value_name = "DIR")]
     site: Option<PathBuf>,
     /// Write one HTML file that opens without a server
@@ -39,7 +40,7 @@ pub(crate) struct Order {
     /// Write a zip of the site for a web server
     #[arg(long, group = "files", value_name = "FILE")]
     zip: Option<PathBuf>,
-    /// The address at which the zip will be hosted, for link previews and a sitemap
+    /// URL at which the zip's contents will be hosted, used for link previews and a sitemap
     #[arg(long, value_name = "URL")]
     base_url: Option<String>,
 }
@@ -73,7 +74,7 @@ impl Order {
             return Ok(Status::Failed);
         }
         let modified = archive::now().map_err(Stop::Refused)?;
-        // All are made first, so that a format which the site cannot make leaves no file behind.
+        // Build every format before writing, so that an unsupported format leaves no partial output.
         let make = |(option, format, _): &(&str, Format, &Path)| {
             pack(site.clone(), course.as_ref(), *format, modified, base.as_ref())
                 .map_err(|why| Stop::Refused(format!("{option}: {why}")))
@@ -94,7 +95,7 @@ impl Order {
     fn base(&self) -> Result<Option<BaseUrl>, Stop> {
         let parse = |address: &String| match self.zip {
             Some(_) => address.parse(),
-            None => Err("only a zip is hosted at an address; add --zip FILE".to_owned()),
+            None => Err("this option applies only to a zip; add --zip FILE".to_owned()),
         };
         self.base_url
             .as_ref()
@@ -103,7 +104,7 @@ impl Order {
             .map_err(|why| Stop::Refused(format!("--base-url: {why}")))
     }
 
-    /// Each file to write, with its option and format.
+    /// Returns the option name, format and path of each requested output. Fails if two share a path.
     fn wanted(&self) -> Result<Vec<(&'static str, Format, &Path)>, Stop> {
         let all = [
             ("--html", Format::Html, &self.html),
@@ -124,7 +125,8 @@ impl Order {
     }
 }
 
-/// The course of a folder, its number of lessons, and the linter's reports on its list and its own lessons.
+/// Loads the course in `folder`. Returns the course, its number of lessons, and lint reports for its list and
+/// custom lessons.
 fn course(folder: &Path, site: &Files) -> Result<(Course, usize, Vec<Report>), Stop> {
     let own = lint::listable_in(folder)?;
     let id = |file: &Path| id_of(&file.to_string_lossy());
@@ -133,7 +135,7 @@ fn course(folder: &Path, site: &Files) -> Result<(Course, usize, Vec<Report>), S
         List::parse(&lint::text(&path)?)
     } else if let Some(stray) = lint::stray_lists(folder).first() {
         return Err(Stop::Refused(format!(
-            "--lessons: {} is not read; save it as {}",
+            "--lessons: {} has the wrong name or location; save it as {}",
             stray.name,
             path.display()
         )));
@@ -143,7 +145,8 @@ fn course(folder: &Path, site: &Files) -> Result<(Course, usize, Vec<Report>), S
     };
     if list.entries.is_empty() && list.problems.is_empty() {
         return Err(Stop::Refused(format!(
-            "--lessons: {folder:?} has no course; list lessons in its {}, or without that file add lessons as NAME.md",
+            "--lessons: {folder:?} has no course; list lessons in its {}, or omit that file and add lessons \
+             as NAME.md",
             List::FILE
         )));
     }
@@ -173,7 +176,7 @@ fn course(folder: &Path, site: &Files) -> Result<(Course, usize, Vec<Report>), S
                 continue;
             }
         };
-        // An unpacked site holds the built-in lessons too.
+        // Skip linting unchanged built-in lessons, which an unpacked site also contains.
         if !lightcone_www::LESSONS.contains(&(entry.id, &text)) {
             reports.push(lesson_file::lint(&name, &text));
         }

@@ -1,5 +1,6 @@
-//! What people write on the command line, read into values or refused with a sentence that names the option,
-//! the value and the way out. Must not know what is done with the values.
+//! Parses the values of command-line options. Each error names the option, the invalid value and the fix.
+//!
+//! Must not depend on how the values are used.
 
 use std::ops::{Range, RangeInclusive};
 
@@ -13,13 +14,13 @@ use lightcone_faults::presets;
 
 use crate::Stop;
 
-/// How many seeds a batch may have, so that a slip of the keyboard does not run for a year.
+/// Maximum number of seeds in a batch, so that a typo cannot start an extremely long job.
 const MAX_SEEDS: u64 = 1_000_000;
 
-/// The widths that a figure may have: from a narrow column to a poster, in pixels.
+/// Allowed figure widths in pixels, from a narrow column to a poster.
 const WIDTHS: RangeInclusive<u32> = 320..=10_000;
 
-/// A whole number from 0 on.
+/// Parses the value of `option` as a non-negative integer.
 pub(crate) fn whole(option: &str, text: &str) -> Result<u64, Stop> {
     text.parse().map_err(|_| {
         Stop::Refused(format!(
@@ -29,27 +30,26 @@ pub(crate) fn whole(option: &str, text: &str) -> Result<u64, Stop> {
     })
 }
 
-/// A range of seeds, `A..B`, without `B`.
+/// Parses a non-empty seed range `A..B`, which excludes `B`.
 pub(crate) fn seeds(text: &str) -> Result<Range<u64>, Stop> {
     let refused = |why: String| {
-        Err(Stop::Refused(format!(
-            "--seeds: {text:?} {why}; write A..B such as 0..100, which leaves out 100"
-        )))
+        Err(Stop::Refused(format!("--seeds: {text:?} {why}; write A..B such as 0..100, which excludes 100")))
     };
     let Some((first, end)) = text.split_once("..") else { return refused("is not a range".to_owned()) };
     let (Ok(first), Ok(end)) = (first.parse::<u64>(), end.parse::<u64>()) else {
         return refused("is not a range of whole numbers".to_owned());
     };
     match end.checked_sub(first) {
-        None | Some(0) => refused("holds no seed".to_owned()),
+        None | Some(0) => refused("is an empty range".to_owned()),
         Some(count) if count > MAX_SEEDS => {
-            refused(format!("holds {count} seeds, and {MAX_SEEDS} is the most"))
+            refused(format!("contains {count} seeds, but the limit is {MAX_SEEDS}"))
         }
         Some(_) => Ok(first..end),
     }
 }
 
-/// The run of a scene with these settings, each as it was written.
+/// Builds a run specification from a scene id and the raw values of `--seed`, `--preset`, `--assume` and
+/// `--dial`.
 pub(crate) fn spec(
     scene: &str,
     seed: Option<&str>,
@@ -77,7 +77,7 @@ pub(crate) fn spec(
     Ok(spec)
 }
 
-/// A width of a figure, in pixels.
+/// Parses `--width`, a figure's width in pixels.
 pub(crate) fn width(text: &str) -> Result<f64, Stop> {
     match text.parse() {
         Ok(width) if WIDTHS.contains(&width) => Ok(f64::from(width)),
@@ -89,7 +89,7 @@ pub(crate) fn width(text: &str) -> Result<f64, Stop> {
     }
 }
 
-/// The clock of this id.
+/// Looks up the clock named by `--clock`.
 pub(crate) fn clock(id: &str) -> Result<&'static ClockEntry, Stop> {
     clocks::find(id).ok_or_else(|| {
         let ids: Vec<&str> = clocks::ALL.iter().map(|clock| clock.id).collect();
@@ -97,7 +97,7 @@ pub(crate) fn clock(id: &str) -> Result<&'static ClockEntry, Stop> {
     })
 }
 
-/// The colours of a figure.
+/// Parses `--theme`, which must be `light` or `dark`.
 pub(crate) fn theme(text: &str) -> Result<Theme, Stop> {
     match text {
         "light" => Ok(Theme::Light),
@@ -116,14 +116,14 @@ fn preset_settings(id: &str) -> Result<Settings, Stop> {
 fn assumption(text: &str) -> Result<(&str, bool), Stop> {
     let refused = |why: &str| {
         Err(Stop::Refused(format!(
-            "--assume: {text:?} {why}; write ID=true to hold an assumption or ID=false to break it, such as \
-             reliable=false"
+            "--assume: {text:?} {why}; write ID=true or ID=false, such as reliable=false (turning an \
+             assumption off injects its fault)"
         )))
     };
     match text.split_once('=') {
         Some((id, "true")) => Ok((id, true)),
         Some((id, "false")) => Ok((id, false)),
-        Some(_) => refused("says neither true nor false"),
+        Some(_) => refused("is neither true nor false"),
         None => refused("has no value"),
     }
 }
@@ -134,7 +134,8 @@ fn dial_value<'t>(spec: &RunSpec, text: &'t str) -> Result<(&'t str, i64), Stop>
             "--dial: {text:?} has no value; write ID.DIAL=VALUE, such as reliable.loss=70000"
         )));
     };
-    // Only a value with a unit is read as in a lesson, where a bare factor of 2 means 2000 thousandths.
+    // Use the lesson syntax only for values with a unit, because it reads a bare factor of 2 as 2000
+    // thousandths.
     if name.contains('.') && value.ends_with(['s', '%']) {
         let mut settings = Settings::default();
         read_setting(spec, name, value, &mut settings)
@@ -163,7 +164,7 @@ mod tests {
     }
 
     #[test]
-    fn a_range_leaves_out_its_end() {
+    fn seeds_must_be_a_non_empty_half_open_range() {
         assert_eq!(seeds("3..5"), Ok(3..5));
         assert_eq!(seeds("18446744073709551614..18446744073709551615").map(Iterator::count), Ok(1));
         for wrong in
@@ -175,7 +176,7 @@ mod tests {
     }
 
     #[test]
-    fn a_number_is_whole_and_fits() {
+    fn integer_options_accept_only_u64_values() {
         assert_eq!(whole("--seed", "18446744073709551615"), Ok(u64::MAX));
         for wrong in ["", "-1", "1.5", "7 ", "0x10", "18446744073709551616", "sieben"] {
             let sentence = refusal(whole("--seed", wrong));
@@ -184,7 +185,7 @@ mod tests {
     }
 
     #[test]
-    fn an_assumption_is_held_or_broken() {
+    fn assume_accepts_only_true_or_false() {
         assert_eq!(assumption("reliable=false"), Ok(("reliable", false)));
         assert_eq!(assumption("clocks=true"), Ok(("clocks", true)));
         for wrong in ["reliable", "reliable=", "reliable=no", "reliable=true=false", "=", ""] {

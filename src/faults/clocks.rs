@@ -1,23 +1,28 @@
-//! Clocks are off, drift, and are set back and forth by those who correct them.
+//! Makes clocks disagree, drift, and jump when they are corrected.
 //!
 //! # What it does
-//! Each node's wall clock starts off by up to `offset`, early or late, and its oscillator runs up to `drift`
-//! too fast or too slow. Now and then (`sync`) a time service measures the error, itself wrong by up to
-//! `sync-error`, and corrects it: a large error in one step, which may turn the clock back, a small one by
-//! letting the clock run a little faster or slower for a while, as NTP does.
+//! Each node's wall clock starts ahead or behind by a random amount (at most `offset`). It also runs slightly
+//! fast or slow (by at most `drift`).
+//!
+//! At regular intervals (`sync`), a time service measures each clock's error and corrects it. The measurement
+//! has an error of its own (at most `sync-error`). By default, corrections work as in NTP (`method`). A large
+//! error is corrected in one *step*, which can move the clock backwards. A small error is corrected by
+//! *slewing*: the clock runs a little faster or slower for a while.
 //!
 //! # The assumption it breaks
-//! *Clocks are accurate.* A later event has a later timestamp, wherever it was stamped; a difference of two
-//! readings is the time that passed.
+//! *Clocks are accurate.* A later event always has a later timestamp, even on another node, and the
+//! difference between two clock readings is the time that passed.
 //!
 //! # What to look for
-//! An answer that is stamped before its question. A node whose clock went back between two of its own
-//! events. A timeout that runs too long, because it was measured by a clock that somebody corrected. The
-//! monotonic clock is never stepped, but it drifts too, and its readings mean nothing on another node.
+//! A reply can have an earlier timestamp than its request. A node's clock can go backwards between two of its
+//! own events. A timeout lasts too long if the clock that measures it is set back.
+//!
+//! The monotonic clock never jumps, but it still drifts, and its readings cannot be compared between nodes.
 //!
 //! # Sources
-//! D. L. Mills and others, *Network Time Protocol Version 4* (RFC 5905): steps from 128 ms on, below that
-//! slews of at most 500 ppm. An ordinary quartz is wrong by up to 50 ppm, or 4 seconds a day.
+//! D. L. Mills and others, *Network Time Protocol Version 4* (RFC 5905). NTP steps the clock for errors of
+//! 128 ms or more, and otherwise slews it by at most 500 parts per million (ppm). An ordinary quartz clock
+//! drifts by up to 50 ppm, or about 4 seconds a day.
 
 use lightcone_engine::base::{Duration, NodeId};
 use lightcone_engine::clocks::{Oscillator, SLEW_PPM_NTP, STEP_THRESHOLD_NS};
@@ -26,7 +31,7 @@ use lightcone_words::say;
 
 use crate::dials::{each, nanos};
 
-/// The line of the catalogue.
+/// The catalogue entry for the `clocks` fault.
 pub(crate) const ENTRY: FaultEntry = FaultEntry {
     id: "clocks",
     assumption: say!("fault.clocks"),
@@ -91,7 +96,7 @@ enum Method {
     Slew,
 }
 
-/// The dials as they stand.
+/// The current settings of the `clocks` fault, converted from its dial values.
 #[derive(Clone, Copy, Debug)]
 struct Dials {
     offset: Duration,
@@ -107,7 +112,7 @@ impl Dials {
         Self {
             offset: nanos(offset),
             drift_ppb: drift_ppm.unsigned_abs() * 1_000,
-            // So short that it is always, and not so short that a run does nothing else.
+            // Enforce a minimum interval, so that corrections cannot swamp the run.
             sync: if sync == 0 { Duration::ZERO } else { nanos(sync).max(Duration::millis(1)) },
             sync_error: nanos(sync_error),
             method: match method {
@@ -118,12 +123,12 @@ impl Dials {
         }
     }
 
-    /// How far a node's clock is off at first. Turning the dial scales it.
+    /// Returns a node's initial clock offset in nanoseconds, which is proportional to the `offset` dial.
     fn offset_of(&self, node: NodeId, world: &World<'_>) -> i64 {
         scaled(world.draw("offset", node, 0).bits(), self.offset.0)
     }
 
-    /// How much too fast a node's oscillator runs, in parts per billion.
+    /// Returns a node's clock drift in parts per billion. Positive values mean a fast clock.
     fn drift_of(&self, node: NodeId, world: &World<'_>) -> i64 {
         scaled(world.draw("drift", node, 0).bits(), self.drift_ppb)
     }
@@ -132,9 +137,9 @@ impl Dials {
 #[derive(Clone, Debug)]
 struct Clocks {
     dials: Dials,
-    /// The clocks as they went before, and the times that they went by.
+    /// Each node's oscillator and time-source offset from before the fault was enabled.
     found: Vec<(Oscillator, i64)>,
-    /// How often each has been corrected.
+    /// Number of corrections applied to each node's clock.
     syncs: Vec<u64>,
 }
 
@@ -170,7 +175,7 @@ impl Fault for Clocks {
     fn wake(&mut self, token: u32, world: &World<'_>, acts: &mut WorldActs) {
         let node = NodeId(token as u16);
         acts.wake_at(world.now + self.dials.sync, token);
-        // Nobody corrects the clock of a machine on which nothing runs.
+        // Only a running node has its clock corrected.
         if world.status(node) == lightcone_engine::sim::NodeStatus::Up {
             self.correct(node, world, acts);
         }
@@ -180,7 +185,7 @@ impl Fault for Clocks {
         for (node, (found, source)) in world.nodes().zip(&self.found) {
             acts.slew_clock(node, 0, SLEW_PPM_NTP);
             acts.drift_clock(node, found.drift_ppb());
-            // It may go by another time than it did before.
+            // The node's time source may have changed since the fault was enabled.
             let right = found.wall(world.now).0 - source + world.time_source(node);
             step(acts, node, right - world.clock(node).wall(world.now).0);
         }
@@ -188,7 +193,7 @@ impl Fault for Clocks {
 }
 
 impl Clocks {
-    /// Lets each node's first correction come at an instant of its own within the first interval.
+    /// Schedules each node's first clock correction at a random time within the first interval.
     fn start_syncing(&self, world: &World<'_>, acts: &mut WorldActs) {
         if self.dials.sync == Duration::ZERO {
             return;
@@ -213,14 +218,14 @@ impl Clocks {
     }
 }
 
-/// Steps a clock, unless there is nothing to step.
+/// Makes a node's clock jump by `by` nanoseconds, unless that is zero.
 fn step(acts: &mut WorldActs, node: NodeId, by: i64) {
     if by != 0 {
         acts.step_clock(node, by);
     }
 }
 
-/// Uniform bits as a number from `-most` to `most`, which grows with `most`.
+/// Maps uniform random bits to the range `-most..=most`. For fixed bits, the result scales with `most`.
 fn scaled(bits: u64, most: u64) -> i64 {
     let size = ((u128::from(bits >> 1) * (u128::from(most) + 1)) >> 63) as i64;
     if bits & 1 == 0 { size } else { -size }

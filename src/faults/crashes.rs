@@ -1,22 +1,26 @@
-//! Nodes crash, lose what they had in memory, and come back, or don't.
+//! Crashes nodes, which lose their in-memory state and may or may not restart.
 //!
 //! # What it does
-//! Each node among the share `nodes` crashes after `every` in the mean. Its memory and its timers are gone,
-//! what reaches it is lost, and its disk stays. After `down` in the mean it starts again, except for the
-//! share `for-good`, which never does. Of the crashes, the share `torn` falls between two commands of a
-//! turn: the message is out but not on the disk, or on the disk but not out.
+//! A fraction of the nodes (`nodes`) crash at random times, after running for a mean time of `every`. A
+//! crashed node loses its memory and its timers, but keeps the data on its disk. Messages that reach it while
+//! it is down are lost.
+//!
+//! The node restarts after a random time (with mean `down`), unless the crash is permanent (with probability
+//! `for-good`). A crash can also interrupt a node partway through handling an event (with probability
+//! `torn`). For example, the node may have sent a message without recording it on disk, or the other way
+//! round.
 //!
 //! # The assumption it breaks
-//! *Nodes don't crash.* What a node has begun it ends, and what it knew it knows.
+//! *Nodes don't crash.* A node finishes everything that it starts, and never forgets anything.
 //!
 //! # What to look for
-//! To all others a crashed node looks like a slow one, or like one behind a bad line. After its restart it
-//! may say the opposite of what it promised before, unless the promise was on the disk before it was sent.
-//! A work that is done in two commands is done by halves.
+//! Other nodes cannot tell a crashed node from a slow node or a faulty link. After a restart, a node may
+//! contradict an earlier promise, unless it wrote the promise to disk before sending it. An operation that
+//! takes two steps may be left half done.
 //!
 //! # Sources
-//! F. Cristian, *Understanding Fault-Tolerant Distributed Systems* (1991), for the kinds of crash.
-//! T. D. Chandra and S. Toueg, *Unreliable Failure Detectors* (1996), for what others can tell of it.
+//! Types of crash: F. Cristian, *Understanding Fault-Tolerant Distributed Systems* (1991). Detecting crashes:
+//! T. D. Chandra and S. Toueg, *Unreliable Failure Detectors* (1996).
 
 use lightcone_engine::base::{Duration, NodeId, Ratio};
 use lightcone_engine::sim::{Act, Dial, Fault, FaultEntry, FaultKind, NodeStatus, Stage, World, WorldActs};
@@ -25,7 +29,7 @@ use lightcone_words::say;
 use crate::dials::{each, nanos, share};
 use crate::stays::Spread;
 
-/// The line of the catalogue.
+/// The catalogue entry for the `crashes` fault.
 pub(crate) const ENTRY: FaultEntry = FaultEntry {
     id: "crashes",
     assumption: say!("fault.crashes"),
@@ -39,7 +43,8 @@ pub(crate) const ENTRY: FaultEntry = FaultEntry {
 const MILLISECOND: i64 = 1_000_000;
 const HOUR: i64 = 3_600_000 * MILLISECOND;
 
-/// A torn turn breaks off after fewer commands than this. Turns rarely give more.
+/// Exclusive upper bound on the commands that a handler executes before a crash interrupts it. Handlers
+/// rarely issue more.
 const COMMANDS: u64 = 4;
 
 const DIALS: [Dial; 5] = [
@@ -62,7 +67,7 @@ const DIALS: [Dial; 5] = [
     Dial::share("nodes", say!("dial.crashes.nodes"), say!("dial.crashes.nodes.effect"), 1_000_000),
 ];
 
-/// The dials as they stand.
+/// The current settings of the `crashes` fault, converted from its dial values.
 #[derive(Clone, Copy, Debug)]
 struct Dials {
     every: Duration,
@@ -84,7 +89,7 @@ impl Dials {
         }
     }
 
-    /// Whether what was asked for under these dials comes when it should under the others.
+    /// Returns whether `other` has the same crash timing, so that scheduled wake-ups remain valid.
     fn has_times_of(&self, other: &Self) -> bool {
         (self.every, self.down, self.nodes) == (other.every, other.down, other.nodes)
     }
@@ -96,24 +101,24 @@ struct Crashes {
     nodes: Vec<Crashed>,
 }
 
-/// What was done to a node.
+/// The crash state of one node.
 #[derive(Clone, Copy, Debug, Default)]
 struct Crashed {
-    /// How many stays, up and down, have been drawn.
+    /// Number of uptimes and downtimes sampled so far.
     stays: u64,
     phase: Phase,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 enum Phase {
-    /// Nothing was done to it that still lasts.
+    /// The node is not currently affected by this fault.
     #[default]
     Well,
-    /// It was crashed.
+    /// The node has crashed and will restart.
     Struck,
-    /// It is to crash in its next turn, or has.
+    /// The node will crash partway through its next turn, or has already done so.
     Doomed,
-    /// It was crashed and stays down.
+    /// The node has crashed permanently.
     Gone,
 }
 
@@ -139,16 +144,16 @@ impl Fault for Crashes {
         let node = NodeId(token as u16);
         let (phase, is_down) = (self.nodes[node.index()].phase, world.status(node) == NodeStatus::Down);
         self.nodes[node.index()].phase = match phase {
-            // Down already, by another's doing, who will see to its restart.
+            // Something else crashed the node, and is responsible for restarting it.
             Phase::Well if is_down => Phase::Well,
             Phase::Well => self.strike(node, world, acts),
             Phase::Struck | Phase::Doomed if is_down => {
                 acts.act(Act::Restart(node));
                 Phase::Well
             }
-            // Somebody else has restarted it.
+            // Something else has already restarted the node.
             Phase::Struck => Phase::Well,
-            // No turn has come, or it came and somebody else has restarted the node since.
+            // Either the node has not had a turn yet, or it crashed and something else restarted it.
             Phase::Doomed => self.strike(node, world, acts),
             Phase::Gone => Phase::Gone,
         };
@@ -179,7 +184,7 @@ impl Crashes {
         }
     }
 
-    /// Asks for the instant at which a node's state changes next, if it does.
+    /// Schedules the node's next crash or restart, if it has one.
     fn stay(&mut self, node: NodeId, world: &World<'_>, acts: &mut WorldActs) {
         let Crashed { stays, phase } = &mut self.nodes[node.index()];
         let mut draw = world.draw("stay", node, *stays);

@@ -1,26 +1,34 @@
-//! Packets take time: as long as light needs for the distance, and then some.
+//! Delays packets by propagation time, jitter and queueing.
 //!
 //! # What it does
-//! On each hop a packet takes the time that light needs along the link (`distance` scales it), a fixed time
-//! more (`extra`), a different time for each packet (`jitter`, in one of three shapes), and now and then a
-//! very long one (`tail`): of those, the longer are rarer, yet never too rare to be met. Others may use the links as
-//! well (`load`): then it waits behind their frames, and ever longer as they come nearer to taking all of it. With the assumption
-//! held, a hop takes one microsecond, below what the clocks resolve.
+//! Without this fault, crossing a link takes one microsecond, which is too short for the nodes' clocks to
+//! measure. With it, the delay on each link is the sum of five parts:
+//!
+//! - **Propagation:** the time that light needs to travel along the link, multiplied by `distance`.
+//! - **A fixed delay** (`extra`).
+//! - **Jitter:** a random delay for each packet (`jitter`), with a uniform, normal or exponential
+//!   distribution (`shape`).
+//! - **A heavy tail:** a fraction of the packets (`tail`) take much longer. Extreme delays are rare, but not
+//!   rare enough to ignore.
+//! - **Queueing** behind background traffic (`load`). The wait grows steeply as the load approaches 100 %.
 //!
 //! # The assumption it breaks
-//! *Latency is zero.* Asking is as cheap as knowing, a hundred calls in a row cost as much as one, and what
-//! was sent first arrives first.
+//! *Latency is zero.* A remote call is as fast as a local one, a hundred calls in a row take no longer than
+//! one, and messages arrive in the order in which they were sent.
 //!
 //! # What to look for
-//! No timeout is right: a short one gives up on answers that are on their way, a long one waits for those that
-//! are not. With a heavy tail the mean of what was seen says little, since the next answer may take longer than
-//! all before together. And an answer is old when it arrives: it tells how things were.
+//! No timeout is always right. A short one gives up on replies that are still in flight, and a long one
+//! wastes time on replies that will never come.
+//!
+//! With a heavy tail, the average delay is a poor guide: the next reply may take longer than all earlier ones
+//! together. Every reply also describes the past, because the sender's state may have changed since it was
+//! sent.
 //!
 //! # Sources
-//! L. Peter Deutsch, *The Eight Fallacies of Distributed Computing*, the second. Heavy tails: J. Dean and
-//! L. A. Barroso, *The Tail at Scale* (2013). Queues: an M/D/1 queue of load ρ makes one wait ρ / 2 (1 − ρ) frames in
-//! the mean. The Pareto distribution has P(X > x) = (least / x)^shape; with a
-//! shape of 1 or less it has no mean. Light takes 3.336 µs for a kilometre of vacuum.
+//! L. Peter Deutsch, *The Eight Fallacies of Distributed Computing*, second fallacy. Heavy tails: J. Dean and
+//! L. A. Barroso, *The Tail at Scale* (2013). Background traffic is an M/D/1 queue, whose mean wait at load ρ
+//! is ρ / (2(1 − ρ)) frame times. The tail is a Pareto distribution, P(X > x) = (minimum / x)^shape, which
+//! has no finite mean if the shape is 1 or less. Light takes 3.336 µs per kilometre in a vacuum.
 
 mod load;
 
@@ -33,7 +41,7 @@ use lightcone_words::say;
 use crate::dials::{each, nanos, share};
 use load::{Backlog, Load};
 
-/// The line of the catalogue.
+/// The catalogue entry for the `latency` fault.
 pub(crate) const ENTRY: FaultEntry = FaultEntry {
     id: "latency",
     assumption: say!("fault.latency"),
@@ -48,7 +56,7 @@ const MICROSECOND: i64 = 1_000;
 const MILLISECOND: i64 = 1_000 * MICROSECOND;
 const MINUTE: i64 = 60_000 * MILLISECOND;
 
-/// The longest that a single draw holds a packet up, so that none outlives every scene.
+/// Upper limit on a single random delay, so that no packet outlasts every scene.
 const MAX_DRAW: Duration = Duration::secs(3_600);
 
 const DIALS: [Dial; 9] = [
@@ -112,7 +120,7 @@ const DIALS: [Dial; 9] = [
     ),
 ];
 
-/// How jitter is spread.
+/// The probability distribution of jitter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Shape {
     Uniform,
@@ -130,7 +138,7 @@ struct Latency {
     tail_least: Duration,
     tail_shape_thousandths: u32,
     load: Option<Load>,
-    /// What is known of each link's queue, by id.
+    /// Cached state of each link's background-traffic queue, indexed by link id.
     backlogs: Vec<Option<Backlog>>,
 }
 
@@ -154,7 +162,7 @@ impl Latency {
         }
     }
 
-    /// How long light takes along a link, less what a hop takes anyway.
+    /// Returns the scaled propagation delay of a link, minus the microsecond that every hop already takes.
     fn way(&self, link: Duration) -> Duration {
         let scaled = u128::from(link.0) * u128::from(self.distance_thousandths) / 1_000;
         Duration(u64::try_from(scaled).unwrap_or(u64::MAX).saturating_sub(Duration::MICROSECOND.0))
@@ -181,7 +189,8 @@ impl Fault for Latency {
             return;
         }
         let mut draw = hop.draw("way");
-        // Whether it is in the tail is drawn first and always, so that neither dial moves the other's draws.
+        // Always sample the tail decision first, so that the tail and jitter dials do not shift each other's
+        // random numbers.
         let is_in_tail = draw.happens(self.tail);
         if self.jitter > Duration::ZERO {
             effects.delay("jitter", jitter(&mut draw, self.shape, self.jitter));
@@ -193,7 +202,7 @@ impl Fault for Latency {
     }
 }
 
-/// A delay that differs from packet to packet, by `spread` or by about as much.
+/// Samples one packet's jitter. `spread` is the maximum delay, or the mean for the exponential distribution.
 fn jitter(draw: &mut Draw, shape: Shape, spread: Duration) -> Duration {
     match shape {
         Shape::Uniform => Duration(draw.between(0, spread.0)),
@@ -202,9 +211,10 @@ fn jitter(draw: &mut Draw, shape: Shape, spread: Duration) -> Duration {
     }
 }
 
-/// A normal delay around half of `spread`, with a sixth of it as its deviation, cut off at both ends.
+/// Samples a normal delay with mean `spread / 2` and standard deviation `spread / 6`, truncated to
+/// `0..=spread`.
 ///
-/// By Box and Muller (1958) with the functions of `libm`; what falls outside, 0.27 %, is drawn again.
+/// Uses the Box–Muller transform (1958) with `libm`. The 0.27 % of samples outside the range are resampled.
 fn normal(draw: &mut Draw, spread: Duration) -> Duration {
     loop {
         let radius = (-2.0 * libm::log(draw.unit())).sqrt();

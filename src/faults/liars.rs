@@ -1,22 +1,27 @@
-//! Some nodes lie: what they send is well formed, bears a checksum that fits, and is not true.
+//! Makes some nodes send false messages that are well formed and have valid checksums.
 //!
 //! # What it does
-//! So many of the nodes (`liars`), drawn by the seed, put something else into what they send, as the program on
-//! them offers it: another reading, another version, another count. They lie in the share `lies` of their
-//! messages. With the same face to all a liar tells everyone one lie; with another face to each it tells every
-//! receiver its own, and sticks to it. Programs that offer no lie stay honest.
+//! A number of randomly chosen nodes (`liars`) put false data into a fraction of their messages (`lies`).
+//! This is called a *Byzantine* fault. A liar either tells all receivers the same lie, or consistently tells
+//! each receiver a lie of its own (`faces`).
+//!
+//! Each program defines how its messages can be falsified, for example with a different reading, version or
+//! count. A node whose program defines no lies stays honest.
 //!
 //! # The assumption it breaks
-//! *Nodes don't lie.* What a node says it also holds for true, and it says the same to all.
+//! *Nodes don't lie.* A node sends only what it believes to be true, and tells every other node the same
+//! thing.
 //!
 //! # What to look for
-//! No checksum and no signature keeps a node from lying, as the liar makes them itself; a signature keeps it from
-//! changing what others said. Two who were told different things can both be sure. With a third of liars or more no
-//! protocol without signatures makes the honest agree.
+//! Checksums and signatures do not stop a node from lying, because the liar computes them itself. Signatures
+//! only stop it from altering what other nodes said.
+//!
+//! Two honest nodes that were told different things can both be sure that they are right. If a third or more
+//! of the nodes lie, no protocol without signatures can guarantee that the honest nodes agree.
 //!
 //! # Sources
-//! L. Lamport, R. Shostak and M. Pease, *The Byzantine Generals Problem* (1982).
-//! K. Driscoll and others, *Byzantine Fault Tolerance, from Theory to Reality* (2003), for such nodes in flight.
+//! L. Lamport, R. Shostak and M. Pease, *The Byzantine Generals Problem* (1982). Byzantine faults in flight
+//! systems: K. Driscoll and others, *Byzantine Fault Tolerance, from Theory to Reality* (2003).
 
 use lightcone_engine::base::{NodeId, Ratio, Sort};
 use lightcone_engine::sim::{
@@ -26,7 +31,7 @@ use lightcone_words::say;
 
 use crate::dials::{each, share};
 
-/// The line of the catalogue.
+/// The catalogue entry for the `liars` fault.
 pub(crate) const ENTRY: FaultEntry = FaultEntry {
     id: "liars",
     assumption: say!("fault.liars"),
@@ -52,7 +57,7 @@ const DIALS: [Dial; 3] = [
     ),
 ];
 
-/// The dials as they stand.
+/// The current settings of the `liars` fault, converted from its dial values.
 #[derive(Clone, Copy, Debug)]
 struct Dials {
     liars: usize,
@@ -70,7 +75,7 @@ impl Dials {
 #[derive(Clone, Debug)]
 struct Liars {
     dials: Dials,
-    /// Who lies, ascending.
+    /// Ids of the lying nodes, in ascending order.
     liars: Vec<NodeId>,
 }
 
@@ -89,7 +94,7 @@ impl Fault for Liars {
     }
 
     fn hop(&mut self, hop: &Hop<'_>, effects: &mut Effects) {
-        // A lie is told where the message is written, and then goes its way like a true word.
+        // A message is falsified only at its sender, and is then forwarded like any other.
         let is_told =
             hop.hop == 0 && hop.link.from == hop.from && self.liars.binary_search(&hop.from).is_ok();
         if !is_told || !hop.draw("lies").happens(self.dials.lies) {
@@ -102,7 +107,7 @@ impl Fault for Liars {
     }
 }
 
-/// So many nodes, drawn: with one more, those that there are stay liars.
+/// Picks `liars` nodes at random. Raising the count keeps the nodes that were already picked.
 fn chosen(liars: usize, world: &World<'_>) -> Vec<NodeId> {
     let mut ranked: Vec<(u64, NodeId)> =
         world.nodes().map(|node| (world.draw("liar", node, 0).bits(), node)).collect();

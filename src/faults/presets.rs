@@ -1,7 +1,7 @@
-//! Presets: settings of the faults that have happened somewhere, by the name under which people tell of them.
+//! Named fault settings that are modelled on real incidents.
 //!
-//! A preset breaks some assumptions and turns some dials. It is nothing but these settings, and has no mechanism of
-//! its own. Must not know any scene.
+//! A preset only turns assumptions off and sets dials; it has no behaviour of its own. Must not depend on any
+//! scene.
 
 mod all;
 
@@ -11,7 +11,7 @@ use lightcone_engine::base::map_of;
 use lightcone_engine::sim::Settings;
 
 impl Preset {
-    /// The settings that it stands for. What it does not name stays as it was.
+    /// Returns the preset's assumptions and dial values. Applying them leaves all other settings unchanged.
     pub fn settings(&self) -> Settings {
         Settings {
             assume: map_of(self.breaks.iter().map(|id| ((*id).to_owned(), false))),
@@ -20,7 +20,7 @@ impl Preset {
     }
 }
 
-/// The preset of this id.
+/// Returns the preset with the given id, if there is one.
 pub fn find(id: &str) -> Option<&'static Preset> {
     ALL.iter().find(|preset| preset.id == id)
 }
@@ -30,7 +30,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn presets_name_faults_and_dials_that_there_are_and_stay_within_their_range() {
+    fn presets_use_existing_faults_and_valid_dial_values() {
         for (place, preset) in ALL.iter().enumerate() {
             assert!(ALL[..place].iter().all(|other| other.id != preset.id), "{} twice", preset.id);
             assert!(!preset.breaks.is_empty() && !preset.story.is_empty());
@@ -52,7 +52,7 @@ mod tests {
     }
 
     #[test]
-    fn every_fallacy_and_every_hazard_has_happened_somewhere() {
+    fn every_fault_appears_in_a_preset() {
         for fault in crate::ALL {
             assert!(ALL.iter().any(|preset| preset.breaks.contains(&fault.id)), "no preset of {}", fault.id);
         }

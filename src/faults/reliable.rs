@@ -1,26 +1,34 @@
-//! Packets are lost, doubled, overtaken and garbled, and links fail for a while.
+//! Loses, duplicates, reorders and corrupts packets, and makes links fail temporarily.
 //!
 //! # What it does
-//! On each hop, each packet may be lost by itself (`loss`), or because its link is in a burst of errors
-//! (`burst`, with a mean length and a mean gap between bursts). One that gets through may arrive twice
-//! (`duplicate`), may be held back so that later ones overtake it (`reorder`), and may have bits flipped
-//! (`corrupt`). With the checksum on, the receiver throws a garbled packet away; with it off, the program gets
-//! the garbled bytes. All this befalls packets on the share `links` of the links. A share of the lines may flap:
-//! cut for a while, healed for a while, and nobody is told.
+//! Each time a packet crosses a link, it may be:
+//!
+//! - **Lost**, either independently of other packets (`loss`) or during a burst of errors on the link
+//!   (`burst`). You can set the mean length of the bursts and the mean gap between them.
+//! - **Duplicated**, so that it arrives twice (`duplicate`).
+//! - **Delayed**, so that later packets can overtake it (`reorder`).
+//! - **Corrupted** by flipped bits (`corrupt`). If `checksum` is on, the receiver discards the packet.
+//!   Otherwise the program receives the corrupted bytes.
+//!
+//! These errors can be limited to a fraction of the links (`links`). Links can also *flap*: they repeatedly
+//! fail and recover, and no node is notified (`flap`).
 //!
 //! # The assumption it breaks
-//! *The network is reliable.* What was sent arrives once, in order and as it was, or at least somebody says
-//! that it did not.
+//! *The network is reliable.* Every message arrives exactly once, in order and unchanged, or else the sender
+//! gets an error.
 //!
 //! # What to look for
-//! The sender's view is the same whether the request was lost or the answer: silence. Repeating a request
-//! fixes both, and does the work twice in the second case. Losses that come in bursts take a message and all
-//! its repetitions; the same share of independent loss would have let one through.
+//! The sender cannot tell whether its request or the reply was lost, because in both cases it hears nothing.
+//! Retrying helps in both cases, but if the reply was lost, the receiver does the work twice.
+//!
+//! A burst can destroy a message and all its retries. With independent losses at the same average rate, one
+//! of them would probably get through.
 //!
 //! # Sources
-//! L. Peter Deutsch, *The Eight Fallacies of Distributed Computing*, the first of them. Bursts: E. N. Gilbert,
+//! L. Peter Deutsch, *The Eight Fallacies of Distributed Computing*, first fallacy. Bursts: E. N. Gilbert,
 //! *Capacity of a Burst-Noise Channel* (1960), and E. O. Elliott, *Estimates of Error Rates for Codes on
-//! Burst-Noise Channels* (1963). Checksum: CRC-32 of IEEE 802.3, which finds every burst of up to 32 flipped bits.
+//! Burst-Noise Channels* (1963). Checksum: CRC-32 from IEEE 802.3, which detects every burst of up to 32
+//! flipped bits.
 
 mod bursts;
 mod flapping;
@@ -35,7 +43,7 @@ use crate::dials::{each, nanos, share};
 use bursts::Bursts;
 use flapping::Flapping;
 
-/// The line of the catalogue.
+/// The catalogue entry for the `reliable` fault.
 pub(crate) const ENTRY: FaultEntry = FaultEntry {
     id: "reliable",
     assumption: say!("fault.reliable"),
@@ -112,7 +120,7 @@ const DIALS: [Dial; 14] = [
     Dial::share("links", say!("dial.reliable.links"), say!("dial.reliable.links.effect"), 1_000_000),
 ];
 
-/// The dials as they stand.
+/// The current settings of the `reliable` fault, converted from its dial values.
 #[derive(Clone, Copy, Debug)]
 struct Rates {
     loss: Ratio,
@@ -175,7 +183,7 @@ impl Fault for Reliable {
     fn retune(&mut self, values: &[i64], world: &World<'_>, acts: &mut WorldActs) {
         let next = Self::new(values);
         self.rates = next.rates;
-        // Turning another dial must not start the flapping anew.
+        // Changing an unrelated dial must not restart the flapping.
         if !next.flapping.is_set_like(&self.flapping) {
             self.flapping.end(acts);
             self.flapping = next.flapping;
@@ -189,13 +197,14 @@ impl Fault for Reliable {
 
     fn hop(&mut self, hop: &Hop<'_>, effects: &mut Effects) {
         let rates = &self.rates;
-        // Directed links: a card may lose what it receives and send all.
+        // Choose each direction separately: a faulty network card may lose incoming packets but no outgoing
+        // ones.
         if rates.links != Ratio::ONE && !hop.draw_link("bad", 0).happens(rates.links) {
             return;
         }
         let mut draw = hop.draw("packet");
-        // All are drawn, used or not and always in this order, so that turning one dial leaves the others'
-        // draws alone. What only a hit needs comes from the stream behind them.
+        // Always sample all five values in this order, so that changing one dial does not shift the others'
+        // random numbers. The details of an error are sampled separately, only when it occurs.
         let [loss, burst, duplicate, reorder, corrupt] = std::array::from_fn(|_| draw.bits());
         if rates.loss.covers(loss) {
             return effects.lose("loss");
@@ -228,7 +237,8 @@ impl Fault for Reliable {
     }
 }
 
-/// A uniform lag of at least a microsecond, below which no scene shows that two packets are two.
+/// Samples a uniform delay of up to `most`. The minimum is one microsecond, because no scene can distinguish
+/// packets that are closer together.
 fn lag(draw: &mut Draw, most: Duration) -> Duration {
     Duration(draw.between(Duration::MICROSECOND.0, most.0.max(Duration::MICROSECOND.0)))
 }

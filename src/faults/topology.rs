@@ -1,28 +1,37 @@
-//! Who is linked with whom changes: satellites pass by, relays move, and addresses with them.
+//! Moves nodes, so that links come and go and cached addresses become stale.
 //!
 //! # What it does
-//! In a scene with orbits a station is in contact with the satellites that are above its horizon, at most
-//! `antennas` of them. When one sets, the one that will stay longest takes its place, after the time that it
-//! takes to be found (`handover`). Distances are measured anew every `refresh`, and routes follow. Elsewhere
-//! the share `movers` of the nodes moves now and then, every `every` in the mean: it is out of contact for
-//! `handover`, and back at another distance. Whoever has moved has a new address. Others look an address up once
-//! in `ttl`, each pair at its own time, the share `sticky` never again, unless a program does it on its own accord;
-//! what is sent to an address that is out of date is lost. If `mover` names a node, only that one moves: at once, then
-//! exactly every `every`, and always at the worst moment, when the others have just renewed their records.
+//! **Satellites pass overhead.** In a scene with orbits, a ground station connects to a limited number of the
+//! satellites above its horizon (`antennas`). When one sets, the station switches to the satellite that will
+//! stay visible longest, which takes time (`handover`). Distances and routes are recalculated at regular
+//! intervals (`refresh`).
+//!
+//! **Other nodes move.** A fraction of the remaining nodes (`movers`) move at random intervals (with mean
+//! `every`). A moving node is disconnected for the `handover` time, and then reconnects at a different
+//! distance.
+//!
+//! **Addresses go stale.** A node that has moved gets a new address, and packets sent to its old address are
+//! lost. Each sender caches an address for a *time to live* (`ttl`), and the caches expire at different
+//! times. A fraction of the cached addresses (`sticky`) are never refreshed, unless the program looks them up
+//! itself.
+//!
+//! If `mover` selects a node, it is the only one of the remaining nodes that moves: immediately, and then at
+//! fixed intervals (`every`). It always moves at the worst moment, just after the others have refreshed their
+//! caches.
 //!
 //! # The assumption it breaks
-//! *Topology doesn't change.* Who is a neighbour stays one, and an address is good for ever. Held, the
-//! contacts of the start stay as they are.
+//! *Topology doesn't change.* Neighbours stay neighbours, and an address is valid for ever. While this
+//! assumption is on, the links stay as they were at the start.
 //!
 //! # What to look for
-//! A packet under way when the last contact goes is lost at the next relay: no route. A list of addresses that
-//! was right in the morning is wrong within hours, and only for some, as their records grow old at different
-//! times.
+//! If the last link to a node disappears while a packet is in flight, the next relay has no route and drops
+//! the packet. A list of addresses that was correct in the morning can be wrong within hours. Only some
+//! senders fail, because their caches expire at different times.
 //!
 //! # Sources
-//! Walker 1984, "Satellite constellations", and Wertz and Larson 1999 for passes. Mockapetris 1987, RFC 1035,
-//! section 3.2.1, for the time to live of a record; Jung and others 2002, "DNS Performance and the
-//! Effectiveness of Caching", for what is kept longer. Perkins 2010, RFC 5944, for addresses of what moves.
+//! Satellite passes: Walker, *Satellite constellations* (1984), and Wertz and Larson (1999). Time to live:
+//! Mockapetris, RFC 1035 (1987), section 3.2.1. Records that are cached for longer: Jung and others, *DNS
+//! Performance and the Effectiveness of Caching* (2002). Addresses of mobile nodes: Perkins, RFC 5944 (2010).
 
 mod roaming;
 mod sky;
@@ -40,7 +49,7 @@ use crate::dials::{each, nanos, node, share};
 use roaming::Roaming;
 use sky::Sky;
 
-/// The line of the catalogue.
+/// The catalogue entry for the `topology` fault.
 pub(crate) const ENTRY: FaultEntry = FaultEntry {
     id: "topology",
     assumption: say!("fault.topology"),
@@ -104,7 +113,7 @@ const DIALS: [Dial; 8] = [
     ),
 ];
 
-/// The dials as they stand.
+/// The current settings of the `topology` fault, converted from its dial values.
 #[derive(Clone, Copy, Debug, Default)]
 struct Dials {
     antennas: usize,
@@ -136,21 +145,21 @@ impl Dials {
 #[derive(Clone, Debug, Default)]
 struct Topology {
     dials: Dials,
-    /// Contacts and distances as they were before, and since when they are not.
+    /// The links and distances from before the fault was enabled.
     before: Arc<Map>,
     sky: Sky,
     roaming: Roaming,
-    /// When each node got the address that it has; `None` for the one that it began with.
+    /// When each node last changed its address, or `None` if it still has its original one.
     moved: Vec<Option<TrueTime>>,
-    /// Who has looked up whose address by themselves, and when last.
+    /// Time of the last explicit address lookup, keyed by the requesting node and the target node.
     looked_up: BTreeMap<(NodeId, NodeId), TrueTime>,
 }
 
-/// What a wake-up is about: a rise, a set or the end of a handover.
+/// Wake-up token for a satellite rising or setting, or the end of a handover.
 const SKY: u32 = 0;
-/// Distances are measured.
+/// Wake-up token for recalculating distances.
 const REFRESH: u32 = 1;
-/// A node moves or is back: behind the others, by the node.
+/// Base wake-up token for a node starting or finishing a move. The node's id is added to it.
 const NODE: u32 = 2;
 
 impl Fault for Topology {
@@ -172,14 +181,14 @@ impl Fault for Topology {
         self.sky = Sky::of(world.topology);
         self.measure(world, acts);
         self.sky.darken(world, acts);
-        // Who is up now has been tracked for a while.
+        // Satellites that are already visible need no handover.
         self.look_up_at_the_sky(world, acts, Duration::ZERO);
         self.roaming = Roaming::of(world.topology);
         self.roaming.plan(&self.dials, world, acts);
     }
 
     fn remembers(&self, now: TrueTime) -> Vec<i64> {
-        // Who looked an address up before the node moved has the old one.
+        // These times matter because a lookup from before a move yields a stale address.
         let moved = self.moved.iter().map(|moved| moved.map_or(-1, |at| now.since(at).0 as i64));
         let looked_up = self.looked_up.iter();
         let looked_up = looked_up
@@ -237,7 +246,8 @@ impl Topology {
         }
     }
 
-    /// Measures the links that are in contact as yet, so that it comes before what takes contacts away.
+    /// Updates the delays of connected satellite links, and schedules the next update. Must be called before
+    /// disconnecting links, or it would reconnect them.
     fn measure(&mut self, world: &World<'_>, acts: &mut WorldActs) {
         if self.sky.has_orbits() {
             sky::measure(world, acts);
@@ -245,13 +255,15 @@ impl Topology {
         }
     }
 
-    /// When the sender last looked the receiver's address up, by itself or because its record had grown old.
+    /// Returns when the sender last looked up the receiver's address, either explicitly or because its cache
+    /// expired.
     fn looked_up(&self, hop: &Hop<'_>, moved: TrueTime) -> TrueTime {
         let by_itself = self.looked_up.get(&(hop.from, hop.to)).copied().unwrap_or_default();
         by_itself.max(self.record_since(hop, moved))
     }
 
-    /// Since when the sender has had the record that it keeps for its time to live.
+    /// Returns when the sender's cached address of the receiver was last refreshed by its time to live
+    /// expiring.
     fn record_since(&self, hop: &Hop<'_>, moved: TrueTime) -> TrueTime {
         if self.dials.ttl == Duration::ZERO {
             return hop.at;

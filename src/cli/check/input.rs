@@ -1,4 +1,4 @@
-//! Reads a history for `check`, and refuses one that is not understood as a whole.
+//! Reads a history for `check`, and rejects it unless it can be interpreted completely.
 
 use std::path::Path;
 
@@ -11,20 +11,21 @@ use super::Order;
 use crate::Stop;
 use crate::import::read_file;
 
-/// The most operations that are judged, counting each part of a transaction. It bounds the memory of a search.
+/// Maximum number of operations in a history, counting each part of a transaction. This bounds the search's
+/// memory use.
 const MAX_OPERATIONS: usize = 500_000;
 
-/// How the refusal of a file in no known format begins.
+/// Prefix of the importer's error for a file in an unknown format.
 const NO_EVENT: &str = "no event was found";
 
-/// What can be judged.
-const HISTORIES: &str = "In a history of Jepsen each call and each answer is a map, as \
-                         `{:process 0, :type :invoke, :f :write, :value 1}` and `{:process 0, :type :ok, :f :write, :value 1}`, or \
-                         the same in JSON; what `lightcone run SCENE --json` prints of a scene with a store is read as well, \
-                         and so is a file whose lines are all like `P1: W(x)1 R(x)2`";
+/// Description of the accepted history formats, appended to error messages.
+const HISTORIES: &str = "In a Jepsen history, each call and each response is a map, such as `{:process 0, \
+    :type :invoke, :f :write, :value 1}` and `{:process 0, :type :ok, :f :write, :value 1}`, or the same in \
+    JSON; you can also use the output of `lightcone run SCENE --json` for a scene with a store, or a file \
+    whose lines all look like `P1: W(x)1 R(x)2`";
 
-/// What a file without operations lacks.
-const NO_HISTORY: &str = "nobody called an operation in it";
+/// Error message for a file without operations.
+const NO_HISTORY: &str = "the file contains no operations";
 
 pub(super) fn import(file: &Path) -> Result<Import, Stop> {
     let bytes = read_file(file)?;
@@ -37,17 +38,18 @@ pub(super) fn import(file: &Path) -> Result<Import, Stop> {
     })
 }
 
-/// The line at which a file in no known format should have had its first operation.
+/// Returns an error message that quotes the line most likely meant as an unrecognised file's first operation.
 fn first_line(bytes: &[u8]) -> Option<String> {
     let text = Text::of_bytes(bytes).ok()?;
     let lines = (1_u32..).zip(text.whole().lines().map(str::trim));
     let mut lines = lines.filter(|(_, line)| !line.is_empty() && !line.starts_with('#'));
     let (number, line) =
         lines.clone().find(|(_, line)| line.contains([':', '('])).or_else(|| lines.next())?;
-    Some(format!("line {number}: {:?} is no operation", line.chars().take(40).collect::<String>()))
+    Some(format!("line {number}: {:?} is not an operation", line.chars().take(40).collect::<String>()))
 }
 
-/// Refuses a history of Jepsen with a broken entry or an unknown operation: a verdict on a part is none on the whole.
+/// Rejects a Jepsen history with a malformed entry or an unknown operation, because skipping it could change
+/// the verdict.
 pub(super) fn check_entries(name: &str, execution: &Execution) -> Result<(), Stop> {
     if let Some((line, Some(why))) = execution.remarks.unread.lines.iter().find(|(_, why)| why.is_some()) {
         return Err(Stop::Refused(format!("{name}, line {line}: {why}")));
@@ -58,17 +60,18 @@ pub(super) fn check_entries(name: &str, execution: &Execution) -> Result<(), Sto
     let line = note.began.and_then(|event| execution.trace.line(event)).unwrap_or(0);
     let found: String = note.words.chars().take(80).collect();
     Err(Stop::Refused(format!(
-        "{name}, line {line}: {found:?} is none of read, write, cas, append, delete and transactions of them, where a cas \
-         has the :value [old new]; a history of registers or of a key-value store can be judged"
+        "{name}, line {line}: {found:?} is not a supported operation; use a history of registers or of a \
+         key-value store, with read, write, cas (with :value [old new]), append, delete or transactions of \
+         these"
     )))
 }
 
-/// The reader's remarks on a history, with their lines.
+/// Returns the importer's warnings about a history, each with its line number.
 pub(super) fn remarks(execution: &Execution) -> impl Iterator<Item = (u32, &str)> {
     execution.remarks.gaps.lines.iter().filter_map(|(line, why)| Some((*line, why.as_deref()?)))
 }
 
-/// The operations of an execution, read as the arguments say.
+/// Builds the history of `execution`, applying the command-line options in `order`.
 pub(super) fn history(order: &Order, name: &str, execution: &Execution) -> Result<History, Stop> {
     let refuse = |why: &str| Err(Stop::Refused(format!("{name}: {why}")));
     let is_ignored = |why: &str| {
@@ -78,7 +81,7 @@ pub(super) fn history(order: &Order, name: &str, execution: &Execution) -> Resul
             .any(|it| why.contains(&format!("--ignore-field {} ", it.trim_start_matches(':'))))
     };
     let forbids = |why: &str| why == SEVERAL_READ || why.starts_with(NOT_UNDERSTOOD) && !is_ignored(why);
-    // An unread field is the cause of other remarks, such as that of a missing value.
+    // Report an unrecognised field first, because it causes other warnings, such as a missing value.
     let forbidding = remarks(execution).filter(|(_, why)| forbids(why));
     if let Some((line, why)) = forbidding.min_by_key(|(_, why)| !why.contains("--ignore-field")) {
         return Err(Stop::Refused(format!(
@@ -89,21 +92,20 @@ pub(super) fn history(order: &Order, name: &str, execution: &Execution) -> Resul
     let trace = &execution.trace;
     if trace.notes().filter(|note| note.kind.is_operation()).nth(MAX_OPERATIONS).is_some() {
         return refuse(&format!(
-            "there are more than {MAX_OPERATIONS} operations, and that is the most; split the history by key, or cut off its end"
+            "there are more than {MAX_OPERATIONS} operations, which is the limit; split the history by key, \
+             or truncate it"
         ));
     }
     let mut history = if order.strict_cas { History::with_failed_cas(trace) } else { History::of(trace) };
     if history.operations().is_empty() {
         let has_calls = trace.notes().any(|note| note.is_refused || note.kind.is_operation());
         return match has_calls {
-            true => refuse(
-                "all its operations failed or are reads without an answer, so that there is nothing to judge",
-            ),
+            true => refuse("all its operations failed or are unanswered reads, so there is nothing to check"),
             false => refuse(&format!("{NO_HISTORY}. {HISTORIES}")),
         };
     }
     match order.initial.as_deref() {
-        // Jepsen writes nothing as nil, and JSON as null.
+        // An absent value is nil in Jepsen and null in JSON.
         Some("nil" | "null") => history.begin_with(""),
         Some(text) => {
             // A keyword may be given without its colon.
@@ -115,8 +117,8 @@ pub(super) fn history(order: &Order, name: &str, execution: &Execution) -> Resul
         }
         None if history.text(history.initial().0) == "0" && may_read_failed_zero(trace) => {
             return refuse(
-                "0 is read after a write of 0 that failed, so it is either the first value or a dirty read; say which with \
-                 --initial 0 or --initial nil",
+                "0 is read after a write of 0 that failed, so it is either the initial value or a dirty \
+                 read; say which with --initial 0 or --initial nil",
             );
         }
         None => {}
@@ -124,7 +126,7 @@ pub(super) fn history(order: &Order, name: &str, execution: &Execution) -> Resul
     Ok(history)
 }
 
-/// Whether the first read of 0 ended after a failed write of 0 to its key was called.
+/// Returns whether the first read of 0 ended after the start of a failed write of 0 to the same key.
 fn may_read_failed_zero(trace: &Trace) -> bool {
     let zeros = |kind| trace.notes().filter(move |note| note.kind == kind && note.number == Some(0));
     let reads = zeros(NoteKind::Read).filter(|read| !read.is_refused);
