@@ -1,4 +1,4 @@
-# Publishes the course of www/my-course, or else the site's own, on GitHub Pages: see docs/publishing.md.
+# Publishes the course of www/my-course, or else the site's own, on GitHub Pages: see docs/reference/publishing.md.
 # Under Settings → Pages, the source must be "GitHub Actions".
 name: Pages
 

@@ -101,7 +101,7 @@ pageTest("the harness stops, goes on, counts as the manual's command does, and o
   await page.getByText("Holds so far").first().waitFor();
   await button(page, "Continue").click();
   await button(page, "Run again").waitFor();
-  const [, command] = readFileSync(new URL("../../docs/lab.md", import.meta.url), "utf8").match(/^\$ lightcone (sweep .*)/m);
+  const [, command] = readFileSync(new URL("../../docs/reference/lab.md", import.meta.url), "utf8").match(/^\$ lightcone (sweep .*)/m);
   const { claims } = JSON.parse(execFileSync(CLI, [...command.split(" "), "--json"], { encoding: "utf8" }));
   const cells = await page.locator(".harness td > b").allInnerTexts();
   assert.deepEqual(cells.map((it) => Number(it.match(/\d+$/) ?? 0)), claims.slice(1).map((it) => it.broken));

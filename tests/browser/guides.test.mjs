@@ -37,7 +37,7 @@ pageTest("Help leads to the Lab's guide, and the address of a moved section to i
   await eventually.equal(() => page.locator(".guide-picture").evaluate((it) => it.naturalWidth), 1280);
   await eventually.equal(() => page.locator("dialog[open]").count(), 0);
   await page.evaluate(() => (location.hash = "#teach/guide/lessons/acts"));
-  await guide("Lesson reference");
+  await guide("The run block");
   await eventually.equal(() => page.evaluate(() => document.activeElement.textContent), "Acts");
   await page.goBack();
   await guide("The Lab");

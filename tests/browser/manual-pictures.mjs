@@ -1,4 +1,4 @@
-/*! `cargo xtask manual-pictures`: takes `docs/pictures/NAME.webp`, with which the guide `docs/NAME.md` opens. */
+/*! `cargo xtask manual-pictures`: takes `docs/pictures/NAME.webp`, with which the page `docs/reference/NAME.md` opens. */
 
 import { readFileSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";

@@ -1,6 +1,6 @@
 /*! What the release offers in a browser: the script class, messages to a host page, addresses, and what the page stores.
  *
- * The fixtures are those of `tests/released`, and are frozen. See `docs/compatibility.md`.
+ * The fixtures are those of `tests/released`, and are frozen. See `docs/reference/compatibility.md`.
  */
 
 import assert from "node:assert/strict";

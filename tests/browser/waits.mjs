@@ -3,7 +3,7 @@
  *     node waits.mjs FOLDER…
  *
  * Several pages take turns, so that a busy machine is as busy for each. `ONLY=judge,taps` leaves the other parts out, and
- * `VISITS=1` shortens them. Prints rows for `docs/performance.md`.
+ * `VISITS=1` shortens them. Prints rows for `docs/development/performance.md`.
  */
 
 import { mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";

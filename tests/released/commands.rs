@@ -51,7 +51,7 @@ pub fn dial_value(scene: &str, dial: &str, value: &str) -> String {
 
 #[test]
 fn the_version_names_the_packages_version_and_the_last_release() {
-    let manual = std::fs::read_to_string("docs/compatibility.md").expect("the manual");
+    let manual = std::fs::read_to_string("docs/reference/compatibility.md").expect("the manual");
     let last = |row: &str| {
         manual.lines().find(|line| line.starts_with(row))?.rsplit(['|', ' ', '`']).find(|it| !it.is_empty())
     };

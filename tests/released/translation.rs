@@ -13,8 +13,7 @@ fn a_released_catalogue_lints_without_errors() {
         fs::copy(path(&format!("{release}/translation.txt")), folder.join("words.txt")).expect("a copy");
         let output = run_with(["lint", folder.to_str().expect("UTF-8")]);
         fs::remove_dir_all(&folder).expect("it was created");
-        let way_out =
-            "A string keeps its placeholders, and a name that goes is retired: see docs/compatibility.md.";
+        let way_out = "A string keeps its placeholders, and a name that goes is retired: see docs/reference/compatibility.md.";
         assert_eq!(output.status, 0, "{release}:\n{}\n{way_out}", output.without_warnings());
     }
 }

@@ -61,7 +61,7 @@ fn the_readme_shows_the_picture_that_its_command_draws() {
 #[test]
 fn the_least_rust_version_is_that_of_the_manifest() {
     let least = concat!("Rust ", env!("CARGO_PKG_RUST_VERSION"), " or newer");
-    for path in ["README.md", "docs/install.md"] {
+    for path in ["README.md", "docs/reference/install.md"] {
         let text = page(path);
         assert!(text.contains(least), "{path} does not say `{least}`");
         assert_eq!(text.matches("Rust 1.").count(), text.matches(least).count(), "{path} names another");
@@ -70,7 +70,7 @@ fn the_least_rust_version_is_that_of_the_manifest() {
 
 #[test]
 fn the_performance_page_names_every_benchmark_and_no_other() {
-    let (manifest, text) = (page("benches/Cargo.toml"), page("docs/performance.md"));
+    let (manifest, text) = (page("benches/Cargo.toml"), page("docs/development/performance.md"));
     let declared = manifest.split("[[bench]]").skip(1).filter_map(|table| table.split('"').nth(1));
     let named = text.split("cargo bench --bench ").skip(1).filter_map(|rest| rest.split('`').next());
     assert_eq!(named.collect::<BTreeSet<_>>(), declared.collect());
@@ -121,7 +121,7 @@ fn relative_links_lead_somewhere() {
             let text = String::from_utf8_lossy(&bytes);
             // GitHub leaves a heading's apostrophes out of its anchor.
             let slug = |line: &str| {
-                line.trim_start_matches(['#', ' ']).to_lowercase().replace(' ', "-").replace('\'', "")
+                line.trim_start_matches(['#', ' ']).to_lowercase().replace(' ', "-").replace(['\'', '`'], "")
             };
             let is_target = |line: &str| line.starts_with('#') && slug(line) == anchor;
             assert!(
@@ -153,7 +153,7 @@ fn named_paths_exist() {
 
 #[test]
 fn the_lesson_page_has_every_key() {
-    let text = page("docs/lesson-reference.md");
+    let text = page("docs/reference/lesson-runs.md");
     let scene = lightcone::scenes::find("thruster").expect("a scene");
     let refusal = Lesson::parse("keys", "# T\n\n## S\n\n```run\nweather: 1\n```", scene).expect_err("no key");
     let refusal = refusal.to_string();

@@ -21,7 +21,7 @@ fn every_shipped_crate_has_its_notice() {
     let missing = missing(NOTICES);
     assert!(
         missing.is_empty(),
-        "no notice for {missing:?}: see \"The crates' notices\" in docs/extending.md"
+        "no notice for {missing:?}: see \"The crates' notices\" in docs/development/extending.md"
     );
 }
 

@@ -35,7 +35,7 @@ fn finds(lesson: &str, from: &str, to: &str, wanted: &str) {
 
 #[test]
 fn the_manuals_lesson_is_put_together_from_its_pieces_and_lints_at_each_stage() {
-    let manual = std::fs::read_to_string("docs/lessons.md").expect("the manual");
+    let manual = std::fs::read_to_string("docs/guide/lessons.md").expect("the manual");
     let pieces = manual.split("````markdown\n").skip(1).filter_map(|rest| rest.split("````").next());
     let pieces: Vec<&str> = pieces.collect();
     for count in 1..=3 {

@@ -39,7 +39,7 @@ Usage: cargo xtask COMMAND
                          differ from REV; without it, the uncommitted ones, or else those of the last commit
   test [--all] [--only PART]
                          run `cargo test`, and the WebAssembly and quick browser tests. --all runs every part with
-                         more cases, and tries the downloads. --only runs one part; docs/contributing.md lists them
+                         more cases, and tries the downloads. --only runs one part; docs/development/contributing.md lists them
   ci [--resume] [--only PART]
                          run what `cargo test` leaves out: linters, sweeps, the WebAssembly tests, trunk, and the
                          release page with all browser tests. --resume skips the parts that have passed on the same files

@@ -159,7 +159,7 @@ fn row<'t>(text: &'t str, begins: &str) -> Vec<&'t str> {
 
 #[test]
 fn the_dials_start_at_what_was_measured() {
-    let text = include_str!("../../../docs/performance.md");
+    let text = include_str!("../../../docs/development/performance.md");
     let nanos = |cell: &str| {
         let (number, unit) = cell.split_once(' ').expect("a number and its unit");
         let number: f64 = number.parse().expect("a number");

@@ -5,37 +5,38 @@ use lightcone_import::limits::*;
 
 #[test]
 fn the_table_of_the_manual_has_every_limit_as_it_is() {
-    let manual = std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/docs/log-formats.md"))
-        .expect("the manual");
+    let manual =
+        std::fs::read_to_string(concat!(env!("CARGO_MANIFEST_DIR"), "/docs/reference/log-formats.md"))
+            .expect("the manual");
     let section =
         manual.split("\n## ").find(|section| section.starts_with("Limits")).expect("a section on limits");
-    let section = [section, include_str!("../../../docs/exercises.md")].concat();
+    let section = [section, include_str!("../../../docs/reference/exercises.md")].concat();
     let mut unread = Unread::default();
     (0..100_000).for_each(|line| unread.add(line, None));
     for (what, limit) in [
-        ("bytes of all files", MAX_BYTES),
-        ("lines of all files", MAX_LINES),
-        ("bytes of one line", MAX_LINE_BYTES),
-        ("events of an execution", MAX_EVENTS),
-        ("hosts of an execution", MAX_HOSTS),
-        ("hosts times messages", MAX_HOSTS_BY_MESSAGES),
-        ("executions", MAX_EXECUTIONS),
-        ("columns", MAX_COLUMNS),
-        ("lines of a log whose messages", MAX_WORDED_LINES),
-        ("bytes of such a log", MAX_WORDED_BYTES),
-        ("further fields", MAX_FIELDS),
-        ("runs detected", MAX_RUNS),
-        ("layers", MAX_LAYERS as usize),
-        ("bytes of an expression", MAX_EXPRESSION_BYTES),
-        ("errors", MAX_ERRORS),
-        ("unread lines", unread.lines.len()),
-        ("hosts times events", MAX_TEXT_CELLS),
-        ("bytes searched for Mermaid", notation::sequence::MAX_BYTES),
-        ("lanes of a figure", notation::MAX_LANES),
-        ("lines of a figure", notation::MAX_LINES),
-        ("events of a figure", notation::MAX_EVENTS),
-        ("bytes of an exercise's program", lightcone_judge::MAX_BYTES),
-        ("parts of a type", lightcone_judge::MAX_TYPE_PARTS),
+        ("Total bytes", MAX_BYTES),
+        ("Total lines", MAX_LINES),
+        ("Bytes in one line", MAX_LINE_BYTES),
+        ("Events in one execution", MAX_EVENTS),
+        ("Hosts in one execution", MAX_HOSTS),
+        ("Hosts multiplied by messages", MAX_HOSTS_BY_MESSAGES),
+        ("Executions", MAX_EXECUTIONS),
+        ("Columns", MAX_COLUMNS),
+        ("Lines in a log that describes messages", MAX_WORDED_LINES),
+        ("Bytes in a log that describes messages", MAX_WORDED_BYTES),
+        ("Extra fields", MAX_FIELDS),
+        ("Runs detected", MAX_RUNS),
+        ("Layers", MAX_LAYERS as usize),
+        ("Bytes in a regular expression", MAX_EXPRESSION_BYTES),
+        ("Errors", MAX_ERRORS),
+        ("Unparsed lines", unread.lines.len()),
+        ("Hosts multiplied by events", MAX_TEXT_CELLS),
+        ("Bytes searched for Mermaid", notation::sequence::MAX_BYTES),
+        ("Lanes (nodes) in a figure", notation::MAX_LANES),
+        ("Lines in a figure", notation::MAX_LINES),
+        ("Events in a figure", notation::MAX_EVENTS),
+        ("Bytes of source code in an exercise", lightcone_judge::MAX_BYTES),
+        ("Components of one type", lightcone_judge::MAX_TYPE_PARTS),
     ] {
         let row = section.lines().find(|row| row.starts_with(&format!("| {what}"))).expect(what);
         assert_eq!(

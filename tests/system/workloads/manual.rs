@@ -34,7 +34,7 @@ fn stress_plans(run: &RunSpec) -> impl Iterator<Item = &Planned> {
 
 /// The cells after the first, in the table's row for a workload.
 fn row(heading: &str, workload: &Workload) -> Vec<String> {
-    let manual = std::fs::read_to_string("docs/challenges.md").expect("the manual");
+    let manual = std::fs::read_to_string("docs/reference/challenges.md").expect("the manual");
     let section = manual.split_once(heading).expect("the heading").1;
     let name = format!("`{}`", workload.name);
     let mut rows = section.lines().filter_map(|line| line.strip_prefix("| ")?.split_once(" | "));

@@ -13,7 +13,7 @@ use crate::shell::Scratch;
 use crate::tools::rust::WASM;
 use crate::{Done, say, shell};
 
-const MANUAL: &str = "docs/scripting.md";
+const MANUAL: &str = "docs/reference/scripting.md";
 
 /// How the manual's manifest names the checkout.
 const CHECKOUT: &str = "\"../lightcone\"";

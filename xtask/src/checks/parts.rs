@@ -298,7 +298,7 @@ mod tests {
 
     #[test]
     fn the_manual_gives_each_part_its_command() {
-        let manual = std::fs::read_to_string(crate::shell::root().join("docs/contributing.md"));
+        let manual = std::fs::read_to_string(crate::shell::root().join("docs/development/contributing.md"));
         let manual = manual.expect("the manual");
         for Part { name, tier, .. } in PARTS {
             let command = match tier {
@@ -313,7 +313,7 @@ mod tests {
             };
             assert!(
                 manual.lines().any(is_its_row),
-                "docs/contributing.md lacks a row for `{name}` in {command}"
+                "docs/development/contributing.md lacks a row for `{name}` in {command}"
             );
         }
     }

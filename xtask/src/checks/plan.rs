@@ -104,7 +104,7 @@ const BY_PATH: [(Step, &[&str]); 4] = [
     (
         Step::Outside,
         &[
-            "docs/scripting.md",
+            "docs/reference/scripting.md",
             "examples/own_protocol.rs",
             "src/lib.rs",
             "tests/web/own_scene.rs",
@@ -237,12 +237,12 @@ impl<'a> Plan<'a> {
             ["Trunk.toml"] | ["tests", "browser", "install", "trunk.test.mjs"] => {
                 self.steps.extend([Step::Trunk]);
             }
-            ["docs", "contributing.md"] => {
+            ["docs", "development", "contributing.md"] => {
                 // They compare its table of parts with the code.
                 self.steps.insert(Step::XtaskTests);
                 self.modules("system", &["docs"]);
             }
-            ["docs", name] if name.ends_with(".md") => {
+            ["docs", .., name] if name.ends_with(".md") => {
                 // The page's guides and its reference are made from them.
                 self.steps.insert(Step::XtaskTests);
                 self.modules("system", &["docs"]);

@@ -9,21 +9,26 @@ use base64::prelude::BASE64_STANDARD;
 use crate::{Done, shell};
 
 /// The guides that *Teach* lists, in order. The page also gets all that they link to.
-const LISTED: [&str; 14] = [
-    "lessons",
-    "lesson-reference",
-    "teaching",
-    "publishing",
-    "play",
-    "step",
-    "lab",
-    "draw",
-    "practice",
-    "grading",
-    "challenges",
-    "install",
-    "languages",
-    "sandbox",
+const LISTED: [&str; 12] = [
+    "docs/guide/getting-started.md",
+    "docs/guide/concepts.md",
+    "docs/guide/switches.md",
+    "docs/guide/screens.md",
+    "docs/guide/courses.md",
+    "docs/guide/embedding.md",
+    "docs/guide/grading.md",
+    "docs/guide/lessons.md",
+    "docs/guide/protocols.md",
+    "docs/guide/library.md",
+    "docs/reference/lesson-format.md",
+    "docs/README.md",
+];
+
+/// Pages whose name in an address is not their file name, which is either taken or differs from the released name.
+const ADDRESS_NAMES: [(&str, &str); 3] = [
+    ("docs/README.md", "manual"),
+    ("docs/guide/grading.md", "grading-guide"),
+    ("docs/reference/lesson-format.md", "lesson-reference"),
 ];
 
 /// The page looks here for a section that its guide no longer has.
@@ -34,28 +39,36 @@ const MOVED: &str = include_str!("moved_sections.txt");
 /// # Errors
 /// When a linked file cannot be read.
 pub fn guides() -> Done<BTreeMap<String, String>> {
-    let listed = LISTED.map(|name| format!("{name}.md"));
-    let listed: Vec<String> =
-        listed.into_iter().filter(|it| shell::root().join("docs").join(it).is_file()).collect();
-    let (mut all, mut wanted) = (BTreeMap::new(), listed.clone());
+    build(&LISTED)
+}
+
+/// Converts the `listed` files and everything that they link to. Paths are relative to the repository.
+fn build(listed: &[&str]) -> Done<BTreeMap<String, String>> {
+    let (mut all, mut sources) = (BTreeMap::new(), BTreeMap::new());
+    let mut wanted = Vec::from_iter(listed.iter().map(|&path| path.to_owned()));
     while let Some(path) = wanted.pop() {
-        if all.contains_key(&place(&path)) {
-            continue;
+        match sources.insert(name(&path), path.clone()) {
+            Some(other) if other == path => continue,
+            Some(other) => {
+                return Err(format!("{path} and {other} have the same address; add one to ADDRESS_NAMES"));
+            }
+            None => {}
         }
         let text = String::from_utf8_lossy(&read(&path)?).into_owned();
         // As text, which the single file and every pack can hold.
         for picture in text.lines().filter_map(picture) {
-            all.insert(format!("guides/{picture}.txt"), BASE64_STANDARD.encode(read(picture)?));
+            let bytes = read(&resolve(&path, picture))?;
+            all.insert(format!("guides/pictures/{}.txt", file_name(picture)), BASE64_STANDARD.encode(bytes));
         }
-        let title = format!("# {}\n\n", path.trim_start_matches("../"));
-        let guide = if !path.ends_with(".md") || path.starts_with("../examples/") {
+        let title = format!("# {path}\n\n");
+        let guide = if !path.ends_with(".md") || path.starts_with("examples/") {
             format!("{title}`````\n{text}`````\n")
         } else {
             (if text.starts_with("# ") { String::new() } else { title }) + &linked(&text, &path, &mut wanted)
         };
         all.insert(place(&path), guide);
     }
-    let row = |path: &String| {
+    let row = |path: &&str| {
         let title = all[&place(path)].lines().next().unwrap_or_default().trim_start_matches("# ");
         format!("- [{title}](#teach/guide/{})\n", name(path))
     };
@@ -66,8 +79,26 @@ pub fn guides() -> Done<BTreeMap<String, String>> {
 }
 
 fn read(path: &str) -> Done<Vec<u8>> {
-    fs::read(shell::root().join("docs").join(path))
-        .map_err(|why| format!("cannot read docs/{path}, which the manual links to: {why}"))
+    fs::read(shell::root().join(path))
+        .map_err(|why| format!("cannot read {path}, which the manual needs: {why}"))
+}
+
+/// Resolves a relative `link` in the file `from` to a path in the repository.
+fn resolve(from: &str, link: &str) -> String {
+    let mut parts = Vec::from_iter(from.split('/'));
+    parts.pop();
+    for part in link.split('/') {
+        if part == ".." && parts.last().is_some_and(|last| *last != "..") {
+            parts.pop();
+        } else if part != "." {
+            parts.push(part);
+        }
+    }
+    parts.join("/")
+}
+
+fn file_name(path: &str) -> &str {
+    path.rsplit_once('/').map_or(path, |(_, name)| name)
 }
 
 /// The path of the picture that a line shows.
@@ -75,15 +106,13 @@ fn picture(line: &str) -> Option<&str> {
     line.strip_prefix("![")?.split_once("](")?.1.strip_suffix(')').filter(|path| path.ends_with(".webp"))
 }
 
-/// The name in the address of a file, by its path from `docs`.
+/// Returns a file's name in an address. It omits the manual's folders, so moving a page breaks no link.
 fn name(path: &str) -> String {
-    slug(
-        &path
-            .trim_start_matches("../")
-            .trim_start_matches("www/")
-            .trim_end_matches(".md")
-            .replace(['/', '.'], "-"),
-    )
+    if let Some(&(_, name)) = ADDRESS_NAMES.iter().find(|(file, _)| *file == path) {
+        return name.to_owned();
+    }
+    let short = if path.starts_with("docs/") { file_name(path) } else { path.trim_start_matches("www/") };
+    slug(&short.trim_end_matches(".md").replace(['/', '.'], "-"))
 }
 
 fn place(path: &str) -> String {
@@ -105,8 +134,10 @@ fn linked(markdown: &str, own: &str, wanted: &mut Vec<String>) -> String {
         if ticks >= 3.max(fence) {
             fence = if fence == 0 { ticks } else { 0 };
         }
-        if is_code || picture(line).is_some() {
+        if is_code {
             guide += line;
+        } else if let Some(path) = picture(line) {
+            guide += &line.replace(path, &format!("pictures/{}", file_name(path)));
         } else if line.starts_with("##") {
             guide += &format!("{line} {{#{}}}", slug(line.trim_start_matches('#')));
         } else {
@@ -129,9 +160,9 @@ fn with_addresses(line: &str, own: &str, wanted: &mut Vec<String>) -> String {
             continue;
         };
         let (path, section) = target.split_once('#').unwrap_or((target, ""));
-        let path = if path.is_empty() { own } else { path };
-        wanted.push(path.to_owned());
-        let address = format!("#teach/guide/{}/{}", name(path), slug(section));
+        let path = if path.is_empty() { own.to_owned() } else { resolve(own, path) };
+        let address = format!("#teach/guide/{}/{}", name(&path), slug(section));
+        wanted.push(path);
         done += &format!("{}){rest}", address.trim_end_matches('/'));
     }
     done
@@ -145,21 +176,70 @@ mod tests {
     fn headings_and_links_change_and_code_stays() {
         let code = "````\n```\n## A [b](c.md)\n```\n````\n`[d](#e)` [f](https://g.org/)\n";
         let mut wanted = Vec::new();
-        assert_eq!(linked(code, "own.md", &mut wanted), code);
+        assert_eq!(linked(code, "docs/own.md", &mut wanted), code);
         assert_eq!(
-            linked("## A `run`'s keys\n[a](#b), [`c`](../www/d.md)\n", "own.md", &mut wanted),
+            linked("## A `run`'s keys\n[a](#b), [`c`](../www/d.md)\n", "docs/own.md", &mut wanted),
             "## A `run`'s keys {#a-runs-keys}\n[a](#teach/guide/own/b), [`c`](#teach/guide/d)\n"
         );
-        assert_eq!(wanted, ["own.md", "../www/d.md"]);
+        assert_eq!(wanted, ["docs/own.md", "www/d.md"]);
     }
 
     #[test]
     fn the_page_has_every_page_of_the_manual() {
         let all = guides().unwrap();
-        for entry in fs::read_dir(shell::root().join("docs")).unwrap() {
-            let file = entry.unwrap().file_name().into_string().unwrap();
-            assert!(!file.ends_with(".md") || all.contains_key(&place(&file)), "no guide links to {file}");
+        for folder in ["docs", "docs/guide", "docs/reference", "docs/development"] {
+            for entry in fs::read_dir(shell::root().join(folder)).unwrap() {
+                let file = format!("{folder}/{}", entry.unwrap().file_name().display());
+                assert!(
+                    !file.ends_with(".md") || all.contains_key(&place(&file)),
+                    "no guide links to {file}"
+                );
+                assert!(folder != "docs/guide" || LISTED.contains(&file.as_str()), "{file} is not listed");
+            }
         }
+    }
+
+    #[test]
+    fn a_missing_guide_fails_the_build() {
+        let error = build(&["docs/guide/missing.md"]).unwrap_err();
+        assert!(error.starts_with("cannot read docs/guide/missing.md"), "{error}");
+    }
+
+    #[test]
+    fn two_files_with_the_same_address_fail_the_build() {
+        let error = build(&["docs/guide/cli.md", "docs/reference/cli.md"]).unwrap_err();
+        assert!(error.contains("have the same address"), "{error}");
+    }
+
+    #[test]
+    fn pictures_have_the_path_that_the_page_loads() {
+        let all = guides().unwrap();
+        assert!(all["guides/lab.md"].contains("](pictures/lab.webp)\n"));
+        assert!(all.contains_key("guides/pictures/lab.webp.txt"));
+    }
+
+    #[test]
+    fn every_released_address_opens_its_guide_and_section() {
+        let all = guides().unwrap();
+        let moved = BTreeMap::from_iter(MOVED.lines().skip(1).filter_map(|line| line.split_once(' ')));
+        let mut broken = Vec::new();
+        for line in include_str!("released_guides.txt").lines().skip(1) {
+            let (name, sections) = line.split_once(' ').unwrap_or((line, ""));
+            // The page follows a redirect only after it has loaded the guide of the old address.
+            broken.extend((!exists(&all, name)).then(|| name.to_owned()));
+            let addresses = sections.split_whitespace().map(|section| format!("{name}/{section}"));
+            broken.extend(
+                addresses.filter(|old| !exists(&all, moved.get(old.as_str()).unwrap_or(&old.as_str()))),
+            );
+        }
+        assert!(broken.is_empty(), "restore these, or redirect them in moved_sections.txt: {broken:?}");
+    }
+
+    /// Returns whether `address`, a guide's name with an optional `/section`, exists in the built guides.
+    fn exists(all: &BTreeMap<String, String>, address: &str) -> bool {
+        let (name, section) = address.split_once('/').unwrap_or((address, ""));
+        all.get(&format!("guides/{name}.md"))
+            .is_some_and(|guide| section.is_empty() || guide.contains(&format!(" {{#{section}}}\n")))
     }
 
     #[test]
@@ -171,9 +251,7 @@ mod tests {
         assert!(links.len() > 100, "{} links", links.len());
         let moved = MOVED.lines().skip(1).map(|line| line.split_once(' ').expect(line).1);
         for link in links.into_iter().chain(moved) {
-            let (name, section) = link.split_once('/').unwrap_or((link, ""));
-            let guide = all.get(&format!("guides/{name}.md")).unwrap_or_else(|| panic!("{link}"));
-            assert!(section.is_empty() || guide.contains(&format!(" {{#{section}}}\n")), "{link}");
+            assert!(exists(&all, link), "{link}");
         }
     }
 }

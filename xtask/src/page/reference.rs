@@ -9,10 +9,10 @@ pub const REFERENCE: &str = "reference.md";
 
 /// The manual's files and headings, in the order of the text.
 const SECTIONS: [(&str, &str); 4] = [
-    ("docs/sandbox.md", "## What you write"),
-    ("docs/sandbox.md", "## The header"),
-    ("docs/sandbox.md", "## Workloads"),
-    ("docs/exercises.md", "## The Rust subset"),
+    ("docs/reference/sandbox.md", "## What you write"),
+    ("docs/reference/sandbox.md", "## The header"),
+    ("docs/reference/sandbox.md", "## Workloads"),
+    ("docs/reference/exercises.md", "## The Rust subset"),
 ];
 
 /// The text.
@@ -96,7 +96,7 @@ mod tests {
         }
         let methods = net.lines().skip_while(|line| *line != "impl Net {").take_while(|line| *line != "}");
         for name in methods.filter_map(|line| line.strip_prefix("    fn ")?.split(['(', '<']).next()) {
-            assert!(listed.contains(&name), "the table of `net` in docs/sandbox.md lacks `{name}`");
+            assert!(listed.contains(&name), "the table of `net` in docs/reference/sandbox.md lacks `{name}`");
         }
     }
 }

@@ -66,7 +66,7 @@ fn check(sums: &[u64], form: Form) -> Done {
     if form == Form::Checked {
         return Err(format!(
             "{sentence}. Look for a new reference from that screen or the shell to the session's code, to the catalogue \
-             of scenes or to a table of functions: see \"Split points\" in docs/architecture.md."
+             of scenes or to a table of functions: see \"Split points\" in docs/development/architecture.md."
         ));
     }
     say::warning(&format!("{sentence}. The page works, but loads more slowly."));

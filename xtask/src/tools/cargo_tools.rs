@@ -209,7 +209,7 @@ mod tests {
         let tool = trunk();
         let install = format!("cargo install --locked trunk --version {}", tool.version);
         let with_flags = format!("CFLAGS=\"{}\" \\\n  {install}", tool.c_flags);
-        let page = include_str!("../../../docs/install.md");
+        let page = include_str!("../../../docs/reference/install.md");
         assert_eq!([&install, &with_flags].map(|line| page.matches(line.as_str()).count()), [1, 1]);
     }
 

@@ -138,7 +138,7 @@ fn an_edited_test_module_runs_alone_and_a_helper_brings_its_binary() {
 
 #[test]
 fn docs_tools_and_manifests_have_their_checks() {
-    assert_eq!(chosen("README.md docs/cli.md"), "xtask's tests; tests/system: docs, tidy");
+    assert_eq!(chosen("README.md docs/reference/cli.md"), "xtask's tests; tests/system: docs, tidy");
     assert_eq!(chosen("www/my-course/course.txt www/my-course/a.js"), "tests/system: tidy");
     assert_eq!(chosen("LICENSE-MIT"), "tests/system: tidy");
     assert_eq!(chosen(".github/workflows/pages.yml"), "actionlint; tests/system: tidy");
@@ -154,7 +154,7 @@ fn docs_tools_and_manifests_have_their_checks() {
 fn the_long_parts_are_chosen_by_their_files() {
     assert_eq!(chosen("benches/orders.rs"), "the benchmarks' lints; tests/system: tidy");
     assert_eq!(
-        chosen("docs/scripting.md"),
+        chosen("docs/reference/scripting.md"),
         "xtask's tests; the recipes outside the workspace; tests/system: docs, tidy"
     );
     assert!(chosen("src/engine/lib.rs").contains("rustdoc"));
