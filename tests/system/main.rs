@@ -36,6 +36,7 @@ mod large_world;
 mod layers;
 mod lesson_programs;
 mod lessons;
+mod library_docs;
 mod measures;
 mod memo;
 mod names;

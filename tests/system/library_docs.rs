@@ -1,0 +1,48 @@
+//! Compiles and runs the programs in the library guide, and compares their output with the guide's.
+//!
+//! Each program is a module of this test binary, which avoids linking a separate executable for it.
+
+use std::cell::RefCell;
+
+const GUIDE: &str = include_str!("../../docs/guide/library.md");
+
+thread_local! {
+    static OUTPUT: RefCell<Vec<String>> = const { RefCell::new(Vec::new()) };
+}
+
+/// Shadows the standard macro in the modules below, to capture their output.
+macro_rules! println {
+    ($($argument:tt)*) => {
+        super::OUTPUT.with_borrow_mut(|lines| lines.push(format!($($argument)*)))
+    };
+}
+
+mod packet_loss;
+mod vector_clocks;
+
+#[test]
+fn the_vector_clock_program_prints_what_the_guide_shows() {
+    vector_clocks::MAIN();
+    assert_matches_guide(include_str!("library_docs/vector_clocks.rs"));
+}
+
+#[test]
+fn the_packet_loss_program_prints_what_the_guide_shows() {
+    packet_loss::MAIN();
+    assert_matches_guide(include_str!("library_docs/packet_loss.rs"));
+}
+
+#[test]
+fn the_guide_has_no_untested_program() {
+    assert_eq!(GUIDE.matches("```rust").count(), 2);
+}
+
+/// Asserts that the guide lists the program in `module`, and that the next `text` block is the captured output.
+fn assert_matches_guide(module: &str) {
+    let (_, code) = module.split_once("\n\n").expect("an opening comment");
+    let (program, _) = code.split_once("\npub const MAIN").expect("the exported entry point");
+    let (_, rest) =
+        GUIDE.split_once(&format!("```rust\n{program}```")).expect("the guide lists this program");
+    let shown = rest.lines().skip_while(|line| *line != "```text").skip(1).take_while(|line| *line != "```");
+    assert_eq!(OUTPUT.take(), shown.collect::<Vec<_>>());
+}
