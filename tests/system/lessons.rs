@@ -126,6 +126,7 @@ fn of_the_course_every_label_and_effect_of_a_lesson_stands_in_the_catalogue() {
         ("d223fa9d", "d223fa9d"),
         ("9f7210a0", "9f7210a0"),
         ("2acc4a78", "2acc4a78"),
+        ("60d23731", "60d23731"),
     ];
     let released = editions.into_iter().flat_map(|(folder, prefix)| {
         let files = std::fs::read_dir(format!("www/editions/{folder}")).expect("the released lessons");

@@ -8,10 +8,11 @@ use lightcone_course::lesson::{Lesson, Moment, Step, StepIds, Until};
 use super::Task;
 
 /// The releases with lessons, oldest first. The first had no points, and so has no editions.
-pub const RELEASES: [&str; 6] = ["a87a7fd8", "9f2a4489", "448f7403", "d223fa9d", "9f7210a0", "2acc4a78"];
+pub const RELEASES: [&str; 7] =
+    ["a87a7fd8", "9f2a4489", "448f7403", "d223fa9d", "9f7210a0", "2acc4a78", "60d23731"];
 
 /// Their version numbers, which people read. Files and tables keep the hashes.
-pub const VERSIONS: [&str; RELEASES.len()] = ["0.2", "0.3", "0.4", "0.5", "0.6", "0.7"];
+pub const VERSIONS: [&str; RELEASES.len()] = ["0.2", "0.3", "0.4", "0.5", "0.6", "0.7", "0.8"];
 
 /// A line for each released lesson: the release, the lesson's id and its [`step_words`].
 const INDEX: &str = include_str!("editions.txt");
