@@ -138,8 +138,8 @@ fn the_endings_questions_have_one_order_on_a_variants_sheet_and_key() {
     let text = SAVED.replace("vector: 12\nconstruct: 3\n", "questions: 2\nrules: omitted\n");
     let exam = RoomExam::read(&text).unwrap();
     assert_eq!((exam.tasks(), exam.points(), exam.omits_rules, exam.write()), (5, 10, true, text));
-    let ending = crate::course::lesson(syllabus::ENDING.id);
-    assert_eq!(ending.lesson.steps.len(), room::QUESTIONS);
+    assert_eq!(crate::course::lesson(syllabus::ENDING.id).lesson.steps.len(), room::QUESTIONS);
+    let ending = crate::course::lesson("60d23731/five-outcomes");
     let right_places = |seed| {
         Vec::from_iter(ending.lesson.steps.iter().enumerate().map(|(place, step)| {
             let [sheet, key] =
@@ -164,6 +164,7 @@ fn a_damaged_exam_is_refused() {
         ("construct", "vector", "Line 5"),
         ("007", "07", "Line 7"),
         ("construct: 3", "questions: 0", "Line 5"),
+        ("construct: 3", "edition: 12ab", "Line 5"),
         ("construct: 3", "rules: perhaps", "Line 5"),
     ] {
         let why = RoomExam::read(&SAVED.replace(old, new)).unwrap_err();

@@ -1,9 +1,12 @@
 //! An exam for the room: its problems, and the text in which it is stored and saved.
 
+mod edition;
+
 use lightcone_analysis::practice::{Answer, Kind, Problem, Size, Task};
 use lightcone_course::lesson::StagedLesson;
 use lightcone_words::say;
 
+pub use self::edition::EndingEdition;
 use super::{Address, graded_seed};
 use crate::paper::variants::NAMES;
 use crate::paper::{self, Print, PrintedStep};
@@ -39,6 +42,8 @@ pub struct RoomExam {
     pub omits_rules: bool,
     /// A random seed for each variant, so that one variant tells nothing of another.
     pub seeds: Vec<u64>,
+    /// The edition of the ending that the file names. `None` without questions, in a draft, and in files of release 0.8.
+    pub edition: Option<EndingEdition>,
 }
 
 impl RoomExam {
@@ -58,6 +63,7 @@ impl RoomExam {
         .concat();
         text.extend(self.problems.iter().map(|(kind, points)| line(kind.id(), &points.to_string())));
         text.extend(self.question_points.map(|points| line("questions", &points.to_string())));
+        text.extend(self.edition.map(|edition| line("edition", &edition.to_string())));
         text.extend(self.omits_rules.then(|| line("rules", OMITTED)));
         text.extend(self.seeds.iter().map(|seed| line("seed", &format!("{seed:016x}"))));
         text + END + "\n"
@@ -94,9 +100,15 @@ impl RoomExam {
             }
             "rules" if value == OMITTED => self.omits_rules = true,
             "questions" => self.question_points = Some(points()?),
+            "edition" => self.edition = Some(EndingEdition::parse(value)?),
             _ => self.problems.push((Kind::named(key)?, points()?)),
         }
         Some(())
+    }
+
+    /// Returns the edition of the ending from which the questions come, or `None` if the exam has no questions.
+    pub fn ending_edition(&self) -> Option<EndingEdition> {
+        self.question_points.map(|_| self.edition.unwrap_or(EndingEdition::FIRST))
     }
 
     /// How many problems and questions it has.

@@ -50,7 +50,8 @@ fn put_editions(files: &mut Files) -> Done {
         for name in names(release)?.iter().filter(|name| name.ends_with(".md")) {
             let (released, present) = (source(name)?, source(&name.replace(release, "lessons"))?);
             let mut ids = released.lines().filter_map(|line| line.get(line.rfind("{#")?..));
-            if ids.any(|id| !present.contains(id)) {
+            // Saved exams take their questions from a released ending, even if all its ids still exist.
+            if name.ends_with("/five-outcomes.md") || ids.any(|id| !present.contains(id)) {
                 files.put(name, released);
             }
         }
@@ -140,6 +141,7 @@ mod tests {
         assert!(files.0.keys().any(|name| name.starts_with("faults/")));
         assert!(!files.0.contains_key("faults/lib.md"));
         assert!(files.0.contains_key("editions/9f2a4489/fallacies.md"));
+        assert!(files.0.contains_key("editions/60d23731/five-outcomes.md"));
         assert!(!files.0.contains_key("editions/448f7403/challenge-ids.md"));
     }
 }

@@ -2,8 +2,10 @@
 
 use lightcone_analysis::practice::{Kind, Size};
 use lightcone_app::paper::variants::NAMES;
-use lightcone_app::practice::room::{MAX_POINTS, QUESTIONS, RoomExam};
+use lightcone_app::practice::room::{EndingEdition, MAX_POINTS, QUESTIONS, RoomExam};
 use lightcone_app::practice::ways;
+use lightcone_course::lesson::syllabus::ENDING;
+use wasm_bindgen_futures::spawn_local;
 use web_sys::{Event, HtmlInputElement};
 
 use crate::kit::el::{El, el, follow};
@@ -11,6 +13,7 @@ use crate::kit::prelude::*;
 use crate::kit::storage;
 use crate::kit::words::say;
 use crate::screens::practice::exam::track_other_tabs;
+use crate::shell::library;
 
 const ROOM_DRAFT: &str = "room-draft";
 
@@ -71,7 +74,7 @@ pub fn view(removed: RwSignal<()>) -> El {
         .attr("type", "checkbox")
         .prop_if("checked", move || draft.with(|it| !it.omits_rules))
         .on("change", move |_: Event| draft.update(|it| it.omits_rules = !it.omits_rules));
-    el("form").on_submit(move || make(draft.get_untracked(), keeps.get_untracked())).children([
+    el("form").on_submit(move || submit(draft.get_untracked(), keeps.get_untracked())).children([
         el("div")
             .class("room-fields")
             .children(fields.map(|(name, field)| el("label").child(el("b").text(name)).child(field))),
@@ -145,12 +148,28 @@ fn earlier(draft: &RoomExam) -> Option<RoomExam> {
 
 /// Draws the seeds from the browser's cryptographic generator, unless it `keeps` those of the earlier exam.
 fn make(draft: RoomExam, keeps: bool) {
-    let mut kept = earlier(&draft).filter(|_| keeps).unwrap_or_default().seeds.into_iter();
+    let previous = earlier(&draft).filter(|_| keeps).unwrap_or_default();
+    // A corrected exam keeps its questions along with its seeds.
+    let edition = draft.edition.map(|current| previous.ending_edition().unwrap_or(current));
+    let mut kept = previous.seeds.into_iter();
     let seeds = draft.seeds.iter().map(|_| kept.next().or_else(|| getrandom::u64().ok()));
     match seeds.collect::<Option<Vec<u64>>>() {
         Some(seeds) => {
-            super::open(&RoomExam { seeds, ..draft });
+            super::open(&RoomExam { seeds, edition, ..draft });
         }
         None => super::refuse(say!("room.no-random").to_owned()),
     }
+}
+
+/// Makes the exam. If it has questions, the ending is loaded first to determine its edition.
+fn submit(draft: RoomExam, keeps: bool) {
+    if draft.question_points.is_none() {
+        return make(draft, keeps);
+    }
+    spawn_local(async move {
+        match library::load(ENDING.id).await {
+            Ok(ending) => make(RoomExam { edition: Some(EndingEdition::of(&ending)), ..draft }, keeps),
+            Err(why) => super::refuse(say!("lesson.failed", why)),
+        }
+    });
 }

@@ -4,8 +4,9 @@ use std::time::Duration;
 
 use lightcone_app::paper::variants::NAMES;
 use lightcone_app::paper::{Print, PrintedStep};
-use lightcone_app::practice::room::{self, QUESTIONS, RoomExam};
+use lightcone_app::practice::room::{self, EndingEdition, QUESTIONS, RoomExam};
 use lightcone_app::route::Teaching;
+use lightcone_course::lesson::StagedLesson;
 use lightcone_course::lesson::sanitize::with_units_joined;
 use lightcone_course::lesson::syllabus::ENDING;
 use wasm_bindgen_futures::spawn_local;
@@ -85,8 +86,8 @@ fn points(n: u32) -> El {
 
 /// Adds the problems one at a time, so that the page stays responsive. It stops once `status` is disposed.
 async fn fill(exam: &RoomExam, print: Print, sheets: &[El], status: RwSignal<String>) -> Result<(), String> {
-    let ending = match exam.question_points {
-        Some(worth) => Some((library::load(ENDING.id).await?, worth)),
+    let ending = match exam.ending_edition().zip(exam.question_points) {
+        Some((edition, worth)) => Some((load_ending(edition).await?, worth)),
         None => None,
     };
     for ((sheet, &seed), letter) in sheets.iter().zip(&exam.seeds).zip(NAMES) {
@@ -111,6 +112,15 @@ async fn fill(exam: &RoomExam, print: Print, sheets: &[El], status: RwSignal<Str
         pages::append(sheet, sections, &label(exam, letter, print), print);
     }
     Ok(())
+}
+
+/// Loads the given edition of the ending. The site's current lesson is preferred, because only that one is translated.
+async fn load_ending(edition: EndingEdition) -> Result<StagedLesson, String> {
+    let current = library::load(ENDING.id).await?;
+    if EndingEdition::of(&current) == edition {
+        return Ok(current);
+    }
+    library::load_edition(edition.released_file().ok_or(say!("room.unknown-edition"))?).await
 }
 
 fn question(place: usize, step: &PrintedStep, worth: u32) -> El {

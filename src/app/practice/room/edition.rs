@@ -1,0 +1,54 @@
+//! Editions of the module's ending, the lesson from which an exam takes its multiple-choice questions.
+//!
+//! An exam's file names an edition, so that its answer key still matches the printed sheets after the lesson has changed.
+
+use std::fmt;
+
+use crc::{CRC_32_ISO_HDLC, Crc, NoTable};
+use lightcone_course::lesson::StagedLesson;
+
+use super::QUESTIONS;
+
+/// A checksum of everything that determines the answer key: the order and ids of the questions, the number of answers, the
+/// position of the right one, and whether the answers form a matrix, which is not shuffled.
+///
+/// Wording is excluded, so a translation has the same edition as its original.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct EndingEdition(u32);
+
+impl EndingEdition {
+    /// The edition of release 0.8, whose exam files do not name one.
+    pub const FIRST: Self = Self(0x263c_021a);
+
+    /// Returns the edition of `ending`. Exam files store the result, so the formula must not change.
+    pub fn of(ending: &StagedLesson) -> Self {
+        let mut layout = String::new();
+        let steps = ending.lesson.steps.iter().zip(ending.ids.all()).zip(&ending.staging);
+        for ((step, id), staging) in steps.take(QUESTIONS) {
+            layout.push_str(id);
+            layout.push(' ');
+            layout.extend(step.choices.iter().map(|choice| if choice.is_right { '+' } else { '-' }));
+            layout.push_str(if staging.matrix.is_some() { " matrix\n" } else { "\n" });
+        }
+        Self(Crc::<u32, NoTable>::new(&CRC_32_ISO_HDLC).checksum(layout.as_bytes()))
+    }
+
+    /// Returns the path of this edition's lesson file relative to the page, or `None` if no release had this edition.
+    pub fn released_file(self) -> Option<&'static str> {
+        match self {
+            Self::FIRST => Some("editions/60d23731/five-outcomes.md"),
+            _ => None,
+        }
+    }
+
+    /// Parses the eight hexadecimal digits that `Display` writes.
+    pub(super) fn parse(digits: &str) -> Option<Self> {
+        u32::from_str_radix(digits, 16).ok().filter(|_| digits.len() == 8).map(Self)
+    }
+}
+
+impl fmt::Display for EndingEdition {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(formatter, "{:08x}", self.0)
+    }
+}
