@@ -1,13 +1,14 @@
 /*! The page without a mouse, without sight, without room, and in the colours that the system asks for. */
 
 import assert from "node:assert/strict";
+import { firstUnlessExtended } from "./extended.mjs";
 import { ALL, pageTest } from "./harness.mjs";
 import { tab, tools } from "./lab.mjs";
 import { LEGACY_SCENES, at, button, dialog, eventually, scene, settled, started, step, turn } from "./words.mjs";
 
 const SCENES = ["telemetry", "last-write-wins", "crossed-letters", "clock-sync"];
 
-for (const [half, colorScheme] of ["light", "dark"].entries()) {
+for (const [half, colorScheme] of firstUnlessExtended(["light", "dark"]).entries()) {
   const which = ALL ? "half of all scenes" : "two scenes";
   pageTest(`axe finds nothing on ${which} or in the Lab's dialogs, ${colorScheme}`, { colorScheme }, async ({ page, expectAccessible, screenshot }) => {
     const listed = await page.getByRole("combobox", { name: "Scene" }).locator("option").evaluateAll((all) => all.map((it) => it.value));

@@ -1,5 +1,5 @@
 /*! Every lesson, played to its end through its own buttons, on a phone and on a laptop. The small size has only the
- * path's lessons on the laptop. These must also fit both windows without scrolling.
+ * path's lessons on the laptop, and a sample of the others on the phone. The path's lessons must also fit both windows without scrolling.
  *
  * Each goal is solved by hand, with a finger on the phone. What each step's picture holds is checked natively; here nothing
  * of the page may lie on that picture.
@@ -8,14 +8,15 @@
 import assert from "node:assert/strict";
 import { resolve } from "node:path";
 import { fileURLToPath } from "node:url";
+import { lessonsOffPath } from "./extended.mjs";
 import { ALL, pageTest, sharedPageTests } from "./harness.mjs";
 import { FINGER, MOUSE, isSolved, play, stamp, steps, win } from "./player.mjs";
 import { LAPTOP, PHONE, stepOutOfSight } from "./sight.mjs";
-import { CORE, LESSONS, PATH_LESSONS, openLesson } from "./syllabus.mjs";
+import { CORE, PATH_LESSONS, openLesson } from "./syllabus.mjs";
 import { MAX_CONTROLS, controls, eventually, pictureShare } from "./words.mjs";
 
 const ROOT = resolve(fileURLToPath(import.meta.url), "../../..");
-const OTHERS = LESSONS.filter((id) => !PATH_LESSONS.includes(id));
+const OTHERS = lessonsOffPath();
 /** The windows, each with its lessons. */
 const PASSES = [
   [{ width: 360, height: 740 }, OTHERS],

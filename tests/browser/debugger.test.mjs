@@ -2,6 +2,7 @@
 
 import { readFileSync } from "node:fs";
 import { code } from "./editor.mjs";
+import { firstUnlessExtended } from "./extended.mjs";
 import { pageTest } from "./harness.mjs";
 import { button, eventually, until } from "./words.mjs";
 
@@ -26,7 +27,7 @@ async function expectInSight(page) {
   for (const part of [".pic", ".debugger", ".cm-line.ran"]) await until(() => page.locator(part).evaluateAll(isAnyOnTop), `${part} in sight`);
 }
 
-for (const viewport of [{ width: 1440, height: 900 }, { width: 390, height: 844 }]) {
+for (const viewport of firstUnlessExtended([{ width: 390, height: 844 }, { width: 1440, height: 900 }])) {
   pageTest(`a counterexample is stepped through at ${viewport.width} px`, { guided: true, hash: "#sandbox", viewport }, async ({ page, expectAccessible }) => {
     await code(page).fill(COUNTER);
     await page.getByRole("button", { name: /^Server.*count/ }).waitFor();

@@ -1,5 +1,6 @@
 /*! The instruments `history` and `cut` on the page: a drag changes the view, and the question earns the point. */
 
+import { firstUnlessExtended } from "./extended.mjs";
 import { pageTest } from "./harness.mjs";
 import { FINGER, MOUSE, middle } from "./player.mjs";
 import { eventually } from "./waiting.mjs";
@@ -10,7 +11,7 @@ async function drag(page, hand, slider, share) {
   await hand.drag(page, from, { ...from, x: from.x + share * width });
 }
 
-for (const [width, height, hand] of [[1440, 900, MOUSE], [390, 844, FINGER]]) {
+for (const [width, height, hand] of firstUnlessExtended([[390, 844, FINGER], [1440, 900, MOUSE]])) {
   const at = (hash) => ({ guided: true, hash, viewport: { width, height }, touch: hand === FINGER });
 
   pageTest(`a dragged write contradicts one read or the other, at ${width} px`, at("#promises/find-an-order"), async ({ page, screenshot }) => {

@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
+import { firstUnlessExtended } from "./extended.mjs";
 import { pageTest } from "./harness.mjs";
 import { tools } from "./lab.mjs";
 import { FINGER, MOUSE, isSolved, middle } from "./player.mjs";
@@ -12,7 +13,7 @@ const clocks = (page) => page.getByRole("group", { name: "Clocks", exact: true }
 const ruler = (page) => clocks(page).getByRole("slider", { name: "Kourou's clock is ahead by" });
 const outcome = (page) => clocks(page).getByRole("row", { name: /^Svalbard/ }).textContent();
 
-for (const [width, height, hand] of [[1440, 900, MOUSE], [390, 844, FINGER]]) {
+for (const [width, height, hand] of firstUnlessExtended([[390, 844, FINGER], [1440, 900, MOUSE]])) {
   const options = { ...GOAL, viewport: { width, height }, touch: hand === FINGER };
   pageTest(`a dragged ruler loses the later write, at ${width} px`, options, async ({ page, expectAccessible, screenshot }) => {
     await eventually.match(() => outcome(page), /kept/);

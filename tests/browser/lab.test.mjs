@@ -1,6 +1,7 @@
 /*! The Lab as a newcomer finds it: little in sight, the rest one click away, and nothing said that the run denies. */
 
 import assert from "node:assert/strict";
+import { firstUnlessExtended } from "./extended.mjs";
 import { ALL, pageTest } from "./harness.mjs";
 import { tab, unfold } from "./lab.mjs";
 import { button, eventually, scene, settled, step, switchOf, turn, until } from "./words.mjs";
@@ -58,7 +59,7 @@ pageTest("the map says where the stamps are", { calm: true }, async ({ page }) =
   await page.getByText("Stamps are drawn in the view “Lanes”.").waitFor();
 });
 
-for (const [width, height, colorScheme] of [[1440, 900, "light"], [390, 844, "dark"]]) {
+for (const [width, height, colorScheme] of firstUnlessExtended([[1440, 900, "light"], [390, 844, "dark"]])) {
   pageTest(`the tools have a switch's dials at ${width} px`, { calm: true, viewport: { width, height }, colorScheme }, async ({ page, expectAccessible }) => {
     await scene(page, "fallacies");
     await eventually.equal(() => page.getByRole("switch").count(), 8);

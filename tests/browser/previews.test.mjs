@@ -5,6 +5,7 @@ import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { strFromU8, unzipSync } from "fflate";
+import { firstUnlessExtended } from "./extended.mjs";
 import { BLANK, DIST, pageTest } from "./harness.mjs";
 import { MOUNT } from "./serve.mjs";
 import { eventually, started } from "./waiting.mjs";
@@ -132,7 +133,7 @@ pageTest("a page of each kind fits a desk and a phone, is accessible, and leads 
     await page.goto(new URL(`${MOUNT}learn/${id}/`, url).href);
     assert.match(await page.locator("h1").textContent(), title);
     assert.equal(await page.locator(".learn-way").evaluate((way) => way.href), new URL(MOUNT + address, url).href);
-    for (const width of [1440, 390]) {
+    for (const width of firstUnlessExtended([390, 1440])) {
       await page.setViewportSize({ width, height: 800 });
       assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), width, id);
       assert.ok((await page.getByRole("figure").first().getByRole("img").boundingBox()).width > 340, id);

@@ -1,6 +1,7 @@
 /*! The ways between lessons, forms and links, and each kind of state at every width, light and dark. */
 
 import assert from "node:assert/strict";
+import { firstUnlessExtended } from "./extended.mjs";
 import { ALL, firstUnlessAll, pageTest } from "./harness.mjs";
 import * as sketch from "./sketch.mjs";
 import { tab } from "./lab.mjs";
@@ -15,7 +16,7 @@ async function fromMenu(page, name) {
   await page.getByRole("menuitem", { name }).click();
 }
 
-for (const [nth, [width, height]] of [[360, 740], [768, 1024], [1024, 768], [1440, 900]].entries()) {
+for (const [nth, [width, height]] of firstUnlessExtended([[360, 740], [1440, 900], [1024, 768], [768, 1024]], 2).entries()) {
   for (const colorScheme of firstUnlessAll(nth % 2 ? ["dark", "light"] : ["light", "dark"])) {
     const options = lesson("#thruster/1", { viewport: { width, height }, colorScheme });
     pageTest(`question, answer, drawer and map keep their measures at ${width} px, ${colorScheme}`, options, async ({ page, expectAccessible }) => {

@@ -7,6 +7,8 @@ use lightcone::faults;
 use lightcone::scenes::{self, Evidence, RunSpec, Scene, Scope, Verdict};
 use lightcone::sim::{Act, Dial, Ended, Engine, NodeStatus, Settings, Tape, Unit};
 
+use crate::seeds::seed_count;
+
 /// How many seeds every scene is tried with.
 const SEEDS: u64 = 50;
 
@@ -39,7 +41,7 @@ fn covers_all_pairs(sets: &[Assumptions]) -> bool {
 #[test]
 fn the_seeds_switch_every_pair_of_faults_in_all_four_ways() {
     assert!(covers_all_pairs(&(0..SEEDS).map(assumptions).collect::<Vec<_>>()));
-    let mixed = (0..1_000).filter(|seed| seed % 3 == 2).map(assumptions);
+    let mixed = (0..seed_count(1_000)).filter(|seed| seed % 3 == 2).map(assumptions);
     assert!(covers_all_pairs(&mixed.chain([0, 1].map(assumptions)).collect::<Vec<_>>()));
     // Canaries: faults that share a bit of the seed switch together.
     let bits: [fn(usize, &str) -> usize; 2] = [|place, _| place % 6, |_, id| id.len() % 7];
@@ -169,7 +171,7 @@ thousand_seeds!(crossed_letters last_write_wins two_clocks guards clock_sync log
 
 fn try_a_thousand_seeds(id: &str) {
     let scene = scenes::find(id).expect("a scene");
-    for seed in 0..1_000 {
+    for seed in 0..seed_count(1_000) {
         // A third of the runs has the scene's own faults, a third all faults, and a third a random set.
         let assume = match seed % 3 {
             0 => faults::ALL.iter().map(|it| (it.id.to_owned(), !scene.breaks.contains(&it.id))).collect(),

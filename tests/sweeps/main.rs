@@ -26,6 +26,7 @@ mod proofs;
 mod raft;
 mod remedies;
 mod sandbox;
+mod seeds;
 mod shop;
 mod shrink;
 mod size;

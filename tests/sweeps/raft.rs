@@ -8,6 +8,7 @@ use lightcone::scenes::{self, Evidence, RunSpec, Verdict, narration};
 use lightcone::sim::{Act, Engine, EventKind, NodeStatus, Settings, Tape};
 
 use crate::memo::Memo;
+use crate::seeds::seed_count;
 
 const SAFETY: [&str; 6] = [
     "election-safety",
@@ -141,7 +142,8 @@ impl Monitor {
 #[test]
 fn right_raft_is_safe_under_all_faults_together_and_recovers() {
     let (mut elections, mut overwrites, mut reads, mut retried) = (0, 0, 0, 0);
-    for seed in 0..1_000 {
+    let seeds = seed_count(1_000);
+    for seed in 0..seeds {
         let (spec, mut monitor) = (stormy(seed, "none"), Monitor::default());
         let engine = play(&spec, |engine| monitor.watch(engine));
         assert_eq!(monitor.broken.first(), None, "seed {seed}");
@@ -158,6 +160,7 @@ fn right_raft_is_safe_under_all_faults_together_and_recovers() {
     }
     // The runs are hard enough to mean something.
     let seen = [elections, overwrites, reads, retried];
+    let [elections, overwrites, reads, retried] = seen.map(|count| count as u64 * 1_000 / seeds);
     assert!(elections > 3_000 && overwrites > 300 && reads > 5_000 && retried > 300, "{seen:?}");
 }
 

@@ -13,6 +13,7 @@ use lightcone::scenes::{self, Evidence, RunSpec, Scope, Verdict};
 use lightcone::sim::{Act, Dial, Engine, MessageRef, NoteKind, Script, Settings, Setup, Tape, Topology};
 
 use crate::claims::{assumptions, draw};
+use crate::seeds::seed_count;
 
 /// Elections up to a term: nobody runs for a later one, and leaders say once that they lead.
 struct Elections<'o> {
@@ -410,7 +411,7 @@ fn a_deposed_leader_answers_as_worked_out_by_hand() {
 fn what_is_claimed_of_every_run_holds_for_a_thousand_seeds() {
     for id in ["antarctica", "deposed", "two-questions", "promises"] {
         let scene = scenes::find(id).expect("a scene");
-        for seed in 0..1_000 {
+        for seed in 0..seed_count(1_000) {
             // Clocks are right, nobody lies, and all else may be broken. Each fault and choice is drawn on its own.
             let mut assume = assumptions(seed);
             assume.extend(["clocks", "liars"].map(|fault| (fault.to_owned(), true)));

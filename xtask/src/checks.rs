@@ -24,6 +24,7 @@ mod wasm;
 mod webkit;
 mod workspace;
 
+use crate::page::{Form, module};
 use crate::{Done, say, tools};
 use browser::Page;
 use job::Job;
@@ -36,6 +37,21 @@ use workspace::Workspace;
 /// The jobs that install the tools of `test`, and those of `ci`.
 const TEST_TOOLS: &str = "test-tools";
 const ALL_TOOLS: &str = "tools";
+
+/// The job that compiles the release page's WebAssembly, without splitting or optimising it.
+const COMPILE_PAGE: &str = "compile-page";
+
+/// Starts compiling the release page in the background, and returns at once.
+///
+/// Much of that build uses one core, so starting it before `cargo test` fills idle time. The later build of the page waits for
+/// cargo's lock, reuses the result, and reports any compile error.
+///
+/// # Errors
+/// When the WebAssembly target cannot be installed, or the job cannot start.
+pub fn precompile_page() -> Done {
+    tools::rust::wasm_target()?;
+    job::detach(COMPILE_PAGE)
+}
 
 /// Runs the parts that `options` select: see [`Selection`].
 ///
@@ -51,7 +67,9 @@ pub fn test(options: &[&str]) -> Done {
 /// When a part fails, runs nothing or skips a test, or an option is unknown.
 pub fn ci(options: &[&str]) -> Done {
     let (resume, options): (Vec<&str>, Vec<&str>) = options.iter().partition(|option| **option == "--resume");
-    run(&Selection::parse_ci(&options)?, !resume.is_empty())
+    let selection = Selection::parse_ci(&options)?;
+    // Passes are recorded only for the small size, and say nothing about the extended one.
+    run(&selection, !resume.is_empty() && selection.share == Selection::CI.share)
 }
 
 fn run(selection: &Selection, is_resumed: bool) -> Done {
@@ -174,7 +192,7 @@ pub fn check(since: Option<&str>) -> Done {
             report.part("archive", "The program's archive", || built.and_then(|()| parts::archive()));
         }
     }
-    say::line(&format!("Left to `cargo xtask test --all`: {}.", plan.left_out().join(", ")));
+    say::line(&format!("Not run: {}. `cargo xtask test --all` runs everything.", plan.left_out().join(", ")));
     report.finish()
 }
 
@@ -186,6 +204,7 @@ pub fn job(name: &str) -> Done {
     use tools::{browser, cargo_tools};
     // `and` tries every tool, since different parts need them.
     match name {
+        COMPILE_PAGE => module::build(Form::Checked, true),
         TEST_TOOLS => browser::install().and(cargo_tools::install_wasm_bindgen()).map(drop),
         ALL_TOOLS => {
             job(TEST_TOOLS).and(browser::install_firefox()).and(cargo_tools::install_trunk()).map(drop)

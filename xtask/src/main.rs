@@ -75,6 +75,7 @@ fn main() -> ExitCode {
         ["learn-pages", folder] => page::learn::add_to(folder.as_ref()),
         // Internal: the background jobs of the checks, the hook in `Trunk.toml`, and `src/build.rs`.
         ["job", name] => checks::job(name),
+        ["precompile-page"] => checks::precompile_page(),
         ["page-for-trunk"] => page::make_for_trunk(),
         ["page-for-program", folder] => page::make(page::Form::Release, folder.as_ref()),
         [] | ["help" | "--help" | "-h"] => {

@@ -7,6 +7,7 @@ use lightcone::scenes::RunSpec;
 use lightcone::sim::{Settings, Tape};
 
 use crate::players::finish;
+use crate::seeds::seed_count;
 
 const WATCHMAN: Watchman = Watchman { node: NodeId(0), suspects: SUSPECT, trusts: TRUST };
 const SEEDS: u64 = 1_000;
@@ -18,7 +19,7 @@ fn suspected(probe: i64, dials: &[(&str, i64)]) -> u64 {
     let settings = Settings { dials, ..Settings::default() };
     let spec = RunSpec::new("heartbeats", None, settings, Tape::default()).expect("dials of it");
     let (mut engine, mut count) = (spec.start(), 0);
-    for seed in 0..SEEDS {
+    for seed in 0..seed_count(SEEDS) {
         engine = engine.start_anew(Seed(seed));
         finish(&mut engine);
         count += u64::from(!alarms(engine.trace(), WATCHMAN).is_empty());
@@ -29,6 +30,6 @@ fn suspected(probe: i64, dials: &[(&str, i64)]) -> u64 {
 #[test]
 fn a_heartbeat_never_suspects_a_stuck_worker_and_a_synthetic_transaction_always() {
     for dials in [&[][..], &[("latency.jitter", 400_000_000), ("latency.shape", 0)]] {
-        assert_eq!([0, 1, 2].map(|probe| suspected(probe, dials)), [0, 0, SEEDS], "{dials:?}");
+        assert_eq!([0, 1, 2].map(|probe| suspected(probe, dials)), [0, 0, seed_count(SEEDS)], "{dials:?}");
     }
 }

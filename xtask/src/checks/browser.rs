@@ -190,7 +190,7 @@ fn run(page: Page, size: Size, mut queue: Vec<File>) -> Done<Counts> {
             node.arg("--test-reporter=spec")
                 .args(pattern.iter().map(|pattern| format!("--test-name-pattern={pattern}")))
                 .arg(path(name))
-                .envs([size.variable()])
+                .envs(size.variables())
                 .env("LIGHTCONE_DIST", page.folder())
                 .env("LIGHTCONE_DOWNLOADS", &downloads)
                 .env("LIGHTCONE_CLI", &program)

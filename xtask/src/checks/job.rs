@@ -4,6 +4,7 @@
 
 use std::fs::{self, File};
 use std::path::PathBuf;
+use std::process::Child;
 use std::thread::JoinHandle;
 
 use crate::{Done, say, shell};
@@ -33,17 +34,27 @@ impl Job {
     }
 }
 
+/// Starts a job that continues after this process has ended. Nobody reads its result.
+pub fn detach(name: &str) -> Done {
+    say::step(&format!("In the background: {name} (output in {})", log(name).display()));
+    spawn(name).map(drop)
+}
+
 fn run(name: &str) -> Done {
+    let status = spawn(name)?.wait().map_err(|why| format!("cannot wait for the job {name}: {why}"))?;
+    if status.success() { Ok(()) } else { Err(format!("the job {name} failed; its output is above")) }
+}
+
+fn spawn(name: &str) -> Done<Child> {
     let failed = |why| format!("cannot start the job {name}: {why}");
     fs::create_dir_all(shell::target_dir()).map_err(failed)?;
     let output = File::create(log(name)).map_err(failed)?;
-    let status = shell::command(std::env::current_exe().map_err(failed)?)
+    shell::command(std::env::current_exe().map_err(failed)?)
         .args(["job", name])
         .stderr(output.try_clone().map_err(failed)?)
         .stdout(output)
-        .status()
-        .map_err(failed)?;
-    if status.success() { Ok(()) } else { Err(format!("the job {name} failed; its output is above")) }
+        .spawn()
+        .map_err(failed)
 }
 
 fn log(name: &str) -> PathBuf {

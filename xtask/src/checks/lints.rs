@@ -87,7 +87,9 @@ pub fn clippy_wasm(size: Size) -> Done<Counts> {
         cargo
     };
     let clippy = match size {
-        Size::Small => has_no_warning(cargo("build").args(["--profile", "test"]).envs(SHARED_BUILD))?,
+        Size::Small | Size::Extended => {
+            has_no_warning(cargo("build").args(["--profile", "test"]).envs(SHARED_BUILD))?
+        }
         Size::All => succeeds(cargo("clippy").args(["--", "-D", "warnings"])),
     };
     Ok(clippy + one_wasm_feature_set()?)

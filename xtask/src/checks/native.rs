@@ -34,7 +34,7 @@ pub const IN_UNITS: [&str; 9] = [
 
 /// `cargo test`.
 pub fn tests(size: Size) -> Done<Counts> {
-    but_sweeps(cargo_test().arg("--no-fail-fast").envs([size.variable()]))
+    but_sweeps(cargo_test().arg("--no-fail-fast").envs(size.variables()))
 }
 
 /// The doc tests that `cargo test` leaves out. With the root package cargo resolves the same features.

@@ -13,14 +13,17 @@ use crate::dist::program::Build;
 pub enum Size {
     /// Every kind of test of the product, with fewer cases.
     Small,
+    /// The small size plus more seeds, themes and window sizes, and every lesson in the browser.
+    Extended,
     /// Every case, package and download.
     All,
 }
 
 impl Size {
-    /// The variable and value that tell the tests.
-    pub fn variable(self) -> (&'static str, &'static str) {
-        ("LIGHTCONE_ALL", if self == Self::All { "1" } else { "0" })
+    /// Returns the environment variables that pass this size to the tests.
+    pub fn variables(self) -> [(&'static str, &'static str); 2] {
+        let flag = |size| if self == size { "1" } else { "0" };
+        [("LIGHTCONE_EXTENDED", flag(Self::Extended)), ("LIGHTCONE_ALL", flag(Self::All))]
     }
 }
 
@@ -101,9 +104,9 @@ const PARTS: &[Part] = {
         part("doc-tests", Ci, Nothing, "The remaining doc tests", |_| native::doc_tests()),
         part("sweeps", Ci, Nothing, "Sweeps", |it| sweeps::common(it.size())),
         part("challenges", All, Nothing, "Sweeps of the challenges", |it| sweeps::challenges(it.size())),
-        part("facade", All, Nothing, "The facade's paths", |_| facade::check()),
+        part("facade", All, Nothing, "The public Rust paths", |_| facade::check()),
         part("wasm", Both, Tools, "WebAssembly tests in headless Chromium", |it| wasm::tests(it.size())),
-        part("wasm-pack", All, Tools, "The same through wasm-pack", |_| wasm::wasm_pack()),
+        part("wasm-pack", All, Tools, "WebAssembly tests through wasm-pack", |_| wasm::wasm_pack()),
         part("trunk", Ci, Tools, "`trunk serve` without a network", |it| trunk::tests(it.size())),
         part("outside", All, Tools, "The manual's recipes outside the workspace", |_| outside::tests()),
         part("screens", Both, Built, "Browser tests of the screens", |it| browser::run_share(Files::Screens, it)),
@@ -122,10 +125,14 @@ const PARTS: &[Part] = {
 const QUICK: &str = "quick";
 pub const LONG: &str = "long";
 
+/// The group that runs in [`Size::Extended`]. `.github/workflows/extended.yml` runs it on a schedule.
+const EXTENDED: &str = "extended";
+
 /// Further names for `--only`, each for several parts.
-const GROUPS: [(&str, &[&str]); 5] = [
+const GROUPS: [(&str, &[&str]); 6] = [
     (QUICK, &["format", "javascript", "xtask"]),
     (LONG, &["clippy", "doc-tests", "sweeps", "wasm", "trunk", "screens", "lessons", "panels"]),
+    (EXTENDED, &["sweeps", "screens", "lessons", "panels"]),
     ("native", &["xtask", "cargo-test", "doc-tests", "sweeps", "challenges"]),
     ("browser", &["screens", "lessons"]),
     ("install", &["program", "npm", "cargo-install", "cargo-package"]),
@@ -171,6 +178,7 @@ impl<'a> Selection<'a> {
         let (share, chosen) = match *options {
             [] => (Share::Quick, Chosen::Test),
             ["--all"] => (Share::Whole(Size::All), Chosen::All),
+            ["--only", EXTENDED] => (Share::Whole(Size::Extended), Chosen::Only(EXTENDED)),
             ["--only", name] => (Share::Whole(Size::Small), Chosen::Only(name)),
             ["--all", "--only", name] | ["--only", name, "--all"] => {
                 (Share::Whole(Size::All), Chosen::Only(name))
@@ -217,11 +225,12 @@ impl<'a> Selection<'a> {
         let of = |tier| names(PARTS.iter().filter(|part| part.tier == tier));
         match self.chosen {
             Chosen::Test => Some(format!(
-                "Left to `cargo xtask ci`: {}, and most browser tests, on the release page.",
+                "Not run: {}, and most browser tests. `cargo xtask ci` runs them.",
                 of(Tier::Ci)
             )),
             Chosen::Ci => Some(format!(
-                "Left to `cargo test`: the native tests. Left to `cargo xtask test --all`: {}, and more cases.",
+                "Not run: the native tests (`cargo test`); more seeds, window sizes and lessons \
+                 (`cargo xtask ci --only {EXTENDED}`); {} (`cargo xtask test --all`).",
                 of(Tier::All)
             )),
             Chosen::All => None,
@@ -270,10 +279,21 @@ mod tests {
     }
 
     #[test]
+    fn a_scheduled_workflow_runs_the_extended_size() {
+        let path = crate::shell::root().join(".github/workflows/extended.yml");
+        let workflow = std::fs::read_to_string(path).expect("the workflow");
+        assert!(workflow.contains("- cron: "));
+        let (_, options) = workflow.split_once("run: cargo xtask ci").expect("the last step");
+        let selection = Selection::parse_ci(&Vec::from_iter(options.split_whitespace())).expect("options");
+        assert_eq!(selection.share.size().variables(), [("LIGHTCONE_EXTENDED", "1"), ("LIGHTCONE_ALL", "0")]);
+    }
+
+    #[test]
     fn every_part_and_group_runs_alone_in_both_sizes() {
         let parts = PARTS.iter().map(|part| (part.name, part.name.to_owned()));
         for (name, parts) in parts.chain(GROUPS.map(|(name, parts)| (name, parts.join(", ")))) {
-            assert_eq!(chosen(&["--only", name]), Ok((Share::Whole(Size::Small), parts.clone())));
+            let size = if name == EXTENDED { Size::Extended } else { Size::Small };
+            assert_eq!(chosen(&["--only", name]), Ok((Share::Whole(size), parts.clone())));
             assert_eq!(chosen(&["--all", "--only", name]), Ok((Share::Whole(Size::All), parts.clone())));
             assert_eq!(chosen(&["--only", name, "--all"]), Ok((Share::Whole(Size::All), parts)));
         }

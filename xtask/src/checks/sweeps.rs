@@ -28,7 +28,7 @@ pub fn challenges(size: Size) -> Done<Counts> {
 fn run(targets: &[&str], filter: &[&str], size: Size) -> Done<Counts> {
     let mut cargo = cargo_test();
     cargo.args(["--config", TIMING_RUNNER]);
-    cargo.arg("--no-fail-fast").args(targets).arg("--").args(filter).envs([size.variable()]);
+    cargo.arg("--no-fail-fast").args(targets).arg("--").args(filter).envs(size.variables());
     if cfg!(unix) {
         cargo.args(["-Zunstable-options", "--report-time"]);
     }
