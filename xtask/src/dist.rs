@@ -45,7 +45,7 @@ impl Part {
     /// Makes it from the built page in `site`, writes it into the folder `out`, and returns its path.
     ///
     /// # Errors
-    /// When `site` holds no built page, a tool is missing, or a file cannot be read or written.
+    /// When `site` does not contain a built page, a tool is missing, or a file cannot be read or written.
     pub fn make(self, site: &Path, out: &Path) -> Done<PathBuf> {
         self.make_for(None, site, out)
     }
@@ -53,7 +53,7 @@ impl Part {
     fn make_for(self, base: Option<&BaseUrl>, site: &Path, out: &Path) -> Done<PathBuf> {
         if !site.join("index.html").is_file() || !site.join("lightcone.js").is_file() {
             return Err(format!(
-                "{} holds no built page. `cargo xtask build` writes one to {}.",
+                "{} does not contain a built page. `cargo xtask build` writes one to {}.",
                 site.display(),
                 site::DIST
             ));
@@ -99,9 +99,9 @@ impl Options {
         let mut rest = words.iter();
         while let Some(word) = rest.next() {
             let mut folder = || {
-                let given = rest.next().ok_or_else(|| format!("write a folder behind `{word}`"))?;
+                let given = rest.next().ok_or_else(|| format!("`{word}` needs a folder"))?;
                 // Absolute, because child processes run in other folders.
-                std::path::absolute(given).map_err(|why| format!("{given:?} is no folder: {why}"))
+                std::path::absolute(given).map_err(|why| format!("{given:?} is not a folder: {why}"))
             };
             match (*word, PARTS.iter().find(|(_, name)| name == word)) {
                 ("--site", _) => options.site = Some(folder()?),
@@ -191,17 +191,17 @@ mod tests {
     #[test]
     fn bad_input_is_refused_with_the_way_out() {
         assert!(Options::parse(&["pdf"]).unwrap_err().contains("the parts site, html"));
-        assert!(Options::parse(&["--out"]).unwrap_err().contains("behind `--out`"));
+        assert!(Options::parse(&["--out"]).unwrap_err().contains("`--out` needs"));
         let base = |words: &[&str]| Options::parse(words).map(|options| options.base);
         assert_eq!(base(&["--base-url", "https://example.org"]), "https://example.org/".parse().map(Some));
         assert!(
             base(&["--base-url", "https://example.org", "html"]).unwrap_err().contains("the part `site`")
         );
-        assert!(base(&["--base-url"]).unwrap_err().contains("behind `--base-url`"));
+        assert!(base(&["--base-url"]).unwrap_err().contains("`--base-url` needs"));
         assert!(site::build_with(&["--base-url", "example.org"]).unwrap_err().contains("such as https://"));
-        assert!(site::build_with(&["html"]).unwrap_err().contains("it has --base-url URL"));
+        assert!(site::build_with(&["html"]).unwrap_err().contains("option is --base-url URL"));
         let sources = shell::root().join("www");
-        assert!(Part::Site.make(&sources, &sources).unwrap_err().contains("holds no built page"));
+        assert!(Part::Site.make(&sources, &sources).unwrap_err().contains("does not contain a built page"));
     }
 
     #[test]

@@ -56,7 +56,7 @@ pub fn run(arguments: &[&str]) -> Done {
                 .args(["-timeout=10", "-rss_limit_mb=4096", "-print_final_stats=1"])
                 .arg(corpus),
         )
-        .map_err(|why| format!("{why}; what it found lies in {}", artifacts.display()))?;
+        .map_err(|why| format!("{why}; the failing inputs are in {}", artifacts.display()))?;
     }
     Ok(())
 }
@@ -116,10 +116,11 @@ fn asked<'a>(arguments: &[&'a str]) -> Done<(Vec<&'a str>, u32)> {
             None => (Some(word), SECONDS),
         },
         [target, word] => {
-            let bad = || format!("{word:?} is no number of seconds; write one from 1 on, such as 600");
+            let bad =
+                || format!("{word:?} is not a valid number of seconds; use a positive integer, such as 600");
             (Some(target), number(word).ok_or_else(bad)?)
         }
-        _ => return Err("write `cargo xtask fuzz [TARGET] [SECONDS]`".to_owned()),
+        _ => return Err("usage: `cargo xtask fuzz [TARGET] [SECONDS]`".to_owned()),
     };
     match named {
         None => Ok((TARGETS.to_vec(), seconds)),
@@ -138,7 +139,7 @@ fn folder(name: &str) -> PathBuf {
 fn host() -> Done<String> {
     shell::capture(shell::command("rustc").arg("-vV"))
         .and_then(|said| said.lines().find_map(|line| line.strip_prefix("host: ").map(str::to_owned)))
-        .ok_or_else(|| "rustc does not say which platform this is".to_owned())
+        .ok_or_else(|| "cannot determine the host platform from rustc".to_owned())
 }
 
 #[cfg(test)]

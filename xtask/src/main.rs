@@ -22,37 +22,52 @@ type Done<T = ()> = Result<T, String>;
 const HELP: &str = "\
 Usage: cargo xtask COMMAND
 
+Build:
   serve [--port PORT] [--open] [--release]
-                         serve the page on this machine and reload it when a source changes
-  build [--base-url URL] build the release page in target/dist: optimised, with a content policy, .br and .gz files and a
-                         page for each lesson. URL is where it will be hosted, for link previews and a sitemap
+      Serve the web page on this machine, and reload it when a source file changes.
+  build [--base-url URL]
+      Build the optimised site in target/dist, with a content security policy, .br and .gz files, and a
+      static page for each lesson. URL is the site's public address, used in link previews and the sitemap.
   dist [--site FOLDER] [--out FOLDER] [--base-url URL] [PART]…
-                         write the downloads to target/downloads: site, html, scorm, npm and program, or only the
-                         parts named. With --site they are made of a built page, and no page is built
-  learn-pages FOLDER     add the lessons' pages to the development page in FOLDER, such as target/dist-dev
-  sheets [--width 1366|390] [--brief] [--page FOLDER] [--out FOLDER] [LESSON[/STEP]]…
-                         write every resting frame of these lessons, or of all, as contact sheets to target/sheets.
-                         --brief leaves out beats and wrong answers. With --page no page is built
-  manual-pictures [--page FOLDER] [NAME]…
-                         take the pictures of docs/pictures again, or only those named
-  check [--since REV]    run the checks that the changed files touch, and list the rest. Changed are the files that
-                         differ from REV; without it, the uncommitted ones, or else those of the last commit
-  test [--all] [--only PART]
-                         run `cargo test`, and the WebAssembly and quick browser tests. --all runs every part with
-                         more cases, and tries the downloads. --only runs one part; docs/contributing.md lists them
-  ci [--resume] [--only PART]
-                         run what `cargo test` leaves out: linters, sweeps, the WebAssembly tests, trunk, and the
-                         release page with all browser tests. --resume skips the parts that have passed on the same files
-  bench-browser          build the release page, then run bench-lines and bench-waits on it
-  bench-lines [FOLDER]…  time the release page on slow connections, beside the built pages in other folders
-  bench-waits [FOLDER]…  the same for what visitors wait for: a large log, the judge, the picture after a change
-  fuzz [TARGET] [SECONDS]
-                         fuzz link, cli_args, import or figure; by default all four, for 60 seconds each
+      Write the downloads to target/downloads. PART is site, html, scorm, npm or program (default: all).
+      --site uses the site in FOLDER instead of building one.
+  learn-pages FOLDER
+      Add the static lesson pages to the development build in FOLDER, such as target/dist-dev.
 
-Each command installs the tools that it needs. `serve` needs only Rust's WebAssembly target. It uses Node for the
-code editor, the search and the single HTML file, and `build` also to optimise, to compress and for the lessons' pages;
-both work without it, but `dist` needs it. `check` and `test` need Node, Chromium and its driver; `ci` also
-needs Firefox.
+Test:
+  check [--since REV]
+      Run the checks that cover your changes, and list the checks that were not run. The changes are those
+      since the commit REV (default: uncommitted changes, or the last commit if there are none).
+  test [--all] [--only PART]
+      Run `cargo test`, the WebAssembly tests and the quick browser tests. --all runs every check with every
+      case, and tests the downloads. --only runs one part or group: see docs/development/contributing.md.
+  ci [--resume] [--only PART]
+      Run the checks that CI adds to `cargo test`: linters, long simulations, WebAssembly tests, the trunk
+      build, and browser tests of the optimised site. --resume skips parts that passed on the same files.
+      `--only extended` runs the further seeds, themes, window sizes and lessons that CI leaves out.
+  fuzz [TARGET] [SECONDS]
+      Fuzz the target link, cli_args, import or figure (default: all four, for 60 seconds each).
+
+Take screenshots:
+  sheets [--width 1366|390] [--brief] [--page FOLDER] [--out FOLDER] [LESSON[/STEP]]…
+      Write contact sheets to target/sheets, with a screenshot of each point at which a lesson pauses
+      (default: all lessons). --brief omits the pauses within a step, and wrong answers. --page uses the
+      site in FOLDER instead of building one.
+  manual-pictures [--page FOLDER] [NAME]…
+      Retake the named screenshots in docs/pictures (default: all).
+
+Measure:
+  bench-browser
+      Build the optimised site, then run bench-lines and bench-waits on it.
+  bench-lines [FOLDER]…
+      Measure the optimised site's load time on slow connections. Each FOLDER is a build to compare with.
+  bench-waits [FOLDER]…
+      Measure how long the site takes to read a large log, judge a program, and redraw after a change.
+
+Each command installs the tools that it needs. `serve` and `build` require only Rust's WebAssembly target.
+Without Node, they omit the code editor, the search and the single HTML file, and `build` also omits wasm-opt,
+compression and the static lesson pages. `dist` requires Node. `check` and `test` require Node, Chromium and
+chromedriver; `ci` also requires Firefox.
 ";
 
 fn main() -> ExitCode {
@@ -82,7 +97,7 @@ fn main() -> ExitCode {
             say::line(HELP);
             Ok(())
         }
-        other => Err(format!("`{}` is no command of this project.\n\n{HELP}", other.join(" "))),
+        other => Err(format!("unknown command `{}`.\n\n{HELP}", other.join(" "))),
     };
     match outcome {
         Ok(()) => ExitCode::SUCCESS,

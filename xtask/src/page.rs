@@ -132,7 +132,7 @@ pub fn make_for(base: Option<&BaseUrl>, form: Form, folder: &Path) -> Done {
 /// As [`make`].
 pub fn make_for_trunk() -> Done {
     let folder = std::env::var_os("TRUNK_STAGING_DIR")
-        .ok_or("trunk calls this and names its folder in TRUNK_STAGING_DIR. Run `cargo xtask build`.")?;
+        .ok_or("this command is only for trunk, which sets TRUNK_STAGING_DIR. Run `cargo xtask build`.")?;
     let folder = Path::new(&folder);
     let is_release = std::env::var("TRUNK_PROFILE").as_deref() == Ok("release");
     let form = if is_release { Form::Release } else { Form::Development };
@@ -176,8 +176,8 @@ fn build(form: Form, base: Option<&BaseUrl>) -> Done<Page> {
     }
     if is_release && optimiser.is_none() {
         say::warning(
-            "no wasm-opt of version 132 or newer: the page works, but its module is larger than it need be. \
-             `cargo xtask build` installs one where Node is there.",
+            "no wasm-opt of version 132 or newer: the page works, but its WebAssembly is larger than necessary. \
+             `cargo xtask build` installs one if Node is available.",
         );
     }
     let is_bare = is_release && optimiser.is_none();

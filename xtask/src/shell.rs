@@ -133,7 +133,7 @@ pub fn filter(command: &mut Command, text: &str) -> Done<String> {
     let output = output.map_err(failed)?;
     match (written, output.status.success()) {
         (Ok(Ok(())), true) => {
-            String::from_utf8(output.stdout).map_err(|why| format!("`{line}` wrote no text: {why}"))
+            String::from_utf8(output.stdout).map_err(|why| format!("`{line}` printed invalid UTF-8: {why}"))
         }
         _ => Err(format!("`{line}` failed ({})", output.status)),
     }

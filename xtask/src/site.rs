@@ -45,11 +45,11 @@ pub fn serve(options: &[&str]) -> Done {
             "--open" => is_opened = true,
             "--port" => {
                 let given = rest.next().and_then(|port| port.parse().ok());
-                port = given.ok_or("write a port behind `--port`, such as `--port 9000`")?;
+                port = given.ok_or("`--port` needs a port number, such as `--port 9000`")?;
             }
             other => {
                 return Err(format!(
-                    "`serve` has no option {other:?}; it has --port PORT, --open and --release"
+                    "`serve` has no option {other:?}; its options are --port PORT, --open and --release"
                 ));
             }
         }
@@ -72,7 +72,7 @@ pub fn serve(options: &[&str]) -> Done {
     }
     let mut rebuilds = 0;
     site.set(State::Ready(rebuilds));
-    say::line(&format!("The page is at {url}; it follows the sources. Stop with Ctrl-C."));
+    say::line(&format!("The page is at {url}; it reloads when a source file changes. Stop with Ctrl-C."));
     loop {
         std::thread::sleep(BEAT);
         let now = stamps();
@@ -84,9 +84,9 @@ pub fn serve(options: &[&str]) -> Done {
             Ok(()) => {
                 rebuilds += 1;
                 site.set(State::Ready(rebuilds));
-                say::line("    the page is new");
+                say::line("    rebuilt the page");
             }
-            Err(why) => say::problem(&format!("{why}\nThe page stays as it was.")),
+            Err(why) => say::problem(&format!("{why}\nStill serving the previous build.")),
         }
     }
 }
@@ -107,7 +107,7 @@ pub fn build_with(options: &[&str]) -> Done {
     match options {
         [] => build(Form::Release),
         ["--base-url"] | ["--base-url", _] => build_for(Some(&base_url(options.get(1))?), Form::Release),
-        _ => Err(format!("`build` cannot use `{}`; it has --base-url URL", options.join(" "))),
+        _ => Err(format!("`build` cannot use `{}`; its only option is --base-url URL", options.join(" "))),
     }
 }
 
@@ -116,7 +116,7 @@ pub fn build_with(options: &[&str]) -> Done {
 /// # Errors
 /// When it is missing or no address of a site.
 pub fn base_url(given: Option<&&str>) -> Done<BaseUrl> {
-    given.ok_or("write an address behind `--base-url`")?.parse().map_err(|why| format!("--base-url: {why}"))
+    given.ok_or("`--base-url` needs a URL")?.parse().map_err(|why| format!("--base-url: {why}"))
 }
 
 fn build_for(base: Option<&BaseUrl>, form: Form) -> Done {

@@ -40,7 +40,7 @@ fn against(revision: &str) -> Done<Vec<String>> {
         &format!("{revision}^{{commit}}"),
     ])
     .map_err(|_| {
-        format!("git finds no commit `{revision}` here. Name one with `--since`, or run `cargo xtask test`.")
+        format!("git cannot find the commit `{revision}`. Name a commit with `--since`, or run `cargo xtask test`.")
     })?;
     // Without renames, a moved file counts in both places.
     let tracked = git(&["diff", "--name-only", "--no-renames", "--relative", "-z", commit.trim(), "--"])?;

@@ -15,7 +15,7 @@ use crate::{Done, say, shell, tools};
 
 const GOLDEN: &str = "tests/golden/facade.txt";
 
-const ADDED: &str = "These paths are new, and the next release would promise them. Make each `pub(crate)`, or \
+const ADDED: &str = "These paths are new, and the next release would have to keep them stable. Make each `pub(crate)`, or \
                      `#[doc(hidden)]` if another package or a test needs it. If users need it, run this check with \
                      UPDATE_EXPECT=1 and give the reason in the commit.";
 
@@ -56,7 +56,7 @@ fn differences(golden: &str, paths: &str) -> Vec<String> {
     let [golden, paths] = [golden, paths].map(|list| list.lines().collect::<BTreeSet<_>>());
     let message = |(advice, changed): (&str, BTreeSet<&str>)| {
         let list = changed.into_iter().fold(String::new(), |list, path| list + "\n    lightcone::" + path);
-        (!list.is_empty()).then(|| format!("the facade differs from {GOLDEN}. {advice}{list}"))
+        (!list.is_empty()).then(|| format!("the public Rust paths differ from {GOLDEN}. {advice}{list}"))
     };
     [(ADDED, &paths - &golden), (GONE, &golden - &paths)].into_iter().filter_map(message).collect()
 }

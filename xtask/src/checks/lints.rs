@@ -131,8 +131,8 @@ fn native_without_wasm_bindgen() -> Done<Counts> {
         .any(|package| package.starts_with("wasm-bindgen "));
     if is_needed {
         say::problem(
-            "the native program needs wasm-bindgen. `cargo tree --edges normal --invert wasm-bindgen` shows through \
-             what; move that below the WebAssembly target in its Cargo.toml.",
+            "the native program needs wasm-bindgen. `cargo tree --edges normal --invert wasm-bindgen` shows which \
+             dependency needs it; move that dependency to the WebAssembly section in its Cargo.toml.",
         );
     }
     Ok(Counts::check(!is_needed))

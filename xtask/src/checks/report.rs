@@ -41,7 +41,7 @@ impl Report {
 
     /// Lists a part or a job that `--resume` leaves out.
     pub fn resumed(&mut self, name: &str) {
-        self.row(name, 0, "not run: it has passed on this tree");
+        self.row(name, 0, "not run: it has already passed on the same files");
     }
 
     /// Whether a part has run and failed.
@@ -102,7 +102,7 @@ pub fn counted(command: &mut Command, read: fn(&mut Counts, &str)) -> Done<Count
     let mut counts = Counts::default();
     let succeeded = shell::run_reading(command, |line| read(&mut counts, line))?;
     if !succeeded && counts.failed == 0 {
-        say::problem(&format!("`{}` failed before it could count", shell::line_of(command)));
+        say::problem(&format!("`{}` failed before it reported any test results", shell::line_of(command)));
         counts.failed = 1;
     }
     Ok(counts)

@@ -31,7 +31,9 @@ fn pages_by(node: &str, site: &Files, form: Form, warn: impl FnOnce(&str)) -> Do
         if form.needs_tools() {
             return Err(format!("cannot make the pages below {FOLDER}: {why}."));
         }
-        warn(&format!("no pages below {FOLDER}: the page works, but its links have no picture; {why}."));
+        warn(&format!(
+            "no pages below {FOLDER}: the page works, but links to it have no preview image; {why}."
+        ));
         return Ok(Files::default());
     }
     let scratch = Scratch::new("learn")?;

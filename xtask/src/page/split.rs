@@ -65,7 +65,7 @@ pub fn split(name: &'static str, path: &Path, is_bare: bool) -> Done<(Module, Ve
     let folder = Scratch::new("split")?;
     shell::run(shell::cargo().args(["run", "--locked", "--package", "splitter"]).arg(path).arg(&folder.0))?;
     let read = |file: &str| {
-        fs::read(folder.0.join(file)).map_err(|why| format!("the splitter left no {file}: {why}"))
+        fs::read(folder.0.join(file)).map_err(|why| format!("the splitter did not write {file}: {why}"))
     };
     let list = read("chunks.txt")?;
     let list = String::from_utf8_lossy(&list);

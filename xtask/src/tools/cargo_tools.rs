@@ -106,7 +106,7 @@ impl Tool {
             Some(found) if self.is_right(&found) => return Ok(folder_of(&found)),
             Some(found) => {
                 say::line(&format!(
-                    "{} is not version {}; it stays as it is, and ours goes to {}.",
+                    "{} is not version {}; leaving it unchanged and installing that version in {}.",
                     found.display(),
                     self.version,
                     private.display()
