@@ -87,7 +87,9 @@ pub fn clippy_wasm(size: Size) -> Done<Counts> {
         cargo
     };
     let clippy = match size {
-        Size::Small => has_no_warning(cargo("build").args(["--profile", "test"]).envs(SHARED_BUILD))?,
+        Size::Small | Size::Extended => {
+            has_no_warning(cargo("build").args(["--profile", "test"]).envs(SHARED_BUILD))?
+        }
         Size::All => succeeds(cargo("clippy").args(["--", "-D", "warnings"])),
     };
     Ok(clippy + one_wasm_feature_set()?)
@@ -129,8 +131,8 @@ fn native_without_wasm_bindgen() -> Done<Counts> {
         .any(|package| package.starts_with("wasm-bindgen "));
     if is_needed {
         say::problem(
-            "the native program needs wasm-bindgen. `cargo tree --edges normal --invert wasm-bindgen` shows through \
-             what; move that below the WebAssembly target in its Cargo.toml.",
+            "the native program needs wasm-bindgen. `cargo tree --edges normal --invert wasm-bindgen` shows which \
+             dependency needs it; move that dependency to the WebAssembly section in its Cargo.toml.",
         );
     }
     Ok(Counts::check(!is_needed))
