@@ -265,7 +265,7 @@ pageTest("a course's link opens its title, parts and lessons", { guided: true, q
 
 test("the addresses of guides lead to a guide and its section", () => {
   const moved = new Map(readFileSync(join(DIST, "guides/moved.txt"), "utf8").split("\n").map((line) => line.split(" ")));
-  const addresses = ["448f7403", "d223fa9d", "9f7210a0", "2acc4a78"].flatMap((release) => lines(`${release}/addresses.txt`)).filter((address) => address.startsWith("#teach/guide/"));
+  const addresses = ["448f7403", "d223fa9d", "9f7210a0", "2acc4a78", "60d23731"].flatMap((release) => lines(`${release}/addresses.txt`)).filter((address) => address.startsWith("#teach/guide/"));
   assert.ok(addresses.length > 0);
   for (const address of addresses) {
     const place = address.replace("#teach/guide/", "");

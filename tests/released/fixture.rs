@@ -7,8 +7,8 @@ use std::{fs, process};
 use serde_json::Value;
 
 /// The folders of the releases, oldest first.
-const RELEASES: [&str; 7] =
-    ["a3efe764", "a87a7fd8", "9f2a4489", "448f7403", "d223fa9d", "9f7210a0", "2acc4a78"];
+const RELEASES: [&str; 8] =
+    ["a3efe764", "a87a7fd8", "9f2a4489", "448f7403", "d223fa9d", "9f7210a0", "2acc4a78", "60d23731"];
 
 /// A release and those after it.
 pub fn since(first: &str) -> &'static [&'static str] {
@@ -29,7 +29,7 @@ pub fn lines(name: &str) -> Vec<String> {
 }
 
 /// The fixtures that a release lacks, since it added nothing to them.
-const NOTHING_ADDED: [&str; 15] = [
+const NOTHING_ADDED: [&str; 26] = [
     "9f7210a0/choices.txt",
     "9f7210a0/dials.txt",
     "9f7210a0/hashes.txt",
@@ -45,12 +45,28 @@ const NOTHING_ADDED: [&str; 15] = [
     "2acc4a78/personal-problems.txt",
     "2acc4a78/play-links.txt",
     "2acc4a78/problems.txt",
+    "60d23731/dares.txt",
+    "60d23731/days.txt",
+    "60d23731/exams.txt",
+    "60d23731/fixes.txt",
+    "60d23731/free-play.txt",
+    "60d23731/games.txt",
+    "60d23731/json.txt",
+    "60d23731/orders.txt",
+    "60d23731/personal-problems.txt",
+    "60d23731/play-links.txt",
+    "60d23731/problems.txt",
 ];
 
 /// The lines of the fixtures of this name in a release and those after it.
 pub fn lines_since(first: &str, name: &str) -> Vec<String> {
+    files_since(first, name).iter().flat_map(|file| lines(file)).collect()
+}
+
+/// Returns the paths of the fixtures called `name` in the release `first` and in later releases.
+pub fn files_since(first: &str, name: &str) -> Vec<String> {
     let files = since(first).iter().map(|release| format!("{release}/{name}"));
-    files.filter(|file| !NOTHING_ADDED.contains(&file.as_str())).flat_map(|file| lines(&file)).collect()
+    files.filter(|file| !NOTHING_ADDED.contains(&file.as_str())).collect()
 }
 
 /// The first words of a line; the last part is the rest of it.

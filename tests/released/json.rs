@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
 
-use crate::fixture::{run, since, split, text};
+use crate::fixture::{files_since, run, split, text};
 
 /// Objects whose keys are data, such as names of nodes.
 const MAPS: [&str; 4] = ["assume", "dials", "fields", "vector"];
@@ -15,8 +15,8 @@ type Shape = BTreeMap<String, BTreeSet<&'static str>>;
 #[test]
 fn fields_are_still_there_with_their_types() {
     let mut outputs = BTreeMap::new();
-    for release in since("a87a7fd8") {
-        check_fields(&text(&format!("{release}/json.txt")), &mut outputs);
+    for file in files_since("a87a7fd8", "json.txt") {
+        check_fields(&text(&file), &mut outputs);
     }
 }
 

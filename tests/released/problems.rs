@@ -86,4 +86,6 @@ fn the_file_of_an_exam_for_the_room_keeps_its_problems_points_and_keys() {
     let exam = RoomExam::read(&text("2acc4a78/room.exam.txt")).expect("an exam");
     assert_eq!(exam.title, "Final: größer");
     assert_eq!(printed(&exam), lines("2acc4a78/room-problems.txt"));
+    let with_questions = RoomExam::read(&text("60d23731/room.exam.txt")).expect("an exam");
+    assert_eq!(printed(&with_questions), lines("60d23731/room-problems.txt"));
 }

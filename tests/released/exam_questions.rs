@@ -1,0 +1,66 @@
+//! Checks that the answer key of an exam's multiple-choice questions survives changes to the lesson that they come from.
+
+use lightcone::app::lesson_file;
+use lightcone::app::paper::Print;
+use lightcone::app::practice::room::{self, EndingEdition, QUESTIONS, RoomExam};
+use lightcone::scenes::lesson::StagedLesson;
+use lightcone::scenes::lesson::syllabus::ENDING;
+use lightcone_www::EDITIONS;
+
+use crate::fixture::{lines, since, split, text};
+use crate::lessons::edition;
+
+fn released_ending(edition: EndingEdition) -> StagedLesson {
+    let path = edition
+        .released_file()
+        .unwrap_or_else(|| panic!("add the edition {edition} to src/app/practice/room/edition.rs"));
+    let (_, source) = EDITIONS.iter().find(|(known, _)| *known == path).expect("a released lesson");
+    lesson_file::read(path, source).expect("a lesson")
+}
+
+#[test]
+fn a_file_without_an_edition_keeps_its_printed_key() {
+    let exam = RoomExam::read(&text("60d23731/room.exam.txt")).expect("an exam");
+    assert!(exam.omits_rules && exam.edition.is_none());
+    let ending = released_ending(exam.ending_edition().expect("questions"));
+    let printed = lines("60d23731/room-questions.txt");
+    assert_eq!(printed.len(), QUESTIONS * exam.seeds.len());
+    for (index, line) in printed.iter().enumerate() {
+        let [position, answers] = split(line);
+        let key = room::question(&ending, index % QUESTIONS, Print::Key, exam.seeds[index / QUESTIONS]);
+        let marked = key.expect("a question").choices.iter().position(|choice| choice.is_marked);
+        assert_eq!((marked.expect("a right answer") + 1).to_string(), position, "{answers}");
+    }
+}
+
+#[test]
+fn the_ending_of_every_release_is_found_by_its_edition() {
+    for release in since("60d23731") {
+        let named = EndingEdition::of(edition(release, ENDING.id));
+        assert_eq!(EndingEdition::of(&released_ending(named)), named, "{release}");
+    }
+}
+
+#[test]
+fn the_edition_changes_with_the_key_but_not_with_the_wording() {
+    let source = text("60d23731/lessons/five-outcomes.md");
+    let exam = RoomExam::read(&text("60d23731/room.exam.txt")).expect("an exam");
+    for (old, new, is_same) in [
+        ("Which fallacy", "Welcher Irrtum", true),
+        ("{#clock}", "{#timer}", false),
+        ("- Bandwidth is", "- Latency is zero\n- Bandwidth is", false),
+        ("**The network is homogeneous**\n- Bandwidth is infinite", "One\n- **Other**", false),
+        (
+            "matrix: Partition: available, Partition: consistent; Else: low latency, Else: consistent\n",
+            "",
+            false,
+        ),
+    ] {
+        assert!(source.contains(old), "{old}");
+        let changed = lesson_file::read("five-outcomes.md", &source.replace(old, new)).expect("a lesson");
+        let edition = Some(EndingEdition::of(&changed));
+        assert_eq!(edition == exam.ending_edition(), is_same, "{old}");
+        let file = RoomExam { edition, ..exam.clone() }.write();
+        assert_eq!(RoomExam::read(&file).expect("an exam").ending_edition(), edition);
+    }
+}

@@ -1,0 +1,15 @@
+//! Checks the links to rescues in the Lab's scene `debris`.
+
+use lightcone::scenes::debris::run::Run;
+
+use crate::fixture::{lines_since, split};
+use crate::stored::open;
+
+#[test]
+fn a_shared_rescue_still_overcomes_its_fault() {
+    for line in lines_since("60d23731", "rescues.txt") {
+        let [fault, link] = split(&line);
+        let run = Run::of(open(link).spec()).expect("a run of the scene");
+        assert_eq!(run.rescued_from(), Some(fault), "{link}");
+    }
+}
