@@ -475,6 +475,7 @@ const RECORDS = {
   "448f7403": { heading: RUMOUR, scores: ["rumour 100", "tickets 100"] },
   "d223fa9d": { heading: "Stamp your own figure.", scores: ["aids 100", "batch 100", "beats 50", "challenge-ids 100", "crossed-letters 0", "fallacies 100", "practice-lamport 33.33", "problems 75"] },
   "9f7210a0": { heading: "Leave the old price in the shop.", scores: ["practice-lamport-set-2 33.33", "prices 100", "puzzles-messages 20"] },
+  "60d23731": { heading: /PACELC/, scores: ["clock-sync 100", "fallacies 100", "five-outcomes 80", "puzzle-oven-fix 100", "telemetry 100"] },
 };
 
 for (const [release, { heading, scores }] of Object.entries(RECORDS)) {
