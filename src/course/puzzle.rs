@@ -1,4 +1,5 @@
-//! Games that follow from a puzzle's own: the healthy run, the marks of the cause, and the winning order on a cure.
+//! Runs derived from a puzzle: the fault-free run, the annotations that mark the cause of a failure, and the
+//! replay of winning moves against a fix.
 
 pub mod assertions;
 mod guarded;
@@ -15,7 +16,8 @@ pub use self::replay::Replay;
 use crate::board::{Board, Column, Verb};
 use crate::lesson::puzzle::{Mark, Version, run_of};
 
-/// The run in which nothing is overtaken: the oldest message arrives, and a timer rings only when none waits.
+/// Plays a fault-free run from `start`. Messages are delivered oldest first, and a timer fires only when no
+/// message is pending.
 pub fn healthy(start: &Board) -> Board {
     let mut board = start.clone();
     while let Some(next) =
@@ -25,7 +27,8 @@ pub fn healthy(start: &Board) -> Board {
     board
 }
 
-/// What the `cause` block prints in a game of this version: each text with the index of its column.
+/// Replays `game` with the puzzle's `cause` block, and returns the notes that the block prints as
+/// `(move index, text)` pairs.
 pub fn causes(version: &Version, game: &Board) -> Vec<(usize, String)> {
     let noted = version.noted.as_ref().map(|text| Board::new(&run_of(text), game.budget()));
     let Some(Ok(noted)) = noted.map(|start| start.after(&game.moves())) else { return Vec::new() };
@@ -37,19 +40,21 @@ pub fn causes(version: &Version, game: &Board) -> Vec<(usize, String)> {
     columns.flat_map(added).collect()
 }
 
-/// The index of the move that a game's failure is blamed on: the last that ran the guilty rule, unless `blame` names another.
+/// Returns the index of the move that the game's failure is blamed on. This is the last move that ran the
+/// faulty rule, unless the puzzle's `blame` key selects another.
 pub fn guilty_move(version: &Version, game: &Board) -> Option<usize> {
     marked_move(version, &version.blame, game)
 }
 
-/// The index of a game's last move that fits a mark.
+/// Returns the index of the last move in `game` that matches `mark`.
 pub fn marked_move(version: &Version, mark: &Mark, game: &Board) -> Option<usize> {
     let columns = game.columns().iter().enumerate().rev();
     let by_node = columns.filter(|(_, it)| mark.node.is_none() || mark.node == it.node.map(NodeId::index));
     by_node.map(|(column, _)| column).find(|column| version.has_run_marked(mark, &game.lines(*column)))
 }
 
-/// The end of a [`Replay`], and whether its moves fit.
+/// Runs a [`Replay`] of `game` from `start`. Returns the final board and whether the moves could be played in
+/// their original order.
 pub fn replayed(game: &Board, start: &Board) -> (Board, bool) {
     let Replay { end, fits, .. } = Replay::of(game, start);
     (end, fits)

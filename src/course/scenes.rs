@@ -1,19 +1,20 @@
-//! The catalogue of scenes. A [`Scene`] is a topology, programs, a script, dials and [`Claim`]s; a [`RunSpec`] adds the seed,
-//! settings and tape that determine one run of it.
+//! The catalogue of scenes. A [`Scene`] consists of a topology, programs, a script, dials and [`Claim`]s. A
+//! [`RunSpec`] adds the seed, settings and tape that determine one run of it.
 //!
-//! A new scene is a file, a `mod` line and an entry in `CATALOGUE` below; its lesson is `www/lessons/ID.md`. The file defines
-//! `SCENE` and `ENTRY`, which adds the scene's optional extras. These modules look the extras up:
+//! To add a scene, create its file, and add a `mod` line and an entry in `CATALOGUE` below. Its lesson is
+//! `www/lessons/ID.md`. The file defines `SCENE` and `ENTRY`, which lists the scene's optional features.
+//! These modules look the features up:
 //!
-//! | module | extra |
+//! | module | feature |
 //! |---|---|
-//! | [`breaches`] | captions at the event that breaks a claim |
-//! | [`by_hand`] | the orders that a learner can give by hand |
+//! | [`breaches`] | captions for the event that violates a claim |
+//! | [`by_hand`] | commands that a learner can give to nodes |
 //! | [`plots`] | plots of one run |
-//! | [`figures`] | numbers that a lesson can quote |
+//! | [`figures`] | metrics that a lesson can quote |
 //! | [`scores`] | the status line of a game against the scene |
 //! | [`board`] | tables of settings, measured over many seeds |
 //! | [`every_order`] | a claim that an exhaustive search can prove |
-//! | [`narration`] | sentences that tell a run |
+//! | [`narration`] | sentences that narrate a run |
 //! | `explore::measured` | plots of many runs |
 
 mod addresses;
@@ -103,7 +104,8 @@ use lightcone_engine::sim::{BadSetting, Settings, Tape};
 use lightcone_words::say;
 use scene::STEADY;
 
-/// Every scene with its extras, in teaching order. Public only so that the facade can derive the released tables.
+/// Every scene with its optional features, in teaching order. Public only so that the facade crate can derive
+/// its stable tables from it.
 #[doc(hidden)]
 pub static CATALOGUE: &[&Entry] = &[
     &crossed_letters::ENTRY,
@@ -168,15 +170,16 @@ pub static ALL: &[&Scene] = &{
     all
 };
 
-/// What names a scene. Unlike a [`Scene`] it refers to no code, so any chunk of the release page may read it.
+/// A scene's ID, title and lesson. Unlike a [`Scene`], it references no code, so any WebAssembly chunk can
+/// read it without pulling in the scene.
 #[doc(hidden)]
 #[derive(Clone, Copy, Debug)]
 pub struct Heading {
     /// The scene's id.
     pub id: &'static str,
-    /// Its title.
+    /// The scene's title.
     pub title: &'static str,
-    /// See [`Scene::lesson_id`].
+    /// The ID of the scene's lesson. See [`Scene::lesson_id`].
     pub lesson_id: &'static str,
 }
 
@@ -194,80 +197,84 @@ pub static HEADINGS: &[Heading] = &{
     all
 };
 
-/// The heading of the scene of this id.
+/// Looks up a scene's heading by scene ID.
 #[doc(hidden)]
 pub fn heading(id: &str) -> Option<&'static Heading> {
     HEADINGS.iter().find(|heading| heading.id == id)
 }
 
-/// The scene that the page opens when the address names none.
+/// The default scene, opened when the URL names none.
 pub static OPENING: &Scene = &crossed_letters::SCENE;
 
-/// The scene of the eight switches, which `#home/switches` opens in the Lab.
+/// The scene with a switch for each of the eight fallacies. `#home/switches` opens it in the Lab.
 #[doc(hidden)]
 pub static OF_LAB: &Scene = &switches::SCENE;
 
-/// The scene of this id.
+/// Looks up a scene by ID.
 pub fn find(id: &str) -> Option<&'static Scene> {
     entry(id).map(|entry| entry.scene)
 }
 
-/// The scenes that have a lesson with their id, in teaching order. The syllabus lists all lessons.
+/// Returns the scenes that have a lesson with the same ID, in teaching order. See the syllabus for all
+/// lessons.
 pub fn with_lessons() -> impl Iterator<Item = &'static Scene> {
     CATALOGUE.iter().filter(|entry| entry.lesson.is_none()).map(|entry| entry.scene)
 }
 
-/// The catalogue entry of the scene of this id.
+/// Looks up a scene's catalogue entry by ID.
 pub(crate) fn entry(id: &str) -> Option<&'static Entry> {
     loaded::entry(id)
 }
 
-/// The instruments that a scene declares.
+/// Returns the instruments (specialised state views) that `scene` declares.
 #[doc(hidden)]
 pub fn instruments(scene: &Scene) -> Vec<lightcone_analysis::instrument::InstrumentSpec> {
     let declared = entry(scene.id).map_or(&[][..], |entry| entry.instruments);
     declared.iter().map(|text| text.parse().expect("a scene's instruments are well formed")).collect()
 }
 
-// These methods need the catalogue. They are here so that what a scene's file imports does not depend on every scene.
+// These methods need the catalogue. Defining them here keeps the modules that each scene imports from
+// depending on every scene.
 
 impl Scene {
-    /// Whether a search can look for a counterexample in it.
+    /// Returns whether the scene supports searching for counterexamples.
     pub(crate) fn is_searchable(&self) -> bool {
         self.id == sandbox::SCENE.id
             || entry(self.id)
                 .is_some_and(|entry| entry.every_order.is_some() || entry.conversations.is_some())
     }
 
-    /// The scene whose lesson teaches with this one: itself, unless it is a smaller scene beside another's lesson.
+    /// Returns the main scene of the lesson that uses this scene. This is `self`, unless it is an auxiliary
+    /// scene in another scene's lesson.
     pub fn lesson(&'static self) -> &'static Self {
         entry(self.id).and_then(|entry| find(entry.lesson?)).unwrap_or(self)
     }
 
-    /// The id of the lesson with which a run of this scene opens. It need not be the id of a scene.
+    /// Returns the ID of the lesson that opens with a run of this scene. It need not be the ID of a scene.
     pub fn lesson_id(&self) -> &'static str {
         heading(self.id).map_or(self.id, |heading| heading.lesson_id)
     }
 }
 
 impl Question {
-    /// Its scenes in teaching order.
+    /// Returns the scenes grouped under this topic, in teaching order.
     pub fn scenes(self) -> impl Iterator<Item = &'static Scene> {
         ALL.iter().copied().filter(move |scene| scene.question == self)
     }
 }
 
 impl RunSpec {
-    /// The nodes whose programs lie in this run, apart from the fault `liars`.
+    /// Returns the nodes that the scene makes Byzantine in this run. This does not take the `liars` fault
+    /// into account.
     pub fn liars(&self) -> Vec<lightcone_engine::base::NodeId> {
         entry(self.scene.id).map_or_else(Vec::new, |entry| (entry.liars)(self.dials()))
     }
 
-    /// As [`Self::with_program`], for a run of the sandbox. The call goes through the catalogue, so that a chunk of the release
-    /// page can read links without the sandbox's code.
+    /// Calls [`Self::with_program`] if this is a sandbox run. The call goes through the catalogue, so that a
+    /// WebAssembly chunk can parse links without including the sandbox's code.
     ///
     /// # Errors
-    /// As that.
+    /// Fails if `with_program` does.
     #[doc(hidden)]
     pub fn with_linked_program(self, text: &str) -> Result<Self, lightcone_exercises::Mistake> {
         match entry(self.scene.id).and_then(|entry| entry.with_program) {
@@ -276,10 +283,11 @@ impl RunSpec {
         }
     }
 
-    /// A run of the scene of this id.
+    /// Creates the specification of a run of the scene with ID `scene`.
     ///
     /// # Errors
-    /// When there is no such scene, or a setting does not fit it; the message names place, value and way out.
+    /// Fails if there is no such scene or a setting is invalid for it. The message names the setting and its
+    /// value, and suggests a correction.
     pub fn new(scene: &str, seed: Option<Seed>, settings: Settings, tape: Tape) -> Result<Self, BadSetting> {
         let found = find(scene).ok_or_else(|| {
             let ids: Vec<&str> = HEADINGS.iter().map(|scene| scene.id).collect();

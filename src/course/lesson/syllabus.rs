@@ -1,7 +1,9 @@
-//! The syllabus: the list of built-in lessons in three parts, each under the field's term, the module, and the shelf.
+//! The syllabus: the built-in lessons in three parts, each listed under the standard name of its subject. It
+//! also defines the *module* (the core sequence of lessons) and the *shelf* (optional lessons for more
+//! practice).
 //!
-//! `syllabus/contents.txt` holds each lesson's number of steps and its italic terms, so that the course map needs no lesson
-//! file. A test writes it from the lessons.
+//! `syllabus/contents.txt` stores each lesson's step count and italicised terms, so that the course map need
+//! not load any lesson file. A test generates it from the lessons.
 
 mod challenges;
 mod course;
@@ -22,23 +24,23 @@ use lightcone_words::{say, translated};
 
 use crate::scenes;
 
-/// A line for each lesson: its id, its number of steps and its terms, separated by `|`.
+/// One line per lesson, with its ID, step count and key terms separated by `|`.
 const CONTENTS: &str = include_str!("syllabus/contents.txt");
 
-/// A part of the course.
+/// A titled group of lessons in a course.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Part {
-    /// The name by which its title is translated.
+    /// The part's ID, used to look up the translation of its title.
     pub id: &'static str,
-    /// Its title.
+    /// The part's title.
     pub title: &'static str,
-    /// Its lessons, in order.
+    /// The part's lessons, in order.
     pub topics: &'static [Topic],
 }
 
 impl Part {
-    /// The id of the part that holds the lessons which were dropped on the page.
+    /// The ID of the part that contains the lesson files dragged and dropped onto the page.
     pub const DROPPED: &'static str = "dropped";
 }
 
@@ -48,15 +50,15 @@ impl Part {
 pub struct Topic {
     /// The id of the lesson.
     pub id: &'static str,
-    /// The field's term for what it teaches.
+    /// The standard technical term for the lesson's subject.
     pub term: &'static str,
-    /// Whether it is one of the module's lessons.
+    /// Whether the lesson belongs to the core module.
     pub is_core: bool,
-    /// Whether it stands on the shelf for more practice.
+    /// Whether the lesson is listed as optional extra practice.
     is_shelved: bool,
-    /// Its title, where that is not the title of a scene with its id.
+    /// The lesson's title, or `None` to use the title of the scene with the same ID.
     title: Option<&'static str>,
-    /// Its number of steps and its terms, where they come from a file and not from `CONTENTS`.
+    /// The lesson's step count and key terms, separated by `|`. If `None`, they are looked up in `CONTENTS`.
     contents: Option<&'static str>,
 }
 
@@ -72,7 +74,7 @@ const fn shelved(id: &'static str, term: &'static str) -> Topic {
     Topic { is_shelved: true, ..extra(id, term) }
 }
 
-/// The parts, in order.
+/// The parts of the built-in course, in order.
 pub static PARTS: &[Part] = &[
     Part {
         id: "networks",
@@ -145,85 +147,89 @@ pub static PARTS: &[Part] = &[
     },
 ];
 
-/// All lessons, in order.
+/// Returns the lessons of all parts of the built-in course, in order.
 pub fn topics() -> impl Iterator<Item = &'static Topic> {
     PARTS.iter().flat_map(|part| part.topics)
 }
 
-/// The ids of the module's lessons, in order. [`PARTS`] keeps its own order, which is that of a report's columns.
+/// The IDs of the core module's lessons, in teaching order. [`PARTS`] has a different order, which determines
+/// the columns of a report.
 const MODULE: &str = "fallacies telemetry thruster code-review stopwatch crossed-letters clock-sync last-write-wins \
                       antarctica two-questions vendor constellation";
 
-/// The ids of the lessons that follow the module on the path.
+/// The IDs of the lessons that follow the core module on the learning path.
 const FURTHER: &str = "real-causes ghost raft in-doubt";
 
-/// The module's ending: a question for each outcome.
+/// The closing lesson of the core module, with one question for each learning outcome.
 #[doc(hidden)]
 pub static ENDING: Topic = Topic {
     contents: Some("5"),
     ..extra("five-outcomes", say!("term.five-outcomes")).titled(say!("title.five-outcomes"))
 };
 
-/// The module's lessons, in order.
+/// Returns the lessons of the core module, in order.
 pub fn core_path() -> impl Iterator<Item = &'static Topic> {
     MODULE.split(' ').filter_map(find)
 }
 
-/// The lessons of *Going further*, in order.
+/// Returns the lessons of the *Going further* section, in order.
 #[doc(hidden)]
 pub fn going_further() -> impl Iterator<Item = &'static Topic> {
     FURTHER.split(' ').filter_map(find)
 }
 
-/// The lessons of the whole path, in order: the module, its ending, and *Going further*.
+/// Returns all lessons on the learning path: the core module, its closing lesson, then *Going further*.
 #[doc(hidden)]
 pub fn path_lessons() -> impl Iterator<Item = &'static Topic> {
     core_path().chain([&ENDING]).chain(going_further())
 }
 
-/// The built-in lessons that belong to no part: challenges, problem sets, puzzles and the module's ending.
+/// Returns the built-in lessons outside the course's parts: challenges, problem sets, puzzle sets and the
+/// core module's closing lesson.
 #[doc(hidden)]
 pub fn beside_course() -> impl Iterator<Item = &'static Topic> {
     challenges().chain(problem_sets::all()).chain(&puzzle_sets::ALL).chain([&ENDING])
 }
 
-/// The entry of the built-in lesson, challenge, problem set or set of puzzles of this id.
+/// Looks up a built-in lesson, challenge, problem set or puzzle set by ID.
 pub fn find(id: &str) -> Option<&'static Topic> {
     topics().chain(beside_course()).find(|topic| topic.id == id)
 }
 
-/// An estimate of how long these lessons take, in minutes: one and a half for each step that is no challenge, problem or puzzle.
+/// Estimates how many minutes the lessons take. An ordinary step counts as 1.5 minutes; challenges, problems
+/// and puzzles have their own estimates.
 pub fn minutes<'t>(topics: impl IntoIterator<Item = &'t Topic>) -> usize {
     topics.into_iter().map(Topic::half_minutes).sum::<usize>().div_ceil(2)
 }
 
-/// A page between lessons: the recap of a part, or the module's outcomes.
+/// A summary page shown between lessons. It recaps either a part of the course or the core module's learning
+/// outcomes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Recap {
-    /// The place of its part; `None` for the ending.
+    /// The index of the recapped part in `PARTS`, or `None` for the final recap.
     part: Option<usize>,
 }
 
 impl Recap {
-    /// The module's outcomes.
+    /// The final recap, which lists the core module's learning outcomes.
     pub const ENDING: Self = Self { part: None };
 
-    /// The recaps of the parts in order, then the ending.
+    /// Returns the recap of each part in order, followed by the final recap.
     pub fn all() -> impl Iterator<Item = Self> {
         (0..PARTS.len()).map(|part| Self { part: Some(part) }).chain([Self::ENDING])
     }
 
-    /// Its name in an address, and that of its file.
+    /// Returns the recap's ID, used in URLs and as its file name.
     pub fn id(self) -> &'static str {
         self.part().map_or("ending", |part| part.id)
     }
 
-    /// The part that it recaps.
+    /// Returns the recapped part of the course, or `None` for the final recap.
     pub fn part(self) -> Option<&'static Part> {
         PARTS.get(self.part?)
     }
 
-    /// The lessons that it looks back on: its part's lessons of the module, then the others beside the shelf.
+    /// Returns the lessons that the recap covers, core lessons first. Lessons for extra practice are omitted.
     #[doc(hidden)]
     pub fn topics(self) -> Vec<&'static Topic> {
         let own = self.part().map_or(&[][..], |part| part.topics);
@@ -231,52 +237,55 @@ impl Recap {
         core_path().filter(|topic| own.contains(topic)).chain(others).collect()
     }
 
-    /// The first lesson of the next part.
+    /// Returns the first lesson of the part after this recap, if any.
     pub fn following(self) -> Option<&'static Topic> {
         PARTS.get(self.part? + 1)?.topics.first()
     }
 }
 
 impl Topic {
-    /// Gives a title to a lesson that has no scene of its own.
+    /// Sets the title of a lesson that has no scene with the same ID.
     const fn titled(self, title: &'static str) -> Self {
         Self { title: Some(title), ..self }
     }
 
-    /// The title of a built-in lesson, in English.
+    /// Returns the English title of a built-in lesson.
     pub fn title(&self) -> Option<&'static str> {
         self.title.or_else(|| Some(scenes::heading(self.id)?.title))
     }
 
-    /// Whether it stands on the map's shelf for more practice, which *Next* passes over.
+    /// Returns whether the course map lists the lesson as extra practice, which the *Next* button skips.
     #[doc(hidden)]
     pub fn is_shelved(&self) -> bool {
         self.is_shelved
     }
 
-    /// Whether it is a lesson of the module, its ending, or one of *Going further*.
+    /// Returns whether the lesson is on the learning path: the core module, its closing lesson or *Going
+    /// further*.
     #[doc(hidden)]
     pub fn is_on_path(&self) -> bool {
         path_lessons().any(|topic| topic == self)
     }
 
-    /// The recap after this lesson, if it is the last that the recap looks back on, or the module's ending.
+    /// Returns the recap to show after this lesson. Only the last lesson that a recap covers and the core
+    /// module's closing lesson have one.
     pub fn recap(&self) -> Option<Recap> {
         let of_part = || Recap::all().find(|recap| recap.topics().last() == Some(&self));
         if *self == ENDING { Some(Recap::ENDING) } else { of_part() }
     }
 
-    /// How many steps the lesson has.
+    /// Returns the number of steps in the lesson.
     pub fn steps(&self) -> usize {
         self.contents().next().and_then(|steps| steps.parse().ok()).unwrap_or(0)
     }
 
-    /// The terms that the lesson sets in italics.
+    /// Returns the key terms that the lesson italicises.
     pub fn terms(&self) -> impl Iterator<Item = &'static str> {
         self.contents().skip(1)
     }
 
-    /// The icon and the widget on the tile of a challenge, and of some lessons. They show a state before the lesson's surprise.
+    /// Returns the icon and widget that illustrate the lesson's tile. Challenges and some lessons have them.
+    /// They show an early state, so as not to give away the lesson's outcome.
     pub fn emblem(&self) -> Option<(Icon, Widget)> {
         let key = |text: &str, colour| Some(Item::new(text).coloured(colour));
         Some(match self.id {

@@ -1,4 +1,5 @@
-//! Reads what a lesson says of traitors, such as `Lyra talks with both faces`, and puts it at the beginning of the tape.
+//! Parses a lesson's directives for Byzantine nodes, such as `Lyra talks with both faces`, and prepends them
+//! to the tape.
 
 use lightcone_engine::base::{Sort, TrueTime};
 use lightcone_engine::sim::Disruption;
@@ -18,12 +19,12 @@ const FACES: [(&str, [bool; 2]); 4] = [
     ("neither face", [false, false]),
 ];
 
-/// Whether a setting is about traitors.
+/// Returns whether the setting `set` configures traitors (Byzantine nodes).
 pub(super) fn is_plan(set: &str) -> bool {
     !set.contains(['"', '=']) && TALKS.iter().chain(&TRAITORS).any(|words| set.contains(words))
 }
 
-/// Puts those of the acts that are about traitors on the run's tape, and returns the others.
+/// Adds the acts that configure traitors to the run's tape, and returns the remaining acts.
 pub(super) fn add<'a>(
     run: &mut RunSpec,
     reader: &Reader,

@@ -1,4 +1,4 @@
-//! The assertions in a program's text.
+//! Finds the assertions in a program's source code.
 
 use lightcone_exercises::sandbox::own_part;
 
@@ -6,7 +6,7 @@ use crate::scenes::sandbox::code::Code;
 
 const MACROS: [&str; 5] = ["assert", "assert_eq", "assert_ne", "panic", "unreachable"];
 
-/// Each with the line at which it begins, and its text on one line.
+/// Returns each assertion in `program` as its starting line number and its source joined into one line.
 pub fn of(program: &str) -> Vec<(u32, String)> {
     let code = Code::of(own_part(program));
     let assertion = |at: usize| {

@@ -1,6 +1,7 @@
-//! What a puzzle's guards make of a cure's text: the parts that it must keep, and the programs that are searched.
+//! Applies a puzzle's guards (locked code, goals and a variation with different inputs) to a fix. Checks that
+//! locked code is unchanged, and generates the programs to search.
 //!
-//! Those programs keep the cure's line numbers.
+//! The generated programs preserve the fix's line numbers.
 
 use std::ops::Range;
 
@@ -11,18 +12,18 @@ use crate::lesson::keeps_header;
 use crate::lesson::puzzle::{Demand, Goal, PuzzleSpec};
 use crate::scenes::sandbox::code::{CHECKS, Code};
 
-/// Each handler with its parameters and arguments before `net`.
+/// For each handler: its name, and the parameters and call arguments that precede `net`.
 const HANDLERS: [(&str, &str, &str); 3] = [
     ("start", "", ""),
     ("timer", "name: &str, ", "name, "),
     ("message", "from: usize, message: Message, ", "from, message, "),
 ];
 
-/// A puzzle's own program, with its checks and inputs.
+/// A puzzle's original program, tokenised so that its checks and inputs can be located in a fix.
 pub(super) struct Guarded<'s> {
     spec: &'s PuzzleSpec,
     given: Code<'s>,
-    /// The items from the first check on.
+    /// The token ranges of the first check function and of every item after it.
     checks: Vec<Range<usize>>,
 }
 
@@ -32,14 +33,16 @@ impl<'s> Guarded<'s> {
         Self { spec, checks: given.items_from(&CHECKS), given }
     }
 
-    /// The variation's replacements of inputs, or else those in checks and goals.
+    /// Returns the `(old, new)` code replacements of the puzzle's variation: those for inputs if `of_inputs`
+    /// is true, otherwise those for checks and goals.
     fn replaced(&self, of_inputs: bool) -> impl Iterator<Item = &'s (String, String)> {
         let end = self.checks.first().map_or(usize::MAX, |first| first.start);
         let all = self.spec.guards.variation.iter().flat_map(|variation| &variation.replaced);
         all.filter(move |(old, _)| self.given.find(old).first().is_some_and(|it| it.start < end) == of_inputs)
     }
 
-    /// The old and the new code of each input that the variation replaces, with its brackets closed.
+    /// Returns the `(old, new)` code of each input that the puzzle's variation replaces, with missing closing
+    /// parentheses added.
     pub(super) fn varied_inputs(&self) -> Vec<(String, String)> {
         let closed = |(old, new): &(String, String)| {
             let open = old.matches('(').count().saturating_sub(old.matches(')').count());
@@ -50,7 +53,7 @@ impl<'s> Guarded<'s> {
         self.replaced(true).map(closed).collect()
     }
 
-    /// The first locked part that a text has changed.
+    /// Returns an error for the first locked part of the original program that `text` has changed.
     pub(super) fn changed_lock(&self, text: &str) -> Option<Mistake> {
         let (given, own, guards) = (&self.given, Code::of(text), &self.spec.guards);
         let mistake = |line: u32, what: String, help: String| Some(Mistake { line, column: 1, what, help });
@@ -103,18 +106,18 @@ impl<'s> Guarded<'s> {
         )
     }
 
-    /// A check or a goal's condition under the variation.
+    /// Applies the replacements of the puzzle's variation to the code of a check or goal condition.
     fn varied_check(&self, code: &str) -> String {
         self.replaced(false).fold(code.to_owned(), |code, (old, new)| code.replace(old, new))
     }
 
-    /// A goal under the variation.
+    /// Returns `goal` with the replacements of the puzzle's variation applied to its conditions.
     pub(super) fn varied_goal(&self, goal: &Goal) -> Goal {
         let after = goal.after.as_ref().map(|it| self.varied_check(it));
         Goal { condition: self.varied_check(&goal.condition), after, ..goal.clone() }
     }
 
-    /// A cure under the variation.
+    /// Applies the replacements of the puzzle's variation to the source of a fix.
     pub(super) fn varied(&self, text: &str) -> String {
         let own = Code::of(text);
         let inputs =
@@ -125,7 +128,8 @@ impl<'s> Guarded<'s> {
     }
 }
 
-/// One sentence on the inputs that a puzzle's variation replaces, with their code in backticks; `None` if there are none.
+/// Describes in one sentence the inputs that a puzzle's variation replaces, quoting their code in backticks.
+/// Returns `None` if it replaces no inputs.
 #[doc(hidden)]
 pub fn variation_in_words(spec: &PuzzleSpec) -> Option<String> {
     let inputs = Guarded::of(spec).varied_inputs();
@@ -133,10 +137,10 @@ pub fn variation_in_words(spec: &PuzzleSpec) -> Option<String> {
     (!inputs.is_empty()).then(|| say!("referee.replaces", inputs = inputs.join(", ")))
 }
 
-/// A cure whose only check fails in the states that decide a goal.
+/// Rewrites the source of a fix so that its only check fails in the states that prove or refute `goal`.
 pub(super) fn with_goal(text: &str, goal: &Goal) -> String {
     let (own, mut edits) = (Code::of(text), Vec::new());
-    // Without the underscore, the sandbox refuses a check that nothing calls.
+    // The leading underscore stops the sandbox from rejecting the renamed check as unused.
     for check in CHECKS {
         edits.extend(own.find(check).into_iter().map(|name| (name, format!("_puzzle_own_{check}"))));
     }
@@ -158,7 +162,8 @@ pub(super) fn with_goal(text: &str, goal: &Goal) -> String {
         Demand::EveryEnd => ("at_end", ""),
         _ => ("at_end", "!"),
     };
-    // A check has no memory. So the search asks this one whether `after` is true, and from then on calls `at_end`.
+    // Checks are stateless, so the search uses this `always` check to detect when `after` becomes true, and
+    // calls `at_end` from then on.
     let marker = goal.after.as_ref().map_or_else(String::new, |after| {
         format!(" fn always(nodes: &[Node], honest: &[bool]) {{ assert!(honest[0] || !({after})); }}")
     });

@@ -1,4 +1,5 @@
-//! Checks what a puzzle claims by searching it: par, the healthy run, the cause and each cure.
+//! Lints a puzzle by searching its runs. Verifies the stated par, the fault-free run, the `cause` block and
+//! each fix.
 
 mod duel;
 
@@ -9,19 +10,19 @@ use crate::lesson::puzzle::{PuzzleSpec, Version, run_of};
 use crate::lesson::{Problem, Report, StagedLesson};
 use crate::scenes::sandbox::{self, Review};
 
-/// A search of one program from its start.
+/// The result of searching a program's runs from its initial state.
 pub struct Examined {
-    /// Its start.
+    /// The initial board.
     pub start: Board,
-    /// For further searches.
+    /// The solver, which can be reused for further searches.
     pub solver: Solver,
-    /// What was found.
+    /// The result of the search.
     pub verdict: Verdict,
-    /// How many states were seen.
+    /// The number of states visited.
     pub states: usize,
 }
 
-/// The same with what else a search tells.
+/// A search result with its description, and whether the program is safe within a game's move limit.
 struct Judged {
     examined: Examined,
     sentence: String,
@@ -43,23 +44,23 @@ impl Judged {
 }
 
 impl Examined {
-    /// Searches to the end.
+    /// Runs a search from `start` to completion.
     ///
     /// # Errors
-    /// As [`Solver::new`].
+    /// Fails if [`Solver::new`] does.
     pub fn of(start: Board) -> Result<Self, &'static str> {
         Judged::of(start).map(|judged| judged.examined)
     }
 
-    /// The same, and the verdict in words.
+    /// Runs a search from `start` to completion, and also returns a sentence that describes the verdict.
     ///
     /// # Errors
-    /// As [`Solver::new`].
+    /// Fails if [`Solver::new`] does.
     pub fn with_sentence(start: Board) -> Result<(Self, String), &'static str> {
         Judged::of(start).map(|judged| (judged.examined, judged.sentence))
     }
 
-    /// A run that breaks the program, also one that outlasts the game.
+    /// Returns a run in which the program fails, even if it continues past the end of a game.
     pub fn failing_run(&self) -> Option<Board> {
         match &self.verdict {
             Verdict::BreakableLater(run) => self.start.continued(run).ok(),
@@ -67,13 +68,14 @@ impl Examined {
         }
     }
 
-    /// The shortest game that breaks the program.
+    /// Returns the shortest game in which the program fails, if one was found.
     pub fn shortest(&self) -> Option<Board> {
         if let Verdict::Breakable(way) = &self.verdict { self.start.after(way).ok() } else { None }
     }
 }
 
-/// Adds what is wrong with a lesson's puzzles. Without `searches`, only what needs no search.
+/// Lints a lesson's puzzles and adds the problems to `report`. If `searches` is false, skips the checks that
+/// need a search.
 pub fn lint_puzzles(staged: &StagedLesson, searches: bool, report: &mut Report) {
     for (place, staging) in staged.staging.iter().enumerate() {
         let Some(spec) = staging.puzzle.as_ref().filter(|spec| !spec.is_later_round()) else { continue };
@@ -86,7 +88,7 @@ pub fn lint_puzzles(staged: &StagedLesson, searches: bool, report: &mut Report) 
 
 struct Check<'a> {
     spec: &'a PuzzleSpec,
-    /// The line of a key.
+    /// Maps a key of the puzzle's step to its line number in the lesson file.
     line: &'a dyn Fn(&str) -> usize,
     report: &'a mut Report,
 }
@@ -100,7 +102,7 @@ impl Check<'_> {
         self.report.add(Problem::warning((self.line)(key), text.to_owned()));
     }
 
-    /// Returns whether all programs can be searched.
+    /// Checks that the puzzle's definition is complete. Returns whether all its programs can be searched.
     fn form(&mut self) -> bool {
         let spec = self.spec;
         let missing = [
@@ -172,7 +174,8 @@ impl Check<'_> {
                 self.error("puzzle", "the program fails before the first move; correct its checks");
             }
             Some(stated) if stated == par => {}
-            // Release 0.6 missed some wins among several timers of a node, and accepted the longer par.
+            // Only warn: release 0.6 missed some wins when a node had several timers, and so accepted a
+            // higher par.
             Some(stated) if stated > par && given.solver.has_many_timers() => {
                 self.warn("par", &format!("the fewest moves are {par}; write `par: {par}`"));
             }
@@ -201,7 +204,8 @@ impl Check<'_> {
         self.duel(&given, &won);
     }
 
-    /// Checks how a broken game ends.
+    /// Checks that a game's failure comes from a check rather than a handler, and matches one of the `harm:`
+    /// lines.
     fn ending(&mut self, version: &Version, game: &Board, line: usize) {
         let Some(harm) = game.harm() else { return };
         if has_handler_failed(game) {
@@ -235,7 +239,8 @@ impl Check<'_> {
             (Verdict::Safe, false) => format!("no run breaks this fix; write `holds:`. {sentence}"),
             (Verdict::Unproven(_), _) => format!("the search cannot judge this fix. {sentence}"),
         };
-        // Release 0.6 did not look beyond a game's last move, and the lessons that it accepted must still open.
+        // Release 0.6 did not search beyond a game's last move, and the lessons that it accepted must still
+        // open.
         let problem = if cure.is_sound && is_game_safe { Problem::warning } else { Problem::error };
         self.report.add(problem(cure.line, why));
     }
@@ -247,7 +252,7 @@ fn compile_error(text: &str) -> Option<String> {
     Some(why.trim_end_matches("; ").to_owned())
 }
 
-/// Why a program cannot be searched or shown.
+/// Returns the reason why the puzzle's program, or the given fix, cannot be searched or displayed.
 fn refusal(spec: &PuzzleSpec, cure: Option<usize>) -> Option<String> {
     let version = spec.version(cure);
     if let Some(why) = compile_error(&version.text) {

@@ -1,6 +1,7 @@
-//! Judges a cure: no run may break it, its goals must be met, and both again under the variation.
+//! Verifies a fix for a puzzle. No run may violate the assertions, and every goal must be met. Both must also
+//! hold in the puzzle's variation, which uses different inputs.
 //!
-//! The page, the linter and the command line share it.
+//! The page, the linter and the command line all use this module.
 
 use lightcone_engine::base::NodeId;
 use lightcone_exercises::Mistake;
@@ -14,72 +15,73 @@ use crate::lesson::puzzle::{Demand, Goal, PuzzleSpec, run_of};
 use crate::scenes::sandbox::code::Code;
 use crate::scenes::sandbox::{self, HANDLERS};
 
-/// The searches of one cure.
+/// Verifies one fix by running a series of searches.
 pub struct Referee {
     searches: Vec<Search>,
-    /// How many of them have passed.
+    /// The number of searches that have passed.
     passed: usize,
     solving: Option<(Board, Solving)>,
     changed_lock: Option<Mistake>,
-    /// What the search of the assertions has covered, under the tightest limits of all searches.
+    /// The coverage of the assertion search, restricted to the tightest limits of all searches.
     proof: Proof,
-    /// The line that the verdict is about.
+    /// The source line that the verdict refers to, if any.
     line: Option<u32>,
 }
 
 #[derive(Clone)]
 struct Search {
-    /// The cure, under the variation if that applies.
+    /// The source of the fix, with the inputs replaced if this search uses the puzzle's variation.
     cure: String,
-    /// The program that is searched.
+    /// The source of the program to search.
     text: String,
     budget: Budget,
     at_end: AtEnd,
     /// The goal that is searched for; `None` if the puzzle's assertions are checked instead.
     goal: Option<Goal>,
-    /// The variation's words with its inputs, if it applies.
+    /// A description of the puzzle's variation and its inputs. Empty if this search uses the original inputs.
     variation: String,
-    /// Its line of the checklist.
+    /// The text of this search's checklist entry.
     item: String,
 }
 
-/// The result of all searches of a cure.
+/// The result of verifying a fix.
 #[derive(Clone)]
 pub enum CureVerdict {
-    /// All searches have passed. The sentence names states and bounds, and first [a limit of their own](Referee::own_limit).
+    /// All searches passed. The message gives the number of states and the bounds, starting with any [limit
+    /// that a search imposed itself](Referee::own_limit).
     Holds(String),
-    /// A run breaks it.
+    /// A search found a run in which the fix fails.
     Broken(Box<Attack>),
-    /// No run reaches a goal, as the sentence says.
+    /// No run reaches one of the goals. Contains the explanation.
     Missed(String),
-    /// A search proves nothing. The sentence says why, and what to try.
+    /// A search was inconclusive. The message explains why, and what to try.
     Undecided(String),
-    /// The text does not compile, or changes what is locked.
+    /// The fix does not compile, or changes locked code.
     Refused(Mistake),
 }
 
 impl CureVerdict {
-    /// Whether the cure holds; `None` if that is undecided.
+    /// Returns whether the fix is correct, or `None` if the searches were inconclusive.
     pub fn holds(&self) -> Option<bool> {
         (!matches!(self, Self::Undecided(_))).then_some(matches!(self, Self::Holds(_)))
     }
 }
 
-/// A shortest run that breaks a cure.
+/// A shortest run in which a fix fails.
 #[derive(Clone)]
 pub struct Attack {
-    /// Its start. The program may be a variation of the cure, with the same line numbers.
+    /// The initial board. Its program may be a rewritten version of the fix, with the same line numbers.
     pub start: Board,
-    /// Its moves.
+    /// The moves of the failing run.
     pub run: Continuation,
-    /// The board after them.
+    /// The board at the end of the failing run.
     pub end: Board,
-    /// Sentences on how the inputs or nodes differ from the puzzle's; may be empty.
+    /// A description of how the inputs or nodes differ from the original puzzle. May be empty.
     pub setting: String,
 }
 
 impl Referee {
-    /// Prepares the searches of a cure's text. [`Self::advance`] runs them.
+    /// Prepares the searches for the fix whose source is `text`. Call [`Self::advance`] to run them.
     pub fn new(spec: &PuzzleSpec, text: &str) -> Self {
         let (guarded, guards, mut searches) = (Guarded::of(spec), &spec.guards, Vec::new());
         let text = own_part(text);
@@ -110,34 +112,35 @@ impl Referee {
                 });
             }
         }
-        // An offered cure may change the header, as for links that keep their order.
+        // A fix offered by the puzzle itself may change the header, for example to make links FIFO.
         let is_offered = spec.cures.iter().any(|cure| cure.version.text == text);
         let changed_lock = guarded.changed_lock(text).filter(|_| !is_offered);
         Self { searches, passed: 0, solving: None, changed_lock, proof: Proof::default(), line: None }
     }
 
-    /// The program that the next call of [`Self::advance`] runs.
+    /// Returns the source of the program that the next call to [`Self::advance`] searches.
     pub fn program(&self) -> Option<&str> {
         self.searches.get(self.passed).map(|search| search.text.as_str())
     }
 
-    /// How many searches have passed.
+    /// Returns the number of searches that have passed.
     pub fn passed(&self) -> usize {
         self.passed
     }
 
-    /// The line, from 1, that the verdict is about: where an undecided cure reads a clock or draws a number, or where one
-    /// that misses a goal sets the timer that it relies on.
+    /// Returns the 1-based source line that the verdict refers to. For an undecided fix, this line reads a
+    /// clock or a random number. For a missed goal, it sets the timer that the fix relies on.
     pub fn line(&self) -> Option<u32> {
         self.line
     }
 
-    /// If the cure holds, the tightest limit that one of its searches set itself: `at most 3 timers`.
+    /// Returns the tightest limit that a search imposed on itself, such as `at most 3 timers`. Returns `None`
+    /// unless all searches have passed.
     pub fn own_limit(&self) -> Option<String> {
         self.proof.own_limit().filter(|_| self.passed == self.searches.len())
     }
 
-    /// The nodes that run no handler in the search that is under way, or has failed.
+    /// Returns the indices of the nodes whose handlers are disabled in the current or failed search.
     pub fn down(&self) -> &[usize] {
         self.searches
             .get(self.passed)
@@ -145,7 +148,8 @@ impl Referee {
             .map_or(&[], |goal| &goal.without)
     }
 
-    /// What is checked, each with whether it has passed. After a failure, the first that has not is the one that failed.
+    /// Returns each check's description and whether it has passed. After a failure, the first entry that has
+    /// not passed is the one that failed.
     pub fn checklist(&self) -> Vec<(String, bool)> {
         let mut items: Vec<(String, bool)> = Vec::new();
         for (nth, search) in self.searches.iter().enumerate() {
@@ -155,7 +159,7 @@ impl Referee {
         items
     }
 
-    /// Searches so many further states; `None` while there is no verdict.
+    /// Searches up to `states` more states. Returns `None` if there is no verdict yet.
     pub fn advance(&mut self, states: usize) -> Option<CureVerdict> {
         let Some(search) = self.searches.get(self.passed) else {
             let accepted = self.own_limit().map(|_| translated!("referee.accepted").to_owned());
@@ -177,8 +181,9 @@ impl Referee {
         let verdict = solving.advance(states)?;
         let is_end_missed = verdict == Verdict::Safe && search.demand() == Some(Demand::End);
         if is_end_missed && search.at_end == AtEnd::Ends && solving.has_timers() {
-            // A timer may undo the goal, as when an entry expires. Then a state in which only timers wait counts as an end,
-            // but for the assertions too: otherwise expiry alone would be a cure.
+            // A timer may undo the goal, as when a cache entry expires. So retry, treating a state with only
+            // timers pending as final. The assertions must hold in those states too, or expiry alone would
+            // count as a fix.
             let goal = Search { at_end: AtEnd::Rests, ..search.clone() };
             let assertions = Search { text: goal.cure.clone(), goal: None, ..goal.clone() };
             self.searches[self.passed] = goal;
@@ -197,7 +202,7 @@ impl Referee {
         failure
     }
 
-    /// Searches to the end.
+    /// Runs the searches until there is a verdict.
     pub fn run(&mut self) -> CureVerdict {
         loop {
             if let Some(verdict) = self.advance(usize::MAX) {
@@ -220,7 +225,8 @@ impl Search {
         Some(Mistake { line: 0, column: 0, what, help: say!("referee.keep-fields", code) })
     }
 
-    /// The verdict on the cure, unless this search has passed. Sets the line that it is about.
+    /// Converts the solver's verdict into a verdict on the fix, or returns `None` if this search passed. Sets
+    /// `line` if the verdict refers to a source line.
     fn failure(&self, start: &Board, verdict: Verdict, line: &mut Option<u32>) -> Option<CureVerdict> {
         let wanted = self.goal.as_ref().filter(|goal| goal.demand.needs_one_run());
         let varied = (!self.variation.is_empty()).then(|| say!("referee.varied", variation = self.variation));
@@ -256,11 +262,12 @@ impl Search {
     }
 }
 
-/// Whether a handler has halted a run, and not a check.
+/// Returns whether the run was halted by a failure in a handler rather than in a check.
 pub fn has_handler_failed(board: &Board) -> bool {
     board.engine().halt().is_some_and(|(_, halt)| halt.claim == HANDLERS)
 }
 
+/// Appends the replaced inputs to a variation's description, as in
 /// `With a falling price (“Set(3)” for “Set(7)”)`.
 fn with_inputs(variation: &str, guarded: &Guarded<'_>) -> String {
     let inputs = guarded.varied_inputs();
@@ -269,14 +276,16 @@ fn with_inputs(variation: &str, guarded: &Guarded<'_>) -> String {
     if inputs.is_empty() { variation.to_owned() } else { format!("{variation} ({inputs})") }
 }
 
-/// The line that sets a timer which waits on a board, or else the first that sets any.
+/// Returns the source line that sets a timer pending on `board`, falling back to the first line that sets any
+/// timer.
 fn timer_line(cure: &str, board: &Board) -> Option<u32> {
     let (code, nodes) = (Code::of(cure), NodeId::first(board.engine().setup().nodes.len()));
     let calls = nodes.filter_map(|node| board.timer(node)).map(|name| format!(".timer({name:?}"));
     calls.chain([".timer(".to_owned()]).find_map(|call| Some(code.line(code.find(&call).first()?.start)))
 }
 
-/// Replaces the solver's advice, which names budgets that the author of a cure cannot change. Sets the line at fault.
+/// Returns advice for an inconclusive search, and sets `at_fault` to the offending line. The solver's own
+/// advice is replaced where it names budgets that the author of a fix cannot change.
 fn way_out(start: &Board, why: String, at_fault: &mut Option<u32>) -> String {
     let (clock, chance) = sandbox::source(start.run().dials()).input_lines();
     *at_fault = clock.or(chance);

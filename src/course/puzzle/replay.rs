@@ -1,4 +1,4 @@
-//! The order of a game on another program.
+//! Replays a game's moves against a different program.
 
 use std::collections::BTreeSet;
 
@@ -7,21 +7,26 @@ use lightcone_engine::base::NodeId;
 use super::healthy;
 use crate::board::{Board, Column, MAX_MOVES, Message, Move};
 
-/// The order of a game on another program, played to its end.
+/// The result of replaying a game's moves against a different program and then finishing the run.
 pub struct Replay {
-    /// The board after it.
+    /// The board at the end of the replay.
     pub end: Board,
-    /// Whether each move could be made in its turn.
+    /// Whether every move could be played in its original order.
     pub fits: bool,
-    /// If so, the column of the game's last move.
+    /// The index in the replay of the original game's last move. `None` if the moves could not be played in
+    /// order.
     pub order_end: Option<usize>,
 }
 
 impl Replay {
-    /// A message is known by its link, its variant and how many such were sent before, since a cure may add fields and messages.
-    /// Where a move has to wait for variants or timers that the game never had, those come first. A move that still cannot be
-    /// made follows once it can. After the order, the run goes on as a [`healthy`] one. If that does no harm either, the messages
-    /// that the game has withheld arrive last.
+    /// Replays the moves of `game` on the board `start`.
+    ///
+    /// Because a fix may add fields and messages, a message is matched by its link, its enum variant and the
+    /// number of earlier such messages. If a move depends on variants or timers that the game never had,
+    /// those are played first. A move that is still impossible is deferred until it becomes possible.
+    ///
+    /// After the last move, the run continues as a [`healthy`] one. The messages that the game left
+    /// undelivered arrive last, provided that the run fails neither with nor without this delay.
     pub fn of(game: &Board, start: &Board) -> Self {
         let (trace, timers) = (game.engine().trace(), timers(game));
         let is_new = |board: &Board, offer: Move| match offer {
@@ -64,7 +69,7 @@ impl Replay {
         while let Some(next) = late.waiting().iter().find(|it| !withheld.contains(&identity(&late, it)))
             && late.play(Move::Deliver(next.name)).is_ok()
         {}
-        // A program may run for ever.
+        // The program may never terminate.
         let is_finite = |end: &Board| end.columns().len() < MAX_MOVES;
         let plain = Some(healthy(&board)).filter(is_finite).unwrap_or(board);
         let late =
@@ -73,7 +78,7 @@ impl Replay {
     }
 }
 
-/// The names of the timers that could have rung in a game.
+/// Returns the names of the timers that could have fired at any point in `game`.
 fn timers(game: &Board) -> BTreeSet<String> {
     let (mut board, mut moves) = (Board::new(&game.run(), game.budget()), game.moves().into_iter());
     let mut names = BTreeSet::new();
@@ -85,7 +90,8 @@ fn timers(game: &Board) -> BTreeSet<String> {
     }
 }
 
-/// A message's name with the count of its variant on its link in place of its number, and that variant.
+/// Returns a key that identifies `message` across versions of a program: a reference numbered only among
+/// messages of the same variant on the same link, and the variant's name.
 fn identity(board: &Board, message: &Message) -> (lightcone_engine::sim::MessageRef, String) {
     let (trace, mut name) = (board.engine().trace(), message.name);
     let earlier = trace.message_ids().filter(|id| {

@@ -1,22 +1,22 @@
-//! A service moves, twice, and four callers hold on to its address for as long as each is wont to.
+//! A service moves twice, and four callers cache its address in different ways.
 //!
 //! # What it does
-//! A service runs on relay R1; after 7 seconds it moves to R2, after 15 to R3. Whoever serves registers with the
-//! directory, D, once a second. Four callers call it twice a second: A has a list of addresses that was right in the
-//! morning, B looked the name up at its start, C looks it up when the record is older than `ttl`, and E, besides, after each
-//! call that failed.
+//! A service runs on relay R1. It moves to R2 at 7 seconds and to R3 at 15 seconds. The current host
+//! registers with the directory, D, once a second. Four callers each call the service twice a second. A has a
+//! fixed list of addresses, B looks the name up once at start-up, C looks it up when its record is older than
+//! `ttl`, and E also looks it up after every failed call.
 //!
 //! # The assumption it breaks
-//! *Topology doesn't change*, and with it: an address is good for ever.
+//! *Topology doesn't change*, and hence that an address stays valid for ever.
 //!
 //! # What to look for
-//! Four lanes side by side after each move. A has the second address on its list and not the third. B never finds
-//! out. C is late by up to the time to live. E loses one call. Then break the topology itself: relays drift out of
-//! contact by themselves.
+//! Compare the four callers after each move. A's list has the second address but not the third. B never
+//! recovers. C lags by up to the time to live. E loses one call. Then enable the topology fault, which makes
+//! the relays drift out of contact.
 //!
 //! # Sources
-//! A fixed address in the code: the fifth fallacy. P. Mockapetris, RFC 1035 (1987), section 3.2.1; J. Jung and others,
-//! *DNS Performance and the Effectiveness of Caching* (2002).
+//! A hard-coded address is an example of the fifth fallacy. P. Mockapetris, RFC 1035 (1987), section 3.2.1;
+//! J. Jung and others, *DNS Performance and the Effectiveness of Caching* (2002).
 
 use std::sync::Arc;
 
@@ -32,7 +32,7 @@ use super::extras::{Entry, breach};
 use super::harms::harm;
 use super::{Claim, DialOf, Dials, Question, STEADY, Scene, Scope, Stage, Verdict};
 
-/// The scene.
+/// The scene about stale addresses and service discovery.
 pub static SCENE: Scene = Scene {
     id: "addresses",
     number: "1.5",
@@ -87,9 +87,9 @@ const R3: NodeId = NodeId(7);
 const WAY: Duration = Duration::millis(30);
 const RHYTHM: Rhythm = Rhythm { every: Duration::millis(500), patience: Duration::millis(300) };
 const REGISTERS: Duration = Duration::secs(1);
-/// Who has missed two registrations is forgotten.
+/// The lifetime of a directory registration. A host is forgotten after missing two renewals.
 const LAPSES: Duration = Duration::millis(2_500);
-/// When the service moves.
+/// The times at which the service moves to another host.
 const MOVES: [Duration; 2] = [Duration::secs(7), Duration::secs(15)];
 const END: Duration = Duration::secs(22);
 
@@ -175,7 +175,7 @@ static CLAIMS: [Claim; 5] = [
     },
 ];
 
-/// The ends of a caller's calls from one time to another.
+/// Returns the events in `from..until` at which a call by `caller` ended with the outcome `word`.
 fn ends(trace: &Trace, caller: NodeId, word: &str, from: Duration, until: Duration) -> Vec<EventId> {
     let is_it = |&event: &EventId| {
         trace.node(event) == caller
@@ -186,7 +186,8 @@ fn ends(trace: &Trace, caller: NodeId, word: &str, from: Duration, until: Durati
     trace.events().filter(is_it).collect()
 }
 
-/// Whether a caller is answered between a move and the next; what was on its way at the move does not count.
+/// Checks that `caller` gets a reply between `from` and `until`. Replies to calls already in flight at `from`
+/// do not count.
 fn answered_after(run: &super::Evidence<'_>, caller: NodeId, from: Duration, until: Duration) -> Verdict {
     let trace = run.trace();
     let from = from + RHYTHM.patience;
@@ -198,7 +199,7 @@ fn answered_after(run: &super::Evidence<'_>, caller: NodeId, from: Duration, unt
     }
 }
 
-/// Whether a caller fails no more often than this after each move.
+/// Checks that no more than `most` of the caller's calls fail after each move of the service.
 fn at_most(run: &super::Evidence<'_>, caller: NodeId, most: usize) -> Verdict {
     let periods = [(MOVES[0], MOVES[1]), (MOVES[1], END)];
     let failed = periods.map(|(from, until)| ends(run.trace(), caller, FAILED, from, until));

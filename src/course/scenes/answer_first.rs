@@ -1,16 +1,18 @@
-//! A request overtakes the news that it rests on, and a satellite points quickly and precisely at the old target.
+//! A command overtakes the update that it depends on, so a satellite points at the old target.
 //!
 //! # What it does
-//! G1 tells everyone a new target. G2 reads it and tells everyone to point at the target. From G1 to satellite S17 the way
-//! takes 400 ms, over an orbit; the others take 20 ms. The dial `reads` says when a message is read: as it comes, each sender
-//! in order, or causes first. The dial `trouble` cuts the line between G1 and S17 for three seconds.
+//! G1 broadcasts a new target. G2 reads it and broadcasts a command to point at the target. The link from G1
+//! to satellite S17 takes 400 ms, via orbit; the others take 20 ms. The dial `reads` selects the delivery
+//! order: on arrival, FIFO per sender, or causal. The dial `trouble` cuts the link between G1 and S17 for
+//! three seconds.
 //!
 //! # The assumption it breaks
-//! Latency is zero, and with it: who hears of an effect has heard of its cause.
+//! Latency is zero, and hence that a node learns of a cause before its effect.
 //!
 //! # What to look for
-//! The message `point` has arrived, and S17 holds it back. Nobody tells S17 to wait for G1: the message itself says what its
-//! author had read. Who waits for causes is right and may be late.
+//! With causal delivery, the message `point` arrives and S17 holds it back. Nobody tells S17 to wait for G1:
+//! the message itself records what its sender had read. Waiting for causes gives the correct result, but may
+//! add delay.
 //!
 //! # Sources
 //! K. Birman, A. Schiper, P. Stephenson, *Lightweight Causal and Atomic Group Multicast* (1991).
@@ -32,7 +34,7 @@ use super::extras::{Entry, breach};
 use super::{Claim, DialOf, Dials, Evidence, Question, STEADY, Scene, Scope, Stage, Verdict};
 use news::{has_all_read_all, read_before_its_cause};
 
-/// The scene.
+/// The scene about causal message delivery.
 pub static SCENE: Scene = Scene {
     id: "answer-first",
     number: "2.8",
@@ -117,8 +119,9 @@ fn stage(dials: Dials<'_>) -> Stage {
     }
 }
 
-/// G2 says `point` once for each target, so S17 must never have read more from G2 than from G1. Nothing is lost, so nobody
-/// needs to ask for what is missing.
+/// The exhaustive check of causal delivery. G2 sends `point` once per target, so S17 must never have read
+/// more messages from G2 than from G1. The search loses no messages, so no timeouts are needed to request
+/// them again.
 static ORDERS: EveryOrder = EveryOrder {
     scene: "answer-first",
     claim: "causes-first",
@@ -177,7 +180,7 @@ static CLAIMS: [Claim; 4] = [
     },
 ];
 
-/// Whether no node has crashed and none was lied to before this event.
+/// Returns whether no node crashed and no forged message was received up to `event`.
 fn is_undisturbed(run: &Evidence<'_>, event: EventId) -> bool {
     let trace = run.trace();
     let has_crashed = trace.events().take(event.index()).any(|event| trace.kind(event) == EventKind::Crash);

@@ -1,4 +1,5 @@
-//! The built-in challenges in the order of the ladder. They are lessons, and belong to no part of the built-in course.
+//! The built-in challenges, in order of difficulty. Each is a lesson that belongs to no part of the built-in
+//! course.
 
 use lightcone_engine::sim::{Icon, Item, Widget};
 use lightcone_words::say;
@@ -8,9 +9,9 @@ use super::{Topic, extra, find, problem_sets, puzzle_sets};
 
 struct Rung {
     topic: Topic,
-    /// An estimate of how long a first solution takes.
+    /// The estimated time to reach a first solution, in minutes.
     minutes: usize,
-    /// The ids of the lessons that prepare for it.
+    /// The IDs of the lessons that prepare for the challenge.
     after: &'static [&'static str],
 }
 
@@ -64,13 +65,13 @@ static LADDER: [Rung; 7] = [
     },
 ];
 
-/// The built-in challenges, easiest first.
+/// Returns the built-in challenges, easiest first.
 #[doc(hidden)]
 pub fn challenges() -> impl Iterator<Item = &'static Topic> {
     LADDER.iter().map(|rung| &rung.topic)
 }
 
-/// The built-in challenges for which the lesson of this id prepares.
+/// Returns the built-in challenges for which the lesson `id` prepares.
 #[doc(hidden)]
 pub fn challenges_after(id: &str) -> Vec<&'static Topic> {
     LADDER.iter().filter(|rung| rung.after.contains(&id)).map(|rung| &rung.topic).collect()
@@ -81,19 +82,19 @@ impl Topic {
         LADDER.iter().find(|rung| rung.topic.id == self.id)
     }
 
-    /// Whether it has the id of a built-in challenge.
+    /// Returns whether this lesson has the ID of a built-in challenge.
     #[doc(hidden)]
     pub fn is_challenge(&self) -> bool {
         self.rung().is_some()
     }
 
-    /// The lessons that prepare for a built-in challenge.
+    /// Returns the lessons that prepare for this built-in challenge. The list is empty for any other lesson.
     #[doc(hidden)]
     pub fn prepared_by(&self) -> Vec<&'static Self> {
         self.rung().iter().flat_map(|rung| rung.after).filter_map(|id| find(id)).collect()
     }
 
-    /// An estimate of how long it takes, in half minutes.
+    /// Estimates how long the lesson takes, in units of 30 seconds.
     pub(super) fn half_minutes(&self) -> usize {
         if let Some(single) = SinglePuzzle::find(self.id) {
             return single.half_minutes();
@@ -104,7 +105,7 @@ impl Topic {
     }
 }
 
-/// The icon and the widget of a built-in challenge on the ladder.
+/// Returns the icon and widget that illustrate the tile of the built-in challenge `id`.
 pub(super) fn emblem(id: &str) -> Option<(Icon, Widget)> {
     let keys = |all: &[(&str, u32)]| {
         Widget::Keys(all.iter().map(|(text, colour)| Some(Item::new(*text).coloured(*colour))).collect())

@@ -1,4 +1,5 @@
-//! The course that the page shows: the built-in one or that of a `course.txt`, followed by the lessons that were dropped.
+//! The course that the page shows: either the built-in course or one defined by a `course.txt`, followed by
+//! any lesson files dropped onto the page.
 
 use lightcone_words::controls::printable;
 use lightcone_words::say;
@@ -6,24 +7,24 @@ use lightcone_words::say;
 use super::{PARTS, Part, Recap, Topic};
 use crate::lesson::{Outline, Problem, id_of, is_file_name};
 
-/// What begins the line of a list's title.
+/// The prefix of the title line in a `course.txt`.
 const TITLE: &str = "title:";
 
-/// The longest title in characters: the limit of a SCORM manifest.
+/// The maximum length of a course title in characters, as limited by SCORM manifests.
 const MAX_TITLE: usize = 200;
 
-/// The lessons of a course, in order and in parts.
+/// An ordered list of lessons, grouped into parts.
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]
 pub struct Course {
-    /// Its parts.
+    /// The course's parts, in order.
     pub parts: &'static [Part],
-    /// Whether a list chose its lessons. Such a course has no module and no recaps.
+    /// Whether the lessons come from a `course.txt`. Such a course has no core module and no recaps.
     pub is_listed: bool,
-    /// The title that its list gives, or nothing.
+    /// The title given in `course.txt`, or an empty string.
     #[doc(hidden)]
     pub title: &'static str,
-    /// The outlines of its listed and dropped lessons.
+    /// The ID and outline of each lesson listed in `course.txt` or dropped onto the page.
     outlines: &'static [(&'static str, Outline)],
 }
 
@@ -39,38 +40,39 @@ impl PartialEq for Course {
     }
 }
 
-/// A `course.txt`.
+/// A parsed `course.txt`, the file that lists the lessons of a custom course.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct List {
-    /// Its lessons; none for the built-in course.
+    /// The listed lessons. An empty list selects the built-in course.
     pub entries: Vec<Listed>,
-    /// The lines that were left out, and why.
+    /// An error for each line that the parser rejected.
     pub problems: Vec<Problem>,
-    /// Its title, or nothing.
+    /// The course title, or an empty string if there is none.
     #[doc(hidden)]
     pub title: String,
 }
 
-/// A lesson in a list.
+/// One lesson entry in a `course.txt`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Listed {
-    /// Its line, counted from 1.
+    /// The entry's 1-based line number.
     pub line: usize,
-    /// Its id.
+    /// The lesson's ID.
     pub id: &'static str,
-    /// The name of its file in the folder of lessons.
+    /// The lesson's file name within the lessons folder.
     pub file: String,
-    /// The title of its part; empty before the first one.
+    /// The title of the part that contains the lesson. Empty if no part heading precedes the entry.
     pub part: String,
 }
 
 impl List {
-    /// The name of the file.
+    /// The file name of a course list.
     pub const FILE: &'static str = "course.txt";
 
-    /// Reads a list: an id or a file name a line, `[Title]` before a part, `title: TEXT`, and comments behind `#`.
+    /// Parses a `course.txt`. Each line is a lesson ID, a file name, a `[Title]` that starts a part, or
+    /// `title: TEXT`. A `#` starts a comment.
     pub fn parse(text: &str) -> Self {
         let (mut list, mut part) = (Self::default(), "");
         for (line, text) in (1..).zip(text.lines()) {
@@ -84,7 +86,7 @@ impl List {
                 }
                 continue;
             }
-            // A part's title may hold a `#`.
+            // A `#` inside a part's title does not start a comment.
             let title = text.find(']').unwrap_or(0);
             let text = text[title..].find(" #").map_or(text, |at| &text[..title + at]).trim();
             if text.is_empty() || text.starts_with('#') {
@@ -112,7 +114,7 @@ impl List {
         list
     }
 
-    /// The text of a list whose lessons are in files named by their ids.
+    /// Serialises the list as a `course.txt`, assuming that each lesson's file is named after its ID.
     #[doc(hidden)]
     pub fn write(&self) -> String {
         let (mut text, mut part) = (format!("{TITLE} {}\n", self.title), "");
@@ -127,9 +129,11 @@ impl List {
 }
 
 impl Course {
-    /// The course of a list, with the dropped lessons as its last part. `outline` tells what is known of a lesson's text.
+    /// Builds a course from `list`, with the `dropped` lessons as its last part. `outline` returns a lesson's
+    /// outline, if its source is available.
     ///
-    /// Its memory is never freed, since lessons are named by `'static` references: make one only when a file has changed.
+    /// This leaks memory, because lessons are identified by `'static` references. Call it only when a file
+    /// has changed.
     pub fn new(list: &List, dropped: &[&'static str], outline: &dyn Fn(&str) -> Option<Outline>) -> Self {
         let mut outlines = Vec::new();
         let mut topic = |id: &'static str| {
@@ -152,26 +156,30 @@ impl Course {
         Self { parts: parts.leak(), is_listed, title: list.title.clone().leak(), outlines: outlines.leak() }
     }
 
-    /// Whether its list has a title. Then its map, points and hand-ins hold the listed lessons and nothing else.
+    /// Returns whether the course is an assignment, that is, defined by a `course.txt` with a title. An
+    /// assignment's map, points and hand-ins cover only the listed lessons.
     #[doc(hidden)]
     pub fn is_assignment(self) -> bool {
         self.is_listed && !self.title.is_empty()
     }
 
-    /// The outline of a listed or dropped lesson whose text was found.
+    /// Returns the outline of a lesson listed in `course.txt` or dropped onto the page, if its source was
+    /// found.
     #[doc(hidden)]
     pub fn outline(self, id: &str) -> Option<&'static Outline> {
         self.outlines.iter().find(|(known, _)| *known == id).map(|(_, outline)| outline)
     }
 
-    /// Whether work on this exercise belongs to the course. An assignment has those that its lessons lead to.
+    /// Returns whether the exercise `id` belongs to the course. An assignment includes only the exercises
+    /// that its lessons link to; other courses include all.
     #[doc(hidden)]
     pub fn has_exercise(self, id: &str) -> bool {
         let mut outlines = self.topics().filter_map(|topic| self.outline(topic.id));
         !self.is_assignment() || outlines.any(|outline| outline.exercises.iter().any(|it| it == id))
     }
 
-    /// All lessons, in order. A dropped lesson that replaces one of the course is counted once.
+    /// Returns the course's lessons in order. A dropped file that replaces an existing lesson is not listed
+    /// twice.
     pub fn topics(self) -> impl Iterator<Item = &'static Topic> {
         self.all().filter(move |topic| self.find(topic.id).is_some_and(|first| std::ptr::eq(first, *topic)))
     }
@@ -181,18 +189,18 @@ impl Course {
         parts.flat_map(|part| part.topics)
     }
 
-    /// The entry of the lesson of this id.
+    /// Looks up a lesson of the course by ID.
     pub fn find(self, id: &str) -> Option<&'static Topic> {
         self.all().find(|topic| topic.id == id)
     }
 
-    /// The recap that follows a lesson.
+    /// Returns the recap page to show after the lesson `id`, if any.
     pub fn recap(self, id: &str) -> Option<Recap> {
         super::find(id).filter(|_| !self.is_listed)?.recap()
     }
 
-    /// The lesson after this one: the next on the path, on the shelf, or among the others, whichever has this one.
-    /// A challenge outside the course leads up the ladder.
+    /// Returns the lesson after `id` within the same group: the learning path, the extra practice lessons, or
+    /// the remaining lessons. A challenge outside the course is followed by the next harder challenge.
     pub fn following(self, id: &str) -> Option<&'static Topic> {
         let is_on_path = |topic: &Topic| !self.is_listed && super::path_lessons().any(|it| it.id == topic.id);
         if super::find(id).is_some_and(is_on_path) {
@@ -205,7 +213,8 @@ impl Course {
 }
 
 impl Topic {
-    /// The entry of a listed or dropped lesson. One with the title of the built-in lesson keeps the syllabus's term.
+    /// Creates the syllabus entry for a lesson loaded from a file. If the file has the title of the built-in
+    /// lesson with the same ID, the entry keeps that lesson's `term`.
     fn of_file(id: &'static str, outline: Option<Outline>) -> Self {
         let built_in = super::find(id);
         let term = built_in.map_or(id, |topic| topic.term);

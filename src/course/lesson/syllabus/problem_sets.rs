@@ -1,4 +1,5 @@
-//! The built-in problem sets, one for each practice kind. They are lessons that only a teacher's course lists.
+//! The built-in problem sets, one for each kind of practice problem. Each is a lesson that appears only if a
+//! teacher's course lists it.
 
 use lightcone_words::say;
 
@@ -8,7 +9,7 @@ const fn set(id: &'static str, term: &'static str) -> Topic {
     Topic { contents: Some("3"), ..extra(id, term).titled(term) }
 }
 
-/// Those of release 0.5.
+/// The problem sets included in release 0.5. Newer ones are in `LATER`.
 pub static ALL: [Topic; 8] = [
     set("practice-lamport", say!("term.practice-lamport")),
     set("practice-vector", say!("term.practice-vector")),
@@ -27,15 +28,15 @@ static LATER: [Topic; 4] = [
     set("practice-raft-logs", say!("term.practice-raft-logs")),
 ];
 
-/// All, in the order of the kinds.
+/// Returns all built-in problem sets, ordered by problem kind.
 pub fn all() -> impl Iterator<Item = &'static Topic> + Clone {
     ALL.iter().chain(&LATER)
 }
 
-/// An estimate of how long one problem takes.
+/// The estimated time to solve one problem, in minutes.
 pub(super) const MINUTES: usize = 4;
 
-/// Whether this is the id of one.
+/// Returns whether `id` names a built-in problem set.
 pub fn has(id: &str) -> bool {
     all().any(|topic| topic.id == id)
 }

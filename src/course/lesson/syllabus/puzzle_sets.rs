@@ -1,4 +1,4 @@
-//! The built-in puzzles, as five lessons that only a teacher's course lists.
+//! The built-in puzzles, grouped into five lessons that appear only if a teacher's course lists them.
 
 use lightcone_words::say;
 
@@ -8,7 +8,7 @@ const fn set(id: &'static str, term: &'static str, steps: &'static str) -> Topic
     Topic { contents: Some(steps), ..extra(id, term).titled(term) }
 }
 
-/// Easiest first.
+/// The built-in puzzle sets, easiest first.
 pub static ALL: [Topic; 5] = [
     set("puzzles-messages", say!("term.puzzles-messages"), "5"),
     set("puzzles-data", say!("term.puzzles-data"), "5"),
@@ -17,10 +17,11 @@ pub static ALL: [Topic; 5] = [
     set("puzzles-finale", say!("term.puzzles-finale"), "1"),
 ];
 
-/// Two minutes to read each puzzle and choose its cure, and half a minute for each move of its par. A test compares them.
+/// The estimated minutes for each puzzle set. Each puzzle counts two minutes for reading it and choosing a
+/// fix, plus half a minute per move of its shortest solution. A test checks these values.
 const MINUTES: [usize; ALL.len()] = [23, 32, 27, 35, 7];
 
-/// An estimate of how long the one with this id takes.
+/// Returns the estimated minutes for the puzzle set `id`, or `None` if there is no such set.
 pub(super) fn minutes(id: &str) -> Option<usize> {
     Some(MINUTES[ALL.iter().position(|topic| topic.id == id)?])
 }

@@ -1,10 +1,12 @@
-//! One built-in puzzle as a lesson, such as `puzzle-cache-fix`. The id ends in the last round that is set.
+//! Lessons that consist of one built-in puzzle, such as `puzzle-cache-fix`. The ID's suffix names the last
+//! assigned round.
 
 use super::{Topic, extra, puzzle_sets};
 use crate::lesson::id_of;
 use crate::lesson::puzzle::StepRound::{self, Break, Fix, Patch, Write};
 
-/// Each puzzle's id, the place of its set, its par and its later rounds. A test compares them with the files.
+/// For each puzzle: its ID, the index of its set, its par (minimum number of moves) and its rounds after the
+/// first. A test checks these against the lesson files.
 static ALL: [(&str, u8, u8, &[StepRound]); 20] = [
     ("oven", 0, 2, &[Fix]),
     ("chat", 0, 4, &[]),
@@ -28,22 +30,22 @@ static ALL: [(&str, u8, u8, &[StepRound]); 20] = [
     ("orders", 4, 11, &[Patch, Fix, Write]),
 ];
 
-/// A puzzle, and how far it goes.
+/// A built-in puzzle assigned as a lesson, up to a given round.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct SinglePuzzle {
     /// The puzzle's id.
     pub puzzle: &'static str,
-    /// The lesson whose file holds it.
+    /// The puzzle set whose lesson file defines the puzzle.
     pub set: &'static Topic,
-    /// The last round that is set.
+    /// The last round that the learner is asked to play.
     pub last: StepRound,
-    /// The fewest moves that win the first round.
+    /// The minimum number of moves needed to win the first round.
     pub par: usize,
     later: &'static [StepRound],
 }
 
 impl SinglePuzzle {
-    /// All puzzles, each with its first round alone.
+    /// Returns all built-in puzzles, each with only its first round assigned.
     pub fn all() -> impl Iterator<Item = Self> {
         ALL.iter().map(|&(puzzle, set, par, later)| Self {
             puzzle,
@@ -54,19 +56,20 @@ impl SinglePuzzle {
         })
     }
 
-    /// The one with this lesson id.
+    /// Looks up a puzzle by its lesson ID, such as `puzzle-cache-fix`.
     pub fn find(id: &str) -> Option<Self> {
         let (puzzle, last) = id.strip_prefix("puzzle-")?.rsplit_once('-')?;
         Self::all().find(|it| it.puzzle == puzzle)?.levels().find(|it| it.last.id() == last)
     }
 
-    /// The ways in which this puzzle can be set.
+    /// Returns the assignable variants of this puzzle, one for each possible last round.
     pub fn levels(self) -> impl Iterator<Item = Self> {
         let is_offered = move |last: &StepRound| *last == Break || self.later.contains(last);
         [Break, Fix, Write].into_iter().filter(is_offered).map(move |last| Self { last, ..self })
     }
 
-    /// The rounds that are set. A written fix replaces the slots, which would show its code.
+    /// Returns the assigned rounds. The `Write` round replaces the `Fix` round, whose choices would reveal
+    /// the code to write.
     pub fn rounds(self) -> &'static [StepRound] {
         match (self.last, self.later.contains(&Patch)) {
             (Break | Patch, _) => &[Break],
@@ -77,17 +80,18 @@ impl SinglePuzzle {
         }
     }
 
-    /// The id of its lesson.
+    /// Returns the puzzle's lesson ID, such as `puzzle-cache-fix`.
     pub fn id(self) -> &'static str {
         id_of(&["puzzle", self.puzzle, self.last.id()].join("-"))
     }
 
-    /// Its entry in a list of lessons.
+    /// Creates a syllabus entry for the puzzle.
     pub fn topic(self, title: &'static str) -> Topic {
         extra(self.id(), title)
     }
 
-    /// An estimate of how long it takes. Moves count as in a set.
+    /// Estimates how long the assigned rounds take, in units of 30 seconds. As in puzzle sets, each move
+    /// counts one unit.
     pub(super) fn half_minutes(self) -> usize {
         let of = |round: &StepRound| match round {
             Break | Patch => 4 + self.par,

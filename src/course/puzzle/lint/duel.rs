@@ -1,4 +1,5 @@
-//! Checks a puzzle's patch, slots and guards.
+//! Lints a puzzle's later rounds: the incomplete patch, the selectable fixes and the guards against trivial
+//! fixes.
 
 use super::{Check, Examined};
 use crate::board::{Board, Move};
@@ -6,11 +7,12 @@ use crate::lesson::Problem;
 use crate::puzzle::guarded::{Guarded, with_goal};
 use crate::puzzle::{CureVerdict, Referee, guilty_move, replayed};
 
-/// On how many shortest wins a patch is replayed at most.
+/// The maximum number of shortest winning games that are replayed against a patch.
 const MAX_WINS: usize = 500;
 
 impl Check<'_> {
-    /// Returns whether the goals and the variation fit the given program.
+    /// Lints the puzzle's guards. Returns whether its goals and variation can be applied to the original
+    /// program.
     pub(super) fn guards(&mut self) -> bool {
         let (spec, guarded) = (self.spec, Guarded::of(self.spec));
         let (text, guards) = (&spec.given.text, &spec.guards);
@@ -68,7 +70,8 @@ impl Check<'_> {
         }
     }
 
-    /// Checks a cure as round 3 judges it.
+    /// Verifies the `nth` fix as round 3 of the puzzle does, and reports any mismatch with the result stated
+    /// in the lesson.
     pub(super) fn defence(&mut self, nth: usize) {
         let (spec, cure) = (self.spec, &self.spec.cures[nth]);
         let why = match (Referee::new(spec, &cure.version.text).run(), cure.is_sound) {
