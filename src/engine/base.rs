@@ -1,13 +1,13 @@
-//! Small types that every package uses.
+//! Basic types shared by the simulator and the packages built on it.
 //!
-//! | items | job |
+//! | Items | Purpose |
 //! |---|---|
-//! | [`TrueTime`], [`WallReading`], [`MonotonicReading`], [`Duration`] | kinds of time, as separate types so that they cannot be mixed |
-//! | [`NodeId`], [`EventId`], [`MessageId`], [`LinkId`], [`SpanId`] | ids |
-//! | [`Seed`], [`Chance`], [`Cause`], [`Draw`] | random streams, one for each cause |
-//! | [`Ratio`], [`TokenBucket`] | exact probabilities, and rate limits |
-//! | [`Doc`] | the opening comment of a catalogue entry, split into sections |
-//! | [`Sort`], [`map_of`], [`reserve_heap`] | helpers that keep the WebAssembly module small and fast |
+//! | [`TrueTime`], [`WallReading`], [`MonotonicReading`], [`Duration`] | Time types that cannot be mixed |
+//! | [`NodeId`], [`EventId`], [`MessageId`], [`LinkId`], [`SpanId`] | IDs |
+//! | [`Seed`], [`Chance`], [`Cause`], [`Draw`] | Deterministic random streams, selected by a key |
+//! | [`Ratio`], [`TokenBucket`] | Exact probabilities and rate limits |
+//! | [`Doc`] | The module comment of a catalogue entry, split into sections |
+//! | [`Sort`], [`map_of`], [`reserve_heap`] | Helpers that keep the WebAssembly module small and fast |
 
 mod bucket;
 mod chance;
@@ -29,16 +29,20 @@ pub use time::{Duration, MonotonicReading, TrueTime, WallReading};
 
 use std::collections::BTreeMap;
 
-/// A map of these pairs; of equal keys the last counts. `collect` sorts first, which pays for thousands of pairs and brings
-/// a sort of its own into the page for each kind of iterator.
+/// Builds a map from key-value pairs. If a key is repeated, the last value wins.
+///
+/// `collect` would sort the pairs first. That pays off only for thousands of pairs, and adds a copy of the
+/// sort to the WebAssembly module for each iterator type.
 pub fn map_of<K: Ord, V>(pairs: impl IntoIterator<Item = (K, V)>) -> BTreeMap<K, V> {
     let mut map = BTreeMap::new();
     map.extend(pairs);
     map
 }
 
-/// Has the allocator get so many bytes at once, for work that is about to need them. In WebAssembly it would ask the browser for
-/// 64 KB at a time, which is slow; memory that stays unused costs nothing.
+/// Makes the allocator obtain `bytes` of memory in one request, ahead of work that needs them.
+///
+/// In WebAssembly, the allocator would otherwise grow the heap 64 KB at a time, which is slow. Memory that
+/// stays unused costs nothing.
 pub fn reserve_heap(bytes: usize) {
     let mut room = Vec::<u8>::new();
     let _refused = room.try_reserve_exact(bytes);

@@ -1,10 +1,12 @@
 //! Logical and physical clocks as plain values, and their catalogue.
 //!
-//! A clock takes what its node can observe (its own events, the stamps on messages, its hardware's readings) and returns a
-//! stamp. Elapsed time is an argument, so the clocks work without the simulator. [`LogicalClock`] is the common interface of
-//! [`Lamport`], [`Vector`] and [`Hybrid`]; [`physical`] models oscillators that drift, and [`dotted`] has version vectors.
+//! A clock computes timestamps from what its node can observe: its own events, the timestamps on messages,
+//! and its hardware readings. Elapsed time is passed as an argument, so the clocks work without the
+//! simulator. [`LogicalClock`] is the common interface of [`Lamport`], [`Vector`] and [`Hybrid`].
+//! [`physical`] models drifting oscillators, and [`dotted`] provides version vectors.
 //!
-//! A new clock is a file, a `mod` line and an entry in [`ALL`], through which the page and the tests find it.
+//! To add a clock, create a file, a `mod` line and an entry in [`ALL`], through which the page and the tests
+//! find it.
 
 use std::cmp::Ordering;
 use std::fmt;
@@ -33,8 +35,7 @@ pub use physical::{
 };
 pub use vector::{Vector, VectorStamp};
 
-/// All clocks whose stamps an event can show, from the simplest to the most expensive, then those of
-/// hardware.
+/// All clocks whose timestamps can be shown on events: the logical clocks first, then the hardware clocks.
 pub static ALL: &[ClockEntry] = &[
     lamport::ENTRY,
     vector::ENTRY,
@@ -45,125 +46,126 @@ pub static ALL: &[ClockEntry] = &[
     interval::ENTRY,
 ];
 
-/// The clock of this id.
+/// Returns the clock with the given ID, if any.
 pub fn find(id: &str) -> Option<&'static ClockEntry> {
     ALL.iter().find(|entry| entry.id == id)
 }
 
-/// A line of the catalogue of clocks.
+/// An entry in the catalogue of clocks.
 #[derive(Debug)]
 pub struct ClockEntry {
-    /// The name in commands and links, such as `lamport`.
+    /// The clock's name in commands and links, such as `lamport`.
     pub id: &'static str,
-    /// The name in menus.
+    /// The clock's name in menus.
     pub title: &'static str,
-    /// What it is, in one line.
+    /// A one-line description of the clock.
     pub line: &'static str,
-    /// The opening comment of its file: see [`crate::module_doc!`]. Its headings are What it does, What it
-    /// can't tell, What to look for, Sources.
+    /// The module comment of the clock's file (see [`crate::module_doc!`]). Its headings are "What it does",
+    /// "What it can't tell", "What to look for" and "Sources".
     pub doc: &'static str,
-    /// What its order of two events is worth.
+    /// What the clock's ordering of two events guarantees about causality.
     pub guarantee: Guarantee,
-    /// What its stamps are made of.
+    /// The inputs that the clock needs to compute timestamps.
     pub reads: Reads,
-    /// How a clock stamps an event for which [`Stamps`] has no field: its stamps are then [`Stamps::own`].
+    /// The timestamping function of a custom clock, whose results go into [`Stamps::own`]. `None` for a
+    /// built-in clock, which uses the other fields of [`Stamps`].
     pub rule: Option<Rule>,
-    /// An event's stamp as it stands in a diagram.
+    /// Formats an event's timestamp for display in a diagram.
     pub label: fn(&Stamps<'_>) -> String,
-    /// How the first event stands to the second, as far as someone could tell who has these two stamps of
-    /// this clock and nothing else. It may be wrong: see `guarantee`.
+    /// Compares two events using only their timestamps from this clock. The result may differ from the true
+    /// causal order: see `guarantee`.
     pub order: fn(&Stamps<'_>, &Stamps<'_>) -> CausalOrder,
 }
 
-/// Gives the stamp of an event of a clock of its own.
+/// A function that computes an event's timestamp for a custom clock.
 pub type Rule = fn(Heard<'_>) -> OwnStamp;
 
-/// How many numbers a clock of its own may keep.
+/// The number of integers in a custom clock's timestamp.
 pub const OWN_ENTRIES: usize = 4;
 
-/// The stamp of a clock of its own, and all that it remembers from one event to the next.
+/// The timestamp of a custom clock, which is also the clock's entire state between events.
 pub type OwnStamp = [u32; OWN_ENTRIES];
 
-/// What a node knows at an event, for a clock of its own.
+/// The inputs from which a custom clock computes the timestamp of an event.
 pub struct Heard<'a> {
-    /// The node.
+    /// The node at which the event occurs.
     pub node: NodeId,
-    /// What its wall clock shows.
+    /// The node's wall-clock reading at the event.
     pub wall: WallReading,
-    /// The stamp of its event before, or zeros.
+    /// The timestamp of the node's previous event, or all zeros if there is none.
     pub before: OwnStamp,
-    /// The stamps on the messages that it receives at this event.
+    /// The timestamps of the messages that the node receives at this event.
     pub received: &'a mut dyn Iterator<Item = OwnStamp>,
 }
 
-/// What a node must read to stamp its events. A log or a figure need not say it.
+/// The inputs that a clock needs to timestamp events. An imported log or a figure may lack some of them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Reads {
-    /// Nothing but its events and the stamps that reach it.
+    /// Only the node's own events and the timestamps that it receives.
     Events,
-    /// The time of day as well.
+    /// The node's wall clock, in addition to its events.
     Wall,
-    /// Further clocks of its own, or how good they are.
+    /// The node's other hardware clocks, or their error bounds.
     Hardware,
 }
 
-/// What the order that a clock gives two events is worth, while nodes don't lie.
+/// What a clock's ordering of two events guarantees about causality, assuming that nodes are honest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Guarantee {
-    /// It says "before" exactly when the one could have caused the other.
+    /// One event is ordered before another if and only if it could have caused it.
     CausesExactly,
-    /// A cause comes before its effect. Events that have nothing to do with each other are ordered too.
+    /// A cause is ordered before its effect, but concurrent events may be ordered too.
     CausesComeFirst,
-    /// An effect never comes before its cause, as long as the clocks are as good as they claim to be.
+    /// An effect is never ordered before its cause, as long as the clocks stay within their error bounds.
     WithinBounds,
-    /// An effect may come before its cause.
+    /// No guarantee: an effect may be ordered before its cause.
     Nothing,
 }
 
-/// Everything that the clocks of the catalogue say about one event.
+/// The timestamps of one event according to every clock in the catalogue.
 #[derive(Clone, Copy, Debug)]
 pub struct Stamps<'a> {
-    /// Whose event it is.
+    /// The node at which the event occurred.
     pub node: NodeId,
-    /// What the node's wall clock showed.
+    /// The node's wall-clock reading.
     pub wall: WallReading,
-    /// What the node's monotonic clock showed.
+    /// The node's monotonic clock reading.
     pub monotonic: MonotonicReading,
-    /// How far the node believes its wall clock to be off at most.
+    /// The maximum error that the node assumes for its wall clock.
     pub uncertainty: Duration,
-    /// Lamport's number.
+    /// The Lamport timestamp.
     pub lamport: LamportStamp,
     /// The vector clock's entries, one for each node.
     pub vector: &'a [u32],
-    /// The hybrid stamp.
+    /// The hybrid logical clock's timestamp.
     pub hybrid: HybridStamp,
-    /// The stamps of clocks with a rule of their own, by the ids of these.
+    /// The timestamps of custom clocks, as `(clock ID, timestamp)` pairs.
     pub own: &'a [(&'static str, OwnStamp)],
 }
 
 impl Stamps<'_> {
-    /// The stamp of a clock with a rule of its own.
+    /// Returns the timestamp of the custom clock with the ID `clock`. Panics if there is none.
     pub fn own(&self, clock: &str) -> OwnStamp {
         let found = self.own.iter().find(|(id, _)| *id == clock);
         found.expect("a clock of the catalogue that has a rule").1
     }
 }
 
-/// How one event stands to another: in truth, or as a clock tells it.
+/// The causal relation between two events, either in fact or according to a clock.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CausalOrder {
-    /// The first could have caused the second.
+    /// The first event could have caused the second.
     Before,
-    /// The second could have caused the first.
+    /// The second event could have caused the first.
     After,
-    /// Neither could have caused the other, or the clock can't tell.
+    /// Neither event could have caused the other, or the clock cannot order them.
     Concurrent,
-    /// They are one event, or the clock can't tell them apart.
+    /// The two events are the same, or the clock cannot distinguish them.
     Same,
 }
 
 impl CausalOrder {
-    /// How the second stands to the first.
+    /// Returns the relation with the two events swapped.
     #[must_use]
     pub const fn reverse(self) -> Self {
         match self {
@@ -176,7 +178,7 @@ impl CausalOrder {
 }
 
 impl From<Ordering> for CausalOrder {
-    /// What a clock says that puts everything into one line: it never says "concurrent".
+    /// Converts a comparison of totally ordered timestamps. Never returns `Concurrent`.
     fn from(order: Ordering) -> Self {
         match order {
             Ordering::Less => Self::Before,
@@ -208,11 +210,11 @@ impl fmt::Display for CausalOrder {
     }
 }
 
-/// A rule for stamping a node's events so that stamps tell something about causes.
+/// A clock that timestamps a node's events in a way that reflects causality.
 ///
-/// A clock learns only what its own node learns: its steps, what its wall clock shows, and the stamps on
-/// messages that reach it. It is never given true time, because no real node has it. Programs use the
-/// clocks' own methods, which ask for no more than each needs; this is for what treats all alike.
+/// A clock sees only what its node sees: local events, wall-clock readings, and the timestamps of received
+/// messages. It never gets true time, which no real node has. This trait is for code that is generic over
+/// clocks. Programs use each clock's inherent methods, which take only the arguments that the clock needs.
 ///
 /// ```
 /// use lightcone_engine::base::{NodeId, WallReading};
@@ -233,16 +235,16 @@ impl fmt::Display for CausalOrder {
 /// // By wall clock alone bob's answer would have left before the letter was written: 21 < 30.
 /// ```
 pub trait LogicalClock {
-    /// What a message carries, and what the diagram prints beside an event.
+    /// The timestamp that messages carry and that diagrams show next to events.
     type Stamp: Clone + PartialOrd + fmt::Debug;
-    /// The clock of `node`, one of `nodes`, before its first event.
+    /// Creates the initial clock of `node` in a system of `nodes` nodes.
     fn new(node: NodeId, nodes: usize) -> Self;
-    /// Stamps a local step or a send at which the node's wall clock shows `wall`.
+    /// Timestamps a local or send event, given the node's wall-clock reading.
     fn stamp_local(&mut self, wall: WallReading) -> Self::Stamp;
-    /// Stamps the arrival, at this wall reading, of a message stamped `seen` by its sender.
+    /// Timestamps the receipt of a message with timestamp `seen`, given the node's wall-clock reading.
     fn stamp_receive(&mut self, wall: WallReading, seen: &Self::Stamp) -> Self::Stamp;
-    /// Stamps one event at which several messages arrive at once, as logs may have it. A clock that does not say
-    /// otherwise takes them one after the other.
+    /// Timestamps a single event that receives several messages, as can happen in imported logs. The default
+    /// implementation receives them one after another.
     fn stamp_receives(&mut self, wall: WallReading, seen: &[Self::Stamp]) -> Self::Stamp {
         let Some((last, others)) = seen.split_last() else { return self.stamp_local(wall) };
         for seen in others {
@@ -252,8 +254,8 @@ pub trait LogicalClock {
     }
 }
 
-/// Nanoseconds that are shown as seconds, to the millisecond, microsecond or nanosecond, whichever is enough to say
-/// them: `1.500`, `-0.000000001`.
+/// Displays nanoseconds as seconds with 3, 6 or 9 decimal places, the fewest that are exact: `1.500`,
+/// `-0.000000001`.
 struct Seconds(i64);
 
 impl fmt::Display for Seconds {
@@ -303,7 +305,7 @@ mod tests {
     fn ids_are_found_and_are_what_links_promise() {
         let ids: Vec<_> = ALL.iter().map(|entry| entry.id).collect();
         assert!(ids.iter().all(|id| find(id).is_some_and(|entry| entry.id == *id)));
-        // Links that were shared name these.
+        // Shared links contain these IDs, so they must not change.
         let shared = ["lamport", "vector", "hybrid", "wall", "monotonic", "interval"];
         assert!(shared.iter().all(|id| ids.contains(id)));
         assert!(find("sundial").is_none());

@@ -1,13 +1,15 @@
-//! The deterministic simulator and what it is built on.
+//! A deterministic simulator of distributed systems, with the clocks and basic types that it uses.
 //!
-//! | module | job |
+//! [`sim::Engine`] runs programs on a simulated network and records what happens in a [`sim::Trace`].
+//!
+//! | Module | Contents |
 //! |---|---|
-//! | [`base`] | kinds of time, ids, exact ratios, seeds and random streams |
-//! | [`clocks`] | logical and physical clocks as plain values |
-//! | [`sim`] | nodes, network, event queue, trace and tape |
+//! | [`base`] | Time types, IDs, exact ratios, seeds and random streams |
+//! | [`clocks`] | Logical and physical clocks as plain values |
+//! | [`sim`] | Nodes, network, event queue, trace and tape |
 //!
-//! Each module uses only those above it in the table. [`label`] gives the display text of a word in a trace. The page compiles
-//! this package for speed and most others for size.
+//! Each module depends only on those above it in the table. [`label`] returns the display text of a label in
+//! a trace. The WebAssembly build optimises this package for speed, and most others for size.
 
 // The tests of this package are native. Those for WebAssembly are in `tests/web`.
 #![cfg(not(all(any(test, doctest), target_arch = "wasm32")))]
@@ -19,7 +21,7 @@ pub mod sim;
 
 pub use labels::label;
 
-/// The texts of this package, for `say!`.
+/// The UI strings of this package, which `say!` looks up.
 #[doc(hidden)]
 pub const WORDS: lightcone_words::Catalogue = lightcone_words::catalogue!(include_str!("words.txt"));
 use lightcone_words::english as plain_text;

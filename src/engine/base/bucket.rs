@@ -1,16 +1,16 @@
-//! A token bucket: so many a second, and so many at once after a quiet time.
+//! A token bucket, which limits the average rate of requests while allowing bursts.
 //!
-//! Must not know what the tokens are for, nor whose time it is told.
+//! Must not depend on what the tokens are used for, or on which clock supplies the time.
 //!
 //! # Sources
-//! Turner 1986, "New Directions in Communications". RFC 2697, section 3, for how it is used as a policy.
+//! Turner 1986, "New Directions in Communications". RFC 2697, section 3, for its use in traffic policing.
 
 use serde::Serialize;
 
-/// How full one token is, so that a refill is exact at every nanosecond.
+/// The number of level units in one token, chosen so that refills are exact at every nanosecond.
 const TOKEN: u64 = 1_000_000_000;
 
-/// A bucket that tokens drip into.
+/// A rate limiter that refills with tokens at a steady rate, up to a fixed capacity.
 ///
 /// ```
 /// use lightcone_engine::base::TokenBucket;
@@ -22,23 +22,25 @@ const TOKEN: u64 = 1_000_000_000;
 /// ```
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct TokenBucket {
-    /// What is in it, in billionths of a token.
+    /// The current content of the bucket, in billionths of a token.
     level: u64,
-    /// How much it holds, in billionths of a token.
+    /// The capacity of the bucket, in billionths of a token.
     most: u64,
-    /// When it was looked into last, in nanoseconds.
+    /// The time at which `level` was last updated, in nanoseconds.
     at: u64,
 }
 
 impl TokenBucket {
-    /// A full bucket that holds `burst` tokens.
+    /// Creates a full bucket with a capacity of `burst` tokens.
     pub const fn full(burst: u32) -> Self {
         let most = burst as u64 * TOKEN;
         Self { level: most, most, at: 0 }
     }
 
-    /// Takes a token at `now` (nanoseconds since any fixed instant), if there is one, while `rate` of them come in
-    /// a second. Time that goes back counts as none.
+    /// Tries to take a token, and returns whether one was available.
+    ///
+    /// The bucket refills at `rate` tokens per second. `now` is in nanoseconds since any fixed instant. If
+    /// time goes backward, no tokens are added.
     pub const fn take(&mut self, now: u64, rate: u32) -> bool {
         self.level = self.level(now, rate);
         self.at = if now > self.at { now } else { self.at };
@@ -49,7 +51,8 @@ impl TokenBucket {
         has_one
     }
 
-    /// How many billionths of a token are in it at `now`, while `rate` of them come in a second; nothing is taken.
+    /// Returns the bucket's content at `now`, in billionths of a token, given a refill of `rate` tokens per
+    /// second.
     pub const fn level(&self, now: u64, rate: u32) -> u64 {
         let since = now.saturating_sub(self.at);
         let level = self.level.saturating_add(since.saturating_mul(rate as u64));
@@ -62,8 +65,8 @@ mod tests {
     use super::*;
     use crate::base::{Cause, Chance, NodeId, Seed};
 
-    /// The generic cell rate algorithm as virtual scheduling (ITU-T I.371, annex A): the same decisions from
-    /// another side, by when a cell is due and how much too early it may come.
+    /// An independent oracle for the token bucket: the generic cell rate algorithm in its virtual scheduling
+    /// form (ITU-T I.371, annex A). It tracks when the next cell is due and how early it may arrive.
     struct Cells {
         due: i128,
         apart: i128,

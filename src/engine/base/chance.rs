@@ -1,13 +1,13 @@
-//! Seeds and streams of chance, one per cause.
+//! Seeds and deterministic random streams.
 //!
-//! A draw is a function of its cause: who asks, for which effect, about which packet. So a packet that
-//! exists in two runs meets the same draws in both, and flipping one switch changes what that switch
-//! does and what follows from it, and nothing else. Must not know which faults exist: they name
-//! themselves by a word.
+//! Each stream is determined by the seed and a key: the fault or program that uses it, the effect, and the
+//! packet concerned. A packet that exists in two runs therefore gets the same random numbers in both, and
+//! toggling a fault changes only that fault's effects and their consequences. Must not depend on which faults
+//! exist: each identifies itself by a string.
 //!
-//! Raw 64-bit outputs come from xoshiro256++ (Blackman and Vigna 2021, "Scrambled Linear Pseudorandom
-//! Number Generators"), whose values the `rand` crate keeps stable. Ranges and distributions are ours,
-//! with test vectors, since a library may change those between versions.
+//! Raw 64-bit outputs come from xoshiro256++ (Blackman and Vigna 2021, "Scrambled Linear Pseudorandom Number
+//! Generators"), whose values the `rand` crate keeps stable. Ranges and distributions are implemented here
+//! and pinned by test vectors, because a library may change them between versions.
 
 use std::cell::Cell;
 
@@ -17,22 +17,25 @@ use serde::{Deserialize, Serialize};
 
 use super::{NodeId, Ratio};
 
-/// What a run's chance grows from.
+/// The random seed of a run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Seed(pub u64);
 
-/// Why a draw is made. Two draws with equal causes are one draw.
+/// The key that selects a random stream. Unrelated to happened-before.
+///
+/// For a given `Chance` and effect, equal keys select the same stream.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Cause {
-    /// The packet's sender, or the node that the effect is about.
+    /// The packet's sender, or the node to which the random effect applies.
     pub from: NodeId,
-    /// The packet's receiver; the node again where there is none.
+    /// The packet's receiver. Equal to `from` if there is no receiver.
     pub to: NodeId,
-    /// Which message of that pair, counted from 0; elsewhere a running number such as an interval of time.
+    /// The zero-based number of the message among those sent from `from` to `to`. If no message is involved,
+    /// any counter, such as the index of a time interval.
     pub nth: u64,
-    /// Which copy of it: 0 is the original.
+    /// The number of the packet's duplicate, or 0 for the original.
     pub copy: u16,
-    /// Which hop of its way, counted from 0.
+    /// The zero-based index of the hop on the packet's route.
     pub hop: u16,
 }
 
@@ -40,27 +43,28 @@ thread_local! {
     static ASKED: Cell<u64> = const { Cell::new(0) };
 }
 
-/// How often chance was asked on this thread. A run is a function of its seed only through what chance answers: one
-/// during which nobody has asked is the run of every seed. It serves nothing but to notice that.
+/// Returns the number of random streams created on this thread.
+///
+/// Used only to detect that a run needed no random numbers, and is therefore the same for every seed.
 pub fn times_asked() -> u64 {
     ASKED.get()
 }
 
-/// The chance of one fault or program in one run: a stream for each effect that it names.
+/// A factory of deterministic random streams for one fault or program.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Chance {
     key: u64,
 }
 
 impl Chance {
-    /// The chance that belongs to `owner` (a fault's id, say) in the run of `seed`.
+    /// Creates the stream factory of `owner` (such as a fault's ID) for the run with the given seed.
     pub fn new(seed: Seed, owner: &str) -> Self {
         Self { key: scramble(seed.0 ^ digest(owner)) }
     }
 
-    /// The stream of draws for `effect` with this cause.
+    /// Returns the random stream selected by the name `effect` and the key `cause`.
     ///
-    /// It is inlined so that the digest of a name that is written at the call is worked out by the compiler.
+    /// Inlined so that a literal `effect` is hashed at compile time.
     #[inline]
     pub fn draw(&self, effect: &str, cause: Cause) -> Draw {
         ASKED.set(ASKED.get().wrapping_add(1));
@@ -80,51 +84,52 @@ impl Chance {
     }
 }
 
-/// A stream of chance for one cause.
+/// A deterministic random number stream for one `Cause`.
 #[derive(Clone, Debug)]
 pub struct Draw(Xoshiro256PlusPlus);
 
 impl Draw {
-    /// 64 uniform bits.
+    /// Returns 64 uniformly random bits.
     #[inline]
     pub fn bits(&mut self) -> u64 {
         self.0.next_u64()
     }
 
-    /// True in `share` of all cases.
+    /// Returns `true` with probability `share`.
     pub fn happens(&mut self, share: Ratio) -> bool {
         share.covers(self.bits())
     }
 
-    /// A uniform whole number below `end`; 0 when `end` is 0.
+    /// Returns a uniformly random integer in `0..end`, or 0 if `end` is 0.
     ///
-    /// Multiply and keep the high half (Lemire 2019). The bias is below `end` in 2^64, which no run can show,
-    /// and there is no loop, so that every draw takes as many outputs.
+    /// Multiplies and keeps the high half (Lemire 2019). The bias is below `end` / 2^64, too small to show in
+    /// a run. There is no rejection loop, so every call consumes exactly one output.
     pub fn below(&mut self, end: u64) -> u64 {
         ((u128::from(self.bits()) * u128::from(end)) >> 64) as u64
     }
 
-    /// A uniform whole number from `start` to `end`, both included.
+    /// Returns a uniformly random integer in `start..=end`.
     pub fn between(&mut self, start: u64, end: u64) -> u64 {
         start + self.below((end - start).saturating_add(1))
     }
 
-    /// A uniform number above 0 and up to 1, with 53 bits.
+    /// Returns a uniformly random number in `(0, 1]`, with 53 bits of precision.
     pub fn unit(&mut self) -> f64 {
         ((self.bits() >> 11) + 1) as f64 / (1_u64 << 53) as f64
     }
 
-    /// A draw from the exponential distribution with this mean, rounded down to a whole number.
+    /// Samples the exponential distribution with the given mean, rounding down.
     ///
-    /// By inversion, with the logarithm of `libm`, which gives the same bits on every target.
+    /// Uses inverse transform sampling with the logarithm of `libm`, which gives identical results on every
+    /// target.
     pub fn exponential(&mut self, mean: u64) -> u64 {
         (-libm::log(self.unit()) * mean as f64) as u64
     }
 
-    /// A draw from the Pareto distribution with this least value and shape `alpha`, in thousandths.
+    /// Samples the Pareto distribution with minimum `least` and shape `alpha_thousandths / 1000`.
     ///
-    /// For a shape of 1 or less the mean is infinite: the tail is heavy for real. The draw is capped at
-    /// `most`, so that no packet outlives the run by an age of the universe.
+    /// For a shape of 1 or less the mean is infinite. The result is capped at `most` to avoid absurdly long
+    /// packet delays.
     pub fn pareto(&mut self, least: u64, alpha_thousandths: u32, most: u64) -> u64 {
         let alpha = f64::from(alpha_thousandths.max(1)) / 1_000.0;
         let drawn = least as f64 * libm::pow(self.unit(), -1.0 / alpha);
@@ -132,7 +137,8 @@ impl Draw {
     }
 }
 
-/// The finaliser of SplitMix64 (Steele, Lea and Flood 2014), which spreads every input bit over all output bits.
+/// Applies the SplitMix64 finaliser (Steele, Lea and Flood 2014), which spreads every input bit over all
+/// output bits.
 const fn scramble(mut z: u64) -> u64 {
     z = z.wrapping_add(0x9e37_79b9_7f4a_7c15);
     z = (z ^ (z >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
@@ -140,7 +146,7 @@ const fn scramble(mut z: u64) -> u64 {
     z ^ (z >> 31)
 }
 
-/// FNV-1a over the bytes of a name: short, and the same for ever.
+/// Hashes `name` with FNV-1a, which is simple and stable across versions.
 #[inline]
 const fn digest(name: &str) -> u64 {
     let bytes = name.as_bytes();
@@ -242,7 +248,7 @@ mod tests {
         let chance = Chance::new(Seed(1), "test");
         let sum: u64 =
             (0..runs).map(|nth| chance.draw("wait", Cause { nth, ..CAUSE }).exponential(mean)).sum();
-        // The standard deviation of an exponential is its mean, that of the average a √runs-th of it.
+        // An exponential's standard deviation equals its mean, so the standard error is mean / √runs.
         let off = (sum as f64 / runs as f64 - mean as f64).abs();
         assert!(off < 5.0 * mean as f64 / (runs as f64).sqrt(), "mean off by {off}");
     }

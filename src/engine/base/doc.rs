@@ -1,19 +1,20 @@
-//! The text of a catalogue entry, taken from the opening comment of its own file.
+//! The text of a catalogue entry (such as a fault or a clock), taken from the module comment of its file.
 //!
-//! The comment has fixed headings and the page shows them, so that what a reader of the source and a
-//! learner are told cannot drift apart. Must not know what the entry is.
+//! The comment has fixed headings. Using it as the learner's description too keeps the two from drifting
+//! apart. Must not depend on the kind of entry.
 
-/// What a catalogue entry says of itself, in the four fixed parts. Each may hold Markdown.
+/// The description of a catalogue entry, split into a summary and headed sections. Each part may contain
+/// Markdown.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Doc {
-    /// The lines before the first heading.
+    /// The text before the first heading.
     pub summary: String,
-    /// Heading and text, in the order of the file.
+    /// The `(heading, text)` pairs, in source order.
     pub sections: Vec<(String, String)>,
 }
 
 impl Doc {
-    /// Reads the opening `//!` comment of a file, as [`module_doc!`](crate::module_doc) cuts it out.
+    /// Parses the opening `//!` comment of a file, as extracted by [`module_doc!`](crate::module_doc).
     pub fn parse(comment: &str) -> Self {
         let mut doc = Self { summary: String::new(), sections: Vec::new() };
         for line in comment.lines() {
@@ -36,7 +37,7 @@ impl Doc {
         doc
     }
 
-    /// Whether every part of a catalogue's entry is there and says something.
+    /// Returns whether there is a summary followed by exactly the four standard sections, none of them empty.
     pub fn is_whole(&self) -> bool {
         let headings = ["What it does", "The assumption it breaks", "What to look for", "Sources"];
         !self.summary.is_empty()
@@ -44,16 +45,16 @@ impl Doc {
             && self.sections.iter().all(|(_, text)| !text.is_empty())
     }
 
-    /// The text under `heading`, if it is there.
+    /// Returns the text under `heading`, or `None` if there is no such section.
     pub fn section(&self, heading: &str) -> Option<&str> {
         self.sections.iter().find(|(h, _)| h == heading).map(|(_, text)| text.as_str())
     }
 }
 
-/// The opening `//!` comment of a source file as a `&'static str`, without the code below it.
+/// Expands to the opening `//!` comment of a source file, as a `&'static str`.
 ///
-/// Only the comment ends up in the binary. The page has none of them: it asks for those that it shows, as for all its
-/// long texts.
+/// Only the comment ends up in the binary. In WebAssembly the string is empty, because the page fetches long
+/// texts on demand.
 ///
 /// ```
 /// const DOC: &str = lightcone_engine::module_doc!("doc.rs");
@@ -73,7 +74,7 @@ macro_rules! module_doc {
     }};
 }
 
-/// The opening comment of a source file, which the page does not carry.
+/// Expands to an empty string, because module comments are not embedded in the WebAssembly build.
 #[cfg(target_arch = "wasm32")]
 #[macro_export]
 macro_rules! module_doc {
@@ -82,7 +83,7 @@ macro_rules! module_doc {
     };
 }
 
-/// How many bytes of `source` its opening lines of `//!` take.
+/// Returns the length in bytes of the `//!` lines at the start of `source`.
 #[doc(hidden)]
 pub const fn comment_length(source: &[u8]) -> usize {
     let mut at = 0;
@@ -95,7 +96,7 @@ pub const fn comment_length(source: &[u8]) -> usize {
     if at > source.len() { source.len() } else { at }
 }
 
-/// The first `N` bytes of `source`.
+/// Returns the first `N` bytes of `source`.
 #[doc(hidden)]
 pub const fn comment_bytes<const N: usize>(source: &[u8]) -> [u8; N] {
     let mut bytes = [0; N];

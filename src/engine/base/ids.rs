@@ -1,6 +1,6 @@
-//! Names of things, as newtypes that print like speech.
+//! Newtype IDs for nodes, events, messages, links and spans, with readable `Display` output.
 //!
-//! Must not know what they name.
+//! Must not depend on the types that they identify.
 
 use std::fmt;
 
@@ -13,7 +13,7 @@ macro_rules! id {
         pub struct $name(pub $inner);
 
         impl $name {
-            /// The place in a `Vec` that is indexed by this id.
+            /// Returns this ID as a `usize` index.
             pub const fn index(self) -> usize {
                 self.0 as usize
             }
@@ -28,28 +28,29 @@ macro_rules! id {
 }
 
 id!(
-    /// A node of the network: its place in the scene's list of nodes.
+    /// The ID of a node: its index in the scene's list of nodes.
     NodeId, u16, "node "
 );
 id!(
-    /// An event: its place in the trace. Every cause has a smaller one.
+    /// The ID of an event: its index in the trace. All causes of an event have smaller IDs.
     EventId, u32, "e"
 );
 id!(
-    /// A message: one send to one receiver, numbered in the order of sending.
+    /// The ID of a message, which is one send to one receiver. IDs are assigned in sending order.
     MessageId, u32, "m"
 );
 id!(
-    /// A directed link: its place in the topology's list of links.
+    /// The ID of a directed link: its index in the topology's list of links.
     LinkId, u32, "link "
 );
 id!(
-    /// A span of time in which something held, such as a partition: its place in the trace's list.
+    /// The ID of a span (a time interval, such as that of a partition): its index in the trace's list of
+    /// spans.
     SpanId, u32, "span "
 );
 
 impl NodeId {
-    /// The first `n` nodes, in order.
+    /// Returns the IDs of the first `n` nodes, in order.
     pub fn first(n: usize) -> impl DoubleEndedIterator<Item = Self> + Clone {
         (0..n).map(|i| Self(i as u16))
     }

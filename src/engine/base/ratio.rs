@@ -1,45 +1,46 @@
-//! Exact ratios, for probabilities and shares.
+//! Exact ratios, for probabilities and fractions.
 //!
-//! A float would do on one machine, but a comparison of a draw with a float that two compilers round
-//! differently would give two runs. Must not know what is being divided.
+//! Floats are avoided because two compilers could round them differently, which would make a run depend on
+//! the platform. Must not depend on what a ratio measures.
 
 use std::fmt;
 
 use serde::{Deserialize, Serialize};
 
-/// A share between none and all, in parts per million.
+/// A fraction between 0 and 1, stored in parts per million.
 ///
-/// Millionths are enough for any rate that a learner can watch, and fit a dial.
+/// This is precise enough for any rate that a learner can observe, and fits in a dial's value.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Ratio {
     millionths: u32,
 }
 
 impl Ratio {
-    /// Never.
+    /// The ratio 0 (as a probability: never).
     pub const ZERO: Self = Self { millionths: 0 };
-    /// Always.
+    /// The ratio 1 (as a probability: always).
     pub const ONE: Self = Self { millionths: 1_000_000 };
 
-    /// A share of `millionths` in a million; more than a million counts as all.
+    /// Creates a ratio from parts per million, clamped to 1.
     pub const fn per_million(millionths: u32) -> Self {
         Self { millionths: if millionths > 1_000_000 { 1_000_000 } else { millionths } }
     }
 
-    /// A share of `n` in a hundred.
+    /// Creates a ratio of `n` per cent.
     pub const fn percent(n: u32) -> Self {
         Self::per_million(n * 10_000)
     }
 
-    /// The share, in millionths.
+    /// Returns the ratio in parts per million.
     pub const fn millionths(self) -> u32 {
         self.millionths
     }
 
-    /// Whether a draw that is uniform over all 64-bit values falls within this share.
+    /// Returns whether `draw / 2^64` is below this ratio. For a uniformly random `draw`, the ratio is the
+    /// probability of `true`.
     ///
-    /// The high half of the product is uniform below a million up to one part in 2^44, and integers make
-    /// the answer the same everywhere.
+    /// The high half of the product is uniform below a million to within one part in 2^44. Integer arithmetic
+    /// makes the result identical on all platforms.
     pub const fn covers(self, draw: u64) -> bool {
         (((draw as u128) * 1_000_000) >> 64) < self.millionths as u128
     }

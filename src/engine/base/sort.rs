@@ -1,21 +1,22 @@
 //! The standard library's stable sort, compiled once for all types.
 //!
-//! Each call of `sort` on a slice brings a sort of its own into the page, some 4 KB of code. Where lists are short or seldom sorted,
-//! these methods sort positions instead, and move the values afterwards. Inner loops keep to the slice's own methods.
+//! Each instantiation of a slice's `sort` adds about 4 KB to the WebAssembly module. These methods instead
+//! sort indices through one shared instantiation, and then move the values. Use them for short or rarely
+//! sorted lists, and the slice's own methods in inner loops.
 
 use std::cmp::Ordering;
 
-/// Stable sorts of a slice, with the meaning of `sort`, `sort_by` and `sort_by_key`.
+/// Equivalents of a slice's stable `sort`, `sort_by` and `sort_by_key` that generate less code.
 pub trait Sort<T> {
-    /// Ascending by a comparison.
+    /// Sorts the slice in ascending order with a comparison function.
     fn order_by(&mut self, compare: impl Fn(&T, &T) -> Ordering);
 
-    /// Ascending by a key.
+    /// Sorts the slice in ascending order of `key`.
     fn order_by_key<K: Ord>(&mut self, key: impl Fn(&T) -> K) {
         self.order_by(|one, other| key(one).cmp(&key(other)));
     }
 
-    /// Ascending.
+    /// Sorts the slice in ascending order.
     fn order(&mut self)
     where
         T: Ord,
@@ -32,12 +33,12 @@ impl<T> Sort<T> for [T] {
     }
 }
 
-/// The swaps that sort so many values, which are compared by their positions.
+/// Returns the swaps that sort `length` values. `compare` receives the indices of two values.
 fn swaps(length: usize, compare: &dyn Fn(usize, usize) -> Ordering) -> Vec<(usize, usize)> {
     let mut sources: Vec<usize> = (0..length).collect();
     sources.sort_by(|&one, &other| compare(one, other));
     let mut swaps = Vec::new();
-    // Each cycle of the permutation is walked once, and leaves its positions pointing at themselves.
+    // Walk each cycle of the permutation once. A visited index is marked by pointing it at itself.
     for start in 0..length {
         let mut at = start;
         while let source = std::mem::replace(&mut sources[at], at)

@@ -1,8 +1,8 @@
-//! The kinds of time, each with a type of its own so that they never mix.
+//! Durations and instants, with a separate type for each kind of time so that they cannot be mixed.
 //!
-//! True time belongs to the observer outside; a wall or monotonic reading is what one node's own clock
-//! says. All are integers of nanoseconds, since a float would lose the last digits of a long run.
-//! Must not know who keeps the clocks.
+//! True time is the simulator's own time. A wall or monotonic reading is the value of one node's clock. All
+//! are integer nanoseconds, because a float would lose precision in a long run. Must not depend on who owns
+//! the clocks.
 
 use std::fmt;
 use std::ops::{Add, Sub};
@@ -14,32 +14,32 @@ use serde::{Deserialize, Serialize};
 pub struct Duration(pub u64);
 
 impl Duration {
-    /// No time at all.
+    /// A duration of zero.
     pub const ZERO: Self = Self(0);
-    /// One microsecond: what a hop takes when latency is assumed to be zero.
+    /// One microsecond, which is how long a hop takes when latency is assumed to be zero.
     pub const MICROSECOND: Self = Self(1_000);
 
-    /// A length of `n` nanoseconds.
+    /// Creates a duration of `n` nanoseconds.
     pub const fn nanos(n: u64) -> Self {
         Self(n)
     }
 
-    /// A length of `n` microseconds.
+    /// Creates a duration of `n` microseconds.
     pub const fn micros(n: u64) -> Self {
         Self(n * 1_000)
     }
 
-    /// A length of `n` milliseconds.
+    /// Creates a duration of `n` milliseconds.
     pub const fn millis(n: u64) -> Self {
         Self(n * 1_000_000)
     }
 
-    /// A length of `n` seconds.
+    /// Creates a duration of `n` seconds.
     pub const fn secs(n: u64) -> Self {
         Self(n * 1_000_000_000)
     }
 
-    /// This length, `factor` times; `None` where it would not fit.
+    /// Multiplies the duration by `factor`, returning `None` on overflow.
     pub const fn times(self, factor: u64) -> Option<Self> {
         match self.0.checked_mul(factor) {
             Some(n) => Some(Self(n)),
@@ -64,7 +64,7 @@ impl Sub for Duration {
     }
 }
 
-/// Written in the largest unit that keeps it short: `48 s`, `3.25 ms`, `1 µs`.
+/// Formats the duration in the largest unit that fits, up to seconds: `48 s`, `3.25 ms`, `1 µs`.
 impl fmt::Display for Duration {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (unit, name) = match self.0 {
@@ -74,7 +74,7 @@ impl fmt::Display for Duration {
             1_000_000_000.. => (1_000_000_000, "s"),
         };
         let whole = self.0 / unit;
-        // Three digits after the point are all a reader can use.
+        // Three decimal places are enough for a reader.
         let thousandths = (self.0 % unit) * 1_000 / unit;
         let fraction = format!("{thousandths:03}");
         let fraction = fraction.trim_end_matches('0');
@@ -82,27 +82,27 @@ impl fmt::Display for Duration {
     }
 }
 
-/// An instant of true time: nanoseconds since the scene's epoch.
+/// An instant of the simulator's own time, in nanoseconds since the scene's epoch.
 ///
-/// Only the observer outside has it. Programs cannot name this type; a test of the sources sees to that.
+/// Simulated programs must not use this type, which a test of their source code enforces.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct TrueTime(pub u64);
 
 impl TrueTime {
-    /// The scene's epoch.
+    /// The scene's epoch, at which a run starts.
     pub const ZERO: Self = Self(0);
 
-    /// How long after the epoch.
+    /// Returns the time elapsed since the epoch.
     pub const fn since_epoch(self) -> Duration {
         Duration(self.0)
     }
 
-    /// How long after `earlier`; zero when it is not earlier.
+    /// Returns the time elapsed since `earlier`, saturating at zero.
     pub const fn since(self, earlier: Self) -> Duration {
         Duration(self.0.saturating_sub(earlier.0))
     }
 
-    /// This instant and `by`; `None` past the end of time.
+    /// Adds `by` to this instant, returning `None` on overflow.
     pub const fn checked_add(self, by: Duration) -> Option<Self> {
         match self.0.checked_add(by.0) {
             Some(n) => Some(Self(n)),
@@ -125,18 +125,18 @@ impl fmt::Display for TrueTime {
     }
 }
 
-/// What a node's time-of-day clock shows: nanoseconds since the scene's epoch by that clock.
+/// A reading of a node's time-of-day clock, in nanoseconds since the scene's epoch.
 ///
-/// It may be negative (a clock that is behind at the start) and may go backward (a step).
+/// Readings may be negative (if the clock starts behind) and may go backward (if the clock is stepped).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct WallReading(pub i64);
 
-/// What a node's monotonic clock shows: nanoseconds since an origin that means nothing elsewhere.
+/// A reading of a node's monotonic clock, in nanoseconds since an origin that is meaningless on other nodes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct MonotonicReading(pub u64);
 
 impl MonotonicReading {
-    /// How long after `earlier` by the same clock; zero when it is not earlier.
+    /// Returns the time elapsed since an `earlier` reading of the same clock, saturating at zero.
     pub const fn since(self, earlier: Self) -> Duration {
         Duration(self.0.saturating_sub(earlier.0))
     }

@@ -1,30 +1,30 @@
-//! Dotted version vectors: versions of one record, of which no write is lost that nobody has seen.
+//! Dotted version vectors, which track the versions of a record so that no unseen write is lost.
 //!
-//! No clock for events but for the writes of a replicated store. It is never told the time.
+//! They order the writes of a replicated store rather than events, and use no physical time.
 //!
 //! # What it does
-//! Every write gets a *dot*: the replica that took it, and a number. A reader gets the values and a
-//! *context*: one number for each replica, which says what those values already take into account. A
-//! writer hands the context back with the new value. Then the replica drops exactly the values that the
-//! writer had seen, and keeps what was written meanwhile beside the new one, as *siblings*. Replicas that
-//! meet keep a value unless the other has seen it and no longer has it. So a write that knows of another
-//! replaces it, and concurrent writes survive until somebody who has read them all writes what both mean.
+//! Every write gets a *dot*: the replica that accepted it, and a sequence number. A read returns the values
+//! and a *context*: one counter per replica, which summarises the writes that those values reflect. A writer
+//! passes the context back with the new value. The replica then drops exactly the values that the writer had
+//! seen, and keeps those written in the meantime as *siblings* of the new one. When two replicas merge, each
+//! keeps a value unless the other has seen it and dropped it. So a write replaces the writes that it has
+//! seen, and concurrent writes survive until a client reads them all and writes a reconciled value.
 //!
 //! # What it can't tell
-//! Which sibling is the right one: that is for the application. Who writes without having read replaces
-//! nothing, so a careless client piles up siblings. And it shows what a writer was *shown*, not what was
-//! thought about it.
+//! Which sibling is the right one: the application must decide. A write without a prior read replaces
+//! nothing, so a careless client accumulates siblings. A context records what a writer was *shown*, not
+//! whether the writer took it into account.
 //!
 //! # What to look for
-//! Two stations update one record at once: with the highest time stamp one update vanishes in silence, here
-//! both are there at the next read. Then a third reads both and writes: one value again. The dot is what
-//! makes it right: with a plain version vector for each value, two clients that write through the same
-//! replica overwrite each other.
+//! Two stations update one record concurrently. With last-writer-wins, one update is silently lost; here, the
+//! next read returns both. When a third station reads both and writes, there is one value again. The dots are
+//! essential: with a plain version vector per value, two clients that write through the same replica
+//! overwrite each other.
 //!
 //! # Sources
 //! Nuno Preguiça, Carlos Baquero, Paulo Sérgio Almeida, Victor Fonte and Ricardo Gonçalves, "Dotted Version
 //! Vectors: Logical Clocks for Optimistic Replication", 2010. The same authors, "Scalable and Accurate
-//! Causality Tracking for Eventually Consistent Stores", DAIS 2014: the set of siblings with one context.
+//! Causality Tracking for Eventually Consistent Stores", DAIS 2014, for the set of siblings with one context.
 
 use std::collections::BTreeMap;
 
@@ -32,32 +32,33 @@ use serde::{Deserialize, Serialize};
 
 use crate::base::NodeId;
 
-/// The name of one write: the replica that took it, and which of its writes it was, counted from 1.
+/// The unique ID of a write: the replica that accepted it, and its sequence number there.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct Dot {
-    /// The replica.
+    /// The replica that accepted the write.
     pub node: NodeId,
-    /// Its how-manieth write.
+    /// The write's sequence number at its replica, starting at 1.
     pub nth: u32,
 }
 
-/// What a reader has seen of a record: for each replica, all its writes up to a number.
+/// A version vector of the writes that a reader has seen: for each replica, all writes up to a sequence
+/// number.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct Context(BTreeMap<NodeId, u32>);
 
 impl Context {
-    /// Whether the write of this name has been seen.
+    /// Returns whether this context includes the write `dot`.
     pub fn covers(&self, dot: Dot) -> bool {
         self.seen_of(dot.node) >= dot.nth
     }
 
-    /// How many writes of this replica have been seen.
+    /// Returns how many writes of the replica `node` this context includes.
     pub fn seen_of(&self, node: NodeId) -> u32 {
         self.0.get(&node).copied().unwrap_or(0)
     }
 
-    /// Has seen, from now on, what `other` has.
+    /// Extends this context with all writes that `other` includes.
     pub fn merge(&mut self, other: &Self) {
         for (&node, &nth) in &other.0 {
             let seen = self.0.entry(node).or_default();
@@ -66,11 +67,11 @@ impl Context {
     }
 }
 
-/// The values of one record at one replica: one, unless there were concurrent writes.
+/// The values of one record at one replica. There is more than one only after concurrent writes.
 ///
-/// Laws: [`merge`](Self::merge) is commutative, associative and idempotent, so replicas that have exchanged
-/// everything agree, in whatever order they met; a value goes only when a write whose context covers it is
-/// known.
+/// [`merge`](Self::merge) is commutative, associative and idempotent, so replicas converge regardless of the
+/// order in which they exchange state. A value is dropped only once the replica knows of a write whose
+/// context covers it.
 ///
 /// ```
 /// use lightcone_engine::base::NodeId;
@@ -101,7 +102,7 @@ impl Context {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Siblings<T> {
     context: Context,
-    /// In the order of their dots.
+    /// The values with their dots, sorted by dot.
     values: Vec<(Dot, T)>,
 }
 
@@ -112,26 +113,27 @@ impl<T> Default for Siblings<T> {
 }
 
 impl<T> Siblings<T> {
-    /// Takes a write at the replica `node` from a client that had read `context`, and names it.
+    /// Applies a write at the replica `node` from a client that had read `context`, and returns the write's
+    /// dot.
     ///
-    /// A replica writes under its own name and must not forget its count in a crash, since a dot given
-    /// twice makes one of the two writes vanish.
+    /// A replica must write under its own ID and keep its counter across crashes. If a dot is issued twice,
+    /// one of the two writes is lost.
     pub fn write(&mut self, node: NodeId, context: &Context, value: T) -> Dot {
         self.erase(context);
-        // A forged context may stand at the last number.
+        // A forged context may already hold the maximum sequence number.
         let dot = Dot { node, nth: self.context.seen_of(node).saturating_add(1) };
         self.context.0.insert(node, dot.nth);
         self.put(dot, value);
         dot
     }
 
-    /// Drops what a client that had read `context` wants gone, and keeps what it had not seen.
+    /// Deletes the values that `context` covers, keeping those that the client had not seen.
     pub fn erase(&mut self, context: &Context) {
         self.values.retain(|(dot, _)| !context.covers(*dot));
         self.context.merge(context);
     }
 
-    /// Hears of what another replica has.
+    /// Merges another replica's version of the record into this one.
     pub fn merge(&mut self, other: &Self)
     where
         T: Clone,
@@ -145,17 +147,17 @@ impl<T> Siblings<T> {
         self.context.merge(&other.context);
     }
 
-    /// The values, in the order of their dots, which is the same at every replica.
+    /// Returns the values sorted by dot, an order that is the same at every replica.
     pub fn values(&self) -> impl Iterator<Item = &T> {
         self.values.iter().map(|(_, value)| value)
     }
 
-    /// The values with the names of their writes.
+    /// Returns each value with the dot that identifies its write.
     pub fn dotted(&self) -> impl Iterator<Item = (Dot, &T)> {
         self.values.iter().map(|(dot, value)| (*dot, value))
     }
 
-    /// What a reader of these values has seen, to be handed back with a write.
+    /// Returns the causal context of these values, which a client passes back with its next write.
     pub fn context(&self) -> &Context {
         &self.context
     }
@@ -182,8 +184,8 @@ mod tests {
 
     #[test]
     fn the_lost_update_of_the_papers_is_not_lost() {
-        // Two clients write through one server r, the second without having seen the first; then a third
-        // replaces both, while a write that had seen only the first comes late.
+        // Two clients write through one server `r`, the second without having seen the first. A third
+        // replaces both, and then a write arrives that had seen only the first.
         let r = NodeId(0);
         let mut server = Siblings::default();
         assert_eq!(server.write(r, &Context::default(), 'v'), named(0, 1));

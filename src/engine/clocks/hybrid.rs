@@ -1,30 +1,30 @@
-//! The hybrid logical clock: as close to the wall clock as causes allow, and never against them.
+//! The hybrid logical clock, which respects causality while staying as close as possible to the wall clock.
 //!
-//! It sees its own node's wall clock and the stamps that reach it, and nothing else.
+//! Its only inputs are the node's wall clock and the timestamps of received messages.
 //!
 //! # What it does
-//! A stamp is a wall reading and a small counter. The first part is **the latest wall reading that the
-//! node has heard of**, its own or one that came with a message; the counter counts the events that share
-//! it. When the node's own clock has moved past everything heard of, the counter starts again at 0. So a
-//! cause always has a smaller stamp than its effect, as with Lamport's clock, and yet the stamp reads like
-//! a time of day: off by no more than the clocks are off from one another. Stamps fit where a timestamp
-//! fits, so a store that keeps the "last" write may use them in place of wall clocks.
+//! A timestamp consists of a wall-clock reading and a small counter. The reading is **the highest that the
+//! node has seen**, on its own clock or in a message. The counter orders the events that share that reading,
+//! and restarts at 0 once the node's own clock passes it. As with a Lamport clock, a cause always has a
+//! smaller timestamp than its effect. Yet the timestamp reads like a time of day, and is off by no more than
+//! the skew between the clocks. A last-writer-wins store can use these timestamps in place of wall-clock
+//! ones.
 //!
 //! # What it can't tell
-//! Whether two events are concurrent: like Lamport's, its stamps put everything into one line. To keep the
-//! highest stamp still drops one of two concurrent writes. It is only as good as the fastest clock: one
-//! node that is an hour ahead drags all stamps an hour ahead, and the counter then does the work of a
-//! Lamport clock until the others catch up. A bound on how far ahead a message may be keeps that out.
+//! Whether two events are concurrent: like Lamport timestamps, these are totally ordered. Keeping the highest
+//! timestamp still drops one of two concurrent writes. Accuracy depends on the fastest clock: one node that
+//! is an hour ahead drags all timestamps an hour ahead, and the counter then acts as a Lamport clock until
+//! the other clocks catch up. Rejecting timestamps that are too far ahead prevents this.
 //!
 //! # What to look for
-//! Set one node's clock ahead. As its messages spread, the others' stamps jump to its time while their
-//! own wall clocks have not, and the counters begin to climb. A reply can never seem older than what it
-//! replies to, which wall clocks do all the time.
+//! Set one node's clock ahead. As its messages spread, the other nodes' timestamps jump ahead of their own
+//! wall clocks, and the counters begin to climb. A reply never appears older than its request, as it often
+//! does with wall clocks.
 //!
 //! # Sources
 //! Sandeep Kulkarni, Murat Demirbas, Deepak Madappa, Bharadwaj Avva and Marcelo Leone, "Logical Physical
-//! Clocks", OPODIS 2014 (technical report 2014-04, Buffalo): Figure 5 is the algorithm, Figure 6 the
-//! example, section 3.3 the bounds. CockroachDB refuses stamps beyond a maximum offset.
+//! Clocks", OPODIS 2014 (technical report 2014-04, Buffalo): Figure 5 is the algorithm, Figure 6 the example,
+//! and section 3.3 gives the bounds. CockroachDB rejects timestamps beyond a maximum offset.
 
 use std::fmt;
 
@@ -34,7 +34,7 @@ use serde::{Deserialize, Serialize};
 use super::{ClockEntry, Guarantee, LogicalClock, Reads};
 use crate::base::{Duration, NodeId, WallReading};
 
-/// The catalogue's line.
+/// The catalogue entry of the hybrid logical clock.
 pub(super) const ENTRY: ClockEntry = ClockEntry {
     id: "hybrid",
     title: say!("clock.hybrid"),
@@ -47,23 +47,24 @@ pub(super) const ENTRY: ClockEntry = ClockEntry {
     order: |one, other| (one.hybrid, one.node).cmp(&(other.hybrid, other.node)).into(),
 };
 
-/// A stamp of the hybrid clock. Field order is comparison order.
+/// A timestamp of the hybrid logical clock, compared by `wall` and then by `logical`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct HybridStamp {
-    /// The latest wall reading in the event's causal past, its own included (`l` in the paper).
+    /// The highest wall-clock reading of the event and its causal past (`l` in the paper).
     pub wall: WallReading,
-    /// How many events of the longest chain that ends here share that reading, without this one (`c`).
+    /// The counter that orders events with equal `wall` (`c` in the paper): the length of the longest causal
+    /// chain of such events before this one.
     pub logical: u32,
 }
 
 impl HybridStamp {
-    /// Before every event.
+    /// The initial timestamp, which precedes that of every event.
     pub const START: Self = Self { wall: WallReading(i64::MIN), logical: 0 };
 
-    /// The stamp of an event at this wall reading whose latest cause is stamped so.
+    /// Returns the timestamp of the event that follows `self`, given the node's wall-clock reading.
     ///
-    /// One rule serves all four cases of the paper's Figure 5, because of two stamps with equal wall
-    /// parts the larger has the larger counter.
+    /// With `self` as the highest timestamp among the event's causes, this covers all four cases of the
+    /// paper's Figure 5: of two timestamps with equal `wall`, the larger has the larger counter.
     #[inline]
     #[must_use]
     pub const fn next(self, wall: WallReading) -> Self {
@@ -72,12 +73,14 @@ impl HybridStamp {
         }
         match self.logical.checked_add(1) {
             Some(logical) => Self { wall: self.wall, logical },
-            // Only a forged stamp gets here. The next nanosecond keeps the law; the end of time does not.
+            // Only a forged timestamp overflows the counter. Advancing by a nanosecond preserves the clock
+            // condition, unless `wall` is at its maximum too.
             None => Self { wall: WallReading(self.wall.0.saturating_add(1)), logical: 0 },
         }
     }
 
-    /// The stamp of an event after this one that receives, at this wall reading, a message stamped `seen`.
+    /// Returns the timestamp of the node's next event, if it receives a message with timestamp `seen` at the
+    /// reading `wall`.
     #[inline]
     #[must_use]
     pub fn after(self, wall: WallReading, seen: Self) -> Self {
@@ -91,7 +94,7 @@ impl Default for HybridStamp {
     }
 }
 
-/// Seconds with nine digits, and the counter after a plus where it is not 0: `48.000000003+2`.
+/// Formats the timestamp as seconds, followed by `+` and the counter unless that is 0: `48.000000003+2`.
 impl fmt::Display for HybridStamp {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let seconds = super::Seconds(self.wall.0);
@@ -99,12 +102,12 @@ impl fmt::Display for HybridStamp {
     }
 }
 
-/// A message was stamped too far ahead of the receiver's clock to be believed.
+/// The error returned when a message's timestamp is implausibly far ahead of the receiver's clock.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct TooFarAhead {
-    /// How far its stamp is ahead of the receiver's wall reading.
+    /// How far the message's timestamp is ahead of the receiver's wall clock.
     pub ahead: Duration,
-    /// How far it might have been.
+    /// The maximum allowed value of `ahead`.
     pub ahead_max: Duration,
 }
 
@@ -141,25 +144,26 @@ pub struct Hybrid {
 }
 
 impl Hybrid {
-    /// Stamps a local step or a send at this wall reading.
+    /// Timestamps a local or send event, given the node's wall-clock reading.
     #[inline]
     pub fn tick(&mut self, wall: WallReading) -> HybridStamp {
         self.latest = self.latest.next(wall);
         self.latest
     }
 
-    /// Stamps the arrival, at this wall reading, of a message stamped `seen` by its sender.
+    /// Timestamps the receipt of a message with timestamp `seen`, given the node's wall-clock reading.
     #[inline]
     pub fn merge(&mut self, wall: WallReading, seen: HybridStamp) -> HybridStamp {
         self.latest = self.latest.after(wall, seen);
         self.latest
     }
 
-    /// As [`merge`](Self::merge), but does not believe a stamp that is more than `ahead_max` ahead of this
-    /// node's wall clock, so that one mad clock can't drag everyone's stamps along.
+    /// Timestamps a receipt like [`merge`](Self::merge), but with a limit that keeps one faulty clock from
+    /// dragging all timestamps ahead.
     ///
     /// # Errors
-    /// The clock is as before, and it is for the caller to drop the message and to `tick` for that.
+    /// Fails if `seen` is more than `ahead_max` ahead of `wall`. The clock is then unchanged, and the caller
+    /// should drop the message and call `tick` for that event.
     pub fn merge_within(
         &mut self,
         wall: WallReading,
@@ -173,7 +177,7 @@ impl Hybrid {
         Ok(self.merge(wall, seen))
     }
 
-    /// The stamp of the latest event; [`HybridStamp::START`] before the first.
+    /// Returns the timestamp of the latest event, or [`HybridStamp::START`] before the first.
     pub const fn latest(&self) -> HybridStamp {
         self.latest
     }
@@ -212,8 +216,8 @@ mod tests {
 
     #[test]
     fn figure_6_of_the_paper() {
-        // Process 0's clock is at 10 while the others' are near 0. Its time passes through process 1 to
-        // process 2, whose own clocks stay behind, so the counter climbs.
+        // Process 0's clock reads 10 while the others read about 0. Its reading propagates through process 1
+        // to process 2. Their own clocks stay behind, so the counter climbs.
         let mut clocks = [Hybrid::default(); 3];
         for clock in &mut clocks {
             clock.latest = HybridStamp { wall: WallReading(0), logical: 0 };
@@ -226,7 +230,7 @@ mod tests {
         let sent_by_2 = clocks[2].tick(WallReading(3));
         let stamps = [sent_by_0, got_by_1, sent_by_1, own_of_2, got_by_2, sent_by_2].map(pair);
         assert_eq!(stamps, [(10, 0), (10, 1), (10, 2), (1, 0), (10, 3), (10, 4)]);
-        // Once process 2's clock passes 10, its stamps are its own again.
+        // Once process 2's clock passes 10, its timestamps follow that clock again.
         assert_eq!(pair(clocks[2].tick(WallReading(11))), (11, 0));
     }
 

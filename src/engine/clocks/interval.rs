@@ -1,23 +1,23 @@
-//! The interval clock: a wall clock that admits how wrong it may be.
+//! The interval clock: a wall clock with an explicit error bound.
 //!
 //! # What it does
-//! Instead of a time it gives two, *earliest* and *latest*, and promises that the true time lies between.
-//! Right after a synchronisation the interval is as wide as the error of that; from there on it widens by
-//! the worst drift that the maker admits, until the next. Intervals that don't overlap are in their true
-//! order. A database can make a transaction wait until its stamp has surely passed (**commit wait**: take
-//! `latest` as the stamp, go on when `earliest` is beyond it), and then stamps agree with the order in
-//! which people saw transactions finish, with no message to tell them.
+//! The clock returns two times, *earliest* and *latest*, and promises that the true time lies between them.
+//! Just after a synchronisation, the interval reflects only the synchronisation error. It then widens at the
+//! oscillator's maximum specified drift until the next synchronisation. Intervals that do not overlap are in
+//! their true order. A database can make a transaction wait until its timestamp has certainly passed
+//! (**commit wait**: use `latest` as the timestamp, and continue once `earliest` exceeds it). Timestamps then
+//! agree with the order in which users saw transactions finish, without any extra message.
 //!
 //! # What it can't tell
-//! The order of events whose intervals overlap; and a cause and its effect may well overlap. All rests on
-//! the promise: an oscillator that drifts more than admitted makes intervals that exclude the truth, and
-//! nothing in them shows it. The wait costs twice the uncertainty on every write, so it pays only with
-//! clocks that are good to milliseconds.
+//! The order of events whose intervals overlap, as those of a cause and its effect may. Everything depends on
+//! the error bound: if an oscillator drifts more than specified, its intervals exclude the true time, and
+//! nothing in them reveals this. Commit wait costs twice the uncertainty on every write, so it is practical
+//! only with clocks that are accurate to milliseconds.
 //!
 //! # What to look for
-//! Watch the interval widen between synchronisations, and the commit wait with it. Cut a node off from its
-//! time source: it becomes slow rather than wrong. Then let its oscillator drift more than the bound says:
-//! now it is wrong, at full speed.
+//! Watch the interval widen between synchronisations, and the commit wait grow with it. Cut a node off from
+//! its time source: it becomes slow but stays correct. Then let its oscillator exceed the drift bound: it
+//! runs at full speed but is wrong.
 //!
 //! # Sources
 //! James Corbett and others, "Spanner: Google's Globally-Distributed Database", OSDI 2012, section 3: the
@@ -32,7 +32,7 @@ use serde::{Deserialize, Serialize};
 use super::{CausalOrder, ClockEntry, Guarantee, Reads, Seconds};
 use crate::base::{Duration, MonotonicReading, WallReading};
 
-/// The catalogue's line.
+/// The catalogue entry of the interval clock.
 pub(super) const ENTRY: ClockEntry = ClockEntry {
     id: "interval",
     title: say!("clock.interval"),
@@ -43,22 +43,23 @@ pub(super) const ENTRY: ClockEntry = ClockEntry {
     rule: None,
     label: |stamps| Interval::around(stamps.wall, stamps.uncertainty).to_string(),
     order: |one, other| {
-        // Two events of one node were read off one clock, but by their intervals alone nobody could tell.
+        // Events on one node share a clock, but get no special treatment: their intervals alone do not reveal
+        // that.
         Interval::around(one.wall, one.uncertainty).order(Interval::around(other.wall, other.uncertainty))
     },
 };
 
-/// A time that is known to lie between two readings, both included.
+/// An inclusive range of clock readings that is known to contain the true time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Interval {
-    /// Not before this.
+    /// The earliest possible time.
     pub earliest: WallReading,
-    /// Not after this.
+    /// The latest possible time.
     pub latest: WallReading,
 }
 
 impl Interval {
-    /// The interval of a reading that is off by at most `uncertainty`.
+    /// Creates the interval `reading ± uncertainty`.
     pub fn around(reading: WallReading, uncertainty: Duration) -> Self {
         Self {
             earliest: WallReading(reading.0.saturating_sub_unsigned(uncertainty.0)),
@@ -66,17 +67,17 @@ impl Interval {
         }
     }
 
-    /// Whether `time` may be the true one.
+    /// Returns whether `time` lies within the interval.
     pub fn contains(self, time: WallReading) -> bool {
         self.earliest <= time && time <= self.latest
     }
 
-    /// Whether both may be the same time.
+    /// Returns whether the two intervals have an instant in common.
     pub fn overlaps(self, other: Self) -> bool {
         self.earliest <= other.latest && other.earliest <= self.latest
     }
 
-    /// The order of two times known so far; `Concurrent` where the intervals overlap.
+    /// Compares two intervals, returning `Concurrent` if they overlap.
     pub fn order(self, other: Self) -> CausalOrder {
         if self.latest < other.earliest {
             CausalOrder::Before
@@ -88,7 +89,7 @@ impl Interval {
     }
 }
 
-/// The middle and how far it may be off: `48.000 ± 4 ms`.
+/// Formats the interval as its midpoint and maximum error: `48.000 ± 4 ms`.
 impl fmt::Display for Interval {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let half = self.latest.0.abs_diff(self.earliest.0) / 2;
@@ -98,8 +99,8 @@ impl fmt::Display for Interval {
 
 /// A node's clock with a bound on its error.
 ///
-/// It keeps no time of its own; it widens what the node's wall clock shows by what may have gone wrong
-/// since the last synchronisation, which it measures with the node's monotonic clock.
+/// It does not keep time itself. It widens the node's wall-clock reading by the maximum drift since the last
+/// synchronisation, and measures that period with the node's monotonic clock.
 ///
 /// ```
 /// use lightcone_engine::base::{MonotonicReading, WallReading};
@@ -127,48 +128,50 @@ pub struct IntervalClock {
 }
 
 impl Default for IntervalClock {
-    /// Spanner's figures: 1 ms after a synchronisation, and 200 µs more each second; synchronised at the
-    /// start.
+    /// Creates a just-synchronised clock with Spanner's parameters: an error of 1 ms, growing by 200 µs per
+    /// second.
     fn default() -> Self {
         Self::new(Duration::millis(1), 200_000)
     }
 }
 
 impl IntervalClock {
-    /// A clock synchronised when its node's monotonic clock shows 0, to within `error_at_sync`, whose wall
-    /// clock then strays by at most `drift_bound_ppb` billionths: its oscillator's worst drift and the
-    /// fastest slew together. A bound above a half is taken as a half.
+    /// Creates a clock that was synchronised to within `error_at_sync` at the monotonic reading 0.
+    ///
+    /// `drift_bound_ppb` bounds the wall clock's rate error in parts per billion, and must cover the worst
+    /// oscillator drift plus the fastest slew. It is capped at 50%.
     pub fn new(error_at_sync: Duration, drift_bound_ppb: u32) -> Self {
         let drift_bound_ppb = drift_bound_ppb.min(500_000_000);
         Self { synced_at: MonotonicReading(0), error_at_sync, drift_bound_ppb }
     }
 
-    /// The wall clock was just set right, to within `error`.
+    /// Records that the wall clock has just been synchronised to within `error`.
     pub fn sync(&mut self, monotonic: MonotonicReading, error: Duration) {
         self.synced_at = monotonic;
         self.error_at_sync = error;
     }
 
-    /// How far the wall clock may be off when the monotonic clock shows this.
+    /// Returns the maximum error of the wall clock at the given monotonic reading.
     pub fn uncertainty(&self, monotonic: MonotonicReading) -> Duration {
         let since = u128::from(monotonic.since(self.synced_at).0);
         let strayed = (since * u128::from(self.drift_bound_ppb)).div_ceil(1_000_000_000);
         Duration(self.error_at_sync.0.saturating_add(u64::try_from(strayed).unwrap_or(u64::MAX)))
     }
 
-    /// Between what and what the true time is, by these readings of the node's two clocks.
+    /// Returns the interval that contains the true time, given the readings of the node's two clocks.
     pub fn now(&self, wall: WallReading, monotonic: MonotonicReading) -> Interval {
         Interval::around(wall, self.uncertainty(monotonic))
     }
 
-    /// Whether `stamp` has surely passed: the condition to end a commit wait.
+    /// Returns whether `stamp` is certainly in the past, which is the condition for ending a commit wait.
     pub fn has_passed(&self, wall: WallReading, monotonic: MonotonicReading, stamp: WallReading) -> bool {
         self.now(wall, monotonic).earliest > stamp
     }
 
-    /// How long to wait, by the node's own clocks, until `stamp` has surely passed; nothing if it has. The
-    /// shortest time that does, unless the clock is corrected meanwhile; then ask
-    /// [`has_passed`](Self::has_passed) again.
+    /// Returns the shortest wait, by the node's own clocks, after which `stamp` is certainly in the past.
+    /// Returns zero if it already is.
+    ///
+    /// If the clock is corrected during the wait, check again with [`has_passed`](Self::has_passed).
     pub fn commit_wait(
         &self,
         wall: WallReading,
@@ -182,7 +185,8 @@ impl IntervalClock {
         if passed_after(0) {
             return Duration::ZERO;
         }
-        // The earliest time gains at least half of what passes, so twice what is missing is enough.
+        // `earliest` advances at half speed or faster, so twice the gap is an upper bound for the binary
+        // search.
         let missing = self.now(wall, monotonic).earliest.0.abs_diff(stamp.0).saturating_add(1);
         let (mut too_short, mut enough) = (0, missing.saturating_mul(2));
         while enough - too_short > 1 {
@@ -201,7 +205,8 @@ mod tests {
     use crate::base::TrueTime;
     use crate::clocks::{ClockSpec, Oscillator};
 
-    /// A node whose clocks keep, or break, the default promise: 1 ms at the epoch and 200 ppm.
+    /// A test node whose oscillator may or may not respect the default error bounds (1 ms at the epoch, 200
+    /// ppm).
     #[derive(Clone, Debug)]
     struct Node {
         hardware: Oscillator,
@@ -218,7 +223,7 @@ mod tests {
             self.clock.now(self.hardware.wall(at), self.hardware.monotonic(at))
         }
 
-        /// Commits at an instant: the stamp, and the instant at which the wait is over.
+        /// Commits at the time `at`. Returns the commit timestamp and the time at which the commit wait ends.
         fn commits(&self, at: TrueTime) -> (WallReading, TrueTime) {
             let (wall, monotonic) = (self.hardware.wall(at), self.hardware.monotonic(at));
             let stamp = self.clock.now(wall, monotonic).latest;
@@ -228,8 +233,8 @@ mod tests {
     }
 
     fn honest() -> impl Strategy<Value = Node> {
-        // The bound counts by the node's own clock, so a slow one must be a little better than 200 ppm, and a
-        // nanosecond is for the rounding of its readings.
+        // The bound is measured on the node's own clock, so a slow clock must drift slightly less than 200
+        // ppm. One nanosecond of offset is reserved for rounding.
         (-999_999_i64..=999_999, -199_960_i64..=200_000).prop_map(|(offset, drift)| Node::new(offset, drift))
     }
 
@@ -248,7 +253,7 @@ mod tests {
         let (liar, good) = (Node::new(0, 1_000_000), Node::new(0, 0));
         let minute = TrueTime(60_000_000_000);
         assert!(!liar.now(minute).contains(WallReading(minute.0 as i64)));
-        // What the good node does 1 ms later reads as surely earlier.
+        // The accurate node's event, 1 ms later, is wrongly reported as certainly earlier.
         let later = minute + Duration::millis(1);
         assert_eq!(good.now(later).order(liar.now(minute)), CausalOrder::Before);
     }

@@ -1,28 +1,28 @@
-//! Lamport's clock: one number that grows along every chain of causes.
+//! The Lamport clock: a counter that increases along every causal chain.
 //!
-//! It is never told the time; it counts.
+//! It counts events and uses no physical time.
 //!
 //! # What it does
-//! Each node keeps a number. At every event of its own it adds one. Every message carries the sender's
-//! number, and the receiver first raises its own to that if it is lower. So a first event is stamped 1,
-//! a receive is stamped `max + 1`, and **a cause always has a smaller number than its effect**. Ties are
-//! broken by the node's place in the list, which puts all events into one total order that every node
-//! agrees on. A stamp is one number, however many nodes there are.
+//! Each node keeps a counter and increments it at each of its events. Every message carries the sender's
+//! counter, and the receiver first raises its own to that value if it is lower. So counting starts at 1, a
+//! receive event gets `max + 1`, and **a cause always has a smaller timestamp than its effect**. Breaking
+//! ties by node ID gives a total order of events on which all nodes agree. A timestamp is a single number,
+//! however many nodes there are.
 //!
 //! # What it can't tell
-//! Whether one event caused another. A smaller number may belong to an event that had nothing to do with
-//! the larger one: the number of a busy node runs far ahead of a quiet one's. The total order is *an*
-//! order that fits the causes, and not the one in which things happened. Nor does it tell how long
-//! anything took.
+//! Whether one event caused another. An event with a smaller timestamp may be unrelated to one with a larger
+//! timestamp: a busy node's counter runs far ahead of a quiet node's. The total order is consistent with
+//! causality, but need not be the order in which things happened. Timestamps also say nothing about
+//! durations.
 //!
 //! # What to look for
-//! Two letters that cross in the post are both stamped 1. Let one node chatter to itself: its numbers run
-//! away, and the first message to a quiet node makes that one jump. Order the events by their stamps: no
-//! arrow ever points backward, whatever the wall clocks say.
+//! Two first messages that cross in flight both have timestamp 1. Give one node many local events: its
+//! counter runs ahead, and its first message to a quiet node makes that node's counter jump. Order the events
+//! by timestamp: no arrow points backward, whatever the wall clocks say.
 //!
 //! # Sources
-//! Leslie Lamport, "Time, Clocks, and the Ordering of Events in a Distributed System", Communications of
-//! the ACM 21(7), 1978: rules IR1 and IR2, and the total order ⇒.
+//! Leslie Lamport, "Time, Clocks, and the Ordering of Events in a Distributed System", Communications of the
+//! ACM 21(7), 1978: rules IR1 and IR2, and the total order ⇒.
 
 use std::fmt;
 
@@ -32,7 +32,7 @@ use serde::{Deserialize, Serialize};
 use super::{ClockEntry, Guarantee, LogicalClock, Reads};
 use crate::base::{NodeId, WallReading};
 
-/// The catalogue's line.
+/// The catalogue entry of the Lamport clock.
 pub(super) const ENTRY: ClockEntry = ClockEntry {
     id: "lamport",
     title: say!("clock.lamport"),
@@ -45,27 +45,28 @@ pub(super) const ENTRY: ClockEntry = ClockEntry {
     order: |one, other| one.lamport.at(one.node).cmp(&other.lamport.at(other.node)).into(),
 };
 
-/// A stamp of Lamport's clock. 0 is before every event.
+/// A Lamport timestamp. The value 0 precedes every event.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct LamportStamp(pub u64);
 
 impl LamportStamp {
-    /// The stamp of a node's event after this one.
+    /// Returns the timestamp of the node's next local or send event.
     ///
-    /// At the last number it stays there. No honest run counts so far, but a forged stamp may, and then
-    /// the law is lost, not the run.
+    /// Saturates at `u64::MAX`, which only a forged timestamp can reach. The clock condition then fails, but
+    /// the run continues.
     #[must_use]
     pub const fn next(self) -> Self {
         Self(self.0.saturating_add(1))
     }
 
-    /// The stamp of a node's event after this one, if the event receives a message stamped `seen`.
+    /// Returns the timestamp of the node's next event, if that event receives a message with timestamp
+    /// `seen`.
     #[must_use]
     pub const fn after(self, seen: Self) -> Self {
         if seen.0 > self.0 { seen.next() } else { self.next() }
     }
 
-    /// This stamp in the total order of all events: by stamp, and by node where stamps are equal.
+    /// Pairs this timestamp with `node` as a tie-breaker, which gives a total order of all events.
     ///
     /// ```
     /// use lightcone_engine::base::NodeId;
@@ -87,20 +88,20 @@ impl fmt::Display for LamportStamp {
     }
 }
 
-/// A stamp with the node that gave it. Field order is comparison order, and the order is total: two events
-/// of one node never have one stamp.
+/// A Lamport timestamp with its node as a tie-breaker. The order is total, because no two events of one node
+/// share a timestamp.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 pub struct TotalStamp {
-    /// What the clock gave.
+    /// The event's Lamport timestamp.
     pub stamp: LamportStamp,
-    /// Whose event it is.
+    /// The node at which the event occurred.
     pub node: NodeId,
 }
 
-/// Lamport's scalar clock: a cause always has a smaller stamp than its effect.
+/// Lamport's scalar clock, in which a cause always has a smaller timestamp than its effect.
 ///
-/// The converse fails: a smaller stamp may belong to a concurrent event, which is what the vector clock
-/// repairs at the price of one entry a node.
+/// The converse is false: a smaller timestamp may belong to a concurrent event. A vector clock fixes this at
+/// the cost of one entry per node.
 ///
 /// ```
 /// use lightcone_engine::clocks::Lamport;
@@ -119,19 +120,19 @@ pub struct Lamport {
 }
 
 impl Lamport {
-    /// Stamps a local step or a send.
+    /// Timestamps a local or send event.
     pub fn tick(&mut self) -> LamportStamp {
         self.latest = self.latest.next();
         self.latest
     }
 
-    /// Stamps the arrival of a message stamped `seen` by its sender.
+    /// Timestamps the receipt of a message with timestamp `seen`.
     pub fn merge(&mut self, seen: LamportStamp) -> LamportStamp {
         self.latest = self.latest.after(seen);
         self.latest
     }
 
-    /// The stamp of the latest event; 0 before the first.
+    /// Returns the timestamp of the latest event, or 0 before the first.
     pub const fn latest(&self) -> LamportStamp {
         self.latest
     }
@@ -166,9 +167,9 @@ mod tests {
 
     #[test]
     fn three_processes_exchange_messages_as_in_the_paper() {
-        // Three lines P, Q, R whose messages p1→q2, q1→p2, q4→r3, r4→p4 make true what the paper says of its
-        // Figure 1: p1 is a cause of r4, p3 and q3 are concurrent, and P can't know of q3 before p4. The
-        // numbers follow by rules IR1 and IR2, counting from 1.
+        // Processes P, Q and R exchange p1→q2, q1→p2, q4→r3 and r4→p4. As in the paper's Figure 1, p1 happens
+        // before r4, p3 and q3 are concurrent, and P cannot know of q3 before p4. The timestamps follow from
+        // rules IR1 and IR2, counting from 1.
         let (mut p, mut q, mut r) = (Lamport::default(), Lamport::default(), Lamport::default());
         let p1 = p.tick();
         let q1 = q.tick();
@@ -183,8 +184,7 @@ mod tests {
         let p4 = p.merge(r4);
         let stamps = [p1, p2, p3, p4, q1, q2, q3, q4, r1, r2, r3, r4].map(|stamp| stamp.0);
         assert_eq!(stamps, [1, 2, 3, 7, 1, 2, 3, 4, 1, 2, 5, 6]);
-        // The paper's point about p3 and q3: concurrent, and here even with equal stamps; the total order
-        // puts one first all the same.
+        // p3 and q3 are concurrent and have equal timestamps, but the total order still puts one first.
         assert!(p3.at(NodeId(0)) < q3.at(NodeId(1)));
     }
 

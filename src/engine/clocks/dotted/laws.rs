@@ -1,4 +1,5 @@
-//! Random lives of a replicated record, against an oracle that remembers which writes each write had seen.
+//! Property tests that compare a replicated record with an oracle that tracks which writes each write had
+//! seen.
 
 use std::collections::BTreeSet;
 
@@ -11,14 +12,14 @@ use super::*;
 const REPLICAS: usize = 3;
 const CLIENTS: usize = 3;
 
-/// What a client or a replica does; numbers are taken modulo how many there are.
+/// One operation of a client or replica in a random history.
 #[derive(Clone, Copy, Debug)]
 enum Step {
-    /// A client reads a replica, and forgets what it read before.
+    /// A client reads from a replica, replacing the context of its previous read.
     Read { client: usize, replica: usize },
-    /// A client writes, having seen what it last read.
+    /// A client writes with the context of its last read.
     Write { client: usize, replica: usize },
-    /// A replica hears of all that another has.
+    /// The replica `to` merges the state of the replica `from`.
     Sync { from: usize, to: usize },
 }
 
@@ -32,7 +33,7 @@ fn steps() -> impl Strategy<Value = Vec<Step>> {
     vec(step, 0..40)
 }
 
-/// A way to keep a record whose values are the numbers of the writes.
+/// An implementation of a replicated record under test. Each value is the index of its write.
 trait Store: Clone + Default {
     type Seen: Clone + Default;
     fn read(&self) -> (BTreeSet<usize>, Self::Seen);
@@ -56,8 +57,8 @@ impl Store for Siblings<usize> {
     }
 }
 
-/// Lives through the steps beside sets of writes: what each replica knows of, and what each write had
-/// seen. A write is there as long as nothing is known that had seen it.
+/// Runs `steps` on the store `S` and compares it with an oracle based on sets of writes. A replica must hold
+/// exactly those known writes that no other known write had seen.
 fn check<S: Store>(steps: &[Step]) -> Result<(), TestCaseError> {
     let mut stores = vec![S::default(); REPLICAS];
     let mut known = vec![BTreeSet::new(); REPLICAS];
@@ -90,7 +91,7 @@ fn check<S: Store>(steps: &[Step]) -> Result<(), TestCaseError> {
     Ok(())
 }
 
-/// One version vector for each value, without a dot: what the papers set out to repair.
+/// A deliberately flawed store with one plain version vector per value, the design that dots improve on.
 #[derive(Clone, Default)]
 struct WithoutDots(Vec<(Context, usize)>);
 
