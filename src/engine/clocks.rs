@@ -280,7 +280,7 @@ mod tests {
     use crate::base::Doc;
 
     #[test]
-    fn every_clock_explains_itself() {
+    fn every_clock_has_all_documentation_sections() {
         for entry in ALL {
             let doc = Doc::parse(entry.doc);
             let headings: Vec<_> = doc.sections.iter().map(|(heading, _)| heading.as_str()).collect();
@@ -296,13 +296,13 @@ mod tests {
     }
 
     #[test]
-    fn seconds_have_the_digits_that_it_takes() {
+    fn seconds_print_with_just_enough_decimal_places() {
         let shown = [0, 1_500_000_000, 2_000_600_000, -1, 9_999_999_999].map(|ns| Seconds(ns).to_string());
         assert_eq!(shown, ["0.000", "1.500", "2.000600", "-0.000000001", "9.999999999"]);
     }
 
     #[test]
-    fn ids_are_found_and_are_what_links_promise() {
+    fn clock_ids_resolve_and_include_those_in_shared_links() {
         let ids: Vec<_> = ALL.iter().map(|entry| entry.id).collect();
         assert!(ids.iter().all(|id| find(id).is_some_and(|entry| entry.id == *id)));
         // Shared links contain these IDs, so they must not change.

@@ -85,7 +85,7 @@ mod tests {
     }
 
     #[test]
-    fn it_decides_as_the_generic_cell_rate_algorithm_does() {
+    fn token_bucket_matches_the_generic_cell_rate_algorithm() {
         let cause = |nth| Cause { from: NodeId(0), to: NodeId(0), nth, copy: 0, hop: 0 };
         let (mut taken, mut refused) = (0, 0);
         for case in 0..200 {

@@ -177,7 +177,7 @@ mod tests {
     }
 
     #[test]
-    fn draws_keep_their_values_for_ever() {
+    fn random_streams_match_their_test_vectors() {
         let mut draw = stream();
         let values: Vec<u64> = (0..3).map(|_| draw.bits()).collect();
         expect_test::expect![[r#"
@@ -223,7 +223,7 @@ mod tests {
     }
 
     #[test]
-    fn whoever_asks_is_noticed() {
+    fn creating_a_stream_increments_the_stream_counter() {
         let before = times_asked();
         let chance = Chance::new(Seed(7), "test");
         assert_eq!(times_asked(), before, "a seed alone tells nothing");
@@ -233,7 +233,7 @@ mod tests {
     }
 
     #[test]
-    fn shares_come_out_as_asked_within_five_standard_deviations() {
+    fn observed_frequency_matches_the_probability_within_five_sigma() {
         let (runs, share) = (100_000_u64, Ratio::percent(7));
         let chance = Chance::new(Seed(1), "test");
         let hits =

@@ -113,7 +113,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_comment_falls_into_its_parts() {
+    fn comment_is_parsed_into_summary_and_sections() {
         let doc = Doc::parse(
             "//! One line.\n//!\n//! # What it does\n//! Loses packets,\n//! some twice.\n//! # Sources\n//! A paper.\n",
         );
@@ -124,7 +124,7 @@ mod tests {
     }
 
     #[test]
-    fn the_macro_cuts_out_the_comment_alone() {
+    fn module_doc_extracts_only_the_opening_comment() {
         let text = crate::module_doc!("doc.rs");
         assert!(text.starts_with("//! The text of a catalogue entry"));
         assert!(!text.contains("pub struct"));

@@ -60,7 +60,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_ratio_covers_its_share_of_all_draws() {
+    fn ratio_covers_the_matching_fraction_of_the_u64_range() {
         assert!(!Ratio::ZERO.covers(0));
         assert!(Ratio::ONE.covers(u64::MAX));
         assert!(Ratio::percent(50).covers(u64::MAX / 2));

@@ -56,7 +56,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn it_sorts_as_a_slice_does_and_keeps_the_order_of_equals() {
+    fn order_by_key_matches_the_standard_stable_sort() {
         for length in 0..200_u32 {
             let mut ours: Vec<_> = (0..length).map(|n| ((n + length).pow(3) % 23, n)).collect();
             let mut theirs = ours.clone();

@@ -153,7 +153,7 @@ mod tests {
     }
 
     #[test]
-    fn time_does_not_wrap() {
+    fn checked_time_arithmetic_returns_none_on_overflow() {
         assert_eq!(TrueTime(u64::MAX).checked_add(Duration(1)), None);
         assert_eq!(Duration::secs(2).times(u64::MAX), None);
     }

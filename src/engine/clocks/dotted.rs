@@ -183,7 +183,7 @@ mod tests {
     }
 
     #[test]
-    fn the_lost_update_of_the_papers_is_not_lost() {
+    fn concurrent_writes_through_one_replica_are_both_kept() {
         // Two clients write through one server `r`, the second without having seen the first. A third
         // replaces both, and then a write arrives that had seen only the first.
         let r = NodeId(0);
@@ -199,7 +199,7 @@ mod tests {
     }
 
     #[test]
-    fn what_was_erased_does_not_come_back() {
+    fn erased_value_does_not_reappear_after_a_merge() {
         let (r, s) = (NodeId(0), NodeId(1));
         let (mut here, mut there) = (Siblings::default(), Siblings::default());
         here.write(r, &Context::default(), 'v');
@@ -212,7 +212,7 @@ mod tests {
     }
 
     #[test]
-    fn it_travels_in_both_codecs() {
+    fn siblings_round_trip_through_json_and_postcard() {
         let mut record = Siblings::default();
         record.write(NodeId(3), &Context::default(), "v".to_owned());
         let text = serde_json::to_string(&record).expect("plain data");
@@ -222,7 +222,7 @@ mod tests {
     }
 
     #[test]
-    fn a_forged_context_does_not_stop_a_run() {
+    fn forged_context_does_not_overflow_the_counter() {
         let mut record = Siblings::default();
         let forged = Context(BTreeMap::from([(NodeId(0), u32::MAX)]));
         record.write(NodeId(0), &forged, 'v');

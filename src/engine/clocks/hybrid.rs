@@ -215,7 +215,7 @@ mod tests {
     }
 
     #[test]
-    fn figure_6_of_the_paper() {
+    fn timestamps_match_figure_6_of_the_paper() {
         // Process 0's clock reads 10 while the others read about 0. Its reading propagates through process 1
         // to process 2. Their own clocks stay behind, so the counter climbs.
         let mut clocks = [Hybrid::default(); 3];
@@ -235,7 +235,7 @@ mod tests {
     }
 
     #[test]
-    fn a_clock_that_is_turned_back_goes_on_counting() {
+    fn counter_increases_while_the_wall_clock_is_set_back() {
         let mut clock = Hybrid::default();
         let stamps = [-5, -9, -9, -4].map(|wall| pair(clock.tick(WallReading(wall))));
         assert_eq!(stamps, [(-5, 0), (-5, 1), (-5, 2), (-4, 0)]);
@@ -256,7 +256,7 @@ mod tests {
     }
 
     #[test]
-    fn forged_stamps_do_not_stop_a_run() {
+    fn forged_timestamps_do_not_overflow() {
         let mut clock = Hybrid::default();
         let full = HybridStamp { wall: WallReading(7), logical: u32::MAX };
         assert_eq!(pair(clock.merge(WallReading(0), full)), (8, 0), "the law still holds");
@@ -266,7 +266,7 @@ mod tests {
     }
 
     #[test]
-    fn stamps_read_like_a_time() {
+    fn timestamps_print_as_seconds_plus_counter() {
         let stamp = |wall, logical| HybridStamp { wall: WallReading(wall), logical }.to_string();
         assert_eq!(stamp(48_000_000_003, 2), "48.000000003+2");
         assert_eq!(stamp(-1, 0), "-0.000000001");

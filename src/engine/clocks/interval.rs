@@ -239,7 +239,7 @@ mod tests {
     }
 
     #[test]
-    fn the_sawtooth_of_the_paper() {
+    fn uncertainty_follows_the_sawtooth_of_the_spanner_paper() {
         let mut clock = IntervalClock::default();
         let at = |secs: u64| clock.uncertainty(MonotonicReading(secs * 1_000_000_000));
         assert_eq!([at(0), at(15), at(30)].map(|u| u.0), [1_000_000, 4_000_000, 7_000_000]);
@@ -248,7 +248,7 @@ mod tests {
     }
 
     #[test]
-    fn a_broken_promise_orders_events_wrongly() {
+    fn exceeding_the_drift_bound_misorders_events() {
         // 1,000 ppm fast instead of at most 200: after a minute the interval lies wholly in the future.
         let (liar, good) = (Node::new(0, 1_000_000), Node::new(0, 0));
         let minute = TrueTime(60_000_000_000);
@@ -259,7 +259,7 @@ mod tests {
     }
 
     #[test]
-    fn the_ends_of_time_do_not_overflow() {
+    fn extreme_readings_do_not_overflow() {
         let clock = IntervalClock::new(Duration(u64::MAX), u32::MAX);
         let all = clock.now(WallReading(0), MonotonicReading(u64::MAX));
         assert_eq!((all.earliest.0, all.latest.0), (i64::MIN, i64::MAX));
@@ -269,7 +269,7 @@ mod tests {
 
     proptest! {
         #[test]
-        fn the_truth_is_inside(node in honest(), at in 0..1_u64 << 48) {
+        fn interval_contains_the_true_time(node in honest(), at in 0..1_u64 << 48) {
             prop_assert!(node.now(TrueTime(at)).contains(WallReading(at as i64)));
         }
 
@@ -283,7 +283,7 @@ mod tests {
         }
 
         #[test]
-        fn who_starts_after_a_commit_gets_the_larger_stamp(
+        fn transaction_started_after_a_commit_gets_a_larger_timestamp(
             one in honest(), other in honest(), at in 0..1_u64 << 40,
         ) {
             let (first, done) = one.commits(TrueTime(at));
@@ -292,7 +292,7 @@ mod tests {
         }
 
         #[test]
-        fn a_wait_is_as_long_as_it_must_be(
+        fn commit_wait_is_sufficient_and_minimal(
             node in honest(), at in 0..1_u64 << 40, ahead in -20_000_000_i64..20_000_000,
         ) {
             let (wall, monotonic) = (node.hardware.wall(TrueTime(at)), node.hardware.monotonic(TrueTime(at)));

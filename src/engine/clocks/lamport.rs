@@ -189,7 +189,7 @@ mod tests {
     }
 
     #[test]
-    fn a_forged_stamp_stops_the_count_and_not_the_run() {
+    fn forged_maximum_timestamp_saturates_the_counter() {
         let mut clock = Lamport::default();
         assert_eq!(clock.merge(LamportStamp(u64::MAX)), LamportStamp(u64::MAX));
         assert_eq!(clock.tick(), LamportStamp(u64::MAX));

@@ -123,12 +123,12 @@ impl Store for WithoutDots {
 
 proptest! {
     #[test]
-    fn what_nobody_has_seen_stays_and_what_was_replaced_goes(steps in steps()) {
+    fn unseen_writes_are_kept_and_superseded_writes_are_dropped(steps in steps()) {
         check::<Siblings<usize>>(&steps)?;
     }
 
     #[test]
-    fn replicas_agree_in_whatever_order_they_meet(steps in steps()) {
+    fn merge_is_commutative_associative_and_idempotent(steps in steps()) {
         let mut stores = vec![Siblings::default(); REPLICAS];
         let mut clients = vec![Context::default(); CLIENTS];
         for (value, &step) in steps.iter().enumerate() {
