@@ -1,22 +1,23 @@
-//! A ground station that sends a command until it is answered: retry with exponential backoff and jitter.
+//! A ground station that retries each command with exponential backoff and jitter.
 //!
 //! # What it does
-//! An order `burn` makes it send a command with the order's number as its key. What is not answered within the
-//! patience is sent again after a pause: up to the base after the first attempt, up to twice as much after each
-//! further one, never more than the cap, and drawn uniformly from none to that, unless it is told not to draw. After so
-//! many attempts it gives up.
-//! Several commands may be under way at once.
+//! The order `burn` makes the station send a command whose key is the order's number. If no reply arrives
+//! before the timeout, the station pauses and sends the command again. The maximum pause starts at a base
+//! value and doubles after each further attempt, up to a cap. With jitter, the pause is sampled uniformly
+//! between zero and that maximum. The station gives up after a set number of attempts. Several commands may
+//! be in progress at once.
 //!
 //! # The assumption it breaks
-//! That a second attempt is the first one once more. Whether the first was carried out the sender cannot know.
+//! That a retry is harmless. The sender cannot know whether the first attempt was executed.
 //!
 //! # What to look for
-//! Delivery at least once: each command that is answered was carried out, perhaps more than once. A command on which
-//! it gave up may have been carried out too. The jitter keeps many who failed together from trying again together.
+//! At-least-once delivery: every acknowledged command was executed, possibly more than once. A command on
+//! which the station gave up may also have been executed. Jitter keeps clients that failed together from
+//! retrying together.
 //!
 //! # Sources
-//! Binary exponential backoff: R. Metcalfe and D. Boggs, *Ethernet* (1976). Full jitter: M. Brooker, *Exponential
-//! Backoff and Jitter* (AWS Architecture Blog, 2015).
+//! Binary exponential backoff: R. Metcalfe and D. Boggs, *Ethernet* (1976). Full jitter: M. Brooker,
+//! *Exponential Backoff and Jitter* (AWS Architecture Blog, 2015).
 
 use std::collections::BTreeMap;
 
@@ -27,7 +28,7 @@ use serde::Serialize;
 use crate::ProgramEntry;
 use crate::thruster::{Command, Form, STEP, speed};
 
-/// The line of the catalogue.
+/// This program's entry in the program catalogue.
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "commander",
     title: "Commander",
@@ -35,34 +36,35 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("commander.rs"),
 };
 
-/// The order to send a command; its number is the command's key, counted from 1.
+/// The name of the `Order` that makes the station send a burn command. The order's number is the command's
+/// key, starting at 1.
 pub const BURN: &str = "burn";
 
-/// What stands beside the end of a command that was answered.
+/// The label of the event recorded when a command is acknowledged.
 pub const DONE: &str = "done";
 
-/// What stands beside the end of a command that never was.
+/// The label of the event recorded when the station stops retrying an unacknowledged command.
 pub const GAVE_UP: &str = "gave up";
 
 const FULL_JITTER: u64 = 1_000_000;
 
-/// How it tries again.
+/// A retry policy with exponential backoff.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Retry {
-    /// How long it waits for an answer to each attempt.
+    /// How long to wait for a reply to each attempt.
     pub patience: Duration,
-    /// The most that it pauses after the first attempt.
+    /// The maximum pause before the first retry.
     pub base: Duration,
-    /// The most that it ever pauses.
+    /// The upper limit on the pause before any retry.
     pub cap: Duration,
-    /// How often it tries in all.
+    /// The maximum number of attempts, including the first.
     pub attempts: u32,
-    /// Whether pauses are drawn. If not, each is as long as it may be.
+    /// Whether the pauses between retries are random. If `false`, each pause has its maximum length.
     pub has_jitter: bool,
 }
 
 impl Retry {
-    /// The most that it pauses after this many attempts.
+    /// Returns the maximum pause before the next retry, after `attempts` failed attempts.
     ///
     /// ```
     /// use lightcone_engine::base::Duration;
@@ -78,47 +80,47 @@ impl Retry {
     }
 }
 
-/// The program and its memory.
+/// A ground station that sends commands to a satellite and retries those that time out.
 #[derive(Clone, Debug, Serialize)]
 pub struct Commander {
     satellite: NodeId,
     retry: Retry,
-    /// Whether commands carry a condition or a level, or add something.
+    /// The form of the commands: conditional, absolute or incremental.
     form: Form,
-    /// The commands that are under way, by key.
+    /// The unacknowledged commands, by key.
     open: BTreeMap<u32, Open>,
-    /// How many were answered.
+    /// The number of acknowledged commands.
     done: u32,
-    /// How many it gave up on.
+    /// The number of commands abandoned after their last attempt.
     given_up: u32,
-    /// How many answers came that it did not wait for any more.
+    /// The number of replies to commands that were no longer pending.
     late: u32,
-    /// How often the latest command was sent. Only the card reads it.
+    /// The number of times the latest command was sent. Used only for display.
     #[serde(skip)]
     attempts: u32,
-    /// Whether the satellite compares before it sets a level. Only the chips read it.
+    /// Whether message labels show the level that a compare-and-set command expects. Used only for display.
     #[serde(skip)]
     shows_expected: bool,
-    /// By how many millionths a drawn pause may fall short of its limit.
+    /// The maximum fraction by which jitter shortens a pause, in millionths.
     #[serde(skip)]
     jitter: u64,
 }
 
-/// A command under way.
+/// The retry state of an unacknowledged command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 struct Open {
     attempts: u32,
-    /// Whether it waits for an answer; if not, it pauses.
+    /// `true` while waiting for a reply, and `false` during the pause before a retry.
     waits: bool,
 }
 
 impl Commander {
-    /// How many of its commands were answered.
+    /// Returns the number of acknowledged commands.
     pub fn done(&self) -> u32 {
         self.done
     }
 
-    /// A commander of this satellite.
+    /// Creates a ground station that sends commands to `satellite`.
     pub fn new(satellite: NodeId, form: Form, retry: Retry) -> Self {
         Self {
             satellite,
@@ -134,13 +136,14 @@ impl Commander {
         }
     }
 
-    /// The same with chips that name the level which a command expects, that of the key before its own.
+    /// Sets whether a command's label shows the level that it expects to find, which is the level set by the
+    /// previous command.
     #[must_use]
     pub fn showing_expected(self, shows_expected: bool) -> Self {
         Self { shows_expected, ..self }
     }
 
-    /// The same with drawn pauses that fall short of their limit by so many millionths at most.
+    /// Sets the maximum fraction by which jitter shortens a pause, in millionths.
     #[doc(hidden)]
     #[must_use]
     pub fn with_jitter(self, millionths: u64) -> Self {
@@ -194,8 +197,8 @@ impl Actor for Commander {
     fn message(&mut self, _: NodeId, message: Command, cx: &mut Context<'_>) {
         match message {
             Command::Done { key } => self.answered(key, cx),
-            // Only the satellite's being behind means that this command is still to be done. Ahead of it, it has been
-            // done: nobody else commands.
+            // The command is still outstanding only if the satellite's version is below its key. Otherwise it
+            // has already been executed, because no other node sends commands.
             Command::Conflict { key, version } if version >= key => self.answered(key, cx),
             Command::Conflict { .. } | Command::Burn { .. } => {}
         }
@@ -233,7 +236,8 @@ impl Actor for Commander {
     }
 
     fn timer(&mut self, timer: TimerId, cx: &mut Context<'_>) {
-        // One that ran out while the process was paused may come after what would have cancelled it.
+        // A timer that expired while the process was paused may fire after the event that would have
+        // cancelled it.
         match self.open.get(&timer.nth) {
             Some(Open { waits: true, .. }) if timer.name == "timeout" => self.pause(timer.nth, cx),
             Some(Open { waits: false, .. }) if timer.name == "retry" => self.attempt(timer.nth, cx),

@@ -1,21 +1,23 @@
-//! Commits together or not at all: a coordinator asks everyone, and says *go* when all have said yes.
+//! Atomic commit: a coordinator collects votes, and commits only if every participant votes yes.
 //!
 //! # What it does
-//! The coordinator asks each participant whether it can. Who says yes is in doubt from then on: it can neither go nor stay by
-//! itself until it hears the decision. When none comes, it waits, asks the others, gives up alone, or settles it: it gets the
-//! votes of a majority under a new term, learns what they hold, and writes that again, or *stay* if they hold nothing. Where
-//! participants can settle it, the coordinator says *go* only after a majority holds it.
+//! The coordinator asks each participant whether it can commit. A participant that votes yes is *in doubt*:
+//! it can neither commit (*go*) nor abort (*stay*) on its own until it learns the decision. If no decision
+//! arrives, it waits, asks the other participants, aborts unilaterally, or settles the outcome by consensus.
+//! To settle it, the participant collects promises from a majority for a new term, and proposes the newest
+//! value that they have accepted, or *stay* if there is none. In this mode, the coordinator announces *go*
+//! only after a majority has accepted it.
 //!
 //! # The assumption it breaks
-//! *Nodes don't crash*: who has collected all answers will tell what they were.
+//! *Nodes don't crash*: the node that collected the votes will announce the result.
 //!
 //! # What to look for
-//! The stretch *in doubt* on a lane, and how it ends.
+//! The *in doubt* interval on a lane, and how it ends.
 //!
 //! # Sources
-//! J. Gray, *Notes on Data Base Operating Systems* (1978), for two-phase commit. J. Gray and L. Lamport, *Consensus on
-//! Transaction Commit* (2006): a commit whose decision a majority keeps blocks nobody, and two-phase commit is the same with no
-//! failure borne.
+//! J. Gray, *Notes on Data Base Operating Systems* (1978), for two-phase commit. J. Gray and L. Lamport,
+//! *Consensus on Transaction Commit* (2006): a commit does not block if a majority stores its decision, and
+//! two-phase commit is the special case that tolerates no failures.
 
 mod coordinator;
 mod items;
@@ -30,7 +32,7 @@ pub use self::participant::Participant;
 use crate::ProgramEntry;
 use crate::fenced_store::Version;
 
-/// The line of the catalogue.
+/// This program's entry in the program catalogue.
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "commit",
     title: "Commit by a coordinator",
@@ -38,27 +40,28 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("commit.rs"),
 };
 
-/// The order to the coordinator to ask everyone.
+/// The command that makes the coordinator request every participant's vote.
 pub const BEGIN: &str = "begin";
 
-/// The order to a member to propose its value.
+/// The command that makes a consensus member propose its value.
 pub const PROPOSE: &str = "propose";
 
-/// What is decided. The protocol is the same for each; only the labels differ.
+/// The subject of a consensus decision. It affects only the labels, not the protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Matter {
-    /// Whether all go: a commit.
+    /// The nodes decide whether to commit a transaction.
     Go,
-    /// Who may write: a lock.
+    /// The nodes decide which of them holds a write lock.
     Lock,
-    /// Who leads: an election.
+    /// The nodes elect a leader.
     Leader,
-    /// Who takes part: the next list of members.
+    /// The nodes decide on the next membership list.
     Members,
 }
 
 impl Matter {
-    /// The two values that are proposed, P3's and P1's: as they are written, and as they stand beside a decision.
+    /// Returns the labels of the two competing values: the one that node P3 proposes, then the one that P1
+    /// proposes. Each pair holds the value's message label and its decision label.
     pub const fn values(self) -> [[&'static str; 2]; 2] {
         match self {
             Self::Go => [["stay", "stays"], ["go", "goes"]],
@@ -77,49 +80,49 @@ impl Matter {
     }
 }
 
-/// The span while a participant has said yes and knows no decision.
+/// The name of the span during which a participant has voted yes but does not know the decision.
 pub const IN_DOUBT: &str = "in doubt";
 
 const DOUBT: TimerId = TimerId::new("timeout", 0);
 
-/// The term that only the coordinator uses.
+/// The term (ballot number) reserved for the coordinator.
 const FIRST_TERM: u32 = 1;
 
-/// What a participant does when it is in doubt for too long.
+/// A participant's strategy when it times out waiting for the decision.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Doubt {
-    /// It waits for the coordinator.
+    /// Keep waiting for the coordinator.
     Wait,
-    /// It asks the others whether they know more.
+    /// Ask the other participants whether they know the decision.
     AskOthers,
-    /// It stays.
+    /// Abort unilaterally.
     GiveUp,
-    /// It settles it with a majority.
+    /// Reach a decision with a majority of the participants, as in Paxos.
     Settle,
 }
 
-/// The messages.
+/// A message of the commit protocol.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Say {
-    /// Can you go?
+    /// The coordinator's request for a vote on whether to commit.
     Can,
-    /// Yes, or no.
+    /// A participant's vote: `true` to commit, `false` to abort.
     Vote(bool),
-    /// So it is decided.
+    /// An announcement of the decided value.
     Decided(bool),
-    /// Do you know the decision?
+    /// A query that asks whether the receiver knows the decision.
     Known,
-    /// I don't.
+    /// A reply saying that the sender does not know the decision.
     Unknown,
-    /// Give me your vote for this term, and tell me what you hold.
+    /// A Paxos prepare request for the given term.
     Ask(u32),
-    /// You have it, and this is what I hold.
+    /// A Paxos promise for the given term, with the version and value that the sender has accepted, if any.
     Holds(u32, Option<(Version, bool)>),
-    /// Hold this.
+    /// A Paxos accept request for the given version and value.
     Keep(Version, bool),
-    /// I hold what was written in this term.
+    /// A confirmation that the sender accepted the value proposed in the given term.
     Kept(u32),
-    /// I have promised this term to someone.
+    /// A rejection, with the term that the sender has already promised.
     Refused(u32),
 }
 

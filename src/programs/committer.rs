@@ -1,20 +1,21 @@
-//! Two desks give orders through two stations, and a satellite carries them out by their stamps.
+//! Two desks submit commands through two stations, and a satellite executes them in timestamp order.
 //!
 //! # What it does
-//! A desk hands its order to its station. The station stamps it, says `accepted` and passes it on; where it goes by intervals it
-//! takes the latest time that it may be, and says `accepted` only when that has surely passed. The first desk, once it is told
-//! `accepted`, calls the second, which gives its own order then. The satellite collects orders for a while and carries them out,
-//! the lowest stamp first.
+//! A desk sends its command to its station, which timestamps it, replies `accepted` and forwards it. With an
+//! interval clock, the station uses the latest possible current time, and can delay its reply until that time
+//! has certainly passed (commit wait). When the first desk receives `accepted`, it calls the second, which
+//! then submits its own command. The satellite collects commands for a while and executes them, lowest
+//! timestamp first.
 //!
 //! # The assumption it breaks
-//! That clocks which respect causes respect all of them. A clock knows of what reaches it.
+//! That a causal clock respects every causal dependency. A clock reflects only the messages that reach it.
 //!
 //! # What to look for
-//! The call between the desks. No station hears it, unless the caller reads out the stamp.
+//! The call between the desks. No station learns of it unless the caller passes on the timestamp.
 //!
 //! # Sources
-//! L. Lamport, *Time, Clocks, and the Ordering of Events in a Distributed System* (1978), on anomalous behaviour. J. Corbett
-//! and others, *Spanner* (2012), for the wait.
+//! L. Lamport, *Time, Clocks, and the Ordering of Events in a Distributed System* (1978), on anomalous
+//! behaviour. J. Corbett and others, *Spanner* (2012), for commit wait.
 
 use lightcone_engine::base::{Duration, NodeId, Sort, WallReading};
 use lightcone_engine::clocks::{Hybrid, HybridStamp, IntervalClock};
@@ -23,7 +24,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::ProgramEntry;
 
-/// The line of the catalogue.
+/// This program's entry in the program catalogue.
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "committer",
     title: "Station that stamps orders",
@@ -31,44 +32,45 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("committer.rs"),
 };
 
-/// The order on which the first desk gives its own.
+/// The command that makes the first client (desk) submit its job.
 pub const BEGIN: &str = "begin";
 
-/// The first order, the word beside it and beside its carrying out.
+/// The label of the first job, used for its messages and its execution.
 pub const WHEELS_OFF: &str = "wheels off";
 
-/// The second order.
+/// The label of the second job, which turns the satellite.
 pub const TURN: &str = "turn";
 
-/// What stands beside a station's answer.
+/// The label of a station's acknowledgement.
 pub const DONE: &str = "accepted";
 
-/// What stands beside the call from desk to desk.
+/// The label of the message from the first client (desk) to the second.
 pub const CALL: &str = "call";
 
 const WAITED: TimerId = TimerId::new("has passed", 0);
 const COLLECTED: TimerId = TimerId::new("collected", 0);
 
-/// How long the satellite collects orders before it carries them out.
+/// How long the satellite collects commands before executing them.
 const COLLECTS: Duration = Duration::millis(25);
 
-/// What a station stamps orders by.
+/// The clock that a station uses to timestamp commands.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Stamps {
-    /// What its wall clock shows.
+    /// The station's wall clock.
     Wall,
-    /// Its hybrid logical clock.
+    /// The station's hybrid logical clock.
     Hybrid,
-    /// The latest time that it may be, by a clock that is off by this much at most; whether it waits until that has passed.
+    /// The upper bound of an interval clock. The fields are the maximum clock error, and whether the station
+    /// waits until the timestamp has certainly passed (commit wait).
     Interval(Duration, bool),
 }
 
-/// What is ordered.
+/// A command for the satellite to execute.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Job {
-    /// Turn the wheels off.
+    /// Switch the satellite's wheels off.
     WheelsOff,
-    /// Turn.
+    /// Turn the satellite.
     Turn,
 }
 
@@ -80,7 +82,7 @@ impl Job {
         }
     }
 
-    /// The order in its colour, with its stamp if it has one.
+    /// Returns the job's coloured display text, including `stamp` if given.
     fn item(self, stamp: Option<HybridStamp>) -> Item {
         let text =
             stamp.map_or_else(|| self.word().to_owned(), |it| format!("{} {}", self.word(), shown(it)));
@@ -88,42 +90,45 @@ impl Job {
     }
 }
 
-/// A stamp without the nanosecond by which a commit wait outlasts it.
+/// Truncates a timestamp to microseconds for display, which hides the extra nanosecond that a commit wait
+/// adds.
 fn shown(mut stamp: HybridStamp) -> HybridStamp {
     stamp.wall.0 -= stamp.wall.0 % 1_000;
     stamp
 }
 
-/// What desks, stations and the satellite say to each other.
+/// A message between desks (clients), stations and the satellite.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Talk {
-    /// A desk orders something, and may name a stamp that it was told.
+    /// A client's request for a job, optionally with a timestamp that the client has seen.
     Order(Job, Option<HybridStamp>),
-    /// It is ordered, under this stamp.
+    /// A station's acknowledgement, with the timestamp that it assigned to the job.
     Done(HybridStamp),
-    /// Go ahead; perhaps with the stamp of what was done.
+    /// A message that tells the second client to proceed, optionally with the first job's timestamp.
     Call(Option<HybridStamp>),
-    /// To be carried out.
+    /// A timestamped job for the satellite to execute.
     Stamped(HybridStamp, Job),
 }
 
-/// A desk. The first gives an order and calls the second.
+/// A client that submits a job to its station. Once its job is accepted, the first desk tells the second to
+/// proceed.
 #[derive(Clone, Debug, Serialize)]
 pub struct Desk {
     station: NodeId,
-    /// Whom it calls when it is told `accepted`.
+    /// The client to notify once this client's job is accepted, if any.
     calls: Option<NodeId>,
     reads_out: bool,
-    /// What it has ordered. Only the card reads it.
+    /// The job that this client submitted, if any. Used only for display.
     #[serde(skip)]
     ordered: Option<Job>,
-    /// The last stamp that it was told. Only the card reads it.
+    /// The last timestamp received, if any. Used only for display.
     #[serde(skip)]
     told: Option<HybridStamp>,
 }
 
 impl Desk {
-    /// A desk next to a station that calls another desk, if it calls one, and then perhaps reads out the stamp.
+    /// Creates a client of `station`. Once its job is accepted, it notifies the client `calls`, if any, and
+    /// includes the job's timestamp if `reads_out` is true.
     pub fn new(station: NodeId, calls: Option<NodeId>, reads_out: bool) -> Self {
         Self { station, calls, reads_out, ordered: None, told: None }
     }
@@ -168,21 +173,21 @@ impl Actor for Desk {
     }
 }
 
-/// A station.
+/// A station that timestamps jobs and forwards them to the satellite.
 #[derive(Clone, Debug, Serialize)]
 pub struct Committer {
     stamps: Stamps,
     satellite: NodeId,
     hybrid: Hybrid,
-    /// What waits until its stamp has passed.
+    /// The client, timestamp and job currently held in commit wait, if any.
     waiting: Option<(NodeId, HybridStamp, Job)>,
-    /// The stamp that it gave last. Only the card reads it.
+    /// The last timestamp assigned, if any. Used only for display.
     #[serde(skip)]
     stamped: Option<HybridStamp>,
 }
 
 impl Committer {
-    /// A station that passes orders on to this satellite.
+    /// Creates a station that timestamps jobs and forwards them to `satellite`.
     pub fn new(stamps: Stamps, satellite: NodeId) -> Self {
         Self { stamps, satellite, hybrid: Hybrid::default(), waiting: None, stamped: None }
     }
@@ -192,7 +197,8 @@ impl Committer {
         cx.send(self.satellite, format!("{} {}", job.word(), shown(stamp)), &Talk::Stamped(stamp, job));
     }
 
-    /// Commits what waits if its stamp has surely passed, and goes on waiting otherwise: the clock may have been set.
+    /// Commits the waiting job if its timestamp has certainly passed. Otherwise sets a timer to check again,
+    /// because the clock may be adjusted in the meantime.
     fn wait(&mut self, cx: &mut Context<'_>) {
         let (Stamps::Interval(admits, _), Some(order)) = (self.stamps, self.waiting) else { return };
         let clock = IntervalClock::new(admits, 0);
@@ -238,7 +244,7 @@ impl Actor for Committer {
         };
         self.stamped = Some(stamp);
         if matches!(self.stamps, Stamps::Interval(_, true)) {
-            // A station of this scene has one order at a time; a repeated one takes the place of the first.
+            // In this scene a station handles one job at a time, so a repeated request replaces the first.
             self.waiting = Some((from, stamp, job));
             cx.begin("waits", None);
             self.wait(cx);
@@ -252,12 +258,12 @@ impl Actor for Committer {
     }
 }
 
-/// The satellite.
+/// A satellite that collects jobs and executes them in timestamp order.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Collector {
-    /// What is to be carried out: its stamp, the station that gave it, and the order.
+    /// The pending jobs, each with its timestamp and the station that assigned the timestamp.
     orders: Vec<(HybridStamp, NodeId, Job)>,
-    /// The orders that it carried out last, in that order. Only the card reads it.
+    /// The last batch of executed jobs, in execution order. Used only for display.
     #[serde(skip)]
     ran: Vec<Job>,
 }

@@ -1,22 +1,23 @@
-//! Many clients behind one line: requests at random, a limit for each attempt, and a retry at once.
+//! Many clients that share one link, send requests at random and retry as soon as they time out.
 //!
 //! # What it does
-//! Requests come at random (Poisson), so many a second. Each is asked of the front and waits for its answer as long as
-//! the patience lasts; then it is asked again at once, as often as the attempts allow, and then given up. One that is
-//! refused waits as long before it comes again. A front may say how many requests it wants from here at a time: the
-//! others are held back here, and cost nobody anything.
+//! Requests arise at a given mean rate (a Poisson process), and go to the front end. A request that times out
+//! is retried immediately, and is abandoned after the last attempt. A rejected request waits for one timeout
+//! before it is retried. The front end may limit the number of concurrent requests. The clients then queue
+//! the rest, which causes no load.
 //!
 //! # The assumption it breaks
-//! That asking again is free. Each attempt is load like any other, and most come when there is too much of it.
+//! That retries are free. Every attempt adds load, and most retries come when the system is already
+//! overloaded.
 //!
 //! # What to look for
-//! The labels: `ask 12` a second and a third time. The answer to the first attempt may come after the second was
-//! asked; then the work for the second is done for nobody.
+//! A label such as `ask 12` appears a second and a third time. The reply to the first attempt may arrive
+//! after the second was sent, in which case the work for the second is wasted.
 //!
 //! # Sources
-//! Load amplified by retries: *Site Reliability Engineering* (Beyer and others 2016), chapter 22, "Addressing Cascading
-//! Failures". States that stay bad after their cause is gone: N. Bronson and others, *Metastable Failures in Distributed
-//! Systems* (HotOS 2021).
+//! Load amplified by retries: *Site Reliability Engineering* (Beyer and others 2016), chapter 22, "Addressing
+//! Cascading Failures". Failures that outlast their cause: N. Bronson and others, *Metastable Failures in
+//! Distributed Systems* (HotOS 2021).
 
 use lightcone_engine::base::{Duration, NodeId};
 use lightcone_engine::sim::{Actor, Card, Context, Order, TimerId};
@@ -24,7 +25,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::ProgramEntry;
 
-/// The line of the catalogue.
+/// This program's entry in the program catalogue.
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "crowd",
     title: "Crowd of clients",
@@ -32,79 +33,79 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("crowd.rs"),
 };
 
-/// What stands beside an attempt; the number is the request's.
+/// The label of each attempt at a request. It is followed by the request number.
 pub const ASK: &str = "ask";
 
-/// What stands beside the answer to a request.
+/// The label of the reply to a request.
 pub const ANSWER: &str = "answer";
 
-/// What stands beside the word that a request was turned away.
+/// The label of a reply that rejects a request.
 pub const BUSY: &str = "busy";
 
-/// What stands beside the good end of a request.
+/// The label of the event recorded when a request succeeds.
 pub const SERVED: &str = "served";
 
-/// What stands beside the end of a request that was not answered in any of its attempts.
+/// The label of the event recorded when an unanswered request is abandoned.
 pub const GAVE_UP: &str = "gave up";
 
-/// What stands beside word of how many requests may be open at a time.
+/// The label of a message that limits the number of concurrent requests.
 pub const ROOM: &str = "room";
 
-/// The order to send no new requests any more.
+/// The command that stops the clients from generating new requests.
 pub const CLOSE: &str = "close";
 
 const NEXT: TimerId = TimerId::new("next", 0);
 const TIMEOUT: &str = "timeout";
 const AGAIN: &str = "retry";
 
-/// What a crowd and its front say to each other.
+/// A message between a group of clients and the front end.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Talk {
-    /// Please do this.
+    /// A client's request for work.
     Ask {
-        /// The request, counted by who asks: the same in each attempt.
+        /// The request number, which the client assigns and reuses for retries.
         request: u32,
-        /// Whether it matters more than most.
+        /// Whether the request has high priority.
         is_critical: bool,
     },
-    /// It is done.
+    /// The reply to a completed request.
     Answer {
-        /// Which request.
+        /// The number of the completed request.
         request: u32,
     },
-    /// There is no time for it.
+    /// A rejection of a request because of overload.
     Busy {
-        /// Which request.
+        /// The number of the rejected request.
         request: u32,
     },
-    /// Have no more than so many requests open from now on.
+    /// A new limit on the number of concurrent requests that the clients may send.
     Room {
-        /// How many.
+        /// The maximum number of concurrent requests.
         at_once: u32,
     },
 }
 
-/// How a crowd goes about it.
+/// The request rate and retry policy of a group of clients.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Habits {
     /// The mean time between two requests.
     pub every: Duration,
-    /// How long an attempt may take.
+    /// The timeout for each attempt.
     pub patience: Duration,
-    /// How many attempts there are.
+    /// The maximum number of attempts per request.
     pub attempts: u32,
-    /// Each so-manieth request is a critical one.
+    /// The interval between high-priority requests: with a value of n, every n-th request has high priority.
     pub critical: u32,
 }
 
-/// The program and its memory.
+/// A node that simulates many clients, which send requests at random and retry on timeout.
 #[derive(Clone, Debug, Serialize)]
 pub struct Crowd {
     front: NodeId,
     habits: Habits,
-    /// How many requests there were so far.
+    /// The number of requests generated so far.
     requests: u32,
-    /// How many of them may be open at a time, if the front has said so.
+    /// The front end's limit on concurrent requests, or `None` if it has not set one.
     room: Option<u32>,
     open: Vec<Open>,
     served: u32,
@@ -112,16 +113,16 @@ pub struct Crowd {
     is_closed: bool,
 }
 
-/// A request that waits for its answer.
+/// A request that has not been answered yet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 struct Open {
     request: u32,
-    /// How many attempts were made; none while it is held back.
+    /// The number of attempts so far, which is 0 while the request is queued at the client.
     attempts: u32,
 }
 
 impl Crowd {
-    /// A crowd before this front.
+    /// Creates a group of clients that send their requests to `front`.
     pub fn new(front: NodeId, habits: Habits) -> Self {
         Self {
             front,
@@ -140,7 +141,7 @@ impl Crowd {
         cx.set_timer(NEXT, Duration(gap));
     }
 
-    /// Asks the front, for the first time or again.
+    /// Sends or resends `request` to the front end, and starts its timeout.
     fn ask(&mut self, request: u32, cx: &mut Context<'_>) {
         if let Some(open) = self.open.iter_mut().find(|open| open.request == request) {
             open.attempts += 1;
@@ -155,7 +156,7 @@ impl Crowd {
         }
     }
 
-    /// Asks what was held back, as far as there is room for it now.
+    /// Sends as many queued requests as the concurrency limit allows.
     fn ask_held(&mut self, cx: &mut Context<'_>) {
         let asked = self.open.iter().filter(|open| open.attempts > 0).count();
         let room = self.room.map_or(usize::MAX, |room| room as usize).saturating_sub(asked);
@@ -164,7 +165,7 @@ impl Crowd {
         held.into_iter().for_each(|request| self.ask(request, cx));
     }
 
-    /// Whether it was open until now.
+    /// Removes `request` and cancels its timers. Returns whether it was still pending.
     fn close(&mut self, request: u32, cx: &mut Context<'_>) -> bool {
         let before = self.open.len();
         self.open.retain(|open| open.request != request);
@@ -196,7 +197,7 @@ impl Actor for Crowd {
                     cx.decide_nth(SERVED, request);
                 }
             }
-            // The timer runs on: it says when the next attempt may be made.
+            // A rejected request waits for a full timeout before its next attempt.
             Talk::Busy { request } if self.open.iter().any(|open| open.request == request) => {
                 cx.cancel_timer(TimerId::new(TIMEOUT, request));
                 cx.set_timer(TimerId::new(AGAIN, request), self.habits.patience);
@@ -214,7 +215,7 @@ impl Actor for Crowd {
             }
             self.requests += 1;
             self.open.push(Open { request: self.requests, attempts: 0 });
-            // It counts from now, asked or held back.
+            // The timeout starts now, even if the request is queued rather than sent.
             cx.set_timer(TimerId::new(TIMEOUT, self.requests), self.habits.patience);
             self.wait(cx);
         } else {

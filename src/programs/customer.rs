@@ -1,18 +1,18 @@
-//! A client of a store, whose operations can be read from the trace.
+//! A client of a replicated store that records its operations in the trace.
 //!
 //! # What it does
-//! Writes and reads when it is told to, one operation after the other. Each goes to the member next to it, or to each member
-//! in turn. What is not answered within its patience it gives up, and goes on. Operations stand in the trace with their call
-//! and their answer.
+//! The client writes and reads on command, one operation at a time. It sends each operation to its nearest
+//! replica, or to each replica in turn. If an operation times out, the client abandons it and continues with
+//! the next. The trace records each operation's invocation and response.
 //!
 //! # The assumption it breaks
-//! That what was given up has not happened. It may take effect at any later time, or never.
+//! That an abandoned operation did not happen. It may take effect at any later time, or never.
 //!
 //! # What to look for
-//! What a read returned, and what had been written before it began.
+//! Compare the value that a read returned with the writes that completed before it began.
 //!
 //! # Sources
-//! M. Herlihy and J. Wing, *Linearizability* (1990): histories of calls and answers.
+//! M. Herlihy and J. Wing, *Linearizability* (1990): histories of invocations and responses.
 
 use std::collections::VecDeque;
 
@@ -23,7 +23,7 @@ use serde::Serialize;
 use crate::ProgramEntry;
 use crate::store::{Message, Op, RECORDS, assigned, on};
 
-/// The line of the catalogue.
+/// This program's entry in the program catalogue.
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "customer",
     title: "Client of a store",
@@ -31,53 +31,53 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("customer.rs"),
 };
 
-/// The order to write a value, and what stands beside the question for it.
+/// The command to write a value, and the label of the write request.
 pub const WRITE: &str = "write";
 
-/// The order to read, and what stands beside the question for it.
+/// The command to read a value, and the label of the read request.
 pub const READ: &str = "read";
 
-/// What stands beside the answer to a write; the number is the value.
+/// The label of a completed write. It is followed by the value written.
 pub const WROTE: &str = "wrote";
 
-/// What stands beside the answer to a read; the number is the value.
+/// The label of a completed read. It is followed by the value read.
 pub const HAS_READ: &str = "reads";
 
-/// What stands beside the end of its patience.
+/// The label of the event recorded when an operation times out.
 pub const GAVE_UP: &str = "gave up";
 
-/// The order to make one transaction of the next operations, as many as the number says.
+/// The command to group the next n operations into a transaction, where n is the command's number.
 pub const TOGETHER: &str = "together";
 
-/// What a history knows a transaction by.
+/// The span name that identifies a transaction in an operation history.
 const TRANSACTION: &str = "transaction";
 
 const PATIENCE: TimerId = TimerId::new("timeout", 0);
 
-/// A client and its memory.
+/// A client that reads from and writes to a replicated store, one operation at a time.
 #[derive(Clone, Debug, Serialize)]
 pub struct Customer {
-    /// Whom it asks, one after the other.
+    /// The replicas to which requests are sent, in round-robin order.
     members: Vec<NodeId>,
     patience: Duration,
-    /// What is to be done, each with its record.
+    /// The queued operations, each with the key of its record.
     next: VecDeque<(char, Op)>,
-    /// How many operations belong to the transaction under way.
+    /// The number of operations remaining in the current transaction.
     together: u64,
     open: Option<Open>,
-    /// The number of its next operation.
+    /// The sequence number of the next operation.
     nth: u32,
-    /// The values that it has written and read, in the order of the answers.
+    /// The values written and read so far, in the order in which the replies arrived.
     answers: Vec<u32>,
-    /// Its last write: the record, the value, and whether it was confirmed. Only the card reads it.
+    /// The last write's key and value, and whether it was acknowledged. Used only for display.
     #[serde(skip)]
     wrote: Option<(char, u32, bool)>,
-    /// Its last read that was answered: the record and the value. Only the card reads it.
+    /// The key and value of the last completed read. Used only for display.
     #[serde(skip)]
     read: Option<(char, u32)>,
 }
 
-/// An operation without an answer so far.
+/// An operation that is waiting for its reply.
 #[derive(Clone, Debug, Serialize)]
 struct Open {
     nth: u32,
@@ -87,7 +87,7 @@ struct Open {
 }
 
 impl Customer {
-    /// A client that asks these members in turn, and waits so long for an answer.
+    /// Creates a client that sends requests to `members` in round-robin order, with the timeout `patience`.
     pub fn new(members: Vec<NodeId>, patience: Duration) -> Self {
         Self {
             members,
@@ -102,17 +102,17 @@ impl Customer {
         }
     }
 
-    /// The values that it has written and read, in the order of the answers.
+    /// Returns the values written and read so far, in the order in which the replies arrived.
     pub fn answers(&self) -> &[u32] {
         &self.answers
     }
 
-    /// Whether it waits for an answer.
+    /// Returns whether the client is waiting for a reply.
     pub fn is_waiting(&self) -> bool {
         self.open.is_some()
     }
 
-    /// An operation is over, and with the last one its transaction.
+    /// Counts an operation as finished, and ends the current transaction if that was its last operation.
     fn end_one(&mut self, cx: &mut Context<'_>) {
         if self.together == 1 {
             cx.end(TRANSACTION, None);
@@ -160,7 +160,7 @@ impl Actor for Customer {
     }
 
     fn start(&mut self, cx: &mut Context<'_>) {
-        // After a crash no answer to an earlier question is taken for one to a later.
+        // Start at a random number, so that a reply from before a crash is not matched to a new request.
         self.nth = cx.nonce("first operation") as u32;
     }
 

@@ -1,15 +1,15 @@
-//! Sends frames and forgets them: what arrives arrives.
+//! Sends frames as datagrams, without acknowledgements or retransmission.
 //!
 //! # What it does
-//! It makes a frame every so often, or at random with that mean (Poisson), and sends it at once. Nobody answers, and
-//! nothing is sent twice.
+//! The sender generates frames at a fixed interval, or at random with that mean interval (a Poisson process),
+//! and sends each one immediately. No frame is acknowledged or sent twice.
 //!
 //! # The assumption it breaks
-//! None: it promises nothing. What its user wants to have for certain, the user must see to.
+//! None, because it guarantees nothing. An application that needs reliability must provide it itself.
 //!
 //! # What to look for
-//! A frame that is lost is missing, and the next one comes no later for it. That is right for speech, where what is late is
-//! of no use, and wrong for a file.
+//! A lost frame stays missing, but does not delay the next one. That suits speech, where late data is
+//! useless, but not a file transfer.
 //!
 //! # Sources
 //! J. Postel, *User Datagram Protocol*, RFC 768 (1980).
@@ -21,7 +21,7 @@ use serde::Serialize;
 use crate::ProgramEntry;
 use crate::multiplexer::Frame;
 
-/// The line of the catalogue.
+/// This program's entry in the program catalogue.
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "datagrams",
     title: "Sender of datagrams",
@@ -29,22 +29,22 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("datagrams.rs"),
 };
 
-/// What stands beside the sending of a frame.
+/// The label of a message that carries a frame.
 pub const FRAME: &str = "frame";
 
 const NEXT: TimerId = TimerId::new("next", 0);
 
-/// When frames are made.
+/// The schedule on which a sender generates frames.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Pace {
-    /// One after each such time.
+    /// Frames are generated at this fixed interval.
     Even(Duration),
-    /// At random, with this mean time between two.
+    /// Frames are generated at random, with this mean interval.
     Random(Duration),
 }
 
 impl Pace {
-    /// The time until the next frame.
+    /// Returns the time until the next frame.
     pub(crate) fn gap(self, cx: &mut Context<'_>) -> Duration {
         match self {
             Self::Even(every) => every,
@@ -53,7 +53,7 @@ impl Pace {
     }
 }
 
-/// The program and its memory.
+/// A sender of frames that are neither acknowledged nor retransmitted.
 #[derive(Clone, Debug, Serialize)]
 pub struct Datagrams {
     by_way_of: NodeId,
@@ -62,7 +62,7 @@ pub struct Datagrams {
 }
 
 impl Datagrams {
-    /// A sender by way of this node.
+    /// Creates a sender whose frames go through the node `by_way_of`.
     pub fn new(by_way_of: NodeId, pace: Pace) -> Self {
         Self { by_way_of, pace, sent: 0 }
     }

@@ -1,20 +1,21 @@
-//! Installs a new version on several servers, asks how they are, and goes on, mends or takes it back.
+//! Deploys a new version to several servers, and rolls back or forward if a health check fails.
 //!
 //! # What it does
-//! At an order it installs version 2, on all servers or on one after the other, and gives each that has it some work to
-//! see how it is. If that is not done in time, something is wrong. Then it either goes on and installs version 3, in
-//! which the mistake is mended, when somebody has found it; or it puts version 1 back at once wherever it took it away.
+//! On command, the deployer installs version 2 on all servers at once or on one at a time. It sends each
+//! updated server a task as a health check, which fails if the task times out. After a failure, the deployer
+//! either waits until the bug is found and installs the fixed version 3, or immediately restores version 1 on
+//! every updated server.
 //!
 //! # The assumption it breaks
-//! That a version which was tested works. Where it runs there is always something that the test had not.
+//! That a tested version works. Production always differs from the test in some way.
 //!
 //! # What to look for
-//! `roll back` comes seconds after the first sign, and needs no understanding. `roll forward` comes when somebody has
-//! understood; until then the mistake is out.
+//! `roll back` comes seconds after the first symptom, and needs no diagnosis. `roll forward` comes only once
+//! somebody understands the bug, which stays in production until then.
 //!
 //! # Sources
 //! *Site Reliability Engineering* (Beyer and others 2016), chapters 8 and 14: mitigate first, find the cause
-//! afterwards. Canaries: the same, *The Site Reliability Workbook* (2018), chapter 16.
+//! afterwards. Canaries: Beyer and others, *The Site Reliability Workbook* (2018), chapter 16.
 
 use lightcone_engine::base::{Duration, NodeId};
 use lightcone_engine::sim::{Actor, Card, Context, Item, Order, TimerId};
@@ -23,7 +24,7 @@ use serde::Serialize;
 use crate::ProgramEntry;
 use crate::backend::{Task, WORK};
 
-/// The line of the catalogue.
+/// This program's entry in the program catalogue.
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "deployer",
     title: "Deployer",
@@ -31,31 +32,31 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("deployer.rs"),
 };
 
-/// The order to begin.
+/// The command that starts the deployment.
 pub const DEPLOY: &str = "deploy";
 
-/// What stands beside an installation; the number is the version.
+/// The label of an installation request. It is followed by the version number.
 pub const INSTALL: &str = "install";
 
-/// What stands beside the finding that a server is not well; the number is its place, counted from 1.
+/// The label of a failed health check. It is followed by the server's 1-based index.
 pub const UNWELL: &str = "unwell";
 
-/// What stands beside the decision to put the old version back.
+/// The label of the decision to restore the old version.
 pub const ROLL_BACK: &str = "roll back";
 
-/// What stands beside the decision to install a mended version.
+/// The label of the decision to install a fixed version.
 pub const ROLL_FORWARD: &str = "roll forward";
 
-/// How a version is brought out.
+/// A policy for rolling out a new version.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Policy {
-    /// Whether each server must be well before the next one gets it.
+    /// Whether each server must pass its health check before the next one is updated.
     pub is_gradual: bool,
-    /// Whether the old version is put back at the first sign of trouble.
+    /// Whether the old version is restored after the first failed health check.
     pub rolls_back: bool,
-    /// How long a server may take for a piece of work that is to show how it is.
+    /// The timeout for a server's health check.
     pub patience: Duration,
-    /// How long it takes to find and mend a mistake.
+    /// The time needed to find and fix a bug.
     pub mending: Duration,
 }
 
@@ -66,19 +67,19 @@ const OLD: u16 = 1;
 const NEW: u16 = 2;
 const MENDED_VERSION: u16 = 3;
 
-/// The program and its memory.
+/// A node that rolls out a new version to servers and checks their health.
 #[derive(Clone, Debug, Serialize)]
 pub struct Deployer {
     servers: Vec<NodeId>,
     policy: Policy,
-    /// How many servers have the new version.
+    /// The number of servers that have been sent the new version.
     reached: usize,
-    /// Whether trouble was found.
+    /// Whether any health check has failed.
     is_in_trouble: bool,
 }
 
 impl Deployer {
-    /// One for these servers.
+    /// Creates a deployer that updates `servers` according to `policy`.
     pub fn new(servers: Vec<NodeId>, policy: Policy) -> Self {
         Self { servers, policy, reached: 0, is_in_trouble: false }
     }
@@ -87,7 +88,8 @@ impl Deployer {
         cx.send_nth(self.servers[place], INSTALL, version.into(), &Task::Install { version });
     }
 
-    /// The next server gets the new version, and something to do.
+    /// Installs the new version on the next server and starts its health check. Unless the rollout is
+    /// gradual, continues with all remaining servers.
     fn next(&mut self, cx: &mut Context<'_>) {
         if self.reached == self.servers.len() || self.is_in_trouble {
             return;

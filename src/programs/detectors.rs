@@ -1,8 +1,8 @@
-//! The catalogue of failure detectors: how long a silence may last until somebody is suspected, one file each.
+//! The catalogue of failure detectors, which decide how long a node may be silent before it is suspected.
 //!
-//! A detector is a plain value. It is told how long words took to come, and says how long to wait for the next one. A
-//! new detector is a file, a `mod` line, a variant and an entry in [`ALL`]. Must not know who is watched, how, or what
-//! follows from a suspicion.
+//! A detector is a plain value: it receives observed delays, and computes the next timeout. To add one, add a
+//! file, a `mod` line, a variant and an entry in [`ALL`]. This module must not depend on which node is
+//! monitored, how it is monitored, or what a suspicion leads to.
 
 mod fixed;
 mod mean;
@@ -20,42 +20,42 @@ use lightcone_engine::base::Duration;
 use lightcone_engine::sim::Dial;
 use serde::Serialize;
 
-/// A line of the catalogue of detectors.
+/// An entry in the catalogue of failure detectors.
 #[derive(Clone, Copy, Debug)]
 pub struct DetectorEntry {
-    /// The name in commands: `fixed`.
+    /// The detector's identifier in commands, such as `fixed`.
     pub id: &'static str,
-    /// The name in the page.
+    /// The detector's display name.
     pub title: &'static str,
-    /// What it does, in one line.
+    /// A one-line description of the detector.
     pub effect: &'static str,
-    /// The opening comment of its file: see [`lightcone_engine::module_doc!`].
+    /// The detector's module documentation. See [`lightcone_engine::module_doc!`].
     pub doc: &'static str,
-    /// What it listens to.
+    /// The kind of measurement that the detector takes as input.
     pub hears: Hears,
-    /// The dial that makes it more patient.
+    /// The detector's adjustable parameter. Higher values give longer timeouts.
     pub dial: Dial,
-    /// Makes one with its dial at this value.
+    /// Creates the detector from the value of its parameter (`dial`) and its initial settings.
     pub make: fn(i64, Start) -> Detector,
 }
 
-/// What a detector is told of.
+/// The kind of measurement that a failure detector takes as input.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Hears {
-    /// How long each probe took to be answered.
+    /// The round-trip time of each probe.
     RoundTrips,
-    /// How long after one heartbeat the next one came.
+    /// The interval between consecutive heartbeats.
     Gaps,
 }
 
-/// What a detector goes by as long as it has heard nothing.
+/// The initial settings of a failure detector, which it uses until it has measurements.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Start {
-    /// How long to wait for the first answer.
+    /// The timeout for the first reply.
     pub patience: Duration,
-    /// How far apart heartbeats are said to be.
+    /// The nominal interval between heartbeats.
     pub period: Duration,
-    /// The least that a detector with a floor waits.
+    /// The minimum timeout, for detectors that have one.
     pub floor: Duration,
 }
 
@@ -63,28 +63,28 @@ pub struct Start {
 pub static ALL: &[DetectorEntry] =
     &[fixed::ENTRY, mean::ENTRY, rfc6298::ENTRY, quantile::ENTRY, phi::NORMAL, phi::EXPONENTIAL];
 
-/// The detector of this id.
+/// Returns the failure detector with the given ID, if there is one.
 pub fn find(id: &str) -> Option<&'static DetectorEntry> {
     ALL.iter().find(|entry| entry.id == id)
 }
 
-/// One of the detectors and what it has learned.
+/// A failure detector of any kind, with its current estimates.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum Detector {
-    /// Waits so long, whatever it has heard.
+    /// A constant timeout.
     Fixed(Fixed),
-    /// Waits so many times as long as it takes in the mean.
+    /// A timeout that is a multiple of the mean round-trip time.
     Mean(Mean),
-    /// Waits as TCP does.
+    /// TCP's retransmission timeout.
     Rfc6298(Rfc6298),
-    /// Waits longer than all but a hundredth of what it has heard.
+    /// A timeout of the 99th percentile of recent round-trip times, plus a margin.
     Quantile(Quantile),
-    /// Waits until it would be too unlikely that it still comes.
+    /// The φ accrual detector, which times out once a further heartbeat has become sufficiently unlikely.
     Phi(Phi),
 }
 
 impl Detector {
-    /// How long to wait for the next word, from the question or from the word before it.
+    /// Returns the current timeout, measured from the request or from the previous heartbeat.
     pub fn patience(&self) -> Duration {
         match self {
             Self::Fixed(fixed) => fixed.patience(),
@@ -95,8 +95,8 @@ impl Detector {
         }
     }
 
-    /// A word came so long after the question or the word before it. Where the question had been repeated, it is not
-    /// known for certain which of the two was answered.
+    /// Records a round-trip time or heartbeat interval of `after`. `was_repeated` means that the request was
+    /// retransmitted, so the reply could belong to either attempt.
     pub fn heard(&mut self, after: Duration, was_repeated: bool) {
         match self {
             Self::Fixed(_) => {}
@@ -107,7 +107,7 @@ impl Detector {
         }
     }
 
-    /// No word came within the patience.
+    /// Informs the detector that its timeout expired without a message.
     pub fn timed_out(&mut self) {
         match self {
             Self::Rfc6298(rfc) => rfc.timed_out(),

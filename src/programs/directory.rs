@@ -1,18 +1,18 @@
-//! Knows where a service is now: its instances say so themselves, and whoever stops saying so is forgotten.
+//! A service directory in which registrations expire unless the instances renew them.
 //!
 //! # What it does
-//! An instance that serves registers now and then. A lookup is answered with those that registered within the last
-//! so many seconds, the newest first.
+//! Each active instance registers periodically. A lookup returns the instances whose registrations have not
+//! expired, newest first.
 //!
 //! # The assumption it breaks
-//! That an address is a property of a service. It is an observation, with a date.
+//! That a service has a fixed address. An address is only an observation made at a certain time.
 //!
 //! # What to look for
-//! How long after a move the old address is still given out, and who goes on using it after that.
+//! How long the directory returns the old address after a move, and which callers keep using it after that.
 //!
 //! # Sources
-//! Time to live of a record: P. Mockapetris, RFC 1035 (1987), section 3.2.1. Registrations that lapse: *Leases*, in
-//! the proceedings of SOSP (1989).
+//! Time to live of a record: P. Mockapetris, RFC 1035 (1987), section 3.2.1. Expiring registrations:
+//! *Leases*, in the proceedings of SOSP (1989).
 
 use lightcone_engine::base::{Duration, MonotonicReading, NodeId};
 use lightcone_engine::sim::{Actor, Card, Context, Item, Order, TimerId};
@@ -20,7 +20,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::ProgramEntry;
 
-/// The line of the catalogue.
+/// This program's entry in the program catalogue.
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "directory",
     title: "Directory",
@@ -28,60 +28,60 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("directory.rs"),
 };
 
-/// What stands beside a registration.
+/// The label of a registration message.
 pub const REGISTER: &str = "register";
 
-/// What stands beside a lookup.
+/// The label of a lookup request.
 pub const LOOK_UP: &str = "look up";
 
-/// What stands beside the answer to a lookup.
+/// The label of the reply to a lookup.
 pub const RECORD: &str = "record";
 
-/// What stands beside a call of the service.
+/// The label of a call to the service.
 pub const CALL: &str = "call";
 
-/// What stands beside the service's answer.
+/// The label of the service's reply.
 pub const ANSWER: &str = "answer";
 
-/// The orders to an instance to begin and to stop serving.
+/// The command that makes a service instance start serving.
 pub const SERVE: &str = "serve";
-/// See [`SERVE`].
+/// The command that makes a service instance stop serving. The opposite of [`SERVE`].
 pub const LEAVE: &str = "leave";
 
-/// What directory, instances and callers say.
+/// A message between the directory, the service instances and their callers.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Word {
-    /// I serve.
+    /// An instance's announcement that it provides the service.
     Register,
-    /// Who serves?
+    /// A request for the addresses of the service's instances.
     LookUp,
-    /// These do, the newest first.
+    /// The directory's reply to a lookup.
     Record {
-        /// Their addresses.
+        /// The addresses of the registered instances, newest first.
         at: Vec<NodeId>,
     },
-    /// Please do this.
+    /// A call to the service.
     Call {
-        /// The caller's number for it.
+        /// The number that the caller assigned to the call.
         call: u32,
     },
-    /// Done.
+    /// The service's reply to a call.
     Answer {
-        /// Which call.
+        /// The number of the call being answered.
         call: u32,
     },
 }
 
-/// The program and its memory.
+/// A directory that tracks the addresses of a service's instances.
 #[derive(Clone, Debug, Serialize)]
 pub struct Directory {
     lapses: Duration,
-    /// Who registered, and when last; the newest comer in front.
+    /// The registered instances, newest first, each with the time of its latest registration.
     known: Vec<(NodeId, MonotonicReading)>,
 }
 
 impl Directory {
-    /// One that forgets who has not registered for so long.
+    /// Creates a directory in which a registration expires after the duration `lapses`.
     pub fn new(lapses: Duration) -> Self {
         Self { lapses, known: Vec::new() }
     }
@@ -101,7 +101,7 @@ impl Actor for Directory {
             Word::LookUp => {
                 self.known.retain(|(_, at)| now.since(*at) <= lapses);
                 let at = self.known.iter().map(|(node, _)| *node).collect();
-                // The answer goes to where the question came from.
+                // Refresh the sender's address, so that the reply goes to where the request came from.
                 cx.look_up(from);
                 cx.reply().send(from, RECORD, &Word::Record { at });
             }
@@ -122,12 +122,12 @@ impl Actor for Directory {
     }
 }
 
-/// A host's name, in the colour that its address has everywhere.
+/// Returns a host's name for display, in the colour used for its address everywhere.
 pub(crate) fn address(host: NodeId, card: &Card) -> Item {
     Item::new(card.name(host)).coloured(host.0.into())
 }
 
-/// What an instance has while it serves.
+/// The name of the span during which an instance is serving.
 const HERE: &str = "the service is here";
 
 const REGISTERS: TimerId = TimerId::new("register", 0);
@@ -142,14 +142,16 @@ pub struct Instance {
 }
 
 impl Instance {
-    /// One that serves from the start, or not, and registers every so often while it does.
+    /// Creates a service instance, which is initially active if `serves` is true. While active, it registers
+    /// with `directory` at the interval `every`.
     pub fn new(directory: NodeId, every: Duration, serves: bool) -> Self {
         Self { directory, every, serves, served: 0 }
     }
 
     fn register(&self, cx: &mut Context<'_>) {
         if self.serves {
-            // Nobody answers it, so that nobody would tell that the address is out of date.
+            // Always refresh the directory's address: registrations get no reply, so a stale one would go
+            // unnoticed.
             cx.look_up(self.directory);
             cx.send(self.directory, REGISTER, &Word::Register);
             cx.set_timer(REGISTERS, self.every);
@@ -168,12 +170,12 @@ impl Actor for Instance {
     }
 
     fn message(&mut self, from: NodeId, message: Word, cx: &mut Context<'_>) {
-        // At an address that is out of use there is nobody to say so.
+        // An inactive instance stands for an unused address, so it does not even reply with an error.
         if self.serves
             && let Word::Call { call } = message
         {
             self.served += 1;
-            // The answer goes to where the question came from.
+            // Refresh the sender's address, so that the reply goes to where the request came from.
             cx.look_up(from);
             cx.reply().send_nth(from, ANSWER, call, &Word::Answer { call });
         }

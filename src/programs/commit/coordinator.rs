@@ -12,7 +12,7 @@ fn tell(to: NodeId, say: &Say, cx: &mut Context<'_>) {
     say.send(to, Matter::Go, cx);
 }
 
-/// The node that collects the votes, and decides.
+/// The coordinator of a two-phase commit, which collects the votes and decides the outcome.
 #[derive(Clone, Debug, Serialize)]
 pub struct Coordinator {
     participants: Vec<NodeId>,
@@ -20,27 +20,30 @@ pub struct Coordinator {
     votes: Round<bool>,
     kept: Round<()>,
     decided: Option<bool>,
-    /// How long it waits for the votes; `None` for ever. It never changes, so digests leave it out.
+    /// How long to wait for the votes, or `None` to wait forever. Omitted from state digests because it never
+    /// changes.
     #[serde(skip)]
     patience: Option<Duration>,
 }
 
 impl Coordinator {
-    /// The coordinator of these participants, who do this when they are in doubt.
+    /// Creates a coordinator for `participants`. `doubt` is the strategy that they use when no decision
+    /// arrives.
     pub fn new(participants: Vec<NodeId>, doubt: Doubt) -> Self {
         let (all, enough) = (participants.len(), majority(participants.len()));
         let (votes, kept) = (Round::new(0, all), Round::new(FIRST_TERM, enough));
         Self { participants, doubt, votes, kept, decided: None, patience: None }
     }
 
-    /// Says after how long it aborts if a vote is missing.
+    /// Sets the timeout after which the coordinator aborts if a vote is missing.
     #[doc(hidden)]
     #[must_use]
     pub fn with_patience(self, patience: Option<Duration>) -> Self {
         Self { patience, ..self }
     }
 
-    /// Writes the decision down, and tells everyone. P2 is the first to hear it.
+    /// Persists the decision and sends it to all participants, starting with P2. Only the first call has an
+    /// effect.
     fn decide(&mut self, goes: bool, cx: &mut Context<'_>) {
         if self.decided.replace(goes).is_none() {
             cx.persist("decision", &goes);
@@ -79,7 +82,7 @@ impl Actor for Coordinator {
         match self.decided {
             Some(goes) => self.tell_decision(goes, cx),
             None if !has_asked => {}
-            // Others may have settled it.
+            // The participants may have reached a decision without the coordinator.
             None if self.doubt == Doubt::Settle => {
                 self.participants.iter().for_each(|to| tell(*to, &Say::Known, cx));
             }

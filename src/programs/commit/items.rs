@@ -1,4 +1,4 @@
-//! Values, votes and messages as they appear on cards and chips, in the words of two-phase commit and Paxos.
+//! Display text for values, votes and messages, in the terminology of two-phase commit and Paxos.
 
 use lightcone_engine::label;
 use lightcone_engine::sim::Item;
@@ -6,9 +6,9 @@ use lightcone_engine::sim::Item;
 use super::{Matter, Say};
 
 impl Matter {
-    /// A value in its colour.
+    /// Returns the coloured display text for `value`.
     pub(super) fn item(self, value: bool) -> Item {
-        // The label "stay" is also that of other programs, which abort nothing.
+        // Other programs also use the label "stay", so it cannot be mapped to "abort" globally.
         let text = if self == Self::Go && !value { "abort" } else { label(self.written(value)) };
         Item::new(text).coloured(value.into())
     }

@@ -9,10 +9,10 @@ use super::{DOUBT, Doubt, FIRST_TERM, IN_DOUBT, Matter, PROPOSE, Say};
 use crate::fenced_store::{Keeper, Records, Version};
 use crate::round::{Round, majority};
 
-/// The name under which a keeper holds the decision.
+/// The key under which an acceptor stores the proposed decision.
 const DECISION: char = 'd';
 
-/// What a participant has on its disk.
+/// A participant's persistent state.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 struct Notes {
     vote: Option<bool>,
@@ -20,7 +20,7 @@ struct Notes {
     keeper: Keeper<bool>,
 }
 
-/// A node that votes.
+/// A node that votes in a two-phase commit or takes part in consensus.
 #[derive(Clone, Debug, Serialize)]
 pub struct Participant {
     coordinator: Option<NodeId>,
@@ -29,23 +29,25 @@ pub struct Participant {
     doubt: Doubt,
     patience: Duration,
     notes: Notes,
-    /// The votes that it collects for a term, with what was held, and who keeps what it then wrote.
+    /// The promises collected for the current term, each with the value that its sender had accepted.
     votes: Round<Option<(Version, bool)>>,
     kept: Round<()>,
-    /// What it writes where nothing is held.
+    /// The value to propose if no promise reports an accepted value.
     proposes: bool,
-    /// What it writes in its term.
+    /// The value that this participant sends in the accept requests of its current term.
     writes: bool,
-    /// The highest term that it was refused for.
+    /// The highest term reported in a rejection.
     refused: u32,
     matter: Matter,
-    /// Whether it uses only ballots that no other participant uses. It never changes, so digests leave it out.
+    /// Whether ballot numbers are unique to each participant. Omitted from state digests because it never
+    /// changes.
     #[serde(skip)]
     has_unique_ballots: bool,
 }
 
 impl Participant {
-    /// A participant that can go or can't, and does this when it was in doubt for so long.
+    /// Creates a participant that votes yes if `can` is true. If no decision arrives within the timeout
+    /// `patience`, it follows the strategy `doubt`.
     pub fn new(
         coordinator: NodeId,
         others: Vec<NodeId>,
@@ -73,32 +75,33 @@ impl Participant {
         }
     }
 
-    /// One of several without a coordinator, who settle among themselves which value it is to be. It proposes its own when it is
-    /// told to begin, or has waited for so long.
+    /// Creates a member of a group that reaches consensus without a coordinator. The member proposes the
+    /// value `proposes` on command, or after a timeout of at least `patience`.
     pub fn member(others: Vec<NodeId>, proposes: bool, patience: Duration, matter: Matter) -> Self {
         let member = Self::new(NodeId(0), others, true, Doubt::Settle, patience);
         Self { coordinator: None, proposes, matter, ..member }
     }
 
-    /// The same with ballots as in Paxos: of n members with consecutive ids, each uses every n-th number. Otherwise two may pick
-    /// the same number, and only one of them gets a majority's promises for it.
+    /// Sets whether ballot numbers are unique, as in Paxos: each of n members with consecutive IDs uses every
+    /// n-th number. Otherwise two members may pick the same number, and at most one gets a majority of
+    /// promises for it.
     #[doc(hidden)]
     #[must_use]
     pub fn with_unique_ballots(self, has_unique_ballots: bool) -> Self {
         Self { has_unique_ballots, ..self }
     }
 
-    /// What it has decided: to go, or to stay.
+    /// Returns the decision (`true` to commit, `false` to abort), or `None` if the participant is undecided.
     pub fn decided(&self) -> Option<bool> {
         self.notes.decided
     }
 
-    /// The term under which it last tried to settle it; 0 if it never did.
+    /// Returns the term of this participant's latest proposal, or 0 if it has made none.
     pub fn tried(&self) -> u32 {
         self.votes.number
     }
 
-    /// Stores what has changed, and only then sends the messages.
+    /// Persists any state changes, and only then sends the outgoing messages in `says`.
     fn end_turn(&mut self, before: &Notes, says: &[(NodeId, Say)], cx: &mut Context<'_>) {
         let is_doubtful = |notes: &Notes| notes.vote == Some(true) && notes.decided.is_none();
         if self.notes != *before {
@@ -121,7 +124,8 @@ impl Participant {
         }
     }
 
-    /// Sets the timeout. With [`Doubt::Settle`] it adds a random wait, so that not all propose at once.
+    /// Starts the timeout for the decision. With [`Doubt::Settle`] it adds a random delay, so that the
+    /// participants do not all propose at once.
     fn wait(&self, cx: &mut Context<'_>) {
         let more = match self.doubt {
             Doubt::Settle => Duration(cx.chance("wait").below(self.patience.0)),
@@ -130,7 +134,7 @@ impl Participant {
         cx.set_timer(DOUBT, self.patience + more);
     }
 
-    /// Acts on its timeout as its [`Doubt`] says.
+    /// Handles a timeout according to the participant's [`Doubt`] strategy.
     fn lose_patience(&mut self, cx: &mut Context<'_>) {
         let (before, me, mut says) = (self.notes.clone(), cx.me(), Vec::new());
         match self.doubt {
@@ -149,7 +153,8 @@ impl Participant {
         self.notes.decided.get_or_insert(goes);
     }
 
-    /// Starts a term above all that it has seen, and asks everyone for a promise, itself first.
+    /// Starts a term higher than any seen so far, and requests a promise from every participant, beginning
+    /// with this one.
     fn settle(&mut self, me: NodeId, says: &mut Vec<(NodeId, Say)>) {
         let mut term = self.notes.keeper.term().max(self.refused).max(FIRST_TERM) + 1;
         if self.has_unique_ballots {
@@ -162,7 +167,8 @@ impl Participant {
         says.extend(self.others.iter().map(|other| (*other, Say::Ask(term))));
     }
 
-    /// After a majority's promises, writes the newest value that they hold, or else its own proposal.
+    /// Sends accept requests once a majority has promised. They carry the newest value reported in the
+    /// promises, or else this participant's own proposal.
     fn write(&mut self, me: NodeId, says: &mut Vec<(NodeId, Say)>) {
         let newest = self.votes.answers().values().flatten().max_by_key(|(version, _)| *version);
         self.writes = newest.map_or(self.proposes, |(_, goes)| *goes);
@@ -293,7 +299,7 @@ impl Actor for Participant {
         self.lose_patience(cx);
     }
 
-    /// A traitor flips the value in half of its messages.
+    /// Simulates a Byzantine participant by flipping the value in a message with probability 1/2.
     fn forge(&self, sent: &mut Say, lie: &mut Draw) -> Option<()> {
         match sent {
             Say::Decided(goes) | Say::Vote(goes) | Say::Keep(_, goes) | Say::Holds(_, Some((_, goes))) => {

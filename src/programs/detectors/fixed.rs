@@ -1,14 +1,14 @@
-//! A timeout that somebody wrote down once.
+//! A failure detector with a constant timeout.
 //!
 //! # What it does
-//! It waits as long as the dial says, for everyone, for ever.
+//! The detector always uses the timeout set by the dial, for every node.
 //!
 //! # The assumption it breaks
-//! None: it rests on the assumption that the network stays as it was when the number was chosen.
+//! None. It relies on the network staying as it was when the timeout was chosen.
 //!
 //! # What to look for
-//! One number for the near and the far. Below the round trip of the far it suspects them at every probe; above, a near
-//! one may be dead for as long before anyone notices.
+//! Near and distant nodes share one timeout. If it is below a distant node's round-trip time, that node is
+//! suspected at every probe. If it is above, a near node's crash may go unnoticed for just as long.
 //!
 //! # Sources
 //! Kleppmann, *Designing Data-Intensive Applications* (2017), chapter 8, "Timeouts and unbounded delays".
@@ -20,7 +20,7 @@ use serde::Serialize;
 
 use super::{Detector, DetectorEntry, Hears};
 
-/// The line of the catalogue.
+/// This detector's entry in the catalogue of failure detectors.
 pub(super) const ENTRY: DetectorEntry = DetectorEntry {
     id: "fixed",
     title: say!("detector.fixed"),
@@ -37,17 +37,17 @@ pub(super) const ENTRY: DetectorEntry = DetectorEntry {
     make: |value, _| Detector::Fixed(Fixed::new(Duration(value.unsigned_abs()))),
 };
 
-/// A timeout that learns nothing.
+/// A failure detector with a constant timeout.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Fixed(Duration);
 
 impl Fixed {
-    /// One that waits so long.
+    /// Creates a detector with the given timeout.
     pub const fn new(timeout: Duration) -> Self {
         Self(timeout)
     }
 
-    /// How long to wait.
+    /// Returns the timeout.
     pub const fn patience(&self) -> Duration {
         self.0
     }

@@ -1,18 +1,19 @@
-//! So many times the mean of what was heard, old words counting ever less.
+//! A failure detector whose timeout is a multiple of the smoothed mean round-trip time.
 //!
 //! # What it does
-//! It keeps an exponentially weighted moving average of the round trips: each new one counts for an eighth. It waits
-//! as many times as long as the dial says.
+//! The detector keeps an exponentially weighted moving average of the round-trip times, in which each new
+//! sample has a weight of 1/8. The timeout is this average times the factor set by the dial.
 //!
 //! # The assumption it breaks
-//! That the network stays as it was: the mean follows it.
+//! That the network never changes. The average follows the changes.
 //!
 //! # What to look for
-//! It learns how far away each one is. It does not learn how much answers vary: twice the mean is generous to a long,
-//! even way and mean to a short, uneven one. And it can only follow if it is told of answers that came too late.
+//! The detector learns each node's latency, but not how much it varies. Twice the mean is generous for a
+//! long, steady route, and too tight for a short, variable one. The detector can adapt only if it is also
+//! given the replies that arrive after the timeout.
 //!
 //! # Sources
-//! The smoothing of RFC 793, section 3.7, whose factor β of 1.3 to 2.0 is this dial.
+//! The smoothing of RFC 793, section 3.7. The dial is its factor β of 1.3 to 2.0.
 
 use lightcone_engine::base::Duration;
 use lightcone_engine::sim::{Dial, Unit};
@@ -21,7 +22,7 @@ use serde::Serialize;
 
 use super::{Detector, DetectorEntry, Hears};
 
-/// The line of the catalogue.
+/// This detector's entry in the catalogue of failure detectors.
 pub(super) const ENTRY: DetectorEntry = DetectorEntry {
     id: "mean",
     title: say!("detector.mean"),
@@ -39,10 +40,10 @@ pub(super) const ENTRY: DetectorEntry = DetectorEntry {
     make: |value, start| Detector::Mean(Mean::new(value.unsigned_abs(), start.patience)),
 };
 
-/// Of so many parts of the mean, the newest round trip is one.
+/// The reciprocal of the newest sample's weight in the moving average.
 const PARTS: u64 = 8;
 
-/// A smoothed mean and a factor.
+/// A failure detector whose timeout is a multiple of the smoothed mean round-trip time.
 ///
 /// # Example
 /// ```
@@ -63,26 +64,27 @@ pub struct Mean {
 }
 
 impl Mean {
-    /// One that waits so many thousandths of the mean, and for the first answer so long.
+    /// Creates a detector whose timeout is `times_thousandths / 1000` times the mean round-trip time. Until
+    /// the first reply, the timeout is `first`.
     pub const fn new(times_thousandths: u64, first: Duration) -> Self {
         Self { times_thousandths, first, mean: None }
     }
 
-    /// How long to wait.
+    /// Returns the current timeout.
     pub fn patience(&self) -> Duration {
         let Some(mean) = self.mean else { return self.first };
         let scaled = u128::from(mean.0) * u128::from(self.times_thousandths) / 1_000;
         Duration(u64::try_from(scaled).unwrap_or(u64::MAX))
     }
 
-    /// An answer took so long.
+    /// Records a measured round-trip time.
     pub fn heard(&mut self, took: Duration) {
         let mean = self.mean.unwrap_or(took);
         self.mean = Some(smoothed(mean, took, PARTS));
     }
 }
 
-/// A mean of so many parts, of which the newest value is one; rounded down.
+/// Returns the updated moving average, rounded down, in which `newest` has a weight of `1 / parts`.
 pub(super) fn smoothed(mean: Duration, newest: Duration, parts: u64) -> Duration {
     let sum = u128::from(mean.0) * u128::from(parts - 1) + u128::from(newest.0);
     Duration((sum / u128::from(parts)) as u64)

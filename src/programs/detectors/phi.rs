@@ -1,23 +1,25 @@
-//! The φ accrual detector: how unlikely it has become that the next heartbeat still comes.
+//! The φ accrual failure detector, which measures how unlikely it is that a heartbeat will still arrive.
 //!
 //! # What it does
-//! It keeps the last two hundred gaps between heartbeats. After a silence of t, φ is −log₁₀ of the chance that a gap
-//! lasts longer than t, by their distribution: φ = 1 means that one gap in ten does, φ = 8 one in a hundred million.
-//! Above the threshold of the dial it suspects. The gaps are taken to be normally distributed with the mean and the
-//! deviation of those that were kept, as in the paper; the other entry takes them to be exponentially distributed.
+//! The detector stores the last 200 intervals between heartbeats. After a silence of length t, φ is −log₁₀ of
+//! the probability that an interval exceeds t: φ = 1 means one in ten, and φ = 8 one in a hundred million.
+//! The node is suspected when φ passes the threshold set by the dial. As in the paper, the intervals are
+//! assumed to be normally distributed, with the mean and standard deviation of the stored samples. A second
+//! catalogue entry assumes an exponential distribution.
 //!
 //! # The assumption it breaks
-//! That dead or alive is one bit: φ rises, and each who asks chooses a threshold of their own.
+//! That a detector must report either dead or alive. φ rises continuously, and each user chooses a threshold.
 //!
 //! # What to look for
-//! It reads gaps and no round trips: that all ways grow makes one gap long, and those after it are as before. The
-//! chance it states is that of its distribution. Real gaps have heavier tails, so that it is wrong more often than it
-//! says. A deviation of nothing would make it certain at once: here it is never below 20 ms.
+//! The detector measures intervals, not round trips, so a general rise in latency lengthens just one sample.
+//! Its probabilities hold only for the assumed distribution. Real intervals have heavier tails, so it is
+//! wrong more often than φ suggests. A standard deviation of zero would make it certain immediately, so the
+//! deviation is never taken to be below 20 ms.
 //!
 //! # Sources
-//! N. Hayashibara, X. Défago, R. Yared and T. Katayama, *The φ Accrual Failure Detector* (2004), section 4.2. The
-//! first gap is guessed as Akka does it: the period, with a quarter of it as its deviation. Exponential gaps:
-//! Cassandra's `FailureDetector`.
+//! N. Hayashibara, X. Défago, R. Yared and T. Katayama, *The φ Accrual Failure Detector* (2004), section 4.2.
+//! The first interval is estimated as in Akka: the heartbeat period, with a standard deviation of a quarter
+//! of it. Exponential intervals: Cassandra's `FailureDetector`.
 
 use std::collections::VecDeque;
 
@@ -37,7 +39,7 @@ const DIAL: Dial = Dial::number(
     8_000,
 );
 
-/// The line of the catalogue, with normally distributed gaps.
+/// The catalogue entry of the φ detector that assumes normally distributed heartbeat intervals.
 pub(super) const NORMAL: DetectorEntry = DetectorEntry {
     id: "phi",
     title: say!("detector.phi"),
@@ -48,7 +50,7 @@ pub(super) const NORMAL: DetectorEntry = DetectorEntry {
     make: |value, start| Detector::Phi(Phi::new(Gaps::Normal, value.unsigned_abs(), start.period)),
 };
 
-/// The line of the catalogue, with exponentially distributed gaps.
+/// The catalogue entry of the φ detector that assumes exponentially distributed heartbeat intervals.
 pub(super) const EXPONENTIAL: DetectorEntry = DetectorEntry {
     id: "phi-exponential",
     title: say!("detector.phi-exponential"),
@@ -57,25 +59,25 @@ pub(super) const EXPONENTIAL: DetectorEntry = DetectorEntry {
     ..NORMAL
 };
 
-/// How many gaps it keeps.
+/// The number of recent heartbeat intervals stored.
 const WINDOW: usize = 200;
 
-/// The least deviation that it believes in.
+/// The lower limit on the estimated standard deviation, in nanoseconds.
 const MIN_DEVIATION: f64 = 20e6;
 
-/// Beyond so many deviations a chance is no number any more but 0.
+/// The number of standard deviations beyond which the tail probability underflows to 0.
 const MAX_DEVIATIONS: f64 = 40.0;
 
-/// How gaps are taken to be distributed.
+/// The assumed distribution of the intervals between heartbeats.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Gaps {
-    /// Normally, with the mean and the deviation of the gaps that were heard.
+    /// A normal distribution with the mean and standard deviation of the observed intervals.
     Normal,
-    /// Exponentially, with their mean.
+    /// An exponential distribution with the mean of the observed intervals.
     Exponential,
 }
 
-/// The newest gaps and a threshold.
+/// A φ accrual failure detector, which derives its timeout from recent heartbeat intervals.
 ///
 /// # Example
 /// ```
@@ -97,12 +99,13 @@ pub struct Phi {
 }
 
 impl Phi {
-    /// One that suspects at so many thousandths, of somebody who is said to send a heartbeat each period.
+    /// Creates a detector that suspects a node when φ reaches `threshold_thousandths / 1000`. `period` is the
+    /// nominal heartbeat interval.
     pub const fn new(gaps: Gaps, threshold_thousandths: u64, period: Duration) -> Self {
         Self { gaps, threshold_thousandths, period, heard: VecDeque::new() }
     }
 
-    /// A heartbeat came so long after the one before it.
+    /// Records the interval between the last two heartbeats.
     pub fn heard(&mut self, gap: Duration) {
         if self.heard.len() == WINDOW {
             self.heard.pop_front();
@@ -110,18 +113,18 @@ impl Phi {
         self.heard.push_back(gap);
     }
 
-    /// φ after so long a silence.
+    /// Returns the suspicion level φ when no heartbeat has arrived for the duration `silence`.
     pub fn after(&self, silence: Duration) -> f64 {
         let (mean, deviation) = self.moments();
         phi(self.gaps, mean, deviation, silence.0 as f64)
     }
 
-    /// After how long a silence φ reaches the threshold, to the nanosecond.
+    /// Returns the length of silence at which the suspicion level φ reaches the threshold, to the nanosecond.
     pub fn patience(&self) -> Duration {
         let threshold = self.threshold_thousandths as f64 / 1_000.0;
         let (mean, deviation) = self.moments();
         let (mut below, mut above) = (0, (mean + MAX_DEVIATIONS * deviation.max(mean)) as u64);
-        // φ only grows with the silence.
+        // Binary search works because φ increases monotonically with the silence.
         while above - below > 1 {
             let middle = below + (above - below) / 2;
             match phi(self.gaps, mean, deviation, middle as f64) < threshold {
@@ -132,8 +135,8 @@ impl Phi {
         Duration(above)
     }
 
-    /// Mean and deviation of the gaps, in nanoseconds. The sums are of whole numbers, so that they are the same in any
-    /// order.
+    /// Returns the mean and standard deviation of the heartbeat intervals, in nanoseconds. The sums use
+    /// integers, so the result does not depend on the order of the samples.
     fn moments(&self) -> (f64, f64) {
         let n = self.heard.len() as u128;
         if n == 0 {
@@ -147,14 +150,15 @@ impl Phi {
     }
 }
 
-/// −log₁₀ of the chance that a gap lasts longer than `silence`, all in nanoseconds.
+/// Returns −log₁₀ of the probability that a heartbeat interval exceeds `silence`. All times are in
+/// nanoseconds.
 fn phi(gaps: Gaps, mean: f64, deviation: f64, silence: f64) -> f64 {
     match gaps {
         Gaps::Normal => {
             let deviations = (silence - mean) / (deviation * core::f64::consts::SQRT_2);
             -libm::log10(0.5 * libm::erfc(deviations))
         }
-        // The chance is e^(−t / mean), so that no logarithm is needed.
+        // The probability is e^(−t / mean), so no logarithm is needed.
         Gaps::Exponential => silence / mean * core::f64::consts::LOG10_E,
     }
 }
@@ -163,7 +167,7 @@ fn phi(gaps: Gaps, mean: f64, deviation: f64, silence: f64) -> f64 {
 mod tests {
     use super::*;
 
-    /// A detector whose gaps have a mean of 1 s and a deviation of 100 ms.
+    /// Returns a detector whose heartbeat intervals have a mean of 1 s and a standard deviation of 100 ms.
     fn even(gaps: Gaps, threshold_thousandths: u64) -> Phi {
         let mut phi = Phi::new(gaps, threshold_thousandths, Duration::secs(1));
         (0..WINDOW as u64).for_each(|nth| phi.heard(Duration::millis(900 + 200 * (nth % 2))));
@@ -191,7 +195,7 @@ mod tests {
             let (at, threshold) = (phi.patience(), threshold as f64 / 1e3);
             assert!(phi.after(at) >= threshold && phi.after(Duration(at.0 - 1)) < threshold, "{gaps:?}");
         }
-        // A tail of 1e-8 is 5.612 deviations.
+        // A tail probability of 1e-8 corresponds to 5.612 standard deviations.
         let normal = even(Gaps::Normal, 8_000).patience().0 as f64 / 1e9;
         assert!((normal - 1.561_2).abs() < 1e-4, "{normal}");
         // e^(−t) = 1e-8 for t = 8 ln 10.

@@ -1,20 +1,21 @@
-//! Longer than all but a hundredth of what was heard, and a margin.
+//! A failure detector whose timeout is the 99th percentile of recent round-trip times, plus a margin.
 //!
 //! # What it does
-//! It keeps the last hundred round trips and waits for the 99th percentile of them (by nearest rank) and the margin of
-//! the dial.
+//! The detector stores the last 100 round-trip times. Its timeout is their 99th percentile (by nearest rank),
+//! plus the margin set by the dial.
 //!
 //! # The assumption it breaks
-//! That the mean says what the worst is: a tail of slow answers has no say in a mean.
+//! That the mean predicts the worst case. A tail of slow replies barely affects the mean.
 //!
 //! # What to look for
-//! With fewer than a hundred answers the percentile is the slowest of all. One slow answer keeps it patient until a
-//! hundred others have pushed it out of the window: it learns that the ways have grown at once, and that they are short
-//! again only after a while.
+//! With fewer than 100 samples, the percentile is the slowest one. Slow replies keep the timeout long until
+//! newer samples push them out of the window. The detector therefore adapts quickly when latency rises, but
+//! slowly when it falls.
 //!
 //! # Sources
-//! J. Dean and L. A. Barroso, *The Tail at Scale* (2013), for waiting by percentile. Nearest rank: the smallest value
-//! with at least so large a share of all values at or below it.
+//! J. Dean and L. A. Barroso, *The Tail at Scale* (2013), for timeouts based on a percentile. The
+//! nearest-rank percentile is the smallest sample that has at least the given fraction of all samples at or
+//! below it.
 
 use std::collections::VecDeque;
 
@@ -25,7 +26,7 @@ use serde::Serialize;
 
 use super::{Detector, DetectorEntry, Hears};
 
-/// The line of the catalogue.
+/// This detector's entry in the catalogue of failure detectors.
 pub(super) const ENTRY: DetectorEntry = DetectorEntry {
     id: "p99",
     title: say!("detector.quantile"),
@@ -42,10 +43,10 @@ pub(super) const ENTRY: DetectorEntry = DetectorEntry {
     make: |value, start| Detector::Quantile(Quantile::new(Duration(value.unsigned_abs()), start.patience)),
 };
 
-/// How many round trips it keeps.
+/// The number of recent round-trip times stored.
 const WINDOW: usize = 100;
 
-/// The newest round trips and a margin.
+/// A failure detector whose timeout is the 99th percentile of recent round-trip times, plus a margin.
 ///
 /// # Example
 /// ```
@@ -66,12 +67,13 @@ pub struct Quantile {
 }
 
 impl Quantile {
-    /// One that waits so much longer than the percentile, and for the first answer so long.
+    /// Creates a detector that adds `margin` to the 99th percentile. Until the first reply, the timeout is
+    /// `first`.
     pub const fn new(margin: Duration, first: Duration) -> Self {
         Self { margin, first, trips: VecDeque::new() }
     }
 
-    /// How long to wait.
+    /// Returns the current timeout.
     pub fn patience(&self) -> Duration {
         if self.trips.is_empty() {
             return self.first;
@@ -82,7 +84,7 @@ impl Quantile {
         Duration(sorted[rank - 1].0.saturating_add(self.margin.0))
     }
 
-    /// An answer took so long.
+    /// Records a measured round-trip time.
     pub fn heard(&mut self, took: Duration) {
         if self.trips.len() == WINDOW {
             self.trips.pop_front();

@@ -1,22 +1,24 @@
-//! The timer with which TCP decides that a segment was lost: smoothed round trip and four deviations.
+//! TCP's retransmission timeout: the smoothed round-trip time plus four deviations.
 //!
 //! # What it does
-//! It smooths the round trip (an eighth for the newest) and how far round trips are from that (a quarter for the
-//! newest), and waits for the smoothed one and so many deviations as the dial says; RFC 6298 says four. It never waits
-//! less than the floor. After each timeout it waits twice as long, until it has heard a round trip that is beyond
-//! doubt.
+//! The detector keeps moving averages of the round-trip time (weight 1/8 for the newest sample) and of its
+//! deviation (weight 1/4). The timeout is the smoothed round-trip time plus the number of deviations set by
+//! the dial, which is four in RFC 6298. It is never below a given minimum. Each expiry doubles the timeout,
+//! until an unambiguous round trip is measured.
 //!
 //! # The assumption it breaks
-//! That answers vary as much as they take: an even way gets a short wait, however long it is.
+//! That variation is proportional to latency. A steady route gets a small margin, however long it is.
 //!
 //! # What to look for
-//! Karn's rule: the answer to a probe that was sent twice tells no round trip, since nobody knows which one it
-//! answers. By itself that rule would starve it after the ways have grown; the doubling is what lets it out. The floor
-//! of one second that the RFC recommends hides all of this on short ways, so that here it stands at none.
+//! Karn's rule: the reply to a retransmitted probe is not sampled, because it could belong to either attempt.
+//! After a rise in latency, this rule alone would leave the detector without samples; doubling the timeout
+//! lets it recover. The RFC recommends a minimum of one second, which would hide all this on short routes, so
+//! the minimum here is zero.
 //!
 //! # Sources
-//! RFC 6298 (2011), sections 2, 3 and 5; V. Jacobson and M. Karels, *Congestion Avoidance and Control* (1988); P. Karn
-//! and C. Partridge, *Improving Round-Trip Time Estimates in Reliable Transport Protocols* (1987).
+//! RFC 6298 (2011), sections 2, 3 and 5; V. Jacobson and M. Karels, *Congestion Avoidance and Control*
+//! (1988); P. Karn and C. Partridge, *Improving Round-Trip Time Estimates in Reliable Transport Protocols*
+//! (1987).
 
 use lightcone_engine::base::Duration;
 use lightcone_engine::sim::{Dial, Unit};
@@ -26,7 +28,7 @@ use serde::Serialize;
 use super::mean::smoothed;
 use super::{Detector, DetectorEntry, Hears, Start};
 
-/// The line of the catalogue.
+/// This detector's entry in the catalogue of failure detectors.
 pub(super) const ENTRY: DetectorEntry = DetectorEntry {
     id: "rfc-6298",
     title: say!("detector.rfc6298"),
@@ -46,16 +48,17 @@ pub(super) const ENTRY: DetectorEntry = DetectorEntry {
     },
 };
 
-/// Of so many parts of the smoothed round trip, the newest is one: α = 1/8.
+/// The reciprocal of α = 1/8, the newest sample's weight in the smoothed round-trip time.
 const PARTS: u64 = 8;
-/// Of so many parts of the smoothed deviation, the newest is one: β = 1/4.
+/// The reciprocal of β = 1/4, the newest sample's weight in the smoothed deviation.
 const DEVIATION_PARTS: u64 = 4;
-/// The clock granularity G of section 2.3: what a hop takes at least.
+/// The clock granularity G of RFC 6298, section 2.3. It equals the minimum duration of a network hop.
 const GRANULARITY: Duration = Duration::MICROSECOND;
-/// The most that doubling makes it wait (section 2.5 allows any bound of at least a minute).
+/// The upper limit on the timeout during exponential backoff. RFC 6298, section 2.5, allows any limit of at
+/// least a minute.
 const MAX: Duration = Duration::secs(60);
 
-/// The estimates of RFC 6298.
+/// A failure detector that computes TCP's retransmission timeout as specified in RFC 6298.
 ///
 /// # Example
 /// ```
@@ -73,32 +76,32 @@ const MAX: Duration = Duration::secs(60);
 pub struct Rfc6298 {
     deviations_thousandths: u64,
     floor: Duration,
-    /// How long it waits: RTO.
+    /// The current retransmission timeout (RTO).
     patience: Duration,
-    /// Smoothed round trip and deviation, SRTT and RTTVAR; none before the first.
+    /// The smoothed round-trip time and deviation (SRTT and RTTVAR), or `None` before the first sample.
     smoothed: Option<(Duration, Duration)>,
 }
 
 impl Rfc6298 {
-    /// One that waits so many thousandths of a deviation beyond the round trip, never less than the floor, and for the
-    /// first answer so long.
+    /// Creates a detector whose timeout is the smoothed round-trip time plus `deviations_thousandths / 1000`
+    /// deviations. The timeout starts at `first`, and is never below `floor`.
     pub fn new(deviations_thousandths: u64, floor: Duration, first: Duration) -> Self {
         Self { deviations_thousandths, floor, patience: first.max(floor), smoothed: None }
     }
 
-    /// How long to wait.
+    /// Returns the current timeout.
     pub const fn patience(&self) -> Duration {
         self.patience
     }
 
-    /// An answer took so long; by Karn's rule that says nothing when the question had been repeated.
+    /// Records a measured round-trip time, unless the request was retransmitted (Karn's rule).
     pub fn heard(&mut self, took: Duration, was_repeated: bool) {
         if was_repeated {
             return;
         }
         let (trip, deviation) = match self.smoothed {
             None => (took, Duration(took.0 / 2)),
-            // The deviation is from the round trip as it was smoothed before: section 2.3 gives the order.
+            // Section 2.3 requires the deviation to be computed from the previous smoothed round-trip time.
             Some((trip, deviation)) => {
                 let off = Duration(trip.0.abs_diff(took.0));
                 (smoothed(trip, took, PARTS), smoothed(deviation, off, DEVIATION_PARTS))
@@ -110,7 +113,7 @@ impl Rfc6298 {
         self.patience = Duration(trip.0.saturating_add(beyond.0)).max(self.floor);
     }
 
-    /// No answer came: back off.
+    /// Doubles the timeout after it has expired, up to a limit.
     pub fn timed_out(&mut self) {
         self.patience = Duration(self.patience.0.saturating_mul(2)).min(MAX.max(self.floor));
     }
