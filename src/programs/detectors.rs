@@ -125,7 +125,7 @@ mod tests {
         Start { patience: Duration::secs(1), period: Duration::secs(1), floor: Duration::ZERO };
 
     #[test]
-    fn every_entry_says_what_it_does_under_the_fixed_headings() {
+    fn every_detector_has_complete_docs_and_a_unique_id() {
         for entry in ALL {
             assert!(Doc::parse(entry.doc).is_whole(), "{}", entry.id);
             assert_eq!(find(entry.id).map(|found| found.title), Some(entry.title), "ids differ");
@@ -133,7 +133,7 @@ mod tests {
     }
 
     #[test]
-    fn whoever_is_more_patient_waits_longer_and_all_but_one_learn() {
+    fn timeouts_grow_with_the_dial_and_adapt_unless_fixed() {
         for entry in ALL {
             let patience = |value, gap| {
                 let mut detector = (entry.make)(value, START);

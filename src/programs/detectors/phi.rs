@@ -175,7 +175,7 @@ mod tests {
     }
 
     #[test]
-    fn phi_is_what_tables_of_the_normal_distribution_say() {
+    fn phi_matches_tables_of_the_normal_distribution() {
         let phi = even(Gaps::Normal, 8_000);
         // One-sided tails: 1, 2, 3 and 6 deviations (Abramowitz and Stegun, table 26.2).
         let tails = [(1_100, 0.158_655_254), (1_200, 0.022_750_132), (1_300, 0.001_349_898)];
@@ -189,7 +189,7 @@ mod tests {
     }
 
     #[test]
-    fn patience_is_where_phi_reaches_the_threshold() {
+    fn timeout_is_the_silence_at_which_phi_reaches_the_threshold() {
         for (gaps, threshold) in [(Gaps::Normal, 500), (Gaps::Normal, 8_000), (Gaps::Exponential, 8_000)] {
             let phi = even(gaps, threshold);
             let (at, threshold) = (phi.patience(), threshold as f64 / 1e3);
@@ -204,7 +204,7 @@ mod tests {
     }
 
     #[test]
-    fn old_gaps_are_forgotten() {
+    fn old_heartbeat_intervals_leave_the_window() {
         let mut phi = even(Gaps::Normal, 8_000);
         let before = phi.patience();
         (0..WINDOW).for_each(|_| phi.heard(Duration::secs(3)));

@@ -128,7 +128,7 @@ mod tests {
     }
 
     #[test]
-    fn estimates_are_those_that_were_worked_out_by_hand() {
+    fn estimates_match_the_formulas_of_rfc_6298() {
         let mut rfc = Rfc6298::new(4_000, Duration::ZERO, Duration::secs(1));
         assert_eq!(rfc.patience(), Duration::secs(1), "section 2.1");
         // Round trips of 100, 140, 60 and 60 ms, by the formulas of section 2 on paper:
@@ -143,7 +143,7 @@ mod tests {
     }
 
     #[test]
-    fn an_answer_to_a_repeated_question_teaches_nothing_and_ends_no_backing_off() {
+    fn reply_to_a_retransmission_is_ignored_and_keeps_the_backoff() {
         let mut rfc = Rfc6298::new(4_000, Duration::ZERO, Duration::secs(1));
         rfc.heard(Duration::millis(100), false);
         rfc.timed_out();
@@ -156,7 +156,7 @@ mod tests {
     }
 
     #[test]
-    fn it_waits_the_floor_at_least_and_a_minute_at_most() {
+    fn timeout_respects_the_floor_and_backoff_stops_at_one_minute() {
         let mut rfc = Rfc6298::new(4_000, Duration::secs(1), Duration::millis(1));
         assert_eq!(rfc.patience(), Duration::secs(1));
         rfc.heard(Duration::millis(10), false);
