@@ -1,26 +1,29 @@
-//! Three healthy satellites have to choose one of them, and cannot.
+//! Three healthy satellites fail to elect a leader because their votes keep splitting.
 //!
 //! # What it does
-//! S1 leads five satellites and issues a command each second. After two seconds S1 and S2 lose contact with the others, for
-//! twelve. Whoever has heard no leader for half a second wants to lead, and asks the others for their votes. The dials say how
-//! many satellites there are, which of them lose contact, who may lead, and by how much their patience differs.
+//! S1 leads five satellites and issues a command each second. After two seconds, S1 and S2 lose contact with
+//! the others for twelve seconds. A satellite that hears from no leader for half a second becomes a candidate
+//! and requests votes. The dials set the number of satellites, which of them lose contact, how a leader is
+//! chosen, and the spread of the election timeouts.
 //!
 //! # The assumption it breaks
-//! That somebody is always first.
+//! That one node always acts first.
 //!
 //! # What to look for
-//! Three that notice at the same moment and have the same patience: each votes for itself, each needs one vote more than it
-//! gets, and all begin anew at the same moment. Then let whoever hears no leader lead without votes: both sides confirm commands,
-//! and those of one side are undone when they meet.
+//! Three satellites with equal timeouts become candidates at the same moment. Each votes for itself, none
+//! gets a majority, and all retry at the same moment. Then let a satellite lead without votes when it hears
+//! from no leader: both sides of the partition confirm commands, and one side's commands are undone when the
+//! partition heals.
 //!
-//! This is Raft's election without its log. Raft refuses a vote to a candidate whose log is behind; here any candidate can win,
-//! and takes over the newest value of its voters.
+//! This is Raft's election without its log. Raft denies a vote to a candidate whose log is behind; here any
+//! candidate can win, and adopts the newest value among its voters.
 //!
 //! # Sources
-//! D. Ongaro and J. Ousterhout, *In Search of an Understandable Consensus Algorithm* (2014), section 9.3: without a spread of
-//! patience elections took more than ten seconds, with one of 5 ms 287 ms in the middle of 1,000 runs. D. Ongaro, *Consensus:
-//! Bridging Theory and Practice* (2014), section 9.6: candidates that ask first. GitHub, *October 21 post-incident analysis*
-//! (2018): a Raft quorum decided the failover, but writes had been confirmed before they were replicated, so two sites diverged.
+//! D. Ongaro and J. Ousterhout, *In Search of an Understandable Consensus Algorithm* (2014), section 9.3:
+//! without randomised timeouts, elections took more than ten seconds; with a spread of 5 ms, the median of
+//! 1,000 runs was 287 ms. D. Ongaro, *Consensus: Bridging Theory and Practice* (2014), section 9.6: pre-vote.
+//! GitHub, *October 21 post-incident analysis* (2018): a Raft quorum decided the failover, but writes had
+//! been confirmed before they were replicated, so two sites diverged.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -39,7 +42,7 @@ use super::extras::every_order::EveryOrder;
 use super::extras::{Entry, breach};
 use super::{Claim, DialOf, Dials, Evidence, Question, STEADY, Scene, Scope, Stage, Verdict};
 
-/// The scene.
+/// The scene about leader election and split votes.
 pub static SCENE: Scene = Scene {
     id: "antarctica",
     number: "3.1",
@@ -80,7 +83,8 @@ pub(super) static ENTRY: Entry = Entry {
     boards: &[&BOARD],
     every_order: Some(&ORDERS),
     counterexample: |trace| {
-        // With one crash, two majorities of one term can only share a voter that has restarted.
+        // Two majorities in one term must share a voter, which can vote twice only after a restart. The
+        // search allows one crash, so the restarted node is that voter.
         let restart = trace.events().find(|&event| trace.kind(event) == EventKind::Restart)?;
         Some(say!("antarctica.voted-twice", node = trace.shown_name(trace.node(restart))))
     },
@@ -119,14 +123,14 @@ const SATELLITES: DialOf<u64> = DialOf::count(Dial::number(
     5,
 ));
 
-/// Who loses contact.
+/// Which satellites are partitioned from the others.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Lost {
-    /// S1 alone, for the whole window.
+    /// Only satellite S1 is partitioned, for twelve seconds.
     One,
-    /// S1 and S2.
+    /// Satellites S1 and S2 are partitioned, for twelve seconds.
     Two,
-    /// The last one, for five seconds.
+    /// The highest-numbered satellite is partitioned, for five seconds.
     Last,
 }
 
@@ -166,16 +170,16 @@ const VOTES: DialOf<bool> = choices!(
 
 const S1: NodeId = NodeId(0);
 
-/// From one satellite to another.
+/// The one-way latency between two satellites.
 const WAY: Duration = Duration::millis(20);
 
 const BEAT: Duration = Duration::millis(200);
 const PATIENCE: Duration = Duration::millis(500);
-/// Orders come each second.
+/// The number of heartbeats per command, chosen so that the leader issues one command a second.
 const BEATS_PER_ORDER: u32 = 5;
 
-/// When contact is lost, when the last one has it again if that is all that was lost, when the window closes, and when all have
-/// contact again.
+/// The time at which the partition starts. It heals at `BACK` if only the last satellite is cut off, and
+/// otherwise at `JOINED`. `CLOSES` is the deadline for electing a new leader.
 const CUT: Duration = Duration::secs(2);
 const BACK: Duration = Duration::secs(7);
 const CLOSES: Duration = Duration::secs(12);
@@ -198,7 +202,7 @@ fn stage(dials: Dials<'_>) -> Stage {
         Lost::Last => (all[count - 1..].to_vec(), BACK),
     };
     let mut script = Script::default();
-    // So that no heartbeat is under way when contact is lost.
+    // The offset ensures that no heartbeat is in flight when the partition starts.
     script.order(Duration::millis(100), S1, LEAD, 1);
     script.act(CUT, Act::Partition { group: group.clone(), one_way: false });
     script.act(until, Act::Join { group });
@@ -209,13 +213,13 @@ fn stage(dials: Dials<'_>) -> Stage {
         spawn: Arc::new(move |node| Box::new(Member::new(node, &members, rules, pace))),
         script,
         horizon: TrueTime::ZERO + Duration::secs(16),
-        // Who crashes may be back at once: a vote that it has forgotten by then is what the search is about.
+        // A crashed node may restart immediately, because the search looks for a vote forgotten in a restart.
         stay_least: Duration::ZERO,
         limits: Limits::default(),
     }
 }
 
-/// How often somebody leads, by how much patience is spread.
+/// A table of how often an election succeeds, for different spreads of the election timeout.
 static BOARD: Board = Board {
     id: "spread",
     scene: "antarctica",
@@ -241,7 +245,8 @@ static BOARD: Board = Board {
     ],
 };
 
-/// One election of three, in which any of them may crash once, and any word may take any time.
+/// An exhaustive search of one election among three nodes, with at most one crash and arbitrary message
+/// delays.
 static ORDERS: EveryOrder = EveryOrder {
     scene: "antarctica",
     claim: "one-leads",
@@ -253,7 +258,7 @@ static ORDERS: EveryOrder = EveryOrder {
     ],
     losses: 0,
     crashes: 1,
-    // Nobody runs for a third term, and a leader need not say twice that it leads.
+    // Bound the search: no node starts a third term, and a leader does not repeat its heartbeat.
     loses_patience: |node| {
         node.program::<Member>().is_some_and(|member| member.leads().is_none() && member.term() < 2)
     },
@@ -334,17 +339,18 @@ static CLAIMS: [Claim; 6] = [
     },
 ];
 
-/// The events with this word.
+/// Returns the events labelled `word`.
 fn labelled<'t>(trace: &'t Trace, word: &'static str) -> impl Iterator<Item = EventId> + 't {
     trace.events().filter(move |&event| trace.label_word(event) == word)
 }
 
-/// Whether a satellite began to lead after contact was lost and before the window closed.
+/// Returns whether a satellite became leader between the start of the partition and the deadline `CLOSES`.
 fn leads_in_time(trace: &Trace) -> bool {
     labelled(trace, LEADS).any(|event| (CUT..CLOSES).contains(&trace.at(event).since_epoch()))
 }
 
-/// Where a second satellite began to lead a term, before anything was forged.
+/// Returns the first event at which a term gained a second leader, unless a forged message was received by
+/// then.
 fn second_leader(run: &Evidence<'_>) -> Option<EventId> {
     let (trace, mut leaders) = (run.trace(), BTreeMap::new());
     let is_second = |&event: &EventId| {

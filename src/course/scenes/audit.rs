@@ -1,20 +1,22 @@
-//! Three stations add up what they have, and 40 kg are on nobody's list.
+//! Three stations add up their stock, and miss 40 kg that is in transit.
 //!
 //! # What it does
-//! G1, G2 and G3 share 300 kg of propellant and pay each other; each way takes 20 ms. A little before noon G3 pays 40 kg to
-//! G2. The dial `writes-down` says when everyone writes down what it has: at noon, or when a marker comes, which G1 sends at
-//! noon. Reports go to G1, which adds up.
+//! G1, G2 and G3 share 300 kg of propellant and pay each other; every link takes 20 ms. Just before noon, G3
+//! pays 40 kg to G2. The dial `writes-down` selects when each station records its stock: at noon, or on
+//! receiving a marker, which G1 sends at noon. The stations report to G1, which computes the total.
 //!
 //! # The assumption it breaks
-//! Latency is zero: what is not here is there.
+//! Latency is zero, so nothing is ever in transit.
 //!
 //! # What to look for
-//! The clocks are right to the nanosecond, and the sum is wrong. With markers it is right, and the cut through the three lanes
-//! is crooked: no arrow crosses it backward, and yet the three never had these amounts at one time. Where messages overtake
-//! each other a payment passes a marker, and the sum is wrong again.
+//! The clocks are exact to the nanosecond, yet the total is wrong. With markers it is right, and the cut
+//! through the three lanes is not straight. No arrow crosses it backwards, yet the stations never held these
+//! amounts simultaneously. If messages can be reordered, a payment overtakes a marker and the total is wrong
+//! again.
 //!
 //! # Sources
-//! K. M. Chandy, L. Lamport, *Distributed Snapshots: Determining Global States of Distributed Systems* (1985).
+//! K. M. Chandy, L. Lamport, *Distributed Snapshots: Determining Global States of Distributed Systems*
+//! (1985).
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -30,7 +32,7 @@ use super::extras::{Entry, breach};
 use super::said::said_by;
 use super::{Claim, DialOf, Dials, Evidence, Question, Scene, Scope, Stage, Verdict};
 
-/// The scene.
+/// The scene about distributed snapshots.
 pub static SCENE: Scene = Scene {
     id: "audit",
     number: "2.8",
@@ -42,7 +44,7 @@ pub static SCENE: Scene = Scene {
     epoch: Some(12 * 3_600 - 1),
     seed: Seed(32),
     breaks: &["latency"],
-    // An unreliable network lets messages overtake each other here, and does nothing else.
+    // In this scene, an unreliable network only reorders messages.
     turns: &[
         ("latency.jitter", 0),
         ("latency.tail", 0),
@@ -97,7 +99,7 @@ fn stage(dials: Dials<'_>) -> Stage {
         pays(290 + 300 * round, G3, G1, 10);
     }
     pays(NOON - 10, G3, G2, 40);
-    // Behind G1's marker, and in front of that of G2.
+    // These payments are sent after G1's marker but before G2's.
     pays(NOON + 5, G1, G2, 30);
     pays(NOON + 12, G2, G1, 20);
     for station in if by_markers { &[G1][..] } else { &[G1, G2, G3] } {
@@ -148,7 +150,7 @@ static CLAIMS: [Claim; 3] = [
     },
 ];
 
-/// Where G1 has added up.
+/// Returns the event at which station G1 computed the snapshot's total.
 fn sum(trace: &Trace) -> Option<EventId> {
     trace.events().find(|&event| trace.label_word(event) == SUM)
 }
@@ -157,14 +159,14 @@ fn is_whole(trace: &Trace, sum: EventId) -> bool {
     trace.label_number(sum) == Some(ALL)
 }
 
-/// The cut right before each station wrote down what it had.
+/// Returns the cut just before each station recorded its stock.
 fn cut(run: &Evidence<'_>) -> Frontier {
     let trace = run.trace();
     Frontier::before(trace, run.causality(), |event| trace.label_word(event) == WRITES_DOWN)
 }
 
-/// Whether every message that has arrived came once, as it was sent and behind those that were sent before it on its line,
-/// and no node has crashed.
+/// Returns whether the snapshot algorithm's assumptions hold: no message was lost, duplicated, forged or
+/// reordered on its link, and no node crashed.
 fn is_orderly(run: &Evidence<'_>) -> bool {
     let trace = run.trace();
     let has_crashed = trace.events().any(|event| trace.kind(event) == EventKind::Crash);
@@ -181,7 +183,8 @@ fn is_orderly(run: &Evidence<'_>) -> bool {
     is_in_order && !has_crashed && !is_lost && run.first_forged().is_none()
 }
 
-/// The last writing down, if the stations never had at one time what they wrote down.
+/// Returns the last event that recorded a station's stock, if the stations never held all the recorded
+/// amounts simultaneously.
 fn written_and_never_there(trace: &Trace) -> Option<EventId> {
     let written: Vec<EventId> =
         trace.events().filter(|&event| trace.label_word(event) == WRITES_DOWN).collect();

@@ -1,21 +1,23 @@
-//! A loop of calls, a bundle of calls and one call bring the same readings down, and take very different times.
+//! Sequential calls, parallel calls and one batched call fetch the same readings, but take very different
+//! times.
 //!
 //! # What it does
-//! Ground station G wants to know what the sensors of satellite S show. The dial `asks` says how: for one after another,
-//! for each at once, or for all in one question. The line is slow and long, 100 ms one way and 9,600 bits a second. The
-//! dial `codec` says what the messages are written in.
+//! Ground station G reads the sensors of satellite S. The dial `asks` selects how: one request after another,
+//! all requests at once, or a single batched request. The link has a one-way latency of 100 ms and carries
+//! 9,600 bits a second. The dial `codec` selects the message encoding.
 //!
 //! # The assumption it breaks
-//! Latency is zero: a loop of calls costs a journey each time round. Bandwidth is infinite and transport costs nothing:
-//! it does not matter how many messages there are, or how long.
+//! Latency is zero: in fact, each call in a loop costs a round trip. Bandwidth is infinite and transport cost
+//! is zero: in fact, the number and size of messages matter.
 //!
 //! # What to look for
-//! The staircase of questions and answers, one round trip a step; then the same readings in a bundle; then in one
-//! message. In a batch the codec is what is left: with JSON most of the message is the names of its fields.
+//! Sequential requests and replies form a staircase, with one round trip per step. Compare parallel requests,
+//! and then a single message. In a batch, the remaining cost is the encoding: with JSON, most of the message
+//! consists of field names.
 //!
 //! # Sources
-//! L. Peter Deutsch, *The Eight Fallacies of Distributed Computing*, the second, the third and the seventh. 9.6 kbit/s
-//! is what an S-band line over the poles carries.
+//! L. Peter Deutsch, *The Eight Fallacies of Distributed Computing*: the second, third and seventh. 9.6
+//! kbit/s is the capacity of an S-band link over the poles.
 
 use std::sync::Arc;
 
@@ -33,7 +35,7 @@ use super::harms::harm;
 use super::said::said_by;
 use super::{Claim, DialOf, Dials, Evidence, Question, Scene, Scope, Stage, Verdict};
 
-/// The scene.
+/// The scene about batching requests over a slow link.
 pub static SCENE: Scene = Scene {
     id: "batch",
     number: "1.5",
@@ -91,16 +93,16 @@ const SENSORS: DialOf<u64> = DialOf::count(Dial::number(
     12,
 ));
 
-/// The reader and the satellite.
+/// The ground station, which requests the sensor readings.
 pub const G: NodeId = NodeId(0);
-/// The satellite.
+/// The satellite, which has the sensors.
 pub const S: NodeId = NodeId(1);
 
-/// One way between them.
+/// The one-way latency between the ground station and the satellite.
 pub const WAY: Duration = Duration::millis(100);
-/// When G is asked to read.
+/// The time at which the ground station starts reading the sensors.
 pub const BEGINS: Duration = Duration::secs(1);
-/// What would do.
+/// The target time for fetching all readings.
 const WITHIN: Duration = Duration::millis(500);
 
 fn stage(dials: Dials<'_>) -> Stage {
@@ -184,7 +186,7 @@ static CLAIMS: [Claim; 4] = [
     },
 ];
 
-/// Where G has all readings.
+/// Returns the event at which the ground station has received all readings.
 fn all_read(run: &Evidence<'_>) -> Option<EventId> {
     let trace = run.trace();
     trace.events().find(|&event| trace.node(event) == G && trace.label_word(event) == ALL_READ)

@@ -1,22 +1,23 @@
-//! Boards: tables of settings against settings, each cell of which is measured by runs when a learner asks.
+//! Boards: tables whose rows and columns are settings, and whose cells are measured on demand by running the
+//! scene.
 //!
-//! A lesson step shows a board by the key `board`; a click on a cell opens one of its runs.
+//! A lesson step shows a board with the key `board`. Clicking a cell opens one of its runs.
 
 pub use super::extras::board::{Ask, Board, Counted, Line};
 use super::{Claim, entry, find as find_scene};
 
-/// The boards of the scene of this id.
+/// Returns the boards (tables of measured results) of the scene with this ID.
 pub(crate) fn of(scene: &str) -> &'static [&'static Board] {
     entry(scene).map_or(&[], |entry| entry.boards)
 }
 
-/// A board by the id of its scene and its own.
+/// Looks up a board by scene ID and board ID.
 pub fn find(scene: &str, id: &str) -> Option<&'static Board> {
     of(scene).iter().copied().find(|board| board.id == id)
 }
 
 impl Ask {
-    /// The claim that is counted, if it is one.
+    /// Returns the claim whose verdicts this measurement counts, if any.
     pub fn claim(self, board: &Board) -> Option<&'static Claim> {
         match self {
             Self::Breaks(claim, _) | Self::Holds(claim, _) | Self::Counts(claim) => {

@@ -1,6 +1,6 @@
-//! Captions that the picture shows at the event that breaks a claim.
+//! Captions that the diagram shows at the event that violates a claim.
 //!
-//! A claim without a caption is only listed among the page's findings.
+//! A violated claim without a caption appears only in the page's list of findings.
 
 use lightcone_engine::base::EventId;
 use lightcone_engine::sim::Trace;
@@ -8,10 +8,10 @@ use lightcone_engine::sim::Trace;
 pub use super::extras::Breach;
 use super::{Finding, Scene, Verdict, entry};
 
-/// An event that breaks a claim, the one that it contradicts, and what is said of them.
+/// An event that violates a claim, the earlier event that it conflicts with (if any), and the caption.
 pub type Broken = (EventId, Option<EventId>, &'static str);
 
-/// The events of a run that break a claim and have a caption, each once.
+/// Returns the events that violate a claim for which the scene defines a caption, without duplicates.
 pub fn broken(scene: &Scene, findings: &[Finding], trace: &Trace) -> Vec<Broken> {
     let breaches = entry(scene.id).map_or(&[][..], |entry| entry.breaches);
     let mut all: Vec<Broken> = Vec::new();
@@ -27,14 +27,14 @@ pub fn broken(scene: &Scene, findings: &[Finding], trace: &Trace) -> Vec<Broken>
     all
 }
 
-/// Whether breaking a claim is harm. Other claims only describe a run.
+/// Returns whether violating `claim` counts as a failure of the system. Other claims only describe a run.
 #[doc(hidden)]
 pub fn is_harm(scene: &Scene, claim: &str) -> bool {
     let breaches = entry(scene.id).map_or(&[][..], |entry| entry.breaches);
     breaches.iter().any(|breach| breach.name.split_once('.') == Some((scene.id, claim)))
 }
 
-/// The last event before this one in which its node did the same.
+/// Returns the latest event before `event` with the same node, kind and label.
 fn before(trace: &Trace, event: EventId) -> Option<EventId> {
     let same =
         |event| (trace.node(event), trace.kind(event), trace.label_word(event), trace.label_number(event));

@@ -1,17 +1,17 @@
-//! What a hand can do to a scene's run: the scene's orders, and changes of its links as acts.
+//! Manual interventions in a run: the commands that a scene offers, and cutting or healing links.
 
 use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::{Act, Engine, Span, SpanKind};
 
 use super::Scene;
 
-/// The orders that a scene offers by hand: the word that its programs know, and the words of its button.
+/// Returns the commands that the user can give to the scene's nodes, as `(command name, button label)` pairs.
 pub fn orders(scene: &Scene) -> &'static [(&'static str, &'static str)] {
     super::entry(scene.id).map_or(&[], |entry| entry.orders)
 }
 
-/// Whether the tape has a due act here that [`Engine::next_at`] does not report. Code that runs up to an instant must
-/// follow the tape first. Acts on events that are already queued do not count.
+/// Returns whether an act on the tape is due now but not reported by [`Engine::next_at`]. Code that runs the
+/// engine up to a given time must apply such acts first. Acts on events that are already queued do not count.
 pub fn has_act_due(engine: &Engine) -> bool {
     let actions = engine.tape().actions();
     actions.get(engine.actions_done()).is_some_and(|next| next.after_turn <= engine.turns())
@@ -20,7 +20,7 @@ pub fn has_act_due(engine: &Engine) -> bool {
             .any(|action| matches!(action.act, Act::Idle(_) | Act::Order { .. } | Act::Timeout(_)))
 }
 
-/// The cuts and partitions that stand now.
+/// Returns the link cuts and partitions that are currently active.
 fn barriers(engine: &Engine) -> Vec<Span> {
     let stands = |span: &Span| span.to.is_none() && matches!(span.kind, SpanKind::Cut | SpanKind::Partition);
     engine.trace().spans().filter(stands).collect()
@@ -34,28 +34,29 @@ fn blocks(span: &Span, from: NodeId, to: NodeId) -> bool {
     passes_out(from, to) || !span.one_way && passes_out(to, from)
 }
 
-/// Whether two nodes have a link.
+/// Returns whether two nodes have a link in either direction.
 pub fn are_linked(engine: &Engine, one: NodeId, other: NodeId) -> bool {
     let topology = engine.topology();
     topology.link_between(one, other).or_else(|| topology.link_between(other, one)).is_some()
 }
 
-/// Tells whether a cut or a partition now loses what the first node sends to the second.
+/// Returns a predicate that tests whether a link cut or partition currently blocks messages from its first
+/// argument to its second.
 pub fn cut_links(engine: &Engine) -> impl Fn(NodeId, NodeId) -> bool + use<> {
     let barriers = barriers(engine);
     move |from, to| barriers.iter().any(|span| blocks(span, from, to))
 }
 
-/// A change of the links between a group of nodes and others.
+/// A request to cut or heal the links between two groups of nodes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LinkChange {
-    /// The nodes at one end; none for every link.
+    /// The nodes at one end of the links. An empty list selects every link.
     pub from: Vec<NodeId>,
-    /// The nodes at the other end; none for all that are not in `from`.
+    /// The nodes at the other end of the links. An empty list means all nodes not in `from`.
     pub to: Vec<NodeId>,
-    /// Whether the links are cut. Otherwise they are healed.
+    /// `true` to cut the links, `false` to heal them.
     pub cuts: bool,
-    /// Whether the direction back to `from` stays as it is.
+    /// Whether the change affects only the direction from `from` to `to`.
     pub one_way: bool,
 }
 
@@ -68,8 +69,9 @@ impl LinkChange {
         leads(from, to) || !self.one_way && leads(to, from)
     }
 
-    /// The acts that make the change. Cuts that part a group from all others become one partition, so the acts depend only
-    /// on which links are cut in the end, unless a cut is too new to be replaced.
+    /// Returns the acts that apply this link change. Cuts that isolate a group of nodes are merged into one
+    /// partition. The result therefore depends only on which links end up cut, unless an existing cut is too
+    /// recent to be replaced.
     pub fn acts(&self, engine: &Engine) -> Vec<Act> {
         let was_cut = cut_links(engine);
         let mut wanted =
@@ -78,7 +80,8 @@ impl LinkChange {
         for Span { kind, nodes, one_way, from: since, .. } in barriers(engine) {
             let (raise, lower) = match (kind, nodes.as_slice()) {
                 (SpanKind::Cut, &[from, to]) => {
-                    // The engine defers the healing of a new cut, which would then remove its replacement.
+                    // The engine defers healing a recent cut, and the deferred heal would also remove the cut
+                    // that replaces it.
                     let is_new = engine.now() < since + engine.setup().stay_least;
                     let both_ways =
                         wanted.iter_mut().find(|it| **it == Act::Cut { from, to, one_way: false });
@@ -97,7 +100,7 @@ impl LinkChange {
     }
 }
 
-/// The partitions and cuts that block exactly these directions.
+/// Returns the partition and cut acts that block exactly the link directions for which `is_cut` is true.
 fn raised(engine: &Engine, is_cut: &dyn Fn(NodeId, NodeId) -> bool) -> Vec<Act> {
     let nodes: Vec<NodeId> = NodeId::first(engine.setup().nodes.len()).collect();
     let mut links = Vec::new();
@@ -105,7 +108,7 @@ fn raised(engine: &Engine, is_cut: &dyn Fn(NodeId, NodeId) -> bool) -> Vec<Act> 
         let others = nodes[place + 1..].iter().filter(|other| are_linked(engine, one, **other));
         links.extend(others.map(|&other| (one, other, is_cut(one, other), is_cut(other, one))));
     }
-    // Each node's side is named by one of the nodes that it can still reach.
+    // Find the connected components, each identified by one of its nodes.
     let mut sides = nodes.clone();
     for &(one, other, ..) in links.iter().filter(|(.., there, back)| !(*there && *back)) {
         let (kept, merged) = (sides[one.index()], sides[other.index()]);

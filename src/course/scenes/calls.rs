@@ -1,24 +1,25 @@
-//! Two clients call one relay, and a firewall that forgets their connections wedges one of them for ever.
+//! Two clients call a relay, and one hangs for ever when a firewall forgets their connections.
 //!
 //! # What it does
-//! At 03:47:00 a naive client, N, and a careful one, C, call relay R for telemetry: connect, request, an answer of
-//! three parts. The dial `trouble` says what goes wrong, for both alike: at first a firewall between them and R starts anew
-//! when the requests have arrived, and drops what comes on connections that it does not know. Another station, O, calls R all the time. At
-//! 03:47:44, when all is well again, N and C are asked to call once more.
+//! At 03:47:00 a naive client, N, and a careful one, C, fetch telemetry from relay R: they connect, send a
+//! request and read a three-part reply. The dial `trouble` selects a failure, which affects both. By default,
+//! a firewall between them and R restarts after the requests have arrived, and drops packets on connections
+//! that it does not know. Another station, O, calls R throughout. At 03:47:44, when the network has
+//! recovered, N and C are told to call again.
 //!
 //! # The assumption it breaks
-//! The network is reliable: what was written arrives, and what was asked is answered.
+//! The network is reliable: every write arrives, and every request is answered.
 //!
 //! # What to look for
-//! Both write their requests, and both writes succeed. N waits and has no timer; C's timer runs out after five
-//! seconds, and its error says where it stuck. R is healthy and answers O throughout. When the line is well again,
-//! nothing wakes N, and its next call waits behind the one that hangs.
+//! Both clients write their requests successfully. N waits without a timeout. C times out after five seconds,
+//! and its error names the step that stalled. R is healthy and answers O throughout. When the link recovers,
+//! nothing wakes N, and its next call queues behind the hung one.
 //!
 //! # Sources
-//! The incident of 03:47, "telemetry latency went to infinity": a single connection was stuck, and the relay was
-//! healthy. Half-open connections: RFC 9293, section 3.5.1. What was sent and not acknowledged a kernel sends again, for
-//! about a quarter of an hour on Linux (`tcp_retries2`), so that a line which is cut for a while only delays a call;
-//! who has nothing to send and no timer waits for ever.
+//! The incident of 03:47, "telemetry latency went to infinity": a single connection was stuck, and the relay
+//! was healthy. Half-open connections: RFC 9293, section 3.5.1. A kernel retransmits unacknowledged data, for
+//! about 15 minutes on Linux (`tcp_retries2`), so a temporary outage only delays a call. A client with
+//! nothing to send and no timeout waits for ever.
 
 use std::sync::Arc;
 
@@ -38,7 +39,7 @@ use super::extras::{Entry, breach};
 use super::said::said_by;
 use super::{Claim, DialOf, Dials, Evidence, Question, STEADY, Scene, Scope, Stage, Verdict};
 
-/// The scene.
+/// The scene that compares clients with and without timeouts.
 pub static SCENE: Scene = Scene {
     id: "calls",
     number: "1.6",
@@ -116,17 +117,18 @@ const C: NodeId = NodeId(1);
 const R: NodeId = NodeId(2);
 const O: NodeId = NodeId(3);
 
-/// One way from each of them to the relay.
+/// The one-way latency between each client and the relay.
 const WAY: Duration = Duration::millis(100);
 
-/// When the two call, and when they call again.
+/// The time at which the two clients make their first call. They call again at `AGAIN`.
 const CALL: Duration = Duration::secs(1);
 const AGAIN: Duration = Duration::secs(45);
 
-/// When whatever was wrong is well again.
+/// The time at which a temporary failure, such as a crash or pause, ends.
 const WELL: Duration = Duration::secs(31);
 
-/// With `shows_lines`, cards and chips name the lines of the clients' code.
+/// Builds the scene's initial configuration. If `shows_lines` is true, node cards and message labels refer to
+/// lines of the clients' code.
 pub(super) fn stage(dials: Dials<'_>, shows_lines: bool) -> Stage {
     let spec = |name: &str, role| NodeSpec::new(name, role);
     let at = Place::at;
@@ -155,12 +157,13 @@ pub(super) fn stage(dials: Dials<'_>, shows_lines: bool) -> Stage {
     }
 }
 
-/// A call: connecting sets out at 1.0 s and is answered at 1.2, the request reaches the relay at 1.3, and the parts set
-/// out at 1.5, 1.6 and 1.7.
+/// Builds the script that injects `trouble` into the first call. In that call, the connection is requested at
+/// 1.0 s and established at 1.2 s, the request arrives at 1.3 s, and the reply's parts are sent at 1.5, 1.6
+/// and 1.7 s.
 fn script(trouble: Trouble) -> Script {
     let mut script = Script::default();
-    // What R sends on a connection that the firewall has forgotten is dropped, as often as R sends it again. The next calls are
-    // new connections, which it knows.
+    // The firewall drops everything that R sends on a forgotten connection, including retransmissions. The
+    // next calls open new connections, which it lets through.
     let forget = |script: &mut Script, millis| {
         for client in [N, C] {
             script.act(Duration::millis(millis), Act::Cut { from: R, to: client, one_way: true });
@@ -270,19 +273,19 @@ pub(super) static CLAIMS: [Claim; 7] = [
     },
 ];
 
-/// The events of a kind at a node: word, number and event.
+/// Returns the events of `kind` at `node`, as `(label word, label number, event)`.
 fn of(trace: &Trace, node: NodeId, kind: EventKind) -> impl Iterator<Item = (&str, u32, EventId)> {
     let is_it = move |event: &EventId| trace.node(*event) == node && trace.kind(*event) == kind;
     let told = |event| (trace.label_word(event), trace.label_number(event).unwrap_or(0), event);
     trace.events().filter(is_it).map(told)
 }
 
-/// Where a node's calls begin.
+/// Returns the events at which `node` starts a call.
 fn calls(trace: &Trace, node: NodeId) -> impl Iterator<Item = EventId> {
     of(trace, node, EventKind::Send).filter(|(word, ..)| *word == CONNECT).map(|(_, _, event)| event)
 }
 
-/// Where a node's calls end, one way or the other.
+/// Returns the events at which a call by `node` ends, whether in success, an error or a panic.
 fn ends(trace: &Trace, node: NodeId) -> impl Iterator<Item = EventId> {
     let is_panic = |event: &EventId| {
         trace.node(*event) == node
@@ -293,13 +296,13 @@ fn ends(trace: &Trace, node: NodeId) -> impl Iterator<Item = EventId> {
     of(trace, node, EventKind::Decide).map(|(_, _, event)| event).chain(panic)
 }
 
-/// Where the first call of a node ends.
+/// Returns the event that ends the first call by `node`.
 fn first_end(run: &Evidence<'_>, node: NodeId) -> Option<EventId> {
     ends(run.trace(), node).min()
 }
 
-/// The beginning of a call that ought to have ended and has not. A crash or a pause takes the process's time away, and
-/// with it what it was about to do.
+/// Returns the start of the first call by `node` that should have ended but has not. Calls interrupted by a
+/// crash or pause of the node are excluded.
 fn stuck(run: &Evidence<'_>, node: NodeId) -> Option<EventId> {
     let trace = run.trace();
     if !run.is_over {
@@ -309,7 +312,7 @@ fn stuck(run: &Evidence<'_>, node: NodeId) -> Option<EventId> {
         let stops = |event: EventId| matches!(trace.kind(event), EventKind::Crash | EventKind::Pause);
         trace.events_from(since.index()).any(|event| trace.node(event) == node && stops(event))
     };
-    // A hand that lets something else happen first, or a slow processor, makes its timer late, but not by so much.
+    // Manual reordering or a slow processor can delay a timer, but by less than this margin.
     let long = CONNECT_WITHIN + BUDGET + Duration::secs(5);
     calls(trace, node).find(|&begin| {
         let number = trace.label_number(begin);
@@ -318,12 +321,12 @@ fn stuck(run: &Evidence<'_>, node: NodeId) -> Option<EventId> {
     })
 }
 
-/// The end of a call that tells of a step where it was not. How far a call had got is read from the trace: from the
-/// bytes that the client had received by then, whoever they came from.
+/// Returns the end of the first call whose error names the wrong step. A call's actual progress is derived
+/// from the payloads that the client had received by then, regardless of their sender.
 fn misnamed(trace: &Trace, node: NodeId) -> Option<EventId> {
     ends(trace, node).find(|&end| {
         let number = trace.label_number(end).unwrap_or(0);
-        // After a crash calls are counted anew: only what came since this one began tells.
+        // Call numbers restart after a crash, so consider only messages received since this call began.
         let is_own = |begin: &EventId| *begin < end && trace.label_number(*begin) == Some(number);
         let Some(begin) = calls(trace, node).filter(is_own).last() else { return true };
         let heard = |said: Call| {

@@ -1,22 +1,23 @@
-//! One of three backends grows slow, retries pile up, and everything that shares a front with it goes down too.
+//! One of three backends slows down, retries pile up, and everything behind the same front end fails too.
 //!
 //! # What it does
-//! Clients in three crowds ask a front, F, which hands their requests on to the backends W1, W2 and W3. After 4 seconds
-//! W2 takes `slowness` times as long for everything; after 12 seconds it is well again. What is not answered within
-//! 2 s is asked again, three times in all. New requests come until 18 s. The dial `remedy` builds one remedy into the front, `load` says how much is
-//! asked.
+//! Three groups of clients send requests to a front end, F, which forwards them to the backends W1, W2 and
+//! W3. From 4 s to 12 s, W2 takes `slowness` times as long for each request. A request without a reply after
+//! 2 s is retried, for up to three attempts in total. New requests arrive until 18 s. The dial `remedy`
+//! enables one mitigation in the front end, and `load` sets the request rate.
 //!
 //! # The assumption it breaks
-//! That a slow part makes its own share of the work slow, and no more.
+//! That a slow component delays only its own share of the work.
 //!
 //! # What to look for
-//! Goodput: how many requests are served a second. It falls far below the two thirds that the well backends could do,
-//! and stays down when W2 has been well for seconds, for everybody works off what nobody waits for. Then one
-//! remedy at a time. The hedged request helps where there is little to do, and harms where there is much.
+//! Goodput: the number of requests served per second. It falls far below the two thirds that the healthy
+//! backends could deliver. It stays low for seconds after W2 recovers, because the backends are processing
+//! requests that have already timed out. Then try each mitigation in turn. Hedged requests help at low load
+//! and hurt at high load.
 //!
 //! # Sources
-//! M. Nygard, *Release It!* (2nd edition 2018), chapters 4 and 5. N. Bronson and others, *Metastable Failures in
-//! Distributed Systems* (HotOS 2021). J. Dean and L. A. Barroso, *The Tail at Scale* (2013).
+//! M. Nygard, *Release It!* (2nd edition 2018), chapters 4 and 5. N. Bronson and others, *Metastable Failures
+//! in Distributed Systems* (HotOS 2021). J. Dean and L. A. Barroso, *The Tail at Scale* (2013).
 
 mod goodput;
 pub(super) mod plots;
@@ -41,7 +42,7 @@ use super::{Claim, DialOf, Dials, Evidence, Question, STEADY, Scene, Scope, Stag
 use goodput::{asked, attempts, slowest_of_a_hundred};
 pub use goodput::{served, until_settled};
 
-/// The scene.
+/// The scene about cascading failure.
 pub static SCENE: Scene = Scene {
     id: "cascade",
     number: "1.12",
@@ -87,7 +88,7 @@ pub(super) static ENTRY: Entry = Entry {
     ..Entry::of(&SCENE)
 };
 
-/// What the front does.
+/// The dial that selects the front end's mitigation against overload.
 pub const REMEDY: DialOf<Remedy> = choices!(
     "remedy",
     say!("dial.cascade.remedy"),
@@ -138,27 +139,28 @@ const SHARE: DialOf<u64> = DialOf::count(Dial::number(
 const CROWDS: [NodeId; 3] = [NodeId(0), NodeId(1), NodeId(2)];
 const FRONT: NodeId = NodeId(3);
 const BACKENDS: [NodeId; 3] = [NodeId(4), NodeId(5), NodeId(6)];
-/// The backend that grows slow.
+/// The backend that slows down.
 const SLOW_ONE: NodeId = BACKENDS[1];
 
 const WAY: Duration = Duration::millis(5);
-/// How long a piece of work takes a backend that is well.
+/// The mean service time of a healthy backend.
 const MEAN: Duration = Duration::millis(200);
 const PATIENCE: Duration = Duration::secs(2);
 const PLACES: usize = 9;
 
-/// From when to when one is slow, when the last request comes, and when it is over.
+/// The time at which one backend slows down. It recovers at `WELL`, new requests stop at `LAST`, and the run
+/// ends at `END`.
 const ILL: Duration = Duration::secs(4);
 const WELL: Duration = Duration::secs(12);
 const LAST: Duration = Duration::secs(18);
 const END: Duration = Duration::secs(21);
 
-/// How many requests F has under way with a backend.
+/// Returns the number of requests that the front end has in flight to `backend`.
 fn places(run: &Evidence<'_>, backend: usize) -> Option<u32> {
     u32::try_from(run.state::<Front>(FRONT)?.under_way_with(backend)).ok()
 }
 
-/// The highest value of a line, in this unit.
+/// Returns the largest y value in `points`, divided by `unit`.
 fn highest(points: &[(u64, u64)], unit: u64) -> Option<u32> {
     u32::try_from(points.iter().map(|point| point.1).max()? / unit).ok()
 }
@@ -206,10 +208,11 @@ fn stage(dials: Dials<'_>) -> Stage {
     }
 }
 
-/// When W2 has been well for so long that nothing of its illness is left, were it not for what it brought about.
+/// The time by which the slowdown's direct effects have passed, so that any remaining overload is
+/// self-sustaining.
 const WELL_FOR_LONG: Duration = Duration::secs(15);
 
-/// Requests a second with which there is little to do, and with which there is next to too much.
+/// A light load, in requests per second. `HIGH` is close to the system's capacity.
 const LOW: &str = "3";
 const HIGH: &str = "10";
 
@@ -289,7 +292,8 @@ static CLAIMS: [Claim; 5] = [
     },
 ];
 
-/// What is compared with other runs is compared when this one is over.
+/// Evaluates `holds` once the run has ended; until then the verdict is undecided. Used for claims that
+/// compare runs.
 fn at_the_end(run: &Evidence<'_>, holds: impl FnOnce(&Evidence<'_>) -> bool) -> Verdict {
     match run.is_over {
         false => Verdict::Undecided,

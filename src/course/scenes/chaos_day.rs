@@ -1,20 +1,22 @@
-//! A day with four troubles on purpose, two remedies to spend, and a few things that must hold until the evening.
+//! A day with four deliberate failures, a budget of two mitigations, and service targets to meet until the
+//! evening.
 //!
 //! # What it does
-//! Two crowds ask a front, F, which has three backends, or four. From 4 s to 8 s W1 is crashed. From 12 s to 16 s W2 is
-//! slow. From 20 s to 24 s the line to W3 is cut. At 28 s O brings out version 2, which has a mistake. Three dials are what
-//! one can have against that; each that is not left as it is costs a point, and there are two.
+//! Two groups of clients send requests to a front end, F, which has three or four backends. W1 is down from 4
+//! s to 8 s. W2 is slow from 12 s to 16 s. The link to W3 is cut from 20 s to 24 s. At 28 s, O deploys
+//! version 2, which has a bug. Three dials select mitigations. Each dial that differs from its default costs
+//! one of the two available points.
 //!
 //! # The assumption it breaks
-//! That the system which worked yesterday is the one that works today.
+//! That the system which worked yesterday is the same one that runs today.
 //!
 //! # What to look for
-//! Health is a question that somebody asks, and its answer is old. Which of the troubles does each remedy help against, and
-//! which not at all? Roll back first, and find out why afterwards.
+//! A health check is a request like any other, and its reply is already out of date. Which failures does each
+//! mitigation help against, and which not at all? Roll back first, and investigate afterwards.
 //!
 //! # Sources
-//! A. Basiri and others, *Chaos Engineering*, IEEE Software 33(3) (2016). *Site Reliability Engineering* (Beyer and
-//! others 2016), chapter 14, "Managing Incidents".
+//! A. Basiri and others, *Chaos Engineering*, IEEE Software 33(3) (2016). *Site Reliability Engineering*
+//! (Beyer and others 2016), chapter 14, "Managing Incidents".
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -36,7 +38,7 @@ use super::extras::{Entry, Plots};
 use super::harms::harm;
 use super::{Claim, DialOf, Dials, Evidence, Question, STEADY, Scene, Scope, Stage, Verdict};
 
-/// The scene.
+/// The scene about chaos engineering.
 pub static SCENE: Scene = Scene {
     id: "chaos-day",
     number: "1.14",
@@ -158,16 +160,16 @@ const W1: NodeId = NodeId(4);
 const W2: NodeId = NodeId(5);
 const W3: NodeId = NodeId(6);
 
-/// How many points there are.
+/// The maximum number of mitigations that the learner may enable.
 const BUDGET: usize = 2;
 
-/// The percentage of requests that are to be served at the first attempt.
+/// The target percentage of requests served at the first attempt.
 const TARGET: usize = 85;
 
 const WAY: Duration = Duration::millis(5);
 const MEAN: Duration = Duration::millis(150);
 const PATIENCE: Duration = Duration::millis(1_500);
-/// When the new version is brought out, when the last request comes, and when the day is over.
+/// The time at which the new version is deployed. Requests stop at `EVENING`, and the run ends at `END`.
 const ROLLOUT: Duration = Duration::secs(28);
 const EVENING: Duration = Duration::secs(44);
 const END: Duration = Duration::secs(48);
@@ -254,7 +256,7 @@ static CLAIMS: [Claim; 5] = [
                 run.dial(ROLLS_OUT) != Rollout::Everywhere,
             ];
             let cost = spent.into_iter().filter(|is_spent| *is_spent).count();
-            // Nothing was spent before the day has begun.
+            // The budget is not judged until the run has started.
             match (run.trace().is_empty(), cost <= BUDGET) {
                 (true, _) => Verdict::Undecided,
                 (false, true) => Verdict::Holds,
@@ -297,7 +299,8 @@ static CLAIMS: [Claim; 5] = [
             let trace = run.trace();
             let mut installs = events(trace, EventKind::Write, VERSION);
             let Some(first) = installs.next() else { return Verdict::Undecided };
-            // The last installation is of a version without it: wherever it was put it is taken away.
+            // The buggy version is eventually replaced everywhere, so the last installation marks its
+            // removal.
             let last = installs.last().filter(|_| run.is_over);
             match last {
                 Some(last) if trace.at(last).since(trace.at(first)) > Duration::secs(5) => {
@@ -309,20 +312,21 @@ static CLAIMS: [Claim; 5] = [
     },
 ];
 
-/// The events of a kind with a word.
+/// Returns the events of `kind` labelled `word`.
 fn events(trace: &Trace, kind: EventKind, word: &'static str) -> impl Iterator<Item = EventId> {
     trace.events().filter(move |&event| trace.kind(event) == kind && trace.label_word(event) == word)
 }
 
-/// How many of a hundred requests have been served at the first attempt, of those from before the new version.
+/// Returns the percentage of requests before the rollout that were served at the first attempt.
 fn served_at_once(run: &Evidence<'_>) -> Option<u32> {
-    // Whoever asked just now may still be served.
+    // Exclude recent requests, which may still be served in time.
     let past = run.trace().now().since_epoch().0.saturating_sub(PATIENCE.0);
     let (served, asked) = served_of(run.trace(), Duration::ZERO, ROLLOUT.min(Duration(past)), PATIENCE);
     u32::try_from((served * 100).checked_div(asked)?).ok()
 }
 
-/// The same as it went on: for each second, its start and the percentage of all requests up to its end.
+/// Returns the cumulative percentage of requests served at the first attempt, with one point per second until
+/// the rollout. Each point is placed at the start of its second and counts requests up to the end of it.
 fn served_at_once_so_far(trace: &Trace) -> Vec<(u64, u64)> {
     let is_settled = |end: Duration| end <= ROLLOUT && end + PATIENCE <= trace.now().since_epoch();
     let point = |second| {
@@ -332,10 +336,11 @@ fn served_at_once_so_far(trace: &Trace) -> Vec<(u64, u64)> {
     (0..).take_while(|second| is_settled(Duration::secs(second + 1))).filter_map(point).collect()
 }
 
-/// Whether of the requests that were first asked in this time so many of a hundred were served within so long.
+/// Checks that at least `least` per cent of the requests first sent in `from..until` were served within the
+/// time limit `within`.
 fn share(run: &Evidence<'_>, from: Duration, until: Duration, within: Duration, least: usize) -> Verdict {
     let (served, asked) = served_of(run.trace(), from, until, within);
-    // Whoever asked last has given up by then.
+    // After five more seconds, even the last request has been served or abandoned.
     let is_past = run.is_over || run.trace().now().since_epoch() > until + Duration::secs(5);
     match (is_past, served * 100 >= asked * least) {
         (false, _) => Verdict::Undecided,
@@ -344,7 +349,8 @@ fn share(run: &Evidence<'_>, from: Duration, until: Duration, within: Duration, 
     }
 }
 
-/// How many of the requests that were first asked in this time were served within so long, and how many there were.
+/// Returns `(served, total)` for the requests first sent in `from..until`. A request counts as served if it
+/// took at most `within`.
 fn served_of(trace: &Trace, from: Duration, until: Duration, within: Duration) -> (usize, usize) {
     let mut asked = BTreeMap::new();
     for event in events(trace, EventKind::Send, ASK) {
@@ -358,7 +364,7 @@ fn served_of(trace: &Trace, from: Duration, until: Duration, within: Duration) -
     (events(trace, EventKind::Decide, SERVED).filter(is_served).count(), asked.len())
 }
 
-/// Goodput, and the share of requests that needed no retry beside its target.
+/// Plots goodput, and the percentage of requests that needed no retry together with its target.
 fn plots(trace: &Trace) -> Vec<Plot> {
     let points = served_at_once_so_far(trace);
     let target = points.iter().map(|&(at, _)| (at, TARGET as u64)).collect();

@@ -1,6 +1,6 @@
-//! Who had read which news when, followed through the trace: the order of causes among what was told and read.
+//! Reconstructs the causal order of broadcasts from a trace, by tracking what each node had sent and read.
 //!
-//! It goes by what nodes said and read, and not by the counts that their messages bear.
+//! Dependencies come from the recorded events, not from the vector counts that the messages carry.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,17 +11,18 @@ use lightcone_programs::broadcast::Talk;
 use crate::scenes::Evidence;
 use crate::scenes::said::said_by;
 
-/// A piece of news: its author, and which of the author's it is.
+/// Identifies a broadcast by its sender and the sender's sequence number.
 type Name = (NodeId, u32);
 
-/// What each node has read or told, and what each piece of news rests on.
+/// The broadcasts that each node has read or sent, and the causal dependencies of each broadcast.
 #[derive(Default)]
 struct Known {
     by_node: BTreeMap<NodeId, BTreeSet<Name>>,
     causes: BTreeMap<Name, BTreeSet<Name>>,
 }
 
-/// Goes through a trace and gives each reading that comes too early to `is_enough`, until that is so.
+/// Scans the trace for broadcasts that were read before their causes, and stops at the first whose reader
+/// satisfies `is_enough`. Returns the state collected so far, and that event.
 fn follow(run: &Evidence<'_>, mut is_enough: impl FnMut(NodeId) -> bool) -> (Known, Option<EventId>) {
     let trace = run.trace();
     let mut known = Known::default();
@@ -30,12 +31,12 @@ fn follow(run: &Evidence<'_>, mut is_enough: impl FnMut(NodeId) -> bool) -> (Kno
         let node = trace.node(event);
         let has = known.by_node.entry(node).or_default();
         match trace.kind(event) {
-            // What is told again was told before.
+            // Only the first send defines the causes; a retransmission adds none.
             EventKind::Send if node == name.0 && !has.contains(&name) => {
                 known.causes.insert(name, has.clone());
                 has.insert(name);
             }
-            // What a node does about a message is to read it.
+            // A local event that refers to a message means that the node read it.
             EventKind::Local => {
                 let is_early = known.causes.get(&name).is_some_and(|causes| !causes.is_subset(has));
                 has.insert(name);
@@ -49,7 +50,7 @@ fn follow(run: &Evidence<'_>, mut is_enough: impl FnMut(NodeId) -> bool) -> (Kno
     (known, None)
 }
 
-/// Which news a message brings, by its bytes as they were sent.
+/// Decodes a message's payload to identify the broadcast that it carries.
 fn name_of(trace: &Trace, message: lightcone_engine::base::MessageId) -> Option<Name> {
     let author = trace.sender(message);
     let received = trace.first_arrival(message);
@@ -63,12 +64,12 @@ fn name_of(trace: &Trace, message: lightcone_engine::base::MessageId) -> Option<
     }
 }
 
-/// The first event at which one of these nodes read something before something else that had caused it.
+/// Returns the first event at which a node selected by `is_one` read a broadcast before one of its causes.
 pub(super) fn read_before_its_cause(run: &Evidence<'_>, is_one: impl Fn(NodeId) -> bool) -> Option<EventId> {
     follow(run, is_one).1
 }
 
-/// Whether something was told, and each of so many nodes has read all that was.
+/// Returns whether there was at least one broadcast, and every node has read all broadcasts.
 pub(super) fn has_all_read_all(run: &Evidence<'_>, nodes: usize) -> bool {
     let (known, _) = follow(run, |_| false);
     let all: BTreeSet<Name> = known.causes.keys().copied().collect();

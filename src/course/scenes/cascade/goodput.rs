@@ -1,6 +1,6 @@
-//! What a run of the cascade achieved: requests and what became of them.
+//! Request counts and latencies in a run of the cascade scene.
 //!
-//! Must not know the claims.
+//! Must not depend on the claims.
 
 use std::collections::BTreeSet;
 
@@ -11,17 +11,17 @@ use lightcone_programs::crowd::{ASK, GAVE_UP, SERVED};
 
 use super::CROWDS;
 
-/// How many requests were served from one instant until before another.
+/// Returns the number of requests served in `from..until`.
 pub fn served(trace: &Trace, from: Duration, until: Duration) -> usize {
     within(trace, SERVED, EventKind::Decide, from, until)
 }
 
-/// How many attempts the crowds made in that time.
+/// Returns the number of attempts, including retries, that clients made in `from..until`.
 pub(super) fn attempts(trace: &Trace, from: Duration, until: Duration) -> usize {
     within(trace, ASK, EventKind::Send, from, until)
 }
 
-/// How many requests were asked for the first time in that time.
+/// Returns the number of requests whose first attempt was made in `from..until`.
 pub(super) fn asked(trace: &Trace, from: Duration, until: Duration) -> usize {
     let mut seen = BTreeSet::new();
     let is_first = |&event: &EventId| {
@@ -42,8 +42,8 @@ fn within(trace: &Trace, word: &str, kind: EventKind, from: Duration, until: Dur
     trace.events().filter(is_it).count()
 }
 
-/// How long the slowest of a hundred requests took from its first attempt to its answer; one without an answer took
-/// longer than any.
+/// Returns the 99th percentile of the time from a request's first attempt to its reply. Unanswered requests
+/// count as infinitely slow.
 pub(super) fn slowest_of_a_hundred(trace: &Trace) -> Option<Duration> {
     let all: Vec<Duration> = times(trace, ASK, SERVED)
         .into_iter()
@@ -53,7 +53,8 @@ pub(super) fn slowest_of_a_hundred(trace: &Trace) -> Option<Duration> {
     quantile(&all, 990_000)
 }
 
-/// How long each request took until it was served or given up, whichever it was. What is open at the end is left out.
+/// Returns how long each request took to be served or abandoned. Requests still pending at the end are
+/// omitted.
 pub fn until_settled(trace: &Trace) -> Vec<Duration> {
     let given_up = times(trace, ASK, GAVE_UP);
     let own = times(trace, ASK, SERVED).into_iter().filter(|((node, _), _)| CROWDS.contains(node));

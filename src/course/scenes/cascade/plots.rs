@@ -16,7 +16,7 @@ pub(super) fn plots(trace: &Trace) -> Vec<Plot> {
     vec![goodput(trace), queues(trace), responses(trace), totals(trace)]
 }
 
-/// Requests served and attempts made in each completed second.
+/// Plots the number of requests served and attempts made in each completed second.
 pub(in crate::scenes) fn goodput(trace: &Trace) -> Plot {
     const SECOND: Duration = Duration::secs(1);
     let line = |name: &str, kind: EventKind, word: &str| {
@@ -41,7 +41,8 @@ pub(in crate::scenes) fn goodput(trace: &Trace) -> Plot {
     }
 }
 
-/// The front's queue, and the requests that clients hold back if they ever do.
+/// Plots the length of the front end's queue, and the number of requests that clients hold back, if they ever
+/// do.
 fn queues(trace: &Trace) -> Plot {
     let mut lines = vec![Line { name: say!("plot.at-the-front").to_owned(), points: front_queue(trace) }];
     let points = held_back(trace);
@@ -60,13 +61,14 @@ fn queues(trace: &Trace) -> Plot {
     }
 }
 
-/// Sets the value at an instant, where only the last one counts.
+/// Appends a point, replacing the last one if it has the same time.
 fn put(points: &mut Vec<(u64, u64)>, at: u64, value: u64) {
     points.pop_if(|last| last.0 == at);
     points.push((at, value));
 }
 
-/// How many attempts wait for a place in the pool, from each change on.
+/// Returns the number of attempts waiting for a slot in the front end's pool, as a `(time, count)` point per
+/// change.
 pub(super) fn front_queue(trace: &Trace) -> Vec<(u64, u64)> {
     let (mut points, mut length) = (vec![(0, 0)], 0_u64);
     for event in trace.events().filter(|&event| trace.node(event) == FRONT) {
@@ -81,7 +83,8 @@ pub(super) fn front_queue(trace: &Trace) -> Vec<(u64, u64)> {
     points
 }
 
-/// How many requests the crowds have made and neither sent nor given up, from each change on.
+/// Returns the number of requests that clients have created but neither sent nor abandoned, as a
+/// `(time, count)` point per change.
 fn held_back(trace: &Trace) -> Vec<(u64, u64)> {
     let (mut points, mut held) = (vec![(0, 0)], BTreeSet::new());
     let mut made = BTreeMap::new();
@@ -107,7 +110,8 @@ fn held_back(trace: &Trace) -> Vec<(u64, u64)> {
     points
 }
 
-/// For each request that was served: when, and how long after its first attempt.
+/// Returns the completion time of each served request and its latency since the first attempt, in
+/// nanoseconds.
 pub(super) fn response_times(trace: &Trace) -> Vec<(u64, u64)> {
     let (mut points, mut asked) = (Vec::new(), BTreeMap::new());
     for event in trace.events() {
@@ -136,7 +140,7 @@ fn responses(trace: &Trace) -> Plot {
     }
 }
 
-/// The requests made and those served since the start. Their last values are what a remedy is scored by.
+/// Plots the cumulative numbers of requests created and served. A mitigation is scored by their final values.
 fn totals(trace: &Trace) -> Plot {
     let line = |name: &str, is_it: &dyn Fn(EventId) -> bool| {
         let mut points = vec![(0, 0)];
@@ -161,7 +165,7 @@ fn totals(trace: &Trace) -> Plot {
     }
 }
 
-/// Whether a crowd makes a new request at this event, which it may hold back.
+/// Returns whether a client group creates a new request at `event`. It need not send the request immediately.
 fn makes_request(trace: &Trace, event: EventId) -> bool {
     (trace.kind(event), trace.label_word(event)) == (EventKind::Timer, "next")
         && trace.at(event).since_epoch() < LAST

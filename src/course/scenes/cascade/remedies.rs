@@ -1,8 +1,8 @@
-//! Remedies against a cascade side by side: goodput over time with each of them, and what a hedged request does at
-//! every load.
+//! Compares mitigations for cascading failure: goodput over time with each mitigation, and the effect of
+//! hedged requests at each load.
 //!
-//! Every point is some runs of the scene `cascade`, from equal seeds: the same requests at the same times. Must not know
-//! how a remedy works.
+//! Every point aggregates several runs of the scene `cascade`. All points use the same seeds, so the
+//! mitigations see the same requests at the same times. Must not depend on how a mitigation works.
 
 use lightcone_analysis::plots::{Axis, Form, Line, Plot, Quantity};
 use lightcone_analysis::series::quantile;
@@ -14,37 +14,37 @@ use crate::scenes::RunSpec;
 use crate::scenes::cascade::{self, REMEDY};
 use crate::scenes::extras::measured::Measured;
 
-/// The id of the scene that the points are runs of.
+/// The ID of the scene that is measured.
 pub const SCENE: &str = cascade::SCENE.id;
 
-/// Where the dial `remedy` stands without one, and with hedged requests.
+/// The value of the dial `remedy` that selects no mitigation.
 const NONE: i64 = REMEDY.dial.value_of("none");
 const HEDGE: i64 = REMEDY.dial.value_of("hedged-request");
 
-/// The load at which there is next to too much to do.
+/// A load close to the system's capacity, in requests per second.
 const HIGH: i64 = 10;
 
-/// Requests a second, from little to do to more than can be done.
+/// The loads to measure, in requests per second, from nearly idle to overloaded.
 const LOADS: [i64; 9] = [1, 2, 3, 4, 6, 8, 10, 12, 16];
 
-/// Over how long served requests are counted together, and how many such stretches there are.
+/// The length of each interval over which served requests are counted.
 const STRETCH: Duration = Duration::secs(2);
 const STRETCHES: usize = 9;
 
-/// A remedy at a load.
+/// The measurements for one mitigation at one load.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Cell {
     remedy: i64,
     load: i64,
-    /// How many runs are measured.
+    /// The number of runs measured so far.
     runs: u64,
-    /// How many requests were served in each stretch, in all runs.
+    /// The number of requests served in each interval, summed over all runs.
     served: [u64; STRETCHES],
-    /// How long each request took until it was served or given up, in all runs.
+    /// The time that each request took to be served or abandoned, across all runs.
     took: Vec<Duration>,
 }
 
-/// Remedies that are being measured.
+/// An incremental measurement that compares mitigations for cascading failure.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Remedies {
     runs: u64,
@@ -52,7 +52,7 @@ pub struct Remedies {
 }
 
 impl Remedies {
-    /// Nothing measured yet; each point will be so many runs.
+    /// Creates an empty measurement that will use `runs` runs per data point.
     pub fn new(runs: u64) -> Self {
         let all = (0..remedies().len() as i64).map(|remedy| (remedy, HIGH));
         let hedged = LOADS.into_iter().filter(|&load| load != HIGH);
@@ -65,7 +65,8 @@ impl Remedies {
         self.cells.iter().find(|cell| (cell.remedy, cell.load) == (remedy, load) && cell.runs > 0)
     }
 
-    /// A line over all loads, of those that are measured and have such a value.
+    /// Returns a plot line of `value` against load for one mitigation. Loads without a measured value are
+    /// omitted.
     fn over_loads(&self, remedy: i64, value: impl Fn(&Cell) -> Option<u64>) -> Line {
         let point = |&load: &i64| Some((load.unsigned_abs(), value(self.cell(remedy, load)?)?));
         Line {
@@ -75,7 +76,7 @@ impl Remedies {
     }
 }
 
-/// The remedies, by where the dial stands for each.
+/// Returns the mitigations, indexed by their dial value.
 fn remedies() -> &'static [DialChoice] {
     REMEDY.dial.choices
 }
@@ -86,7 +87,8 @@ impl Measured for Remedies {
         (done as usize, self.cells.len() * self.runs as usize)
     }
 
-    /// One run. All remedies grow together, so that they can be compared early, and the loads come after them.
+    /// Measures one more run. The mitigations take turns, so that they can be compared early; the other loads
+    /// are measured afterwards.
     fn measure_next(&mut self) {
         let (over_time, over_loads) = self.cells.split_at_mut(remedies().len());
         let open = [over_time, over_loads].into_iter().find_map(|cells| {
@@ -147,11 +149,11 @@ impl Measured for Remedies {
 }
 
 impl Cell {
-    /// One run more.
+    /// Runs the scene with `seed` and adds the results to this cell.
     fn add(&mut self, seed: Seed) {
         let dials = [("remedy", self.remedy), ("load", self.load)];
         let dials = dials.map(|(dial, value)| (format!("{SCENE}.{dial}"), value)).into();
-        // The dials are the scene's, and their values within range, as a test says.
+        // This cannot fail: a test checks that the dials exist and that their values are in range.
         let spec =
             RunSpec::new(SCENE, Some(seed), Settings { dials, ..Settings::default() }, Tape::default());
         let Ok(spec) = spec else { return };
@@ -169,7 +171,7 @@ impl Cell {
         quantile(&self.took, 990_000).map(|slowest| slowest.0)
     }
 
-    /// In hundredths, over all stretches.
+    /// Returns the mean goodput over all intervals, in hundredths of a request per second.
     fn served_a_second(&self) -> Option<u64> {
         let seconds = STRETCH.0 * STRETCHES as u64 / Duration::secs(1).0;
         Some(self.served.iter().sum::<u64>() * 100 / (self.runs.max(1) * seconds))
@@ -188,7 +190,7 @@ mod tests {
         measure_all(&mut all);
         let plots = all.plots();
         assert_eq!(plots.iter().map(|plot| plot.lines.len()).collect::<Vec<_>>(), [7, 2, 2]);
-        // Counted once more, from the clients' own words.
+        // Count independently, from the labels of the clients' events.
         let at_high = Settings { dials: [(format!("{SCENE}.load"), HIGH)].into(), ..Settings::default() };
         let spec = RunSpec::new(SCENE, Some(Seed(0)), at_high, Tape::default()).expect("a scene");
         let mut engine = spec.start();
@@ -226,7 +228,7 @@ mod tests {
             given_up, [6_000_000_000; 2],
             "at ten a second the slowest of a hundred is given up in any case"
         );
-        // Once W2 is well, each remedy but the hedge serves more than none.
+        // After W2 recovers, every mitigation except hedging serves more requests than the baseline.
         let late = |line: usize| time.lines[line].points.iter().filter(|p| p.0 > 12_000_000_000).map(|p| p.1);
         let none: u64 = late(0).sum();
         for (line, name) in remedies().iter().enumerate().skip(1).filter(|(line, _)| *line as i64 != HEDGE) {
