@@ -33,7 +33,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn no_board_makes_more_than_a_thousand_runs() {
+    fn no_board_needs_more_than_a_thousand_runs() {
         for board in crate::scenes::CATALOGUE.iter().flat_map(|entry| entry.boards) {
             let claims = |(_, column): (usize, usize)| {
                 board.asks(column).iter().filter_map(|ask| ask.claim(board)).count() as u64
@@ -44,7 +44,7 @@ mod tests {
     }
 
     #[test]
-    fn every_cell_has_a_run_and_asks_for_what_there_is() {
+    fn every_board_cell_has_valid_settings_and_references() {
         for board in crate::scenes::CATALOGUE.iter().flat_map(|entry| entry.boards) {
             for column in 0..board.columns.len() {
                 for ask in board.asks(column) {

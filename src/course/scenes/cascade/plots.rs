@@ -183,7 +183,7 @@ mod tests {
     use crate::scenes::{Evidence, RunSpec};
 
     #[test]
-    fn the_plots_agree_with_the_programs_memory_under_every_remedy() {
+    fn plots_match_program_state_under_every_mitigation() {
         let mut most_held = 0;
         for remedy in 0..7 {
             let mut settings = Settings::default();

@@ -185,7 +185,7 @@ mod tests {
     use lightcone_engine::sim::EventKind;
 
     #[test]
-    fn runs_come_one_by_one_and_every_plot_counts_what_they_hold() {
+    fn goodput_plots_match_counts_from_the_trace() {
         let mut all = Remedies::new(1);
         measure_all(&mut all);
         let plots = all.plots();
@@ -210,7 +210,7 @@ mod tests {
     }
 
     #[test]
-    fn hedging_helps_where_there_is_little_to_do_and_harms_where_there_is_much() {
+    fn hedging_helps_at_low_load_and_hurts_at_high_load() {
         let mut all = Remedies::new(6);
         while !all.is_done() {
             all.measure_next();
