@@ -1,9 +1,10 @@
-//! How the words of a trace are shown. The trace and its hash keep the program's own word.
+//! Display texts for the labels in a trace. The trace itself keeps the program's original label.
 
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
-/// What a learner reads for a program's label or a fault's effect: its text in `labels.txt`, or else the word itself.
+/// Returns the display text of a program's label or a fault's effect: its entry in `labels.txt`, or `word`
+/// itself if there is none.
 ///
 /// ```
 /// assert_eq!(lightcone_engine::label("borrow"), "lease?");

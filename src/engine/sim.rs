@@ -1,18 +1,19 @@
 //! The simulator: nodes run programs, a network carries their packets, and a trace records what happens.
 //!
-//! A run is a function of its [`Setup`], which includes the seed, and its [`Tape`].
+//! A run is fully determined by its [`Setup`], which includes the seed, and its [`Tape`]. The engine advances
+//! in steps called *turns*.
 //!
-//! | items | job |
+//! | Items | Purpose |
 //! |---|---|
-//! | [`Program`], [`Actor`], [`Context`] | what runs on a node, and what it can read and do in a turn |
-//! | [`Card`], [`Widget`], [`Member`] | what a node shows of its state, and under which name |
-//! | [`NodeSpec`], [`Topology`], [`Script`], [`Dial`] | the parts of a scene |
-//! | [`Fault`], [`Effects`] | the interface through which faults act on packets and nodes |
-//! | [`Engine`] | takes the next entry from the [`Queue`], carries it out and records it |
-//! | [`Trace`] | the record: events, messages and their fates |
-//! | [`Tape`], [`Act`] | the user's interventions, each with its turn |
-//! | [`Recording`] | seeks to any turn, from states kept along the way |
-//! | [`IsolatedNode`] | one node without network or time, for exhaustive search |
+//! | [`Program`], [`Actor`], [`Context`] | The code that runs on a node, and the API available to it |
+//! | [`Card`], [`Widget`], [`Member`] | How a node's state and name are displayed |
+//! | [`NodeSpec`], [`Topology`], [`Script`], [`Dial`] | The parts of a scene (a simulated system) |
+//! | [`Fault`], [`Effects`] | The interface through which faults act on packets and nodes |
+//! | [`Engine`] | Takes the next entry from the [`Queue`], executes it and records it |
+//! | [`Trace`] | The record of a run: events, messages and their hop-by-hop histories (*fates*) |
+//! | [`Tape`], [`Act`] | The user's interventions, each with its turn |
+//! | [`Recording`] | Seeks to any turn, using checkpoints |
+//! | [`IsolatedNode`] | One node without network or time, for exhaustive search |
 //!
 //! The submodules have no import cycles. Concrete faults, programs and scenes are in other packages.
 

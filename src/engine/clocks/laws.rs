@@ -1,7 +1,7 @@
-//! The laws of the logical clocks, on random exchanges over a few nodes.
+//! Property tests of the logical clocks, on random message exchanges between a few nodes.
 //!
-//! The oracle is a walk backward along the arrows of the run, which knows no clock. The same checks are
-//! given deliberately broken clocks, and must find them out.
+//! The oracle uses no clock: it walks the run's causal graph backward. The same checks are also applied to
+//! deliberately broken clocks, which they must reject.
 
 use std::collections::BTreeSet;
 use std::fmt::Debug;
@@ -17,10 +17,10 @@ mod broken;
 
 use broken::{Deaf, Gullible};
 
-/// How far any node's wall clock is off, at most.
+/// The maximum error of any node's wall clock, in nanoseconds.
 const MAX_SKEW: i64 = 400;
 
-/// What happens next; places are taken modulo how many there are.
+/// One step of a random run. Indices are taken modulo the number of nodes or messages.
 #[derive(Clone, Copy, Debug)]
 enum Step {
     Local {
@@ -29,8 +29,8 @@ enum Step {
     Send {
         node: usize,
     },
-    /// Any message sent so far arrives at any node: late, out of order, or once more. Those that are never
-    /// picked are lost.
+    /// Delivers any message sent so far to any node, possibly late, out of order or repeatedly. Messages that
+    /// are never picked are lost.
     Arrive {
         node: usize,
         message: usize,
@@ -50,12 +50,12 @@ struct Event {
 struct Run {
     nodes: usize,
     events: Vec<Event>,
-    /// All that could have caused each event.
+    /// The causal past of each event, as a set of event indices.
     pasts: Vec<BTreeSet<usize>>,
 }
 
 impl Run {
-    /// The stamps of all clocks with a rule of their own, for each event.
+    /// Returns, for each event, the `(clock ID, timestamp)` pairs of all custom clocks.
     fn own_stamps(&self) -> Vec<Vec<(&'static str, OwnStamp)>> {
         let mut all: Vec<Vec<(&str, OwnStamp)>> = Vec::new();
         for event in &self.events {
@@ -88,7 +88,7 @@ impl Run {
                 Step::Arrive { node, message } => (node % nodes, Some(letters[message % letters.len()])),
             };
             let previous = latest[node].replace(run.events.len());
-            // A coarse clock, so that readings stand still and tie.
+            // Use a coarse clock, so that some events get equal readings.
             let wall = WallReading((at + skews[node]).div_euclid(8) * 8);
             run.events.push(Event { node, at, wall, previous, sent });
         }
@@ -100,7 +100,7 @@ impl Run {
         self.events[event].previous.into_iter().chain(self.events[event].sent)
     }
 
-    /// All that could have caused an event, by walking back from it.
+    /// Computes the causal past of `event` by walking the graph backward.
     fn walk_back(&self, event: usize) -> BTreeSet<usize> {
         let (mut past, mut to_visit) = (BTreeSet::new(), vec![event]);
         while let Some(event) = to_visit.pop() {
@@ -109,7 +109,7 @@ impl Run {
         past
     }
 
-    /// How the first event stands to the second, by the oracle.
+    /// Returns the true causal relation between two events.
     fn order(&self, one: usize, other: usize) -> CausalOrder {
         match (self.pasts[other].contains(&one), self.pasts[one].contains(&other)) {
             (true, _) => CausalOrder::Before,
@@ -124,7 +124,7 @@ impl Run {
         (0..n).flat_map(move |one| (0..n).map(move |other| (one, other)))
     }
 
-    /// What a clock stamps the events with.
+    /// Returns the timestamp that the clock `C` assigns to each event.
     fn stamps<C: LogicalClock>(&self) -> Vec<C::Stamp> {
         let mut clocks: Vec<C> = NodeId::first(self.nodes).map(|node| C::new(node, self.nodes)).collect();
         let mut stamps: Vec<C::Stamp> = Vec::new();
@@ -145,12 +145,12 @@ fn runs() -> impl Strategy<Value = Run> {
         (0..8_usize).prop_map(|node| Step::Send { node }),
         (0..8_usize, 0..64_usize).prop_map(|(node, message)| Step::Arrive { node, message }),
     ];
-    // Half of the runs have good clocks, as otherwise the fastest one decides everything.
+    // Half of the runs have no skew, because otherwise the fastest clock dominates all timestamps.
     let skews = prop_oneof![vec(-MAX_SKEW..=MAX_SKEW, 1..6), vec(Just(0_i64), 1..6)];
     (skews, vec((1..60_i64, step), 0..36)).prop_map(|(skews, steps)| Run::play(&skews, &steps))
 }
 
-/// e → f implies C(e) < C(f): Lamport's clock condition.
+/// Checks Lamport's clock condition: e → f implies C(e) < C(f).
 fn causes_come_first<C: LogicalClock>(run: &Run) -> Result<(), TestCaseError> {
     let stamps = run.stamps::<C>();
     for (one, other) in run.pairs().filter(|&(one, other)| run.order(one, other) == CausalOrder::Before) {
@@ -159,7 +159,7 @@ fn causes_come_first<C: LogicalClock>(run: &Run) -> Result<(), TestCaseError> {
     Ok(())
 }
 
-/// e → f exactly when C(e) < C(f): Mattern's strong clock condition.
+/// Checks Mattern's strong clock condition: e → f if and only if C(e) < C(f).
 fn causes_exactly<C: LogicalClock>(run: &Run) -> Result<(), TestCaseError> {
     let stamps = run.stamps::<C>();
     for (one, other) in run.pairs() {
@@ -169,8 +169,9 @@ fn causes_exactly<C: LogicalClock>(run: &Run) -> Result<(), TestCaseError> {
     Ok(())
 }
 
-/// What the paper proves of hybrid stamps: the wall part is the largest reading in the causal past, and so
-/// is off by no more than the clocks are; the counter is the longest chain of causes that share it.
+/// Checks the properties that the hybrid clock's paper proves. The wall part is the largest reading in the
+/// causal past, so its error is at most the clock skew. The counter is the length of the longest chain of
+/// causes with the same wall part.
 fn hybrid_law<C: LogicalClock<Stamp = HybridStamp>>(run: &Run) -> Result<(), TestCaseError> {
     causes_come_first::<C>(run)?;
     let stamps = run.stamps::<C>();
@@ -193,7 +194,7 @@ proptest! {
     fn lamports_clock_puts_causes_first(run in runs()) {
         causes_come_first::<Lamport>(&run)?;
         let stamps = run.stamps::<Lamport>();
-        // A stamp is the length of the longest chain of causes that ends in the event.
+        // A Lamport timestamp is the length of the longest causal chain that ends at the event.
         for (place, stamp) in stamps.iter().enumerate() {
             let before = run.causes(place).map(|cause| stamps[cause].0).max().unwrap_or(0);
             prop_assert_eq!(stamp.0, before + 1);
@@ -206,7 +207,7 @@ proptest! {
     #[test]
     fn the_vector_clock_tells_causes_exactly(run in runs()) {
         causes_exactly::<Vector>(&run)?;
-        // Its entries count the events of each node in the past, the event itself included.
+        // Each entry counts one node's events in the causal past, including the event itself.
         for (place, stamp) in run.stamps::<Vector>().iter().enumerate() {
             let mut known = run.pasts[place].clone();
             known.insert(place);
@@ -232,7 +233,7 @@ proptest! {
             node: NodeId(run.events[place].node as u16),
             wall: run.events[place].wall,
             monotonic: MonotonicReading(run.events[place].at as u64),
-            // Seven more, because the clocks are coarse.
+            // Add 7, because readings are rounded down to a multiple of 8.
             uncertainty: Duration(MAX_SKEW as u64 + 7),
             lamport: lamport[place],
             vector: &vector[place].0,
@@ -260,7 +261,8 @@ proptest! {
     fn nodes_with_real_oscillators_keep_the_hybrid_law_too(
         drifts in vec((-50_000_000_i64..50_000_000, -200_000_i64..200_000), 2..5), run in runs(),
     ) {
-        // The same exchanges, seconds apart, by clocks that drift and are stepped back half-way.
+        // Replay the exchanges seconds apart on drifting clocks, one of which is stepped back halfway
+        // through.
         let mut clocks: Vec<Oscillator> = drifts
             .iter()
             .map(|&(offset_ns, drift_ppb)| {
@@ -282,7 +284,8 @@ proptest! {
     }
 }
 
-/// Broken: starts its counter anew whenever its own clock shows the stamp's time, as a careless `>=` does.
+/// A deliberately broken hybrid clock. It uses `>=` instead of `>`, and so also resets its counter when the
+/// wall clock equals the timestamp's wall part.
 struct Careless(HybridStamp);
 
 impl LogicalClock for Careless {
@@ -304,7 +307,7 @@ impl LogicalClock for Careless {
     }
 }
 
-/// Runs a check as `proptest!` does, but from a fixed seed, and expects it to fail.
+/// Runs a property test with a fixed seed, and returns whether it fails.
 fn is_caught(check: impl Fn(&Run) -> Result<(), TestCaseError>) -> bool {
     let config = Config { failure_persistence: None, ..Config::default() };
     let rng = TestRng::deterministic_rng(RngAlgorithm::ChaCha);

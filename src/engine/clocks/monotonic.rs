@@ -1,38 +1,38 @@
-//! The monotonic clock: how long the machine has been running, by its own count.
+//! The monotonic clock: a machine's uptime, as measured by its own oscillator.
 //!
 //! # What it does
-//! It counts the ticks of the node's oscillator from an arbitrary start, mostly the last boot. Nobody sets
-//! it, no leap second reaches it, and it never goes back. So the difference of two readings of one node is
-//! how long something took, but for the drift of the oscillator, and that is what timeouts, leases and
-//! retries should be measured by.
+//! The clock counts the ticks of the node's oscillator from an arbitrary origin, usually the last boot. It
+//! cannot be set, ignores leap seconds and never goes backward. The difference between two readings on one
+//! node is therefore the elapsed time, apart from oscillator drift. Timeouts, leases and retries should use
+//! this clock.
 //!
 //! # What it can't tell
-//! Anything about another node: two machines' origins have nothing to do with each other, so a reading in a
-//! message is just a number. Nothing about the time of day. After a reboot it starts anew, so that a
-//! reading kept on disk means nothing afterwards. Still it drifts: a lease of ten seconds is a little
-//! longer on a slow clock, and two nodes' ten seconds differ. And a paused process does not notice that it
-//! was paused until it looks.
+//! Anything about another node: the origins of two machines are unrelated, so a reading in a message is
+//! meaningless to the receiver. Nor does it tell the time of day. It restarts after a reboot, which
+//! invalidates any reading stored on disk. It also drifts: a ten-second lease lasts slightly longer on a slow
+//! clock, so two nodes disagree on its length. And a process does not notice that it was paused until it
+//! reads the clock.
 //!
 //! # What to look for
-//! Step a node's wall clock while a timer runs: the timer comes when it should. Compare the readings of two
-//! nodes in one column: no order, no sense. Restart a crashed program: its machine ran on, and so did the
-//! count; only a reboot of the machine would start it anew.
+//! Step a node's wall clock while a timer is running: the timer still fires on time. Compare the readings of
+//! two nodes: their order is meaningless. Restart a crashed program: the count continues, because the machine
+//! kept running. Only a reboot of the machine would reset it.
 //!
 //! # Sources
-//! POSIX, `clock_gettime`, `CLOCK_MONOTONIC`. The documentation of `std::time::Instant` in Rust, which is
-//! this clock, and tells what the platforms make of it.
+//! POSIX, `clock_gettime`, `CLOCK_MONOTONIC`. The documentation of Rust's `std::time::Instant`, which
+//! describes how each platform implements this clock.
 
 use lightcone_words::say;
 
 use super::{CausalOrder, ClockEntry, Guarantee, Reads, Seconds};
 
-/// The catalogue's line.
+/// The catalogue entry of the monotonic clock.
 pub(super) const ENTRY: ClockEntry = ClockEntry {
     id: "monotonic",
     title: say!("clock.monotonic"),
     line: say!("clock.monotonic.line"),
     doc: crate::module_doc!("monotonic.rs"),
-    // A reboot starts it anew, so that even on one node an effect may have the smaller reading.
+    // A reboot resets the clock, so even on one node an effect may have a smaller reading than its cause.
     guarantee: Guarantee::Nothing,
     reads: Reads::Hardware,
     rule: None,

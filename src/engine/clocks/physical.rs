@@ -1,19 +1,19 @@
-//! A node's clock hardware: an oscillator that runs a little fast or slow, and the two clocks made from it.
+//! A node's clock hardware: an oscillator that runs slightly fast or slow, and the two clocks derived from
+//! it.
 //!
-//! The *monotonic* clock counts the oscillator's ticks from an origin that means nothing elsewhere. The
-//! *wall* clock is the same count plus an offset, and the offset is what people, NTP and leap seconds
-//! change: all at once (a *step*, which may turn the clock back) or little by little (a *slew*, which
-//! may not). So the two part company, and a program that measures a timeout by the wall clock is wrong
-//! exactly when somebody corrects the time.
+//! The *monotonic* clock counts the oscillator's ticks from an origin that is meaningless on other nodes. The
+//! *wall* clock is the same count plus an offset. Operators, NTP and leap seconds change the offset, either
+//! at once (a *step*, which can turn the clock back) or gradually (a *slew*, which cannot). The two clocks
+//! then diverge, so a timeout measured on the wall clock is wrong whenever the time is corrected.
 //!
-//! True time comes in as an argument. Must not know the simulator, nor who corrects a clock and when.
+//! True time is passed as an argument. Must not depend on the simulator, or on who corrects a clock and when.
 //!
 //! # How it is computed
-//! An [`Oscillator`] is one straight piece of the function from true time to readings: from an *anchor*
-//! on, `count = count at anchor + (1 + drift) · elapsed`, in integers. With a drift in parts per billion,
-//! a second of nanoseconds is 10⁹, so the drift of whole seconds is a product without a remainder
-//! and only the last part of a second is divided. The fraction of a nanosecond that a change of drift
-//! leaves over is kept, so that setting the same drift again changes nothing.
+//! An [`Oscillator`] is one linear segment of the function from true time to readings. From an *anchor*
+//! instant on, `count = count at anchor + (1 + drift) · elapsed`, in integer arithmetic. Drift is in parts
+//! per billion and a second has 10⁹ nanoseconds, so whole seconds contribute an exact product, and only the
+//! remainder needs a division. The fraction of a nanosecond left over at a change of drift is stored, so that
+//! setting the same drift again has no effect.
 
 mod correct;
 mod inverse;
@@ -26,48 +26,51 @@ pub use correct::{Correction, LeapSecond};
 
 const BILLION: i64 = 1_000_000_000;
 
-/// The fastest and slowest that an oscillator runs, in parts per billion: half as fast again, or half as
-/// fast. A quartz stays within 100,000 (100 ppm); what is beyond this limit is taken as the limit.
+/// The maximum drift of an oscillator in either direction, in parts per billion (50%). Larger values are
+/// clamped. Real quartz stays within 100,000 (100 ppm).
 pub const MAX_DRIFT_PPB: i64 = 500_000_000;
 
-/// How fast NTP slews, in parts per million: the limit of the kernel's `adjtime` and of RFC 5905, half a
-/// millisecond a second.
+/// NTP's slew rate, in parts per million (0.5 ms per second). This is the limit of the kernel's `adjtime` and
+/// of RFC 5905.
 pub const SLEW_PPM_NTP: u32 = 500;
 
-/// The fastest slew, in parts per million: the most that chrony may be told (`maxslewrate`), a tenth of a
-/// second a second. A faster one is taken as this one.
+/// The maximum slew rate, in parts per million (0.1 s per second), as in chrony's `maxslewrate`. Faster rates
+/// are clamped.
 pub const MAX_SLEW_PPM: u32 = 100_000;
 
-/// Beyond this error, in nanoseconds, NTP steps a clock; up to it, it slews: 128 ms (RFC 5905, `STEPT`).
+/// The error above which NTP steps a clock instead of slewing it, in nanoseconds: 128 ms (RFC 5905, `STEPT`).
 pub const STEP_THRESHOLD_NS: u64 = 128_000_000;
 
-/// How far readings and corrections may lie from the epoch, in nanoseconds: about 18 years. It leaves
-/// every sum below room in 64 bits; what is beyond is taken as the limit, and a clock stands still there.
+/// The maximum magnitude of times and corrections, in nanoseconds (about 18 years).
+///
+/// It keeps all sums in this module within 64 bits. Larger values are clamped, so a clock stops at this time.
 const FAR: i64 = 1 << 59;
 
-/// How a node's clocks go at the epoch. The default is perfect.
+/// The parameters of a node's clocks at the epoch. The default is a perfect clock.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ClockSpec {
-    /// How far the wall clock is ahead of true time at the epoch, in nanoseconds; negative: behind.
+    /// How far the wall clock is ahead of true time at the epoch, in nanoseconds. Negative if it is behind.
     pub offset_ns: i64,
-    /// How much too fast the oscillator runs, in parts per billion; negative: too slow. A dial in ppm
-    /// times 1,000. At most [`MAX_DRIFT_PPB`] either way.
+    /// The oscillator's drift in parts per billion (ppm × 1,000). Positive is fast and negative is slow.
+    /// Clamped to ±[`MAX_DRIFT_PPB`].
     pub drift_ppb: i64,
-    /// What the monotonic clock shows at the epoch, in nanoseconds: how long the machine has been up.
+    /// The monotonic reading at the epoch (the machine's uptime), in nanoseconds.
     pub uptime_ns: u64,
-    /// The clocks' resolution in nanoseconds, to which readings are rounded down: 15,600,000 on an old
-    /// Windows, 1,000,000 in a careful browser. 0 and 1 mean that every nanosecond shows.
+    /// The clock resolution in nanoseconds. Readings are rounded down to a multiple of it; 0 and 1 mean no
+    /// rounding.
+    ///
+    /// For example, old versions of Windows have 15,600,000, and a hardened browser 1,000,000.
     pub resolution_ns: u32,
 }
 
-/// A node's clock: what its wall and monotonic clocks show at an instant of true time.
+/// A node's clock hardware, which maps true time to wall-clock and monotonic readings.
 ///
-/// A plain value of 56 bytes. A change at one instant (a step, a slew, a new drift, a reboot) holds from
-/// there on, so a history of a clock is a list of these values with the instants of change. One that is
-/// asked about an instant before its last change of drift answers as if at that change.
+/// This is a plain value of 56 bytes. A change (a step, slew, new drift or reboot) applies from its instant
+/// onward, so a clock's history is a list of these values with their times. A query about a time before the
+/// last change of drift is answered as of that change.
 ///
-/// Guarantees: the monotonic reading never goes back between reboots; the wall reading goes back only by a
-/// step; both are the same on every platform.
+/// The monotonic reading never goes backward between reboots, and the wall reading goes backward only through
+/// a step. Both are identical on every platform.
 ///
 /// # Example
 /// ```
@@ -100,7 +103,7 @@ pub struct ClockSpec {
 pub struct Oscillator(Piece);
 
 impl Oscillator {
-    /// A clock that goes like this from the epoch on. Values beyond their limits are taken as the limit.
+    /// Creates a clock that follows `spec` from the epoch on. Out-of-range values are clamped.
     pub fn new(spec: ClockSpec) -> Self {
         let count = spec.uptime_ns.min(FAR as u64) as i64;
         Self(Piece {
@@ -116,42 +119,42 @@ impl Oscillator {
         })
     }
 
-    /// What the wall clock shows.
+    /// Returns the wall-clock reading at the true time `at`.
     #[inline]
     pub fn wall(&self, at: TrueTime) -> WallReading {
         WallReading(self.rounded_down(self.exact_wall(self.count(at))))
     }
 
-    /// What the monotonic clock shows.
+    /// Returns the monotonic reading at the true time `at`.
     #[inline]
     pub fn monotonic(&self, at: TrueTime) -> MonotonicReading {
         MonotonicReading(self.rounded_down(self.count(at)) as u64)
     }
 
-    /// How far the wall clock is ahead of true time, in nanoseconds; negative: behind. Only the observer
-    /// outside can ask this.
+    /// Returns how far the wall clock is ahead of true time, in nanoseconds (negative if behind). Simulated
+    /// programs have no access to this.
     pub fn ahead_ns(&self, at: TrueTime) -> i64 {
         self.wall(at).0 - at.0.min(FAR as u64) as i64
     }
 
-    /// How much too fast the oscillator runs, in parts per billion.
+    /// Returns the oscillator's drift in parts per billion. Positive means fast.
     pub fn drift_ppb(&self) -> i64 {
         i64::from(self.0.drift)
     }
 
-    /// What both clocks' readings are rounded down to, in nanoseconds; 1 where every nanosecond shows.
+    /// Returns the resolution of both clocks in nanoseconds, which is 1 if readings are not rounded.
     pub fn resolution_ns(&self) -> u32 {
         self.0.resolution
     }
 
-    /// The oscillator's ticks at an instant.
+    /// Returns the oscillator's tick count at the true time `at`.
     #[inline]
     fn count(&self, at: TrueTime) -> i64 {
         let piece = &self.0;
         let elapsed = at.0.min(FAR as u64).saturating_sub(piece.anchor) as i64;
         let drift = i64::from(piece.drift);
         if drift == 0 {
-            // Most clocks are accurate, and to divide takes longer than all else here.
+            // Fast path: most clocks have no drift, and the divisions below dominate the cost.
             return piece.count + elapsed;
         }
         let of_seconds = elapsed / BILLION * drift;
@@ -159,13 +162,13 @@ impl Oscillator {
         piece.count + elapsed + of_seconds + of_the_rest
     }
 
-    /// The wall clock at this many ticks, before rounding.
+    /// Returns the unrounded wall-clock reading at the tick count `count`.
     fn exact_wall(&self, count: i64) -> i64 {
         count + self.0.offset + self.slewed(count)
     }
 
-    /// How much of the slew is done at this many ticks. It goes by ticks rather than by true time,
-    /// because the machine that slews has nothing else to go by.
+    /// Returns how many nanoseconds of the slew have been applied at the tick count `count`. Slews progress
+    /// by ticks because a machine has no access to true time.
     fn slewed(&self, count: i64) -> i64 {
         let piece = &self.0;
         if piece.slew_by == 0 {
@@ -186,27 +189,27 @@ impl Oscillator {
     }
 }
 
-/// An oscillator's state: one straight piece of its course. Kept apart so that one that comes from
-/// outside is checked before it becomes a clock.
+/// The raw state of an `Oscillator`: one linear segment of its time function. A separate type, so that
+/// deserialised values are validated before use.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 struct Piece {
-    /// The instant from which the drift holds, in true nanoseconds.
+    /// The true time from which the current drift applies, in nanoseconds.
     anchor: u64,
-    /// The ticks counted at the anchor.
+    /// The tick count at the time `anchor`.
     count: i64,
-    /// What the wall clock shows more than the ticks, without the slew in progress.
+    /// The wall-clock reading minus the tick count, excluding the slew in progress.
     offset: i64,
-    /// The count at which the slew began.
+    /// The tick count at which the slew began.
     slew_from: i64,
-    /// What the slew is to add in all; negative: to take away.
+    /// The total adjustment of the current slew, in nanoseconds. May be negative.
     slew_by: i64,
-    /// The part of a tick left at the anchor, in billionths.
+    /// The fractional part of the tick count at the time `anchor`, in billionths.
     fraction: u32,
-    /// Parts per billion.
+    /// The oscillator's drift, in parts per billion.
     drift: i32,
-    /// Parts per billion.
+    /// The slew rate, in parts per billion.
     slew_ppb: u32,
-    /// At least 1.
+    /// The clock resolution in nanoseconds, at least 1.
     resolution: u32,
 }
 
@@ -219,7 +222,7 @@ impl From<Oscillator> for Piece {
 impl TryFrom<Piece> for Oscillator {
     type Error = String;
 
-    /// Refuses a state that no clock can get into, since sums on it might not fit.
+    /// Validates a deserialised state, rejecting out-of-range values that could later overflow.
     fn try_from(piece: Piece) -> Result<Self, String> {
         let far = |limit: i64, value: i64| !(-limit..=limit).contains(&value);
         let wrong = [
@@ -269,7 +272,8 @@ mod tests {
 
     #[test]
     fn a_slow_clock_never_shows_a_nanosecond_too_early() {
-        // 1 ppb slow: the first lost nanosecond is lost at once, since readings are rounded down.
+        // At 1 ppb slow, the clock falls a whole nanosecond behind immediately, because readings are rounded
+        // down.
         let clock = Oscillator::new(ClockSpec { drift_ppb: -1, ..ClockSpec::default() });
         let shown = [0, 1, 2, 1_000_000_000, 1_000_000_001].map(|at| clock.monotonic(TrueTime(at)).0);
         assert_eq!(shown, [0, 0, 1, 999_999_999, 999_999_999]);

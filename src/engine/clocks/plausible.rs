@@ -1,30 +1,32 @@
-//! A plausible clock: a vector clock whose nodes share a few entries.
+//! A plausible clock: a vector clock in which several nodes share each entry.
 //!
-//! A vector stamp has an entry for each node, and messages grow with the nodes. This one always has four.
+//! A vector timestamp has one entry per node, so messages grow with the system. This clock always has four
+//! entries.
 //!
 //! # What it does
-//! The nodes share four numbers: the first node, the fifth and the ninth the first of them, and so on. At every event a
-//! node adds one to its number. Every message carries all four, and the receiver takes the larger of each pair before it
-//! adds. So **a cause always has a smaller stamp than its effect**, and where two stamps are each larger somewhere, the events
-//! are concurrent for certain.
+//! The nodes share four counters: the first, fifth and ninth nodes use the first counter, and so on. At every
+//! event, a node increments its counter. Every message carries all four, and the receiver takes the entrywise
+//! maximum before it increments. So **a cause always has a smaller timestamp than its effect**. If each of
+//! two timestamps is larger in some entry, the events are certainly concurrent.
 //!
 //! # What it can't tell
-//! Whether a smaller stamp belongs to a cause. Of two nodes that share a number each seems to know what the other did.
-//! With four nodes or fewer nothing is shared, and it is a vector clock.
+//! Whether a smaller timestamp belongs to a cause. Two nodes that share a counter appear to know of each
+//! other's events. With four nodes or fewer, no counter is shared, and this is an ordinary vector clock.
 //!
 //! # What to look for
-//! Choose it in a scene with more than four nodes, and try all clocks on the run: it gets no arrow wrong, and invents some
-//! that are not there. The more nodes, the more of them.
+//! Choose this clock in a scene with more than four nodes, and compare all clocks on the run. It gets every
+//! real dependency right, but also reports false ones. The more nodes there are, the more false dependencies
+//! it reports.
 //!
 //! # Sources
-//! Francisco J. Torres-Rojas and Mustaque Ahamad, "Plausible Clocks: Constant Size Logical Clocks for Distributed
-//! Systems", Distributed Computing 12(4), 1999: the R-entries vector clock.
+//! Francisco J. Torres-Rojas and Mustaque Ahamad, "Plausible Clocks: Constant Size Logical Clocks for
+//! Distributed Systems", Distributed Computing 12(4), 1999: the R-entries vector clock.
 
 use lightcone_words::say;
 
 use super::{ClockEntry, Guarantee, Heard, OWN_ENTRIES, OwnStamp, Reads, vector};
 
-/// The catalogue's line.
+/// The catalogue entry of the plausible clock.
 pub(super) const ENTRY: ClockEntry = ClockEntry {
     id: "plausible",
     title: say!("clock.plausible"),
@@ -37,7 +39,7 @@ pub(super) const ENTRY: ClockEntry = ClockEntry {
     order: |one, other| vector::compare(&one.own("plausible"), &other.own("plausible")),
 };
 
-/// The stamp of an event.
+/// Computes the plausible clock's timestamp for an event.
 #[expect(clippy::needless_pass_by_value, reason = "the form of every rule")]
 fn stamp(heard: Heard<'_>) -> OwnStamp {
     let mut stamp = heard.before;
@@ -64,7 +66,7 @@ mod tests {
         assert_eq!(vector::compare(&first, &second), CausalOrder::Concurrent);
         let heard = next(2, OwnStamp::default(), &[first, second]);
         assert_eq!(heard, [1, 1, 1, 0]);
-        // The fifth node has heard of nobody, and its second event seems to come after the first node's first.
+        // The fifth node has received nothing, yet its second event appears to follow the first node's event.
         let fifth = next(4, next(4, OwnStamp::default(), &[]), &[]);
         assert_eq!(vector::compare(&first, &fifth), CausalOrder::Before);
     }

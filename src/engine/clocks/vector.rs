@@ -1,30 +1,30 @@
-//! The vector clock: one count for each node, which tells exactly what could have caused what.
+//! The vector clock: one counter per node, which captures the happened-before relation exactly.
 //!
-//! It is never told the time; it counts.
+//! It counts events and uses no physical time.
 //!
 //! # What it does
-//! Each node keeps a list with one number for every node: how many events of that node it has heard of,
-//! through however many hands. At an event of its own it adds one to its own entry. Every message carries
-//! the sender's list, and the receiver takes the larger of each pair of entries before it counts itself.
-//! **One event could have caused another exactly when its list is smaller**: nowhere larger, somewhere
-//! less. If each list is larger somewhere, the two are concurrent.
+//! Each node keeps a vector with one entry per node: the number of that node's events that it knows of,
+//! directly or indirectly. At each of its own events, it increments its own entry. Every message carries the
+//! sender's vector, and the receiver takes the entrywise maximum before it increments. **One event could have
+//! caused another if and only if its vector is smaller**: no entry is larger, and at least one is smaller. If
+//! each vector is larger in some entry, the events are concurrent.
 //!
 //! # What it can't tell
-//! How long ago, or in which order, concurrent events happened: nobody in the network can. It also costs
-//! one entry for every node on every message (Charron-Bost showed that fewer entries can't do), so 60
-//! nodes pay 60 entries to say what one arrow says. And it knows what *could* have been a cause: that a
-//! message came before a decision does not mean that the decision looked at it.
+//! When, or in which order, concurrent events happened: no node can know that. It also costs one entry per
+//! node on every message (Charron-Bost proved that fewer are not enough), so with 60 nodes each message
+//! carries 60 entries. And it captures only *potential* causes: a decision need not depend on a message that
+//! arrived before it.
 //!
 //! # What to look for
-//! Select an event: its past is all that its list covers. Two writes with lists like `[2 0]` and `[1 1]`
-//! are concurrent, so to keep the "later" one is to lose the other. Compare with Lamport's numbers, which
-//! put the same two events in an order.
+//! Select an event: its causal past consists of the events that its vector covers. Two writes with vectors
+//! such as `[2 0]` and `[1 1]` are concurrent, so keeping only the "later" one loses an update. Compare this
+//! with Lamport timestamps, which put the same two events in an order.
 //!
 //! # Sources
 //! Colin Fidge, "Timestamps in Message-Passing Systems That Preserve the Partial Ordering", Australian
 //! Computer Science Communications 10(1), 1988. Friedemann Mattern, "Virtual Time and Global States of
-//! Distributed Systems", 1989. Bernadette Charron-Bost, "Concerning the Size of Logical Clocks in
-//! Distributed Systems", Information Processing Letters 39(1), 1991.
+//! Distributed Systems", 1989. Bernadette Charron-Bost, "Concerning the Size of Logical Clocks in Distributed
+//! Systems", Information Processing Letters 39(1), 1991.
 
 use std::cmp::Ordering;
 use std::fmt;
@@ -35,7 +35,7 @@ use serde::{Deserialize, Serialize};
 use super::{CausalOrder, ClockEntry, Guarantee, LogicalClock, Reads};
 use crate::base::{NodeId, WallReading};
 
-/// The catalogue's line.
+/// The catalogue entry of the vector clock.
 pub(super) const ENTRY: ClockEntry = ClockEntry {
     id: "vector",
     title: say!("clock.vector"),
@@ -48,9 +48,9 @@ pub(super) const ENTRY: ClockEntry = ClockEntry {
     order: |one, other| compare(one.vector, other.vector),
 };
 
-/// How one list of counts stands to another. Entries that one of them lacks count as 0.
+/// Compares two vector timestamps, treating missing entries as 0.
 ///
-/// No branch depends on an entry, so that the compiler turns the loop into vector instructions.
+/// The main loop is branch-free so that the compiler can vectorise it.
 #[inline]
 pub fn compare(one: &[u32], other: &[u32]) -> CausalOrder {
     let (mut less, mut more) = (0_u32, 0_u32);
@@ -69,8 +69,8 @@ pub fn compare(one: &[u32], other: &[u32]) -> CausalOrder {
     }
 }
 
-/// Raises each of `entries` to that of `seen` where it is lower. Entries of `seen` beyond the last of
-/// `entries` belong to nodes that the list does not know, and are left out.
+/// Sets `entries` to the entrywise maximum of `entries` and `seen`. Extra entries in `seen` belong to unknown
+/// nodes and are ignored.
 #[inline]
 pub fn raise(entries: &mut [u32], seen: &[u32]) {
     for (entry, &seen) in entries.iter_mut().zip(seen) {
@@ -78,21 +78,21 @@ pub fn raise(entries: &mut [u32], seen: &[u32]) {
     }
 }
 
-/// A stamp of the vector clock: one count for each node, by the node's place.
+/// A vector timestamp: one event count per node, indexed by node ID.
 ///
-/// Encoded, it is its bare entries. Stamps are compared as causes and effects, entries that one of two
-/// lacks counting as 0, so `partial_cmp` is `None` for concurrent ones.
+/// It is serialised as a plain list. Comparison follows causal order and treats missing entries as 0, so
+/// `partial_cmp` returns `None` for concurrent timestamps.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 #[serde(transparent)]
 pub struct VectorStamp(pub Box<[u32]>);
 
 impl VectorStamp {
-    /// How this stamp stands to another.
+    /// Returns the causal relation of this timestamp to `other`.
     pub fn compare(&self, other: &Self) -> CausalOrder {
         compare(&self.0, &other.0)
     }
 
-    /// How many events of `node` this stamp covers.
+    /// Returns how many events of `node` this timestamp covers.
     pub fn of(&self, node: NodeId) -> u32 {
         self.0.get(node.index()).copied().unwrap_or(0)
     }
@@ -118,8 +118,8 @@ impl fmt::Display for VectorStamp {
     }
 }
 
-/// Counts as a reader wants them: `[1 0 3]` for a few nodes, and for many only those above 0, each after
-/// its node's place: `[4:1 17:3]`.
+/// Displays a vector timestamp: in full for up to eight nodes (`[1 0 3]`), and otherwise as `node:count`
+/// pairs without the zeros (`[4:1 17:3]`).
 struct Entries<'a>(&'a [u32]);
 
 impl fmt::Display for Entries<'_> {
@@ -154,29 +154,29 @@ pub struct Vector {
 }
 
 impl Vector {
-    /// The clock of `node`, one of `nodes`, before its first event.
+    /// Creates the initial clock of `node` in a system of `nodes` nodes.
     pub fn new(node: NodeId, nodes: usize) -> Self {
         let width = nodes.max(node.index() + 1);
         Self { node, latest: VectorStamp(vec![0; width].into()) }
     }
 
-    /// Stamps a local step or a send.
+    /// Timestamps a local or send event.
     pub fn tick(&mut self) -> &VectorStamp {
-        // A clock that was read from bytes may be too narrow for its node; then it does not count.
+        // A deserialised clock may lack an entry for its own node, in which case nothing is incremented.
         if let Some(own) = self.latest.0.get_mut(self.node.index()) {
-            // A forged stamp may have raised it to the end.
+            // A forged timestamp may have raised the entry to its maximum.
             *own = own.saturating_add(1);
         }
         &self.latest
     }
 
-    /// Stamps the arrival of a message stamped `seen` by its sender.
+    /// Timestamps the receipt of a message with timestamp `seen`.
     pub fn merge(&mut self, seen: &VectorStamp) -> &VectorStamp {
         raise(&mut self.latest.0, &seen.0);
         self.tick()
     }
 
-    /// The stamp of the latest event; all 0 before the first.
+    /// Returns the timestamp of the latest event, or all zeros before the first.
     pub fn latest(&self) -> &VectorStamp {
         &self.latest
     }
@@ -215,7 +215,7 @@ mod tests {
 
     #[test]
     fn four_nodes_tell_causes_from_bystanders() {
-        // a sends to b, b to c; d speaks to c alone. By hand, after Mattern's rules.
+        // a sends to b, b to c, and d only to c. The expected values follow Mattern's rules.
         let mut clocks: Vec<_> = NodeId::first(4).map(|node| Vector::new(node, 4)).collect();
         let a1 = clocks[0].tick().clone();
         let b1 = clocks[1].merge(&a1).clone();

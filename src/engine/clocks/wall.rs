@@ -1,21 +1,21 @@
-//! The wall clock: the time of day by the node's own clock, right or wrong.
+//! The wall clock: the time of day according to the node's own clock, which may be wrong.
 //!
 //! # What it does
-//! Every event gets what the node's time-of-day clock shows at that moment. The clock runs a little fast or
-//! slow (20 parts in a million is a second and three quarters a day), was wrong from the start, and is
-//! corrected now and then by someone: all at once, or little by little. To order events by these readings
-//! is what a store does that keeps "the last write", and what everybody does who merges log files.
+//! Each event is timestamped with the node's time-of-day clock. That clock starts with some error, runs
+//! slightly fast or slow (20 parts per million is about 1.7 seconds a day), and is occasionally corrected,
+//! either at once or gradually. Last-writer-wins stores order events by these readings, and so does anyone
+//! who merges log files.
 //!
 //! # What it can't tell
-//! What happened first. **When the sender's clock is ahead of the receiver's by more than the message is
-//! under way, the message arrives before it was sent.** A step backward even puts two events of one node
-//! the wrong way round. The reading itself gives no hint of either. How long something took is the wrong
-//! question for it too: that is what a monotonic clock is for.
+//! Which event happened first. **If the sender's clock is ahead of the receiver's by more than the message's
+//! delay, the message appears to arrive before it was sent.** A backward step can even reverse two events on
+//! the same node. The readings themselves reveal neither problem. The wall clock is also unsuitable for
+//! measuring durations: use a monotonic clock for that.
 //!
 //! # What to look for
-//! Turn up the skew until it passes the delay, and count the arrows whose head has the smaller reading. Set
-//! a clock back by hand while a timeout runs. Then lower the latency: the same skew does more harm on a
-//! faster network.
+//! Increase the skew until it exceeds the delay, and count the arrows whose head has a smaller reading than
+//! their tail. Set a clock back manually while a timeout is running. Then lower the latency: the same skew
+//! causes more anomalies on a faster network.
 //!
 //! # Sources
 //! Justin Sheehy, "There Is No Now", ACM Queue 13(3), 2015. RFC 5905 (NTP version 4) on steps and slews.
@@ -25,7 +25,7 @@ use lightcone_words::say;
 
 use super::{ClockEntry, Guarantee, Reads, Seconds};
 
-/// The catalogue's line.
+/// The catalogue entry of the wall clock.
 pub(super) const ENTRY: ClockEntry = ClockEntry {
     id: "wall",
     title: say!("clock.wall"),

@@ -1,24 +1,24 @@
-//! Agencies: who owns which nodes. A link belongs to whoever sends on it.
+//! Agencies: the organisations that own a scene's nodes. A link belongs to the owner of its sending node.
 //!
-//! Must not know what an owner may do.
+//! Must not depend on what an owner can do.
 
 use std::borrow::Cow;
 
 use crate::base::NodeId;
 
-/// The owners of a scene's nodes.
+/// The organisations (agencies) that own a scene's nodes.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Agencies {
     names: Vec<&'static str>,
-    /// The place of each node's owner among the names.
+    /// For each node, the index of its owner in `names`.
     owners: Vec<u8>,
 }
 
 impl Agencies {
-    /// Agencies of these names; `owner` gives the place of each node's among them.
+    /// Creates agencies with the given names. `owner` maps each node to an index into `names`.
     ///
     /// # Panics
-    /// When a node's owner has no name, which is a mistake of the scene.
+    /// Panics if an index is out of range, which is a bug in the scene.
     pub fn new(names: &[&'static str], nodes: usize, owner: impl Fn(NodeId) -> usize) -> Self {
         let owner = |node| {
             let place = owner(node);
@@ -28,38 +28,39 @@ impl Agencies {
         Self { names: names.to_vec(), owners: NodeId::first(nodes).map(owner).collect() }
     }
 
-    /// Two agencies, each with half of the nodes: what a scene has that says nothing about it.
+    /// Creates two agencies that each own half of the nodes. This is the default for scenes that declare no
+    /// owners.
     pub fn halves(nodes: usize) -> Self {
         let first = nodes.div_ceil(2);
         Self::new(&["Agency 1", "Agency 2"], nodes, |node| usize::from(node.index() >= first))
     }
 
-    /// These agencies, or halves where there are none.
+    /// Returns these agencies or, if there are none, two agencies that each own half of the nodes.
     pub fn or_halves(&self, nodes: usize) -> Cow<'_, Self> {
         if self.names.is_empty() { Cow::Owned(Self::halves(nodes)) } else { Cow::Borrowed(self) }
     }
 
-    /// How many agencies there are.
+    /// Returns the number of agencies.
     pub fn len(&self) -> usize {
         self.names.len()
     }
 
-    /// Whether a scene says nothing about who owns what.
+    /// Returns whether the scene declares no agencies.
     pub fn is_empty(&self) -> bool {
         self.names.is_empty()
     }
 
-    /// The name of the agency at this place.
+    /// Returns the name of the agency with the given index, or an empty string if there is none.
     pub fn name(&self, place: usize) -> &'static str {
         self.names.get(place).copied().unwrap_or_default()
     }
 
-    /// The place of the agency that owns a node. Who is not of the scene belongs to nobody.
+    /// Returns the index of the agency that owns `node`, or `None` if the node is not part of the scene.
     pub fn owner(&self, node: NodeId) -> Option<usize> {
         self.owners.get(node.index()).map(|&place| place.into())
     }
 
-    /// The nodes of the agency at this place.
+    /// Returns the nodes owned by the agency with the given index.
     pub fn nodes(&self, place: usize) -> impl Iterator<Item = NodeId> + '_ {
         NodeId::first(self.owners.len()).filter(move |node| usize::from(self.owners[node.index()]) == place)
     }

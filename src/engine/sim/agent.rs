@@ -1,60 +1,62 @@
-//! Nodes that a fault brings along, such as an attacker: what they are, and what reaches them.
+//! Messages that are intercepted or spoofed by an *agent*: an extra node added by a fault, such as an
+//! attacker.
 //!
-//! An agent is there while its fault's assumption is broken. It has events, a memory and a log like any node, so
-//! that what it does has causes; but it has no link of its own, and no other fault touches it. Must not know
-//! what agents are up to.
+//! An agent is active while its fault is enabled. It has events, state and a log like any node, so its
+//! actions have causes in the trace. It has no links of its own, and no other fault affects it. Must not
+//! depend on what agents do.
 
 use super::word::Label;
 use crate::base::{LinkId, MessageId, NodeId};
 
-/// Someone else's message that reached an agent on its way.
+/// A message between other nodes that an agent, such as an attacker, intercepted in transit.
 pub struct Overheard<'a> {
-    /// Its sender, as far as the frame says.
+    /// The sender named in the message's frame.
     pub from: NodeId,
-    /// Its receiver.
+    /// The message's intended receiver.
     pub to: NodeId,
-    /// The node from which it was setting out when it was overheard.
+    /// The node that the message was leaving when it was intercepted.
     pub at: NodeId,
-    /// The payload as it passed by.
+    /// The payload at the time of interception.
     pub bytes: &'a [u8],
-    /// What a stranger who knows the programs, and no secret, can read in it.
+    /// The message's content, as far as someone who knows the programs but no secret keys can decode it.
     pub meaning: Option<String>,
-    /// The number that the fault gave to go with it: see [`super::Effects::overhear`].
+    /// The tag that the fault passed to [`super::Effects::overhear`].
     pub number: u64,
     pub(crate) label: Label,
 }
 
-/// A message that an agent sends in the name of someone else.
+/// A spoofed message that an agent sends as another node.
 pub struct Posing<'a> {
-    /// Whom it names as its sender.
+    /// The node that the message claims to come from.
     pub as_node: NodeId,
-    /// Where it enters the network.
+    /// The node at which the message enters the network.
     pub at: NodeId,
-    /// Its receiver.
+    /// The receiver of the spoofed message.
     pub to: NodeId,
-    /// Its payload, already written down.
+    /// The serialised payload.
     pub bytes: &'a [u8],
-    /// What it looks like beside its events.
+    /// The label shown on the message's events.
     pub label: Disguise,
 }
 
-/// The label of an overheard message, for one that is to look the same.
+/// The label of an overheard message, for reuse in a spoofed one.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Disguise(pub(crate) Label);
 
 impl Overheard<'_> {
-    /// The label of the message, to be worn by another.
+    /// Returns this message's label, for reuse in a spoofed message.
     pub fn disguise(&self) -> Disguise {
         Disguise(self.label.clone())
     }
 
-    /// The word of its label.
+    /// Returns the text of the message's label.
     pub fn word(&self) -> &str {
         &self.label.word
     }
 }
 
-/// What an agent overheard: which message, on which link, and with which bytes if not those that were sent.
+/// A record of an intercepted message and the link it was on. `bytes` is `None` if the payload is unchanged
+/// since sending.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Tapped {
     pub(crate) message: MessageId,
@@ -63,7 +65,7 @@ pub(crate) struct Tapped {
     pub(crate) bytes: Option<Vec<u8>>,
 }
 
-/// In whose name and between which nodes a message is to travel.
+/// The claimed sender, entry node and receiver of a spoofed message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Pose {
     pub(crate) as_node: NodeId,

@@ -1,4 +1,4 @@
-//! A node's card: what its program declares of its state, as rows of nine widgets.
+//! A node's card: the panel that shows its state. The program declares the rows, using nine kinds of widget.
 
 use std::sync::Arc;
 
@@ -6,51 +6,52 @@ use super::context::TimerId;
 use super::word::Word;
 use crate::base::{Duration, MonotonicReading, NodeId, WallReading};
 
-/// One of the two copies of a program that a traitor runs.
+/// One of the two program instances that a traitor (a Byzantine node) runs.
 #[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Face {
-    /// The one that runs the program as it is.
+    /// The instance that runs the program unmodified.
     First,
-    /// The one that may also lie.
+    /// The instance that may also lie.
     Second,
 }
 
-/// A short text with a colour: a key, a queued message, a value, or what a message carries.
+/// A short, optionally coloured text on a node's card or a message.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Item {
-    /// What it says.
+    /// The text to display.
     pub text: String,
-    /// The conversation, value or term whose colour it has. Equal numbers have equal colours, here and on messages.
+    /// A colour key, such as a request ID, value or term, or `None` for no colour. Equal keys get the same
+    /// colour on cards and messages.
     pub colour: Option<u32>,
-    /// Whether it should not be there, such as a second charge. It is drawn as a failure.
+    /// Whether to draw the item as an error, as for a duplicate charge.
     pub is_wrong: bool,
-    /// On a traitor's message, the face that sent it.
+    /// For a message from a Byzantine node, which of its two program instances sent it.
     #[doc(hidden)]
     pub face: Option<Face>,
 }
 
 impl Item {
-    /// An item without a colour.
+    /// Creates an uncoloured item.
     pub fn new(text: impl Into<String>) -> Self {
         Self { text: text.into(), colour: None, is_wrong: false, face: None }
     }
 
-    /// The same in the colour of a number.
+    /// Sets the item's colour key.
     #[must_use]
     pub fn coloured(self, colour: u32) -> Self {
         Self { colour: Some(colour), ..self }
     }
 
-    /// The same, drawn as a failure if `is_wrong`.
+    /// Sets whether the item is drawn as an error.
     #[must_use]
     pub fn wrong(self, is_wrong: bool) -> Self {
         Self { is_wrong, ..self }
     }
 }
 
-/// A number in its own colour.
+/// Creates an item that shows the number and uses it as the colour key.
 impl From<u32> for Item {
     fn from(number: u32) -> Self {
         Self::new(number.to_string()).coloured(number)
@@ -63,7 +64,7 @@ impl From<&u32> for Item {
     }
 }
 
-/// A word, as [`label`](crate::label) shows it.
+/// Creates an item with the display text that [`label`](crate::label) returns for the string.
 impl From<&str> for Item {
     fn from(word: &str) -> Self {
         Self::new(crate::label(word))
@@ -76,31 +77,32 @@ impl From<String> for Item {
     }
 }
 
-/// How far an entry of a log has come.
+/// The state of an entry in a replicated log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum EntryState {
-    /// It is stored, and may still be overwritten.
+    /// The entry is stored, but may still be overwritten.
     Stored,
-    /// It is committed.
+    /// The entry is committed.
     Committed,
-    /// It was overwritten. In a log it stands right before the entry that has taken its index; those that nothing has replaced
-    /// stand at the end.
+    /// The entry was overwritten. It is listed just before the entry that took over its index, or at the end
+    /// of the log if nothing has replaced it.
     Overwritten,
 }
 
 /// An entry of a replicated log.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LogEntry {
-    /// The term in which it was written.
+    /// The term in which the entry was written.
     pub term: u32,
-    /// The command: `x=3`.
+    /// The entry's command, such as `x=3`.
     pub command: String,
-    /// How far it has come.
+    /// Whether the entry is stored, committed or overwritten.
     pub state: EntryState,
 }
 
 impl LogEntry {
-    /// The entries of a log with their places, counted from 0. An overwritten one shares the place of its replacement.
+    /// Returns the entries with their zero-based log indices. An overwritten entry has the same index as its
+    /// replacement.
     #[doc(hidden)]
     pub fn placed(log: &[Self]) -> impl Iterator<Item = (usize, &Self)> {
         let is_kept = |entry: &Self| entry.state != EntryState::Overwritten;
@@ -113,60 +115,62 @@ impl LogEntry {
     }
 }
 
-/// What a row shows.
+/// The content of one row of a node's card.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Widget {
-    /// A word, a number or a belief; an empty text for none.
+    /// A single value, such as a name or a number. An empty text means that there is no value.
     Value(Item),
-    /// How many there are of something.
+    /// A counter.
     Count {
-        /// How many.
+        /// The value of the counter.
         count: u64,
-        /// Whether each is drawn as a flame.
+        /// Whether the count is drawn as one flame icon per unit.
         are_flames: bool,
     },
-    /// What the node's wall clock shows.
+    /// The node's wall-clock reading.
     Clock(WallReading),
     /// A vector clock.
     Vector {
-        /// A count for each node.
+        /// The vector's entries, one per node.
         cells: Vec<u64>,
-        /// The index of the node's own count.
+        /// The index of the node's own entry, if it has one.
         own: Option<usize>,
     },
-    /// A set with a fixed number of slots, some of them empty.
+    /// A set of keys in a fixed number of slots. `None` is an empty slot.
     Keys(Vec<Option<Item>>),
-    /// What waits, the next one first.
+    /// A queue of waiting items, front first.
     Queue(Vec<Item>),
-    /// A timer: how much of it is left and how long it was set for, by the node's clock. `None` while it is not set.
+    /// A timer as `(remaining time, total length)` on the node's clock, or `None` if it is not set.
     Timer(Option<(Duration, Duration)>),
-    /// Votes or copies, counted towards a quorum.
+    /// A count of votes or replicas towards a quorum.
     Tally {
-        /// The names of the nodes that are counted; an empty name where it does not matter which node it is.
+        /// The name of each node counted. A name is empty if the node's identity does not matter.
         votes: Vec<String>,
-        /// How many there could be.
+        /// The maximum possible number of votes.
         total: usize,
-        /// How many are needed.
+        /// The number of votes needed.
         quorum: usize,
     },
     /// A replicated log.
     Log(Vec<LogEntry>),
 }
 
-/// A row of a card.
+/// A labelled row of a node's card (its state panel).
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Row {
-    /// The word by which a lesson picks it. It is shown through [`label`](crate::label).
+    /// The name by which a lesson selects this row. It is displayed through [`label`](crate::label).
     pub label: Word,
-    /// What it shows.
+    /// The row's content.
     pub widget: Widget,
 }
 
-/// The rows that a program declares in [`Program::card`](super::Program::card), the most telling first.
+/// A node's state panel, whose rows the program declares in [`Program::card`](super::Program::card), most
+/// important first.
 ///
-/// Declare the same rows in every state, so that the card keeps its size. Three are shown unless a lesson picks others.
+/// Declare the same rows in every state, so that the card keeps its size. Three rows are shown unless a
+/// lesson selects others.
 #[derive(Clone, Debug)]
 pub struct Card {
     pub(crate) rows: Vec<Row>,
@@ -174,89 +178,93 @@ pub struct Card {
     pub(crate) names: Arc<[String]>,
     pub(crate) wall: WallReading,
     pub(crate) monotonic: MonotonicReading,
-    /// The messages that wait because the node is paused or busy.
+    /// The messages that are waiting because the node is paused or busy.
     pub(crate) inbox: Vec<Item>,
-    /// The node's timers, each with what is left of it and its whole length.
+    /// The node's timers, as `(ID, remaining time, total length)`.
     pub(crate) timers: Vec<(TimerId, Duration, Duration)>,
     pub(crate) is_down: bool,
     pub(crate) version: u16,
-    /// The rows that the engine fills from the trace, each with the label of its events.
+    /// The rows that the engine fills from the trace, as `(row label, event label)`.
     pub(crate) effects: Vec<(Word, &'static str)>,
     /// The labels of the rows that the program declares to be on disk.
     pub(crate) durable: Option<Vec<Word>>,
-    /// Where the rows of a traitor's second face begin.
+    /// For a Byzantine node, the index of the first row that belongs to its second program instance.
     pub(crate) second_face: Option<usize>,
 }
 
 impl Card {
-    /// Whether the node has crashed. Its card is then read from a copy of the program that is started on its disk.
+    /// Returns whether the node has crashed. If so, the card comes from a copy of the program restarted from
+    /// the node's disk.
     #[doc(hidden)]
     pub fn is_down(&self) -> bool {
         self.is_down
     }
 
-    /// Names the rows that a crashed node's card keeps. Without this call it keeps those that an empty disk would not give.
+    /// Declares which rows stay visible while the node is crashed. By default, these are the rows that would
+    /// differ if the disk were empty.
     #[doc(hidden)]
     pub fn on_disk(&mut self, labels: impl IntoIterator<Item: Into<Word>>) {
         self.durable = Some(labels.into_iter().map(Into::into).collect());
     }
 
-    /// Declares the node a traitor. The rows that follow are those of its second face.
+    /// Marks the node as Byzantine. Rows added after this call belong to its second program instance.
     #[doc(hidden)]
     pub fn second_face(&mut self) {
         self.second_face = Some(self.rows.len());
     }
 
-    /// The version of the node's software, also if the program has had no turn since it was installed.
+    /// Returns the node's installed software version, even if the program has not run since the upgrade.
     #[doc(hidden)]
     pub fn version(&self) -> u16 {
         self.version
     }
 
-    /// The numbers of the node's local events with this label: effects outside the process, which outlast its crash. A repeated
-    /// one is drawn as a failure, and a skipped one leaves a gap.
+    /// Adds a row of external side effects, which survive a crash.
+    ///
+    /// The row lists the numbers of the node's local events labelled `event`. A repeated number is drawn as
+    /// an error, and a skipped one leaves a gap.
     #[doc(hidden)]
     pub fn effects(&mut self, label: &'static str, event: &'static str) {
         self.effects.push((label.into(), event));
         self.row(label, Widget::Keys(Vec::new()));
     }
 
-    /// The node whose card it is.
+    /// Returns the node that this card describes.
     pub fn me(&self) -> NodeId {
         self.me
     }
 
-    /// The shown name of a node.
+    /// Returns the display name of `node`.
     pub fn name(&self, node: NodeId) -> String {
         self.names.get(node.index()).map_or("?", String::as_str).to_owned()
     }
 
-    /// A word, a number or a belief.
+    /// Adds a row with a single value, such as a name or a number.
     pub fn value(&mut self, label: impl Into<Word>, value: impl Into<Item>) {
         self.row(label, Widget::Value(value.into()));
     }
 
-    /// A value that may be missing, for which a dash stands.
+    /// Adds a row with an optional value. `None` is shown as a dash.
     pub fn maybe(&mut self, label: impl Into<Word>, value: Option<impl Into<Item>>) {
         self.value(label, value.map_or_else(Item::default, Into::into));
     }
 
-    /// How many there are of something.
+    /// Adds a row with a counter.
     pub fn count(&mut self, label: impl Into<Word>, count: impl TryInto<u64>) {
         self.row(label, Widget::Count { count: count.try_into().unwrap_or(0), are_flames: false });
     }
 
-    /// A count that is drawn as flames.
+    /// Adds a row that draws `count` flame icons.
     pub fn flames(&mut self, label: impl Into<Word>, count: u32) {
         self.row(label, Widget::Count { count: count.into(), are_flames: true });
     }
 
-    /// The node's wall clock, which the engine reads.
+    /// Adds a row with the node's wall-clock reading.
     pub fn clock(&mut self, label: impl Into<Word>) {
         self.row(label, Widget::Clock(self.wall));
     }
 
-    /// A vector clock, with the index of the node's own count.
+    /// Adds a row with a vector clock. `own` is the index of the node's own entry.
     pub fn vector(
         &mut self,
         label: impl Into<Word>,
@@ -266,29 +274,30 @@ impl Card {
         self.row(label, Widget::Vector { cells: cells.into_iter().collect(), own });
     }
 
-    /// A set that fills at least so many slots from the left.
+    /// Adds a row with a set of keys, padded on the right to at least `slots` slots.
     pub fn keys(&mut self, label: impl Into<Word>, keys: impl IntoIterator<Item: Into<Item>>, slots: usize) {
         let mut keys: Vec<Option<Item>> = keys.into_iter().map(|key| Some(key.into())).collect();
         keys.resize(keys.len().max(slots), None);
         self.row(label, Widget::Keys(keys));
     }
 
-    /// A set in which each key has a slot of its own, so that a missing one leaves a gap.
+    /// Adds a row in which each key has a fixed slot, so that a missing key leaves a gap.
     pub fn slots(&mut self, label: impl Into<Word>, slots: impl IntoIterator<Item = Option<Item>>) {
         self.row(label, Widget::Keys(slots.into_iter().collect()));
     }
 
-    /// What waits, the next one first.
+    /// Adds a row with a queue of items, front first.
     pub fn queue(&mut self, label: impl Into<Word>, items: impl IntoIterator<Item: Into<Item>>) {
         self.row(label, Widget::Queue(items.into_iter().map(Into::into).collect()));
     }
 
-    /// The messages that have arrived and wait because the node is paused or busy, which the engine reads.
+    /// Adds a row with the messages that have arrived but are waiting because the node is paused or busy.
     pub fn inbox(&mut self, label: impl Into<Word>) {
         self.row(label, Widget::Queue(self.inbox.clone()));
     }
 
-    /// A time limit for which no timer is set, such as a TTL: when it began by the monotonic clock, and its length.
+    /// Adds a countdown row for a time limit that has no timer, such as a TTL. `limit` is
+    /// `(monotonic start time, length)`.
     pub fn countdown(&mut self, label: impl Into<Word>, limit: Option<(MonotonicReading, Duration)>) {
         let left = |(since, length): (MonotonicReading, Duration)| {
             (Duration(length.0.saturating_sub(self.monotonic.since(since).0)), length)
@@ -296,22 +305,22 @@ impl Card {
         self.row(label, Widget::Timer(limit.map(left)));
     }
 
-    /// A timer, which the engine reads.
+    /// Adds a row that shows the time remaining on `timer`.
     pub fn timer(&mut self, label: impl Into<Word>, timer: &TimerId) {
         self.first_timer(label, |id| id == timer);
     }
 
-    /// The timer that runs out first among those of a name, whatever their numbers.
+    /// Adds a row for the timer that expires first among those called `name`, regardless of their numbers.
     pub fn timers(&mut self, label: impl Into<Word>, name: &str) {
         self.first_timer(label, |id| id.name == name);
     }
 
-    /// So many votes or copies of `total`, of which `quorum` are needed.
+    /// Adds a row that shows `votes` out of `total`, of which `quorum` are needed.
     pub fn tally(&mut self, label: impl Into<Word>, votes: usize, total: usize, quorum: usize) {
         self.row(label, Widget::Tally { votes: vec![String::new(); votes], total, quorum });
     }
 
-    /// The same with the voters' names, where the overlap of quorums matters.
+    /// Adds a quorum row that names the voters, for cases where the overlap of quorums matters.
     pub fn voters(
         &mut self,
         label: impl Into<Word>,
@@ -323,7 +332,7 @@ impl Card {
         self.row(label, Widget::Tally { votes, total, quorum });
     }
 
-    /// A replicated log.
+    /// Adds a row with a replicated log.
     pub fn log(&mut self, label: impl Into<Word>, entries: impl IntoIterator<Item = LogEntry>) {
         self.row(label, Widget::Log(entries.into_iter().collect()));
     }

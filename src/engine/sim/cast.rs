@@ -1,8 +1,9 @@
-//! How a scene's nodes are shown: names, icons and captions. Runs, hashes and links use the nodes' ids and never these.
+//! Display names, icons and captions for a scene's nodes. These are cosmetic: runs, hashes and links use only
+//! the nodes' IDs.
 
 use super::node::Role;
 
-/// The picture on a node's card.
+/// The icon on a node's card.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[non_exhaustive]
 pub enum Icon {
@@ -24,7 +25,7 @@ pub enum Icon {
     Shop,
     /// A bank.
     Bank,
-    /// A person with red bunches.
+    /// A person with red pigtails.
     #[doc(hidden)]
     Redhead,
     /// [`Self::Man`] in a clear helmet.
@@ -33,7 +34,8 @@ pub enum Icon {
 }
 
 impl Icon {
-    /// The icon for a node of this English name. One name has one face: Alice must not look like Ann, nor Bob like Cy.
+    /// Returns the variant of this icon for the character with the English name `name`. Each character needs
+    /// a distinct face: Alice must not look like Ann, nor Bob like Cy.
     pub(crate) fn worn_by(self, name: &str) -> Self {
         match (self, name) {
             (Self::Woman, "Alice") => Self::Redhead,
@@ -42,7 +44,7 @@ impl Icon {
         }
     }
 
-    /// Whether it is a person whose face can show a mood.
+    /// Returns whether the icon is a person whose face can show a mood.
     #[doc(hidden)]
     pub const fn has_face(self) -> bool {
         matches!(self, Self::Woman | Self::Man | Self::Redhead | Self::ManInOrbit)
@@ -61,7 +63,8 @@ impl From<Role> for Icon {
     }
 }
 
-/// How one node is shown. A node without a member has its id for a name, and the icon of its [`Role`].
+/// The display name, icon and caption of one node. A node without a `Member` is shown with its ID and the
+/// icon of its [`Role`].
 ///
 /// ```
 /// use lightcone_engine::sim::{Icon, Member, Script};
@@ -74,36 +77,38 @@ impl From<Role> for Icon {
 pub struct Member {
     /// The node's id: the name in its [`NodeSpec`](super::NodeSpec).
     pub id: &'static str,
-    /// The name that is shown.
+    /// The node's display name.
     pub name: &'static str,
-    /// The icon, if not that of its role.
+    /// The node's icon, or `None` to use the icon of its role.
     pub icon: Option<Icon>,
-    /// What it is, beside its name, if not its role: `coordinator`.
+    /// The caption next to the name, such as `coordinator`, or `None` to show the node's role.
     pub job: Option<&'static str>,
-    /// Labels of its protocol, each with the text that replaces the catalogue's on every lane of the run.
+    /// The `(label, display text)` pairs that override the default display texts, for all nodes of the run.
     pub(crate) labels: &'static [(&'static str, &'static str)],
 }
 
 impl Member {
-    /// The node of this id is shown under this name.
+    /// Creates an entry that displays the node `id` as `name`.
     pub const fn new(id: &'static str, name: &'static str) -> Self {
         Self { id, name, icon: None, job: None, labels: &[] }
     }
 
-    /// The same with an icon.
+    /// Sets the node's icon.
     #[must_use]
     pub const fn icon(self, icon: Icon) -> Self {
         Self { icon: Some(icon), ..self }
     }
 
-    /// The same with a word for what it is.
+    /// Sets the caption that describes the node's job, such as `coordinator`.
     #[must_use]
     pub const fn job(self, job: &'static str) -> Self {
         Self { job: Some(job), ..self }
     }
 
-    /// The same with texts for labels that mean something else in other protocols: `("stay", "abort")`. They hold on every
-    /// lane of the run, since a receiver shows the sender's label.
+    /// Overrides the display texts of labels that mean something else in other protocols, as in
+    /// `("stay", "abort")`.
+    ///
+    /// The overrides apply to all nodes of the run, because a receiver shows the sender's label.
     #[must_use]
     pub const fn labels(self, labels: &'static [(&'static str, &'static str)]) -> Self {
         Self { labels, ..self }

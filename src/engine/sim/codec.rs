@@ -1,31 +1,31 @@
-//! How messages become bytes and bytes become messages: two real codecs, and the check of a frame.
+//! Message serialisation with two real codecs, and the frame checksum.
 //!
-//! Must not know what any message means.
+//! Must not depend on the meaning of any message.
 
 use crc::{CRC_32_ISO_HDLC, Crc, NoTable};
 use postcard::ser_flavors::Flavor;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
-/// What a frame adds to the payload on a link: two 16-bit addresses, a 32-bit length and a 32-bit checksum.
+/// The size of a frame's overhead in bytes: two 16-bit addresses, a 32-bit length and a 32-bit checksum.
 pub const FRAME_BYTES: usize = 12;
 
-/// A way to write a message down.
+/// A serialisation format for messages.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Codec {
     /// Postcard: variable-length integers, no field names.
     #[default]
     Compact,
-    /// JSON: readable, several times as long.
+    /// JSON, which is readable but several times larger than Postcard.
     Json,
 }
 
 impl Codec {
-    /// Appends `message` to `bytes`.
+    /// Serialises `message` and appends it to `bytes`.
     ///
     /// # Panics
-    /// When the message cannot be written in this codec (a map with keys that are no strings, in JSON): that
-    /// is a mistake in the program's message type, which its first send shows.
+    /// Panics if this codec cannot represent the message, such as a map with non-string keys in JSON. That is
+    /// a bug in the program's message type, and shows up at the first send.
     pub fn encode<M: Serialize>(self, message: &M, bytes: &mut Vec<u8>) {
         let written = match self {
             Self::Compact => {
@@ -38,7 +38,7 @@ impl Codec {
         }
     }
 
-    /// Reads a message that takes up all of `bytes`; `None` where they make no sense.
+    /// Deserialises a message. Returns `None` if `bytes` is invalid or has trailing data.
     pub fn decode<M: DeserializeOwned>(self, bytes: &[u8]) -> Option<M> {
         match self {
             Self::Compact => match postcard::take_from_bytes(bytes) {
@@ -49,7 +49,7 @@ impl Codec {
         }
     }
 
-    /// The codec's name, as settings and the inspector write it.
+    /// Returns the codec's name, as used in settings and the inspector.
     pub const fn name(self) -> &'static str {
         match self {
             Self::Compact => "compact",
@@ -58,11 +58,11 @@ impl Codec {
     }
 }
 
-/// CRC-32 of IEEE 802.3. Without a table, which would be larger than all programs: few frames are garbled, and only
-/// theirs is computed.
+/// The CRC-32 of IEEE 802.3. It uses no lookup table, to save space: checksums are computed only for the few
+/// corrupted frames.
 const CHECKSUM: Crc<u32, NoTable> = Crc::<u32, NoTable>::new(&CRC_32_ISO_HDLC);
 
-/// The checksum that a frame carries, over its payload.
+/// Computes a frame's checksum over its payload.
 pub(crate) fn checksum(payload: &[u8]) -> u32 {
     CHECKSUM.checksum(payload)
 }

@@ -1,19 +1,19 @@
-//! A column of a table that only grows, kept in chunks, so that growing never copies what is there and
-//! never needs twice the memory. Must not know what the values mean.
+//! Chunked storage for the columns of append-only tables. Growing a column never copies its values or needs
+//! twice the memory. Must not depend on what the values mean.
 
 use serde::{Deserialize, Serialize};
 
 use super::codec::Codec;
 use super::packing::{Packed, take};
 
-/// How many values a chunk holds: a power of two, so that finding one takes a shift and a mask, and small
-/// enough that the many short runs of a sweep do not pay for room that they never use.
+/// The number of values per chunk. It is a power of two so that indexing is a shift and a mask, and small so
+/// that the many short runs of a sweep waste little memory.
 const CHUNK: usize = 1 << 10;
 
 /// An append-only list of plain values.
 #[derive(Clone, Debug)]
 pub struct Column<T> {
-    /// Every chunk is whole; the values behind the length are leftovers.
+    /// The fully allocated chunks. Values at or beyond `length` are unused.
     chunks: Vec<Box<[T; CHUNK]>>,
     length: usize,
 }
@@ -25,18 +25,18 @@ impl<T> Default for Column<T> {
 }
 
 impl<T: Copy + Default> Column<T> {
-    /// How many values there are.
+    /// Returns the number of values.
     #[inline]
     pub fn len(&self) -> usize {
         self.length
     }
 
-    /// Whether there are none.
+    /// Returns whether the column has no values.
     pub fn is_empty(&self) -> bool {
         self.length == 0
     }
 
-    /// The value at `index`, which must be below the length.
+    /// Returns the value at `index`, which must be less than the length.
     #[inline]
     pub fn get(&self, index: usize) -> T {
         debug_assert!(index < self.length, "{index} is behind the end, {}", self.length);
@@ -68,7 +68,7 @@ impl<T: Copy + Default> Column<T> {
         }
     }
 
-    /// Forgets all values from `length` on.
+    /// Removes all values from index `length` on.
     pub fn truncate(&mut self, length: usize) {
         if length < self.length {
             self.length = length;
@@ -76,7 +76,8 @@ impl<T: Copy + Default> Column<T> {
         }
     }
 
-    /// How many values come before the first that fails the test, which no value behind it meets.
+    /// Returns the index of the first value for which `is_before` is false, like `slice::partition_point`.
+    /// The column must be partitioned by `is_before`.
     pub fn partition_point(&self, is_before: impl Fn(T) -> bool) -> usize {
         let (mut low, mut high) = (0, self.length);
         while low < high {
@@ -86,12 +87,12 @@ impl<T: Copy + Default> Column<T> {
         low
     }
 
-    /// All values in order.
+    /// Iterates over the values in order.
     pub fn iter(&self) -> impl Iterator<Item = T> + '_ {
         self.chunks.iter().flat_map(|chunk| chunk.iter().copied()).take(self.length)
     }
 
-    /// Appends the values to `bytes`.
+    /// Serialises the column and appends it to `bytes`.
     pub(crate) fn pack(&self, bytes: &mut Vec<u8>)
     where
         T: Packed,
@@ -102,7 +103,7 @@ impl<T: Copy + Default> Column<T> {
         }
     }
 
-    /// Takes what [`Self::pack`] wrote from the front of `bytes`.
+    /// Deserialises a column written by [`Self::pack`] from the front of `bytes`, and advances `bytes`.
     pub(crate) fn unpack(bytes: &mut &[u8]) -> Option<Self>
     where
         T: Packed,
@@ -115,32 +116,33 @@ impl<T: Copy + Default> Column<T> {
         Some(all)
     }
 
-    /// How many bytes of memory the values take, room to grow included.
+    /// Returns the memory used in bytes, including spare capacity.
     pub fn memory(&self) -> usize {
         self.chunks.len() * CHUNK * size_of::<T>()
     }
 }
 
-/// Runs of bytes, each of which lies whole in one chunk, so that it can be lent as a slice.
+/// An arena of byte strings. Each string lies within a single chunk, so it can be borrowed as a slice.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub(crate) struct Bytes {
     chunks: Vec<Vec<u8>>,
 }
 
-/// Where a run of bytes lies: chunk and offset, in one word.
+/// The position of a byte string in a `Bytes` arena: the chunk in the high 16 bits, and the offset in the low
+/// 16.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct BytesAt(u32);
 
 impl BytesAt {
-    /// The first place.
+    /// The position of the first byte in the arena.
     pub(crate) const START: Self = Self(0);
 }
 
-/// A chunk of bytes: 64 KiB. Larger runs get a chunk of their own.
+/// The chunk size of the byte arena, 64 KiB. Longer byte strings get a chunk of their own.
 const BYTES_CHUNK: usize = 1 << 16;
 
 impl Bytes {
-    /// Copies `bytes` to the end and says where they lie.
+    /// Appends a copy of `bytes` and returns its position.
     #[inline]
     pub(crate) fn push(&mut self, bytes: &[u8]) -> BytesAt {
         let fits = self.chunks.last().is_some_and(|last| last.len() + bytes.len() <= BYTES_CHUNK);
@@ -154,7 +156,7 @@ impl Bytes {
         BytesAt((chunk as u32) << 16 | offset as u32)
     }
 
-    /// The run of `length` bytes at `at`.
+    /// Returns the `length` bytes that start at `at`.
     #[inline]
     pub(crate) fn get(&self, at: BytesAt, length: usize) -> &[u8] {
         if length == 0 {
@@ -164,7 +166,7 @@ impl Bytes {
         &self.chunks[(at.0 >> 16) as usize][offset..offset + length]
     }
 
-    /// Forgets everything from the run at `at` on.
+    /// Removes the byte string at `at` and all later ones.
     pub(crate) fn truncate(&mut self, at: BytesAt) {
         let (chunk, offset) = ((at.0 >> 16) as usize, (at.0 & 0xffff) as usize);
         self.chunks.truncate(chunk + 1);
@@ -173,7 +175,7 @@ impl Bytes {
         }
     }
 
-    /// How much memory they take, room to grow included.
+    /// Returns the memory used in bytes, including spare capacity.
     pub(crate) fn memory(&self) -> usize {
         self.chunks.iter().map(Vec::capacity).sum()
     }

@@ -1,10 +1,11 @@
-//! Clocks with a mistake that people make, which every check of a law must find out. The tests of whole runs take this file in too.
+//! Clocks with common implementation mistakes, which the property tests must detect. The tests of whole runs
+//! include this file too.
 //!
-//! Must not know the laws.
+//! Must not depend on the properties being tested.
 
 use super::{Lamport, LamportStamp, LogicalClock, NodeId, VectorStamp, WallReading};
 
-/// Does not listen to messages.
+/// A broken Lamport clock that ignores the timestamps of received messages.
 pub struct Deaf(Lamport);
 
 impl LogicalClock for Deaf {
@@ -23,8 +24,8 @@ impl LogicalClock for Deaf {
     }
 }
 
-/// Takes over the sender's list but for its own entry, instead of the larger of each pair, and so
-/// forgets what it had heard of others.
+/// A broken vector clock that copies the sender's vector (except for its own entry) instead of taking the
+/// entrywise maximum. It thereby forgets what it knew about other nodes.
 pub struct Gullible {
     node: NodeId,
     latest: VectorStamp,

@@ -1,63 +1,63 @@
-//! What people, NTP, leap seconds and reboots do to a clock. Must not know when or why.
+//! Adjustments to a clock by operators, NTP, leap seconds and reboots. Must not depend on when or why they
+//! happen.
 
 use super::{BILLION, FAR, MAX_DRIFT_PPB, MAX_SLEW_PPM, Oscillator, SLEW_PPM_NTP, STEP_THRESHOLD_NS};
 use crate::base::{TrueTime, WallReading};
 
-/// How an error of the wall clock was put right.
+/// The method by which a wall-clock error was corrected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Correction {
-    /// At once: the error was large.
+    /// The clock jumped at once, because the error was large.
     Stepped,
-    /// Little by little: the error was small.
+    /// The clock is adjusted gradually, because the error was small.
     Slewed,
 }
 
-/// What a machine does about a leap second that is inserted into UTC.
+/// How a machine handles a leap second inserted into UTC.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LeapSecond {
-    /// The last second of the day is shown twice, as POSIX time does: the wall clock steps back by one.
+    /// The wall clock steps back and repeats the last second of the day, as POSIX time does.
     Repeated,
-    /// The day's seconds are made longer by 11.574 ppm for a day, so that no reading comes twice (the
-    /// "leap smear" of public NTP servers). Beside machines that repeat the second, such a clock is off by
-    /// up to a second for a day.
+    /// The wall clock runs 11.574 ppm slow for a day, so that no reading repeats (the "leap smear" of public
+    /// NTP servers). During that day, it differs by up to a second from clocks that repeat the second.
     Smeared,
 }
 
 impl Oscillator {
-    /// Steps the wall clock by so many nanoseconds at once; a negative step turns it back. A slew in
-    /// progress ends where it is, as in Linux.
+    /// Makes the wall clock jump by `by_ns` nanoseconds, backward if negative. Stops any slew in progress, as
+    /// Linux does.
     pub fn step(&mut self, at: TrueTime, by_ns: i64) {
         self.end_slew(at);
         self.0.offset = (self.0.offset + by_ns.clamp(-FAR, FAR)).clamp(-8 * FAR, 8 * FAR);
     }
 
-    /// Sets the wall clock to this reading. A slew in progress ends.
+    /// Sets the wall clock to `reading`, and stops any slew in progress.
     pub fn set_wall(&mut self, at: TrueTime, reading: WallReading) {
         self.end_slew(at);
         self.0.offset = reading.0.clamp(-FAR, FAR) - self.count(at);
     }
 
-    /// Adds so many nanoseconds to the wall clock little by little: at most `rate_ppm` of them for each
-    /// million that pass by this clock (0 stops a slew; above [`MAX_SLEW_PPM`] counts as that). Returns
-    /// what was left of the slew in progress, which ends where it is; `adjtime(3)` does the same.
+    /// Gradually adds `by_ns` nanoseconds to the wall clock, at `rate_ppm` parts per million of local time.
     ///
-    /// The wall reading never goes back through a slew.
+    /// The rate is capped at [`MAX_SLEW_PPM`], and a rate of 0 stops slewing. Like `adjtime(3)`, this
+    /// replaces any slew in progress and returns its remaining adjustment. A slew never makes the wall clock
+    /// go backward.
     pub fn slew(&mut self, at: TrueTime, by_ns: i64, rate_ppm: u32) -> i64 {
         self.slew_by_ppb(at, by_ns, rate_ppm.min(MAX_SLEW_PPM) * 1_000)
     }
 
-    /// How much the slew in progress has still to add, in nanoseconds; 0 when there is none.
+    /// Returns the remaining adjustment of the slew in progress in nanoseconds, or 0 if there is none.
     pub fn slew_left_ns(&self, at: TrueTime) -> i64 {
         self.0.slew_by - self.slewed(self.count(at))
     }
 
-    /// How fast the slew in progress goes, in parts per billion; 0 when there is none.
+    /// Returns the rate of the slew in progress in parts per billion, or 0 if there is none.
     pub fn slew_ppb(&self, at: TrueTime) -> i64 {
         if self.slew_left_ns(at) == 0 { 0 } else { i64::from(self.0.slew_ppb) }
     }
 
-    /// Puts an error right as NTP does: adds `by_ns` by a step if it is beyond [`STEP_THRESHOLD_NS`], and
-    /// otherwise by a slew of [`SLEW_PPM_NTP`].
+    /// Adjusts the wall clock by `by_ns` as NTP does: by a step if the magnitude exceeds
+    /// [`STEP_THRESHOLD_NS`], and otherwise by a slew at [`SLEW_PPM_NTP`].
     pub fn correct(&mut self, at: TrueTime, by_ns: i64) -> Correction {
         if by_ns.unsigned_abs() > STEP_THRESHOLD_NS {
             self.step(at, by_ns);
@@ -68,7 +68,7 @@ impl Oscillator {
         }
     }
 
-    /// Lives through an inserted leap second: the wall clock loses a second.
+    /// Applies an inserted leap second, which makes the wall clock lose one second.
     pub fn leap(&mut self, at: TrueTime, how: LeapSecond) {
         match how {
             LeapSecond::Repeated => self.step(at, -BILLION),
@@ -79,8 +79,8 @@ impl Oscillator {
         }
     }
 
-    /// Changes how much too fast the oscillator runs (temperature and age do), in parts per billion.
-    /// Neither reading jumps.
+    /// Sets the oscillator's drift in parts per billion, as a change in temperature or age would. Neither
+    /// clock jumps.
     pub fn set_drift(&mut self, at: TrueTime, ppb: i64) {
         let (count, fraction) = (self.count(at), self.fraction(at));
         self.0.anchor = self.0.anchor.max(at.0.min(FAR as u64));
@@ -89,10 +89,10 @@ impl Oscillator {
         self.0.drift = ppb.clamp(-MAX_DRIFT_PPB, MAX_DRIFT_PPB) as i32;
     }
 
-    /// Starts the monotonic clock anew at `uptime_ns`, as a reboot does. The wall clock goes on (a battery
-    /// keeps it); the slew in progress is lost, as it lived in the kernel.
+    /// Simulates a reboot by resetting the monotonic clock to `uptime_ns`. The battery-backed wall clock
+    /// keeps running, but any slew in progress is lost with the kernel's state.
     ///
-    /// A monotonic reading that was written to disk before means nothing after.
+    /// Monotonic readings stored before the reboot become meaningless.
     pub fn reboot(&mut self, at: TrueTime, uptime_ns: u64) {
         self.end_slew(at);
         self.set_drift(at, self.drift_ppb());
@@ -110,7 +110,7 @@ impl Oscillator {
         left
     }
 
-    /// Makes what is done of the slew part of the offset.
+    /// Stops the current slew, and folds the part already applied into the offset.
     fn end_slew(&mut self, at: TrueTime) {
         let count = self.count(at);
         self.0.offset += self.slewed(count);
@@ -119,7 +119,7 @@ impl Oscillator {
         self.0.slew_ppb = 0;
     }
 
-    /// The part of a tick that has passed at an instant, in billionths.
+    /// Returns the fractional part of the tick count at the time `at`, in billionths.
     fn fraction(&self, at: TrueTime) -> u32 {
         let elapsed = at.0.min(FAR as u64).saturating_sub(self.0.anchor) as i64;
         let rest = elapsed % BILLION * i64::from(self.0.drift) + i64::from(self.0.fraction);

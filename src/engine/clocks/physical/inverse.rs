@@ -1,17 +1,17 @@
-//! From a clock's readings back to true time: when will a timer run out, when will it be noon?
+//! Converts clock readings back to true time, for example to find when a timer expires.
 
 use super::{BILLION, FAR, Oscillator};
 use crate::base::{Duration, TrueTime, WallReading};
 
-/// What is answered for an instant that never comes.
+/// The time returned for a reading that the clock never reaches.
 const NEVER: TrueTime = TrueTime(u64::MAX);
 
 impl Oscillator {
-    /// The first instant at or after `now` at which the monotonic reading has advanced by at least `local`:
-    /// when a timer set now runs out, if the drift stays as it is and the machine is not rebooted.
+    /// Returns the true time at which a timer of length `local`, set at `now`, expires.
     ///
-    /// A reading that the clock does not reach gives `TrueTime(u64::MAX)`. A coarse clock shows its
-    /// readings late, so its timers run out late and never early.
+    /// This is the first instant from `now` on at which the monotonic reading has advanced by at least
+    /// `local`, assuming no change of drift and no reboot. Returns `TrueTime(u64::MAX)` if that never
+    /// happens. On a coarse clock, the deadline is rounded up to the next tick, never down.
     ///
     /// ```
     /// use lightcone_engine::base::{Duration, TrueTime};
@@ -29,13 +29,13 @@ impl Oscillator {
             return NEVER;
         }
         let reading = self.rounded_down(self.count(now)) + local.0 as i64;
-        // The reading shows from the first multiple of the resolution on; down in the negative is up.
+        // Round up to the next multiple of the resolution, by rounding the negated value down.
         let shows = -self.rounded_down(-reading);
         self.true_at_count(shows).max(now)
     }
 
-    /// The first instant at or after `now` at which the wall reading is at least `reading`, if nobody
-    /// corrects the clock in between. `TrueTime(u64::MAX)` if it does not get there.
+    /// Returns the first instant from `now` on at which the wall clock shows at least `reading`, assuming no
+    /// further correction. Returns `TrueTime(u64::MAX)` if that never happens.
     pub fn true_when_wall(&self, now: TrueTime, reading: WallReading) -> TrueTime {
         let end = FAR as u64;
         if self.wall(now) >= reading {
@@ -44,8 +44,8 @@ impl Oscillator {
         if now.0 >= end || self.wall(TrueTime(end)) < reading {
             return NEVER;
         }
-        // With a slew in progress the course has a bend, so a search is simpler than a formula; nothing
-        // that happens at every event needs this.
+        // A slew makes the function piecewise linear, so a binary search is simpler than a formula. This is
+        // not on the per-event path.
         let (mut before, mut reached) = (now.0, end);
         while reached - before > 1 {
             let middle = before + (reached - before) / 2;
@@ -54,10 +54,10 @@ impl Oscillator {
         TrueTime(reached)
     }
 
-    /// The first instant at which so many ticks are counted.
+    /// Returns the first instant at which the tick count reaches `count`.
     ///
-    /// With `rate = 10⁹ + drift` it is the anchor and `⌈(ticks · 10⁹ − fraction) / rate⌉`. The product
-    /// would not fit in 64 bits, so whole multiples of the rate are taken out first.
+    /// With `rate = 10⁹ + drift`, this is `anchor + ⌈(ticks · 10⁹ − fraction) / rate⌉`. The product would
+    /// overflow 64 bits, so whole multiples of the rate are split off first.
     fn true_at_count(&self, count: i64) -> TrueTime {
         let ticks = count - self.0.count;
         if ticks <= 0 {

@@ -1,5 +1,5 @@
-//! The laws of an oscillator, on random lives of a clock, against an oracle that remembers everything and
-//! computes with 128 bits.
+//! Property tests of the oscillator under random adjustments. The oracle keeps the full history and uses
+//! 128-bit arithmetic.
 
 use proptest::collection::vec;
 use proptest::prelude::*;
@@ -7,7 +7,7 @@ use proptest::prelude::*;
 use super::*;
 use crate::base::Duration;
 
-/// One thing that happens to a clock.
+/// One adjustment to a clock.
 #[derive(Clone, Copy, Debug)]
 enum Change {
     Step(i64),
@@ -16,14 +16,14 @@ enum Change {
     SetWall(i64),
 }
 
-/// A clock that keeps its whole history and adds it up anew for every question.
+/// A reference clock that stores its whole history and recomputes every reading from it.
 struct Naive {
     spec: ClockSpec,
     history: Vec<(u64, Change)>,
 }
 
 impl Naive {
-    /// Ticks, rounded down only once, at the end.
+    /// Returns the tick count at the time `at`, rounding down only once, at the end.
     fn count(&self, at: u64) -> i128 {
         let (mut since, mut drift, mut billionths) = (0, self.spec.drift_ppb, 0_i128);
         let mut pass = |until: u64, drift: i64, since: &mut u64| {
@@ -95,7 +95,7 @@ fn changes() -> impl Strategy<Value = Change> {
     ]
 }
 
-/// Gaps of all magnitudes, from nothing to ten days.
+/// Generates time gaps of all magnitudes, from zero to about ten days.
 fn gaps() -> impl Strategy<Value = u64> {
     prop_oneof![0..3_u64, 0..2_000_000_000_u64, 0..900_000_000_000_000_u64]
 }
