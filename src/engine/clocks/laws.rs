@@ -205,7 +205,7 @@ proptest! {
     }
 
     #[test]
-    fn the_vector_clock_tells_causes_exactly(run in runs()) {
+    fn vector_clock_satisfies_the_strong_clock_condition(run in runs()) {
         causes_exactly::<Vector>(&run)?;
         // Each entry counts one node's events in the causal past, including the event itself.
         for (place, stamp) in run.stamps::<Vector>().iter().enumerate() {
@@ -219,7 +219,7 @@ proptest! {
     }
 
     #[test]
-    fn the_hybrid_clock_keeps_its_law_and_its_bounds(run in runs()) {
+    fn hybrid_clock_satisfies_the_clock_condition_and_its_bounds(run in runs()) {
         hybrid_law::<Hybrid>(&run)?;
     }
 
@@ -258,7 +258,7 @@ proptest! {
     }
 
     #[test]
-    fn nodes_with_real_oscillators_keep_the_hybrid_law_too(
+    fn hybrid_clock_respects_causality_under_drift_and_steps(
         drifts in vec((-50_000_000_i64..50_000_000, -200_000_i64..200_000), 2..5), run in runs(),
     ) {
         // Replay the exchanges seconds apart on drifting clocks, one of which is stepped back halfway

@@ -261,7 +261,7 @@ mod tests {
     }
 
     #[test]
-    fn drift_and_offset_are_what_the_dials_say() {
+    fn readings_reflect_the_configured_drift_and_offset() {
         let spec =
             ClockSpec { offset_ns: -250, drift_ppb: 40_000, uptime_ns: 5_000_000_000, resolution_ns: 0 };
         let clock = Oscillator::new(spec);
@@ -271,7 +271,7 @@ mod tests {
     }
 
     #[test]
-    fn a_slow_clock_never_shows_a_nanosecond_too_early() {
+    fn slow_clock_rounds_readings_down() {
         // At 1 ppb slow, the clock falls a whole nanosecond behind immediately, because readings are rounded
         // down.
         let clock = Oscillator::new(ClockSpec { drift_ppb: -1, ..ClockSpec::default() });
@@ -280,7 +280,7 @@ mod tests {
     }
 
     #[test]
-    fn a_coarse_clock_stands_between_its_ticks() {
+    fn coarse_clock_is_constant_between_ticks() {
         let coarse = ClockSpec { offset_ns: -1, resolution_ns: 15_600_000, ..ClockSpec::default() };
         let clock = Oscillator::new(coarse);
         let shown = [0, 1, 15_600_000, 15_600_001].map(|at| clock.wall(TrueTime(at)).0);
@@ -288,7 +288,7 @@ mod tests {
     }
 
     #[test]
-    fn a_slew_ends_where_it_should() {
+    fn slew_stops_once_the_error_is_corrected() {
         let mut clock = Oscillator::new(ClockSpec { offset_ns: 1_000_000, ..ClockSpec::default() });
         assert_eq!(clock.correct(secs(10), -1_000_000), Correction::Slewed);
         assert_eq!(clock.ahead_ns(secs(11)), 500_000);
@@ -298,7 +298,7 @@ mod tests {
     }
 
     #[test]
-    fn a_second_slew_replaces_the_first_and_tells_what_was_left() {
+    fn second_slew_replaces_the_first_and_returns_its_remainder() {
         let mut clock = Oscillator::new(ClockSpec::default());
         clock.slew(secs(0), 1_000_000, SLEW_PPM_NTP);
         assert_eq!(clock.slew(secs(1), 0, SLEW_PPM_NTP), 500_000);
@@ -314,7 +314,7 @@ mod tests {
     }
 
     #[test]
-    fn a_leap_second_is_lived_through_in_two_ways() {
+    fn leap_second_is_either_repeated_or_smeared() {
         let day = 86_400;
         let mut repeats = Oscillator::new(ClockSpec::default());
         repeats.leap(secs(day), LeapSecond::Repeated);
@@ -329,7 +329,7 @@ mod tests {
     }
 
     #[test]
-    fn a_reboot_starts_the_monotonic_clock_anew_and_leaves_the_wall_clock() {
+    fn reboot_resets_the_monotonic_clock_but_not_the_wall_clock() {
         let mut clock = Oscillator::new(ClockSpec { offset_ns: 77, drift_ppb: 333, ..ClockSpec::default() });
         clock.slew(secs(1), 1_000_000, SLEW_PPM_NTP);
         let before = clock.wall(secs(2));
@@ -340,7 +340,7 @@ mod tests {
     }
 
     #[test]
-    fn what_no_clock_can_be_is_refused_from_outside() {
+    fn deserialisation_rejects_out_of_range_state() {
         let clock = Oscillator::new(ClockSpec { drift_ppb: 7, ..ClockSpec::default() });
         let text = serde_json::to_string(&clock).expect("a clock is plain data");
         assert_eq!(serde_json::from_str::<Oscillator>(&text).expect("it was one"), clock);
@@ -357,7 +357,7 @@ mod tests {
     }
 
     #[test]
-    fn the_ends_of_time_do_not_overflow() {
+    fn extreme_times_and_corrections_do_not_overflow() {
         for drift_ppb in [i64::MIN, 0, i64::MAX] {
             for offset_ns in [i64::MIN, i64::MAX] {
                 let spec = ClockSpec { offset_ns, drift_ppb, uptime_ns: u64::MAX, resolution_ns: u32::MAX };

@@ -61,7 +61,7 @@ mod tests {
     }
 
     #[test]
-    fn nodes_that_share_a_counter_seem_to_know_each_other() {
+    fn shared_counter_creates_false_causal_dependencies() {
         let [first, second] = [next(0, OwnStamp::default(), &[]), next(1, OwnStamp::default(), &[])];
         assert_eq!(vector::compare(&first, &second), CausalOrder::Concurrent);
         let heard = next(2, OwnStamp::default(), &[first, second]);

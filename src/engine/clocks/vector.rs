@@ -214,7 +214,7 @@ mod tests {
     }
 
     #[test]
-    fn four_nodes_tell_causes_from_bystanders() {
+    fn vector_timestamps_distinguish_causal_from_concurrent_events() {
         // a sends to b, b to c, and d only to c. The expected values follow Mattern's rules.
         let mut clocks: Vec<_> = NodeId::first(4).map(|node| Vector::new(node, 4)).collect();
         let a1 = clocks[0].tick().clone();
@@ -231,7 +231,7 @@ mod tests {
     }
 
     #[test]
-    fn absent_entries_count_as_none() {
+    fn missing_entries_count_as_zero() {
         assert_eq!(stamp(&[1]), stamp(&[1, 0, 0]));
         assert_eq!(stamp(&[1]).compare(&stamp(&[1, 0, 2])), CausalOrder::Before);
         assert_eq!(stamp(&[2, 1]).compare(&stamp(&[3])), CausalOrder::Concurrent);
@@ -241,7 +241,7 @@ mod tests {
     }
 
     #[test]
-    fn it_travels_as_bare_entries() {
+    fn timestamp_serialises_as_a_plain_list() {
         let stamp = stamp(&[1, 0, 300]);
         let bytes = postcard::to_allocvec(&stamp).expect("a list of numbers");
         assert_eq!(bytes, [3, 1, 0, 0xac, 0x02], "a length, and one byte for each small count");
@@ -249,14 +249,14 @@ mod tests {
     }
 
     #[test]
-    fn many_nodes_print_without_their_zeros() {
+    fn long_vectors_print_without_zero_entries() {
         let mut entries = vec![0; 60];
         (entries[4], entries[17]) = (1, 3);
         assert_eq!(stamp(&entries).to_string(), "[4:1 17:3]");
     }
 
     #[test]
-    fn a_forged_stamp_stops_a_count_and_not_the_run() {
+    fn forged_maximum_timestamp_saturates_the_entry() {
         let mut clock = Vector::new(NodeId(0), 2);
         assert_eq!(clock.merge(&stamp(&[u32::MAX, 0])), &stamp(&[u32::MAX, 0]));
     }

@@ -101,7 +101,7 @@ mod tests {
     }
 
     #[test]
-    fn both_codecs_give_back_what_they_took_and_refuse_the_rest() {
+    fn both_codecs_round_trip_and_reject_invalid_input() {
         for codec in [Codec::Compact, Codec::Json] {
             let mut bytes = vec![9];
             codec.encode(&Letter::Ping { nth: 300 }, &mut bytes);
@@ -113,7 +113,7 @@ mod tests {
     }
 
     #[test]
-    fn the_checksum_is_the_one_of_the_standard() {
+    fn checksum_matches_the_standard_crc32_check_value() {
         // The check value of CRC-32/ISO-HDLC in the catalogue of parametrised CRC algorithms.
         assert_eq!(checksum(b"123456789"), 0xcbf4_3926);
     }

@@ -112,7 +112,7 @@ fn apply(clock: &mut Oscillator, at: u64, change: Change) {
 
 proptest! {
     #[test]
-    fn readings_are_the_oracles(spec in specs(), life in vec((gaps(), changes(), gaps()), 0..12)) {
+    fn readings_match_the_reference_clock(spec in specs(), life in vec((gaps(), changes(), gaps()), 0..12)) {
         let mut clock = Oscillator::new(spec);
         let mut naive = Naive { spec, history: Vec::new() };
         let mut at = 0;
@@ -164,7 +164,7 @@ proptest! {
     }
 
     #[test]
-    fn a_timer_runs_out_at_the_first_instant_it_may(
+    fn timer_expires_at_the_earliest_valid_instant(
         spec in specs(), set_at in gaps(), drift in -MAX_DRIFT_PPB..=MAX_DRIFT_PPB, now in gaps(), local in gaps(),
     ) {
         let mut clock = Oscillator::new(spec);
@@ -177,7 +177,7 @@ proptest! {
     }
 
     #[test]
-    fn a_wall_reading_is_reached_at_the_first_instant_it_may(
+    fn true_when_wall_returns_the_earliest_matching_instant(
         spec in specs(), now in gaps(), by in -(1_i64 << 30)..(1 << 30), ahead in -(1_i64 << 40)..(1 << 45),
     ) {
         let mut clock = Oscillator::new(spec);
