@@ -1,57 +1,57 @@
-//! Keeps records and remembers the highest number under which it was asked: a storage with fencing tokens, a voter and an
-//! acceptor are this one type.
+//! A record store that rejects outdated terms. It serves as a fenced store, a voter and a Paxos acceptor.
 //!
-//! Whoever wants to write for a while first gets a number that nobody has had before. A lock service calls it a *fencing
-//! token*, Raft a *term*, Paxos a *ballot*. The keeper promises the highest number that it has seen to one holder, and from
-//! then on refuses everything under a lower one. So a holder that does not know that its time is over does no harm, however
-//! late its write arrives. That only protects once the keeper has seen the new number, which is why a new holder shows it
-//! with its first question and not with its first write.
+//! A node that wants to write first obtains a number that has not been used before. A lock service calls it a
+//! *fencing token*, Raft a *term* and Paxos a *ballot*. The store promises the highest number that it has
+//! seen to one holder, and then rejects every request with a lower one. A holder that is unaware of having
+//! been replaced thus does no harm, however late its write arrives. The protection begins only when the store
+//! sees the new number, so a new holder sends it with its first read rather than its first write.
 //!
-//! A keeper is a plain value. Who runs it writes it to the disk before the answer leaves: a promise that a crash forgets was
-//! none. It keeps the last state of each record and no log, as CASPaxos does. Must not know who asks, or why.
+//! The store is a plain value. Its owner must persist it before replying, so that a crash cannot lose a
+//! promise. Like CASPaxos, it holds the latest state of each record and no log. It must not depend on who
+//! sends a request, or why.
 //!
 //! # Sources
-//! L. Lamport, *Paxos Made Simple* (2001), phases 1 and 2 of the acceptor. D. Ongaro and J. Ousterhout, *In Search of an
-//! Understandable Consensus Algorithm* (2014), section 5.2, for the vote. D. Rystsov, *CASPaxos* (2018). M. Kleppmann, *How
-//! to do distributed locking* (2016), for the token.
+//! L. Lamport, *Paxos Made Simple* (2001), phases 1 and 2 of the acceptor. D. Ongaro and J. Ousterhout, *In
+//! Search of an Understandable Consensus Algorithm* (2014), section 5.2, for the vote. D. Rystsov, *CASPaxos*
+//! (2018). M. Kleppmann, *How to do distributed locking* (2016), for the token.
 
 use std::collections::BTreeMap;
 
 use lightcone_engine::base::NodeId;
 use serde::{Deserialize, Serialize};
 
-/// The number of a write. Versions compare by term, then by count, then by writer, and no two writes share one.
+/// The unique version of a write. Versions are ordered by term, then by sequence number, then by writer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Version {
-    /// The number under which the writer holds the record. 0 where nobody needs one to write.
+    /// The writer's term, or 0 if writes need no term.
     pub term: u32,
-    /// Which write under that number, counted from 1.
+    /// The sequence number of the write within its term, starting at 1.
     pub nth: u32,
-    /// Who writes. Two who take the same count at once differ by it.
+    /// The writing node, which breaks ties between concurrent writes with equal sequence numbers.
     pub writer: NodeId,
 }
 
-/// Why a keeper did not do what it was asked: it has promised `term` to `holder`. Where that is the term under which it was
-/// asked, the vote was given to someone else; otherwise the asker's time is over.
+/// The error returned when a store has already promised `term` to `holder`. If `term` equals the requested
+/// term, another node got the vote. Otherwise the requested term is outdated.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Refused {
-    /// The highest term that it has seen.
+    /// The highest term that the store has seen.
     pub term: u32,
-    /// Who holds that term.
+    /// The node to which the store has promised its highest term.
     pub holder: NodeId,
 }
 
-/// What a keeper has promised: a term, and to whom.
+/// A term and the node to which a store has promised it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 struct Promise {
     term: u32,
     holder: NodeId,
 }
 
-/// What is kept under each name, with the version that wrote it.
+/// A map from each record's name to its version and value.
 pub type Records<V> = BTreeMap<char, (Version, V)>;
 
-/// Keeps records, and a promise.
+/// A record store that rejects outdated terms (a fenced store or Paxos acceptor).
 ///
 /// # Example
 /// ```
@@ -79,26 +79,26 @@ impl<V> Default for Keeper<V> {
 }
 
 impl<V> Keeper<V> {
-    /// What it holds. Looking promises nothing.
+    /// Returns the stored records, without making a promise.
     pub fn held(&self) -> &Records<V> {
         &self.held
     }
 
-    /// The highest term that it has seen; 0 before the first.
+    /// Returns the highest term seen so far, or 0 if there is none.
     pub fn term(&self) -> u32 {
         self.promised.map_or(0, |promise| promise.term)
     }
 
-    /// The node to which the highest term is promised.
+    /// Returns the node to which the highest term is promised, if any.
     pub(crate) fn holder(&self) -> Option<NodeId> {
         self.promised.map(|promise| promise.holder)
     }
 
-    /// Gives its vote for `term` to `who`, and tells what it holds. It says yes again to whom it has said yes: the first
-    /// answer may have been lost.
+    /// Promises `term` to the node `who`, and returns the stored records. A repeated request from that node
+    /// also succeeds, because the first reply may have been lost.
     ///
     /// # Errors
-    /// When it has seen a higher term, or has given the vote of this one to someone else.
+    /// Fails if the store has seen a higher term, or has promised this term to another node.
     pub fn ask(&mut self, term: u32, who: NodeId) -> Result<&Records<V>, Refused> {
         match self.promised {
             Some(Promise { term: seen, holder }) if term < seen || (term == seen && who != holder) => {
@@ -111,11 +111,11 @@ impl<V> Keeper<V> {
         }
     }
 
-    /// Holds `value` under `name`, unless what it holds there is newer; that is no refusal, since what is newer came later.
-    /// Whoever writes under a term holds it, so the vote of that term is the writer's.
+    /// Stores `value` under `name`. If a newer version is already stored, the call succeeds and leaves that
+    /// version in place. A write in a new term also promises that term to the writer, unless the term is 0.
     ///
     /// # Errors
-    /// When it has seen a higher term. Under term 0 nobody promises anything, and nothing is refused.
+    /// Fails if the store has seen a higher term. This cannot happen if all requests use term 0.
     pub fn keep(&mut self, name: char, version: Version, value: V) -> Result<(), Refused> {
         match self.promised {
             Some(Promise { term, holder }) if version.term < term => return Err(Refused { term, holder }),
@@ -129,7 +129,8 @@ impl<V> Keeper<V> {
         Ok(())
     }
 
-    /// Forgets its promise and holds what it held: a keeper with its promise in memory, after a crash.
+    /// Discards the promise but keeps the records. This simulates a crash of a store that does not persist
+    /// its promise.
     pub fn forget_promise(&mut self) {
         self.promised = None;
     }
@@ -139,7 +140,8 @@ impl<V> Keeper<V> {
 mod tests {
     use super::*;
 
-    /// Carries out a line such as `ask 2 S2 · keep 1.2 y · ask` and says what was answered.
+    /// Runs a script such as `ask 2 S2 · keep 1.2 y · ask` against a new store, and returns its replies as
+    /// text.
     fn answers(line: &str) -> String {
         let mut keeper = Keeper::default();
         let refusal = |asked: u32, refused: Refused| match refused.term == asked {
@@ -216,7 +218,7 @@ mod tests {
         }
     }
 
-    /// With which reads and writes a token goes.
+    /// The requests whose fencing tokens are checked.
     #[derive(Clone, Copy, PartialEq)]
     enum Tokens {
         None,
@@ -224,7 +226,8 @@ mod tests {
         All,
     }
 
-    /// What a storage says to reads and writes, `r34 w33`, whose tokens it looks at or not.
+    /// Runs a script of reads and writes with fencing tokens, such as `r34 w33`, and returns whether each was
+    /// accepted.
     fn taken(asked: &str, tokens: Tokens) -> Vec<bool> {
         let mut keeper = Keeper::default();
         let take = |(nth, asked): (usize, &str)| {

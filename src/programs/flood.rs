@@ -1,19 +1,20 @@
-//! Agrees by telling all that it knows, in as many rounds as it takes, each of which ends by the clock.
+//! Flooding consensus in synchronous rounds.
 //!
 //! # What it does
-//! When it is told to begin, each node tells all others the values that it knows: at first its own. When the time for the round
-//! is up, it tells what it knows by then, once more. When that round is over as well, it decides the smallest value that it has
-//! heard of. A word that comes after its round is over does not count.
+//! On command, each node sends all others the values that it knows, initially just its own. At the round's
+//! deadline, it sends what it knows by then. After this second round, it decides on the smallest value that
+//! it has seen. A message that arrives after its round has ended is ignored.
 //!
 //! # The assumption it breaks
-//! *Latency is zero*: a word that has not come by the deadline was never sent.
+//! *Latency is zero*: a message that has not arrived by the deadline was never sent.
 //!
 //! # What to look for
-//! With a bound on time two rounds bear one crash: whoever was told half of it tells it on. Without one, three late words are as
-//! bad as a lie.
+//! With bounded delays, two rounds tolerate one crash, because any node that received part of an interrupted
+//! broadcast passes it on. Without a bound, three late messages do as much harm as a lie.
 //!
 //! # Sources
-//! N. Lynch, *Distributed Algorithms* (1996), section 6.2: FloodSet, which takes one round more than nodes may crash.
+//! N. Lynch, *Distributed Algorithms* (1996), section 6.2: FloodSet, which needs f + 1 rounds to tolerate f
+//! crashes.
 
 use lightcone_engine::base::{Draw, Duration, NodeId};
 use lightcone_engine::sim::{Actor, Card, Context, Item, Order, TimerId};
@@ -21,7 +22,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::ProgramEntry;
 
-/// The line of the catalogue.
+/// This program's entry in the program catalogue.
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "flood",
     title: "Rounds and deadlines",
@@ -29,18 +30,18 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("flood.rs"),
 };
 
-/// The order to begin.
+/// The command that starts the first round.
 pub const BEGIN: &str = "begin";
 
-/// What stands beside a decision; the number is the value.
+/// The label of a decision. It is followed by the decided value.
 pub const DECIDES: &str = "decides";
 
-/// One more than nodes may crash.
+/// The number of rounds, which is one more than the number of tolerated crashes.
 const ROUNDS: u32 = 2;
 
 const DEADLINE: TimerId = TimerId::new("time is up", 0);
 
-/// What one tells in a round: which of the values 0 and 1 it knows.
+/// A node's message for one round, which says which of the values 0 and 1 the node has seen.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Known {
     round: u32,
@@ -53,7 +54,7 @@ impl Known {
     }
 }
 
-/// The program and its memory.
+/// A node that runs the FloodSet consensus algorithm.
 #[derive(Clone, Debug, Serialize)]
 pub struct Flood {
     others: Vec<NodeId>,
@@ -62,7 +63,7 @@ pub struct Flood {
 }
 
 impl Flood {
-    /// A node with a value, 0 or 1, whose rounds last so long.
+    /// Creates a node that proposes `value` (0 or 1). Each round lasts for `length`.
     pub fn new(others: Vec<NodeId>, value: u8, length: Duration) -> Self {
         Self { others, length, known: Known { round: 0, values: [value == 0, value == 1] } }
     }
@@ -118,7 +119,8 @@ impl Actor for Flood {
         self.next_round(cx);
     }
 
-    /// Knows of no 0 until the last round, and then tells it to some alone, who can't pass it on any more.
+    /// Simulates a Byzantine node that withholds the value 0 until the last round. It then reveals it to only
+    /// some nodes, which can no longer pass it on.
     fn forge(&self, sent: &mut Known, lie: &mut Draw) -> Option<()> {
         sent.values = if sent.round == ROUNDS && lie.below(2) == 0 { [true, false] } else { [false, true] };
         Some(())

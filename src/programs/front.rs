@@ -1,22 +1,23 @@
-//! A front that hands requests on to several backends, with one remedy against a cascade, or none.
+//! A front-end proxy with optional protection against cascading failure.
 //!
 //! # What it does
-//! Requests that come wait in a queue for a place among so many that may be under way. A request under way is with a
-//! backend, the next one in turn, until it is answered or its time is over; then its place is free. Remedies are built
-//! in one at a time: a circuit breaker or a bulkhead per backend, word to the clients to hold back, shedding of what
-//! does not matter most, a rate limit, a second backend for what takes long.
+//! Incoming requests queue for one of a fixed number of slots. A request with a slot goes to the next backend
+//! in round-robin order, and holds the slot until it is answered or times out. One mitigation at a time can
+//! be enabled: a circuit breaker or bulkhead per backend, backpressure, shedding of non-critical requests, a
+//! rate limit, or hedging of slow requests.
 //!
 //! # The assumption it breaks
-//! That a slow backend is the affair of those alone whose requests it has. Its requests keep the places that all share.
+//! That a slow backend affects only its own requests. Those requests occupy slots that all backends share.
 //!
 //! # What to look for
-//! `waiting` and `under_way` in its memory. Without a remedy nearly all that is under way is soon with the slow backend,
-//! and requests for the well ones wait. Most of what waits has been given up by those who asked.
+//! `waiting` and `under_way` in the front end's state. Without a mitigation, the slow backend soon holds
+//! nearly all slots, and requests for the healthy ones have to wait. Most queued requests have already been
+//! abandoned by their clients.
 //!
 //! # Sources
-//! Circuit breaker and bulkhead: M. Nygard, *Release It!* (2nd edition 2018), chapter 5. Load shedding and retries: *Site
-//! Reliability Engineering* (Beyer and others 2016), chapters 21 and 22. Hedged requests: J. Dean and L. A. Barroso, *The
-//! Tail at Scale* (2013).
+//! Circuit breaker and bulkhead: M. Nygard, *Release It!* (2nd edition 2018), chapter 5. Load shedding and
+//! retries: *Site Reliability Engineering* (Beyer and others 2016), chapters 21 and 22. Hedged requests:
+//! J. Dean and L. A. Barroso, *The Tail at Scale* (2013).
 
 mod backpressure;
 mod breaker;
@@ -39,7 +40,7 @@ pub use hedge::HEDGE;
 pub use remedy::Remedy;
 use remedy::{Guards, Sign};
 
-/// The line of the catalogue.
+/// This program's entry in the program catalogue.
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "front",
     title: "Front",
@@ -47,85 +48,86 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("front.rs"),
 };
 
-/// What stands beside the end of the time of a piece of work that no backend has done.
+/// The label of the event recorded when a request to a backend times out.
 pub const OVERDUE: &str = "overdue";
 
-/// What stands beside the opening of a circuit breaker; the number is the backend's place, counted from 1.
+/// The label of the event recorded when a circuit breaker opens. It is followed by the backend's 1-based
+/// index.
 pub const OPENS: &str = "breaker opens";
 
-/// What stands beside the closing of a circuit breaker.
+/// The label of the event recorded when a circuit breaker closes.
 pub const CLOSES: &str = "breaker closes";
 
 const PATIENCE: &str = "timeout";
 
-/// What stands along the front's lane while one backend has more than half of the places.
+/// The name of the span during which one backend holds more than half of the front end's request slots.
 const MAX_HAS: &str = "{} has most of the places";
 
-/// What a front is set up with.
+/// The configuration of a front-end proxy.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Plan {
-    /// Who asks, to be told how much room there is.
+    /// The client nodes, which receive backpressure messages.
     pub crowds: Vec<NodeId>,
-    /// Who does the work.
+    /// The backend nodes, which process the requests.
     pub backends: Vec<NodeId>,
-    /// How many requests may be under way.
+    /// The maximum number of requests in flight to the backends.
     pub places: usize,
-    /// How long one may be under way.
+    /// The timeout for a request to a backend.
     pub patience: Duration,
 }
 
-/// The program and its memory.
+/// A front-end proxy that queues requests and distributes them among backends.
 #[derive(Clone, Debug, Serialize)]
 pub struct Front {
     plan: Plan,
     guards: Guards,
-    /// How many tickets were given out.
+    /// The number of request IDs (tickets) issued so far.
     tickets: u32,
-    /// Whose turn it is among the backends.
+    /// The index of the next backend in round-robin order.
     turn: usize,
     waiting: VecDeque<Asked>,
     under_way: Vec<UnderWay>,
-    /// What each crowd was told last, of how many requests it may have open.
+    /// The limit on concurrent requests that was last sent to the clients.
     room: u32,
-    /// How many places one backend may hold.
+    /// The maximum number of requests in flight to any one backend.
     #[serde(skip)]
     share: usize,
 }
 
-/// A request that came.
+/// A request received from a client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 struct Asked {
     by: NodeId,
     request: u32,
 }
 
-/// A request that has a place.
+/// A request that is in flight to a backend.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 struct UnderWay {
     ticket: u32,
     asked: Asked,
-    /// The place of the backend that has it.
+    /// The index of the backend that is processing the request.
     backend: usize,
-    /// That of the second one, if it was sent twice.
+    /// The index of the second backend, if the request was hedged.
     second: Option<usize>,
 }
 
 impl Front {
-    /// A front with this remedy.
+    /// Creates a front end that uses `remedy` against cascading failure.
     pub fn new(plan: Plan, remedy: Remedy) -> Self {
         let guards = Guards::new(remedy, &plan);
         let (waiting, under_way) = (VecDeque::new(), Vec::new());
         Self { plan, guards, tickets: 0, turn: 0, waiting, under_way, room: 0, share: usize::MAX }
     }
 
-    /// The same with a bulkhead of so many places for each backend.
+    /// Adds a bulkhead that limits each backend to `share` requests in flight.
     #[doc(hidden)]
     #[must_use]
     pub fn with_share(self, share: usize) -> Self {
         Self { share, ..self }
     }
 
-    /// How many requests are under way with the backend at this place.
+    /// Returns the number of requests in flight to the backend with the given index.
     pub fn under_way_with(&self, backend: usize) -> usize {
         self.under_way.iter().filter(|it| it.backend == backend).count()
     }
@@ -139,7 +141,7 @@ impl Front {
         }
     }
 
-    /// Gives places to what waits, as long as there are some and a backend may have more.
+    /// Dispatches queued requests for as long as a slot is free and a backend is available.
     fn hand_out(&mut self, cx: &mut Context<'_>) {
         while self.under_way.len() < self.plan.places
             && let Some(&asked) = self.waiting.front()
@@ -158,7 +160,7 @@ impl Front {
         self.tell_room(cx);
     }
 
-    /// The next backend in turn that may have more, other than `not`.
+    /// Picks the next available backend in round-robin order, skipping the one at index `not`.
     fn choose(&mut self, not: Option<usize>, cx: &Context<'_>) -> Option<usize> {
         let backends = self.plan.backends.len();
         let turns = (0..backends).map(|step| (self.turn + step) % backends);
@@ -172,7 +174,7 @@ impl Front {
         Some(chosen)
     }
 
-    /// Tells the crowds how much they may have open, if that has changed.
+    /// Sends the clients their limit on concurrent requests, if it has changed.
     fn tell_room(&mut self, cx: &mut Context<'_>) {
         let free = self.plan.places - self.under_way.len();
         let Some(room) = self.guards.room(self.waiting.len(), free, self.room) else { return };
@@ -182,7 +184,7 @@ impl Front {
         }
     }
 
-    /// Frees the place of a ticket.
+    /// Removes and returns the in-flight request with the ID `ticket`, and cancels its timers.
     fn leave(&mut self, ticket: u32, cx: &mut Context<'_>) -> Option<UnderWay> {
         let place = self.under_way.iter().position(|it| it.ticket == ticket)?;
         cx.cancel_timer(TimerId::new(PATIENCE, ticket));
@@ -190,7 +192,7 @@ impl Front {
         Some(self.under_way.remove(place))
     }
 
-    /// Says which backend has more than half of the places, if one does.
+    /// Records in the trace which backend, if any, holds more than half of the request slots.
     fn tell_places(&self, cx: &mut Context<'_>) {
         for (place, backend) in self.plan.backends.iter().enumerate() {
             let has = self.under_way.iter().filter(|it| it.backend == place).count();
@@ -246,7 +248,7 @@ impl Program for Front {
     }
 
     fn card(&self, card: &mut Card) {
-        // A backend is shown by its place, counted from 1.
+        // A backend is shown by its 1-based index.
         let backend = |place: usize| Item::from(place as u32 + 1);
         let held =
             (0..self.plan.backends.len()).flat_map(|place| vec![backend(place); self.under_way_with(place)]);

@@ -1,23 +1,25 @@
-//! A general who wants to attack together with another or not at all, and can only send messengers.
+//! One of the Two Generals, who must attack together or not at all, and can communicate only by messenger.
 //!
 //! # What it does
-//! An order `war` makes the first general send a messenger. Each messenger that comes is answered by another, until
-//! as many acknowledgements were sent as both have agreed on. At the order `dawn` each decides by what came: either
-//! every messenger that was due to it must have come, or one of them, as the scene has it. The first general, to
-//! whom none is due when there are no acknowledgements, attacks then in any case. Under a third rule nobody acknowledges:
-//! the first general sends every messenger and attacks in any case, and the second attacks if one came.
+//! The command `war` makes the first general send a messenger. Each messenger that arrives is answered by
+//! another, until the agreed number of acknowledgements has been sent. On the command `dawn`, each general
+//! attacks if all expected messengers arrived or, depending on the scene, if at least one did. With zero
+//! acknowledgements the first general expects none, and always attacks. Under a third rule nothing is
+//! acknowledged: the first general sends all the messengers and always attacks, and the second attacks if any
+//! arrived.
 //!
 //! # The assumption it breaks
-//! The network is reliable, and with it: enough acknowledgements make certain.
+//! That the network is reliable, and that enough acknowledgements give certainty.
 //!
 //! # What to look for
-//! Whoever sends the last messenger decides without knowing whether it came. One more acknowledgement makes another
-//! the last, and moves the doubt to the other hill.
+//! The general who sends the last messenger decides without knowing whether it arrived. One more
+//! acknowledgement only moves the uncertainty to the other general.
 //!
 //! # Sources
-//! Akkoyunlu, Ekanadham and Huber 1975, "Some Constraints and Tradeoffs in the Design of Network Communications";
-//! J. Gray, *Notes on Data Base Operating Systems* (1978), for the generals; Halpern and Moses 1990, "Knowledge and
-//! Common Knowledge in a Distributed Environment", for why no number is enough.
+//! Akkoyunlu, Ekanadham and Huber 1975, "Some Constraints and Tradeoffs in the Design of Network
+//! Communications"; J. Gray, *Notes on Data Base Operating Systems* (1978), for the generals; Halpern and
+//! Moses 1990, "Knowledge and Common Knowledge in a Distributed Environment", for why no number of
+//! acknowledgements is enough.
 
 use lightcone_engine::base::{Draw, Duration, NodeId};
 use lightcone_engine::sim::{Actor, Card, Context, Item, Order, TimerId};
@@ -26,7 +28,7 @@ use serde::{Deserialize, Serialize};
 use crate::ProgramEntry;
 use crate::recent::Recent;
 
-/// The line of the catalogue.
+/// This program's entry in the program catalogue.
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "general",
     title: "General",
@@ -34,61 +36,63 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("general.rs"),
 };
 
-/// The order to begin.
+/// The command that makes a general send the first messenger.
 pub const WAR: &str = "war";
 
-/// The order to decide.
+/// The command that makes a general decide whether to attack.
 pub const DAWN: &str = "dawn";
 
-/// What stands beside the sending and the receiving of a messenger; the number says which it is, counted from 1.
+/// The label of a message between the generals. It is followed by the sequence number, starting at 1.
 pub const MESSENGER: &str = "messenger";
 
-/// What stands beside the decision to attack.
+/// The label of the decision to attack.
 pub const ATTACK: &str = "attack";
 
-/// What stands beside the decision not to.
+/// The label of the decision not to attack.
 pub const STAY: &str = "stay";
 
-/// The time between two messengers that repeat the plan.
+/// The interval between messengers when the first general sends the plan repeatedly.
 const APART: Duration = Duration::secs(2);
 
-/// When a general attacks.
+/// The condition under which a general attacks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Rule {
-    /// If every messenger that was due came.
+    /// Attack if all expected messengers arrived.
     All,
-    /// If one of those that were due came.
+    /// Attack if at least one messenger arrived, or if none was expected.
     One,
-    /// The first general sends all messengers and attacks in any case; the second, if one of them came.
+    /// The first general sends all the messengers and always attacks. The second attacks if any of them
+    /// arrived.
     Repeat,
 }
 
-/// What a messenger carries.
+/// A message between the two generals.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Word {
-    /// Which messenger it is, counted from 1.
+    /// The messenger's sequence number, starting at 1.
     pub nth: u32,
 }
 
-/// The program and its memory.
+/// A general in the Two Generals problem.
 #[derive(Clone, Debug, Serialize)]
 pub struct General {
     other: NodeId,
     is_first: bool,
     acknowledgements: u32,
     rule: Rule,
-    /// The numbers of the messengers that came.
+    /// The sequence numbers of the messengers that have arrived.
     came: Vec<u32>,
-    /// The numbers of the messengers that it sent. Only the card reads it.
+    /// The sequence numbers of the messengers sent recently. Used only for display.
     #[serde(skip)]
     sent: Recent<u32>,
-    /// What it decided at dawn. Only the card reads it.
+    /// The label of the decision to attack or stay, once it is made. Used only for display.
     #[serde(skip)]
     decision: Option<&'static str>,
 }
 
 impl General {
-    /// The first or the second general, who have agreed on so many acknowledgements.
+    /// Creates the first or second general. `acknowledgements` is the agreed number of messengers that follow
+    /// the first.
     pub fn new(other: NodeId, is_first: bool, acknowledgements: u32, rule: Rule) -> Self {
         Self {
             other,
@@ -101,7 +105,7 @@ impl General {
         }
     }
 
-    /// How many messengers are due to it if none is captured.
+    /// Returns how many messengers this general receives if none is captured.
     fn due(&self) -> usize {
         let all = self.acknowledgements as usize + 1;
         match (self.rule, self.is_first) {
@@ -137,7 +141,8 @@ impl Actor for General {
 
     fn message(&mut self, _: NodeId, message: Word, cx: &mut Context<'_>) {
         let Word { nth } = message;
-        // Where they acknowledge, the odd ones go to the second general and the even ones to the first.
+        // With acknowledgements, odd-numbered messengers go to the second general and even-numbered ones to
+        // the first.
         let is_answered = self.rule != Rule::Repeat;
         let is_for_first = is_answered && nth % 2 == 0;
         let is_due = nth > 0 && nth <= self.acknowledgements + 1 && is_for_first == self.is_first;
@@ -165,7 +170,7 @@ impl Actor for General {
         }
     }
 
-    /// Lies about which messenger it is.
+    /// Simulates a Byzantine general by replacing the messenger's sequence number with a random one.
     fn forge(&self, sent: &mut Word, lie: &mut Draw) -> Option<()> {
         sent.nth = lie.between(1, 8) as u32;
         Some(())

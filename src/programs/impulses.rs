@@ -1,21 +1,21 @@
-//! Keeps account of everybody's burns, in the unit of its version.
+//! Tracks the impulse of every node's thruster burns, in a unit that depends on the program's version.
 //!
 //! # What it does
-//! Each node fires now and then and reports the impulse to all others, who note it. Version 1 of the program reckons in
-//! pound-force seconds, version 2 in newton seconds. What is written down follows one of four customs: the bare number;
-//! the number and the version, which another version refuses; both numbers, of which a reader takes the one that it
-//! knows; or the number in the newest version that both have said they can read.
+//! Each node fires periodically and reports the impulse to all others, which record it. Version 1 uses
+//! pound-force seconds, and version 2 newton seconds. There are four report formats: a bare number; a number
+//! with a version, which other versions reject; both numbers, from which the reader picks the one that it
+//! understands; or a number in the newest version that both sides have said they can read.
 //!
 //! # The assumption it breaks
-//! That everybody runs the same version, because somebody installed it everywhere at once.
+//! That all nodes run the same version, because it was installed everywhere at once.
 //!
 //! # What to look for
-//! A bare number arrives as it was written and is noted as it arrived, without a complaint by either version. Only the
-//! units beside the notes tell that it has come to mean something else. Nothing is lost, nothing crashes, and the orbit is wrong.
+//! A bare number arrives intact, and both versions record it without an error. Only the units in the labels
+//! show that its meaning has changed. Nothing is lost and nothing crashes, but the orbit is wrong.
 //!
 //! # Sources
-//! *Mars Climate Orbiter Mishap Investigation Board, Phase I Report* (NASA 1999). Tolerant readers: M. Fowler (2011);
-//! Kleppmann, *Designing Data-Intensive Applications* (2017), chapter 4, "Modes of Dataflow".
+//! *Mars Climate Orbiter Mishap Investigation Board, Phase I Report* (NASA 1999). Tolerant readers: M. Fowler
+//! (2011); Kleppmann, *Designing Data-Intensive Applications* (2017), chapter 4, "Modes of Dataflow".
 
 use lightcone_engine::base::{Draw, Duration, NodeId};
 use lightcone_engine::sim::{Actor, Card, Context, Item, TimerId};
@@ -23,7 +23,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::ProgramEntry;
 
-/// The line of the catalogue.
+/// This program's entry in the program catalogue.
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "impulses",
     title: "Account of impulses",
@@ -31,101 +31,105 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("impulses.rs"),
 };
 
-/// What stands beside a burn; the number is the true impulse in newton seconds.
+/// The label of a thruster burn. It is followed by the true impulse in newton seconds.
 pub const FIRES: &str = "fires";
 
-/// What stands beside a report; the number is the one that is written in it.
+/// The label of an impulse report. It is followed by the reported amount.
 pub const REPORT: &str = "report";
 
-/// What stands beside a note, with the unit by which the number was understood: pound-force seconds, newton seconds.
+/// The labels for recording a reported impulse, by the receiver's unit: pound-force seconds or newton
+/// seconds.
 pub const NOTED: [&str; 2] = ["noted {n} lbf·s", "noted {n} N·s"];
 
-/// What stands beside a report that is refused for its version; the number is the version.
+/// The label for rejecting a report because of its version. It is followed by that version.
 pub const REFUSED: &str = "refused version";
 
 const FIRE: TimerId = TimerId::new("fire", 0);
 
-/// A pound-force second in thousandths of a newton second.
+/// One pound-force second, in thousandths of a newton second.
 pub const POUND: u64 = 4_448;
 
-/// What stands at a report in both units. It begins as [`REPORT`] does.
+/// The label of a report that carries both units. It has [`REPORT`] as its prefix.
 const REPORT_OF_BOTH: &str = "report {n}, also in pounds";
 
-/// What a node says of itself while it runs a version.
+/// The span names that show a node's unit, for program versions 1 and 2.
 const RECKONS: [&str; 2] = ["in pounds", "in newtons"];
 
-/// The unit of each version.
+/// The impulse units of program versions 1 and 2.
 const UNITS: [&str; 2] = ["lbf·s", "N·s"];
 
-/// What is written down.
+/// The way in which impulse reports deal with differences between program versions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Custom {
-    /// The number alone.
+    /// Reports carry only a number, without a unit or version.
     Bare,
-    /// The number and the version; another version refuses it.
+    /// Reports carry a version, and a reader with a different version rejects them.
     Strict,
-    /// The old number and, from version 2 on, the new one; a reader takes what it knows.
+    /// Reports carry the amount in the old unit and, from version 2, also in the new one. The reader picks
+    /// the one that it understands.
     Tolerant,
-    /// In the newest version that both have said they can read.
+    /// Reports use the newest version that both sender and receiver are known to read.
     Negotiated,
 }
 
-/// A report as it is written down. Amounts are thousandths of a pound-force second in version 1 and of a newton second
-/// in version 2.
+/// A message that reports an impulse. Amounts are in thousandths of a pound-force second in version 1, and in
+/// thousandths of a newton second in version 2.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Report {
-    /// A number.
+    /// An amount without a unit or version.
     Bare {
-        /// How much.
+        /// The impulse, in thousandths of the sender's unit.
         amount: u64,
     },
-    /// A number in the unit of a version.
+    /// An amount tagged with the program version whose unit it uses.
     Marked {
-        /// How much.
+        /// The impulse, in thousandths of the unit that `version` uses.
         amount: u64,
-        /// In which version's unit.
+        /// The program version that determines the unit of `amount`.
         version: u16,
-        /// The newest version that the writer can read.
+        /// The newest report version that the sender can read.
         reads: u16,
     },
-    /// The same in both units.
+    /// One impulse, given in both pound-force seconds and newton seconds.
     Both {
-        /// In thousandths of a pound-force second.
+        /// The impulse in thousandths of a pound-force second.
         pounds: u64,
-        /// In thousandths of a newton second.
+        /// The impulse in thousandths of a newton second.
         newtons: u64,
     },
 }
 
-/// The program and its memory.
+/// A node that reports its thruster burns and records those of other nodes.
 #[derive(Clone, Debug, Serialize)]
 pub struct Impulses {
     others: Vec<NodeId>,
     custom: Custom,
     every: Duration,
     fired: u32,
-    /// The version that it has last said it runs.
+    /// The program version that this node last recorded in the trace.
     told: u16,
-    /// The newest version that each of the others can read, as far as it has said so; version 1 until then.
+    /// The newest version that each peer has said it can read, initially 1.
     reads: Vec<u16>,
-    /// What the others have fired, in thousandths of a newton second.
+    /// The total impulse reported by the peers, in thousandths of a newton second.
     noted: u64,
-    /// Its last burn, in pound-force seconds. Only the card reads it.
+    /// The impulse of this node's last burn, in pound-force seconds. Used only for display.
     #[serde(skip)]
     last_fired: Option<u64>,
-    /// Its last note with the version that it ran, or the version that it refused. Only the card reads it.
+    /// The result of reading the last report: the amount and this node's version at the time, or the rejected
+    /// version. Used only for display.
     #[serde(skip)]
     last_read: Option<Result<(u32, u16), u16>>,
 }
 
 impl Impulses {
-    /// One that tells the others, with this custom, every so often.
+    /// Creates a node that fires at the interval `every`, and reports each burn to `others` in the format
+    /// `custom`.
     pub fn new(others: Vec<NodeId>, custom: Custom, every: Duration) -> Self {
         let reads = vec![1; others.len()];
         Self { others, custom, every, fired: 0, told: 0, reads, noted: 0, last_fired: None, last_read: None }
     }
 
-    /// Says in which unit it reckons, when that has changed.
+    /// Records this node's unit in the trace, if its program version has changed.
     fn tell_unit(&mut self, cx: &mut Context<'_>) {
         let own = cx.version();
         if self.told != own {
@@ -135,7 +139,7 @@ impl Impulses {
         }
     }
 
-    /// What this node writes for somebody who is known to read up to a version.
+    /// Builds the report that a node at version `own` sends to a peer known to read versions up to `reads`.
     fn write(&self, pounds: u64, own: u16, reads: u16) -> Report {
         let amount = |version| if version == 1 { pounds * 1_000 } else { pounds * POUND };
         let marked = |version| Report::Marked { amount: amount(version), version, reads: own };
@@ -148,14 +152,15 @@ impl Impulses {
         }
     }
 
-    /// What this node understands, in thousandths of a newton second, or the version that it does not know.
+    /// Interprets `report` as a node at version `own` would. Returns the impulse in thousandths of a newton
+    /// second, or the report's version if it is rejected.
     fn read(&self, report: Report, own: u16) -> Result<u64, u16> {
         let understood = |amount: u64, version| match version {
             1 => amount.saturating_mul(POUND) / 1_000,
             _ => amount,
         };
         match report {
-            // A number is a number.
+            // A bare number has no unit, so the reader assumes its own.
             Report::Bare { amount } => Ok(understood(amount, own)),
             Report::Marked { version, .. } if self.custom == Custom::Strict && version != own => Err(version),
             Report::Marked { version, .. } if version > own => Err(version),
@@ -166,12 +171,12 @@ impl Impulses {
     }
 }
 
-/// The first of two for version 1, the second for every later one.
+/// Returns `words[0]` for version 1, and `words[1]` for later versions.
 fn of_version(words: [&'static str; 2], version: u16) -> &'static str {
     words[usize::from(version > 1)]
 }
 
-/// Rounded to so many of this unit.
+/// Divides `amount` by `unit`, rounding to the nearest integer.
 fn whole(amount: u64, unit: u64) -> u32 {
     u32::try_from((amount.saturating_add(unit / 2)) / unit).unwrap_or(u32::MAX)
 }
@@ -181,7 +186,7 @@ impl Actor for Impulses {
 
     fn start(&mut self, cx: &mut Context<'_>) {
         self.tell_unit(cx);
-        // Not all at once.
+        // A random first delay keeps the nodes from all firing at once.
         let first = cx.chance("first").between(1, self.every.0);
         cx.set_timer(FIRE, Duration(first));
     }
@@ -224,7 +229,7 @@ impl Actor for Impulses {
         cx.set_timer(timer, self.every);
     }
 
-    /// Lies about how much it was.
+    /// Simulates a Byzantine node by adding a random amount to the reported impulse.
     fn forge(&self, sent: &mut Report, lie: &mut Draw) -> Option<()> {
         let (Report::Bare { amount } | Report::Marked { amount, .. } | Report::Both { newtons: amount, .. }) =
             sent;
@@ -263,7 +268,8 @@ impl Actor for Impulses {
 mod tests {
     use super::*;
 
-    /// What is understood of ten pound-force seconds by a reader whose version the writer takes to be `known`.
+    /// Returns how a node at version `reader` interprets a report of 10 lbf·s from one at version `writer`.
+    /// The writer believes that the reader has version `known`.
     fn understood(custom: Custom, writer: u16, reader: u16, known: u16) -> Result<u64, u16> {
         let node = Impulses::new(Vec::new(), custom, Duration::secs(1));
         node.read(node.write(10, writer, known), reader)

@@ -1,14 +1,14 @@
-//! Does what a script tells it, and passes on all that it has heard of.
+//! A scripted node whose messages carry every event that it knows of.
 //!
 //! # What it does
-//! On an order for itself something happens at the node. On an order for another it writes to that node, and its message
-//! says all that has happened as far as it knows.
+//! A command either causes a local event, or makes the node send a message to another node. The message lists
+//! all the events that the sender knows of.
 //!
 //! # The assumption it breaks
-//! That what is known at three places is known at the fourth.
+//! That what three nodes know is also known to the fourth.
 //!
 //! # What to look for
-//! What a node knows when it writes, and not what it knows when its message arrives.
+//! A message carries what its sender knew when sending it, not what the sender knows when it arrives.
 //!
 //! # Sources
 //! J. Halpern, Y. Moses, *Knowledge and Common Knowledge in a Distributed Environment* (1990).
@@ -21,7 +21,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::ProgramEntry;
 
-/// The line of the catalogue.
+/// This program's entry in the program catalogue.
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "informant",
     title: "Informant",
@@ -29,21 +29,21 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("informant.rs"),
 };
 
-/// The number of an order after which something happens at the node itself.
+/// The command argument that requests a local event instead of a message to another node.
 pub const HERE: u64 = u64::MAX;
 
-/// What has happened, as far as the sender knows.
+/// A message that lists all the events known to its sender.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Told(BTreeSet<String>);
 
-/// The program and its memory.
+/// A scripted node whose messages carry every event that it knows of.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Informant {
     knows: BTreeSet<String>,
-    /// How many messages it has received. Only the card reads it.
+    /// The number of messages received. Used only for display.
     #[serde(skip)]
     received: u32,
-    /// What its last message said. Only the card reads it.
+    /// The events listed in the last message sent, if any. Used only for display.
     #[serde(skip)]
     told: Option<BTreeSet<String>>,
 }

@@ -1,22 +1,24 @@
-//! A lock that is lent for a while, stations that borrow it, and the record that only its holder may change.
+//! A lock service that grants leases, stations that acquire them, and a record that only the holder may
+//! change.
 //!
 //! # What it does
-//! The lock lends itself to one station after the other, each time under a new number, the token. A station that is told to
-//! correct the record looks whether it holds the lease, reads the record, works for a second, and writes what it read plus its
-//! correction. It may look at its lease once more before it writes. The record takes whatever comes, or goes by the tokens of
-//! those who write, or by the tokens of those who read as well.
+//! The lock grants the lease to one station at a time, each time with a new fencing token. When told to
+//! correct the record, a station checks that it holds the lease, reads the record, works for a second, and
+//! writes the value plus its correction. It can check the lease again before writing. The record checks no
+//! tokens, the tokens of writes, or those of both reads and writes.
 //!
 //! # The assumption it breaks
-//! That whoever looked at its lease and found it valid still holds it when its write arrives. Between the look and the write
-//! lies time, and nobody can say how much.
+//! That a lease which was valid when checked is still valid when the write arrives. There is no bound on the
+//! time between the two.
 //!
 //! # What to look for
-//! The lock says who holds the lease, and each station what it believes. Where two lanes say so at once, only the record can
-//! prevent harm, by a token that it has seen.
+//! The lock's lane shows who holds the lease, and each station's lane shows what that station believes. When
+//! two stations both believe that they hold it, only the record can prevent harm, and only if it has seen the
+//! newer token.
 //!
 //! # Sources
-//! M. Burrows, *The Chubby Lock Service* (2006), for the sequencer, which is a
-//! token. M. Kleppmann, *How to do distributed locking* (2016), for the paused holder.
+//! M. Burrows, *The Chubby Lock Service* (2006), for the sequencer, which is a token. M. Kleppmann, *How to
+//! do distributed locking* (2016), for the paused holder.
 
 mod lock;
 mod record;
@@ -31,7 +33,7 @@ pub use self::record::Record;
 pub use self::station::{Clock, Station};
 use crate::ProgramEntry;
 
-/// The line of the catalogue.
+/// This program's entry in the program catalogue.
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "lease",
     title: "Lease",
@@ -39,90 +41,91 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("lease.rs"),
 };
 
-/// The order to borrow the lease.
+/// The command that makes a station request the lease.
 pub const BORROW: &str = "borrow";
 
-/// The order to correct the record; its number is the correction.
+/// The command that makes a station update the record. Its argument is the amount to add.
 pub const CORRECT: &str = "correct";
 
-/// The order to the lock to say whose power is cut; its number is the station's.
+/// The command that makes the lock service record that it powers off a station. Its argument is the station's
+/// ID.
 pub const SHOOT: &str = "shoot";
 
-/// The label of a new token, at the lock that issues it.
+/// The label of the event in which the lock service issues a new fencing token.
 pub const TOKEN: &str = "token";
 
-/// The label of a write that the record accepts; the number is the new value.
+/// The label of a write that the storage node accepts. It is followed by the new value.
 pub const RECORD: &str = "record";
 
-/// The label of the record's promise to refuse lower tokens.
+/// The label of the storage node's promise to reject lower fencing tokens.
 pub const SEES: &str = "sees token";
 
-/// The label of a read or a write that the record refuses; the number is its token.
+/// The label of a rejected read or write. It is followed by the request's fencing token.
 pub const REFUSES: &str = "refuses token";
 
-/// The label with which a station learns that its correction was written.
+/// The label of the acknowledgement that a station's update was written.
 pub const KEPT: &str = "kept";
 
-/// The label with which a station abandons a correction.
+/// The label of the event recorded when a station abandons an update.
 pub const GIVES_UP: &str = "gives up";
 
-/// The label of a write's message; the number is the new value.
+/// The label of a write request. It is followed by the new value.
 pub const WRITE: &str = "write";
 
-/// For how long the lease is lent.
+/// The duration of a lease.
 pub const LENT: Duration = Duration::secs(10);
 
-/// The timer of a lease, at the lock and at its holder.
+/// The lease expiry timer, used by both the lock service and the lease holder.
 const OVER: TimerId = TimerId::new("lease over", 0);
 
-/// The messages.
+/// A message of the lease protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Word {
-    /// Lend me the lease.
+    /// A request for the lease.
     Borrow,
-    /// It is yours, under this token.
+    /// A grant of the lease.
     Yours {
-        /// The token.
+        /// The fencing token of the new lease.
         token: u32,
     },
-    /// What does the record say?
+    /// A request to read the record.
     Read {
-        /// The reader's token.
+        /// The reader's fencing token.
         token: u32,
     },
-    /// The record says this.
+    /// The reply to a read request.
     Says {
-        /// The value.
+        /// The record's current value.
         value: u32,
     },
-    /// Let the record say this.
+    /// A request to overwrite the record.
     Write {
-        /// The writer's token.
+        /// The writer's fencing token.
         token: u32,
         /// The new value.
         value: u32,
-        /// The correction that is in it.
+        /// The amount that the writer added to the value that it had read.
         correction: u32,
     },
-    /// The record has taken the write with this correction.
+    /// An acknowledgement that a write was accepted.
     Kept {
-        /// The correction.
+        /// The amount that the acknowledged write added.
         correction: u32,
     },
-    /// The record has seen a higher token.
+    /// A rejection, sent because the storage node has seen a higher fencing token.
     Refused,
-    /// The holder needs its lease no longer.
+    /// An early release of the lease with the given fencing token.
     #[doc(hidden)]
     Release(u32),
 }
 
-/// Which tokens the record checks.
+/// The requests whose fencing tokens the storage node checks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Tokens {
-    /// None.
+    /// Fencing tokens are not checked.
     None,
-    /// Those of writes.
+    /// Only the fencing tokens of writes are checked.
     Writes,
-    /// Those of reads and writes.
+    /// The fencing tokens of both reads and writes are checked.
     All,
 }

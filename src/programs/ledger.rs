@@ -1,19 +1,21 @@
-//! Holds a share of something, pays from it and is paid, and writes down what it has when a picture of all shares is taken.
+//! An account that takes part in a distributed snapshot.
 //!
 //! # What it does
-//! Payments go over lines. Either everyone writes down its share on an order of the scene, or one does and sends a marker
-//! over each of its lines: whoever gets its first marker writes down its share and sends markers of its own. From then on it
-//! counts what still comes over a line that has not brought a marker, for that was under way. Each reports to the first
-//! station, which adds up.
+//! Stations send each other payments. For a snapshot, either every station records its balance on a command
+//! from the scene, or one does so and sends a marker on each of its links. A station that receives its first
+//! marker records its balance and sends markers too. It then counts the payments that arrive on each link
+//! before that link's marker, because they were in flight. All stations report to the first one, which
+//! computes the total.
 //!
 //! # The assumption it breaks
-//! That what several nodes have at one time is all there is.
+//! That the nodes' states at one moment are the whole state of the system.
 //!
 //! # What to look for
-//! Payments in front of a marker and behind it. A line that lets them overtake each other makes the sum wrong.
+//! Payments sent before and after a marker. The total is wrong if a link reorders a payment and a marker.
 //!
 //! # Sources
-//! K. M. Chandy, L. Lamport, *Distributed Snapshots: Determining Global States of Distributed Systems* (1985).
+//! K. M. Chandy, L. Lamport, *Distributed Snapshots: Determining Global States of Distributed Systems*
+//! (1985).
 
 use std::collections::BTreeSet;
 
@@ -23,7 +25,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::ProgramEntry;
 
-/// The line of the catalogue.
+/// This program's entry in the program catalogue.
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "ledger",
     title: "Station with a ledger",
@@ -31,49 +33,50 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("ledger.rs"),
 };
 
-/// The order to pay; its number is made by [`payment`]. The word beside the payment.
+/// The command to make a payment, and the label of that payment. [`payment`] encodes the command's argument.
 pub const PAYS: &str = "pays";
 
-/// The order to write down what it has, and the word beside that, with the amount.
+/// The command to record the balance for a snapshot. Also the label of that event, followed by the balance.
 pub const WRITES_DOWN: &str = "writes down";
 
-/// What stands beside the arrival of a payment that was under way when the picture was taken, with the amount.
+/// The label of a received payment that the snapshot counts as in flight. It is followed by the amount.
 pub const UNDER_WAY: &str = "was under way:";
 
-/// What stands beside the result.
+/// The label of the snapshot's total.
 pub const SUM: &str = "sum";
 
-/// The number of an order to pay this much to a node.
+/// Encodes the recipient and amount of a payment as a command argument.
 pub fn payment(to: NodeId, amount: u32) -> u64 {
     u64::from(to.0) << 32 | u64::from(amount)
 }
 
-/// A share, and what is written down of it and of the lines that lead to its owner.
+/// A balance, with its snapshot and the recorded state of the incoming links.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Ledger {
-    /// What it has now.
+    /// The current balance.
     pub has: u32,
-    /// What it had when it wrote that down.
+    /// The balance recorded for the snapshot, or `None` before the snapshot.
     pub written: Option<u32>,
-    /// What it has counted since on lines that had not brought a marker.
+    /// The total of the payments that arrived after the balance was recorded, but before their link's
+    /// snapshot marker.
     pub under_way: u32,
-    /// The nodes whose lines have not.
+    /// The nodes whose snapshot marker has not arrived yet.
     open: BTreeSet<NodeId>,
 }
 
 impl Ledger {
-    /// A share of this size, of which nothing is written down.
+    /// Creates a ledger with the balance `has` and no snapshot.
     pub const fn new(has: u32) -> Self {
         Self { has, written: None, under_way: 0, open: BTreeSet::new() }
     }
 
-    /// Writes down what it has, and listens to the lines of these nodes from now on.
+    /// Records the balance for the snapshot, and starts recording payments from the nodes in `lines`.
     pub fn write_down(&mut self, lines: impl IntoIterator<Item = NodeId>) {
         self.written = Some(self.has);
         self.open = lines.into_iter().collect();
     }
 
-    /// Takes in a payment; whether it was under way when the picture was taken.
+    /// Credits a payment, and returns whether the snapshot counts it as in flight.
     pub fn take(&mut self, from: NodeId, amount: u32) -> bool {
         self.has = self.has.saturating_add(amount);
         let was_under_way = self.open.contains(&from);
@@ -83,29 +86,29 @@ impl Ledger {
         was_under_way
     }
 
-    /// A marker came over the line of this node.
+    /// Stops recording payments from the node `from`, whose snapshot marker has arrived.
     pub fn close(&mut self, from: NodeId) {
         self.open.remove(&from);
     }
 
-    /// Whether everything is written down.
+    /// Returns whether the balance has been recorded and all snapshot markers have arrived.
     pub fn is_complete(&self) -> bool {
         self.written.is_some() && self.open.is_empty()
     }
 }
 
-/// What stations say to each other.
+/// A message of the snapshot protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Talk {
-    /// So much is yours now.
+    /// A payment of the given amount.
     Pay(u32),
-    /// What I send from here on is not in the picture.
+    /// A snapshot marker. The sender's later messages are not part of the snapshot.
     Marker,
-    /// What I have written down, and what was under way to me.
+    /// The sender's recorded balance plus the payments that were in flight to it.
     Report(u32),
 }
 
-/// The program and its memory.
+/// A node that exchanges payments and takes part in a distributed snapshot.
 #[derive(Clone, Debug, Serialize)]
 pub struct Station {
     me: NodeId,
@@ -113,13 +116,14 @@ pub struct Station {
     sends_markers: bool,
     ledger: Ledger,
     has_reported: bool,
-    /// What the others and it have reported, at the first station.
+    /// The snapshot totals reported so far, including this station's. Only the first station collects them.
     reports: Vec<u32>,
     sum: Option<u32>,
 }
 
 impl Station {
-    /// One of so many stations with this share, and whether pictures are taken by markers.
+    /// Creates one of `nodes` stations, with the initial balance `has`. `sends_markers` enables
+    /// Chandy-Lamport markers.
     pub fn new(me: NodeId, nodes: usize, has: u32, sends_markers: bool) -> Self {
         let (ledger, reports) = (Ledger::new(has), Vec::new());
         Self { me, nodes, sends_markers, ledger, has_reported: false, reports, sum: None }
@@ -141,7 +145,7 @@ impl Station {
         self.report(cx);
     }
 
-    /// Reports to the first station once everything is written down.
+    /// Reports to the first station once the local snapshot is complete.
     fn report(&mut self, cx: &mut Context<'_>) {
         if !self.ledger.is_complete() || std::mem::replace(&mut self.has_reported, true) {
             return;
@@ -230,10 +234,10 @@ mod tests {
     const A: usize = 0;
     const B: usize = 1;
 
-    /// Two stations with 100 each, and the lines between them.
+    /// Two stations that each start with a balance of 100, and the links between them.
     struct Pair {
         ledgers: [Ledger; 2],
-        /// What is under way from each: a payment or a marker.
+        /// The messages in flight from each station: `Some` for a payment and `None` for a marker.
         lines: [VecDeque<Option<u32>>; 2],
     }
 
@@ -243,7 +247,7 @@ mod tests {
             self.lines[who].push_back(None);
         }
 
-        /// What comes next from a station arrives, or what is behind that.
+        /// Delivers the next message from the station `from`, or the one after it if `overtakes` is true.
         fn arrive(&mut self, from: usize, overtakes: bool) {
             let to = 1 - from;
             match self.lines[from].remove(usize::from(overtakes)).expect("something is under way") {
@@ -259,7 +263,10 @@ mod tests {
             }
         }
 
-        /// `rec`: A writes down what it has. `A>B 30`: it pays. `↓A>B`: the next of that line arrives, `↓↓` the one behind.
+        /// Runs a script, and returns the recorded balances of A and B and the amount in flight.
+        ///
+        /// In the script, `rec` starts the snapshot at A, and `A>B 30` sends a payment. `↓A>B` delivers the
+        /// next message on that link, and `↓↓A>B` the one after it.
         fn run(steps: &str) -> [u32; 3] {
             let mut pair = Self { ledgers: [const { Ledger::new(100) }; 2], lines: Default::default() };
             for step in steps.split(", ") {

@@ -1,4 +1,5 @@
-//! Programs that no lesson runs. Released links and Rust paths need them, so their runs must not change.
+//! Programs that no lesson uses. Published links and public Rust paths depend on them, so their behaviour
+//! must not change.
 
 pub mod channel;
 pub mod consumer;

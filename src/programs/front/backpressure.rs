@@ -1,19 +1,21 @@
-//! Backpressure: clients are told how much they may have open, so that what has no place waits with them.
+//! Backpressure: clients are given a limit on concurrent requests, so that excess requests wait at the
+//! client.
 //!
-//! Must not know who the clients are.
+//! Must not depend on who the clients are.
 //!
 //! # Sources
 //! M. Nygard, *Release It!* (2nd edition 2018), chapter 5, "Create Back Pressure".
 
-/// How many requests may be open in a crowd while there is room.
+/// The limit on a client group's concurrent requests while the front end has spare capacity.
 const MAX_ROOM: u32 = 8;
 
-/// How many may be open in a crowd when so many requests wait for a place and so many places are free.
+/// Returns the limit on a client group's concurrent requests, given the numbers of queued requests and free
+/// slots.
 pub(super) const fn room(waiting: usize, free: usize) -> u32 {
     match (waiting, free) {
         (0, 1..) => MAX_ROOM,
         (0, 0) => 2,
-        // Never none: nobody would hear that there is room again.
+        // Never zero, or the clients would not learn that capacity is available again.
         _ => 1,
     }
 }

@@ -1,7 +1,7 @@
-//! A circuit breaker: after so many failures in a row it is open and lets nothing through; after a while it lets one
-//! through to see.
+//! A circuit breaker, which blocks all requests after several consecutive failures. After a cooldown it lets
+//! one trial request through.
 //!
-//! Must not know what it guards.
+//! Must not depend on what it protects.
 //!
 //! # Sources
 //! M. Nygard, *Release It!* (2nd edition 2018), section 5.2.
@@ -9,34 +9,35 @@
 use lightcone_engine::base::{Duration, MonotonicReading};
 use serde::Serialize;
 
-/// How many failures in a row open it.
+/// The number of consecutive failures that opens the circuit breaker.
 const FAILURES: u32 = 3;
 
-/// How long it stays open before it lets one through.
+/// How long the circuit breaker stays open before it allows a trial request.
 const REST: Duration = Duration::secs(2);
 
-/// What a breaker says when it changes.
+/// A state transition of a circuit breaker.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Sign {
     Opens,
     Closes,
 }
 
-/// The breaker before one backend.
+/// The state of one backend's circuit breaker.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub(super) enum Breaker {
-    /// All may pass. So many failures came in a row.
+    /// All requests are allowed. `failures` counts consecutive failures.
     Closed { failures: u32 },
-    /// Nobody may pass until this long after the reading.
+    /// All requests are blocked during a cooldown that started at `since`.
     Open { since: MonotonicReading },
-    /// One is through; the others wait for what becomes of it.
+    /// The half-open state: one trial request is in flight, and others are blocked until its outcome is
+    /// known.
     Trying,
 }
 
 impl Breaker {
     pub(super) const NEW: Self = Self::Closed { failures: 0 };
 
-    /// Whether one may pass now.
+    /// Returns whether the circuit breaker allows a request at time `now`.
     pub(super) fn lets_pass(self, now: MonotonicReading) -> bool {
         match self {
             Self::Closed { .. } => true,
@@ -45,14 +46,15 @@ impl Breaker {
         }
     }
 
-    /// One passes.
+    /// Records that a request was let through, which makes an open breaker half-open.
     pub(super) fn pass(&mut self) {
         if let Self::Open { .. } = self {
             *self = Self::Trying;
         }
     }
 
-    /// One that passed came to a good or a bad end.
+    /// Records a request's success or failure. Returns the transition if the breaker left or entered the
+    /// closed state.
     pub(super) fn learn(&mut self, is_good: bool, now: MonotonicReading) -> Option<Sign> {
         let was_closed = matches!(self, Self::Closed { .. });
         *self = match (*self, is_good) {
@@ -60,7 +62,7 @@ impl Breaker {
             (Self::Closed { failures }, false) if failures + 1 < FAILURES => {
                 Self::Closed { failures: failures + 1 }
             }
-            // What fails while it is open passed before it opened.
+            // This request was sent before the breaker opened, so its failure does not restart the cooldown.
             (Self::Open { since }, false) => Self::Open { since },
             (Self::Closed { .. } | Self::Trying, false) => Self::Open { since: now },
         };

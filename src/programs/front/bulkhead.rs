@@ -1,23 +1,24 @@
-//! A bulkhead: each backend has its share of the places and no more, so that a slow one keeps its own alone.
+//! A bulkhead, which limits each backend to an equal share of the request slots, so that a slow one cannot
+//! occupy them all.
 //!
-//! Must not know what takes the places.
+//! Must not depend on what occupies the slots.
 //!
 //! # Sources
 //! M. Nygard, *Release It!* (2nd edition 2018), chapter 5, "Bulkheads".
 
 use serde::Serialize;
 
-/// How many places a backend may have.
+/// The maximum number of request slots that one backend may occupy.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub(super) struct Bulkhead(usize);
 
 impl Bulkhead {
-    /// So many places, in equal shares.
+    /// Creates a bulkhead that divides the request slots equally among the backends, rounding down.
     pub(super) fn of(places: usize, backends: usize) -> Self {
         Self(places / backends.max(1))
     }
 
-    /// Whether a backend that has so many may have one more.
+    /// Returns whether a backend with `has` requests in flight may take another.
     pub(super) const fn lets_pass(self, has: usize) -> bool {
         has < self.0
     }

@@ -1,7 +1,7 @@
-//! A hedged request: what takes long is given to a second backend as well, and whoever answers first has answered it.
+//! Hedged requests: a slow request is also sent to a second backend, and the first reply wins.
 //!
-//! It lowers the slowest percent where there is little to do, and adds work where there is too much already. Must not
-//! know what is asked.
+//! Hedging reduces tail latency under light load, but adds work under overload. Must not depend on the
+//! content of a request.
 //!
 //! # Sources
 //! J. Dean and L. A. Barroso, *The Tail at Scale* (2013), "Hedged requests".
@@ -11,11 +11,11 @@ use lightcone_engine::sim::Context;
 use super::Front;
 use crate::backend::Task;
 
-/// What stands beside the second sending of a piece of work, to another backend.
+/// The label of a hedged request, which is a second copy sent to another backend.
 pub const HEDGE: &str = "hedge";
 
 impl Front {
-    /// A ticket has been under way for long: another backend gets it too, if one may have more.
+    /// Sends a copy of the slow request `ticket` to a second backend, if one is available.
     pub(super) fn hedge(&mut self, ticket: u32, cx: &mut Context<'_>) {
         let first = self.under_way.iter().find(|it| it.ticket == ticket).map(|it| it.backend);
         let Some(first) = first else { return };

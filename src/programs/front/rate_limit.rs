@@ -1,6 +1,7 @@
-//! A rate limit: no more than so many requests a second are let in, and a few at once after a quiet time.
+//! A rate limiter, which admits a fixed number of requests per second, plus a small burst after an idle
+//! period.
 //!
-//! Must not know what a request is about.
+//! Must not depend on the content of a request.
 //!
 //! # Sources
 //! The token bucket: J. Turner, *New Directions in Communications* (1986), and RFC 2697.
@@ -8,20 +9,21 @@
 use lightcone_engine::base::{MonotonicReading, TokenBucket};
 use serde::Serialize;
 
-/// How many it lets in at once after a quiet time.
+/// The number of requests admitted at once after an idle period.
 const BURST: u32 = 3;
 
-/// The bucket at the door.
+/// A token bucket that limits the rate of incoming requests.
 #[derive(Clone, Debug, Serialize)]
 pub(super) struct RateLimit(TokenBucket);
 
 impl RateLimit {
-    /// One that has had a quiet time.
+    /// Creates a rate limiter with a full token bucket.
     pub(super) fn new() -> Self {
         Self(TokenBucket::full(BURST))
     }
 
-    /// Whether a request is let in now, where so many a second are.
+    /// Tries to admit a request under a limit of `rate` requests per second, and returns whether it
+    /// succeeded.
     pub(super) fn lets_in(&mut self, now: MonotonicReading, rate: u32) -> bool {
         self.0.take(now.0, rate)
     }

@@ -1,6 +1,6 @@
-//! Which remedy a front has: each answers one of the questions that the front asks, and leaves the others alone.
+//! Selects a front end's mitigation. Each mitigation influences just one of the front end's decisions.
 //!
-//! The remedies themselves are in the files beside this one. Must not know requests or messages.
+//! The sibling modules implement the mitigations. Must not depend on requests or messages.
 
 use serde::Serialize;
 
@@ -12,36 +12,37 @@ use super::rate_limit::RateLimit;
 use super::{backpressure, shedding};
 use lightcone_engine::base::{Duration, MonotonicReading};
 
-/// What a front does against a cascade.
+/// A front end's protection against cascading failure.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Remedy {
-    /// Nothing.
+    /// No protection against cascading failure.
     None,
-    /// A backend that fails several times in a row gets nothing for a while, then one piece to see.
+    /// A circuit breaker: after several consecutive failures, a backend gets no requests for a while, and
+    /// then one trial request.
     Breaker,
-    /// A backend has its share of the places and no more.
+    /// Each backend is limited to an equal share of the request slots.
     Bulkhead,
-    /// Clients are told how much they may have open.
+    /// Clients are given a limit on their concurrent requests.
     Backpressure,
-    /// While much waits, what is not critical is turned away.
+    /// Non-critical requests are rejected first when the queue grows.
     Shedding,
-    /// No more than so many requests a second are let in.
+    /// Incoming requests are rate-limited.
     Limit {
-        /// How many.
+        /// The number of requests admitted per second.
         rate: u32,
     },
-    /// What takes long is given to a second backend as well.
+    /// A slow request is also sent to a second backend.
     Hedge {
-        /// How long that is.
+        /// The delay before the request is sent to the second backend.
         after: Duration,
     },
 }
 
-/// A remedy at work.
+/// The run-time state of a front end's overload protection.
 #[derive(Clone, Debug, Serialize)]
 pub(super) struct Guards {
     remedy: Remedy,
-    /// One a backend.
+    /// One circuit breaker per backend.
     breakers: Vec<Breaker>,
     share: Bulkhead,
     bucket: RateLimit,
@@ -58,7 +59,7 @@ impl Guards {
         }
     }
 
-    /// Whether a request is let in, while so many wait.
+    /// Decides whether to admit a request while `waiting` others are queued.
     pub(super) fn admits(&mut self, now: MonotonicReading, waiting: usize, is_critical: bool) -> bool {
         match self.remedy {
             Remedy::Shedding => shedding::lets_in(waiting, is_critical),
@@ -67,7 +68,7 @@ impl Guards {
         }
     }
 
-    /// Whether a backend that has so many may have one more.
+    /// Returns whether `backend` may take another request when it already has `has` in flight.
     pub(super) fn may_have(&self, backend: usize, has: usize, now: MonotonicReading) -> bool {
         match self.remedy {
             Remedy::Breaker => self.breakers[backend].lets_pass(now),
@@ -76,24 +77,26 @@ impl Guards {
         }
     }
 
-    /// A backend was given one more.
+    /// Records that a request was sent to `backend`.
     pub(super) fn given(&mut self, backend: usize) {
         self.breakers[backend].pass();
     }
 
-    /// What a backend was given came to a good or a bad end.
+    /// Records whether a request to `backend` succeeded. Returns its circuit breaker's transition, if any,
+    /// provided that breakers are enabled.
     pub(super) fn learn(&mut self, backend: usize, is_good: bool, now: MonotonicReading) -> Option<Sign> {
         let sign = self.breakers[backend].learn(is_good, now);
         sign.filter(|_| self.remedy == Remedy::Breaker)
     }
 
-    /// The places of the backends whose breaker is not closed, if the remedy is a breaker.
+    /// Returns the indices of the backends whose circuit breaker is not closed, or `None` if breakers are
+    /// disabled.
     pub(super) fn open_breakers(&self) -> Option<impl Iterator<Item = usize>> {
         let is_open = |&place: &usize| !matches!(self.breakers[place], Breaker::Closed { .. });
         (self.remedy == Remedy::Breaker).then(|| (0..self.breakers.len()).filter(is_open))
     }
 
-    /// After how long a second backend is asked.
+    /// Returns the delay before a request is sent to a second backend, or `None` if hedging is disabled.
     pub(super) fn hedges_after(&self) -> Option<Duration> {
         match self.remedy {
             Remedy::Hedge { after } => Some(after),
@@ -101,7 +104,8 @@ impl Guards {
         }
     }
 
-    /// How many requests each crowd may have open, if it is to be told another number than `told`.
+    /// Returns the clients' new limit on concurrent requests, or `None` if backpressure is disabled or the
+    /// limit is still `told`.
     pub(super) fn room(&self, waiting: usize, free: usize, told: u32) -> Option<u32> {
         let room = backpressure::room(waiting, free);
         (self.remedy == Remedy::Backpressure && room != told).then_some(room)

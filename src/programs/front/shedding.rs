@@ -1,15 +1,17 @@
-//! Load shedding: while much waits, what is not critical is turned away at once, and then all is.
+//! Load shedding: as the queue grows, first non-critical requests and then all requests are rejected
+//! immediately.
 //!
-//! Must not know what a request is about.
+//! Must not depend on the content of a request.
 //!
 //! # Sources
-//! *Site Reliability Engineering* (Beyer and others 2016), chapter 21, "Criticality", and chapter 22, "Load Shedding".
+//! *Site Reliability Engineering* (Beyer and others 2016), chapter 21, "Criticality", and chapter 22, "Load
+//! Shedding".
 
-/// How many requests may wait before what is not critical is turned away, and before all are.
+/// The queue length at which non-critical requests are rejected. At `MAX_CRITICAL`, all requests are.
 const MAX_WAITING: usize = 2;
 const MAX_CRITICAL: usize = 6;
 
-/// Whether a request is let in while so many wait.
+/// Returns whether a request is admitted while `waiting` others are queued.
 pub(super) const fn lets_in(waiting: usize, is_critical: bool) -> bool {
     waiting < if is_critical { MAX_CRITICAL } else { MAX_WAITING }
 }

@@ -1,4 +1,4 @@
-//! The lock, which grants the lease under a new token each time.
+//! The lock service, which grants each lease with a new fencing token.
 
 use std::collections::VecDeque;
 
@@ -8,22 +8,22 @@ use serde::Serialize;
 
 use super::{LENT, OVER, SHOOT, TOKEN, Word};
 
-/// The first token.
+/// The first fencing token issued.
 const FIRST: u32 = 33;
 
-/// Grants the lease to one station after the other.
+/// A lock service that grants a lease to one station at a time.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Lock {
-    /// The last token that was given out.
+    /// The last fencing token issued, if any.
     token: Option<u32>,
     is_lent: bool,
     waiting: VecDeque<NodeId>,
-    /// The station that has the lease, unless the lock has crashed since. Only the card reads it.
+    /// The lease holder, or `None` if there is none or a crash has erased it. Used only for display.
     #[serde(skip)]
     holder: Option<NodeId>,
 }
 
-/// The span at the lock while a station has the lease.
+/// The name of the span that the lock service records while a station holds the lease.
 const LENT_TO: &str = "{} has the lease";
 
 impl Lock {

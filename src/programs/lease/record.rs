@@ -1,4 +1,4 @@
-//! The record, which may refuse reads and writes under an old token.
+//! The storage node, which can reject reads and writes that carry an outdated fencing token.
 
 use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::{Actor, Card, Context, Item};
@@ -7,23 +7,24 @@ use serde::Serialize;
 use super::{KEPT, RECORD, REFUSES, SEES, Tokens, Word};
 use crate::fenced_store::{Keeper, Refused, Version};
 
-/// The value that only the holder of the lease may change.
+/// A storage node with one value that only the lease holder should change.
 #[derive(Clone, Debug, Serialize)]
 pub struct Record {
     tokens: Tokens,
     keeper: Keeper<u32>,
 }
 
-/// The name under which the keeper has the record.
+/// The record's key in the fenced store.
 const NAME: char = 'a';
 
 impl Record {
-    /// A record that checks these tokens.
+    /// Creates a storage node that checks fencing tokens on the requests selected by `tokens`.
     pub fn new(tokens: Tokens) -> Self {
         Self { tokens, keeper: Keeper::default() }
     }
 
-    /// Whether a write took away a correction that was confirmed. Each adds one, as a bit of its own.
+    /// Returns whether an acknowledged update was overwritten. Each update adds a distinct bit, so a lost
+    /// update leaves fewer set bits than writes.
     pub fn has_lost(&self) -> bool {
         self.keeper.held().get(&NAME).is_some_and(|(version, value)| version.nth > value.count_ones())
     }
@@ -68,7 +69,8 @@ impl Actor for Record {
     }
 
     fn start(&mut self, cx: &mut Context<'_>) {
-        // The keeper is stored at a new token and at each write. The copy with the higher term is newer; at a tie, the write's.
+        // The store is persisted under one key for new tokens and another for writes. The copy with the
+        // higher term is newer. If the terms are equal, the write's copy is.
         let kept = [SEES, RECORD].into_iter().filter_map(|key| cx.disk::<Keeper<u32>>(key));
         self.keeper = kept.max_by_key(Keeper::term).unwrap_or_default();
     }

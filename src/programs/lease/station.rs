@@ -1,4 +1,4 @@
-//! A station, which borrows the lease and corrects the record.
+//! A station that acquires the lease and updates the record.
 
 use lightcone_engine::base::{Duration, MonotonicReading, NodeId, WallReading};
 use lightcone_engine::sim::{Actor, Card, Context, Item, Order, TimerId};
@@ -6,61 +6,61 @@ use serde::Serialize;
 
 use super::{BORROW, CORRECT, GIVES_UP, KEPT, LENT, OVER, TOKEN, Tokens, WRITE, Word};
 
-/// How long a station works between reading and writing, and how long it then takes to write.
+/// How long a station works between its read and its write. The write then takes a further `WRITING`.
 const WORK: Duration = Duration::secs(1);
 const WRITING: Duration = Duration::millis(100);
 
-/// The belief of a station that was given the lease.
+/// The name of the belief that a station records in the trace when it is granted the lease.
 const HOLDS: &str = "thinks it has lease";
 
-/// By which of its clocks a station measures its lease.
+/// The clock with which a station measures its lease.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Clock {
-    /// By the monotonic clock.
+    /// The lease is measured with the monotonic clock.
     Monotonic,
-    /// By the time of day.
+    /// The lease is measured with the wall clock.
     Wall,
-    /// By none: it goes on until it is refused, like one whose clock stands still.
+    /// The lease is not measured. The station continues until it is rejected, as if its clock had stopped.
     None,
 }
 
-/// When a station asked for the lease, which is when its time began.
+/// A station's clock readings when it requested the lease. It measures the lease from that moment.
 #[derive(Clone, Copy, Debug, Serialize)]
 struct Asked {
     monotonic: MonotonicReading,
     wall: WallReading,
 }
 
-/// A correction that is under way.
+/// A read-modify-write update in progress.
 #[derive(Clone, Copy, Debug, Serialize)]
 struct Job {
     correction: u32,
-    /// What the record said.
+    /// The value read from the record, or `None` until the reply arrives.
     read: Option<u32>,
-    /// Whether the write is under way, so that only the record's answer is waited for.
+    /// Whether the write has been sent, so that only its reply is outstanding.
     is_written: bool,
 }
 
-/// Corrects the record while it thinks that it has the lease.
+/// A node that updates a shared record while it believes that it holds the lease.
 #[derive(Clone, Debug, Serialize)]
 pub struct Station {
     lock: NodeId,
     record: NodeId,
-    /// Whether it looks at its lease once more before it writes.
+    /// Whether the station checks its lease again just before writing.
     looks_again: bool,
-    /// Which tokens the record checks.
+    /// The requests whose fencing tokens the storage node checks.
     tokens: Tokens,
     clock: Clock,
     asked: Option<Asked>,
     token: Option<u32>,
     job: Option<Job>,
-    /// Whether it will borrow the lease again when its write is refused. It does so once.
+    /// Whether the station will request a new lease after a rejection. It retries only once.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     retries: bool,
-    /// Whether it will send a refused write again, as it was. It does so once.
+    /// Whether the station will resend a rejected write unchanged. It resends only once.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     resends: bool,
-    /// The correction that waits for the new lease.
+    /// The amount of the rejected update that will be retried under the new lease, if any.
     #[serde(skip_serializing_if = "Option::is_none")]
     refused: Option<u32>,
 }
@@ -69,7 +69,7 @@ const WORKS: TimerId = TimerId::new("works", 0);
 const WRITES: TimerId = TimerId::new("writes", 0);
 
 impl Station {
-    /// A station that borrows from this lock and corrects this record.
+    /// Creates a station that acquires leases from `lock` and updates `record`.
     pub fn new(lock: NodeId, record: NodeId, looks_again: bool, tokens: Tokens, clock: Clock) -> Self {
         Self {
             lock,
@@ -86,14 +86,14 @@ impl Station {
         }
     }
 
-    /// Says whether it starts a refused correction again, under a new lease.
+    /// Sets whether the station restarts a rejected update under a new lease.
     #[doc(hidden)]
     #[must_use]
     pub fn retrying(self, retries: bool) -> Self {
         Self { retries, ..self }
     }
 
-    /// Says whether it sends a refused write again, under the old lease.
+    /// Sets whether the station resends a rejected write under the old lease.
     #[doc(hidden)]
     #[must_use]
     pub fn resending(self, resends: bool) -> Self {
@@ -122,7 +122,7 @@ impl Station {
         }
     }
 
-    /// How much of its time is left, by its own clock.
+    /// Returns the remaining lease time by the station's own clock, or `None` if it has no unexpired lease.
     fn left(&self, cx: &Context<'_>) -> Option<Duration> {
         self.token?;
         let passed = match (self.clock, self.asked) {
@@ -135,13 +135,13 @@ impl Station {
         (left > 0).then_some(Duration(left))
     }
 
-    /// Notes that the lease has expired.
+    /// Discards the fencing token, and records that the station no longer believes that it holds the lease.
     fn is_over(&mut self, cx: &mut Context<'_>) {
         self.token = None;
         cx.doubt(HOLDS, None);
     }
 
-    /// The same, and abandons the correction.
+    /// Gives up the lease, and abandons any update in progress.
     fn lets_go(&mut self, cx: &mut Context<'_>) {
         self.is_over(cx);
         if let Some(job) = self.job.take() {
@@ -197,7 +197,7 @@ impl Actor for Station {
             Word::Kept { correction } => {
                 cx.decide_nth(KEPT, correction);
                 self.job = None;
-                // A refused station may be waiting for the lease.
+                // A rejected station may be waiting for the lease.
                 if let Some(token) = self.token.filter(|_| self.retries) {
                     cx.send(self.lock, "release", &Word::Release(token));
                     cx.cancel_timer(OVER);
@@ -232,9 +232,10 @@ impl Actor for Station {
     fn timer(&mut self, timer: TimerId, cx: &mut Context<'_>) {
         if timer == OVER {
             match self.left(cx) {
-                // The time of day was set back meanwhile.
+                // The wall clock was set back in the meantime.
                 Some(left) => cx.set_timer(OVER, left),
-                // A working station does not notice the expiry. A write that is under way cannot be taken back.
+                // A busy station does not notice the expiry. A write that is already in flight cannot be
+                // undone.
                 None if self.job.is_none_or(|job| job.is_written) => self.is_over(cx),
                 None => {}
             }

@@ -1,21 +1,22 @@
-//! A commander and a thruster that talk over a channel with a guard of the scene's choice.
+//! A commander and a thruster that communicate over a channel whose protection the scene selects.
 //!
 //! # What it does
-//! The commander sends `burns` commands, one each period, to burn for so many milliseconds; each is another number.
-//! The thruster burns for every command that its channel lets through, counts the milliseconds on its disk, and
-//! confirms over the same channel. The guard is nothing, a tag, a tag and a window, or encryption and a window.
-//! Counters are on the disk before a message goes out, and before one that came is acted on.
+//! The commander sends `burns` numbered commands, one per period, each with a burn duration in milliseconds.
+//! The thruster executes every command that its channel accepts, persists the total duration, and
+//! acknowledges over the same channel. The protection is none, an authentication tag, a tag with a replay
+//! window, or encryption with a replay window. Counters are persisted before a message is sent, and before a
+//! received one is processed.
 //!
 //! # The assumption it breaks
-//! The network is secure: what arrives was sent by whom it names, once, as it is.
+//! The network is secure: a message comes from its stated sender, arrives once, and is unaltered.
 //!
 //! # What to look for
-//! How long the thruster has burnt in the end, beside how long it was told to. With a tag alone it burns again for a
-//! command that was sent again. With any guard at all, what the attacker changes is refused.
+//! Compare the thruster's total burn time with the commanded time. With only a tag, a replayed command is
+//! executed again. With any protection, a message that the attacker has altered is rejected.
 //!
 //! # Sources
-//! RFC 4303 for the guards in this order. NASA, *Space Security: Best Practices Guide* (2023), for commands that are
-//! authenticated and accepted once.
+//! RFC 4303 for the protections, in this order. NASA, *Space Security: Best Practices Guide* (2023), for
+//! commands that are authenticated and accepted once.
 
 use lightcone_engine::base::{Duration, NodeId};
 use lightcone_engine::sim::{Card, Codec, Context, Incoming, Program, TimerId};
@@ -24,7 +25,7 @@ use serde::{Deserialize, Serialize};
 use crate::ProgramEntry;
 use crate::seal::{Channel, Counters, Frame, Guard, Refused};
 
-/// The line of the catalogue.
+/// This program's entry in the program catalogue.
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "channel",
     title: "Commander and thruster",
@@ -32,54 +33,54 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("channel.rs"),
 };
 
-/// What stands beside a command, and beside the burn that it brings about.
+/// The label of a burn command and of its execution.
 pub const BURN: &str = "burn";
 
-/// What stands beside a confirmation.
+/// The label of the acknowledgement of a burn command.
 pub const BURNT: &str = "burnt";
 
-/// What stands beside the refusal of a message that bears no tag that fits it.
+/// The label for rejecting a message that has no valid authentication tag.
 pub const FORGED: &str = "refused as forged";
 
-/// What stands beside the refusal of a message that was seen before.
+/// The label for rejecting a replayed message.
 pub const REPLAYED: &str = "refused as replayed";
 
 const NEXT: TimerId = TimerId::new("next", 0);
 
-/// What the two say to each other, inside the guard.
+/// A plaintext message between the commander and the thruster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Order {
-    /// Burn for so long.
+    /// A command to fire the thruster.
     Burn {
-        /// Which command it is, counted from 1.
+        /// The command's sequence number, starting at 1.
         nth: u32,
-        /// For how long, in milliseconds.
+        /// The burn duration in milliseconds.
         millis: u32,
     },
-    /// It is done.
+    /// An acknowledgement that a burn command was executed.
     Burnt {
-        /// The command's number.
+        /// The sequence number of the acknowledged command.
         nth: u32,
     },
 }
 
-/// How a commander goes about it.
+/// A schedule of burn commands.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Plan {
-    /// How many commands it sends.
+    /// The number of burn commands to send.
     pub burns: u32,
-    /// How often.
+    /// The interval between commands.
     pub period: Duration,
-    /// For how long each tells to burn, in milliseconds.
+    /// The duration of each burn in milliseconds.
     pub millis: u32,
 }
 
-/// One end of the conversation.
+/// One endpoint of the channel between the commander and the thruster.
 #[derive(Clone, Debug, Serialize)]
 struct End {
     other: NodeId,
     channel: Channel,
-    /// How many messages were refused since the last start, as forged and as replayed.
+    /// The numbers of forged and of replayed messages rejected since the node last started.
     refused: (u32, u32),
 }
 
@@ -103,7 +104,7 @@ impl End {
         card.count("replayed", self.refused.1);
     }
 
-    /// What a message says, if it is let through.
+    /// Verifies and decodes a message. Returns `None` if it is rejected or malformed.
     fn receive(&mut self, incoming: &Incoming<'_>, cx: &mut Context<'_>) -> Option<Order> {
         let before = self.channel.state;
         let opened = self.channel.open(&incoming.read::<Frame>()?);
@@ -126,19 +127,19 @@ impl End {
     }
 }
 
-/// Who gives the commands.
+/// A node that sends burn commands to a thruster.
 #[derive(Clone, Debug, Serialize)]
 pub struct Commander {
     plan: Plan,
     end: End,
-    /// How many commands it has given; also on the disk.
+    /// The number of commands sent, which is also persisted.
     given: u32,
-    /// How many confirmations came.
+    /// The number of acknowledgements received.
     confirmed: u32,
 }
 
 impl Commander {
-    /// A commander of the thruster `other`.
+    /// Creates a commander for the thruster at the node `other`.
     pub fn new(plan: Plan, guard: Guard, secret: &[u8; 32], own: NodeId, other: NodeId) -> Self {
         Self { plan, end: End::new(guard, secret, own, other), given: 0, confirmed: 0 }
     }
@@ -180,16 +181,16 @@ impl Program for Commander {
     }
 }
 
-/// Who carries them out.
+/// A node that executes and acknowledges burn commands.
 #[derive(Clone, Debug, Serialize)]
 pub struct Thruster {
     end: End,
-    /// For how long it has burnt in all, in milliseconds; also on the disk.
+    /// The total burn time in milliseconds, which is also persisted.
     burnt_millis: u64,
 }
 
 impl Thruster {
-    /// A thruster that obeys `other`.
+    /// Creates a thruster that takes commands from the node `other`.
     pub fn new(guard: Guard, secret: &[u8; 32], own: NodeId, other: NodeId) -> Self {
         Self { end: End::new(guard, secret, own, other), burnt_millis: 0 }
     }
@@ -226,7 +227,8 @@ fn written(order: &Order) -> Vec<u8> {
     bytes
 }
 
-/// What a stranger can read: everything, unless it is encrypted.
+/// Returns what an eavesdropper can read in a message, as JSON. That includes the body unless it is
+/// encrypted.
 fn explain(incoming: &Incoming<'_>) -> Option<serde_json::Value> {
     let read = |body: &[u8]| Codec::Compact.decode::<Order>(body);
     Some(match incoming.read::<Frame>()? {
