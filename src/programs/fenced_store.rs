@@ -188,7 +188,7 @@ mod tests {
     }
 
     #[test]
-    fn it_votes_once_a_term_and_takes_nothing_of_an_older_one() {
+    fn store_votes_once_per_term_and_rejects_older_terms() {
         let cases = [
             ("ask 1 S1 · keep 1.1 x · ask", "votes, holds nothing · keeps · holds x of 1.1"),
             ("ask 1 S1 · ask 1 S2", "votes, holds nothing · refuses: the vote of term 1 is S1's"),
@@ -243,7 +243,7 @@ mod tests {
     }
 
     #[test]
-    fn a_token_protects_once_the_storage_has_seen_it() {
+    fn fencing_token_protects_only_after_the_store_has_seen_it() {
         const Y: bool = true;
         const N: bool = false;
         let cases: [(&str, &[bool], &[bool]); 10] = [
@@ -266,7 +266,7 @@ mod tests {
     }
 
     #[test]
-    fn two_writers_who_take_the_same_count_leave_one_value_everywhere() {
+    fn writes_with_equal_sequence_numbers_converge_in_any_order() {
         let [a, b] = [1, 2].map(|writer| Version { term: 0, nth: 1, writer: NodeId(writer) });
         let orders = [[(a, 'a'), (b, 'b')], [(b, 'b'), (a, 'a')]];
         for order in orders {

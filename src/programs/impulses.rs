@@ -276,7 +276,7 @@ mod tests {
     }
 
     #[test]
-    fn a_bare_number_is_wrong_by_the_factor_of_the_units_and_every_other_custom_is_right_or_silent() {
+    fn only_bare_numbers_are_misread_across_versions() {
         let of = |custom, known| {
             [(1, 1), (1, 2), (2, 1), (2, 2)].map(|(writer, reader)| understood(custom, writer, reader, known))
         };

@@ -288,7 +288,7 @@ mod tests {
     }
 
     #[test]
-    fn a_picture_adds_up_unless_something_overtakes_a_marker() {
+    fn snapshot_total_is_correct_unless_markers_are_reordered() {
         for (steps, expected) in [
             ("rec, ↓A>B, ↓B>A", [100, 100, 0]),
             ("A>B 30, rec, ↓A>B, ↓A>B, ↓B>A", [70, 130, 0]),

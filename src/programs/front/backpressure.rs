@@ -25,7 +25,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_less_there_is_the_less_may_be_open() {
+    fn concurrency_limit_falls_as_load_rises() {
         assert_eq!([room(0, 3), room(0, 0), room(1, 0), room(50, 0)], [8, 2, 1, 1]);
     }
 }

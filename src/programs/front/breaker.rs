@@ -83,7 +83,7 @@ mod tests {
     }
 
     #[test]
-    fn it_opens_after_failures_in_a_row_and_tries_one_after_a_rest() {
+    fn breaker_opens_after_consecutive_failures_and_allows_one_trial_after_cooldown() {
         let mut breaker = Breaker::NEW;
         assert_eq!(breaker.learn(false, at(1)), None);
         assert_eq!(breaker.learn(false, at(2)), None);

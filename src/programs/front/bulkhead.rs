@@ -29,7 +29,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn shares_are_equal_and_never_more_than_there_are() {
+    fn slots_are_divided_equally_and_rounded_down() {
         let of_nine = Bulkhead::of(9, 3);
         assert_eq!([0, 2, 3, 9].map(|has| of_nine.lets_pass(has)), [true, true, false, false]);
         assert!(Bulkhead::of(8, 3).lets_pass(1) && !Bulkhead::of(8, 3).lets_pass(2), "rounded down");

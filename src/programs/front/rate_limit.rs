@@ -34,7 +34,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn three_at_once_and_then_as_many_as_the_rate_says() {
+    fn admits_a_burst_of_three_and_then_follows_the_rate() {
         let mut limit = RateLimit::new();
         let came: Vec<u64> = (0..200)
             .map(|tick| tick * 10_000_000)

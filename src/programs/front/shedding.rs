@@ -21,7 +21,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_is_critical_is_turned_away_last() {
+    fn critical_requests_are_shed_last() {
         assert_eq!([0, 1, 2, 5, 6].map(|waiting| lets_in(waiting, false)), [true, true, false, false, false]);
         assert_eq!([0, 1, 2, 5, 6].map(|waiting| lets_in(waiting, true)), [true, true, true, true, false]);
     }
