@@ -1,23 +1,24 @@
-//! Three callers share a line, in slots of their own or in one queue, and one of them measures its delay.
+//! Three senders share a link, using either reserved time slots or one queue. The delay of one sender is
+//! measured.
 //!
 //! # What it does
-//! A sends a frame to Z every 60 ms by way of the multiplexer M, whose line to Z carries a frame in 20 ms. B and C use
-//! the same line; what they send comes at random, and as much of it as the dial `load` leaves them. With `sharing` at
-//! the circuit, each has every third slot; with packets all wait in one queue of `room` frames. A sends datagrams, or a
-//! stream (`sender`) that sends again what is lost and slows down when something is.
+//! A sends a frame to Z every 60 ms via the multiplexer M, whose link to Z transmits a frame in 20 ms. B and
+//! C send random traffic over the same link, bringing the total up to the dial `load`. With `sharing` set to
+//! circuit, each sender owns every third slot; with packets, all share one queue of `room` frames. The dial
+//! `sender` selects whether A sends datagrams, or a stream that retransmits and slows down after a loss.
 //!
 //! # The assumption it breaks
-//! Latency is zero, or at least bounded. That takes a reserved line, and nobody pays for that.
+//! Latency is zero, or at least bounded. Bounded latency needs reserved capacity, which nobody pays for.
 //!
 //! # What to look for
-//! Over the circuit each frame of A takes exactly as long as the one before, whatever B and C do, and every empty slot is
-//! lost. In packets nothing is wasted: the delay grows the nearer the load comes to what the line carries, and beyond
-//! that frames are dropped. The stream loses nothing and is the most irregular of all.
+//! Over the circuit, all of A's frames take equally long whatever B and C do, but every empty slot is wasted.
+//! Packet switching wastes nothing, but the delay grows as the load approaches the link's capacity, and
+//! beyond it frames are dropped. The stream loses nothing, and has the most variable delay.
 //!
 //! # Sources
-//! "A fixed bandwidth slice is reserved for your call": time-division multiplexing, ITU-T G.704. Kleppmann, *Designing
-//! Data-Intensive Applications* (2017), chapter 8, "Synchronous Versus Asynchronous Networks". Congestion control: RFC
-//! 5681.
+//! "A fixed bandwidth slice is reserved for your call": time-division multiplexing, ITU-T G.704. Kleppmann,
+//! *Designing Data-Intensive Applications* (2017), chapter 8, "Synchronous Versus Asynchronous Networks".
+//! Congestion control: RFC 5681.
 
 mod delays;
 mod plots;
@@ -43,7 +44,7 @@ use super::{Claim, DialOf, Dials, Evidence, Question, STEADY, Scene, Scope, Stag
 pub use delays::fates;
 use delays::{delays, dropped, first_irregular, first_late, first_lost, wasted};
 
-/// The scene.
+/// The scene that compares circuit switching with packet switching.
 pub static SCENE: Scene = Scene {
     id: "circuit",
     number: "1.11",
@@ -127,15 +128,15 @@ const Z: NodeId = NodeId(4);
 
 const WAY: Duration = Duration::millis(10);
 const SLOT: Duration = Duration::millis(20);
-/// A uses a third of the line.
+/// The interval between sender A's frames, which uses a third of the link's capacity.
 const EVERY: Duration = Duration::millis(60);
 const END: Duration = Duration::secs(7);
-/// What is made later may still be under way at the end.
+/// The cut-off for counting a frame as lost. Frames created later may still be in flight when the run ends.
 const LAST: Duration = Duration::secs(5);
 
 fn stage(dials: Dials<'_>) -> Stage {
     let (sharing, load, is_stream) = (dials.get(SHARING), dials.get(LOAD), dials.get(IS_STREAM));
-    // What A leaves of the load, for the two others: slots in so many nanoseconds, as a mean time between frames.
+    // The two other senders split the load that A does not use. Convert it to a mean interval between frames.
     let others = (load * 3).saturating_sub(100).max(1);
     let gap = Duration(SLOT.0 * 2 * 300 / others);
     let at = Place::at;
@@ -214,7 +215,8 @@ static CLAIMS: [Claim; 5] = [
     },
 ];
 
-/// Holds if it is over and there was no offender.
+/// Returns `Broken` if there is an `offender`, `Holds` if the run ended without one, and `Undecided`
+/// otherwise.
 fn at_last(run: &Evidence<'_>, offender: Option<lightcone_engine::base::EventId>) -> Verdict {
     Verdict::in_the_end(run.is_over, offender)
 }

@@ -1,6 +1,6 @@
-//! Claims: sentences about a run that are checked on it.
+//! Claims: statements about a run, each with a predicate that checks it.
 //!
-//! Must not know who reads the findings.
+//! Must not depend on the code that uses the results.
 
 use std::cell::OnceCell;
 use std::sync::Arc;
@@ -12,20 +12,20 @@ use serde::{Serialize, Serializer};
 
 use super::{DialOf, Dials, RunSpec};
 
-/// Of which runs a claim speaks.
+/// The set of runs that a claim applies to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Scope {
-    /// Of the run at the scene's own seed and settings.
+    /// The claim applies to the run with the scene's default seed and settings.
     ThisRun,
-    /// Of every run, whatever the seed and whatever a hand does.
+    /// The claim must hold in every run, regardless of the seed and of user interventions.
     EveryRun,
-    /// Of how often something holds: in at least this share of a batch of runs. A run that ends without having
-    /// decided it counts as one in which it did not hold.
+    /// The claim must hold in at least this fraction of a batch of runs. A run that ends undecided counts as
+    /// a failure.
     Rate(Ratio),
 }
 
 impl Scope {
-    /// The word for it in what is exported.
+    /// Returns the scope's name in exported data.
     pub const fn word(self) -> &'static str {
         match self {
             Self::ThisRun => "this-run",
@@ -34,7 +34,8 @@ impl Scope {
         }
     }
 
-    /// The least share of runs, in millionths, that a rate asks for.
+    /// Returns the minimum fraction of runs in which a `Rate` claim must hold, in parts per million. Returns
+    /// `None` for other scopes.
     pub const fn least_ppm(self) -> Option<u32> {
         match self {
             Self::ThisRun | Self::EveryRun => None,
@@ -49,24 +50,26 @@ impl Serialize for Scope {
     }
 }
 
-/// What a run says of a claim.
+/// The result of checking a claim against a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Verdict {
-    /// It holds.
+    /// The claim holds.
     Holds,
-    /// It is broken, at this event if one can be named.
+    /// The claim is violated. Contains the offending event, if one can be identified.
     Broken(Option<EventId>),
-    /// The run has not got far enough to tell.
+    /// The run has not progressed far enough to decide the claim.
     Undecided,
 }
 
 impl Verdict {
-    /// Holds or not decided yet: for what must come true in the end.
+    /// Returns `Holds` if `is_true`, and `Undecided` otherwise. Used for conditions that must eventually
+    /// become true.
     pub const fn once(is_true: bool) -> Self {
         if is_true { Self::Holds } else { Self::Undecided }
     }
 
-    /// Holds as soon as it has come true, and is broken if it has not when the run is over.
+    /// Returns `Holds` if `is_true`. Otherwise returns `Broken` if the run is over, and `Undecided` if it is
+    /// not.
     pub const fn by_the_end(is_over: bool, is_true: bool) -> Self {
         match (is_true, is_over) {
             (true, _) => Self::Holds,
@@ -75,12 +78,13 @@ impl Verdict {
         }
     }
 
-    /// Broken at the first offender as soon as there is one, and holds when the time in question is past without one.
+    /// Returns `Broken` if there is an `offender`. Otherwise returns `Holds` once the relevant period has
+    /// passed (`is_past`), and `Undecided` until then.
     pub fn in_the_end(is_past: bool, offender: Option<EventId>) -> Self {
         if is_past || offender.is_some() { Self::unless(offender) } else { Self::Undecided }
     }
 
-    /// Broken at the first offender, if there is one.
+    /// Returns `Holds`, unless there is an `offender` event that violates the claim.
     pub fn unless(offender: Option<EventId>) -> Self {
         match offender {
             None => Self::Holds,
@@ -89,70 +93,70 @@ impl Verdict {
     }
 }
 
-/// A sentence about runs and the predicate that checks it.
+/// A statement about runs, with the predicate that checks it.
 #[derive(Clone, Copy, Debug)]
 pub struct Claim {
-    /// Its name in lessons, links and commands: `burns-once`. Unique in its scene.
+    /// The claim's ID in lessons, links and commands, such as `burns-once`. Unique within its scene.
     pub id: &'static str,
-    /// The sentence.
+    /// The claim as a human-readable sentence.
     pub says: &'static str,
-    /// Of which runs it speaks.
+    /// The set of runs that the claim applies to.
     pub scope: Scope,
-    /// Checks it on a run, finished or not.
+    /// Checks the claim against a run, which may still be in progress.
     pub check: fn(&Evidence<'_>) -> Verdict,
 }
 
-/// A run as claims see it: the trace, the nodes' memories, and what was computed from the trace.
+/// The input to a claim's check: the trace, node states and cached analyses.
 pub struct Evidence<'a> {
-    /// The run.
+    /// The engine that is executing the run.
     pub engine: &'a Engine,
-    /// What it was started from.
+    /// The specification from which the run was started.
     pub spec: &'a RunSpec,
-    /// Whether the run has come to its end.
+    /// Whether the run has ended.
     pub is_over: bool,
     memories: Box<[OnceCell<Option<serde_json::Value>>]>,
     causality: OnceCell<Causality>,
 }
 
 impl<'a> Evidence<'a> {
-    /// The evidence of a run where it stands.
+    /// Creates the input for checking claims against the engine's current state.
     pub fn new(engine: &'a Engine, spec: &'a RunSpec, is_over: bool) -> Self {
         let memories = vec![OnceCell::new(); engine.trace().nodes()].into();
         Self { engine, spec, is_over, memories, causality: OnceCell::new() }
     }
 
-    /// Where a dial of the scene stands.
+    /// Returns the value of one of the scene's dials in this run.
     pub fn dial<T>(&self, dial: DialOf<T>) -> T {
         self.dials().get(dial)
     }
 
-    /// Where all of the scene's dials stand.
+    /// Returns the values of all of the scene's dials in this run.
     pub fn dials(&self) -> Dials<'a> {
         self.spec.dials()
     }
 
-    /// What was recorded.
+    /// Returns the run's trace so far.
     pub fn trace(&self) -> &'a Trace {
         self.engine.trace()
     }
 
-    /// What happened before what, worked out when it is first asked for.
+    /// Returns the run's happened-before relation, computing it on first use.
     pub fn causality(&self) -> &Causality {
         self.causality.get_or_init(|| Causality::of(self.trace()))
     }
 
-    /// Whether `a` happened before `b`: whether a chain of causes leads from it to there.
+    /// Returns whether `a` happened before `b`, that is, whether a causal chain leads from `a` to `b`.
     pub fn is_before(&self, a: EventId, b: EventId) -> bool {
         self.causality().relation(a, b) == Relation::Before
     }
 
-    /// Whether neither of two different events happened before the other.
+    /// Returns whether `a` and `b` are distinct events and neither happened before the other.
     pub fn are_concurrent(&self, a: EventId, b: EventId) -> bool {
         self.causality().relation(a, b) == Relation::Concurrent
     }
 
-    /// The first receive of something that was not sent like that by whom it names: tampered with, forged, or a
-    /// lie. What is true of protocols is, as a rule, true up to there.
+    /// Returns the first receive of a message that was tampered with, forged or falsified by its sender. A
+    /// protocol's guarantees generally hold only up to this event.
     pub fn first_forged(&self) -> Option<EventId> {
         let trace = self.trace();
         let is_forged = |&event: &EventId| {
@@ -165,10 +169,11 @@ impl<'a> Evidence<'a> {
         trace.events().find(is_forged)
     }
 
-    /// What the same run says at its end with dials at these values: seed, faults and what a hand did are the same.
+    /// Repeats the run to its end with different `dials`, and applies `measure` to the resulting trace. The
+    /// seed, faults and user interventions stay the same.
     ///
     /// # Panics
-    /// When there is no such dial, or it has no such value.
+    /// Panics if a dial does not exist or its value is invalid.
     pub fn twin<T>(&self, dials: &[(&str, &str)], measure: impl FnOnce(&Trace) -> T) -> T {
         let spec = self.spec.clone().with_dials(dials).expect("dials of the scene and values in their range");
         let mut engine = Engine::with_tape(Arc::new(spec.setup()), self.engine.tape().clone(), true);
@@ -176,22 +181,23 @@ impl<'a> Evidence<'a> {
         measure(engine.trace())
     }
 
-    /// The program that runs on a node, with its memory; `None` where the node is down.
+    /// Returns the program running on `node`, or `None` if the node is down or its program is not a `P`.
     pub fn state<P: Program + 'static>(&self, node: NodeId) -> Option<&'a P> {
         self.engine.program(node)
     }
 
-    /// The memory of a node as a person reads it, written down when it is first asked for; `None` where it is down.
+    /// Returns the state of `node` as JSON, or `None` if the node is down. The state is serialised on first
+    /// use.
     pub fn memory(&self, node: NodeId) -> Option<&serde_json::Value> {
         self.memories[node.index()].get_or_init(|| self.engine.memory(node)).as_ref()
     }
 }
 
-/// A claim and what a run says of it.
+/// A claim together with its verdict for one run.
 #[derive(Clone, Copy, Debug)]
 pub struct Finding {
-    /// The claim.
+    /// The claim that was checked.
     pub claim: &'static Claim,
-    /// What the run says.
+    /// The result of checking the claim.
     pub verdict: Verdict,
 }

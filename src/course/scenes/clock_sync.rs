@@ -1,23 +1,23 @@
-//! Four satellites put their observations in order, without clocks that agree.
+//! Four satellites order their observations without synchronised clocks.
 //!
 //! # What it does
-//! Each satellite notes what it observes and gossips with the others, so that in the end all have all notes.
-//! Partitions come and go: S1 and S2 are cut off from 10 s to 16 s, S3 from 24 s to 44 s, S1 and S4 from 48 s to
-//! 54 s. S3 crashes at 30 s and starts again at 34 s. No time service corrects the wall clocks, which are wrong
-//! by up to three seconds. The dial `clocks` says whether the logical clocks survive a crash.
+//! Each satellite records its observations as notes and gossips with the others, so that eventually all have
+//! every note. There are three partitions: S1 and S2 are cut off from 10 s to 16 s, S3 from 24 s to 44 s, and
+//! S1 and S4 from 48 s to 54 s. S3 crashes at 30 s and restarts at 34 s. No time service corrects the wall
+//! clocks, which are wrong by up to three seconds. The dial `clocks` selects whether the logical clocks
+//! survive a crash.
 //!
 //! # The assumption it breaks
-//! Clocks are accurate, and so notes that are sorted by their timestamps stand in the order in which one thing
-//! led to another.
+//! Clocks are accurate, so sorting notes by timestamp puts them in causal order.
 //!
 //! # What to look for
-//! Sorted by Lamport stamps no effect stands before its cause; vector stamps tell besides which notes have
-//! nothing to do with each other. Sorted by wall clock, effects stand before their causes from the first seconds
-//! on. With the clocks in memory alone, S3 begins at 1 again after its crash.
+//! Sorted by Lamport timestamp, no effect precedes its cause. Vector timestamps also show which notes are
+//! concurrent. Sorted by wall clock, effects precede their causes within the first few seconds. If the
+//! logical clocks are kept only in memory, S3 counts from 1 again after its crash.
 //!
 //! # Sources
-//! The capstone of the course, "Constellation Clock Sync". Lamport 1978; Mattern 1988, "Virtual Time and Global
-//! States of Distributed Systems".
+//! The capstone of the course, "Constellation Clock Sync". Lamport 1978; Mattern 1988, "Virtual Time and
+//! Global States of Distributed Systems".
 
 mod notes;
 
@@ -34,7 +34,7 @@ use crate::scenes::extras::{Entry, breach};
 use crate::scenes::{Claim, DialOf, Dials, Evidence, Question, Scene, Scope, Stage, Verdict};
 use notes::{Observation, has_all_notes_everywhere, observations};
 
-/// The scene.
+/// The scene about ordering events with logical clocks.
 pub static SCENE: Scene = Scene {
     id: "clock-sync",
     number: "2.7",
@@ -84,7 +84,7 @@ const FORGETS_CLOCKS: DialOf<bool> = choices!(
 const NODES: u16 = 4;
 const S3: NodeId = NodeId(2);
 
-/// Its clock counts in milliseconds, so that its readings are short.
+/// Creates the `nth` satellite. Its clock has millisecond resolution, to keep the readings short.
 fn satellite(nth: u16) -> NodeSpec {
     let mut node = NodeSpec::new(format!("S{nth}"), Role::Satellite);
     node.clock.resolution_ns = 1_000_000;
@@ -156,7 +156,7 @@ static CLAIMS: [Claim; 5] = [
     },
 ];
 
-/// Two observations, and the run that tells whether the first is a cause of the second by the trace's own edges.
+/// Two observations to compare, with the run whose trace gives their true causal relation.
 struct Pair<'a> {
     first: &'a Observation,
     second: &'a Observation,
@@ -182,7 +182,7 @@ fn wall_is_right(pair: &Pair<'_>) -> bool {
     pair.first.note.wall <= pair.second.note.wall || !pair.is_cause()
 }
 
-/// How many notes bear an earlier time than one of their causes.
+/// Counts the observations whose wall-clock timestamp is earlier than that of one of their causes.
 fn before_a_cause(run: &Evidence<'_>) -> Option<u32> {
     let all = observations(run);
     let is_wrong = |second: &&Observation| {
@@ -191,7 +191,7 @@ fn before_a_cause(run: &Evidence<'_>) -> Option<u32> {
     u32::try_from(all.iter().filter(is_wrong).count()).ok()
 }
 
-/// The first observation that stands in a pair for which `is_right` does not hold.
+/// Returns the earliest observation that, paired with an earlier one in either order, fails `is_right`.
 fn first_wrong(run: &Evidence<'_>, is_right: fn(&Pair<'_>) -> bool) -> Option<EventId> {
     let all = observations(run);
     let pairs = all.iter().flat_map(|second| all.iter().map(move |first| (first, second)));
@@ -200,7 +200,8 @@ fn first_wrong(run: &Evidence<'_>, is_right: fn(&Pair<'_>) -> bool) -> Option<Ev
     wrong.map(|(first, second)| first.event.max(second.event)).min()
 }
 
-/// The first crash that fell right after a receive, before the clocks could be written.
+/// Returns the first crash that came immediately after a receive, before the updated clocks could be written
+/// to disk.
 fn first_torn(run: &Evidence<'_>) -> Option<EventId> {
     let trace = run.trace();
     let is_torn = |&event: &EventId| {

@@ -1,19 +1,20 @@
-//! Three lines of a client that works on every developer's machine, and what the network does to each.
+//! A three-line client that works on every developer's machine, and how the network makes each line fail.
 //!
 //! # What it does
-//! The set-up is that of the two clients that call a relay: N runs the three lines, C the same with a budget and without
-//! `unwrap`. The lesson asks which line takes what for granted, and the run shows it fail.
+//! This reuses the scene `calls`, in which two clients call a relay. N runs the three lines, and C runs a
+//! version with a time budget and without `unwrap`. The lesson asks what each line assumes, and the run shows
+//! it failing.
 //!
 //! # The assumption it breaks
-//! *The network is reliable*, as one reads it in code: a result that is unwrapped, a read without a limit, a write that is taken
-//! for an answer.
+//! *The network is reliable*, as it appears in code: an unwrapped result, a read without a timeout, or a
+//! successful write mistaken for a reply.
 //!
 //! # What to look for
-//! Each chip names the line that sends or awaits its message, and N's card the line that it has reached.
+//! Each message's label names the line that sends or awaits it. N's card shows the line that N has reached.
 //!
 //! # Sources
-//! L. Peter Deutsch, *The Eight Fallacies of Distributed Computing*. The documentation of Rust's `std::net::TcpStream`:
-//! `set_read_timeout` says that a read without one blocks for as long as nothing comes.
+//! L. Peter Deutsch, *The Eight Fallacies of Distributed Computing*. The documentation of Rust's
+//! `std::net::TcpStream`: `set_read_timeout` says that a read without a timeout blocks indefinitely.
 
 use lightcone_engine::base::Seed;
 use lightcone_words::say;
@@ -22,7 +23,7 @@ use super::extras::Entry;
 use super::harms::harm;
 use super::{Question, STEADY, Scene, calls};
 
-/// The scene.
+/// The scene that shows how each line of a naive client can fail.
 pub static SCENE: Scene = Scene {
     id: "code-reading",
     number: "1.9",

@@ -1,15 +1,16 @@
-//! Short pieces of code that work on the machine on which they were written, and the one assumption that each makes.
+//! Code snippets that work on their author's machine, each of which relies on one false assumption.
 //!
 //! # What it does
-//! The set-up is that of the customer, the shop and the bank, of which these lines could be a part. The lesson shows some lines
-//! and asks what they take for granted; then that assumption alone is broken, and the run shows what becomes of a purchase.
-//! The dial `code` gives the shop a listing of remote calls, after each of which stands `?` or `.unwrap()`.
+//! This reuses the scene with a customer, a shop and a bank, to which the snippets could belong. The lesson
+//! shows a snippet and asks what it assumes. Then only that assumption is broken, and the run shows what
+//! happens to a purchase. The dial `code` selects the shop's sequence of remote calls, each followed by `?`
+//! or `.unwrap()`.
 //!
 //! # The assumption it breaks
 //! Any of the eight fallacies, one at a time.
 //!
 //! # What to look for
-//! The purchase that goes wrong, and that the other assumptions could have been broken without it.
+//! The purchase that fails, and that breaking the other assumptions would not have caused this failure.
 //!
 //! # Sources
 //! L. Peter Deutsch and J. Gosling, *The Eight Fallacies of Distributed Computing* (1994–1997).
@@ -27,7 +28,7 @@ use super::extras::{Entry, breach};
 use super::{DialOf, Dials, Question, Scene, Stage, fallacies};
 use handler::{Call, Handler, Kind};
 
-/// The scene.
+/// The scene about spotting fallacies in code snippets.
 pub static SCENE: Scene = Scene {
     id: "code-review",
     number: "1.9",
@@ -54,7 +55,8 @@ const UNWRAP: &[Call] = &[Call::Unwrap(Kind::Charge)];
 const SERIES: &[Call] = &[Call::Try(Kind::Charge); 3];
 const RECEIPT: &[Call] = &[Call::Try(Kind::Charge), Call::Unwrap(Kind::Receipt)];
 
-/// The shop's calls; `None` for the programs of the scene `fallacies`.
+/// The dial that selects the shop's sequence of remote calls. `None` uses the programs of the scene
+/// `fallacies`.
 const CODE: DialOf<Option<&[Call]>> = choices!(
     "code",
     say!("dial.code-review.code"),
@@ -70,7 +72,7 @@ const CODE: DialOf<Option<&[Call]>> = choices!(
 
 fn stage(dials: Dials<'_>) -> Stage {
     let mut stage = fallacies::stage(dials);
-    // The listings have no order numbers, so with those the plain code runs.
+    // The snippets do not deduplicate by order number, so the standard programs run when that option is on.
     if let Some(listing) = dials.get(CODE).filter(|_| !dials.get(fallacies::CARE)) {
         stage.spawn =
             Arc::new(move |node: NodeId| -> Box<dyn Program> { Box::new(Handler::new(node, listing)) });

@@ -1,16 +1,16 @@
-//! Two nodes write to each other before either letter arrives: the smallest picture of concurrency.
+//! Two nodes write to each other before either letter arrives: the simplest example of concurrency.
 //!
 //! # What it does
-//! Alice writes to Bob. A little later Bob writes to Alice, before he has read anything. Each answers the
-//! letter that comes. The dial says how much later Bob writes.
+//! Alice writes to Bob. A little later, before reading anything, Bob writes to Alice. Each answers the letter
+//! that arrives. The dial sets how much later Bob writes.
 //!
 //! # The assumption it breaks
-//! Latency is zero. Without delay Alice's letter would lie before Bob when he takes up his pen, and "first"
-//! would mean something.
+//! Latency is zero. Without delay, Bob would have Alice's letter before he starts writing, and "first" would
+//! be well defined.
 //!
 //! # What to look for
-//! The arrows cross. Neither letter lies in the other's causal past, although one was written earlier by the
-//! outside observer's time. Each answer lies in the future of both letters.
+//! The arrows cross. Neither letter is in the other's causal past, although one was written earlier in true
+//! time. Each answer is in the causal future of both letters.
 //!
 //! # Sources
 //! Lamport 1978, "Time, Clocks, and the Ordering of Events in a Distributed System", the definition of
@@ -27,7 +27,7 @@ use super::extras::Entry;
 use super::harms::harm;
 use super::{Claim, DialOf, Dials, Evidence, Question, Scene, Scope, Stage, Verdict};
 
-/// The scene.
+/// The scene about two concurrent messages.
 pub static SCENE: Scene = Scene {
     id: "crossed-letters",
     number: "2.3",
@@ -66,7 +66,7 @@ const LATER: DialOf<Duration> = DialOf::time(Dial::nanos(
 const ALICE: NodeId = NodeId(0);
 const BOB: NodeId = NodeId(1);
 
-/// One way between them: light in glass over some 8,000 km.
+/// The one-way latency between Alice and Bob, equivalent to about 8,000 km of optical fibre.
 const WAY: Duration = Duration::millis(40);
 
 fn stage(dials: Dials<'_>) -> Stage {
@@ -136,7 +136,8 @@ static CLAIMS: [Claim; 8] = [
                 let letter = |event: &EventId| {
                     trace.node(*event) != trace.node(answer) && run.is_before(*event, answer)
                 };
-                // An answer that was altered on its way may read as a letter. Then no letter is answered.
+                // An answer corrupted in transit may be parsed as a letter. The reply to it then answers no
+                // real letter.
                 let is_misread = trace.previous(answer).is_some_and(|read| trace.label_word(read) == ANSWER);
                 !is_misread && !sends(run, LETTER).any(|event| letter(&event))
             };
@@ -183,7 +184,8 @@ static CLAIMS: [Claim; 8] = [
     },
 ];
 
-/// The first event of which it is so with one of its causes, each being a Lamport number and a node.
+/// Returns the first event that has a cause for which `is_so(cause, effect)` is true. Each argument is a
+/// `(Lamport timestamp, node)` pair.
 fn first_numbered(
     run: &Evidence<'_>,
     is_so: impl Fn((u64, NodeId), (u64, NodeId)) -> bool,
@@ -196,13 +198,13 @@ fn first_numbered(
     run.trace().events().find(has_one)
 }
 
-/// The letters of Alice and of Bob, as far as they were sent.
+/// Returns the send events of Alice's and Bob's letters. Each is `None` until that letter is sent.
 fn letters(run: &Evidence<'_>) -> (Option<EventId>, Option<EventId>) {
     let by = |writer| sends(run, LETTER).find(|&event| run.trace().node(event) == writer);
     (by(ALICE), by(BOB))
 }
 
-/// All sends with this label.
+/// Returns all send events labelled `label`.
 fn sends<'a>(run: &Evidence<'a>, label: &'static str) -> impl Iterator<Item = EventId> + use<'a> {
     let trace = run.trace();
     let is_one =
@@ -210,7 +212,7 @@ fn sends<'a>(run: &Evidence<'a>, label: &'static str) -> impl Iterator<Item = Ev
     trace.events().filter(is_one)
 }
 
-/// Where what was sent at `send` was first received.
+/// Returns the first receive event of the message sent at `send`.
 fn arrival(run: &Evidence<'_>, send: EventId) -> Option<EventId> {
     run.trace().message(send).and_then(|message| run.trace().first_arrival(message))
 }

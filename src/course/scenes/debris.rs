@@ -1,19 +1,23 @@
-//! Four satellites in a row: Vega sees debris that is heading for Draco, and the warning has three hops to go.
+//! Four satellites in a row: Vega sees debris heading for Draco, and the warning must travel three hops.
 //!
 //! # What it does
-//! Each satellite reports to a neighbour by timetable, and passes on all it knows. Draco dodges if the sighting happened before
-//! its meeting with the debris. Every event has a wall clock's, a Lamport clock's and a vector clock's stamp.
+//! Each satellite reports to a neighbour on a fixed timetable, passing on everything it knows. Draco dodges
+//! if the sighting happened before its encounter with the debris. Every event has a wall-clock, a Lamport and
+//! a vector timestamp.
 //!
 //! # The assumption it breaks
-//! Clocks are accurate: Vega's is eight seconds ahead of Draco's. Any of the eight fallacies at the flip of a switch.
+//! Clocks are accurate: Vega's is eight seconds ahead of Draco's. Each of the eight fallacies can also be
+//! broken with a switch.
 //!
 //! # What to look for
-//! Seven of the faults shrink the future cone of the sighting, and one further message repairs each. The attacker leaves the cone
-//! alone and alters a stamp, so that the vectors no longer agree with the arrows.
+//! Seven of the faults shrink the future cone of the sighting, and one extra message repairs each of them.
+//! The attacker leaves the cone intact but alters a timestamp, so that the vector clocks no longer agree with
+//! the arrows.
 //!
 //! # Sources
-//! Lamport 1978, "Time, Clocks, and the Ordering of Events in a Distributed System"; Mattern 1989, "Virtual Time and Global
-//! States of Distributed Systems"; L. Peter Deutsch and J. Gosling, *The Eight Fallacies of Distributed Computing* (1994–1997).
+//! Lamport 1978, "Time, Clocks, and the Ordering of Events in a Distributed System"; Mattern 1989, "Virtual
+//! Time and Global States of Distributed Systems"; L. Peter Deutsch and J. Gosling, *The Eight Fallacies of
+//! Distributed Computing* (1994–1997).
 
 pub mod harness;
 pub mod plan;
@@ -34,18 +38,19 @@ use self::plan::{DRACO, END, IMPACT, Plan};
 use super::extras::{Entry, breach};
 use super::{Claim, Dials, Evidence, Question, Scene, Scope, Stage, Verdict};
 
-/// The scene's id. Unlike [`SCENE`] it refers to no code, so any chunk of the release page may read it.
+/// The scene's ID. Unlike [`SCENE`], it references no code, so any WebAssembly chunk can use it without
+/// pulling in the scene.
 pub const ID: &str = "debris";
 
-/// A delay below this is processing time, which neither the claim nor the picture regards.
+/// Delays below this threshold count as processing time, which the claim and the diagram ignore.
 pub const NEGLIGIBLE: Duration = Duration::millis(50);
 
 const MS: i64 = 1_000_000;
 
-/// What each wall clock shows at the start, in milliseconds.
+/// The initial reading of each satellite's wall clock, in milliseconds.
 const CLOCKS: [i64; NODES] = [14_000, 11_000, 12_500, 6_000];
 
-/// The scene.
+/// The scene in which satellites relay a debris warning.
 pub static SCENE: Scene = Scene {
     id: ID,
     number: "2.7",
@@ -54,7 +59,8 @@ pub static SCENE: Scene = Scene {
     effect: say!("scene.debris.effect"),
     doc: lightcone_engine::module_doc!("debris.rs"),
     epoch: None,
-    // The loss, the old radio and the attacker all strike Lyra's report, and the flipped bit lowers Vega's entry.
+    // With this seed, the loss, the old radio and the attacker all affect Lyra's report, and the flipped bit
+    // lowers Vega's vector entry.
     seed: Seed(106_719),
     breaks: &["clocks"],
     turns: &[
@@ -84,14 +90,15 @@ pub static SCENE: Scene = Scene {
         ("administrator.reach", 1),
         ("transport-cost.message", 0),
         ("transport-cost.compact-write", 0),
-        // For 1,000 bytes, times the default slowness of 100.
+        // The cost per 1,000 bytes, which is multiplied by the default slowdown of 100.
         ("transport-cost.compact-read", 16_250_000),
         ("transport-cost.price", 1_000_000),
         ("homogeneous.narrow", 200_000),
         ("homogeneous.narrow-delay", 3_750 * MS),
         ("homogeneous.slow-work", 0),
         ("homogeneous.codecs", 0),
-        // The nodes' own skews stay, and no clock is set, which would be an event.
+        // Keep only the offsets that the scene gives its nodes. Disable synchronisation, which would add
+        // events.
         ("clocks.offset", 0),
         ("clocks.drift", 0),
         ("clocks.sync", 0),
@@ -148,7 +155,7 @@ fn stage(dials: Dials<'_>) -> Stage {
     }
 }
 
-/// `warned`, and then the harness's laws in their order.
+/// The scene's claims: `warned`, followed by one for each clock property in `LAWS`, in the same order.
 static CLAIMS: [Claim; 7] = [
     Claim { id: "warned", says: say!("claim.debris.warned"), scope: Scope::ThisRun, check: warned },
     law::<0>("wall", say!("claim.debris.wall")),
@@ -159,7 +166,8 @@ static CLAIMS: [Claim; 7] = [
     law::<5>("vector-converse", say!("claim.debris.vector-converse")),
 ];
 
-/// A node that is paused or busy takes its order late, so the true time counts too.
+/// Checks that Draco dodges the debris in time. A paused or busy node handles the encounter late, so the
+/// event's true time is checked too.
 fn warned(run: &Evidence<'_>) -> Verdict {
     let trace = run.trace();
     let Some(meeting) = trace.events().find(|&event| trace.label_word(event) == MEETS) else {

@@ -1,22 +1,23 @@
-//! A leader that is well, and no longer the leader, answers with what is no longer so.
+//! A healthy leader does not know that it has been replaced, and serves stale reads.
 //!
 //! # What it does
-//! M1 leads a store of three members. Client A is next to it, client B next to M3. After two seconds M1 and A are cut off from
-//! the others for six. These elect M2, and B writes 20 there. Then A reads, and later writes 30. The dials say from what M1
-//! answers reads, and by how much its clock is slow.
+//! M1 leads a store with three members. Client A is connected to M1, and client B to M3. After two seconds,
+//! M1 and A are cut off from the others for six seconds. The others elect M2, and B writes 20. Then A reads,
+//! and later writes 30. The dials set how M1 serves reads, and how slowly its clock runs.
 //!
 //! # The assumption it breaks
-//! That a node which is well knows what it is. M1 was deposed by messages that it could not hear.
+//! That a healthy node knows its own role. M1 was deposed by messages that it could not receive.
 //!
 //! # What to look for
-//! M1's own record: up to the moment of joining it is that of a leader whose messages take a little longer. M1 can't see that
-//! it was deposed. It can ask, and wait; or stop by itself when its lease is over, as long as its clock is right.
+//! M1's own view: until the partition heals, it looks like that of a leader whose messages are merely slow.
+//! M1 cannot see that it was deposed. It can ask a majority and wait, or stop serving when its lease expires,
+//! provided that its clock is accurate.
 //!
 //! # Sources
-//! D. Ongaro, *Consensus: Bridging Theory and Practice* (2014), section 6.4: reads without a log, by asking a majority or by a
-//! lease. A lease of 1.9 s on a clock that is slow by a share s lasts 1.9 s / (1 − s). No member votes for another before 2 s
-//! of silence, so the lease holds up to s = 5 %. That a new leader writes again what its voters hold: L. Lamport, *Paxos Made
-//! Simple* (2001), section 2.2.
+//! D. Ongaro, *Consensus: Bridging Theory and Practice* (2014), section 6.4: reads that bypass the log, using
+//! a majority check or a lease. On a clock that is slow by a fraction s, a lease of 1.9 s lasts 1.9 s / (1 −
+//! s). No member votes for another before 2 s of silence, so the lease is safe up to s = 5 %. That a new
+//! leader rewrites the value held by its voters: L. Lamport, *Paxos Made Simple* (2001), section 2.2.
 
 use std::sync::Arc;
 
@@ -34,7 +35,7 @@ use super::dials::choices;
 use super::extras::{Entry, breach};
 use super::{Claim, DialOf, Dials, Evidence, Question, Scene, Scope, Stage, Verdict};
 
-/// The scene.
+/// The scene about stale reads from a deposed leader.
 pub static SCENE: Scene = Scene {
     id: "deposed",
     number: "3.2",
@@ -45,7 +46,7 @@ pub static SCENE: Scene = Scene {
     epoch: None,
     seed: Seed(7),
     breaks: &["latency", "clocks"],
-    // The clocks differ by the scene's own dial and by nothing else.
+    // Only the scene's own dial makes the clocks differ.
     turns: &[
         ("latency.jitter", 0),
         ("latency.tail", 0),
@@ -99,22 +100,22 @@ const M3: NodeId = NodeId(3);
 const B: NodeId = NodeId(4);
 const MEMBERS: [NodeId; 3] = [M1, M2, M3];
 
-/// From a client to its member, and from member to member.
+/// The one-way latency between a client and its store member. `FAR` is the latency between members.
 const NEAR: Duration = Duration::millis(1);
 const FAR: Duration = Duration::millis(20);
 
 const LEASE: Duration = Duration::millis(1_900);
-/// How long the least patient member waits for a leader: longer than a lease.
+/// The shortest election timeout of any member. It is longer than a lease.
 const PATIENCE: Duration = Duration::secs(2);
 
-/// Up to this share, in millionths, M1's clock may be slow while its lease holds.
+/// The largest slowdown of the leader's clock for which its lease is still safe, in parts per million.
 const MAX_SLOW: i64 = 50_000;
 
 fn stage(dials: Dials<'_>) -> Stage {
     staged(dials.get(READS), dials.get(SLOW))
 }
 
-/// The same where M1 answers while its lease lasts, by a clock that is slow by this share, in millionths.
+/// Builds the scene with lease-based reads, and with M1's clock slow by `slow` parts per million.
 pub(super) fn leased(slow: i64) -> Stage {
     staged(Reads::Leased(LEASE), slow)
 }
@@ -130,7 +131,7 @@ fn staged(reads: Reads, slow: i64) -> Stage {
         in_order: false,
     };
     let spawn = move |node: NodeId| -> Box<dyn Program> {
-        // M2 loses patience first, so that the two don't split the votes.
+        // M2 times out first, so that M2 and M3 do not split the vote.
         let patience = match node {
             M2 => PATIENCE,
             _ => PATIENCE + Duration::millis(300),
@@ -172,11 +173,11 @@ fn script() -> Script {
     let at = Duration::millis;
     let mut script = Script::default();
     script.order(at(1_100), M1, LEAD, 1);
-    // Values are tens, so that none is taken for a term.
+    // The values are multiples of ten, so that they are not mistaken for term numbers.
     script.order(at(1_300), A, WRITE, 10);
     script.order(at(1_400), A, READ, 0);
     script.act(at(2_000), Act::Partition { group: vec![A, M1], one_way: false });
-    // M2 leads since a moment.
+    // M2 has just become leader.
     script.order(at(3_730), B, WRITE, 20);
     script.order(at(3_880), A, READ, 0);
     script.order(at(4_200), B, READ, 0);
@@ -219,12 +220,13 @@ static CLAIMS: [Claim; 4] = [
     },
 ];
 
-/// Broken at this event, unless something was forged before it.
+/// Returns `Broken` at `offender`, unless there is none or a forged message was received by then.
 fn unforged(run: &Evidence<'_>, offender: Option<EventId>) -> Verdict {
     Verdict::unless(offender.filter(|&event| run.first_forged().is_none_or(|forged| forged > event)))
 }
 
-/// The first answer to a read with a value after which another was written, all before the read began.
+/// Returns the completion of the first stale read: one whose value had been overwritten before the read
+/// began.
 fn stale_read(trace: &Trace) -> Option<EventId> {
     let all: Vec<Note<'_>> = trace.notes().filter(|note| note.kind.is_operation()).collect();
     let writes = || all.iter().filter(|note| note.kind == NoteKind::Write);
@@ -241,7 +243,7 @@ fn stale_read(trace: &Trace) -> Option<EventId> {
     all.iter().find(is_stale).and_then(|read| read.ended)
 }
 
-/// The first confirmation of a write that fewer than two members had on their disks.
+/// Returns the first confirmation of a write that fewer than two members had stored on disk.
 fn lonely_write(trace: &Trace) -> Option<EventId> {
     let is_lonely = |&event: &EventId| {
         let kept = |member: &NodeId| {

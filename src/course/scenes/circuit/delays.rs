@@ -1,6 +1,6 @@
-//! What became of A's frames: how long each took from when it was made until it was delivered.
+//! Measures the delay of sender A's frames, from creation to delivery.
 //!
-//! Must not know the claims.
+//! Must not depend on the claims.
 
 use std::collections::BTreeMap;
 
@@ -13,7 +13,8 @@ use lightcone_programs::stream::MADE;
 
 use super::{A, LAST, M, OTHERS, Z};
 
-/// Where each frame of A was made, in order. A datagram is made as it is sent.
+/// Maps each of sender A's frame numbers to the event that created the frame. A datagram is created when it
+/// is sent.
 fn made(trace: &Trace) -> BTreeMap<u32, EventId> {
     let mut made = BTreeMap::new();
     let is_making = |event: EventId| match trace.kind(event) {
@@ -29,7 +30,7 @@ fn made(trace: &Trace) -> BTreeMap<u32, EventId> {
     made
 }
 
-/// Each delivery and how long after the making of its frame it came.
+/// Returns each frame's delivery event, and the time since the frame was created.
 pub(super) fn delays(trace: &Trace) -> impl Iterator<Item = (EventId, Duration)> {
     let made = made(trace);
     let delivered = trace.events().filter(|&e| trace.node(e) == Z && trace.label_word(e) == DELIVERED);
@@ -39,7 +40,8 @@ pub(super) fn delays(trace: &Trace) -> impl Iterator<Item = (EventId, Duration)>
     })
 }
 
-/// What became of each frame that A made early enough to come: how long it took, or nothing if it never came.
+/// Returns the delay of each of sender A's frames, or `None` if it was never delivered. Frames created near
+/// the end of the run are omitted.
 pub fn fates(trace: &Trace) -> Vec<Option<Duration>> {
     let took = map_of(delays(trace).filter_map(|(event, took)| Some((trace.label_number(event)?, took))));
     let is_early = |event: EventId| trace.at(event).since_epoch() <= LAST;
@@ -47,18 +49,18 @@ pub fn fates(trace: &Trace) -> Vec<Option<Duration>> {
     made.map(|(nth, _)| took.get(&nth).copied()).collect()
 }
 
-/// The first delivery that took another time than the first.
+/// Returns the first delivery whose delay differs from that of the first delivered frame.
 pub(super) fn first_irregular(trace: &Trace) -> Option<EventId> {
     let (_, first) = delays(trace).next()?;
     delays(trace).find(|(_, took)| *took != first).map(|(event, _)| event)
 }
 
-/// The first delivery that took longer than this.
+/// Returns the first delivery whose delay exceeds `most`.
 pub(super) fn first_late(trace: &Trace, most: Duration) -> Option<EventId> {
     delays(trace).find(|(_, took)| *took > most).map(|(event, _)| event)
 }
 
-/// The making of the first frame, of those made up to a time, that was never delivered.
+/// Returns the creation event of the first frame that was created by `until` and never delivered.
 pub(super) fn first_lost(trace: &Trace, until: Duration) -> Option<EventId> {
     let delivered: std::collections::BTreeSet<u32> = trace
         .events()
@@ -71,12 +73,13 @@ pub(super) fn first_lost(trace: &Trace, until: Duration) -> Option<EventId> {
         .map(|(_, event)| event)
 }
 
-/// The first frame that M dropped.
+/// Returns the first event at which the multiplexer dropped a frame.
 pub(super) fn dropped(trace: &Trace) -> Option<EventId> {
     trace.events().find(|&event| trace.node(event) == M && trace.label_word(event) == DROPPED)
 }
 
-/// The first slot that went by empty while a frame of another caller waited at M.
+/// Returns the first event at which the multiplexer left a slot empty while another sender's frame was
+/// waiting.
 pub(super) fn wasted(trace: &Trace) -> Option<EventId> {
     let mut waiting = 0_u32;
     trace.events().filter(|&event| trace.node(event) == M).find(|&event| {

@@ -6,7 +6,8 @@ use lightcone_words::say;
 
 use super::delays::delays;
 
-/// The delay of each frame at its delivery; the longest, where several are delivered at one instant.
+/// Plots each frame's delay against its delivery time. Of simultaneous deliveries, only the longest delay is
+/// shown.
 pub(super) fn plots(trace: &Trace) -> Vec<Plot> {
     let mut points: Vec<(u64, u64)> = Vec::new();
     for (event, took) in delays(trace) {

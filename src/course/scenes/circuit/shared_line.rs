@@ -1,7 +1,7 @@
-//! A line of one's own and a shared one side by side: how long frames take over each, and how many are lost.
+//! Compares the delay and loss of frames over a reserved circuit and over a shared link.
 //!
-//! Every point is some runs of the scene `circuit`, from equal seeds: the same traffic over both. Must not know how a line
-//! is shared.
+//! Every point aggregates several runs of the scene `circuit`. All points use the same seeds, so the
+//! strategies see the same traffic. Must not depend on how a link is shared.
 
 use lightcone_analysis::plots::{Axis, Form, Line, Plot, Quantity};
 use lightcone_engine::base::{Duration, Seed, Sort};
@@ -10,10 +10,10 @@ use lightcone_words::say;
 use crate::scenes::extras::measured::Measured;
 use crate::scenes::{RunSpec, circuit};
 
-/// The id of the scene that the points are runs of.
+/// The ID of the scene that is measured.
 pub const SCENE: &str = circuit::SCENE.id;
 
-/// A way of sharing: its name, and the dials that make it.
+/// A link-sharing strategy: its display name, and the dial settings that select it.
 type Way = (&'static str, [(&'static str, &'static str); 3]);
 
 static WAYS: [Way; 4] = [
@@ -35,27 +35,27 @@ static WAYS: [Way; 4] = [
     ),
 ];
 
-/// What is asked of the line, in per cent of what it carries.
+/// The loads to measure, as percentages of the link's capacity.
 const LOADS: [i64; 8] = [40, 60, 80, 90, 95, 100, 110, 130];
-/// The load at which delays are looked at one by one.
+/// The load at which the delay distribution is plotted, as a percentage of the link's capacity.
 const BUSY: i64 = 90;
-/// At which shares of all frames, in per cent, their delay is drawn.
+/// The percentiles shown in the plot of the delay distribution.
 const SHARES: [usize; 11] = [1, 5, 10, 25, 50, 75, 90, 95, 98, 99, 100];
 
-/// A way at a load.
+/// The measurements for one link-sharing strategy at one load.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Cell {
     way: usize,
     load: i64,
-    /// How many runs are measured.
+    /// The number of runs measured so far.
     runs: u64,
-    /// How long each of A's frames took, in all runs, in order; those that never came are not among them.
+    /// The sorted delays of sender A's delivered frames, across all runs.
     took: Vec<Duration>,
-    /// How many frames A made.
+    /// The number of frames that sender A created, including lost ones.
     made: usize,
 }
 
-/// Lines that are being measured.
+/// An incremental measurement that compares link-sharing strategies.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SharedLine {
     runs: u64,
@@ -63,7 +63,7 @@ pub struct SharedLine {
 }
 
 impl SharedLine {
-    /// Nothing measured yet; each point will be so many runs.
+    /// Creates an empty measurement that will use `runs` runs per data point.
     pub fn new(runs: u64) -> Self {
         let of_load =
             |load| (0..WAYS.len()).map(move |way| Cell { way, load, runs: 0, took: Vec::new(), made: 0 });
@@ -71,7 +71,8 @@ impl SharedLine {
         Self { runs, cells: std::iter::once(BUSY).chain(others).flat_map(of_load).collect() }
     }
 
-    /// A line for each way, with what `points` makes of its cells, the smallest load first.
+    /// Returns one plot line per sharing strategy. `points` receives the strategy's measured cells, sorted by
+    /// load.
     fn lines(&self, points: impl Fn(&[&Cell]) -> Vec<(u64, u64)>) -> Vec<Line> {
         let line = |(way, (name, _)): (usize, &Way)| {
             let mut cells: Vec<&Cell> =
@@ -82,7 +83,7 @@ impl SharedLine {
         WAYS.iter().enumerate().map(line).collect()
     }
 
-    /// The same with one point for each load.
+    /// Returns one plot line per sharing strategy, showing `value` against load.
     fn over_loads(&self, value: impl Fn(&Cell) -> u64) -> Vec<Line> {
         self.lines(|cells| cells.iter().map(|cell| (cell.load.unsigned_abs(), value(cell))).collect())
     }
@@ -94,7 +95,7 @@ impl Measured for SharedLine {
         (done as usize, self.cells.len() * self.runs as usize)
     }
 
-    /// One run. All ways grow together.
+    /// Measures one more run. The sharing strategies take turns, so that they progress together.
     fn measure_next(&mut self) {
         let (busy, others) = self.cells.split_at_mut(WAYS.len());
         let open = [busy, others].into_iter().find_map(|cells| {
@@ -148,7 +149,7 @@ impl Measured for SharedLine {
 }
 
 impl Cell {
-    /// One run more.
+    /// Runs the scene with `seed` and adds the results to this cell.
     fn add(&mut self, seed: Seed) {
         let load = self.load.to_string();
         let [sharing, room, sender] = WAYS[self.way].1;
@@ -165,7 +166,8 @@ impl Cell {
         self.runs += 1;
     }
 
-    /// For shares of all frames that were made, the time within which they came. Who never came is in none.
+    /// Returns `(delay, percentile)` points over all created frames. Percentiles that fall among the lost
+    /// frames are omitted.
     fn distribution(&self) -> Vec<(u64, u64)> {
         let point = |&share: &usize| {
             let rank = (self.made * share).div_ceil(100);
@@ -178,7 +180,7 @@ impl Cell {
         self.took.iter().map(|took| took.0).sum::<u64>() / (self.took.len() as u64).max(1)
     }
 
-    /// In hundredths of a per cent.
+    /// Returns the frame loss rate, in hundredths of a per cent.
     fn lost(&self) -> u64 {
         (self.made - self.took.len()) as u64 * 10_000 / (self.made as u64).max(1)
     }
@@ -195,15 +197,16 @@ mod tests {
         measure_all(&mut all);
         let [delays, mean, lost] = &all.plots()[..] else { panic!("three plots") };
         let values = |plot: &Plot, way: usize| plot.lines[way].points.iter().map(|p| p.1).collect::<Vec<_>>();
-        // 10 ms to M, at most two slots of others and its own, 10 ms to Z: A's rhythm is that of its slots.
+        // The delay is 10 ms to M, at most two other slots plus A's own, and 10 ms to Z. It is constant
+        // because A sends at the rate of its slots.
         assert!(delays.lines[0].points.iter().all(|point| point.0 == 50_000_000));
         assert_eq!(values(mean, 0), [50_000_000; LOADS.len()]);
         assert_eq!(values(lost, 0), [0; LOADS.len()]);
-        // With room for everybody the wait grows with the load, and nothing is lost.
+        // With a large buffer, the delay grows with the load and nothing is lost.
         let unbounded = values(mean, 2);
         assert!(unbounded.is_sorted() && unbounded[7] > 4 * unbounded[2], "{unbounded:?}");
         assert_eq!(values(lost, 2), [0; LOADS.len()]);
-        // With room for eight nobody waits for more than eight slots and the one that is being sent.
+        // With a buffer of eight, a frame waits for at most eight slots plus the frame being transmitted.
         let bounded = &delays.lines[1].points;
         assert!(bounded.iter().all(|point| point.0 <= 20_000_000 * 10 + 20_000_000), "{bounded:?}");
         let lossy = values(lost, 1);

@@ -1,4 +1,5 @@
-//! The notes that satellites have in memory, matched with the trace's observations. Must not judge them.
+//! Matches the notes stored on the satellites with the observation events in the trace. Must not check their
+//! correctness.
 
 use std::collections::BTreeMap;
 
@@ -8,7 +9,7 @@ use lightcone_programs::gossip::{Gossiper, Note, OBSERVES};
 
 use crate::scenes::Evidence;
 
-/// An observation: where and when by the trace, and its note as some satellite has it.
+/// An observation event, with its node and a copy of the timestamped note that records it.
 #[derive(Clone, Debug)]
 pub(super) struct Observation {
     pub(super) event: EventId,
@@ -16,7 +17,7 @@ pub(super) struct Observation {
     pub(super) note: Note,
 }
 
-/// All observations of which some satellite that is up has a note, in the order of the trace.
+/// Returns the observations for which at least one running satellite has a note, in trace order.
 pub(super) fn observations(run: &Evidence<'_>) -> Vec<Observation> {
     let trace = run.trace();
     let mut notes: BTreeMap<(NodeId, u32), Note> = BTreeMap::new();
@@ -33,7 +34,7 @@ pub(super) fn observations(run: &Evidence<'_>) -> Vec<Observation> {
     observed.collect()
 }
 
-/// Whether every satellite has a note of every observation.
+/// Returns whether every satellite has a note of every observation.
 pub(super) fn has_all_notes_everywhere(run: &Evidence<'_>) -> bool {
     let memories = memories(run);
     let trace = run.trace();
@@ -47,9 +48,9 @@ fn is_observation(trace: &Trace, event: EventId) -> bool {
     trace.kind(event) == EventKind::Local && trace.label_word(event) == OBSERVES
 }
 
-/// The notes in the memory of each satellite that is up, by who observed.
+/// Returns the notes stored on each running satellite, indexed by the node that made the observation.
 fn memories<'a>(run: &Evidence<'a>) -> Vec<&'a [Vec<Note>]> {
-    // Agents, who come behind the scene's own nodes, have no notes.
+    // Agents such as attackers are numbered after the scene's own nodes, and have no notes.
     let nodes = NodeId::first(run.engine.setup().nodes.len());
     nodes.filter_map(|node| run.state::<Gossiper>(node)).map(Gossiper::notes).collect()
 }

@@ -1,4 +1,4 @@
-//! Ann, a bank, and a shop that makes the remote calls of a listing one after the other.
+//! The programs of the customer Ann, a bank, and a shop that makes a code snippet's remote calls in sequence.
 
 use std::collections::BTreeMap;
 
@@ -9,9 +9,9 @@ use serde::{Deserialize, Serialize};
 
 use crate::scenes::fallacies::{ANN, BANK, SHOP};
 
-/// How long a node takes before it sends.
+/// A node's processing delay before it sends a message.
 const THINKS: Duration = Duration::millis(70);
-/// A call returns an error if its reply has not come by then.
+/// How long a remote call waits for its reply before returning an error.
 const TIMEOUT: Duration = Duration::millis(450);
 
 const THINKING: &str = "thinks";
@@ -40,12 +40,12 @@ impl Kind {
     }
 }
 
-/// A remote call of the shop's, by what follows it in the listing.
+/// A remote call made by the shop, classified by how the code handles its error.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Call {
-    /// `?`: an error ends this order.
+    /// A call followed by `?`. An error aborts the current order.
     Try(Kind),
-    /// `.unwrap()`: an error ends the program.
+    /// A call followed by `.unwrap()`. An error makes the program panic.
     Unwrap(Kind),
 }
 
@@ -53,24 +53,25 @@ pub(super) enum Call {
 pub(super) struct Message {
     kind: Kind,
     order: u32,
-    /// The number on its label. Calls of one kind are counted through all orders.
+    /// The number shown in the message's label. Calls of the same kind are numbered consecutively across all
+    /// orders.
     nth: u32,
-    /// The place of its call in the listing.
+    /// The index of the corresponding call in the shop's list of calls.
     line: usize,
 }
 
-/// The program of all three.
+/// The program shared by the customer, the shop and the bank.
 #[derive(Clone, Debug, Serialize)]
 pub(super) struct Handler {
     me: NodeId,
     #[serde(skip)]
     listing: &'static [Call],
-    /// The call at which each open order waits.
+    /// Maps each open order to the index of the call that it is waiting on.
     lines: BTreeMap<u32, usize>,
-    /// What leaves when the timer of that number runs out.
+    /// Outgoing messages with their recipients, keyed by the number of the timer that sends them.
     outbox: BTreeMap<u32, (NodeId, Message)>,
     queued: u32,
-    /// How many goods it has received or shipped, or how many charges it has taken.
+    /// The number of goods received (customer), goods shipped (shop) or charges made (bank).
     handled: u32,
     has_panicked: bool,
 }
@@ -87,7 +88,7 @@ impl Handler {
         cx.set_timer(TimerId::new(THINKING, self.queued), THINKS);
     }
 
-    /// Makes the call at this place, or after the last one sends the goods.
+    /// Makes the call at index `line` for `order`, or ships the goods if no calls remain.
     fn go_to(&mut self, line: usize, order: u32, cx: &mut Context<'_>) {
         let Some(&call) = self.listing.get(line) else {
             self.lines.remove(&order);

@@ -1,4 +1,5 @@
-//! Tests the three clocks against happens-before, on many runs with loss, copies, delay and partitions.
+//! Tests wall, Lamport and vector clocks against the happened-before relation, over many runs with loss,
+//! duplication, delay and partitions.
 
 use std::sync::Arc;
 
@@ -10,10 +11,10 @@ use lightcone_programs::lookout::{Lookout, NODES, NodeClock, Stamp};
 
 use crate::scenes::RunSpec;
 
-/// How many seeds it runs, from 0 on.
+/// The number of runs in a complete clock test. The seeds are `0..RUNS`.
 pub const RUNS: u64 = 1_000;
 
-/// In a row of satellites, a link that flaps is a partition.
+/// The fault settings of every test run. The satellites form a chain, so a flapping link acts as a partition.
 const DIALS: [(&str, i64); 4] = [
     ("reliable.duplicate", 200_000),
     ("reliable.flap", 1_000_000),
@@ -21,7 +22,7 @@ const DIALS: [(&str, i64); 4] = [
     ("latency.jitter", 2_000_000_000),
 ];
 
-/// The run of a seed.
+/// Returns the specification of the clock test's run for `seed`.
 pub fn spec(seed: Seed, has_attacker: bool) -> RunSpec {
     let mut settings = Settings::default();
     for fault in ["reliable", "latency"].into_iter().chain(has_attacker.then_some("secure")) {
@@ -36,22 +37,22 @@ pub fn spec(seed: Seed, has_attacker: bool) -> RunSpec {
     spec
 }
 
-/// A clock under test.
+/// A kind of clock that the harness tests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Clock {
-    /// The time of day.
+    /// A wall clock, which gives the time of day.
     Wall,
-    /// One count.
+    /// A Lamport clock, which is a single counter.
     Lamport,
-    /// A count for each node.
+    /// A vector clock, which has one counter per node.
     Vector,
 }
 
 impl Clock {
-    /// All three.
+    /// All three kinds of clock.
     pub const ALL: [Self; 3] = [Self::Wall, Self::Lamport, Self::Vector];
 
-    /// Its id in the catalogue of clocks.
+    /// Returns this clock's ID in the catalogue of clocks.
     pub const fn id(self) -> &'static str {
         match self {
             Self::Wall => "wall",
@@ -60,7 +61,8 @@ impl Clock {
         }
     }
 
-    /// Whether the stamp of `a` is lower. A lower vector is another one that is higher in no entry.
+    /// Returns whether `a` has a lower timestamp than `b` on this clock. A vector is lower if it differs and
+    /// is not higher in any entry.
     pub fn is_lower(self, a: &Stamped, b: &Stamped) -> bool {
         let (one, other) = (a.stamp, b.stamp);
         match self {
@@ -73,19 +75,20 @@ impl Clock {
     }
 }
 
-/// An event with the stamps that its node gave it.
+/// An event with the timestamps that its node assigned to it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Stamped {
-    /// The event.
+    /// The event's ID in the trace.
     pub event: EventId,
-    /// The wall clock's reading.
+    /// The node's wall-clock reading at the event.
     pub wall: WallReading,
-    /// The logical clocks' stamps.
+    /// The event's Lamport and vector timestamps.
     pub stamp: Stamp,
 }
 
 impl Stamped {
-    /// The satellites' sends, receives and local events so far; `None` if a crash has lost stamps.
+    /// Returns the satellites' send, receive and local events so far, with their timestamps. Returns `None`
+    /// if a crash has erased timestamps.
     pub fn all<L: NodeClock<LamportStamp>, V: NodeClock<VectorStamp>>(engine: &Engine) -> Option<Vec<Self>> {
         let (trace, mut counts) = (engine.trace(), [0; NODES]);
         let is_stamped = |&event: &EventId| {
@@ -102,16 +105,16 @@ impl Stamped {
     }
 }
 
-/// "If A happened before B, A's stamp is lower", or its converse.
+/// A property of a clock: either "if A happened before B, then A's timestamp is lower", or its converse.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Law {
-    /// Whose stamps.
+    /// The clock that the property applies to.
     pub clock: Clock,
-    /// Whether it is "if A's stamp is lower, A happened before B".
+    /// Whether the property is the converse: "if A's timestamp is lower, then A happened before B".
     pub is_converse: bool,
 }
 
-/// Both laws of each clock.
+/// The clock condition and its converse, for each of the three clocks.
 pub const LAWS: [Law; 6] = [
     Law { clock: Clock::Wall, is_converse: false },
     Law { clock: Clock::Wall, is_converse: true },
@@ -122,13 +125,13 @@ pub const LAWS: [Law; 6] = [
 ];
 
 impl Law {
-    /// Whether this pair breaks it.
+    /// Returns whether the events `a` and `b` violate this clock property.
     pub fn is_broken_by(self, a: &Stamped, b: &Stamped, causality: &Causality) -> bool {
         self.clock.is_lower(a, b) == self.is_converse
             && causality.before(a.event, b.event) != self.is_converse
     }
 
-    /// The events A and B that break it first.
+    /// Returns the first pair of events `(A, B)` that violates this clock property.
     pub fn breach(self, events: &[Stamped], causality: &Causality) -> Option<(EventId, EventId)> {
         events.iter().enumerate().find_map(|(count, last)| {
             let mut pairs =
@@ -138,30 +141,30 @@ impl Law {
     }
 }
 
-/// The runs that break a law.
+/// A summary of the runs that violate one clock property.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Breaches {
-    /// How many there are.
+    /// The number of runs that violate the property.
     pub runs: u64,
-    /// The seed of the first.
+    /// The seed of the first run that violates the property.
     pub seed: Seed,
-    /// Its events A and B.
+    /// The violating events `(A, B)` in the first failing run.
     pub pair: (EventId, EventId),
 }
 
-/// The counts so far.
+/// The results so far of testing the clock properties over many runs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Harness {
     /// Whether the runs have an attacker.
     pub has_attacker: bool,
-    /// How many are counted.
+    /// The number of runs completed so far.
     pub runs: u64,
-    /// For each of [`LAWS`].
+    /// The violations found for each property in [`LAWS`], or `None` where there are none.
     pub breaches: [Option<Breaches>; 6],
 }
 
 impl Harness {
-    /// Counts so many further runs with these clocks, up to [`RUNS`] in all.
+    /// Tests the clock implementations `L` and `V` on `runs` more runs, up to [`RUNS`] in total.
     pub fn count<L: NodeClock<LamportStamp>, V: NodeClock<VectorStamp>>(&mut self, runs: u64) {
         let setup = spec(Seed(0), self.has_attacker).setup();
         let setup = Setup { spawn: Arc::new(|node: NodeId| Box::new(Lookout::<L, V>::new(node))), ..setup };

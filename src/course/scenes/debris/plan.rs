@@ -1,6 +1,7 @@
-//! The timetable, and the messages and the partition that a learner adds to it.
+//! The satellites' fixed timetable, and the messages and partition that a learner adds to it.
 //!
-//! The additions are dials and not acts on the tape, so they keep their instants through rewinds, flips and other seeds.
+//! The additions are stored as dials rather than as acts on the tape, so they keep their times when the
+//! learner rewinds, toggles a fault or changes the seed.
 
 use lightcone_engine::base::{NodeId, Sort, TrueTime};
 use lightcone_engine::sim::{Dial, Settings, Unit};
@@ -11,22 +12,22 @@ use lightcone_words::say;
 pub const VEGA: NodeId = NodeId(0);
 const LYRA: NodeId = NodeId(1);
 const ORION: NodeId = NodeId(2);
-/// The satellite that it is heading for.
+/// The satellite that the debris is heading for.
 pub const DRACO: NodeId = NodeId(3);
 
-/// The step between the instants that a learner can choose, in nanoseconds.
+/// A tenth of a second in nanoseconds: the granularity of the times that a learner can choose.
 pub const TENTH: u64 = 100_000_000;
-/// When the debris reaches Draco.
+/// The time at which the debris reaches the satellite Draco.
 pub const IMPACT: TrueTime = tenths(80);
-/// The end of the run.
+/// The time at which the run ends.
 pub const END: TrueTime = tenths(90);
 
-/// The instant after so many tenths of a second.
+/// Returns the time `count` tenths of a second after the start.
 pub const fn tenths(count: u64) -> TrueTime {
     TrueTime(count * TENTH)
 }
 
-/// The first instant that a learner can choose after this one.
+/// Returns the next multiple of 0.1 s after `at`, which is the next time that a learner can choose.
 pub const fn just_after(at: TrueTime) -> TrueTime {
     tenths(at.0 / TENTH + 1)
 }
@@ -44,7 +45,7 @@ const TIMETABLE: [(u64, NodeId, &str, NodeId); 7] = [
 const OWNER: &str = "debris";
 const RANGE: (i64, i64) = (0, END.0 as i64);
 
-/// The partition's place, start and end.
+/// The dials for the partition's position, start time and end time.
 pub(super) const DIALS: [Dial; 3] = [
     Dial::number(
         "partition",
@@ -70,10 +71,12 @@ pub(super) const DIALS: [Dial; 3] = [
     ),
 ];
 
-/// The unlisted dials `debris.sendN-SENDER-RECEIVER`, such as `debris.send1-S2-S3`: the instant of the Nth added message.
+/// The definition shared by the hidden dials `debris.sendN-SENDER-RECEIVER`, such as `debris.send1-S2-S3`.
+/// Each gives the send time of the learner's Nth added message.
 pub(crate) static SEND: Dial = Dial::nanos("send", say!("debris.send"), "", RANGE, 0);
 
-/// The sender and receiver in the name of such a dial. They must be neighbours.
+/// Parses the sender and receiver from a dial name such as `debris.send1-S2-S3`. Returns `None` unless they
+/// are neighbours.
 pub(crate) fn ends(name: &str) -> Option<(NodeId, NodeId)> {
     match *name.strip_prefix("debris.send")?.as_bytes() {
         [b'1'..=b'9', b'-', b'S', from @ b'1'..=b'4', b'-', b'S', to @ b'1'..=b'4']
@@ -85,55 +88,55 @@ pub(crate) fn ends(name: &str) -> Option<(NodeId, NodeId)> {
     }
 }
 
-/// A message that a learner adds.
+/// An extra message that a learner adds to the timetable.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Added {
-    /// When it is due.
+    /// The time at which the message is scheduled to be sent.
     pub at: TrueTime,
-    /// Its sender.
+    /// The message's sender.
     pub from: NodeId,
-    /// A neighbour of the sender.
+    /// The message's receiver, which is a neighbour of the sender.
     pub to: NodeId,
 }
 
-/// A time in which nothing passes between two neighbours.
+/// An interval during which no messages pass between two neighbouring satellites.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Partition {
-    /// The first of the two.
+    /// The lower-numbered of the two satellites that the partition separates.
     pub below: NodeId,
-    /// Its start.
+    /// The time at which the partition starts.
     pub from: TrueTime,
-    /// Its end.
+    /// The time at which the partition ends.
     pub until: TrueTime,
 }
 
 impl Partition {
-    /// Where it stands before it is moved: in the way of Lyra's report.
+    /// The default partition, which blocks Lyra's report.
     pub const FIRST: Self = Self { below: LYRA, from: tenths(28), until: tenths(52) };
 }
 
-/// An entry of the timetable, or an added message.
+/// A scheduled command to a satellite, from either the timetable or a message that the learner added.
 #[derive(Clone, Copy)]
 pub(super) struct Order {
     pub at: TrueTime,
     pub from: NodeId,
     pub what: &'static str,
     pub to: NodeId,
-    /// Its index in [`Plan::messages`].
+    /// The index in [`Plan::messages`] if the learner added this message, or `None` for a timetable entry.
     pub added: Option<usize>,
 }
 
-/// What a learner adds to the timetable.
+/// The messages and partition that a learner adds to the fixed timetable.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Plan {
-    /// The oldest first, and nine at most.
+    /// The added messages, in the order in which they were added. There are at most nine.
     pub messages: Vec<Added>,
-    /// The partition.
+    /// The partition that the learner added, if any.
     pub partition: Option<Partition>,
 }
 
 impl Plan {
-    /// Reads the dials.
+    /// Parses the learner's plan from the dials in `settings`.
     pub fn of(settings: &Settings) -> Self {
         let message = |(name, at): (&String, &i64)| {
             ends(name).map(|(from, to)| Added { at: TrueTime(at.unsigned_abs()), from, to })
@@ -147,7 +150,7 @@ impl Plan {
         Self { messages: settings.dials.iter().filter_map(message).collect(), partition }
     }
 
-    /// The settings with this plan in place of theirs.
+    /// Returns a copy of `settings` with its plan replaced by this one.
     pub fn applied_to(&self, settings: &Settings) -> Settings {
         let mut settings = settings.clone();
         settings.dials.retain(|name, _| !name.starts_with(OWNER));
@@ -162,7 +165,7 @@ impl Plan {
         settings
     }
 
-    /// All orders, in the order in which they are due.
+    /// Returns the timetable's commands and the learner's added messages, sorted by time.
     pub(super) fn orders(&self) -> Vec<Order> {
         let mut orders = Vec::from(TIMETABLE.map(|(at, from, what, to)| Order {
             at: tenths(at),

@@ -1,34 +1,34 @@
-//! Where the warning fails in a run, and which added messages get it through.
+//! Finds the hop at which the debris warning fails, and the extra messages that would get it through.
 
 use lightcone_engine::base::{EventId, NodeId, TrueTime};
 
 use super::plan::{Added, DRACO, IMPACT, Plan, VEGA, just_after};
 use super::run::{Flight, Run};
 
-/// Why a message does not save Draco.
+/// The reason why a message fails to bring the debris warning to Draco.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Miss {
-    /// Its sender did not have the warning.
+    /// The sender did not yet have the warning.
     Uninformed,
-    /// It goes away from Draco.
+    /// The message travels away from Draco, the satellite to be warned.
     Backwards,
-    /// It is lost.
+    /// The message is lost.
     Lost,
-    /// It is not received before the impact.
+    /// The message is not received before the debris hits.
     AfterImpact,
-    /// Its receiver had the warning already.
+    /// The receiver already had the warning.
     Known,
-    /// It is received after the receiver's report has left.
+    /// The message arrives after the receiver has already sent its own report.
     AfterReport,
 }
 
 impl Run {
-    /// How many messages the learner may add: one for each fault, and at least one.
+    /// Returns how many messages the learner may add: one per enabled fault or partition, and at least one.
     pub fn allowance(&self) -> usize {
         (self.faults().len() + usize::from(self.plan.partition.is_some())).max(1)
     }
 
-    /// The plan with a further message, which replaces the oldest beyond the allowance.
+    /// Returns the plan with `added` appended, dropping the oldest messages if there are more than allowed.
     pub fn plan_with(&self, added: Added) -> Plan {
         let mut plan = self.plan.clone();
         plan.messages.push(added);
@@ -36,24 +36,26 @@ impl Run {
         plan
     }
 
-    /// The learner's newest message, unless its sender is busy until the end.
+    /// Returns the message that the learner added last, or `None` if there is none or its sender stays busy
+    /// until the run ends.
     pub fn newest(&self) -> Option<&Flight> {
         self.flights.iter().find(|flight| flight.added.is_some_and(|nth| nth + 1 == self.plan.messages.len()))
     }
 
-    /// Whether it is a hop of the warning's way to Draco.
+    /// Returns whether `flight` is one of the hops by which the warning reaches Draco.
     pub fn carries(&self, flight: &Flight) -> bool {
         flight.is_warning
             && flight.received == self.hears(flight.to)
             && flight.received.is_some_and(|event| self.leads(event, self.meeting))
     }
 
-    /// Whether Draco dodges, and would be hit without the learner's messages.
+    /// Returns whether Draco dodges the debris, and would have been hit without the learner's messages.
     pub fn is_rescued(&self) -> bool {
         self.is_saved() && !self.plan.messages.is_empty() && self.unaided().is_some_and(|run| !run.is_saved())
     }
 
-    /// The fault from which one message rescues Draco by carrying the warning, if there is no other fault and no other message.
+    /// Returns the ID of the fault that the learner overcame. This requires exactly one fault and one added
+    /// message, which must save Draco by carrying the warning.
     pub fn rescued_from(&self) -> Option<&'static str> {
         let is_single = self.allowance() == 1 && self.plan.messages.len() == 1;
         self.faults()
@@ -65,12 +67,12 @@ impl Run {
         self.with(&Plan { messages: Vec::new(), ..self.plan })
     }
 
-    /// The timetable's report from a node towards Draco.
+    /// Returns the scheduled report that `node` sends towards Draco.
     fn report(&self, node: NodeId) -> Option<&Flight> {
         self.flights.iter().find(|it| it.from == node && it.to > node && it.added.is_none() && !it.is_photo)
     }
 
-    /// What is wrong with a message's own hop, if anything.
+    /// Returns why `flight` fails to advance the warning, if it does fail. Only this one hop is considered.
     pub fn miss(&self, flight: &Flight) -> Option<Miss> {
         match flight.received.filter(|event| *event < self.meeting) {
             _ if flight.to < flight.from => Some(Miss::Backwards),
@@ -85,7 +87,8 @@ impl Run {
         }
     }
 
-    /// The hop that fails: the report of the last node that has the warning in time, or else the message that came too late for it.
+    /// Returns the message at which the warning stops, and why. This is the report of the last node that was
+    /// warned before the impact, or else the message that arrived too late for that report.
     pub fn failure(&self) -> Option<(&Flight, Miss)> {
         let heard = |node: NodeId| self.hears(node).filter(|event| *event < self.meeting);
         let last: EventId = (VEGA.0..=DRACO.0).rev().map(NodeId).find_map(heard)?;
@@ -94,7 +97,8 @@ impl Run {
         Some((flight, self.miss(flight)?))
     }
 
-    /// Messages within the allowance that save Draco, in place of the learner's. It tries at most one a hop, so it may miss some.
+    /// Searches for a plan that saves Draco within the allowed number of messages, ignoring the learner's
+    /// own. It adds at most one message per hop, so it may miss a solution.
     pub fn rescue(&self) -> Option<Plan> {
         self.unaided()?.rescue_from(VEGA)
     }
@@ -108,7 +112,7 @@ impl Run {
         if without.is_some() || self.plan.messages.len() >= self.allowance() {
             return without;
         }
-        // A message is best sent at once, or as soon as an obstacle is gone.
+        // The best time to send is either immediately, or as soon as an obstacle is gone.
         let instants = [
             Some(heard),
             self.report(from).map(|it| it.due),

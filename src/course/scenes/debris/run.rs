@@ -1,4 +1,5 @@
-//! A whole run, read from its trace: events with stamps, what became of each message, and who had the warning when.
+//! A summary of a complete run of the debris scene: timestamped events, the outcome of each message, and when
+//! each satellite got the warning.
 
 use std::sync::Arc;
 
@@ -15,98 +16,101 @@ use super::harness::{self, Stamped};
 use super::plan::{END, Order, Partition, Plan, tenths};
 use crate::scenes::RunSpec;
 
-/// The run continues up to here, to find the course of the messages that are under way at its end.
+/// The time up to which the simulation continues past the scene's end, to find the outcome of messages still
+/// in flight.
 const LOOKAHEAD: TrueTime = tenths(190);
 
-/// The ids of the eight fallacies.
+/// Returns the fault IDs of the eight fallacies.
 pub fn fallacies() -> impl Iterator<Item = &'static str> {
     lightcone_faults::ALL.iter().filter(|entry| entry.kind == FaultKind::Fallacy).map(|entry| entry.id)
 }
 
-/// Why a message is lost or late.
+/// The reason why a message is lost or late.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Trouble {
-    /// The link loses it.
+    /// An unreliable link drops the message.
     Leak,
-    /// The link is slow.
+    /// The link has high latency.
     Latency,
-    /// It is the photo, and takes long to transmit.
+    /// The message is the large photo, which takes a long time to transmit.
     Size,
-    /// It waits behind the photo.
+    /// The message is queued behind the large photo.
     Queue,
-    /// Its receiver has moved.
+    /// The receiver has moved to a new address.
     StaleAddress,
-    /// Draco's agency has closed its border.
+    /// The firewall of Draco's agency blocks the message.
     Firewall,
-    /// Its sender is decoding the photo when it is due.
+    /// The sender is busy decoding the photo when the message is due to be sent.
     BusySender,
-    /// Its receiver is decoding the photo when it comes.
+    /// The receiver is busy decoding the photo when the message arrives.
     BusyReceiver,
-    /// The link is an old radio.
+    /// The link uses an old, slow radio.
     OldRadio,
-    /// A partition stops it.
+    /// A partition blocks the message.
     Partition,
 }
 
-/// One copy of a message.
+/// The timing and outcome of one copy of a message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Flight {
-    /// The message.
+    /// The message's ID in the trace.
     pub message: MessageId,
-    /// 0 for the original.
+    /// The number of the duplicate, or 0 for the original message.
     pub copy: u16,
-    /// Its sender.
+    /// The message's sender.
     pub from: NodeId,
-    /// Its receiver.
+    /// The message's receiver.
     pub to: NodeId,
-    /// Its index among the learner's messages.
+    /// The index among the messages that the learner added, or `None` for a timetabled message.
     pub added: Option<usize>,
-    /// Whether it carries the photo.
+    /// Whether the message carries the photo.
     pub is_photo: bool,
-    /// Whether it carries the warning.
+    /// Whether the message carries the debris warning.
     pub is_warning: bool,
-    /// When it was to be sent.
+    /// The time at which the message was scheduled to be sent.
     pub due: TrueTime,
-    /// Its send.
+    /// The message's send event.
     pub sent: EventId,
-    /// When it leaves the link's queue.
+    /// The time at which the message leaves the link's queue.
     pub leaves: TrueTime,
-    /// When it comes to its receiver, or would without a loss.
+    /// The time at which the message reaches its receiver, or would have if it had not been lost.
     pub comes: TrueTime,
-    /// Its receive, if that is within the run.
+    /// The message's receive event, or `None` if it is not received before the run ends.
     pub received: Option<EventId>,
-    /// Why it is lost, at the instant at which it leaves.
+    /// Why the message was lost, if it was. A loss occurs at the moment when the message leaves.
     pub loss: Option<Trouble>,
-    /// The longest of its delays.
+    /// The cause and length of the message's longest delay, or `None` if all delays are negligible.
     pub delay: Option<(Trouble, Duration)>,
 }
 
-/// A run to its end.
+/// A completed run of the debris scene, with the data derived from its trace.
 pub struct Run {
-    /// What it was started from.
+    /// The specification from which the run was started.
     pub spec: RunSpec,
-    /// The learner's additions.
+    /// The messages and partition that the learner added.
     pub plan: Plan,
-    /// The events up to the end, by their indices.
+    /// The timestamped events up to the scene's end, indexed by event ID.
     pub events: Vec<Stamped>,
-    /// The messages that they send.
+    /// The messages sent during the run, with one entry per copy.
     pub flights: Vec<Flight>,
-    /// Vega sees the debris.
+    /// The event at which the satellite Vega sees the debris.
     pub sighting: EventId,
-    /// Draco meets it.
+    /// The event at which the debris reaches the satellite Draco.
     pub meeting: EventId,
-    /// Happens-before.
+    /// The run's happened-before relation.
     pub causality: Causality,
     trace: Trace,
 }
 
-/// Whether it is one of the harness's runs.
+/// Returns whether `spec` has the settings that the clock test harness uses.
 pub fn is_of_harness(spec: &RunSpec) -> bool {
     let has_attacker = spec.settings().assume.contains_key("secure");
     spec.settings() == harness::spec(spec.seed, has_attacker).settings()
 }
 
-/// Whether [`Trouble`] covers all that can happen: only the eight switches and the plan are changed, or it is a run of the harness.
+/// Returns whether [`Trouble`] can explain every loss and delay in the run. This is so if only the eight
+/// fallacy switches and the learner's plan differ from the defaults, or if the run belongs to the clock test
+/// harness.
 pub fn is_readable(spec: &RunSpec) -> bool {
     let is_own = || {
         let settings = Plan::default().applied_to(spec.settings());
@@ -118,7 +122,7 @@ pub fn is_readable(spec: &RunSpec) -> bool {
 }
 
 impl Run {
-    /// Runs a spec, if it [`is_readable`].
+    /// Runs `spec` to completion and summarises it. Returns `None` unless it [`is_readable`].
     pub fn of(spec: RunSpec) -> Option<Self> {
         if !is_readable(&spec) {
             return None;
@@ -130,7 +134,7 @@ impl Run {
         events.retain(|it| trace.at(it.event) <= END);
         let ids = || events.iter().map(|it| it.event);
         let [sighting, meeting] = [SEES, MEETS].map(|word| ids().find(|&it| trace.label_word(it) == word));
-        // A node takes its orders in the order in which they are due, and each is one event.
+        // A node handles its commands in scheduled order, and each produces exactly one event.
         let (mut orders, mut flights) = (plan.orders(), Vec::new());
         for event in ids().filter(|&event| trace.kind(event) != EventKind::Receive) {
             let order = orders.remove(orders.iter().position(|order| order.from == trace.node(event))?);
@@ -151,49 +155,49 @@ impl Run {
         })
     }
 
-    /// The same with another plan.
+    /// Repeats this run with a different plan.
     pub fn with(&self, plan: &Plan) -> Option<Self> {
         let mut spec = self.spec.clone();
         spec.set(plan.applied_to(spec.settings())).ok()?;
         Self::of(spec)
     }
 
-    /// Its trace, which goes on after the end.
+    /// Returns the run's trace, which extends past the scene's end time.
     pub fn trace(&self) -> &Trace {
         &self.trace
     }
 
-    /// The fallacies whose switches are off.
+    /// Returns the IDs of the fallacies whose faults are enabled.
     pub fn faults(&self) -> Vec<&'static str> {
         fallacies().filter(|id| self.spec.settings().assume.get(*id) == Some(&false)).collect()
     }
 
-    /// Whether `a` is `b` or happened before it.
+    /// Returns whether `a` equals `b` or happened before it.
     pub fn leads(&self, a: EventId, b: EventId) -> bool {
         a == b || self.causality.before(a, b)
     }
 
-    /// Whether Draco dodges.
+    /// Returns whether Draco is warned in time to dodge the debris.
     pub fn is_saved(&self) -> bool {
         self.leads(self.sighting, self.meeting) && self.trace().at(self.meeting) <= super::IMPACT + NEGLIGIBLE
     }
 
-    /// A node's events.
+    /// Returns the events of `node`, in order.
     pub fn lane(&self, node: NodeId) -> impl Iterator<Item = EventId> {
         self.events.iter().map(|it| it.event).filter(move |&event| self.trace().node(event) == node)
     }
 
-    /// The first event at which a node has the warning.
+    /// Returns the first event at which `node` knows about the debris.
     pub fn hears(&self, node: NodeId) -> Option<EventId> {
         self.lane(node).find(|&event| self.leads(self.sighting, event))
     }
 
-    /// What an event sends or receives.
+    /// Returns the message that `event` sends or receives.
     pub fn flight_of(&self, event: EventId) -> Option<&Flight> {
         self.flights.iter().find(|flight| flight.sent == event || flight.received == Some(event))
     }
 
-    /// The stamp that a receive got, which an attacker may have altered.
+    /// Returns the logical timestamp in the message received at `event`. An attacker may have altered it.
     pub fn got(&self, event: EventId) -> Option<Stamp> {
         let flight = self.flight_of(event).filter(|flight| flight.sent != event)?;
         let incoming =
@@ -201,12 +205,12 @@ impl Run {
         Report::read(&incoming).map(|report| report.stamp)
     }
 
-    /// The stamp that an event's node had before it.
+    /// Returns the logical timestamp of the event's node just before `event`.
     pub fn had(&self, event: EventId) -> Stamp {
         self.trace().previous(event).map(|it| self.events[it.index()].stamp).unwrap_or_default()
     }
 
-    /// Whether it arrives with another stamp than it was sent with.
+    /// Returns whether the message arrived with a different timestamp from the one it was sent with.
     pub fn is_altered(&self, flight: &Flight) -> bool {
         flight
             .received
@@ -214,17 +218,17 @@ impl Run {
             .is_some_and(|got| got != self.events[flight.sent.index()].stamp)
     }
 
-    /// Whether an event's vector is not the one that follows from the arrows.
+    /// Returns whether the event's vector timestamp differs from the one implied by the true causal order.
     pub fn has_wrong_vector(&self, event: EventId) -> bool {
         !self.causality.vector(event).starts_with(&self.events[event.index()].stamp.vector.map(u32::from))
     }
 
-    /// The first such event.
+    /// Returns the first event whose vector timestamp disagrees with the true causal order.
     pub fn first_wrong_vector(&self) -> Option<EventId> {
         self.events.iter().map(|it| it.event).find(|&event| self.has_wrong_vector(event))
     }
 
-    /// The firewall and the partitions.
+    /// Returns the position and interval of each firewall and partition in the run.
     pub fn walls(&self) -> impl Iterator<Item = (Trouble, Partition)> {
         self.trace().spans().filter(|span| span.from < END).filter_map(|span| {
             let first = *span.nodes.iter().min()?;
@@ -236,7 +240,8 @@ impl Run {
         })
     }
 
-    /// Until when Lyra's neighbours have its old address.
+    /// Returns the node that moved, and the time until which its neighbours use its old address. Returns
+    /// `None` if the topology fault is off.
     pub fn stale_until(&self) -> Option<(NodeId, TrueTime)> {
         let entry = lightcone_faults::find("topology").filter(|entry| self.faults().contains(&entry.id))?;
         let dial =
@@ -244,7 +249,7 @@ impl Run {
         Some((NodeId(dial("mover")? as u16 - 1), TrueTime(dial("ttl")?.unsigned_abs())))
     }
 
-    /// What a message costs, in millionths of a euro.
+    /// Returns the cost of sending a message, in millionths of a euro.
     pub fn bill(&self, flight: &Flight) -> u64 {
         let fates = self.trace().fate(flight.message);
         fates.iter().filter(|fate| fate.unit == FateUnit::MicroEuros).map(|fate| fate.size).sum()
@@ -291,7 +296,7 @@ fn flight(trace: &Trace, (message, copy): (MessageId, u16), sent: EventId, order
         comes: arrival.map_or(leaves + size + latency + radio, |it| TrueTime(trace.at(it).0 - processor.0)),
         received: arrival.filter(|&event| trace.at(event) <= END),
         loss: fates.iter().find(|fate| fate.copy == copy && fate.outcome == Outcome::Lost).map(cause),
-        // Several small messages at one instant also delay each other a little.
+        // Ignore short delays: even small messages sent at the same time delay each other slightly.
         delay: delays.into_iter().filter(|(_, by)| by.0 > 2 * NEGLIGIBLE.0).max_by_key(|(_, by)| *by),
     }
 }
