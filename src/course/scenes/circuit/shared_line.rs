@@ -192,7 +192,7 @@ mod tests {
     use crate::scenes::extras::measured::measure_all;
 
     #[test]
-    fn a_circuit_is_constant_and_packets_wait_or_are_lost() {
+    fn circuit_delay_is_constant_while_packets_queue_or_drop() {
         let mut all = SharedLine::new(2);
         measure_all(&mut all);
         let [delays, mean, lost] = &all.plots()[..] else { panic!("three plots") };
