@@ -1,6 +1,6 @@
-//! What a program may know and do in one turn, and the commands that come of it.
+//! The API through which a program observes its node and issues commands during one turn.
 //!
-//! Must not know the true time, any fault or any scene.
+//! Must not expose true time, or depend on any fault or scene.
 
 use std::cell::Cell;
 use std::collections::BTreeMap;
@@ -18,17 +18,17 @@ use super::word::{Label, Word};
 use crate::base::{Cause, Chance, Draw, Duration, MonotonicReading, NodeId, TrueTime, WallReading};
 use crate::clocks::Oscillator;
 
-/// Names a timer of one node, as a word and a number. Setting a timer that is set already moves it.
+/// The ID of a timer on one node, consisting of a name and a number. Setting a running timer reschedules it.
 #[derive(Clone, Debug, Eq, PartialOrd, Ord, Serialize)]
 pub struct TimerId {
-    /// What it is for; the diagram shows it.
+    /// The timer's name, which the diagram shows.
     pub name: Word,
-    /// Which one of that name.
+    /// A number that distinguishes timers with the same name.
     pub nth: u32,
 }
 
 impl PartialEq for TimerId {
-    /// The numbers first: they differ more often, and are compared in no time.
+    /// Compares the numbers before the names, because they differ more often and are cheaper to compare.
     #[inline]
     fn eq(&self, other: &Self) -> bool {
         self.nth == other.nth && self.name == other.name
@@ -36,17 +36,17 @@ impl PartialEq for TimerId {
 }
 
 impl TimerId {
-    /// The timer of this name and number. One whose name is made at run time is written with its fields.
+    /// Creates a timer ID with a static name. For a name built at run time, use a struct literal.
     pub const fn new(name: &'static str, nth: u32) -> Self {
         Self { name: Word::new(name), nth }
     }
 }
 
-/// Names a message that reached a node, for [`Context::about`]. A program may keep it, on the disk too.
+/// A handle to a received message, for use with [`Context::about`]. A program may store it, even on disk.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Received(pub(crate) Option<MessageRef>);
 
-/// What a program may know and do in one turn.
+/// A program's interface to its node during one turn: clocks, disk, timers and the network.
 pub struct Context<'a> {
     pub(crate) me: NodeId,
     pub(crate) local: Local<'a>,
@@ -61,68 +61,73 @@ pub struct Context<'a> {
 }
 
 impl Context<'_> {
-    /// The node that the program runs on.
+    /// Returns the ID of the node that the program runs on.
     pub fn me(&self) -> NodeId {
         self.me
     }
 
-    /// Which version of its software the node runs: 1, unless someone has installed another.
+    /// Returns the node's software version, which is 1 unless another has been installed.
     pub fn version(&self) -> u16 {
         self.version
     }
 
-    /// What the node's time-of-day clock shows in this turn. It may have gone backward since the last one.
+    /// Reads the node's time-of-day clock, which may have gone backward since the previous turn.
     pub fn wall(&self) -> WallReading {
         self.outbox.has_read_clock.set(true);
         self.local.clock.wall(self.local.at)
     }
 
-    /// What the node's monotonic clock shows in this turn. Only differences mean anything, and only here.
+    /// Reads the node's monotonic clock. Only differences between readings on the same node are meaningful.
     pub fn monotonic(&self) -> MonotonicReading {
         self.outbox.has_read_clock.set(true);
         self.local.clock.monotonic(self.local.at)
     }
 
-    /// What was last written to the disk under `key`.
+    /// Returns the value last written to disk under `key`, or `None` if it is missing or cannot be decoded as
+    /// a `V`.
     pub fn disk<V: DeserializeOwned>(&self, key: &str) -> Option<V> {
         Codec::Compact.decode(self.disk.get(key)?)
     }
 
-    /// What the tape says of traitors for this turn, in its order.
+    /// Returns the planned Byzantine behaviours that are active in this turn, in the order in which they were
+    /// recorded.
     #[doc(hidden)]
     pub fn treason(&self) -> impl Iterator<Item = &Disruption> {
         in_force(self.treason, self.local.at)
     }
 
-    /// A stream of chance of the program's own, a new one at each call.
+    /// Returns a new deterministic random stream. Each call returns a different stream.
     pub fn chance(&mut self, purpose: &str) -> Draw {
         let cause = Cause { from: self.me, to: self.me, nth: *self.draws, copy: 0, hop: 0 };
         *self.draws += 1;
         self.chance.draw(purpose, cause)
     }
 
-    /// A number by which others tell what the program asks in this life from what it asked before a crash. Programs may only
-    /// compare it. Which number it is then decides nothing, so that a search of all orders need follow one alone.
+    /// Returns a random nonce, which distinguishes the program's current requests from those it made before a
+    /// crash.
+    ///
+    /// Programs must only compare nonces. The actual value then has no effect, so an exhaustive search needs
+    /// to explore only one.
     pub fn nonce(&mut self, purpose: &str) -> u64 {
         self.outbox.nonces += 1;
         self.chance(purpose).bits()
     }
 
-    /// Says of the message that is sent next that it is a retry: it says again what was sent before and was not
-    /// answered, perhaps in other bytes. Meters count it as one; to the network it is a message like any other.
+    /// Sets whether the next message sent is a retry of an unanswered one, possibly with a different payload.
+    /// Metrics count it as a retry, but the network treats it like any other message.
     pub fn again(&mut self, is_again: bool) -> &mut Self {
         self.outbox.is_again = is_again;
         self
     }
 
-    /// Says of the message that is sent next that it answers a request: `cx.reply().send(from, "done", &Done)`. Its
-    /// arrow is dashed; the run is the same without it.
+    /// Marks the next message sent as a reply: `cx.reply().send(from, "done", &Done)`. Its arrow is drawn
+    /// dashed, and the run is otherwise unaffected.
     pub fn reply(&mut self) -> &mut Self {
         self.outbox.is_reply = true;
         self
     }
 
-    /// Sends a message. `label` is the word that stands beside it in the diagram.
+    /// Sends a message. `label` is shown next to it in the diagram.
     pub fn send<M: Serialize>(&mut self, to: NodeId, label: impl Into<Word>, message: &M) {
         self.send_labelled(to, Class::Ordinary, Label { word: label.into(), number: None }, message);
     }
@@ -132,7 +137,7 @@ impl Context<'_> {
         self.send_labelled(to, Class::Ordinary, Label { word: label.into(), number: Some(number) }, message);
     }
 
-    /// Sends a message that matters more or less than most. Whether a link goes by that is up to the link.
+    /// Sends a message with the given priority class. Links may ignore the class.
     pub fn send_as<M: Serialize>(
         &mut self,
         class: Class,
@@ -151,7 +156,8 @@ impl Context<'_> {
         let end = self.outbox.bytes.len() as u32;
         let is_again = std::mem::take(&mut self.outbox.is_again);
         let is_reply = std::mem::take(&mut self.outbox.is_reply);
-        // Written in place: `push` would build it on the stack and copy it, which stalls the processor.
+        // Construct the command in place. `push` would build it on the stack and copy it, which stalls the
+        // processor.
         self.outbox.commands.extend(std::iter::once_with(|| Command::Send {
             to,
             class,
@@ -163,14 +169,14 @@ impl Context<'_> {
         }));
     }
 
-    /// Looks a node's address up anew, where addresses grow old: from here on, what this node sends to it goes to where
-    /// it is now, until it moves. It takes no time and is no event.
+    /// Refreshes this node's cached address of `node`, for runs in which addresses can become stale. The new
+    /// address is valid until `node` moves again. The look-up takes no time and records no event.
     pub fn look_up(&mut self, node: NodeId) {
         self.outbox.commands.push(Command::LookUp(node));
     }
 
-    /// Sends a message in the name of someone else. Agents alone can, as they sit on the line: the message of
-    /// anyone else bears the address that it comes from.
+    /// Sends a message with a spoofed sender. Only a fault's agent, such as an attacker on a link, can do
+    /// this. The call has no effect on other nodes.
     pub fn pose(&mut self, posing: &Posing<'_>) {
         let start = self.outbox.bytes.len() as u32;
         self.outbox.bytes.extend_from_slice(posing.bytes);
@@ -179,7 +185,7 @@ impl Context<'_> {
         self.outbox.commands.push(Command::Pose { pose, label: posing.label.0.clone(), start, end });
     }
 
-    /// Sets a timer that runs out after this much time of the node's own monotonic clock.
+    /// Sets a timer that expires once `after` has elapsed on the node's monotonic clock.
     pub fn set_timer(&mut self, timer: TimerId, after: Duration) {
         self.outbox.commands.push(Command::SetTimer { timer, after });
     }
@@ -189,12 +195,13 @@ impl Context<'_> {
         self.outbox.commands.push(Command::CancelTimer(timer));
     }
 
-    /// Writes a value to the disk, which a crash does not lose. It is an event of its own.
+    /// Writes a value to the node's disk, where it survives crashes, and records a write event.
     pub fn persist<V: Serialize>(&mut self, key: impl Into<Word>, value: &V) {
         self.do_persist(Label { word: key.into(), number: None }, value);
     }
 
-    /// The same with a number that stands beside the event. The key is the same without it.
+    /// Writes a value to disk like `persist`, and adds `number` to the event's label. The number is not part
+    /// of the key.
     pub fn persist_nth<V: Serialize>(&mut self, key: impl Into<Word>, number: u32, value: &V) {
         self.do_persist(Label { word: key.into(), number: Some(number) }, value);
     }
@@ -206,12 +213,12 @@ impl Context<'_> {
         self.outbox.commands.push(Command::Persist { label, start, end });
     }
 
-    /// Does something that only this node sees, such as firing a thruster. It is an event of its own.
+    /// Records a local event, such as firing a thruster.
     pub fn local(&mut self, label: impl Into<Word>) {
         self.do_local(Label { word: label.into(), number: None });
     }
 
-    /// Does something that only this node sees, with a number.
+    /// Records a local event whose label includes a number.
     pub fn local_nth(&mut self, label: impl Into<Word>, number: u32) {
         self.do_local(Label { word: label.into(), number: Some(number) });
     }
@@ -221,12 +228,12 @@ impl Context<'_> {
         self.outbox.commands.push(Command::Local(label, about));
     }
 
-    /// Decides something for good. It is an event of its own.
+    /// Records an event for an irrevocable decision.
     pub fn decide(&mut self, label: impl Into<Word>) {
         self.do_decide(Label { word: label.into(), number: None });
     }
 
-    /// Decides something for good, with a number.
+    /// Records an event for an irrevocable decision, with a number in its label.
     pub fn decide_nth(&mut self, label: impl Into<Word>, number: u32) {
         self.do_decide(Label { word: label.into(), number: Some(number) });
     }
@@ -236,47 +243,52 @@ impl Context<'_> {
         self.outbox.commands.push(Command::Decide(label, about));
     }
 
-    /// The message that reached the node in this turn, for [`Self::about`], now or later.
+    /// Returns a handle to the message received in this turn, which can be passed to [`Self::about`] now or
+    /// later.
     pub fn received(&self) -> Received {
         self.outbox.received
     }
 
-    /// Says of what the node does or decides next that it is about a message which reached it, now or earlier: a message
-    /// that was held back is delivered with `cx.about(received).local("delivers")`.
+    /// Links the node's next local or decision event to a message that it has received. For example,
+    /// `cx.about(received).local("delivers")` records the delivery of a buffered message.
     pub fn about(&mut self, message: Received) -> &mut Self {
         self.outbox.about = message.0;
         self
     }
 
-    /// From now on the node holds or does something for a while: `cx.begin("holds the lease", 33)`. It is drawn on the
-    /// node's lane until [`Self::end`] or a crash. A pause does not end it. What lasts already goes on.
+    /// Starts a labelled span on the node's lane, as in `cx.begin("holds the lease", 33)`.
     ///
-    /// Words with `{}` in them name the node of that number, here as in labels: `cx.believe("suspects {}", 2)`.
+    /// The span lasts until [`Self::end`] or a crash, and continues through a pause. Starting a span that is
+    /// already open has no effect. As in other labels, `{}` is replaced by the name of the node with that
+    /// number: `cx.believe("suspects {}", 2)`.
     ///
-    /// Like [`Self::believe`] and [`Self::call`] it is a note and no event: the run is the same without it.
+    /// Like [`Self::believe`] and [`Self::call`], this records a note rather than an event, and does not
+    /// affect the run.
     pub fn begin(&mut self, words: impl Into<Word>, number: impl Into<Option<u32>>) {
         self.remark(Remark::Begin(NoteKind::Stretch, Label { word: words.into(), number: number.into() }));
     }
 
-    /// What [`Self::begin`] began is over; without a number, all that began with these words.
+    /// Ends a span started by [`Self::begin`]. If `number` is `None`, ends all spans labelled `words`.
     pub fn end(&mut self, words: impl Into<Word>, number: impl Into<Option<u32>>) {
         self.remark(Remark::End(NoteKind::Stretch, Label { word: words.into(), number: number.into() }));
     }
 
-    /// From now on the node believes something, true or not: `cx.believe("leader is", 2)`. It does so until
-    /// [`Self::doubt`] or a crash.
+    /// Records that the node now holds a belief, which may be false: `cx.believe("leader is", 2)`. The belief
+    /// lasts until [`Self::doubt`] or a crash.
     pub fn believe(&mut self, words: impl Into<Word>, number: impl Into<Option<u32>>) {
         self.remark(Remark::Begin(NoteKind::Belief, Label { word: words.into(), number: number.into() }));
     }
 
-    /// The node no longer believes something; without a number, nothing that it believed in these words.
+    /// Records that the node no longer holds a belief. If `number` is `None`, ends all beliefs labelled
+    /// `words`.
     pub fn doubt(&mut self, words: impl Into<Word>, number: impl Into<Option<u32>>) {
         self.remark(Remark::End(NoteKind::Belief, Label { word: words.into(), number: number.into() }));
     }
 
-    /// A client calls an operation on `key`: [`NoteKind::Write`] with the value, or [`NoteKind::Read`] with `None`. Keep
-    /// what this gives for [`Self::answer`]. An operation that is never answered stays open: it may take effect at any
-    /// later time, or never.
+    /// Records the start of a client operation on `key`, and returns a handle for [`Self::answer`].
+    ///
+    /// Pass [`NoteKind::Write`] with the value, or [`NoteKind::Read`] with `None`. An operation that is never
+    /// answered stays open: it may take effect at any later time, or never.
     ///
     /// # Example
     /// ```
@@ -297,12 +309,12 @@ impl Context<'_> {
         call
     }
 
-    /// An operation was answered; a read with the value that was found.
+    /// Records that a client operation completed. For a read, `value` is the result.
     pub fn answer(&mut self, call: Call, value: impl Into<Option<u32>>) {
         self.remark(Remark::Answer(call, value.into()));
     }
 
-    /// [`Self::call`] for a compare-and-swap.
+    /// Records the start of a compare-and-swap operation, like [`Self::call`].
     #[doc(hidden)]
     pub fn call_swap(&mut self, key: impl Into<Word>, old: u64, new: u64) -> Call {
         let call = Call { nth: *self.calls };
@@ -311,7 +323,7 @@ impl Context<'_> {
         call
     }
 
-    /// An operation was answered that it did not happen.
+    /// Records that a client operation failed without taking effect.
     #[doc(hidden)]
     pub fn refused(&mut self, call: Call) {
         self.remark(Remark::Refuse(call));
@@ -321,7 +333,7 @@ impl Context<'_> {
         self.outbox.commands.push(Command::Remark(remark));
     }
 
-    /// Writes a line to the node's log. That is no event.
+    /// Writes a line to the node's log, without recording an event.
     pub fn log(&mut self, line: &str) {
         let start = self.outbox.bytes.len() as u32;
         self.outbox.bytes.extend_from_slice(line.as_bytes());
@@ -330,47 +342,48 @@ impl Context<'_> {
     }
 }
 
-/// What a program asks for. Commands are carried out in their order, after the program has returned.
+/// An effect requested by a program. The engine executes commands in order after the handler returns.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Command {
-    /// Send the bytes from `start` to `end` of the outbox.
+    /// Sends a message whose payload is the range `start..end` of the outbox's bytes.
     Send { to: NodeId, class: Class, label: Label, is_again: bool, is_reply: bool, start: u32, end: u32 },
-    /// Set a timer that runs out after this much time of the node's own monotonic clock.
+    /// Sets a timer that expires once `after` has elapsed on the node's monotonic clock.
     SetTimer { timer: TimerId, after: Duration },
-    /// Cancel a timer, if it is set.
+    /// Cancels a timer, if it is set.
     CancelTimer(TimerId),
-    /// Look the address of a node up anew.
+    /// Refreshes the cached address of a node.
     LookUp(NodeId),
-    /// Write the bytes from `start` to `end` of the outbox to the disk, under the label's word as key.
+    /// Writes the range `start..end` of the outbox's bytes to disk, with the label's text as the key.
     Persist { label: Label, start: u32, end: u32 },
-    /// Do something that only this node sees.
+    /// Records a local event, optionally linked to a received message.
     Local(Label, Option<MessageRef>),
-    /// Decide something for good.
+    /// Records an irrevocable decision, optionally linked to a received message.
     Decide(Label, Option<MessageRef>),
-    /// Send the bytes from `start` to `end` of the outbox in the name of someone else.
+    /// Sends the range `start..end` of the outbox's bytes with a spoofed sender.
     Pose { pose: Pose, label: Label, start: u32, end: u32 },
-    /// Write the text from `start` to `end` of the outbox to the node's log.
+    /// Writes the range `start..end` of the outbox's bytes to the node's log.
     Log { start: u32, end: u32 },
-    /// Note something in the trace.
+    /// Records a span, belief or client operation in the trace.
     Remark(Remark),
 }
 
-/// The commands of one turn and the bytes that they carry. Kept and reused, so that a turn allocates nothing.
+/// The commands that a program issued in one turn, with their payloads. Reused between turns to avoid
+/// allocation.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Outbox {
     pub(crate) commands: Vec<Command>,
     pub(crate) bytes: Vec<u8>,
-    /// Whether what is sent next was said to be a retry.
+    /// Whether the next message sent is marked as a retry.
     is_again: bool,
-    /// Whether what is sent next was said to be an answer.
+    /// Whether the next message sent is marked as a reply.
     is_reply: bool,
-    /// The message that an actor has in hand.
+    /// The message that the program is currently handling.
     pub(super) received: Received,
-    /// What the next local event was said to be about.
+    /// The received message to link to the next local event, if any.
     about: Option<MessageRef>,
-    /// Whether the program has looked at a clock.
+    /// Whether the program has read a clock in this turn.
     pub(crate) has_read_clock: Cell<bool>,
-    /// How many of the turn's draws were for numbers that are only compared.
+    /// The number of this turn's random streams that were used only for nonces.
     pub(crate) nonces: u64,
 }
 
@@ -386,15 +399,16 @@ impl Outbox {
         self.nonces = 0;
     }
 
-    /// How many of the commands are carried out by a node that crashes after `count` of them. Notes do not count, so
-    /// that a program which says more of itself crashes at the same place.
+    /// Returns how many entries of `commands` are executed if the node crashes after `count` commands.
+    ///
+    /// Notes do not count towards `count`, so that annotating a program does not move its crash point.
     pub(crate) fn up_to(&self, count: u16) -> usize {
         let counted = self.commands.iter().enumerate().filter(|(_, it)| !matches!(it, Command::Remark(_)));
         counted.map(|(place, _)| place).nth(count.into()).unwrap_or(self.commands.len())
     }
 }
 
-/// A node's clock at the instant of a turn. Programs read it through their context and get readings alone.
+/// A node's clock together with the true time of the current turn. Programs see only the resulting readings.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Local<'a> {
     pub(crate) clock: &'a Oscillator,

@@ -1,7 +1,7 @@
-//! Dials and settings: what a learner can turn, described as data, and the values they chose.
+//! Dials (the adjustable parameters of scenes and faults) and the settings that a learner chose for them.
 //!
-//! A value that is in a `Settings` has been checked against the dial it belongs to. Must not know which
-//! faults or scenes own the dials.
+//! Every value in a `Settings` has been validated against its dial. Must not depend on which faults or scenes
+//! own the dials.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -9,13 +9,13 @@ use std::fmt;
 use lightcone_words::say;
 use serde::{Deserialize, Serialize};
 
-/// What a dial's number counts.
+/// The unit of a dial's value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Unit {
-    /// Millionths: a probability or a share, shown as a percentage.
+    /// A probability or fraction in millionths, shown as a percentage.
     Share,
-    /// Nanoseconds, shown in a fitting unit.
+    /// A duration in nanoseconds, shown in a suitable unit.
     Nanos,
     /// Parts per million, such as drift.
     Ppm,
@@ -23,7 +23,7 @@ pub enum Unit {
     Count,
     /// Thousandths of a plain number, such as the shape of a distribution.
     Thousandths,
-    /// Bits a second.
+    /// Bits per second.
     BitsPerSecond,
     /// Bytes.
     Bytes,
@@ -33,51 +33,51 @@ pub enum Unit {
     Nanojoules,
     /// Millionths of a euro.
     MicroEuros,
-    /// One of the dial's choices, by its place in the list.
+    /// An index into the dial's list of choices.
     Choice,
 }
 
-/// One of the values that a dial of [`Unit::Choice`] can pick.
+/// One option of a dial whose unit is [`Unit::Choice`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct DialChoice {
-    /// Its name in commands, links and files: `keys-in-one-step`. Unique in its dial.
+    /// The option's name in commands, links and files, such as `keys-in-one-step`. Unique within its dial.
     pub id: &'static str,
-    /// Its name in the page.
+    /// The option's display name.
     pub title: &'static str,
 }
 
-/// Something that can be turned: its name, unit, range and where it stands at first.
+/// An adjustable parameter of a scene or fault, with its name, unit, range and default value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Dial {
     /// The name in commands and links, such as `loss` in `reliable.loss`.
     pub id: &'static str,
-    /// The name in the page.
+    /// The dial's display name.
     pub title: &'static str,
-    /// What turning it does, in one line.
+    /// A one-line description of what the dial controls.
     pub effect: &'static str,
-    /// What its number counts.
+    /// The unit of the dial's value.
     pub unit: Unit,
-    /// The least value.
+    /// The minimum value.
     pub least: i64,
-    /// The greatest value.
+    /// The maximum value.
     pub most: i64,
-    /// The value at first.
+    /// The default value.
     pub default: i64,
     /// The choices of a dial whose unit is [`Unit::Choice`]; empty for others.
     pub choices: &'static [DialChoice],
-    /// Whether equal ways of its slider are equal differences, however wide the range is.
+    /// Whether the dial's slider is always linear, however wide its range is.
     #[serde(skip)]
     pub is_even: bool,
 }
 
 impl Dial {
-    /// The same dial with an even slider: for a range in which what matters lies in the middle.
+    /// Makes the dial's slider linear, which suits a range whose interesting values lie in the middle.
     #[must_use]
     pub const fn even(self) -> Self {
         Self { is_even: true, ..self }
     }
 
-    /// A dial for a share from 0 to 100 %, at first `default` millionths.
+    /// Creates a dial for a fraction from 0 to 100%. `default` is in millionths.
     pub const fn share(id: &'static str, title: &'static str, effect: &'static str, default: i64) -> Self {
         Self {
             id,
@@ -92,7 +92,7 @@ impl Dial {
         }
     }
 
-    /// A dial for a length of time in nanoseconds.
+    /// Creates a dial for a duration in nanoseconds. `range` is `(minimum, maximum)`.
     pub const fn nanos(
         id: &'static str,
         title: &'static str,
@@ -113,7 +113,7 @@ impl Dial {
         }
     }
 
-    /// A dial that counts in `unit`.
+    /// Creates a numeric dial in the given unit. `range` is `(minimum, maximum)`.
     pub const fn number(
         id: &'static str,
         title: &'static str,
@@ -125,7 +125,7 @@ impl Dial {
         Self { id, title, effect, unit, least: range.0, most: range.1, default, choices: &[], is_even: false }
     }
 
-    /// A dial that picks one of `choices`, at first the one of the id `default`.
+    /// Creates a dial that selects one of `choices`. `default` is the ID of the default choice.
     pub const fn choice(
         id: &'static str,
         title: &'static str,
@@ -138,18 +138,18 @@ impl Dial {
         Self { id, title, effect, unit: Unit::Choice, least: 0, most, default, choices, is_even: false }
     }
 
-    /// The value that stands for the choice of this id.
+    /// Returns the value (index) of the choice with the given ID. Panics if there is none.
     pub const fn value_of(&self, choice: &str) -> i64 {
         place(self.choices, choice)
     }
 
-    /// The value as commands, links and files write it: the id of a choice, or the number.
+    /// Formats `value` for commands, links and files, as the ID of a choice or a plain number.
     pub fn write(&self, value: i64) -> String {
         let choice = usize::try_from(value).ok().and_then(|place| self.choices.get(place));
         choice.map_or_else(|| value.to_string(), |choice| choice.id.to_owned())
     }
 
-    /// The value as a person reads it, with its unit.
+    /// Formats `value` with its unit for display.
     pub fn show(&self, value: i64) -> String {
         match self.unit {
             Unit::Share => crate::base::Ratio::per_million(u32::try_from(value).unwrap_or(0)).to_string(),
@@ -171,10 +171,10 @@ impl Dial {
         }
     }
 
-    /// Reads a value that a person or a link gave: a number within range, or a choice by its id or its title.
+    /// Parses a value from user input or a link: a number within range, or the ID or title of a choice.
     ///
     /// # Errors
-    /// When it is neither; the message names the dial, the value and what may stand there.
+    /// Fails on any other text. The message names the dial, the value and the allowed values.
     pub fn parse(&self, owner: &str, text: &str) -> Result<i64, BadSetting> {
         let is_it = |choice: &DialChoice| choice.id == text || choice.title == text;
         let named = self.choices.iter().position(is_it).map(|i| i as i64);
@@ -190,13 +190,14 @@ impl Dial {
         })
     }
 
-    /// The range as a person reads it.
+    /// Formats the dial's range for display.
     pub fn range(&self) -> String {
         say!("refused.range", least = self.show(self.least), most = self.show(self.most))
     }
 }
 
-/// The place of the choice of this id. Where dials are constants, one that does not exist does not compile.
+/// Returns the index of the choice with the given ID. Panics if there is none, which is a compile error for
+/// constant dials.
 const fn place(choices: &[DialChoice], id: &str) -> i64 {
     let mut place = 0;
     while place < choices.len() {
@@ -213,8 +214,8 @@ const fn place(choices: &[DialChoice], id: &str) -> i64 {
     panic!("there is no such choice")
 }
 
-/// A value in the largest of these units, each a thousand of the one before it, of which it has one or more. With all
-/// of its digits, so that what is shown is what is set: `9.6 kbit/s`.
+/// Formats `value` without rounding, in the largest unit that fits: `9.6 kbit/s`. Each of `units` is 1,000
+/// times the previous one.
 fn scaled(value: i64, units: &[&str]) -> String {
     let (mut unit, mut place) = (1, 0);
     while value / unit >= 1_000 && place + 1 < units.len() {
@@ -225,7 +226,7 @@ fn scaled(value: i64, units: &[&str]) -> String {
     format!("{}{}{digits} {}", value / unit, if digits.is_empty() { "" } else { "." }, units[place])
 }
 
-/// Why a setting was refused: place, value and way out in one sentence.
+/// An invalid setting. The message names the setting, the rejected value and how to correct it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BadSetting(pub String);
 
@@ -237,24 +238,24 @@ impl fmt::Display for BadSetting {
 
 impl std::error::Error for BadSetting {}
 
-/// Which assumptions are held, and where the dials stand, as far as they differ from a scene's own.
+/// Overrides of a scene's default assumptions and dial values.
 ///
-/// Keys are ids as in commands and links: `reliable`, and `reliable.loss` for a dial.
+/// Keys are the IDs used in commands and links: `reliable` for an assumption, and `reliable.loss` for a dial.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Settings {
-    /// Whether each assumption that is named here is held.
+    /// The overridden assumptions by ID. `true` means that the assumption holds, so its fault is disabled.
     pub assume: BTreeMap<String, bool>,
-    /// The value of each dial that is named here.
+    /// The overridden dial values, keyed by `owner.dial`.
     pub dials: BTreeMap<String, i64>,
 }
 
 impl Settings {
-    /// The value of `owner.dial`, or its default.
+    /// Returns the value of `owner.dial`, or the dial's default if it is not set.
     pub fn dial(&self, owner: &str, dial: &Dial) -> i64 {
         self.dials.get(&format!("{owner}.{}", dial.id)).copied().unwrap_or(dial.default)
     }
 
-    /// These settings with those of `over` put on top.
+    /// Returns these settings merged with `over`, whose entries take precedence.
     #[must_use]
     pub fn overlaid(&self, over: &Self) -> Self {
         let mut all = self.clone();

@@ -1,9 +1,9 @@
-//! What a fault may do to a packet on a hop. Must not know which faults exist.
+//! The effects that a fault can have on a packet during one hop. Must not depend on which faults exist.
 
 use super::packet::{FateUnit, Outcome};
 use crate::base::{Duration, TrueTime};
 
-/// What one fault does to one packet on one hop.
+/// The effects, such as delay or loss, that a fault applies to one packet on one hop.
 #[derive(Clone, Debug, Default)]
 pub struct Effects {
     pub(crate) delay: u64,
@@ -19,7 +19,7 @@ pub struct Effects {
 }
 
 impl Effects {
-    /// Makes the hop take this much longer.
+    /// Adds `by` to the hop's delay.
     pub fn delay(&mut self, effect: &'static str, by: Duration) {
         if by > Duration::ZERO {
             self.delay = self.delay.saturating_add(by.0);
@@ -27,7 +27,7 @@ impl Effects {
         }
     }
 
-    /// Loses the packet on this link.
+    /// Drops the packet on this link.
     pub fn lose(&mut self, effect: &'static str) {
         if !self.is_lost {
             self.is_lost = true;
@@ -35,66 +35,70 @@ impl Effects {
         }
     }
 
-    /// Makes a further copy, which sets out this much later and is offered only the faults that come after
-    /// this one.
+    /// Duplicates the packet. The duplicate leaves after an extra delay of `later`, and on this hop passes
+    /// only through the faults after this one.
     pub fn copy(&mut self, later: Duration) {
         self.copies.push(later);
     }
 
-    /// Holds the packet here until [`WorldActs::release`](super::WorldActs::release) or [`WorldActs::lose`](super::WorldActs::lose) names it. It has passed the
-    /// faults before this one, and will be offered those that come after it when it goes on.
+    /// Holds the packet until it is passed to [`WorldActs::release`](super::WorldActs::release) or
+    /// [`WorldActs::lose`](super::WorldActs::lose). Once released, it continues with the faults after this
+    /// one.
     pub fn hold(&mut self) {
         self.is_held = true;
     }
 
-    /// Asks for [`Fault::wake`](super::Fault::wake) at an instant that has not passed.
+    /// Schedules a call to [`Fault::wake`](super::Fault::wake) at the time `at`, which must not be in the
+    /// past.
     pub fn wake_at(&mut self, at: TrueTime, token: u32) {
         self.wakes.push((at, token));
     }
 
-    /// Splits a packet whose frame is longer than so many bytes into parts whose frames are not. Each is offered to
-    /// this fault again and then goes its own way; the receiver waits for all of them, and gets nothing if one is
-    /// lost. It is all that the fault does to the packet for now.
+    /// Splits a packet into fragments whose frames are at most `mtu` bytes long.
+    ///
+    /// Each fragment is passed to this fault again and then travels independently. The receiver waits for all
+    /// fragments, and gets nothing if one is lost. The fault should apply no other effect in the same call.
     pub fn split(&mut self, mtu: usize) {
         self.split = Some(mtu);
     }
 
-    /// Flips a bit of the frame's payload, counted modulo its length. If the frame is `checked`, the
-    /// receiver's link layer compares the checksum and throws a garbled packet away; if not, the program
-    /// gets it.
+    /// Flips one bit of the payload. `bit` is taken modulo the payload's length in bits.
+    ///
+    /// If `checked` is true, the receiver's link layer verifies the checksum and discards the corrupted
+    /// packet. Otherwise the program receives it.
     pub fn flip(&mut self, effect: &'static str, bit: u64, checked: bool) {
         self.flips.push((bit, checked));
         self.signed.push((effect, bit, FateUnit::Bit, Outcome::Onward));
     }
 
-    /// Puts another payload into the frame, with the checksum that fits it. What was there goes unless it is
-    /// part of it.
+    /// Replaces the frame's entire payload, and updates the checksum to match.
     pub fn replace(&mut self, effect: &'static str, payload: Vec<u8>) {
         self.signed.push((effect, payload.len() as u64, FateUnit::Bytes, Outcome::Onward));
         self.payload = Some(payload);
     }
 
-    /// Lets the fault's agent hear the packet too, as it is now, with a number for what it should do about it:
-    /// see [`Program::overhear`](super::Program::overhear).
+    /// Gives the fault's agent (such as an attacker) a copy of the packet in its current state. `number`
+    /// tells the agent what to do with it: see [`Program::overhear`](super::Program::overhear).
     pub fn overhear(&mut self, effect: &'static str, bytes: usize, number: u64) {
         self.note(effect, bytes as u64, FateUnit::Bytes);
         self.overheard.push(number);
     }
 
-    /// Notes something that changed nothing yet, such as a queue's depth in bytes.
+    /// Records a measurement, such as a queue's depth in bytes, without affecting the packet.
     pub fn note(&mut self, effect: &'static str, size: u64, unit: FateUnit) {
         self.signed.push((effect, size, unit, Outcome::Onward));
     }
 
-    /// How much was done so far: more, if the last fault did anything.
+    /// Returns the number of effects so far. An increase shows that the last fault did something.
     #[inline]
     pub(crate) fn count(&self) -> usize {
-        // All else is signed.
+        // Every other effect adds an entry to `signed`.
         let is_other = self.is_held || self.split.is_some();
         self.signed.len() + self.copies.len() + self.wakes.len() + usize::from(is_other)
     }
 
-    /// Whether something was done that the next fault must find done, or after which there is no next.
+    /// Returns whether the effects must be applied before the next fault runs, because the packet was
+    /// dropped, held, changed or copied.
     #[inline]
     pub(crate) fn must_be_applied(&self) -> bool {
         let is_changed = !self.flips.is_empty() || self.payload.is_some() || self.split.is_some();

@@ -1,8 +1,8 @@
-//! The engine: takes what happens next from the queue, lets it happen, and records it.
+//! The simulation engine, which takes the next entry from the event queue, executes it and records it.
 //!
-//! It is the policy; nodes, network, queue and trace are the mechanism. All that a run depends on is in
-//! [`State`] and [`Network`], which are plain data that can be kept and restored; what it records goes to the trace.
-//! Must not know which faults, programs or scenes exist.
+//! The engine coordinates the nodes, network, queue and trace. All mutable state of a run is in [`State`] and
+//! [`Network`], which are plain data and can be saved and restored. Everything recorded goes into the trace.
+//! Must not depend on which faults, programs or scenes exist.
 
 mod acts;
 mod agents;
@@ -42,7 +42,7 @@ pub use setup::{Ended, FaultSetting, Limits, Setup, Turn};
 pub(super) use state::Snapshot;
 use state::{FaultState, Front, Pending, State};
 
-/// A run: what it started from, where it is, and what has been recorded.
+/// A simulation run: its setup, its current state and its trace so far.
 #[derive(Clone)]
 pub struct Engine {
     setup: Arc<Setup>,
@@ -51,16 +51,17 @@ pub struct Engine {
     trace: Trace,
     tape: Tape,
     is_lenient: bool,
-    /// Whether only its trace is known, so that nothing more can happen.
+    /// Whether the engine only wraps an existing trace, and so cannot simulate anything further.
     is_record: bool,
-    /// Whether agents are told in words what they overhear, as far as they can read it. They act upon none of it.
+    /// Whether agents get a decoded description of the messages that they overhear. Their behaviour does not
+    /// depend on it.
     tells_meanings: bool,
-    /// What the chance of programs grows from.
+    /// The source of the programs' random streams.
     chance: Chance,
     scratch: Scratch,
 }
 
-/// Memory that turns reuse, so that they allocate nothing. It is empty between turns.
+/// Buffers that are reused between turns to avoid allocation. They carry no state from one turn to the next.
 #[derive(Clone, Default)]
 struct Scratch {
     outbox: Outbox,
@@ -69,15 +70,15 @@ struct Scratch {
 }
 
 impl Engine {
-    /// A run at its start: every program has been started, and no turn was taken.
+    /// Creates a run in its initial state, with every program started and no turn taken.
     pub fn new(setup: Arc<Setup>) -> Self {
         Self::with_tape(setup, Tape::default(), false)
     }
 
-    /// The same run with a tape that is carried out as its turns come.
+    /// Creates a run that replays the interventions on `tape`, each at its recorded turn.
     ///
-    /// An action whose target does not exist ends the run with a sentence, or does nothing if `is_lenient`,
-    /// as shrinking needs.
+    /// An action whose target does not exist ends the run with an error message. If `is_lenient` is set, as
+    /// shrinking requires, the action is skipped instead.
     pub fn with_tape(setup: Arc<Setup>, tape: Tape, is_lenient: bool) -> Self {
         let clocks: Vec<Oscillator> = setup.nodes.iter().map(|spec| Oscillator::new(spec.clock)).collect();
         let names = setup.nodes.iter().map(|spec| spec.name.clone()).collect();
@@ -97,8 +98,8 @@ impl Engine {
         engine
     }
 
-    /// The run that [`Self::with_tape`] would begin with another seed, in the memory that this one took. The tape
-    /// is all ahead again.
+    /// Restarts the run and its tape from the beginning with another seed. Equivalent to [`Self::with_tape`],
+    /// but reuses this engine's allocations.
     #[must_use]
     pub fn start_anew(self, seed: Seed) -> Self {
         let Self {
@@ -129,7 +130,8 @@ impl Engine {
     }
 
     fn begin(&mut self) {
-        // The tape may begin by limiting and planning faults. One that is refused stays ahead, and ends the run there.
+        // Apply any fault filters and planned faults at the start of the tape. A rejected one stays pending,
+        // and ends the run when the tape is replayed.
         while let Some(Action { after_turn: 0, act }) = self.tape.actions().get(self.state.actions).cloned()
             && act.can_lead()
             && self.carry_out(&act, "script").is_ok()
@@ -150,10 +152,11 @@ impl Engine {
         }
     }
 
-    /// Takes one turn, after the actions that the tape puts before it.
+    /// Applies the tape's actions that are due, and then advances the simulation by one turn.
     ///
     /// # Errors
-    /// When there is none to take, and why. Asking again gives the same answer until something is done.
+    /// Returns the reason if no turn can be taken. Further calls return the same error until an act is
+    /// applied.
     pub fn step(&mut self) -> Result<Turn, Ended> {
         while self.has_action_here() {
             self.follow_tape()?;
@@ -161,10 +164,10 @@ impl Engine {
         self.turn()
     }
 
-    /// Carries out the next action of the tape if its place is here; says whether there was one.
+    /// Applies the tape's next action if it is due, and returns whether there was one.
     ///
     /// # Errors
-    /// When it cannot be carried out and the run is not lenient.
+    /// Fails if the action is invalid, unless the run is lenient.
     pub fn follow_tape(&mut self) -> Result<bool, Ended> {
         let turn = self.turns();
         let next = self.tape.actions().get(self.state.actions);
@@ -173,7 +176,8 @@ impl Engine {
         };
         let place = self.state.actions + 1;
         match self.carry_out(&act, "hand") {
-            // It stays ahead, so that asking again gives the same answer and an act in its place replaces it.
+            // The action stays pending, so that the next call fails in the same way and a new act replaces
+            // it.
             Err(why) if !self.is_lenient => {
                 let ended = Ended::Refused(say!("ended.refused", place, turn, why));
                 self.state.ended = Some(ended.clone());
@@ -181,7 +185,7 @@ impl Engine {
             }
             outcome => {
                 self.state.actions += 1;
-                // What is done may let the run go on where there was nothing left, as it did when it was done.
+                // The act may let a finished run continue, as it did when it was recorded.
                 if outcome.is_ok() {
                     self.state.ended = None;
                 }
@@ -190,11 +194,11 @@ impl Engine {
         }
     }
 
-    /// Does something now and puts it on the tape. If that differs from what the tape has here, the rest
-    /// of the tape and of the trace is forgotten: a branch begins.
+    /// Applies an intervention now and records it on the tape. If it differs from the tape's next action, a
+    /// new branch begins: the rest of the tape and of the trace is discarded.
     ///
     /// # Errors
-    /// When it cannot be done; then nothing has changed.
+    /// Fails without changing anything if the act is impossible or forbidden.
     pub fn act(&mut self, act: &Act) -> Result<(), String> {
         let turn = self.turns();
         let is_next = |action: &Action| action.after_turn == turn && action.act == *act;
@@ -210,8 +214,8 @@ impl Engine {
         self.carry_out(act, "hand")
     }
 
-    /// Replaces the tape by one that begins with what has been carried out, and forgets the recorded future
-    /// unless the tapes agree.
+    /// Replaces the tape with one that starts with the actions already applied. If the tapes differ, discards
+    /// the part of the trace after the current turn.
     pub(crate) fn follow(&mut self, tape: Tape) {
         assert_eq!(
             self.tape.prefix(self.state.actions),
@@ -225,19 +229,19 @@ impl Engine {
         self.tape = tape;
     }
 
-    /// Where the run is, to be kept.
+    /// Takes a snapshot of the run's current state.
     pub(super) fn keep(&self) -> Snapshot {
         Snapshot { state: self.state.clone(), network: self.network.clone(), place: self.trace.place() }
     }
 
-    /// Goes to where the run was.
+    /// Restores the run to a snapshot.
     pub(super) fn restore(&mut self, kept: &Snapshot) {
         self.state = kept.state.clone();
         self.network = kept.network.clone();
         self.trace.wind(&kept.place);
     }
 
-    /// Whether the tape has an action before the next turn that was not carried out.
+    /// Returns whether an action on the tape is due before the next turn.
     #[inline]
     pub(crate) fn has_action_here(&self) -> bool {
         let turn = self.turns();

@@ -1,4 +1,4 @@
-//! Acts: what hands, scripts and faults do to the world.
+//! Validates and applies acts: interventions by the user, the script or a fault.
 
 use lightcone_words::{say, translated};
 
@@ -12,18 +12,20 @@ use super::super::word::Word;
 use super::{Engine, Front, Pending};
 use crate::base::{Duration, NodeId, TrueTime};
 
-/// The longest delay that a hand can give: 50 days, far beyond every scene and far from overflow. What is
-/// exported stays within 2^53 ns, which is twice as much.
+/// The maximum delay that a user can apply: 50 days. This is far longer than any scene and far from overflow.
+/// Exported times stay within 2^53 ns, which is about twice as long.
 pub(super) const MAX_DELAY: Duration = Duration::secs(50 * 24 * 60 * 60);
 
-/// The longest word of an order, in bytes. It may come from a link, and ends up in labels.
+/// The maximum length in bytes of the name of a command to a node. The name may come from a shared link, and
+/// appears in labels.
 const MAX_ORDER: usize = 40;
 
 impl Engine {
-    /// Whether a hand can and may do this now.
+    /// Checks that the user can apply `act` now.
     ///
     /// # Errors
-    /// When it cannot: place, value and way out in a sentence.
+    /// If the act is impossible or forbidden, returns a message that says what is wrong and how to correct
+    /// it.
     pub fn check(&self, act: &Act) -> Result<(), String> {
         if self.is_record {
             return Err(translated!("refused.recorded").to_owned());
@@ -35,7 +37,7 @@ impl Engine {
         }
     }
 
-    /// Whether an act can be done now, by whomever.
+    /// Checks that `act` is possible in the current state, regardless of who applies it.
     fn check_possible(&self, act: &Act) -> Result<(), String> {
         match act {
             Act::Assume { fault, .. } | Act::Only { fault, .. } => self.find_fault(fault).map(|_| ()),
@@ -94,7 +96,8 @@ impl Engine {
         }
     }
 
-    /// Does something to the world, signed by `by`.
+    /// Validates and applies `act`. `by` names its originator: `"hand"` (the user), `"script"` or a fault's
+    /// ID.
     pub(super) fn carry_out(&mut self, act: &Act, by: &'static str) -> Result<(), String> {
         if by == "hand" {
             self.check(act)?;
@@ -176,7 +179,7 @@ impl Engine {
         self.trace.event(NewEvent { kind, node, at, message: None, word, number: None });
     }
 
-    /// Notes that a node's wall clock was stepped. The reading at the event is the one after the step.
+    /// Records a step of a node's wall clock. The event shows the reading after the step.
     pub(super) fn clock_changed(&mut self, node: NodeId) {
         let clock = self.state.nodes[node.index()].clock;
         self.trace.clock_changes(node, clock);
@@ -261,7 +264,7 @@ impl Engine {
     }
 
     fn raise(&mut self, what: Wall, one_way: bool, kind: SpanKind, by: &'static str) {
-        // Someone who cuts what someone else has cut already adds a barrier, which outlasts the other.
+        // Each originator gets its own barrier, which remains when another's is removed.
         if self.network.barriers.iter().any(|barrier| barrier.what == what && barrier.by == by) {
             return;
         }
@@ -274,7 +277,8 @@ impl Engine {
         self.network.barriers.push(Barrier { what, one_way, span, since, by });
     }
 
-    /// Takes down a barrier. A hand or a script takes down whichever it finds, a fault only its own.
+    /// Removes a link cut or partition. The user and the script remove the first matching barrier, but a
+    /// fault removes only its own.
     fn lower(&mut self, what: &Wall, act: &Act, by: &'static str) {
         let is_fault = self.slot(by).is_some();
         let stands = |barrier: &Barrier| barrier.what == *what && (!is_fault || barrier.by == by);
@@ -287,7 +291,8 @@ impl Engine {
         self.trace.end_span(barrier.span, self.state.now);
     }
 
-    /// Whether what began at `since` must still stay; then `act` is put off until it may go.
+    /// Returns whether an outage or barrier that began at `since` is still within its minimum duration. If
+    /// so, also schedules `act` for the end of that period.
     fn is_too_soon(&mut self, since: TrueTime, act: &Act, by: &'static str) -> bool {
         let until = since + self.setup.stay_least;
         let is_early = until > self.state.now;
@@ -298,7 +303,7 @@ impl Engine {
         is_early
     }
 
-    /// Takes a packet off the network, whether it was picked before or not.
+    /// Removes a packet from the network and returns it, even if it was already selected for the next turn.
     fn pick_up(&mut self, name: MessageRef) -> Option<Box<Packet>> {
         if let Some(Front::Packet(packet)) = &self.state.front
             && packet.is_named(name)
@@ -313,14 +318,15 @@ impl Engine {
         let seq = self.network.at_mut(place)?.seq;
         let mut packet = self.network.take(place, seq)?;
         if packet.held.take().is_some() {
-            // A hand takes it away from whoever held it, and it goes on as if nobody had.
+            // The user takes the packet from the fault that held it, so it continues as if it had never been
+            // held.
             packet.at = self.state.now + Duration::MICROSECOND;
             packet.hops += 1;
         }
         Some(Box::new(packet))
     }
 
-    /// Puts a packet that was picked before back on its way.
+    /// Clears the selection of the next turn, and returns any selected packet to the network.
     fn put_back(&mut self) {
         match self.state.front.take() {
             Some(Front::Packet(packet)) => self.launch(*packet),

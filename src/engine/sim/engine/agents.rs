@@ -1,6 +1,7 @@
-//! Agents in a run: brought along by their faults, told what they overhear, and posing as others.
+//! Manages agents (nodes added by a fault, such as an attacker), and the messages that they overhear and
+//! spoof.
 //!
-//! Must not know what any of them is up to.
+//! Must not depend on what any agent does.
 
 use super::super::agent::{Overheard, Pose, Tapped};
 use super::super::fault::Agent;
@@ -14,16 +15,16 @@ use crate::base::{MessageId, NodeId};
 use crate::clocks::Oscillator;
 use std::sync::Arc;
 
-/// A node that a fault has brought along.
+/// An extra node that a fault has added to the run.
 #[derive(Clone)]
 pub(crate) struct Guest {
-    /// The fault's place in the catalogue.
+    /// The index of the fault that added this node.
     pub(super) slot: usize,
     spec: Arc<NodeSpec>,
 }
 
 impl Engine {
-    /// What a node is, of the scene or brought along.
+    /// Returns the specification of a node, whether it belongs to the scene or was added by a fault.
     pub fn spec(&self, node: NodeId) -> &NodeSpec {
         let own = &self.setup.nodes;
         match node.index().checked_sub(own.len()) {
@@ -32,12 +33,12 @@ impl Engine {
         }
     }
 
-    /// Whether a node was brought along by a fault.
+    /// Returns whether `node` was added by a fault.
     pub fn is_agent(&self, node: NodeId) -> bool {
         node.index() >= self.setup.nodes.len()
     }
 
-    /// Brings the agent of a fault into the run, or back into it.
+    /// Adds a fault's agent node to the run, or restarts the agent if it was added before.
     pub(super) fn bring(&mut self, slot: usize, agent: Agent) {
         let Agent { spec, place, program } = agent;
         let id = match self.agent_of(slot) {
@@ -59,7 +60,7 @@ impl Engine {
         self.give(id, &Given::Start);
     }
 
-    /// The agent of a fault goes: it has no events any more, and nothing reaches it.
+    /// Stops a fault's agent node, which then has no further events and receives nothing.
     pub(super) fn send_away(&mut self, slot: usize) {
         if let Some(id) = self.agent_of(slot) {
             let node = &mut self.state.nodes[id.index()];
@@ -77,7 +78,7 @@ impl Engine {
         Some(NodeId((self.setup.nodes.len() + place) as u16))
     }
 
-    /// What was kept for an agent reaches it, if it is still there.
+    /// Delivers the queued input `seq` to an agent node, if the agent is still running.
     pub(super) fn agent_is_reached(&mut self, id: NodeId, seq: u64) {
         let Some(input) = self.state.for_agents.remove(&seq) else { return };
         if self.state.nodes[id.index()].status == NodeStatus::Up {
@@ -85,8 +86,10 @@ impl Engine {
         }
     }
 
-    /// From now on agents are not told in words what they overhear. That takes as long as the rest of a turn, and is for
-    /// people who look into an agent's memory; nothing else of the run depends on it.
+    /// Stops decoding overheard messages into text for agents.
+    ///
+    /// Decoding takes as long as the rest of a turn. It only serves users who inspect an agent's state, and
+    /// nothing else in the run depends on it.
     pub fn forgo_meanings(&mut self) {
         self.tells_meanings = false;
     }
@@ -108,18 +111,19 @@ impl Engine {
         self.do_as_asked(id);
     }
 
-    /// Whom a message from a node names as its sender: the truth, unless an agent sent it.
+    /// Returns the apparent sender of a message sent by `from`. It differs from `from` only if an agent
+    /// spoofed it.
     #[inline]
     pub(super) fn named_on(&self, message: MessageId, from: NodeId) -> NodeId {
         if self.is_agent(from) { self.named_sender(message) } else { from }
     }
 
-    /// Whom a message names as its sender.
+    /// Returns the apparent sender of a message, which may be spoofed.
     pub fn named_sender(&self, message: MessageId) -> NodeId {
         self.state.posing.get(&message).copied().unwrap_or_else(|| self.trace.sender(message))
     }
 
-    /// A message of an agent enters the network, in the name of someone else.
+    /// Injects an agent's message into the network with a spoofed sender.
     pub(super) fn pose(&mut self, id: NodeId, pose: Pose, label: &Label, payload: &[u8]) {
         let Pose { as_node, at, to } = pose;
         let Some(slot) = self.state.guests.get(id.index() - self.setup.nodes.len()).map(|guest| guest.slot)

@@ -1,4 +1,5 @@
-//! Reads the nodes' cards and the messages' chips from their programs, without changing the run.
+//! Asks the programs for their nodes' cards (state panels) and their messages' chips (short labels), without
+//! changing the run.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -14,36 +15,38 @@ use crate::sim::context::{Command, Outbox};
 use crate::sim::node::{Given, Input, NodeStatus, Role};
 use crate::sim::program::Incoming;
 
-/// The most empty slots between two effects: a corrupted number may be any.
+/// The maximum number of empty slots drawn for skipped effect numbers. A corrupted number could be
+/// arbitrarily large.
 const MAX_GAP: u32 = 8;
 
-/// A node as the stage shows it.
+/// The display data of a node: its name, icon, status and state rows.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct NodeCard {
-    /// The node.
+    /// The node that this card describes.
     pub node: NodeId,
-    /// Its shown name.
+    /// The node's display name.
     pub name: String,
-    /// Its icon.
+    /// The node's icon.
     pub icon: Icon,
-    /// Its role; a log does not say.
+    /// The node's role, or `None` for a node of an imported log.
     pub role: Option<Role>,
-    /// What it is, where the scene has a word for that.
+    /// The caption that the scene gives the node, such as `coordinator`, if any.
     pub job: Option<&'static str>,
-    /// Whether it runs.
+    /// Whether the node is running, paused or crashed.
     pub status: NodeStatus,
-    /// What its program declares. While it is down, only the rows that its disk holds have values.
+    /// The rows that the node's program declares. While the node is crashed, only rows backed by its disk
+    /// have values.
     pub rows: Vec<Row>,
-    /// Whether the rows' labels are a user's, to be shown as they are.
+    /// Whether the row labels come from a user's program, and must be shown unchanged.
     pub is_verbatim: bool,
-    /// If it is a traitor, the rows of its second face.
+    /// The rows of a Byzantine node's second program instance, or `None` for an honest node.
     #[doc(hidden)]
     pub second_face: Option<Vec<Row>>,
 }
 
 impl NodeCard {
-    /// The card of a node of which only the name is known, as in a log.
+    /// Creates a card for a node of which only the name is known, as in an imported log.
     pub fn named(node: NodeId, name: &str) -> Self {
         let (name, icon, status) = (name.to_owned(), Icon::Server, NodeStatus::Up);
         Self {
@@ -61,7 +64,8 @@ impl NodeCard {
 }
 
 impl Engine {
-    /// The cards of all nodes after the last turn. Clocks and timers are read at `at`, which may lie before the next turn.
+    /// Returns the cards of all nodes as of the last turn. Clocks and timers are read at the time `at`, which
+    /// may lie between turns.
     pub fn cards(&self, at: TrueTime) -> Vec<NodeCard> {
         let nodes = || NodeId::first(self.trace.nodes());
         if self.is_record {
@@ -122,7 +126,8 @@ impl Engine {
         }
     }
 
-    /// The numbers of a node's local events with this label, and an empty slot for each that was skipped.
+    /// Builds a widget that lists the numbers of the node's local events labelled `word`, with empty slots
+    /// for skipped numbers.
     fn effects(&self, node: NodeId, word: &str) -> Widget {
         let (trace, mut seen) = (&self.trace, BTreeSet::new());
         let numbers = trace
@@ -141,7 +146,7 @@ impl Engine {
         Widget::Keys(slots)
     }
 
-    /// The card of a crashed node, on which the rows that its disk does not hold are empty.
+    /// Builds the card of a crashed node. Rows that are not backed by its disk are empty.
     fn card_on_disk(&self, blank: &Card) -> Card {
         let (mut card, is_faithful) = self.recovered(blank, true);
         let fresh = if card.durable.is_none() { self.recovered(blank, false).0.rows } else { Vec::new() };
@@ -157,8 +162,10 @@ impl Engine {
         card
     }
 
-    /// Starts a copy of a crashed node, with its disk or an empty one, and discards its commands. Returns its card, and whether
-    /// that shows no more than the disk held: a recovery may itself decide something, such as an abort.
+    /// Restarts a copy of a crashed node, with its disk or an empty one, and discards the copy's commands.
+    ///
+    /// Returns the copy's card, and whether it shows only what was on disk. It may show more if recovery
+    /// itself makes a decision, such as an abort.
     fn recovered(&self, blank: &Card, has_disk: bool) -> (Card, bool) {
         let (mut node, mut outbox) = (self.state.nodes[blank.me.index()].clone(), Outbox::default());
         node.program = Some((self.setup.spawn)(blank.me));
@@ -179,15 +186,17 @@ impl Engine {
         (card, !outbox.commands.iter().any(adds_to_disk))
     }
 
-    /// A waiting message, by the number on its label or else by its word.
+    /// Returns the card item for a queued message: the number in its label, or else the label's text. Returns
+    /// `None` for other inputs.
     fn queued(&self, input: &Input) -> Option<Item> {
         let Input::Message { message, .. } = input else { return None };
         let sent = self.trace.sent(*message)?;
         Some(self.trace.label_number(sent).map_or_else(|| self.trace.label_word(sent).into(), Item::from))
     }
 
-    /// What a message carries, if its sender's program says so: see [`Program::chip`](crate::sim::Program::chip). `payload`
-    /// is what was sent, or what arrived instead.
+    /// Returns a short summary of a message's content, if the sender's
+    /// [`Program::chip`](crate::sim::Program::chip) provides one. `payload` is the bytes as sent or as
+    /// received.
     pub fn chip(&self, message: MessageId, payload: &[u8]) -> Option<Item> {
         let sender = self.trace.sender(message);
         if self.is_record || sender.index() >= self.setup.nodes.len() {
@@ -205,7 +214,7 @@ impl Engine {
     }
 }
 
-/// Programs write their cards in English.
+/// Translates a widget's texts, which programs write in English.
 fn translate_widget(widget: &mut Widget) {
     match widget {
         Widget::Value(item) => translate_text(&mut item.text),

@@ -1,6 +1,6 @@
-//! Programs at work: each is given its input, and what it commands is carried out.
+//! Runs a program on an input, and executes the commands that it issues.
 //!
-//! Must not know why a program is run.
+//! Must not depend on why the program is run.
 
 use super::super::context::Command;
 use super::super::node::Given;
@@ -10,14 +10,15 @@ use super::{Engine, Pending, State};
 use crate::base::NodeId;
 
 impl Engine {
-    /// A node is given something: its program runs, and what it asks for is done.
+    /// Runs a node's program on one input, and executes the resulting commands.
     pub(super) fn give(&mut self, id: NodeId, given: &Given<'_>) {
         let node = &mut self.state.nodes[id.index()];
         node.take(id, given, self.state.now, self.chance, &mut self.scratch.outbox);
         self.do_as_asked(id);
     }
 
-    /// Does what the program of a node has asked for in this turn.
+    /// Executes the commands that a node's program issued in this turn, stopping early if the node is due to
+    /// crash.
     pub(super) fn do_as_asked(&mut self, id: NodeId) {
         let crash_after = self.state.nodes[id.index()].crash_after.take();
         let torn = if self.state.plans.is_empty() { None } else { self.spring_plans(id) };
@@ -38,13 +39,15 @@ impl Engine {
         }
     }
 
-    /// Does one thing. Within the loop of its caller the compiler would prepare for all kinds of commands in each turn,
-    /// where most turns have one.
+    /// Executes one command.
+    ///
+    /// Not inlined: the caller's loop would then do the set-up for every kind of command on each turn,
+    /// although most turns have only one.
     #[inline(never)]
     fn command(&mut self, id: NodeId, command: &Command) {
         let (at, bytes) = (self.state.now, &self.scratch.outbox.bytes);
         match *command {
-            // Who takes an address from a message may have it from a liar or from flipped bits.
+            // An address taken from a message may be forged or corrupted.
             Command::Send { to, .. } if !self.network.has(to) => {
                 let text = format!("nobody has the address of {to}: nothing was sent");
                 self.trace.write_log(LogLine { node: id, at, text });
@@ -93,7 +96,7 @@ impl Engine {
         }
     }
 
-    /// Works out anew when a node's timers run out, because its clock's rate has changed.
+    /// Recomputes when a node's timers expire, after its clock rate has changed.
     pub(super) fn reschedule_timers(&mut self, id: NodeId) {
         let now = self.state.now;
         let node = &mut self.state.nodes[id.index()];

@@ -1,8 +1,8 @@
-//! Whether two branches have reached the same state.
+//! State digests, which detect that two branches of a run have reached the same state.
 //!
-//! Equal are two states with equal memories, disks, clocks, links, switches and dials, and with equal pending inputs
-//! with their remaining times; ids, sequence numbers and the streams of chance that go with them don't count, nor
-//! does when it was reached. Must not know how a state came about.
+//! Two states are equal if they have the same program states, disks, clocks, links, enabled faults and dials,
+//! and the same pending inputs with the same remaining times. IDs, sequence numbers, the random streams
+//! derived from them, and the current time are ignored. Must not depend on how a state was reached.
 
 use sha2::{Digest, Sha256};
 
@@ -18,7 +18,7 @@ use crate::base::{NodeId, Sort, TrueTime};
 pub struct StateDigest([u8; 16]);
 
 impl Engine {
-    /// The digest of where the run is.
+    /// Computes the digest of the run's current state.
     pub fn state_digest(&self) -> StateDigest {
         let mut hasher = Sha256::new();
         for id in NodeId::first(self.state.nodes.len()) {
@@ -45,7 +45,7 @@ impl Engine {
             add(hasher, key.as_bytes());
             add(hasher, value);
         }
-        // Clocks are equal when they will be off by the same: the reading against the true time, and the rates.
+        // Clocks are equal if their future errors are, so hash the offset from true time and the rates.
         let clock = &node.clock;
         let ahead = clock.wall(now).0 - now.0 as i64;
         numbers(
@@ -82,7 +82,7 @@ impl Engine {
         let mut packets: Vec<Vec<u8>> = network.packets().map(|packet| self.packet_row(packet)).collect();
         packets.order();
         packets.iter().for_each(|row| add(hasher, row));
-        // The parts of a message at its receiver's door, which is given up when the missing ones don't come.
+        // Fragments awaiting reassembly, which are discarded if the rest do not arrive in time.
         let pile_row = |pile: &Pile| {
             let mut row = pile.due.since(self.state.now).0.to_le_bytes().to_vec();
             for part in &pile.parts {
@@ -95,7 +95,8 @@ impl Engine {
         let mut piles: Vec<Vec<u8>> = network.piles.values().map(pile_row).collect();
         piles.order();
         piles.iter().for_each(|row| add(hasher, row));
-        // What was picked by hand is on its way no longer.
+        // A packet that the user selected for the next turn is no longer in the network, so hash it
+        // separately.
         match &self.state.front {
             None => add(hasher, b""),
             Some(Front::Packet(packet)) => add(hasher, &self.packet_row(packet)),
@@ -132,8 +133,8 @@ impl Engine {
         }
     }
 
-    /// What the queue holds besides packets, their parts and timers, which were counted where they are. What is stale will not
-    /// happen.
+    /// Hashes the event queue. Skips stale entries, and also packets, fragments and timers, which are hashed
+    /// elsewhere.
     fn add_pending(&self, hasher: &mut Sha256) {
         let state = &self.state;
         let row = |(at, seq, pending): (TrueTime, u64, &Pending)| -> Option<String> {
@@ -165,7 +166,8 @@ impl Engine {
         rows.iter().for_each(|row| add(hasher, row.as_bytes()));
     }
 
-    /// How long what began at `since` must still stay.
+    /// Returns how many nanoseconds remain of the minimum duration of an outage or barrier that began at
+    /// `since`.
     fn stays(&self, since: TrueTime) -> u64 {
         (since + self.setup.stay_least).since(self.state.now).0
     }
@@ -194,13 +196,13 @@ impl Engine {
     }
 }
 
-/// Adds a field with its length, so that no two lists of fields look alike.
+/// Hashes a field with a length prefix, so that field boundaries are unambiguous.
 fn add(hasher: &mut Sha256, field: &[u8]) {
     hasher.update((field.len() as u64).to_le_bytes());
     hasher.update(field);
 }
 
-/// Adds a list of numbers with its length.
+/// Hashes a list of numbers with a length prefix.
 fn numbers(hasher: &mut Sha256, list: &[i64]) {
     hasher.update((list.len() as u64).to_le_bytes());
     list.iter().for_each(|number| hasher.update(number.to_le_bytes()));

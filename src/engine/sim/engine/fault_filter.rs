@@ -1,32 +1,34 @@
-//! Faults that may do some of what they would do and nothing else, so that a failing run can be made smaller.
+//! Restricts a fault to a subset of its effects, so that a failing run can be shrunk.
 //!
-//! What a fault does is of two kinds: it touches packets, which are named as on the tape, and it does deeds to the
-//! world, such as a crash or a step of a clock, which are counted in the order in which it would do them, whether they
-//! are carried out or not. What puts right what it did before is no deed: without the deed there is nothing to put
-//! right. Chance is drawn per cause, so that what is left behaves as it did.
-//! Must not know which faults exist, nor why they are held back.
+//! A fault has two kinds of effect. It affects packets, which are identified as on the tape. It also performs
+//! actions, such as a crash or a clock step, which are numbered in the order attempted, whether or not they
+//! are allowed. Recovery actions, such as a restart, are not numbered or filtered: if the original action was
+//! suppressed, they have nothing to undo. Random streams are keyed by cause, so the remaining effects are
+//! unchanged.
+//!
+//! Must not depend on which faults exist, or on why they are restricted.
 
 use super::super::fault::WorldAct;
 use super::super::tape::{Act, MessageRef};
 use super::Engine;
 use crate::base::{MessageId, Sort};
 
-/// What a fault may do.
+/// The packets and actions to which a fault is restricted.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Only {
-    /// The packets that it may touch, ascending.
+    /// The packets that the fault may affect, sorted.
     packets: Vec<MessageRef>,
-    /// The deeds that it may do, ascending.
+    /// The sequence numbers of the actions that the fault may perform, sorted.
     deeds: Vec<u32>,
 }
 
 impl Only {
-    /// Whether it may touch a packet.
+    /// Returns whether the fault may affect `packet`.
     pub(super) fn may_touch(&self, packet: &MessageRef) -> bool {
         self.packets.binary_search(packet).is_ok()
     }
 
-    /// As numbers that say whether two states are the same.
+    /// Encodes the filter as a list of numbers for the state digest.
     pub(super) fn numbers(&self) -> Vec<i64> {
         let packet = |p: &MessageRef| [p.from.0.into(), p.to.0.into(), p.nth.into(), p.copy.into()];
         let count = self.packets.len() as i64;
@@ -36,12 +38,12 @@ impl Only {
 }
 
 impl Engine {
-    /// How many deeds a fault has wanted to do so far: see [`Act::Only`].
+    /// Returns how many actions, such as crashes, the fault has attempted so far. See [`Act::Only`].
     pub fn deeds(&self, fault: &str) -> u32 {
         self.slot(fault).map_or(0, |slot| self.state.faults[slot].deeds)
     }
 
-    /// From now on a fault touches these packets and does these deeds, and nothing else.
+    /// Restricts a fault to the given packets and action numbers from now on.
     pub(super) fn hold_back(&mut self, slot: usize, packets: &[MessageRef], deeds: &[u32]) {
         let mut only = Only { packets: packets.to_vec(), deeds: deeds.to_vec() };
         only.packets.order();
@@ -49,7 +51,8 @@ impl Engine {
         self.state.faults[slot].only = Some(Box::new(only));
     }
 
-    /// Counts a deed that a fault wants to do, and says whether it may. What is no deed it always may.
+    /// Counts an action that a fault attempts, and returns whether its filter allows it. Recovery and
+    /// bookkeeping actions are not counted, and are always allowed.
     pub(super) fn may_do(&mut self, slot: usize, act: &WorldAct) -> bool {
         let is_deed = match act {
             WorldAct::Act(act) => {
@@ -76,8 +79,8 @@ impl Engine {
         !is_deed || fault.only.as_ref().is_none_or(|only| only.deeds.binary_search(&nth).is_ok())
     }
 
-    /// Whether a fault may make a node's processor slower: for a message that it may touch, or, if it is not held back,
-    /// for anything.
+    /// Returns whether a fault may slow down a node's processing. A filtered fault may do so only if `about`
+    /// names a `(message, copy)` that its filter allows.
     pub(super) fn may_slow(&self, slot: usize, about: Option<(MessageId, u16)>) -> bool {
         let Some(only) = &self.state.faults[slot].only else { return true };
         about.is_some_and(|(message, copy)| only.may_touch(&self.trace.message_ref(message, copy)))

@@ -1,4 +1,4 @@
-//! Asks the script's monitor, and records the event at which it halts the run.
+//! Runs the script's monitor, and records an event when the monitor halts the run.
 
 use std::sync::Arc;
 
@@ -9,17 +9,17 @@ use super::{Ended, Engine};
 use crate::base::{EventId, NodeId};
 
 impl Engine {
-    /// The event at which the monitor halted the run, and why.
+    /// Returns the event at which the monitor halted the run and the reason, or `None` if it has not.
     pub fn halt(&self) -> Option<(EventId, &Halt)> {
         self.state.halt.as_ref().map(|(event, halt)| (*event, &**halt))
     }
 
-    /// The monitor's counter: see [`Observed::spent`].
+    /// Returns the counter that the monitor keeps between checks: see [`Observed::spent`].
     pub fn monitored(&self) -> u64 {
         self.state.monitored
     }
 
-    /// Asks the monitor after a node ran or crashed.
+    /// Runs the monitor's check after `node` has run or crashed.
     #[inline]
     pub(super) fn monitor(&mut self, node: NodeId) {
         if self.setup.script.monitor.is_some()
@@ -40,7 +40,8 @@ impl Engine {
         }
     }
 
-    /// Ends the run, unless the monitor objects to its last state: that takes one more turn.
+    /// Ends the run with `Err(ended)`, unless the monitor rejects the final state. Recording that failure
+    /// takes one more turn.
     #[cold]
     pub(super) fn come_to_end(&mut self, ended: Ended) -> Result<bool, Ended> {
         let halt = self.ask_monitor(None).ok_or(ended)?;
@@ -62,14 +63,14 @@ impl Engine {
         let mut run = self.observed(node);
         let halt = monitor.0.check(&mut run);
         let Observed { spent, acts, is_finished, .. } = run;
-        // The end may be asked for any number of times, and must change nothing.
+        // The final check can be repeated any number of times, so it must not change the state.
         if node.is_some() {
             self.state.monitored = spent;
             if is_finished {
                 self.state.horizon = self.state.now;
             }
             for act in acts.iter().filter(|_| halt.is_none()) {
-                // It may heal what a hand has healed before.
+                // Ignore errors: the monitor may try to heal a link that the user has already healed.
                 let _ = self.carry_out(act, "script");
             }
         }

@@ -1,4 +1,4 @@
-//! Whatever makes a difference to what is still to come makes a difference to the digest, and nothing else does.
+//! Tests that the state digest changes with everything that affects the run's future, and with nothing else.
 
 use std::sync::Arc;
 
@@ -11,14 +11,14 @@ use crate::base::{Duration, NodeId, TrueTime};
 
 const C: NodeId = NodeId(2);
 
-/// The digest of the run in which the first ball is on its way, after something was done there.
+/// Returns the state digest after applying `acts` while the first message is in flight.
 fn after(acts: &[Act]) -> StateDigest {
     let mut engine = served();
     acts.iter().for_each(|act| engine.act(act).expect("it can be done"));
     engine.state_digest()
 }
 
-/// The same after something that no hand can do.
+/// Returns the state digest after `bend` modifies the engine directly, in a way that no user act can.
 fn bent(bend: impl Fn(&mut Engine)) -> StateDigest {
     let mut engine = served();
     bend(&mut engine);
@@ -48,7 +48,7 @@ fn what_a_hand_leaves_behind_tells_states_apart() {
         &[Act::SetSpeed(B, Duration::micros(1))],
         &[cut()],
         &[one_way()],
-        // Too soon to heal: the act waits.
+        // It is too soon to heal the link, so the act is deferred.
         &[cut(), heal()],
         &[cut(), heal(), heal()],
         &[partition()],
@@ -73,7 +73,7 @@ fn what_was_done_in_another_order_ends_in_the_same_state() {
     let mut turned = acts.clone();
     turned.reverse();
     assert_eq!(after(&acts), after(&turned));
-    // A duplicate that was dropped again leaves nothing behind, and neither does what happened to its id.
+    // Duplicating a packet and dropping the duplicate restores the state, although a copy number was used up.
     let copy = MessageRef { copy: 1, ..ball(0) };
     assert_eq!(after(&[Act::Duplicate(ball(0)), Act::Drop(copy)]), after(&[]));
 }
@@ -101,7 +101,7 @@ fn clocks_tell_states_apart_by_all_that_they_will_show() {
 fn a_link_out_of_contact_or_elsewhere_tells_states_apart() {
     let apart = bent(|engine| engine.network.topology_mut().disconnect(B, C));
     let longer = bent(|engine| engine.network.topology_mut().links[0].delay = Duration::millis(9));
-    // Looked at, and as before.
+    // Mutable access without a change.
     let same = bent(|engine| {
         engine.network.topology_mut();
     });
@@ -109,7 +109,7 @@ fn a_link_out_of_contact_or_elsewhere_tells_states_apart() {
     assert!(apart != same && longer != same && apart != longer);
 }
 
-/// A fault that keeps one number, and asks to be woken at an instant that its dial gives.
+/// A test fault that stores one number, and schedules a wake-up at the time set by its dial.
 #[derive(Clone, Debug)]
 struct Keeper {
     wake: u64,
@@ -160,7 +160,8 @@ fn faults_tell_states_apart_by_switch_dial_wake_ups_and_what_they_keep() {
     let held = done(start(true, 40), &[]);
     let awake = done(start(false, 40), &[]);
     let later = done(start(false, 41), &[]);
-    // The same dial in the end, but the wake-up was asked for before it was turned, and it kept what was turned.
+    // The dial ends up as in `later`, but the wake-up was scheduled before the change, and the fault stored
+    // the new value.
     let turned = done(start(false, 40), &[turn(41)]);
     let back = done(start(false, 40), &[turn(41), turn(40)]);
     let again = done(start(false, 40), &[turn(41), assume(true), turn(40)]);
