@@ -279,7 +279,7 @@ mod tests {
     );
 
     #[test]
-    fn values_are_shown_as_people_write_them() {
+    fn values_are_displayed_with_readable_units() {
         assert_eq!(LOSS.show(70_000), "7 %");
         assert_eq!(CAUSE.show(1), "crash");
         assert_eq!(Dial::nanos("skew", "skew", "", (-5, 5), 0).show(-3), "−3 ns");
@@ -292,7 +292,7 @@ mod tests {
     }
 
     #[test]
-    fn a_value_out_of_range_is_refused_with_place_value_and_way_out() {
+    fn out_of_range_error_names_the_dial_value_and_allowed_range() {
         assert_eq!(LOSS.parse("reliable", "5"), Ok(5));
         assert_eq!(
             ["crash", "lost", "request lost", "1"].map(|text| CAUSE.parse("telemetry", text)),

@@ -26,7 +26,7 @@ fn bent(bend: impl Fn(&mut Engine)) -> StateDigest {
 }
 
 #[test]
-fn what_a_hand_leaves_behind_tells_states_apart() {
+fn different_user_acts_give_different_digests() {
     let cut = || Act::Cut { from: A, to: B, one_way: false };
     let one_way = || Act::Cut { from: A, to: B, one_way: true };
     let heal = || Act::Heal { from: A, to: B };
@@ -62,7 +62,7 @@ fn what_a_hand_leaves_behind_tells_states_apart() {
 }
 
 #[test]
-fn what_was_done_in_another_order_ends_in_the_same_state() {
+fn independent_acts_give_the_same_digest_in_either_order() {
     let acts = [
         Act::SetSpeed(A, Duration::micros(3)),
         Act::CrashAfter(B, 2),
@@ -79,7 +79,7 @@ fn what_was_done_in_another_order_ends_in_the_same_state() {
 }
 
 #[test]
-fn clocks_tell_states_apart_by_all_that_they_will_show() {
+fn digest_covers_clock_drift_and_slew() {
     let now = |engine: &Engine| engine.now();
     let slew = |by: i64, ppm: u32| {
         bent(|engine| {
@@ -98,7 +98,7 @@ fn clocks_tell_states_apart_by_all_that_they_will_show() {
 }
 
 #[test]
-fn a_link_out_of_contact_or_elsewhere_tells_states_apart() {
+fn digest_covers_link_connectivity_and_delay() {
     let apart = bent(|engine| engine.network.topology_mut().disconnect(B, C));
     let longer = bent(|engine| engine.network.topology_mut().links[0].delay = Duration::millis(9));
     // Mutable access without a change.
@@ -145,7 +145,7 @@ impl Fault for Keeper {
 }
 
 #[test]
-fn faults_tell_states_apart_by_switch_dial_wake_ups_and_what_they_keep() {
+fn digest_covers_fault_switches_dials_wake_ups_and_state() {
     let fault = |is_held, wake| FaultSetting { entry: &KEEPER, is_held, dials: vec![wake] };
     let start = |is_held, wake| {
         let faults = vec![fault(is_held, wake)];
