@@ -1,4 +1,5 @@
-//! The dials of a scene with what their values mean in it: `run.dial(REMEDY)` is a `Remedy`.
+//! Typed access to a scene's dials (adjustable parameters). For example, `run.dial(REMEDY)` returns a
+//! `Remedy`.
 
 use std::sync::Arc;
 
@@ -8,12 +9,12 @@ use lightcone_engine::sim::{Dial, Settings};
 use super::Scene;
 use super::sandbox::Source;
 
-/// A dial, and the type that its values stand for in its scene.
+/// A dial (an adjustable parameter of a scene) whose raw integer value converts to a `T`.
 #[derive(Debug)]
 pub struct DialOf<T> {
-    /// The dial as menus and commands see it.
+    /// The untyped dial, as used by menus and the command line.
     pub dial: Dial,
-    /// What a value of it means.
+    /// Converts the dial's raw value to a `T`.
     pub read: fn(i64) -> T,
 }
 
@@ -26,21 +27,22 @@ impl<T> Clone for DialOf<T> {
 impl<T> Copy for DialOf<T> {}
 
 impl DialOf<Duration> {
-    /// A dial that sets a length of time.
+    /// Wraps a dial whose value is a duration in nanoseconds.
     pub const fn time(dial: Dial) -> Self {
         Self { dial, read: |value| Duration(value.unsigned_abs()) }
     }
 }
 
 impl DialOf<u64> {
-    /// A dial that sets a plain number.
+    /// Wraps a dial whose value is an unsigned integer.
     pub const fn count(dial: Dial) -> Self {
         Self { dial, read: i64::unsigned_abs }
     }
 }
 
-/// A dial that picks one of several values. Each stands beside its id and its title, so that none can be taken for another:
-/// `choices!("remedy", text("…"), text("…"), [("none", text("…"), Remedy::None), …], "none")`, the choice at first last.
+/// Defines a dial that selects one of several values. Each choice is an `(id, title, value)` tuple, so the
+/// three cannot get out of step. The last argument is the ID of the default choice:
+/// `choices!("remedy", text("…"), text("…"), [("none", text("…"), Remedy::None), …], "none")`.
 macro_rules! choices {
     ($id:literal, $title:expr, $effect:expr, [$(($choice:literal, $words:expr, $value:expr)),+ $(,)?], $first:literal $(,)?) => {
         $crate::scenes::dials::DialOf {
@@ -60,7 +62,7 @@ macro_rules! choices {
 }
 pub(super) use choices;
 
-/// Where the dials of a scene stand in a run.
+/// The values of a scene's dials in one run.
 #[derive(Clone, Copy, Debug)]
 pub struct Dials<'a> {
     pub(super) scene: &'static Scene,
@@ -69,15 +71,15 @@ pub struct Dials<'a> {
 }
 
 impl Dials<'_> {
-    /// What the scene's dial is set to.
+    /// Returns the typed value of one of the scene's dials.
     pub fn get<T>(self, dial: DialOf<T>) -> T {
         let DialOf { dial, read } = dial;
         debug_assert!(self.scene.dials.contains(&dial), "{} is no dial of {}", dial.id, self.scene.id);
         read(self.value(self.scene.id, &dial))
     }
 
-    /// Where a dial of the scene or of a fault stands: where it was set, where the scene turns it, or where it stands at
-    /// first.
+    /// Returns the raw value of a scene's or fault's dial. The run's settings take precedence, then the
+    /// scene's overrides, then the dial's default.
     pub(super) fn value(self, owner: &str, dial: &Dial) -> i64 {
         let name = [owner, ".", dial.id].concat();
         let turned = || self.scene.turns.iter().find(|(turned, _)| *turned == name).map(|(_, value)| *value);

@@ -1,4 +1,4 @@
-//! A scene's entry in the catalogue, and the types of its optional extras. Nothing here depends on the catalogue.
+//! A scene's catalogue entry, and the types of its optional features. Nothing here depends on the catalogue.
 
 pub(crate) mod board;
 pub(crate) mod conversations;
@@ -17,54 +17,57 @@ use measured::Measured;
 
 type WithProgram = fn(RunSpec, &str) -> Result<RunSpec, lightcone_exercises::Mistake>;
 
-/// A scene and its extras: `Entry { score: Some(score), ..Entry::of(&SCENE) }`.
+/// A catalogue entry: a scene with its optional features, written as
+/// `Entry { score: Some(score), ..Entry::of(&SCENE) }`.
 ///
-/// The extras are no fields of [`Scene`], because users build that struct and a new field would break their code.
+/// The features are not fields of [`Scene`], because users construct that struct and a new field would break
+/// their code.
 #[derive(Debug)]
 pub struct Entry {
-    /// The scene.
+    /// The scene that this catalogue entry describes.
     pub scene: &'static Scene,
-    /// The names and icons under which its nodes are shown.
+    /// The display names and icons of the scene's nodes.
     pub cast: &'static [lightcone_engine::sim::Member],
-    /// Captions of broken claims.
+    /// The captions shown in the diagram when a claim is violated.
     pub breaches: &'static [Breach],
-    /// The Lab's captions of further claims.
+    /// Failure captions shown only in the Lab, for claims not covered by `breaches`.
     pub(crate) harms: &'static [super::harms::Harm],
-    /// Tables that are measured by runs.
+    /// The scene's result tables, whose cells are measured by running it with different settings.
     pub boards: &'static [&'static Board],
     /// The claim that an exhaustive search can prove.
     pub every_order: Option<&'static EveryOrder>,
-    /// For a scene without a lesson of its own, the id of the lesson whose steps run it.
+    /// The ID of the lesson that uses this scene, or `None` if the scene has a lesson of its own.
     pub(crate) lesson: Option<&'static str>,
-    /// What went wrong in a counterexample that this search found.
+    /// Explains what went wrong in a counterexample found by the exhaustive search.
     pub(crate) counterexample: fn(&Trace) -> Option<String>,
-    /// The search by conversations, where there are too many orders to try all.
+    /// A coarser search over whole message exchanges, for scenes with too many interleavings to try them all.
     pub(crate) conversations: Option<&'static ConversationPlan>,
-    /// Tells a run in sentences.
+    /// Narrates a run as a list of sentences.
     pub(crate) narration: fn(&Evidence<'_>) -> Vec<Line>,
-    /// The orders that a learner can give by hand, with the number 0: each one's word, and the words of its button.
+    /// The commands that a learner can give to nodes, as `(command name, button label)` pairs. Their numeric
+    /// argument is 0.
     pub(crate) orders: &'static [(&'static str, &'static str)],
-    /// Plots of one run.
+    /// The plots that the scene computes from a single run.
     pub(crate) plots: Plots,
-    /// The instruments that the Lab offers, each written as after `picture:`. A step's bare `picture: logs` takes its settings
-    /// from here.
+    /// The instruments (specialised state views) that the Lab offers, in the syntax of a lesson's `picture:`
+    /// key. A step that gives only a name, as in `picture: logs`, takes its settings from here.
     pub(crate) instruments: &'static [&'static str],
-    /// Numbers that a lesson can quote.
+    /// Named metrics of a run that a lesson can quote.
     pub(crate) figures: &'static [Figure],
-    /// The status line of a game against the scene.
+    /// Returns the status line for a scene that the learner plays as a game.
     pub(crate) score: Option<fn(&Engine) -> String>,
-    /// The nodes whose programs lie at these dials.
+    /// Returns the nodes that behave as Byzantine under the given dial values.
     pub(crate) liars: fn(Dials<'_>) -> Vec<NodeId>,
-    /// The id of a dial that the others override at these settings.
+    /// Returns the ID of a dial that has no effect, because the values of the other dials override it.
     pub(crate) overridden: fn(Dials<'_>) -> Option<&'static str>,
-    /// Gives a run of the scene a learner's program.
+    /// Installs a learner's program in a run. `None` if the scene does not run user programs.
     pub(crate) with_program: Option<WithProgram>,
-    /// Starts measuring the plots of many runs.
+    /// Starts an incremental measurement for the plots that aggregate many runs.
     pub(crate) measured: Option<fn() -> Box<dyn Measured>>,
 }
 
 impl Entry {
-    /// A scene without extras.
+    /// Creates an entry for `scene` with no optional features.
     pub(super) const fn of(scene: &'static Scene) -> Self {
         Self {
             scene,
@@ -93,36 +96,38 @@ impl Entry {
 /// A sentence of a run's narration.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Line {
-    /// The event that it tells of.
+    /// The event that the sentence describes.
     pub event: EventId,
-    /// The sentence.
+    /// The text of the sentence.
     pub text: String,
 }
 
-/// A scene's plots of one run.
+/// The plots that a scene computes from a single run.
 #[derive(Debug)]
 pub(crate) struct Plots {
-    /// Their ids, in order, so that a lesson can be checked without a run.
+    /// The IDs of the plots, in order. They allow a lesson to be validated without running the scene.
     pub ids: &'static [&'static str],
-    /// Computes them.
+    /// Computes the plots from a trace.
     pub make: fn(&Trace) -> Vec<Plot>,
 }
 
-/// A figure's name, and its value in a run so far: `None` while there is nothing to count.
+/// A metric's name, and a function that computes its current value. The function returns `None` while there
+/// is no data.
 pub(crate) type Figure = (&'static str, fn(&Evidence<'_>) -> Option<u32>);
 
-/// The caption of a broken claim.
+/// The caption shown when a claim is violated.
 #[derive(Clone, Copy, Debug)]
 pub struct Breach {
-    /// The ids of the scene and the claim: `thruster.burns-once`. It is also the name of the caption's text.
+    /// The scene and claim IDs, as in `thruster.burns-once`. This is also the caption's translation key.
     pub name: &'static str,
-    /// The caption.
+    /// The caption's text.
     pub says: &'static str,
-    /// Whether the event repeats an earlier one of its node, which the picture then marks too.
+    /// Whether the violating event repeats an earlier event on the same node. If so, the diagram marks both.
     pub is_again: bool,
 }
 
-/// The [`Breach`] of a name in `words.txt`: `breach!("audit.adds-up")`, `breach!("thruster.burns-once", again)`.
+/// Creates a [`Breach`] from its key in `words.txt`, as in `breach!("audit.adds-up")` or
+/// `breach!("thruster.burns-once", again)`.
 macro_rules! breach {
     ($name:literal) => {
         $crate::scenes::extras::Breach { name: $name, says: lightcone_words::say!($name), is_again: false }

@@ -1,15 +1,17 @@
-//! A standby takes over from a server that is only silent, and the two wreck their file.
+//! A standby takes over from a server that is merely unreachable, and the two corrupt their shared file.
 //!
 //! # What it does
-//! Server A writes file F and sends heartbeats to its standby B. At 4 s the `trouble` begins: A crashes, or its link to B fails.
-//! After `timeout` B takes over. `shoots` has switch W cut A's power, `takes-over` lets B wait for that, and `way` is the
-//! latency between B and the switch. With `watch` A can shoot B too, over as long a way, and `obeys` is the switch's rule.
+//! Server A writes to file F and sends heartbeats to its standby B. At 4 s the `trouble` begins: A crashes,
+//! or its link to B fails. B takes over after `timeout`. With `shoots`, B has power switch W turn A off;
+//! `takes-over` sets whether B waits for that; and `way` is the latency between B and the switch. With
+//! `watch`, A can also turn B off, with the same latency. `obeys` selects which requests the switch accepts.
 //!
 //! # The assumption it breaks
 //! That a silent server has stopped writing.
 //!
 //! # What to look for
-//! B sees the same in both troubles. Only a confirmed power cut keeps the file intact whatever the latency.
+//! B cannot tell the two failures apart. Only a confirmed power cut keeps the file intact whatever the
+//! latency.
 //!
 //! # Sources
 //! A. Robertson, *Resource Fencing Using STONITH* (2001).
@@ -25,7 +27,7 @@ use super::dials::choices;
 use super::extras::{Entry, breach};
 use super::{Claim, DialOf, Dials, Question, STEADY, Scene, Scope, Stage, Verdict};
 
-/// The scene.
+/// The scene about failover and fencing by power cut.
 pub static SCENE: Scene = Scene {
     id: "failover",
     number: "1.10",
@@ -107,7 +109,7 @@ const TAKES_OVER: DialOf<Wait> = choices!(
     "at-once",
 );
 
-/// Whether each server watches the other.
+/// The dial that sets whether the two servers monitor each other.
 const WATCH: DialOf<bool> = choices!(
     "watch",
     say!("dial.failover.watch"),
@@ -119,7 +121,8 @@ const WATCH: DialOf<bool> = choices!(
     "one-way",
 );
 
-/// Whether the switch obeys only once. No server shoots twice, so obeying each once is obeying all.
+/// The dial that sets whether the power switch accepts only the first request. No server sends two requests,
+/// so accepting one from each is the same as accepting all.
 const OBEYS: DialOf<bool> = choices!(
     "obeys",
     say!("dial.failover.obeys"),

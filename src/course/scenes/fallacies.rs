@@ -1,21 +1,22 @@
-//! A system of three that works, and eight assumptions that it rests on.
+//! A working three-node system, and the eight assumptions that it relies on.
 //!
 //! # What it does
-//! Ann buys four things (`orders`), one after the other. For each, the shop has her bank charge it and sends a picture. At first all eight
-//! assumptions about the network are held, and every purchase takes 0.4 s, in which shop and bank think. Each switch lets one
-//! thing in that shows before the run ends, at 5 s. The dial `care` chooses the careful version, in which every purchase has a number
-//! that the bank charges once, and Ann asks again for what does not come within her `timeout`.
+//! Ann buys four items (`orders`), one after another. For each, the shop has her bank charge her, and then
+//! sends a picture. Initially all eight network assumptions are held, and each purchase takes the 0.4 s that
+//! the shop and the bank spend processing it. Each switch enables one fault, whose effect shows before the
+//! run ends at 5 s. The dial `care` selects the careful version: every purchase has a number that the bank
+//! charges only once, and Ann retries after her `timeout`.
 //!
 //! # The assumption it breaks
-//! None at first. Any of the eight at the flip of a switch: they are the fallacies of distributed computing.
+//! None by default. Each of the eight fallacies of distributed computing can be broken with a switch.
 //!
 //! # What to look for
-//! What the picture shows as soon as a switch is off, and that it is as before when the switch is back. Which of the eight
-//! cost Ann her goods, which charge her twice, and which only make her wait.
+//! How the diagram changes when a switch is turned off, and that turning it back on restores the run. Which
+//! of the eight faults cost Ann her goods, which charge her twice, and which only make her wait.
 //!
 //! # Sources
-//! L. Peter Deutsch and J. Gosling, *The Eight Fallacies of Distributed Computing* (1994–1997). A. Rotem-Gal-Oz, *Fallacies
-//! of Distributed Computing Explained* (2006).
+//! L. Peter Deutsch and J. Gosling, *The Eight Fallacies of Distributed Computing* (1994–1997).
+//! A. Rotem-Gal-Oz, *Fallacies of Distributed Computing Explained* (2006).
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -33,7 +34,7 @@ use super::extras::{Entry, breach};
 use super::harms::harm;
 use super::{Claim, DialOf, Dials, Evidence, Question, Scene, Scope, Stage, Verdict};
 
-/// The faults' dials that all scenes of the shop share, and then a scene's own.
+/// Expands to the fault settings shared by all shop scenes, followed by the given scene-specific ones.
 macro_rules! shop_turns {
     ($($own:expr),+ $(,)?) => {
         &[
@@ -63,7 +64,7 @@ macro_rules! shop_turns {
 }
 pub(super) use shop_turns;
 
-/// The scene.
+/// The scene that demonstrates the eight fallacies with an online shop.
 pub static SCENE: Scene = Scene {
     id: "fallacies",
     number: "1.5",
@@ -74,7 +75,7 @@ pub static SCENE: Scene = Scene {
     epoch: None,
     seed: Seed(67),
     breaks: &[],
-    // What each switch lets in, so that a few seconds show it.
+    // The faults are tuned so that each has a visible effect within a few seconds.
     turns: shop_turns![
         ("bandwidth.capacity", 50_000),
         ("administrator.window", 9_000_000_000),
@@ -106,7 +107,7 @@ pub(super) static ENTRY: Entry = Entry {
     ..Entry::of(&SCENE)
 };
 
-/// Whether purchases can be asked for again.
+/// The dial that enables retries, with order numbers to prevent duplicate charges.
 pub(super) const CARE: DialOf<bool> = choices!(
     "care",
     say!("dial.fallacies.care"),
@@ -139,11 +140,12 @@ pub(super) const ANN: NodeId = NodeId(0);
 pub(super) const SHOP: NodeId = NodeId(1);
 pub(super) const BANK: NodeId = NodeId(2);
 
-/// One way between any two of them, if there is latency.
+/// The one-way latency of each link when the latency fault is enabled.
 const WAY: Duration = Duration::millis(60);
-/// So long that the steps of a purchase stand apart on a phone.
+/// The processing delay of the shop and the bank. It is long enough to tell a purchase's steps apart on a
+/// phone screen.
 const THINKS: Duration = Duration::millis(200);
-/// What Ann calls at once.
+/// The longest that a purchase may take and still count as immediate.
 const SOON: Duration = Duration::millis(600);
 
 pub(super) fn stage(dials: Dials<'_>) -> Stage {
@@ -194,7 +196,7 @@ static CLAIMS: [Claim; 4] = [
                     .events()
                     .any(|it| trace.label_word(it) == CHARGED && trace.label_number(it) == Some(nth))
             };
-            // The mark goes to a purchase that was paid for, if there is one: that is the greater harm.
+            // Prefer to mark a missing purchase that was paid for, since that is the worse failure.
             let missing = purchases(run).filter(|&(nth, _)| had(run, nth).is_none());
             let missing = missing.min_by_key(|&(nth, _)| !is_charged(nth));
             match (missing, run.is_over) {
@@ -227,7 +229,7 @@ static CLAIMS: [Claim; 4] = [
         says: say!("claim.fallacies.careful-pays-once"),
         scope: Scope::EveryRun,
         check: |run| {
-            // A crash takes the numbers along.
+            // A crash makes the bank forget which order numbers it has charged.
             let forgets = |event: EventId| {
                 let trace = run.trace();
                 trace
@@ -244,7 +246,7 @@ static CLAIMS: [Claim; 4] = [
     },
 ];
 
-/// What Ann has bought, with the event by which she first asked for it.
+/// Returns the number of each of Ann's purchases, with the event at which she first requested it.
 fn purchases(run: &Evidence<'_>) -> impl Iterator<Item = (u32, EventId)> {
     let trace = run.trace();
     let mut seen = BTreeSet::new();
@@ -255,7 +257,7 @@ fn purchases(run: &Evidence<'_>) -> impl Iterator<Item = (u32, EventId)> {
         .filter(move |(nth, _)| seen.insert(*nth))
 }
 
-/// When she got it.
+/// Returns the event at which Ann received the goods of purchase `nth`.
 fn had(run: &Evidence<'_>, nth: u32) -> Option<EventId> {
     let trace = run.trace();
     let is_it = |&event: &EventId| {
@@ -264,7 +266,8 @@ fn had(run: &Evidence<'_>, nth: u32) -> Option<EventId> {
     trace.events().find(is_it)
 }
 
-/// How many spare copies took the narrow link ahead of the first queued goods for which Ann still waits.
+/// Counts the duplicate deliveries that used the low-bandwidth link ahead of the first queued item that Ann
+/// is still waiting for.
 fn copies_ahead(run: &Evidence<'_>) -> Option<u32> {
     let (trace, mut delivered, mut copies) = (run.trace(), BTreeSet::new(), 0);
     for message in trace.message_ids().filter(|it| (trace.sender(*it), trace.receiver(*it)) == (SHOP, ANN)) {
@@ -280,7 +283,7 @@ fn copies_ahead(run: &Evidence<'_>) -> Option<u32> {
     Some(0)
 }
 
-/// The first charge of a purchase that had been charged before.
+/// Returns the first event at which the bank charged a purchase for the second time.
 fn charged_twice(run: &Evidence<'_>) -> Option<EventId> {
     let trace = run.trace();
     let mut charged = BTreeMap::new();

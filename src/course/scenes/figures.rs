@@ -1,14 +1,14 @@
-//! Numbers that a scene computes itself. A lesson quotes one as `{figure served-at-once}`.
+//! Metrics that a scene computes and a lesson can quote, as in `{figure served-at-once}`.
 
 use super::extras::Figure;
 use super::{Evidence, entry};
 
-/// The name of a figure of the scene of this id, if it has one of that name.
+/// Returns `name` as a static string if the scene defines a metric with that name.
 pub fn find(scene: &str, name: &str) -> Option<&'static str> {
     figure(scene, name).map(|(name, _)| *name)
 }
 
-/// The value of a figure in a run of its scene.
+/// Computes the metric `name` for a run. Returns `None` if the metric is unknown or has no value yet.
 pub fn read(name: &str, run: &Evidence<'_>) -> Option<u32> {
     let (_, read) = figure(run.spec.scene.id, name)?;
     read(run)

@@ -29,7 +29,7 @@ use super::dials::choices;
 use super::extras::{Entry, breach};
 use super::{Claim, DialOf, Dials, Question, STEADY, Scene, Scope, Stage, Verdict};
 
-/// The scene.
+/// The scene about a TCP connection through a firewall.
 pub static SCENE: Scene = Scene {
     id: "firewall",
     number: "1.6",
@@ -99,7 +99,7 @@ const N: NodeId = NodeId(0);
 const F: NodeId = NodeId(1);
 const R: NodeId = NodeId(2);
 
-/// One way from either end to the firewall.
+/// The one-way latency between each endpoint and the firewall.
 const WAY: Duration = Duration::millis(150);
 /// How long a restart takes.
 const DOWN: Duration = Duration::millis(200);

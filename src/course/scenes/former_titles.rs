@@ -1,8 +1,9 @@
-//! Former titles of choices. `--dial` and a lesson's `set` take a title as a value, so a title that is reworded is added here.
+//! Former titles of dial choices. `--dial` and a lesson's `set` key accept a title as a value, so add the old
+//! title here when you reword one.
 
 use lightcone_engine::sim::{BadSetting, Dial};
 
-/// Dial, former title, and the id of the choice.
+/// Renamed dial choices, as `(dial name, former title, choice ID)`.
 const TITLES: &[(&str, &str, &str)] = &[
     ("answer-first.reads", "as it comes", "as-it-comes"),
     ("answer-first.reads", "causes first", "causes-first"),
@@ -112,10 +113,10 @@ const TITLES: &[(&str, &str, &str)] = &[
     ("vendor.work", "two records", "two-records"),
 ];
 
-/// Reads a value as [`Dial::parse`] does, and also a choice by a title that it once had.
+/// Parses a dial value like [`Dial::parse`], but also accepts the former titles of choices.
 ///
 /// # Errors
-/// When the text is no value of the dial.
+/// Fails if `text` is not a valid value for the dial.
 pub fn parse_dial(dial: &Dial, owner: &str, text: &str) -> Result<i64, BadSetting> {
     let former = TITLES.iter().find(|it| it.0.split_once('.') == Some((owner, dial.id)) && it.1 == text);
     dial.parse(owner, former.map_or(text, |it| it.2))

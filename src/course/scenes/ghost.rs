@@ -1,21 +1,23 @@
-//! A station that was paused writes with a lease that another one has by now.
+//! A station resumes from a pause and writes under a lease that now belongs to another station.
 //!
 //! # What it does
-//! L lends a lease for ten seconds, first to G1 and then to G2. Whoever has it corrects the attitude record A: reads it, works
-//! for a second, and writes what it read plus its correction. The dial `trouble` says what comes between G1 and its write,
-//! `length` how long that takes, `remedy` what is done against it, and `clock` by which clock a station measures its lease.
+//! L grants a ten-second lease, first to G1 and then to G2. The holder corrects the attitude record A: it
+//! reads the value, works for a second, and writes the value plus its correction. The dial `trouble` selects
+//! what disrupts G1's write, and `length` for how long. `remedy` selects a mitigation, and `clock` the clock
+//! with which a station times its lease.
 //!
 //! # The assumption it breaks
-//! Processes don't pause, and what was sent arrives soon: so that a lease that was valid at the last look is valid when the
-//! write arrives.
+//! Processes don't pause and messages arrive promptly, so a lease that was valid when last checked is still
+//! valid when the write arrives.
 //!
 //! # What to look for
-//! Two lanes say at once that they have the lease. Measure the table: each remedy but one fails against some trouble. A token
-//! protects only once the record has seen it, and so the next holder has to show it when it reads, not when it writes.
+//! Two stations believe that they hold the lease at the same time. Measure the table: every mitigation but
+//! one fails in some case. A fencing token protects the record only once the record has seen it, so the next
+//! holder must present it when it reads, not only when it writes.
 //!
 //! # Sources
-//! M. Kleppmann, *How to do distributed locking* (2016). Cutting the power of whoever may still be at it is known as STONITH,
-//! *shoot the other node in the head*, and as fencing by power.
+//! M. Kleppmann, *How to do distributed locking* (2016). Cutting the power of a node that may still be active
+//! is known as STONITH, *shoot the other node in the head*, or power fencing.
 
 use std::sync::Arc;
 
@@ -35,7 +37,7 @@ use super::extras::{Entry, breach};
 use super::said::said_by;
 use super::{Claim, DialOf, Dials, Question, Scene, Scope, Stage, Verdict};
 
-/// The scene.
+/// The scene about expired leases and fencing tokens.
 pub static SCENE: Scene = Scene {
     id: "ghost",
     number: "2.6",
@@ -49,7 +51,7 @@ pub static SCENE: Scene = Scene {
     turns: &[
         ("latency.jitter", 5_000_000),
         ("latency.tail", 0),
-        // The clocks are right until one is set back.
+        // The clocks are accurate until the script sets one back.
         ("clocks.offset", 0),
         ("clocks.drift", 0),
         ("clocks.sync", 0),
@@ -82,14 +84,14 @@ pub(super) static ENTRY: Entry = Entry {
     ..Entry::of(&SCENE)
 };
 
-/// What is done against a holder whose time is over.
+/// The mitigation against writes by a station whose lease has expired.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Remedy {
     None,
     LooksAgain,
-    /// Its power is cut before the next one gets the lease.
+    /// The old holder is powered off before the next one gets the lease.
     OffThenNext,
-    /// The next one gets the lease, and then its power is cut.
+    /// The next holder gets the lease, and then the old one is powered off.
     NextThenOff,
     Tokens(Tokens),
 }
@@ -113,7 +115,7 @@ const REMEDY: DialOf<Remedy> = choices!(
     "none",
 );
 
-/// What comes between G1 and its write.
+/// The failure that makes station G1 write after its lease has expired.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Trouble {
     None,
@@ -157,7 +159,7 @@ const CLOCK: DialOf<Clock> = choices!(
     "monotonic",
 );
 
-/// Whether the remedy of tokens at writes extends to reads.
+/// The dial that extends fencing tokens from writes to reads as well.
 const FENCE: DialOf<bool> = choices!(
     "fence",
     say!("dial.ghost.fence"),
@@ -194,10 +196,11 @@ const G1: NodeId = NodeId(1);
 const G2: NodeId = NodeId(2);
 const A: NodeId = NodeId(3);
 
-/// One way, by a relay in a high orbit.
+/// The one-way latency of each link, via a relay in high orbit.
 const WAY: Duration = Duration::millis(200);
 
-/// Corrections are powers of two, so that a value says which are in it.
+/// The value of the first correction. Corrections are powers of two, so the stored sum shows which ones it
+/// includes.
 const FIRST: u64 = 1;
 const SECOND: u64 = 2;
 const THIRD: u64 = 4;
@@ -244,8 +247,8 @@ fn stage(dials: Dials<'_>) -> Stage {
     }
 }
 
-/// L lends the lease to G1 from 0.3 s to 10.3 s and then to G2. G1 begins its correction at 1 s and writes at 2.1 s, G2 ten
-/// seconds later.
+/// Builds the scene's script. The lock server grants the lease to G1 from 0.3 s to 10.3 s, and then to G2. G1
+/// starts its correction at 1 s and writes at 2.1 s; G2 does so ten seconds later.
 fn script(remedy: Remedy, trouble: Trouble, length: Duration) -> Script {
     let mut script = Script::default();
     script.order(Duration::millis(100), G1, BORROW, 0);
@@ -257,7 +260,7 @@ fn script(remedy: Remedy, trouble: Trouble, length: Duration) -> Script {
             script.act(from, Act::Pause(G1)).act(from + length, Act::Resume(G1));
         }
         Trouble::SlowWrite => {
-            // The first thing that it says to A is its question.
+            // G1's first message to A is the read, so the write has index 1.
             let write = MessageRef { from: G1, to: A, nth: 1, copy: 0 };
             script.act(Duration::millis(2_105), Act::Delay(write, length));
         }
@@ -280,7 +283,7 @@ fn script(remedy: Remedy, trouble: Trouble, length: Duration) -> Script {
     script
 }
 
-/// The six troubles against the five remedies and none.
+/// A table that tests six failures against five mitigations and a baseline.
 static BOARD: Board = Board {
     id: "troubles",
     scene: "ghost",
@@ -328,7 +331,8 @@ static BOARD: Board = Board {
     ],
 };
 
-/// However late a message comes and however long a station is paused: with all troubles of the table, and every other.
+/// An exhaustive search with arbitrary message delays and pauses. It covers the failures in `BOARD` and every
+/// other timing.
 static ORDERS: EveryOrder = EveryOrder {
     scene: "ghost",
     claim: "none-lost",
@@ -386,14 +390,14 @@ static CLAIMS: [Claim; 4] = [
     },
 ];
 
-/// A write that the record has taken.
+/// A write that the storage node accepted.
 struct Write {
     at: EventId,
     token: u32,
     value: u32,
 }
 
-/// The writes that the record has taken, in order, by what it received.
+/// Returns the writes that the storage node accepted, in order, decoded from the messages that it received.
 fn writes(trace: &Trace) -> impl Iterator<Item = Write> {
     let taken = trace.events().filter(|&event| trace.node(event) == A && trace.label_word(event) == RECORD);
     taken.filter_map(|at| match said_by(trace, trace.previous(at)?)? {
@@ -402,7 +406,7 @@ fn writes(trace: &Trace) -> impl Iterator<Item = Write> {
     })
 }
 
-/// The first write that the record took under a lower token than one before it.
+/// Returns the first accepted write whose fencing token is lower than that of an earlier accepted write.
 fn first_lower(trace: &Trace) -> Option<EventId> {
     let mut highest = 0;
     let is_lower = |write: &Write| {
@@ -413,7 +417,8 @@ fn first_lower(trace: &Trace) -> Option<EventId> {
     writes(trace).find(is_lower).map(|write| write.at)
 }
 
-/// The first write that took away a correction that the record had accepted, whether or not its writer heard of that.
+/// Returns the first write that erased an accepted correction, whether or not that correction's writer saw an
+/// acknowledgement.
 fn first_lost(trace: &Trace) -> Option<EventId> {
     let mut before = 0;
     let takes_away = |write: &Write| {

@@ -1,10 +1,11 @@
-//! Two guards each make sure that the other is on duty, and both leave.
+//! Two guards each check that the other is on duty, and both leave.
 //!
 //! # What it does
-//! Guard A reads roster S at 1 s, and signs out. `bob` says what guard B does, and `store` what the roster guarantees.
+//! Guard A reads roster S at 1 s, and signs out. The dial `bob` selects what guard B does, and `store`
+//! selects the roster's consistency guarantee.
 //!
 //! # The assumption it breaks
-//! That a rule holds if every single read and write is right.
+//! That an invariant holds if each individual read and write is correct.
 //!
 //! # What to look for
 //! Both guards read before either has signed out.
@@ -23,7 +24,7 @@ use super::dials::choices;
 use super::extras::{Entry, breach};
 use super::{Claim, DialOf, Dials, Question, STEADY, Scene, Scope, Stage, Verdict};
 
-/// The scene.
+/// The scene about write skew.
 pub static SCENE: Scene = Scene {
     id: "guards",
     number: "3.4",
@@ -65,7 +66,7 @@ const STORE: DialOf<Guarantee> = choices!(
     "linearizable",
 );
 
-/// The millisecond at which Bob gets his order, and the order.
+/// The dial that selects Bob's action, as a time in milliseconds and a command name.
 const BOB: DialOf<(u64, &str)> = choices!(
     "bob",
     say!("dial.guards.bob"),

@@ -1,18 +1,19 @@
-//! What the Lab says of a claim whose verdict means harm.
+//! Captions that the Lab shows when a claim's verdict indicates a failure.
 
 use super::{Finding, Scene, Verdict, breaches, entry};
 
-/// The Lab's caption for a claim that has no [`breaches::Breach`]. Lessons neither show nor mark it.
+/// A failure caption for a claim that has no [`breaches::Breach`]. Only the Lab uses it; lessons neither show
+/// nor mark the failure.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Harm {
-    /// The name of the caption's string: `harm.SCENE.CLAIM`.
+    /// The caption's translation key, of the form `harm.SCENE.CLAIM`.
     pub name: &'static str,
     pub says: &'static str,
-    /// Whether the claim states the harm, which is then done when it holds.
+    /// Whether the claim describes the failure itself, so that the caption applies when the claim holds.
     pub when_holds: bool,
 }
 
-/// The [`Harm`] of a name in `words.txt`.
+/// Creates a [`Harm`] caption from its key in `words.txt`.
 macro_rules! harm {
     ($name:literal) => {
         $crate::scenes::harms::Harm { name: $name, says: lightcone_words::say!($name), when_holds: false }
@@ -27,12 +28,12 @@ fn find(scene: &Scene, claim: &str) -> Option<&'static Harm> {
     entry(scene.id)?.harms.iter().find(|harm| harm.name.rsplit('.').next() == Some(claim))
 }
 
-/// Whether breaking a claim does harm. Other claims only describe a run.
+/// Returns whether violating `claim` counts as a failure of the system. Other claims only describe a run.
 pub fn is_promise(scene: &Scene, claim: &str) -> bool {
     breaches::is_harm(scene, claim) || find(scene, claim).is_some_and(|harm| !harm.when_holds)
 }
 
-/// The harm that a finding tells of, in English.
+/// Returns the Lab's English caption for `finding`, if its verdict indicates a failure.
 pub fn told(scene: &Scene, finding: &Finding) -> Option<&'static str> {
     let harm = find(scene, finding.claim.id)?;
     match finding.verdict {

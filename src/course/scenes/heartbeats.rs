@@ -1,22 +1,23 @@
-//! A worker is stuck behind a healthy heartbeat, and only who asks it to work can tell.
+//! A server keeps sending heartbeats while its worker is stuck, and only a real request reveals the failure.
 //!
 //! # What it does
-//! Server W has a heart, which sends a heartbeat to monitor M every second, and a worker, which serves client C. After
-//! six seconds the worker is stuck: a deadlock, or a pool whose threads all wait. At 20 s somebody frees it. The dial
-//! `probe` says by what M judges: the heartbeats, pings of its own, or a synthetic transaction, which is a request as C
-//! sends it.
+//! Server W sends a heartbeat to monitor M every second, and has a separate worker that serves client
+//! C. After six seconds the worker gets stuck, as in a deadlock or an exhausted thread pool. It is freed at
+//! 20 s. The dial `probe` selects how M checks W's health: by heartbeats, by pings, or by a synthetic
+//! transaction, which is a request like C's.
 //!
 //! # The assumption it breaks
-//! What is alive can serve. Whether W is well is a question, and it matters who answers it.
+//! That a live process can serve requests. The result of a health check depends on which part of the server
+//! answers it.
 //!
 //! # What to look for
-//! The heartbeats while the worker is stuck: nothing about them changes. C's requests arrive, and nothing comes back. A
-//! synthetic transaction goes the way of C's requests, and waits with them. For the same reason it costs work, and a
-//! worker that is merely slow looks dead to it: turn `works`.
+//! The heartbeats do not change while the worker is stuck. C's requests arrive, but get no reply. A synthetic
+//! transaction takes the same path as C's requests, and waits with them. For the same reason it adds load,
+//! and makes a merely slow worker look dead: try the dial `works`.
 //!
 //! # Sources
-//! Beyer and others, *Site Reliability Engineering* (2016), chapter 6, on black-box monitoring. P. Huang and others at
-//! HotOS 2017 on failures that those who watch and those who use a system see differently.
+//! Beyer and others, *Site Reliability Engineering* (2016), chapter 6, on black-box monitoring. P. Huang and
+//! others at HotOS 2017, on failures that a system's monitors and its users perceive differently.
 
 use std::sync::Arc;
 
@@ -36,7 +37,7 @@ use super::harms::harm;
 use super::said::said_by;
 use super::{Claim, DialOf, Dials, Evidence, Question, Scene, Scope, Stage, Verdict};
 
-/// The scene.
+/// The scene about health checks that miss a stuck worker.
 pub static SCENE: Scene = Scene {
     id: "heartbeats",
     number: "1.4",
@@ -90,14 +91,14 @@ const M: NodeId = NodeId(0);
 const W: NodeId = NodeId(1);
 const C: NodeId = NodeId(2);
 
-/// One way between any two of them.
+/// The one-way latency of each link.
 const WAY: Duration = Duration::millis(60);
-/// How far apart heartbeats are, and M's questions, and C's requests.
+/// The interval between heartbeats, and between the monitor's probes. `REQUESTS` is the client's interval.
 const PERIOD: Duration = Duration::secs(1);
 const REQUESTS: Duration = Duration::millis(1_500);
-/// How long M and C wait.
+/// The timeout of the monitor and the client.
 const PATIENCE: Duration = Duration::millis(2_500);
-/// When the worker is stuck, and until when.
+/// The time at which the worker gets stuck. It recovers at `FREED`.
 const STUCK: Duration = Duration::secs(6);
 const FREED: Duration = Duration::secs(20);
 
@@ -109,7 +110,7 @@ fn stage(dials: Dials<'_>) -> Stage {
         let of = || vec![(W, Detector::Fixed(Fixed::new(PATIENCE)))];
         match node {
             M => Box::new(Watcher::new(watch(by, PERIOD), of())),
-            // The heartbeats come whether M goes by them or not.
+            // W sends heartbeats whether or not M uses them.
             W => Box::new(Watched::new(works, Some((PERIOD, vec![M])))),
             _ => Box::new(Watcher::new(watch(By::Work, REQUESTS), of()).saying([NO_ANSWER, SERVED])),
         }
@@ -134,7 +135,7 @@ fn stage(dials: Dials<'_>) -> Stage {
     }
 }
 
-/// What stands beside C's giving up on W, and beside its being served again.
+/// The label of the event at which the client gives up on the server. `SERVED` labels the recovery.
 const NO_ANSWER: &str = "no answer from {}";
 const SERVED: &str = "served by {}";
 
@@ -216,13 +217,13 @@ static CLAIMS: [Claim; 5] = [
     },
 ];
 
-/// Whether the worker was stuck when this happened.
+/// Returns whether the worker was stuck at the time of `event`.
 fn is_meanwhile(run: &Evidence<'_>, event: EventId) -> bool {
     let at = run.trace().at(event);
     TrueTime::ZERO + STUCK <= at && at < TrueTime::ZERO + FREED
 }
 
-/// What a node sent while the worker was stuck, under this word.
+/// Returns the send events labelled `word` at `node` while the worker was stuck.
 fn sent_while_stuck<'a>(
     run: &'a Evidence<'_>,
     node: NodeId,
@@ -237,7 +238,7 @@ fn sent_while_stuck<'a>(
     trace.events().filter(is_it).filter(|event| is_meanwhile(run, *event))
 }
 
-/// Judges when the worker is free again, and not before.
+/// Converts `is_so` to a verdict once the worker has been freed. Until then, returns `Undecided`.
 fn at_the_end_of_it(run: &Evidence<'_>, is_so: bool) -> Verdict {
     match (run.trace().now() >= TrueTime::ZERO + FREED, is_so) {
         (false, _) => Verdict::Undecided,

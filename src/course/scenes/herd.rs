@@ -1,21 +1,21 @@
-//! Twelve stations lose their satellite at one moment, and all of them try again at the same moments.
+//! Twelve stations lose their satellite at the same time, and all retry in lockstep.
 //!
 //! # What it does
-//! Twelve ground stations command one satellite, whose computer is down and is back after four seconds.
-//! Each sends again what is not answered. The dial `pauses` says when: at once, after pauses that double, or after
-//! pauses that double and are drawn. The satellite takes 60 ms for each command.
+//! Twelve ground stations send commands to one satellite, whose computer is down until 4 s. Each station
+//! resends an unanswered command. The dial `pauses` selects when: immediately, with exponential backoff, or
+//! with exponential backoff and jitter. The satellite takes 60 ms per command.
 //!
 //! # The assumption it breaks
-//! One more attempt costs nothing. Who failed together tries again together.
+//! That one more attempt costs nothing. Clients that fail together also retry together.
 //!
 //! # What to look for
-//! The columns of messages: with pauses that are all alike twelve commands arrive at one instant, again and again, and
-//! between the columns nobody says anything. Drawn pauses take the columns apart. What the satellite is spared is work
-//! that it has done already.
+//! The bursts of messages. With identical pauses, twelve commands repeatedly arrive at the same instant, with
+//! silence in between. Jitter spreads the bursts out, which saves the satellite from processing duplicates of
+//! commands that it has already handled.
 //!
 //! # Sources
-//! M. Brooker, *Exponential Backoff and Jitter* (AWS Architecture Blog, 2015). Binary exponential backoff: R. Metcalfe
-//! and D. Boggs, *Ethernet* (1976).
+//! M. Brooker, *Exponential Backoff and Jitter* (AWS Architecture Blog, 2015). Binary exponential backoff:
+//! R. Metcalfe and D. Boggs, *Ethernet* (1976).
 
 use std::sync::Arc;
 
@@ -34,7 +34,7 @@ use super::extras::{Entry, Plots, breach};
 use super::harms::harm;
 use super::{Claim, DialOf, Dials, Evidence, Question, Scene, Scope, Stage, Verdict};
 
-/// The scene.
+/// The scene about a thundering herd of retries.
 pub static SCENE: Scene = Scene {
     id: "herd",
     number: "1.12",
@@ -77,7 +77,7 @@ pub(super) static ENTRY: Entry = Entry {
     ..Entry::of(&SCENE)
 };
 
-/// The first pause, and whether pauses are drawn.
+/// The dial for the retry policy: the initial backoff, and whether backoffs are randomised.
 const PAUSES: DialOf<(Duration, bool)> = choices!(
     "pauses",
     say!("dial.herd.pauses"),
@@ -103,13 +103,13 @@ const STATIONS: u16 = 12;
 const S: NodeId = NodeId(STATIONS);
 
 const WAY: Duration = Duration::millis(40);
-/// How long the satellite takes for a command.
+/// The satellite's processing time per command.
 const WORK: Duration = Duration::millis(60);
 /// How long a station waits for an answer.
 const PATIENCE: Duration = Duration::millis(500);
 const BEGINS: Duration = Duration::secs(1);
 const BACK: Duration = Duration::secs(4);
-/// Commands within so long count as one wave.
+/// The width of the time buckets used to count bursts of commands.
 const WAVE: Duration = Duration::millis(100);
 
 fn stage(dials: Dials<'_>) -> Stage {
@@ -122,7 +122,7 @@ fn stage(dials: Dials<'_>) -> Stage {
             _ => Box::new(Commander::new(S, Form::Add, retry).with_jitter(jitter)),
         }
     };
-    // Round the satellite, below it, so that each has room for its name.
+    // Arrange the stations in a semicircle below the satellite, so that their names do not overlap.
     let station = |n: u16| {
         let angle = f64::from(n) / f64::from(STATIONS - 1) * std::f64::consts::PI;
         Place::Fixed { x: 0.5 - 0.45 * libm::cos(angle), y: 0.15 + 0.7 * libm::sin(angle) }
@@ -186,12 +186,12 @@ fn is_command(trace: &Trace, event: EventId) -> bool {
     trace.node(event) < S && trace.kind(event) == EventKind::Send && trace.label_word(event) == BURN
 }
 
-/// How many commands were sent in each [`WAVE`].
+/// Returns the number of commands sent in each time bucket of length [`WAVE`].
 fn waves(trace: &Trace) -> Vec<u32> {
     counts(trace, WAVE, |event| is_command(trace, event))
 }
 
-/// The most of them since the satellite is back.
+/// Returns the largest number of commands sent in one time bucket since the satellite restarted.
 fn largest_wave(run: &Evidence<'_>) -> Option<u32> {
     waves(run.trace()).into_iter().skip((BACK.0 / WAVE.0) as usize).max()
 }
@@ -212,13 +212,13 @@ fn plots(trace: &Trace) -> Vec<Plot> {
     }]
 }
 
-/// The commands that were sent since the satellite is back.
+/// Returns the send events of all commands since the satellite restarted.
 fn sent<'a>(run: &'a Evidence<'_>) -> impl Iterator<Item = EventId> + 'a {
     let trace = run.trace();
     trace.events().filter(move |&event| is_command(trace, event) && trace.at(event) >= TrueTime::ZERO + BACK)
 }
 
-/// How many stations were answered.
+/// Returns the number of stations that have received a reply.
 fn done(run: &Evidence<'_>) -> usize {
     let trace = run.trace();
     let is_done =

@@ -1,24 +1,25 @@
-//! A node's local history: all that it ever saw, as bytes, so that two worlds can be compared from inside.
+//! Serialises everything that a node has observed, so that two runs can be compared from the node's point of
+//! view.
 //!
-//! What differs between two worlds can be known to a node only if its histories differ. Must not know what
-//! the worlds are.
+//! A node can distinguish two runs only if its local histories differ. Must not depend on which runs are
+//! compared.
 
 use lightcone_engine::base::{EventId, NodeId};
 use lightcone_engine::sim::{EventKind, Trace};
 
-/// The history of `node` before the event `end`, or all of it.
+/// Serialises everything that `node` observed before the event `end`, or in the whole run if `end` is `None`.
 ///
-/// Of each event: its kind and label, what the node's two clocks showed, and for a message who is at its
-/// other end and its bytes as they left or arrived. Then what the node wrote to its log, if all is asked for.
-/// Neither true time nor any number that the observer outside gave to events and messages is in it. Nor is what
-/// a node does not notice: its crash (but its restart), its pauses, and that its clock was set (but what
-/// it shows from then on).
+/// Each event contributes its kind, its label and the node's two clock readings. A message adds the peer, and
+/// the payload as sent or received. If `end` is `None`, the node's log lines follow.
+///
+/// The history excludes true time and the simulator's event and message IDs. It also excludes what a node
+/// cannot notice: crashes, pauses and clock adjustments. Restarts and later clock readings are included.
 pub fn local_history(trace: &Trace, node: NodeId, end: Option<EventId>) -> Vec<u8> {
     history_with(trace, node, end, |other| other.0)
 }
 
-/// The same, with other nodes by the numbers that `called` gives them: so that the histories of two nodes can be
-/// compared, each of which has neighbours of its own.
+/// Serialises a node's local history, with peers renumbered by `called`. This allows comparing the histories
+/// of two nodes that have different neighbours.
 pub fn history_with(
     trace: &Trace,
     node: NodeId,
@@ -47,7 +48,7 @@ pub fn history_with(
     bytes
 }
 
-/// A length and so many bytes, so that no two histories run together into the same bytes.
+/// Appends `part` with a length prefix, so that different histories never have the same encoding.
 fn put(bytes: &mut Vec<u8>, part: &[u8]) {
     bytes.extend((part.len() as u32).to_le_bytes());
     bytes.extend(part);
@@ -62,7 +63,7 @@ mod tests {
 
     const BOB: NodeId = NodeId(1);
 
-    /// Bob's history in the letters' run, in which a hand does this after the first turn.
+    /// Returns Bob's local history in the scene `crossed-letters`, with `acts` applied after the first turn.
     fn with(acts: &[Act]) -> Vec<u8> {
         let scene = find("crossed-letters").expect("it is in the catalogue");
         let mut engine: Engine = RunSpec::of(scene).start();

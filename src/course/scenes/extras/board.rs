@@ -1,76 +1,86 @@
-//! The definition of a board: a table of settings against settings, each cell of which is measured by runs.
+//! The definition of a board: a table whose rows and columns are settings, and whose cells are measured by
+//! running a scene.
 
 use crate::scenes::Evidence;
 
-/// A table that is measured by runs.
+/// A table whose cells are measured by running a scene with the settings of their row and column.
 #[derive(Debug)]
 pub struct Board {
-    /// The name by which a lesson asks for it: `troubles`.
+    /// The ID by which a lesson refers to the table, such as `troubles`.
     pub id: &'static str,
-    /// The scene whose runs are made, by its id.
+    /// The ID of the scene to run.
     pub scene: &'static str,
-    /// The table's caption: a question to which yes is the good answer.
+    /// The table's caption, phrased as a question to which "yes" is the desirable answer.
     pub says: &'static str,
-    /// What each cell says, where its column says nothing else.
+    /// The measurements shown in each cell, unless its column overrides them.
     pub asks: &'static [Ask],
-    /// How many runs each cell has, of the seeds from 0 on.
+    /// The number of runs per cell. The seeds are `0..runs`.
     pub runs: u64,
-    /// From top to bottom.
+    /// The table's rows, from top to bottom.
     pub rows: &'static [Line],
-    /// From left to right.
+    /// The table's columns, from left to right.
     pub columns: &'static [Line],
 }
 
-/// A row or a column: its heading and its settings.
+/// A row or column of a settings table, with its heading and settings.
 #[derive(Debug)]
 pub struct Line {
-    /// The heading.
+    /// The heading of the row or column.
     pub title: &'static str,
-    /// What the heading stands for, in a sentence; empty where it says enough by itself.
+    /// A sentence that explains the heading. Empty if the heading needs no explanation.
     pub means: &'static str,
-    /// The settings, as a lesson's `set` has them: `ghost.length = 9.3 s`, `crashes = broken`.
+    /// The settings for this row or column, in the syntax of a lesson's `set` key: `ghost.length = 9.3 s`,
+    /// `crashes = broken`.
     pub sets: &'static [&'static str],
-    /// What the cells of this column say; what the board asks, if there is nothing.
+    /// The measurements shown in this column's cells. If empty, the table's defaults apply.
     pub asks: &'static [Ask],
 }
 
-/// What a cell says. A claim gets ✓ if no run fails it and ✗ otherwise, then its verb, or yes or no if that is empty.
+/// The measurement shown in each cell of a settings table.
+///
+/// A claim is shown as ✓ if no run fails it and ✗ otherwise, followed by its verb, or by yes or no if the
+/// verb is empty.
 #[derive(Clone, Copy, Debug)]
 pub enum Ask {
-    /// A claim that no run should break, and a plural verb for breaking it: "✗ disagree", "✓ don't disagree".
+    /// The ID of a claim that no run should violate, and a plural verb for a violation. Shown as "✗ disagree"
+    /// or "✓ don't disagree".
     Breaks(&'static str, &'static str),
-    /// A claim that every run should make true, and a plural verb for doing so: "✓ finish", "✗ don't finish".
+    /// The ID of a claim that every run should satisfy, and a plural verb for success. Shown as "✓ finish" or
+    /// "✗ don't finish".
     Holds(&'static str, &'static str),
-    /// What the run of the scene's own seed says at its end, as in "2 / 42 ms".
+    /// A text such as "2 / 42 ms", computed from the final state of the run with the scene's default seed.
     Reads(fn(&Evidence<'_>) -> String),
-    /// A claim that is counted for [`Self::Sums`] alone.
+    /// The ID of a claim whose verdicts are counted only as input to [`Self::Sums`].
     Counts(&'static str),
-    /// What the counts of its row come to, as in "PA/EC".
+    /// A summary such as "PA/EC", computed from the claim counts in the cell's row.
     Sums(fn(Counted<'_>) -> String),
-    /// In this row, theory rules out the last claim's tick. If no run fails, the cell has ✗, these words and this reason.
+    /// Marks the preceding claim as theoretically impossible in one row. The fields are the row index, a
+    /// label and the reason. Even if no run fails, the cell shows ✗ with the label and reason.
     #[doc(hidden)]
     RuledOut(usize, &'static str, &'static str),
-    /// In this row, the last claim's tick holds only under this condition, which is shown with it.
+    /// A row index, and the condition under which the preceding claim holds in that row. The condition is
+    /// shown next to the ✓.
     #[doc(hidden)]
     Provided(usize, &'static str),
 }
 
-/// In how many runs of a column a claim held, and how many there were so far.
+/// Maps a column index and claim ID to the number of runs in which the claim held, and the total number of
+/// runs so far.
 pub type Counted<'a> = &'a dyn Fn(usize, &str) -> (u64, u64);
 
 impl Line {
-    /// A heading and its settings.
+    /// Creates a row or column from its heading and settings.
     pub const fn new(title: &'static str, sets: &'static [&'static str]) -> Self {
         Self { title, means: "", sets, asks: &[] }
     }
 
-    /// The same with a sentence that explains the heading.
+    /// Adds a sentence that explains the heading.
     #[must_use]
     pub const fn meaning(self, means: &'static str) -> Self {
         Self { means, ..self }
     }
 
-    /// The same for a column whose cells say something of their own.
+    /// Overrides the measurements shown in this column's cells.
     #[must_use]
     pub const fn asking(self, asks: &'static [Ask]) -> Self {
         Self { asks, ..self }
@@ -78,13 +88,13 @@ impl Line {
 }
 
 impl Board {
-    /// All cells, as row and column, row by row.
+    /// Returns the `(row, column)` indices of all cells, in row-major order.
     pub fn cells(&self) -> impl Iterator<Item = (usize, usize)> + use<> {
         let columns = self.columns.len();
         (0..self.rows.len() * columns).map(move |nth| (nth / columns, nth % columns))
     }
 
-    /// What the cells of a column say.
+    /// Returns the measurements shown in the cells of `column`.
     pub fn asks(&self, column: usize) -> &'static [Ask] {
         match self.columns[column].asks {
             [] => self.asks,

@@ -1,4 +1,4 @@
-//! The definition of a claim that is proven by searching every order of events.
+//! The definition of a claim that is proved by searching all interleavings of events.
 
 use std::sync::Arc;
 
@@ -7,39 +7,43 @@ use lightcone_engine::sim::{BadSetting, IsolatedNode, Settings, Tape};
 
 use crate::scenes::RunSpec;
 
-/// What is noted of the way so far, made from what was noted before and from what the nodes are like now.
+/// Updates a search's history variable, given its previous value and the current node states.
 pub type Notes = fn(u32, &[Arc<IsolatedNode>]) -> u32;
 
-/// A claim, and what may happen while it is searched for an order that breaks it.
+/// A claim to check over all interleavings of events, with the faults and timeouts that the search may
+/// inject.
 #[derive(Debug)]
 pub struct EveryOrder {
-    /// The scene, by its id.
+    /// The ID of the scene to search.
     pub scene: &'static str,
-    /// The scene's claim, by its id. It is broken in a run exactly where `is_broken` says so of its nodes.
+    /// The ID of the claim to check. A run violates it exactly when `is_broken` is true for the run's nodes.
     pub claim: &'static str,
-    /// Where these of the scene's dials stand, so that nothing is left to a time or a clock.
+    /// Dial values that the search fixes, as `(name, value)` pairs, so that nothing depends on timing or
+    /// clocks.
     pub sets: &'static [(&'static str, &'static str)],
-    /// How many messages may be lost.
+    /// The maximum number of lost messages.
     pub losses: u8,
-    /// How often a node may crash and start again.
+    /// The maximum number of crashes, each followed by a restart.
     pub crashes: u8,
-    /// Whether the timers of a node may run out where it is like this. What is held back bounds the search: see `within`.
+    /// Returns whether the node's timers may fire in its current state. Suppressing timers bounds the search,
+    /// as described by `within`.
     pub loses_patience: fn(&IsolatedNode) -> bool,
-    /// What bounds the search, as it stands behind "Invariant, for every order of events". Every search has bounds.
+    /// A description of the search's bounds, shown after "Invariant, for every order of events". Every search
+    /// has bounds.
     pub within: &'static str,
-    /// What the claim needs to know of the way to where the nodes are like this, besides what they know themselves: a number made
-    /// from the one of the step before. It is 0 at first.
+    /// Updates a history variable at each step, for claims that depend on the path as well as the node
+    /// states. The variable starts at 0.
     pub notes: Option<Notes>,
-    /// Whether the claim is broken where the nodes are like this and that was noted.
+    /// Returns whether the claim is violated, given the node states and the history variable.
     pub is_broken: fn(&[Arc<IsolatedNode>], u32) -> bool,
 }
 
 impl EveryOrder {
-    /// The run whose programs are searched, with the learner's dials but for those that the search needs. Every assumption is
-    /// held: what the network may do is the search's own.
+    /// Returns the run to search. It keeps the learner's dials, except those that the search fixes. All
+    /// faults are disabled, because the search controls the network itself.
     ///
     /// # Errors
-    /// When a setting does not fit the scene.
+    /// Fails if a setting is invalid for the scene.
     pub fn run(&self, dials: &RunSpec) -> Result<RunSpec, BadSetting> {
         let mut run = dials.clone();
         run.tape = Tape::default();

@@ -2,28 +2,29 @@
 
 use lightcone_analysis::plots::Plot;
 
-/// How many runs make one point of a plot.
+/// The number of runs aggregated into each point of a plot.
 pub(in crate::scenes) const RUNS: u64 = 8;
 
-/// Plots that are being measured.
+/// A set of plots whose data is measured incrementally.
 pub trait Measured {
-    /// How many bits are measured, of how many.
+    /// Returns the number of completed measurement steps, and the total number.
     fn progress(&self) -> (usize, usize);
 
-    /// Measures a bit, if any is left.
+    /// Performs the next measurement step, if any remain.
     fn measure_next(&mut self);
 
-    /// What is measured so far. There are always as many plots, of the same names, in the same order.
+    /// Returns the plots of the data measured so far. Their number, names and order never change.
     fn plots(&self) -> Vec<Plot>;
 
-    /// Whether nothing is left to measure.
+    /// Returns whether the measurement is complete.
     fn is_done(&self) -> bool {
         let (done, all) = self.progress();
         done == all
     }
 }
 
-/// Measures all of it, holding it to what the trait promises: bit by bit, and nothing beyond the last.
+/// Runs a measurement to completion. Asserts that each call advances it by one step, and that a further call
+/// changes nothing.
 #[cfg(test)]
 pub(in crate::scenes) fn measure_all<M: Measured + Clone + PartialEq + std::fmt::Debug>(plots: &mut M) {
     let (_, all) = plots.progress();
