@@ -74,7 +74,7 @@ mod tests {
     }
 
     #[test]
-    fn a_node_sees_its_messages_and_readings_and_no_pause_that_is_over_in_time() {
+    fn history_includes_messages_and_clocks_but_not_brief_pauses() {
         let plain = with(&[]);
         assert_eq!(with(&[Act::Pause(BOB), Act::Resume(BOB)]), plain);
         assert_ne!(with(&[Act::SetClock(BOB, WallReading(5))]), plain, "its clock shows it");
@@ -87,7 +87,7 @@ mod tests {
     }
 
     #[test]
-    fn the_history_before_an_event_is_the_beginning_of_all_of_it() {
+    fn history_before_an_event_is_a_prefix_of_the_full_history() {
         let scene = find("crossed-letters").expect("it is in the catalogue");
         let mut engine = RunSpec::of(scene).start();
         while engine.step().is_ok() {}
