@@ -1,15 +1,16 @@
-//! Writes letters and answers those that come: the smallest program whose events have an order to ask about.
+//! Sends letters and answers them: a minimal program for studying the order of events.
 //!
 //! # What it does
-//! An order `write` makes it send a letter to the node named in the order. A letter that arrives is answered
-//! once; an answer is read and that is all.
+//! The command `write` makes the node send a letter to the node named in the command. Each letter is answered
+//! once. Answers get no reply.
 //!
 //! # The assumption it breaks
-//! That what was written first is read first, and that two letters always have a first and a second.
+//! That letters are read in the order in which they were written, and that of two letters one always comes
+//! first.
 //!
 //! # What to look for
-//! A letter that was sent before the other one arrived neither caused it nor was caused by it. An answer
-//! comes after its letter on any clock that respects causes.
+//! If two letters cross, neither caused the other. An answer comes after its letter on any clock that
+//! respects causality.
 //!
 //! # Sources
 //! Lamport 1978, "Time, Clocks, and the Ordering of Events in a Distributed System".
@@ -20,7 +21,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::ProgramEntry;
 
-/// The line of the catalogue.
+/// This program's entry in the program catalogue.
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "letters",
     title: "Letter writer",
@@ -28,38 +29,40 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("letters.rs"),
 };
 
-/// The order on which it writes; its number is the receiver's.
+/// The command to send a letter. Its argument is the receiver's node ID.
 pub const WRITE: &str = "write";
 
-/// What stands beside the sending and the receiving of a letter.
+/// The label of a letter's send and receive events.
 pub const LETTER: &str = "letter";
 
-/// What stands beside the sending and the receiving of an answer.
+/// The label of an answer's send and receive events.
 pub const ANSWER: &str = "answer";
 
-/// What is in the post.
+/// A message between letter writers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Post {
-    /// A letter: how many the writer had read when it wrote this one.
+    /// A letter, which the receiver answers once.
     Letter {
-        /// Letters and answers read so far.
+        /// The number of letters and answers that the sender had received.
         read: u32,
     },
-    /// The answer to a letter: how many the writer had read, that letter included.
+    /// The answer to a letter.
     Answer {
-        /// Letters and answers read so far.
+        /// The number of letters and answers that the sender had received, including the letter being
+        /// answered.
         read: u32,
     },
 }
 
-/// The program and its memory.
+/// A node that sends letters on command, and answers each letter that it receives.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Writer {
-    /// Letters and answers written.
+    /// The number of letters and answers sent.
     written: u32,
-    /// Letters and answers read.
+    /// The number of letters and answers received.
     read: u32,
-    /// The authors of the letters that it has written or read, in that order. Only the card reads it.
+    /// The author of each letter that this node has sent or received, in chronological order. Used only for
+    /// display.
     #[serde(skip)]
     authors: Vec<NodeId>,
 }
@@ -97,7 +100,7 @@ impl Actor for Writer {
         card.maybe("thinks", says);
     }
 
-    /// Lies about how much it has read.
+    /// Simulates a Byzantine node by reporting a random count of received messages.
     fn forge(&self, sent: &mut Post, lie: &mut Draw) -> Option<()> {
         let (Post::Letter { read } | Post::Answer { read }) = sent;
         *read = lie.below(1_000) as u32;

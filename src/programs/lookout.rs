@@ -1,17 +1,19 @@
-//! Passes on a warning of debris, and stamps each event with a Lamport clock and a vector clock.
+//! Relays a debris warning, and timestamps each event with a Lamport clock and a vector clock.
 //!
 //! # What it does
-//! It sends only when ordered to. Each message carries both stamps of its send, and the warning if the sender has it.
+//! The node sends only on command. Each message carries both timestamps of its send event, and the warning if
+//! the sender has it.
 //!
 //! # The assumption it breaks
 //! That what one node knows, the others know too.
 //!
 //! # What to look for
-//! The warning and the stamps travel together, so the vector of an event tells whether the node could have had the warning.
+//! The warning travels with the timestamps, so an event's vector shows whether the node could have had the
+//! warning.
 //!
 //! # Sources
-//! Lamport 1978, "Time, Clocks, and the Ordering of Events in a Distributed System"; Mattern 1989, "Virtual Time and Global
-//! States of Distributed Systems".
+//! Lamport 1978, "Time, Clocks, and the Ordering of Events in a Distributed System"; Mattern 1989, "Virtual
+//! Time and Global States of Distributed Systems".
 
 use lightcone_engine::base::NodeId;
 use lightcone_engine::clocks::{Lamport, LamportStamp, LogicalClock, Vector, VectorStamp};
@@ -20,7 +22,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::ProgramEntry;
 
-/// The line of the catalogue.
+/// This program's entry in the program catalogue.
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "lookout",
     title: "Lookout",
@@ -28,42 +30,45 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("lookout.rs"),
 };
 
-/// How many nodes run it.
+/// The number of nodes that run this program.
 pub const NODES: usize = 4;
-/// The order and label of the sighting.
+/// The command that makes a node spot the debris, and the label of that event.
 pub const SEES: &str = "sees debris";
-/// The order and label of the event at which the warning is needed.
+/// The command that makes a node encounter the debris, and the label of that event. The node dodges only if
+/// it has been warned.
 pub const MEETS: &str = "meets debris";
-/// The order to send a report to the node of its number, and the label of one without the warning.
+/// The command to send a report to the node given as its argument. Also the label of a report that carries no
+/// debris warning.
 pub const REPORT: &str = "report";
-/// The same with a photo attached.
+/// The command to send a report with a photo attached, and the label of that message.
 pub const PHOTO: &str = "photo";
-/// The label of a report with the warning.
+/// The label of a report that carries the debris warning.
 pub const WARNING: &str = "warning";
 
-/// 4 KiB. serde's arrays have at most 32 items.
+/// A 4 KiB attachment. The arrays are nested because serde supports at most 32 items per array.
 type Photo = [[[u8; 32]; 32]; 4];
 
-/// Both stamps of an event.
+/// The vector and Lamport timestamps of an event.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Stamp {
-    /// The vector clock's.
+    /// The vector timestamp.
     pub vector: [u8; NODES],
-    /// The Lamport clock's.
+    /// The Lamport timestamp.
     pub lamport: u8,
 }
 
-/// A message. All fields are plain bytes, so a flipped bit can alter a stamp but never garble the message.
+/// A message with timestamps and a debris warning flag. All fields are plain bytes, so a flipped bit can
+/// alter a timestamp but cannot make the message undecodable.
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
 pub struct Report {
-    /// The stamp of its send.
+    /// The logical timestamps of the send event.
     pub stamp: Stamp,
-    /// The flag in all eight bits, of which the majority counts.
+    /// The warning flag, repeated in all eight bits and read by majority vote.
     warning: u8,
 }
 
 impl Report {
-    /// Reads a payload, with or without a photo.
+    /// Decodes a report, ignoring any attached photo.
     pub fn read(incoming: &Incoming<'_>) -> Option<Self> {
         if incoming.bytes().len() > size_of::<Photo>() {
             incoming.read::<(Self, Photo)>().map(|(report, _)| report)
@@ -73,31 +78,33 @@ impl Report {
     }
 }
 
-/// A logical clock that can be part of a node's memory.
+/// A logical clock that can be stored in a node's state.
 pub trait NodeClock<S>: LogicalClock<Stamp = S> + Clone + Serialize + Send + Sync + 'static {}
 
 impl<S, C: LogicalClock<Stamp = S> + Clone + Serialize + Send + Sync + 'static> NodeClock<S> for C {}
 
-/// The program and its memory. The clocks are parameters, so that the harness can be tried on faulty ones.
+/// A node that relays a debris warning and timestamps its events. It is generic over its clocks, so that the
+/// test harness can be checked against faulty ones.
 #[derive(Clone, Debug, Serialize)]
 pub struct Lookout<L = Lamport, V = Vector> {
     lamport: L,
     vector: V,
     is_warned: bool,
-    /// The stamp of each of its events.
+    /// The logical timestamps of each of this node's events.
     pub stamps: Vec<Stamp>,
-    /// Whether it had the warning when it met the debris.
+    /// Whether the node had been warned when it encountered the debris.
     pub has_dodged: bool,
 }
 
 impl<L: NodeClock<LamportStamp>, V: NodeClock<VectorStamp>> Lookout<L, V> {
-    /// A node before its first event.
+    /// Creates a node with no events and no warning.
     pub fn new(me: NodeId) -> Self {
         let (lamport, vector) = (L::new(me, NODES), V::new(me, NODES));
         Self { lamport, vector, is_warned: false, stamps: Vec::new(), has_dodged: false }
     }
 
-    /// Stamps an event, which is a receive if there is a stamp that it `got`.
+    /// Advances both clocks, and records and returns the new event's timestamps. For a receive event, `got`
+    /// holds the message's timestamps.
     fn stamp(&mut self, got: Option<Stamp>, cx: &Context<'_>) -> Stamp {
         let (lamport, vector) = match got {
             Some(got) => (

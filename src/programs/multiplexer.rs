@@ -1,22 +1,22 @@
-//! Lets several callers share one line: each in slots of its own, or whoever comes in one queue.
+//! Shares one link among several callers, by circuit switching or packet switching.
 //!
 //! # What it does
-//! The line carries one frame at a time, each for as long as a slot. As a circuit, the slots go round: each belongs to one
-//! caller, whether it has something to send or not, and a caller's frames wait for its own. As a packet network, frames
-//! of all callers wait in one queue and the line is never idle while one does. A frame that finds no room is
-//! dropped.
+//! The link carries one frame per time slot. With circuit switching, the slots rotate among the callers
+//! whether or not they have anything to send, and each frame waits for its caller's slot. With packet
+//! switching, all frames wait in one queue, and the link is never idle while a frame is waiting. A frame that
+//! finds its queue full is dropped.
 //!
 //! # The assumption it breaks
-//! That a line is either fast or slow. Shared one way, its delay is a promise; shared the other way, it is whatever the
-//! others leave.
+//! That a link is simply fast or slow. Circuit switching guarantees the delay, whereas with packet switching
+//! it depends on the other traffic.
 //!
 //! # What to look for
-//! `empty slot`: reserved, and used by nobody, while others wait. And `dropped`: the queue's way of saying that there is
-//! too much.
+//! `empty slot` marks a reserved slot that goes unused while other callers wait. `dropped` is how the queue
+//! signals overload.
 //!
 //! # Sources
-//! Slots: time-division multiplexing as in ITU-T G.704. Packets: P. Baran, *On Distributed Communications Networks*
-//! (1964); L. Kleinrock, *Communication Nets* (1964).
+//! Slots: time-division multiplexing as in ITU-T G.704. Packets: P. Baran, *On Distributed Communications
+//! Networks* (1964); L. Kleinrock, *Communication Nets* (1964).
 
 use std::collections::VecDeque;
 
@@ -26,7 +26,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::ProgramEntry;
 
-/// The line of the catalogue.
+/// This program's entry in the program catalogue.
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "multiplexer",
     title: "Multiplexer",
@@ -34,33 +34,33 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("multiplexer.rs"),
 };
 
-/// What stands beside a slot in which its owner has nothing to send.
+/// The label of a time slot whose owner has nothing to send.
 pub const EMPTY: &str = "empty slot";
 
-/// What stands beside a frame that finds no room.
+/// The label of the event recorded when a frame is dropped because its queue is full.
 pub const DROPPED: &str = "dropped";
 
-/// How many dropped frames the card shows.
+/// The number of recently dropped frames to display.
 const LAST_DROPPED: usize = 4;
 
 const SLOT: TimerId = TimerId::new("slot", 0);
 
-/// A frame on its way to somebody by way of a multiplexer.
+/// A frame sent through a multiplexer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Frame {
-    /// Who sent it.
+    /// The node that originally sent the frame.
     pub from: NodeId,
-    /// Which frame of its sender's, counted from 1; the same when it is sent again.
+    /// The sender's sequence number for the frame, starting at 1. Retransmissions keep the number.
     pub nth: u32,
 }
 
 impl Frame {
-    /// The frame on its arrow, in its sender's colour.
+    /// Returns the label for the frame's message arrow, in its sender's colour.
     pub(crate) fn chip(self) -> Item {
         Item::new(format!("frame {}", self.nth)).coloured(self.colour())
     }
 
-    /// The frame in a slot or a queue: its sender's initial.
+    /// Returns the sender's coloured initial, which represents the frame in a slot or queue.
     fn initial(self, card: &Card) -> Item {
         Item::new(card.name(self.from).chars().take(1).collect::<String>()).coloured(self.colour())
     }
@@ -70,48 +70,48 @@ impl Frame {
     }
 }
 
-/// How callers share the line.
+/// The way in which senders share a link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Sharing {
-    /// Each has slots of its own.
+    /// Circuit switching: each sender has reserved time slots.
     Circuit,
-    /// All wait in one queue.
+    /// Packet switching: the frames of all senders wait in one queue.
     Packets,
 }
 
-/// A line and who shares it.
+/// The configuration of a shared link.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Line {
-    /// Who sends; slots go round in this order.
+    /// The sending nodes, in the order of their time slots.
     pub callers: Vec<NodeId>,
-    /// Where the line leads.
+    /// The node at the far end of the link.
     pub to: NodeId,
-    /// How long a frame takes up the line.
+    /// The time for which one frame occupies the link.
     pub slot: Duration,
-    /// How many frames may wait: in all, or of each caller where each has slots of its own.
+    /// The queue capacity in frames: in total with packet switching, and per sender with circuit switching.
     pub room: usize,
-    /// How it is shared.
+    /// Whether the link uses circuit switching or packet switching.
     pub sharing: Sharing,
 }
 
-/// The program and its memory.
+/// A node that forwards the frames of several senders over one shared link.
 #[derive(Clone, Debug, Serialize)]
 pub struct Multiplexer {
     line: Line,
-    /// What waits: one queue, or one a caller.
+    /// The waiting frames, in one shared queue or in one queue per sender.
     queues: Vec<VecDeque<Frame>>,
-    /// Whose slot comes next.
+    /// The index of the sender that owns the next time slot.
     turn: usize,
-    /// What is on the line.
+    /// The frame being transmitted, if any.
     on_line: Option<Frame>,
     dropped: u32,
-    /// The latest frames that were dropped, oldest first. Only the card reads it.
+    /// The most recently dropped frames, oldest first. Used only for display.
     #[serde(skip)]
     last_dropped: VecDeque<Frame>,
 }
 
 impl Multiplexer {
-    /// A multiplexer of this line, with nothing on it.
+    /// Creates an idle multiplexer for the link described by `line`.
     pub fn new(line: Line) -> Self {
         let queues = match line.sharing {
             Sharing::Circuit => line.callers.len(),
@@ -121,7 +121,7 @@ impl Multiplexer {
         Self { line, queues, turn: 0, on_line: None, dropped: 0, last_dropped }
     }
 
-    /// A slot is over, and the next one's owner has something for it or not.
+    /// Ends the current time slot and starts the next, which stays empty if its owner has no frame waiting.
     fn slot(&mut self, cx: &mut Context<'_>) {
         if let Some(frame) = self.on_line.take() {
             self.send(frame, cx);
@@ -134,7 +134,7 @@ impl Multiplexer {
         cx.set_timer(SLOT, self.line.slot);
     }
 
-    /// The next frame goes onto the line, if it is free.
+    /// Starts transmitting the next frame if the link is idle.
     fn begin(&mut self, cx: &mut Context<'_>) {
         if self.on_line.is_none()
             && let Some(frame) = self.queues[0].pop_front()
@@ -162,7 +162,7 @@ impl Actor for Multiplexer {
         let caller = self.line.callers.iter().position(|&caller| caller == from);
         let (Some(caller), sharing) = (caller, self.line.sharing) else { return };
         let queue = &mut self.queues[if sharing == Sharing::Circuit { caller } else { 0 }];
-        // One that finds the line free does not wait, and so needs no room.
+        // A frame that finds the link idle does not wait, so it needs no queue capacity.
         let is_free = sharing == Sharing::Packets && self.on_line.is_none();
         if queue.len() >= self.line.room && !is_free {
             self.dropped += 1;

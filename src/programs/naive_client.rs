@@ -1,21 +1,22 @@
-//! A client that calls as if the relay were a function: no timeout, no frame, and every error unwrapped.
+//! A client that treats a remote call like a local one: it has no timeout or framing, and unwraps every
+//! error.
 //!
 //! # What it does
-//! An order `fetch` makes it connect, send its request and read until the connection is closed. Meanwhile further
-//! orders wait. A refusal or a reset is an error that its author did not think of: the process panics and does
-//! nothing any more.
+//! The command `fetch` makes the client connect, send its request and read until the connection closes.
+//! Further commands queue meanwhile. If the connection is refused or reset, the process panics and stops
+//! permanently.
 //!
 //! # The assumption it breaks
-//! *The network is reliable.* Sending worked, so that the answer will come; the end of the answer will come too.
+//! *The network is reliable.* The send succeeded, so the whole reply will arrive.
 //!
 //! # What to look for
-//! Its write succeeds: all it says is that the bytes have left. Then it reads, and there is nothing that could ever
-//! wake it: no timer is set. Nobody is told. From then on every call waits behind the one that hangs.
+//! The write succeeds, which means only that the bytes have left. The read that follows has no timer, so it
+//! can block forever without reporting anything. Every later call then queues behind it.
 //!
 //! # Sources
-//! A first port of a ground station's script: `connect().unwrap()`, `write_all().unwrap()`, `read_to_end().unwrap()`. A
-//! connection that is asked for and not answered stays so for minutes on Linux (`tcp_syn_retries`), one that has gone
-//! silent in the middle for ever.
+//! A first port of a ground station's script: `connect().unwrap()`, `write_all().unwrap()`,
+//! `read_to_end().unwrap()`. On Linux, an unanswered connection attempt blocks for minutes
+//! (`tcp_syn_retries`), and an established connection that falls silent blocks forever.
 
 use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::{Actor, Card, Context, Item, Order};
@@ -25,7 +26,7 @@ use crate::ProgramEntry;
 use crate::careful_client::{DONE, FETCH, OPEN};
 use crate::relay::{CONNECT, Call, REQUEST};
 
-/// The line of the catalogue.
+/// This program's entry in the program catalogue.
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "naive-client",
     title: "Naive client",
@@ -33,49 +34,50 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("naive_client.rs"),
 };
 
-/// What stands beside its last event, if it meets an error.
+/// The label of the event in which the client panics on an error.
 pub const PANIC: &str = "panic";
 
-/// The program and its memory.
+/// A client that has no timeout and panics on connection errors.
 #[derive(Clone, Debug, Serialize)]
 pub struct NaiveClient {
     relay: NodeId,
     state: State,
-    /// How many calls were begun.
+    /// The number of calls started.
     calls: u32,
-    /// How many orders wait for the call that is open.
+    /// The number of calls queued behind the one in progress.
     waiting: u32,
-    /// How many calls returned. Only the card reads it.
+    /// The number of completed calls. Used only for display.
     #[serde(skip)]
     done: u32,
-    /// The line of its code that it has reached. Only the card reads it.
+    /// The current line in the client's example code, or `None` between calls. Used only for display.
     #[serde(skip)]
     line: Option<u32>,
-    /// Whether its card and chips name the line of the client's code. Only they read it.
+    /// Whether the client's state panel and message labels show line numbers of its example code. Used only
+    /// for display.
     #[serde(skip)]
     shows_lines: bool,
 }
 
-/// Where it is in its code.
+/// The client's progress through a call.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 enum State {
-    /// Between two calls.
+    /// No call is in progress.
     Idle,
-    /// `connect().unwrap()`
+    /// The client is blocked in `connect().unwrap()`.
     Connecting,
-    /// `read_to_end().unwrap()`, with so many parts read.
+    /// The client is blocked in `read_to_end().unwrap()`, and has read this number of reply parts.
     Reading(u32),
-    /// Gone.
+    /// The client has panicked, and ignores all further input.
     Panicked,
 }
 
 impl NaiveClient {
-    /// A client of this relay.
+    /// Creates a client that calls `relay`.
     pub fn new(relay: NodeId) -> Self {
         Self { relay, state: State::Idle, calls: 0, waiting: 0, done: 0, line: None, shows_lines: false }
     }
 
-    /// The same with the line of the client's code on its card and chips, if `shows_lines`.
+    /// Sets whether the client's state panel and message labels show line numbers of its example code.
     #[must_use]
     pub fn showing_lines(self, shows_lines: bool) -> Self {
         Self { shows_lines, ..self }

@@ -1,21 +1,21 @@
-//! Passes an order on by word of mouth, and does what most say that it was.
+//! Byzantine agreement with oral or signed messages.
 //!
 //! # What it does
-//! A commander tells every lieutenant its order: burn, or stay. Each lieutenant tells the others what it was told. When the
-//! time for that is over, each does what most have said, the commander's own word included; a tie means *stay*, and so does
-//! silence. Where orders are signed, a lieutenant believes only what the commander has signed, and does it if there is exactly
-//! one such order. A liar says to each what it wants.
+//! A commander sends every lieutenant an order: *burn* or *stay*. Each lieutenant relays the order to the
+//! others. At the deadline, each follows the majority of the messages, including the commander's. A tie means
+//! *stay*, and so does silence. With signatures, a lieutenant accepts only orders that the commander has
+//! signed, and obeys if there is exactly one such order. A traitor can send each node whatever it likes.
 //!
 //! # The assumption it breaks
-//! *Nodes don't lie*: what one says that it was told, it was told.
+//! *Nodes don't lie*: a node relays exactly what it received.
 //!
 //! # What to look for
-//! A lieutenant hears two words that differ. Who has lied, the commander or the other lieutenant?
+//! A lieutenant receives two conflicting orders. Who lied, the commander or the other lieutenant?
 //!
 //! # Sources
-//! L. Lamport, R. Shostak and M. Pease, *The Byzantine Generals Problem* (1982): its algorithms OM(1) and SM(1). The signature is
-//! that of L. Lamport, *Constructing Digital Signatures from a One-Way Function* (1979): who signs one of two orders shows one
-//! of two secrets whose hashes all others know.
+//! L. Lamport, R. Shostak and M. Pease, *The Byzantine Generals Problem* (1982), algorithms OM(1) and SM(1).
+//! The signature follows L. Lamport, *Constructing Digital Signatures from a One-Way Function* (1979): to
+//! sign one of two orders, the commander reveals one of two secrets whose hashes are public.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -26,7 +26,7 @@ use sha2::{Digest, Sha256};
 
 use crate::ProgramEntry;
 
-/// The line of the catalogue.
+/// This program's entry in the program catalogue.
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "oral",
     title: "Generals by word of mouth",
@@ -34,28 +34,28 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("oral.rs"),
 };
 
-/// The order to the commander to speak.
+/// The command that makes the commander send its order to the lieutenants.
 pub const SPEAK: &str = "speak";
 
-/// What is done, and what stands beside it, beside the commander's word and beside the decision.
+/// The two possible orders, used to label the commander's messages and the lieutenants' decisions.
 pub const DOES: [&str; 2] = ["stay", "burn"];
 
-/// What stands beside a word that is passed on.
+/// The labels of an order that a lieutenant relays from the commander.
 pub const HEARD: [&str; 2] = ["C: stay", "C: burn"];
 
-/// The same where the commander's signature is shown with it.
+/// The labels of an order that carries the commander's signature.
 const SIGNED: [&str; 2] = ["stay, signed", "burn, signed"];
 const HEARD_SIGNED: [&str; 2] = ["C signed stay", "C signed burn"];
 
 const DAWN: TimerId = TimerId::new("time is up", 0);
 
-/// A secret that proves an order, or its hash.
+/// A secret that serves as an order's signature, or the hash of such a secret.
 type Secret = [u8; 32];
 
-/// What one tells another: the order, and what proves it where orders are signed.
+/// A message of the Byzantine agreement protocol: an order, optionally with the commander's signature.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Told {
-    /// Whether to burn.
+    /// Whether the order is to fire the thruster (`true`) or to stay (`false`).
     pub burns: bool,
     proof: Option<Secret>,
 }
@@ -66,59 +66,61 @@ impl Told {
     }
 }
 
-/// What the generals have agreed on.
+/// The protocol settings shared by all Byzantine generals.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Pact {
-    /// The commander. Its lieutenants are the nodes after it.
+    /// The commander's ID. The lieutenants have the IDs that follow it.
     pub commander: NodeId,
-    /// How many lieutenants there are.
+    /// The number of lieutenants.
     pub lieutenants: u16,
     /// Whether the commander signs its orders.
     pub is_signed: bool,
-    /// Whether lieutenants do what the commander has told them, whatever the others say.
+    /// Whether lieutenants obey the commander's unsigned order regardless of what the others relay.
     pub trusts: bool,
-    /// After how long each lieutenant decides.
+    /// The time from a lieutenant's start to its decision.
     pub until: Duration,
 }
 
-/// The program and its memory.
+/// A commander or lieutenant in the Byzantine generals problem.
 #[derive(Clone, Debug, Serialize)]
 pub struct Oral {
     me: NodeId,
     pact: Pact,
-    /// The commander's order.
+    /// The commander's order: `true` to burn, `false` to stay.
     burns: bool,
-    /// What a liar says to each other, in their order: an order, or nothing. `None` for who is honest.
+    /// The order that a traitor sends to each recipient, in node order, with `None` for silence. The whole
+    /// field is `None` for an honest node.
     lie: Option<Vec<Option<bool>>>,
-    /// What each has told it first.
+    /// The first order accepted from each node.
     heard: BTreeMap<NodeId, bool>,
-    /// Which orders were proven.
+    /// Whether a valid signature has been seen for *stay* and for *burn*, respectively.
     proven: [bool; 2],
-    /// What it did when the time was up. Only the card reads it.
+    /// The decision made at the deadline (`true` to burn), or `None` before it. Used only for display.
     #[serde(skip)]
     did: Option<bool>,
-    /// Whose word came after that, and did not count. Only the card reads it.
+    /// The nodes whose message arrived too late to count. Used only for display.
     #[serde(skip)]
     late: BTreeSet<NodeId>,
 }
 
-/// An order in its colour.
+/// Returns the coloured display text of an order to burn or stay.
 fn item(burns: bool) -> Item {
     Item::from(DOES[usize::from(burns)]).coloured(burns.into())
 }
 
-/// The commander's secret for an order.
+/// Returns the secret that the commander reveals to sign an order.
 fn secret(burns: bool) -> Secret {
     Sha256::digest(if burns { "the order to burn" } else { "the order to stay" }).into()
 }
 
-/// What all know of it.
+/// Returns the public hash of a signing secret.
 fn hash(secret: &Secret) -> Secret {
     Sha256::digest(secret).into()
 }
 
 impl Oral {
-    /// The node `me` of a pact, whose commander orders to burn or to stay. A liar says `lie` instead of the truth.
+    /// Creates the general `me`. `burns` is the commander's order. If `lie` is given, the node is a traitor
+    /// that sends those orders instead.
     pub fn new(me: NodeId, pact: Pact, burns: bool, lie: Option<Vec<Option<bool>>>) -> Self {
         Self {
             me,
@@ -136,14 +138,15 @@ impl Oral {
         self.me == self.pact.commander
     }
 
-    /// What it tells whom: the commander its order, a lieutenant what the commander has told it.
+    /// Returns the messages to send, each with its recipient. An honest commander sends its order, and an
+    /// honest lieutenant relays the order that it received.
     pub fn tells(&self) -> Vec<(NodeId, Told)> {
         let commander = self.pact.commander;
         let honest = if self.commands() { Some(self.burns) } else { self.heard.get(&commander).copied() };
         let others = (1..=self.pact.lieutenants).map(|nth| NodeId(commander.0 + nth));
         let others = others.filter(|other| *other != self.me);
         let says = |nth: usize| self.lie.as_ref().map_or(honest, |lie| lie.get(nth).copied().flatten());
-        // Only the commander can sign both orders. A lieutenant has what it was shown.
+        // Only the commander can sign both orders. A lieutenant can only forward signatures that it has seen.
         let can_prove = |burns: bool| self.commands() || self.proven[usize::from(burns)];
         let told = |burns: bool| Told {
             burns,
@@ -152,7 +155,8 @@ impl Oral {
         others.enumerate().filter_map(|(nth, to)| Some((to, told(says(nth)?)))).collect()
     }
 
-    /// Notes what it is told, and says whether that is the commander's word, which is to be passed on.
+    /// Records an order, unless it lacks a required signature or its sender has already sent one. Returns
+    /// whether it is a new order from the commander, which must be relayed.
     pub fn hear(&mut self, from: NodeId, told: &Told) -> bool {
         let is_proven = told.is_proven();
         if self.pact.is_signed && !is_proven || self.heard.contains_key(&from) {
@@ -163,7 +167,7 @@ impl Oral {
         from == self.pact.commander
     }
 
-    /// What it does when the time is up: whether it burns.
+    /// Returns the lieutenant's decision, given the orders received so far: `true` to burn, `false` to stay.
     pub fn does(&self) -> bool {
         let for_it = self.heard.values().filter(|burns| **burns).count();
         match (self.pact.is_signed, self.pact.trusts) {
@@ -240,7 +244,7 @@ impl Actor for Oral {
         cx.decide(DOES[usize::from(self.does())]);
     }
 
-    /// Says the contrary, which it can't prove.
+    /// Simulates a traitor by inverting the order, which invalidates any signature.
     fn forge(&self, sent: &mut Told, _: &mut Draw) -> Option<()> {
         sent.burns = !sent.burns;
         Some(())

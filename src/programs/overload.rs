@@ -1,20 +1,20 @@
 //! Clients that retry after a timeout, and one server with a bounded queue.
 //!
 //! # What it does
-//! The clients make requests at a nearly even rate. Each attempt has a number of its own, so an answer counts only if it
-//! comes before that attempt's timeout. A request that times out is retried at once; one that is rejected is not. The
-//! server answers in order of arrival at a fixed rate, and rejects what does not fit into its queue. The order `slow`
-//! divides its rate.
+//! The clients send requests at a nearly constant rate. Each attempt has its own ID, so a reply counts only
+//! if it arrives before that attempt's timeout. A request that times out is retried immediately, but a
+//! rejected one is not. The server replies in order of arrival at a fixed rate, and rejects requests when its
+//! queue is full. The command `slow` divides its rate by a given factor.
 //!
 //! # The assumption it breaks
-//! That a longer queue serves more requests. Once the wait exceeds the timeout, every answer is wasted.
+//! That a longer queue serves more requests. Once the wait exceeds the timeout, every reply is wasted.
 //!
 //! # What to look for
 //! `too late` at the clients, long after the server is healthy again.
 //!
 //! # Sources
-//! N. Bronson and others, *Metastable Failures in Distributed Systems* (HotOS 2021). *Site Reliability Engineering* (Beyer
-//! and others 2016), chapter 22, on queue management.
+//! N. Bronson and others, *Metastable Failures in Distributed Systems* (HotOS 2021). *Site Reliability
+//! Engineering* (Beyer and others 2016), chapter 22, on queue management.
 
 use std::collections::VecDeque;
 
@@ -26,7 +26,7 @@ use crate::ProgramEntry;
 use crate::backend::SLOW;
 use crate::crowd::{ANSWER, ASK, BUSY, SERVED, Talk};
 
-/// The line of the catalogue.
+/// This program's entry in the program catalogue.
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "overload",
     title: "Overload",
@@ -34,7 +34,7 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("overload.rs"),
 };
 
-/// The label of an answer that comes after its timeout.
+/// The label of a reply that arrives after its request has timed out.
 pub const TOO_LATE: &str = "too late";
 
 const ATTEMPTS: u32 = 3;
@@ -42,7 +42,7 @@ const NEXT: TimerId = TimerId::new("next", 0);
 const SERVICE: TimerId = TimerId::new("service", 0);
 const TIMEOUT: &str = "timeout";
 
-/// Many clients on one node.
+/// A node that simulates many clients, which retry on timeout.
 #[derive(Clone, Debug, Serialize)]
 pub struct Clients {
     server: NodeId,
@@ -52,19 +52,19 @@ pub struct Clients {
     #[serde(skip)]
     attempts: u32,
     sent: u32,
-    /// The number of each open attempt, and which attempt of its request it is.
+    /// The pending attempts, each as its unique ID and its 1-based attempt number.
     open: Vec<(u32, u32)>,
     served: u32,
     too_late: u32,
 }
 
 impl Clients {
-    /// Clients that make a new request about once in `every`.
+    /// Creates clients that together send new requests at the mean interval `every`.
     pub fn new(server: NodeId, every: Duration, timeout: Duration) -> Self {
         Self { server, every, timeout, attempts: ATTEMPTS, sent: 0, open: Vec::new(), served: 0, too_late: 0 }
     }
 
-    /// The same with so many attempts for each request.
+    /// Sets the maximum number of attempts per request.
     #[doc(hidden)]
     #[must_use]
     pub fn with_attempts(self, attempts: u32) -> Self {
@@ -85,7 +85,8 @@ impl Clients {
         cx.set_timer(TimerId::new(TIMEOUT, request), self.timeout);
     }
 
-    /// Closes an attempt, and says which one it was if it was open.
+    /// Removes a pending attempt and cancels its timeout. Returns its attempt number, or `None` if it was not
+    /// pending.
     fn close(&mut self, request: u32, cx: &mut Context<'_>) -> Option<u32> {
         let place = self.open.iter().position(|open| open.0 == request)?;
         cx.cancel_timer(TimerId::new(TIMEOUT, request));
@@ -131,20 +132,20 @@ impl Actor for Clients {
     }
 }
 
-/// A server that cannot tell whether a client still waits.
+/// A server with a bounded queue, which cannot tell whether a client is still waiting.
 #[derive(Clone, Debug, Serialize)]
 pub struct Server {
-    /// Answers a second while it is healthy.
+    /// The number of replies per second while the server is healthy.
     rate: u64,
     slowness: u64,
-    /// How many requests may wait beside the one in service.
+    /// The queue capacity, not counting the request being served.
     limit: usize,
-    /// The request in service, then those that wait.
+    /// The request being served, followed by the queued ones, each as its client and request ID.
     requests: VecDeque<(NodeId, u32)>,
 }
 
 impl Server {
-    /// A server that gives `rate` answers a second.
+    /// Creates a server that answers `rate` requests per second, and queues at most `limit`.
     pub fn new(rate: u64, limit: usize) -> Self {
         Self { rate: rate.max(1), slowness: 1, limit, requests: VecDeque::new() }
     }

@@ -1,20 +1,21 @@
-//! Pairs of file servers that watch each other, and shoot when the other falls silent.
+//! Failover pairs that power off a silent peer (STONITH).
 //!
 //! # What it does
-//! The two of a pair send each other heartbeats. Who has heard nothing for some time takes over, and tells the power
-//! supply to cut the other off, so that there are never two. Who is cut off stays off. The power supply obeys whoever
-//! comes; or only those whom nobody has shot at before; or only fresh orders, by the date on them. Servers answer
-//! visitors in several parts, and refuse a visit whose date is too far from their own.
+//! The two file servers of a pair exchange heartbeats. A server whose partner times out takes over, and asks
+//! the power supply to switch the partner off, so that only one is ever active. A server that is switched off
+//! stays off. The power supply obeys every request, only servers that it has not switched off, or only
+//! requests with a recent timestamp. Servers reply to visitors in several parts, and reject a visit whose
+//! date is too far from their own.
 //!
 //! # The assumption it breaks
-//! That silence is death, and that an order is as fresh when it arrives as when it was given.
+//! That a silent node is dead, and that a command is still current when it arrives.
 //!
 //! # What to look for
-//! Two `shoot` that cross. Each was right by what its sender knew, and both are obeyed.
+//! Two `shoot` requests that cross. Each was justified by what its sender knew, and both are obeyed.
 //!
 //! # Sources
-//! M. Imbriaco, *Downtime last Saturday*, the GitHub blog (2012). STONITH, "shoot the other node in the head": A.
-//! Robertson, *Resource Fencing Using STONITH* (2001).
+//! M. Imbriaco, *Downtime last Saturday*, the GitHub blog (2012). STONITH, "shoot the other node in the
+//! head": A. Robertson, *Resource Fencing Using STONITH* (2001).
 
 use std::collections::BTreeSet;
 
@@ -24,7 +25,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::ProgramEntry;
 
-/// The line of the catalogue.
+/// This program's entry in the program catalogue.
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "pair",
     title: "Pair of file servers",
@@ -32,105 +33,105 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("pair.rs"),
 };
 
-/// What stands beside a heartbeat.
+/// The label of a heartbeat.
 pub const BEAT: &str = "beat";
 
-/// What stands beside the decision to take over from a partner that is silent.
+/// The label of a server's decision to take over from its silent partner.
 pub const TAKES_OVER: &str = "takes over";
 
-/// What stands beside the order to cut the partner off.
+/// The label of a server's request to power off its partner.
 pub const SHOOT: &str = "shoot";
 
-/// What stands beside the power supply's refusal of such an order.
+/// The label of the event in which the power supply ignores a power-off request.
 pub const SPARES: &str = "ignores it";
 
-/// What stands beside a server's end.
+/// The label of a server that has been powered off.
 pub const OFF: &str = "off";
 
-/// What stands beside a part of an answer.
+/// The label of one part of a multi-part reply.
 pub const PART: &str = "part";
 
-/// What stands beside the refusal of a visit for its date.
+/// The label of a reply that rejects a request because of its certificate's date.
 pub const EXPIRED: &str = "expired";
 
-/// What they say.
+/// A message between failover servers, their power supply and their clients.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Word {
-    /// I am here.
+    /// A heartbeat.
     Beat,
-    /// Cut this one off.
+    /// A request to power off a server.
     Shoot {
-        /// The server.
+        /// The server to power off.
         target: NodeId,
-        /// When the order was given.
+        /// The sender's wall-clock time when it made the request.
         at: WallReading,
     },
-    /// Your power is cut.
+    /// A message from the power supply that switches its receiver off.
     Off,
-    /// A visit.
+    /// A client's request for a page.
     Visit {
-        /// The visitor's number for it.
+        /// The number that the client assigned to the request.
         visit: u32,
-        /// When, by the visitor's certificate.
+        /// The date on the client's certificate.
         at: WallReading,
     },
-    /// A part of the answer.
+    /// One part of the reply to a page request.
     Part {
-        /// Of which visit.
+        /// The number of the request being answered.
         visit: u32,
-        /// Which part.
+        /// The index of this part within the reply.
         part: u32,
-        /// What it says.
+        /// The page content that this part carries.
         page: Vec<u8>,
     },
-    /// Your certificate is not valid yet, or no longer.
+    /// A rejection of a certificate that has expired or is not valid yet.
     Expired {
-        /// Which visit.
+        /// The number of the rejected request.
         visit: u32,
     },
 }
 
-/// How many parts an answer has, and how long each is.
+/// The number of parts in the reply to a page request.
 pub const PARTS: u32 = 4;
 const PAGE: usize = 500;
 
-/// How far the date of a visit may be off.
+/// The maximum difference between a certificate's date and the server's clock.
 const VALID: Duration = Duration::secs(300);
 
-/// How often heartbeats go out, and how long a silence may be.
+/// The heartbeat interval and timeout of a failover pair.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Watch {
     /// The time between two heartbeats.
     pub every: Duration,
-    /// How long nothing may be heard.
+    /// How long a server may be silent before its partner takes over.
     pub patience: Duration,
 }
 
-/// One of a pair.
+/// One server of a failover pair.
 #[derive(Clone, Debug, Serialize)]
 pub struct Member {
     partner: NodeId,
     power: NodeId,
     watch: Watch,
     heard: Option<MonotonicReading>,
-    /// Whether it has shot since it heard the partner last.
+    /// Whether this server has asked to power off its partner since the partner's last heartbeat.
     has_shot: bool,
     is_off: bool,
-    /// How often it has told the power supply to cut the partner off. Only the card reads it.
+    /// The number of power-off requests sent. Used only for display.
     #[serde(skip)]
     shots: u32,
 }
 
-/// What a member believes whose partner is silent.
+/// The name of the belief that a server records when its partner times out.
 const DEAD: &str = "partner is dead";
 
-/// The state of a member from taking over to losing its power. It never hands the files back.
+/// The name of the span from a server's takeover until it is powered off. A server never hands control back.
 pub(crate) const IN_CHARGE: &str = "is in charge";
 
 const TICK: TimerId = TimerId::new("tick", 0);
 
 impl Member {
-    /// One whose partner and power supply these are.
+    /// Creates a server that monitors `partner`, and can switch it off through the power supply `power`.
     pub fn new(partner: NodeId, power: NodeId, watch: Watch) -> Self {
         Self { partner, power, watch, heard: None, has_shot: false, is_off: false, shots: 0 }
     }
@@ -149,7 +150,7 @@ impl Actor for Member {
     type Message = Word;
 
     fn start(&mut self, cx: &mut Context<'_>) {
-        // What has no power does not start.
+        // A server that was powered off stays off after a restart.
         self.is_off = cx.disk(OFF).unwrap_or(false);
         if self.is_off {
             cx.begin(OFF, None);
@@ -211,40 +212,40 @@ impl Actor for Member {
     }
 }
 
-/// A server's power on a card.
+/// Returns the display text for a server's power state.
 pub(crate) fn power(is_off: bool) -> Item {
     Item::from(if is_off { OFF } else { "on" }).wrong(is_off)
 }
 
-/// Whom a power supply obeys.
+/// The policy that decides which power-off requests a power supply obeys.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Obeys {
-    /// Everybody.
+    /// Obey every power-off request.
     All,
-    /// Those at whom nobody has shot.
+    /// Obey only servers that have not been powered off themselves.
     First,
-    /// Whoever gave the order within the last so long, by the date on it.
+    /// Obey only requests whose timestamp is within this duration of the power supply's clock.
     Fresh(Duration),
 }
 
-/// A power supply, of both of a pair.
+/// The power supply shared by both servers of a failover pair.
 #[derive(Clone, Debug, Serialize)]
 pub struct Power {
     obeys: Obeys,
-    /// Whom it has cut off.
+    /// The servers that have been powered off.
     off: BTreeSet<NodeId>,
-    /// The servers that have a row. Only the card reads it.
+    /// The servers whose power state is shown. Used only for display.
     #[serde(skip)]
     shown: Vec<NodeId>,
 }
 
 impl Power {
-    /// One that obeys these.
+    /// Creates a power supply with the policy `obeys`.
     pub fn new(obeys: Obeys) -> Self {
         Self { obeys, off: BTreeSet::new(), shown: Vec::new() }
     }
 
-    /// The same with a row on its card for each of these servers.
+    /// Sets the servers whose power state is shown in the power supply's state panel.
     #[must_use]
     pub fn showing(self, servers: &[NodeId]) -> Self {
         Self { shown: servers.to_vec(), ..self }

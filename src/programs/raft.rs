@@ -1,21 +1,24 @@
-//! A Raft server, after Figure 2 of the paper, whose rules can be switched off one at a time.
+//! A Raft server that follows Figure 2 of the paper, and whose rules can be disabled one at a time.
 //!
 //! # What it does
-//! Servers elect a leader for a term (`raft/election.rs`). The leader appends commands to its log, replicates them and commits
-//! those that a majority holds (`raft/replication.rs`). Committed entries are applied to one register, `x`; a client's retry takes
-//! effect once, and a read is confirmed by a round of heartbeats (`raft/requests.rs`). Term, vote and log are written to disk
-//! before any answer. There are no snapshots and no changes of membership.
+//! Servers elect a leader for a term (`raft/election.rs`). The leader appends commands to its log, replicates
+//! them and commits those that a majority holds (`raft/replication.rs`). Committed entries are applied to one
+//! register, `x`. A retried write takes effect once, and a read is confirmed by a round of heartbeats
+//! (`raft/requests.rs`). The term, vote and log are persisted before any reply. There are no snapshots or
+//! membership changes.
 //!
 //! # The assumption it breaks
 //! That an entry is safe once a majority holds it.
 //!
 //! # What to look for
-//! The term of each entry, and which entries are committed. Each [`Bug`] removes one rule, at the line that names it.
+//! The term of each entry, and which entries are committed. Each [`Bug`] disables one rule, at the line of
+//! code that names it.
 //!
 //! # Sources
-//! D. Ongaro and J. Ousterhout, *In Search of an Understandable Consensus Algorithm* (extended version, 2014), Figure 2.
-//! D. Ongaro, *Consensus: Bridging Theory and Practice* (2014): sections 6.2 (check-quorum), 6.3 (sessions), 6.4 (ReadIndex) and
-//! 9.6 (pre-vote). J. Gjengset, *Students' Guide to Raft* (2016), for five of the bugs.
+//! D. Ongaro and J. Ousterhout, *In Search of an Understandable Consensus Algorithm* (extended version,
+//! 2014), Figure 2. D. Ongaro, *Consensus: Bridging Theory and Practice* (2014): sections 6.2 (check-quorum),
+//! 6.3 (sessions), 6.4 (ReadIndex) and 9.6 (pre-vote). J. Gjengset, *Students' Guide to Raft* (2016), for
+//! five of the bugs.
 
 mod card;
 pub mod client;
@@ -33,7 +36,7 @@ use serde::Serialize;
 use crate::ProgramEntry;
 use crate::round::majority;
 
-/// The line of the catalogue.
+/// This program's entry in the program catalogue.
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "raft",
     title: "Raft server",
@@ -41,37 +44,38 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("raft.rs"),
 };
 
-/// The words of a server's events and orders.
+/// The event labels and command names of a Raft server.
 pub mod labels {
-    /// The order to write its number to `x`. With 0 the server picks a value.
+    /// The command to write its argument to the register `x`. If the argument is 0, the server picks a value.
     pub const WRITE: &str = "write";
-    /// The write of term and vote, with the term.
+    /// The label for persisting the term and vote. It is followed by the term.
     pub const TERM: &str = "term";
-    /// The change of the log, with its new length.
+    /// The label of a change to the log. It is followed by the new length.
     pub const LOG: &str = "log length";
-    /// A candidate asks for a vote, with its term.
+    /// The label of a candidate's vote request. It is followed by the candidate's term.
     pub const REQUEST_VOTE: &str = "RequestVote";
-    /// A server asks whether it could win a term.
+    /// The label of a pre-vote request, which asks whether the sender could win an election.
     pub const PRE_VOTE: &str = "PreVote";
-    /// A vote is granted, with the term.
+    /// The label of a granted vote. It is followed by the term.
     pub const GRANTED: &str = "granted";
-    /// A vote is refused, with the voter's term.
+    /// The label of a refused vote. It is followed by the voter's term.
     pub const REFUSED: &str = "refused";
-    /// A candidate has won, with its term.
+    /// The label for winning an election. It is followed by the term.
     pub const LEADS: &str = "leads";
-    /// A leader becomes a follower.
+    /// The label of the event in which a leader becomes a follower.
     pub const STEPS_DOWN: &str = "steps down";
-    /// A leader appends a write, with the value.
+    /// The label of the event in which a leader appends a write. `{n}` stands for the value.
     pub const APPENDS: &str = "appends x={n}";
-    /// A leader appends an entry that changes nothing.
+    /// The label of the event in which a leader appends a no-op entry.
     pub const NO_OP: &str = "appends no-op";
-    /// A follower deletes entries, with the first index.
+    /// The label of the event in which a follower deletes log entries. It is followed by the first deleted
+    /// index.
     pub const OVERWRITES: &str = "overwrites index";
-    /// A leader raises its commit index.
+    /// The label of the event in which a leader advances its commit index.
     pub const COMMITS: &str = "commits index";
-    /// A follower raises its commit index.
+    /// The label of the event in which a follower advances its commit index.
     pub const APPLIES: &str = "applies index";
-    /// A server that does not lead refuses a request.
+    /// The label for rejecting a request because the server is not the leader.
     pub const NOT_LEADER: &str = "not leader";
 }
 
@@ -81,10 +85,10 @@ const HEARTBEAT: TimerId = TimerId::new("heartbeat", 0);
 /// The time between a leader's heartbeats.
 pub const HEARTBEAT_INTERVAL: Duration = Duration::millis(200);
 
-/// The shortest election timeout. Each is drawn between this and twice as much.
+/// The minimum election timeout. Each timeout is sampled between this value and twice this value.
 pub const MIN_ELECTION_TIMEOUT: Duration = Duration::millis(600);
 
-/// A rule of Raft that is switched off.
+/// A deliberate bug that disables one rule of Raft.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Bug {
     /// A leader commits an entry of an earlier term by counting its replicas.
@@ -105,41 +109,43 @@ pub enum Bug {
     VolatileLog,
 }
 
-/// When a server's election timer runs out.
+/// The policy for a Raft server's election timeouts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Timeouts {
-    /// After a random time.
+    /// Every election timeout is random.
     Random,
-    /// The same, but the very first one after this time.
+    /// The first election timeout has this duration, and later ones are random.
     First(Duration),
-    /// Only when it is forced.
+    /// The election timer fires only when it is triggered explicitly.
     Forced,
 }
 
-/// A server's settings.
+/// The settings of a Raft server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Config {
-    /// The number of servers. They are the first nodes of the run.
+    /// The number of servers. They have the lowest node IDs.
     pub servers: usize,
-    /// The rule that is switched off.
+    /// The deliberate bug to inject, or `None` for correct Raft.
     pub bug: Option<Bug>,
     /// Whether a new leader appends a no-op.
     pub no_op: bool,
-    /// The most entries in one `AppendEntries`.
+    /// The maximum number of entries in one `AppendEntries`.
     pub max_entries: usize,
     /// Whether a server asks if it could win before it starts an election.
     pub pre_vote: bool,
     /// Whether a leader steps down when no majority has answered for an election timeout.
     pub check_quorum: bool,
-    /// When the election timer runs out.
+    /// The policy for election timeouts.
     pub timeouts: Timeouts,
-    /// Whether the run has clients, whose history then has to contain the writes that are ordered at a server.
+    /// Whether the run has clients. If so, writes issued directly at a server are added to the clients'
+    /// operation history.
     pub has_clients: bool,
 }
 
 impl Config {
-    /// Figure 2 as it stands, for this many servers.
+    /// Returns the settings for `servers` servers that follow Figure 2 of the Raft paper, without extensions
+    /// or bugs.
     pub const fn new(servers: usize) -> Self {
         Self {
             servers,
@@ -154,44 +160,44 @@ impl Config {
     }
 }
 
-/// What a server is in its current term.
+/// A Raft server's role in its current term.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Role {
-    /// It answers leaders and candidates.
+    /// The server responds to leaders and candidates.
     Follower,
-    /// It asks whether it could win the next term.
+    /// The server is asking for pre-votes, to learn whether it could win the next term.
     PreCandidate,
-    /// It asks for votes.
+    /// The server is requesting votes.
     Candidate,
-    /// It has won the term.
+    /// The server has won the election for its term.
     Leader,
 }
 
-/// Figure 2's persistent state.
+/// A server's persistent state, as in Figure 2 of the Raft paper.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Persistent {
     /// The latest term that the server has seen.
     pub term: u32,
-    /// The candidate that got its vote in that term.
+    /// The candidate that the server voted for in the current term, if any.
     pub voted_for: Option<NodeId>,
-    /// The entries; the first has index 1.
+    /// The log entries. The first has Raft index 1.
     pub log: Vec<Entry>,
 }
 
-/// What a leader knows of one server.
+/// A leader's record of one server's replication progress.
 #[derive(Clone, Copy, Debug, Serialize)]
 struct Progress {
     /// The index of the next entry to send.
     next_index: u32,
-    /// The highest index that is known to be replicated there.
+    /// The highest log index known to be replicated on the server.
     match_index: u32,
-    /// The latest round of ReadIndex that it has answered.
+    /// The latest ReadIndex heartbeat round that the server has acknowledged.
     round: u32,
-    /// Whether it has answered since the last check of the quorum.
+    /// Whether the server has replied since the leader's last quorum check.
     is_active: bool,
 }
 
-/// A server and its memory.
+/// A Raft server.
 #[derive(Clone, Debug, Serialize)]
 pub struct Server {
     #[serde(skip)]
@@ -202,40 +208,43 @@ pub struct Server {
     term: u32,
     voted_for: Option<NodeId>,
     log: Vec<Entry>,
-    /// Entries are applied as soon as they are committed, so this is Figure 2's `lastApplied` too.
+    /// The highest log index known to be committed. Entries are applied immediately, so this is also Raft's
+    /// `lastApplied`.
     commit_index: u32,
-    /// The state machine.
+    /// The replicated state machine, which is a single register.
     x: u32,
-    /// For each client, by node, the sequence number of its last write that was applied.
+    /// The sequence number of each client's last applied write, indexed by node.
     sessions: Vec<u32>,
     /// The leader of the current term, once it is known.
     leader: Option<NodeId>,
-    /// With pre-vote, when it last heard that leader.
+    /// When the server last heard from the current leader. Tracked only if pre-vote is enabled.
     heard: Option<MonotonicReading>,
-    /// A candidate's votes, by node.
+    /// Whether each server has voted for this candidate, indexed by node.
     votes: Vec<bool>,
-    /// A leader's view of each server, by node.
+    /// The leader's record of each server's replication progress, indexed by node.
     progress: Vec<Progress>,
-    /// With check-quorum, the heartbeats since the last check.
+    /// The number of heartbeats since the last quorum check, if check-quorum is enabled.
     ticks: u64,
-    /// The reads that wait for their round to be confirmed.
+    /// The reads that are waiting for a heartbeat round to confirm leadership.
     reads: Vec<requests::Read>,
-    /// The writes that were ordered here and are open in the clients' history, by their entry's index and term.
+    /// The writes issued directly at this server that are still pending in the operation history. Each has
+    /// its log index, term and call handle.
     #[serde(skip)]
     calls: Vec<(u32, u32, Call)>,
-    /// The entries that were deleted last, with their indices. Only the card reads them.
+    /// The most recently deleted log entries, with their indices. Used only for display.
     #[serde(skip)]
     overwritten: Vec<(u32, Entry)>,
-    /// The entries that it has applied. Only the card reads them: a bug may replace them in the log.
+    /// The applied entries, stored separately because an injected bug may replace them in the log. Used only
+    /// for display.
     #[serde(skip)]
     applied: Vec<Entry>,
-    /// The term in which it starts, and its vote in that term. Only the card reads it.
+    /// The server's initial term and its vote in that term. Used only for display.
     #[serde(skip)]
     first_vote: Option<(u32, NodeId)>,
 }
 
 impl Server {
-    /// A follower that starts with this state, and knows that the entries up to `commit_index` are committed.
+    /// Creates a follower with the given persistent state, and applies the entries up to `commit_index`.
     pub fn new(me: NodeId, config: Config, state: Persistent, commit_index: u32) -> Self {
         let Persistent { term, voted_for, log } = state;
         let mut server = Self {
@@ -265,29 +274,29 @@ impl Server {
         server
     }
 
-    /// The same server, whose card shows this vote for the term in which it starts. Its runs do not change.
+    /// Sets the vote to display for the server's initial term. This does not affect its behaviour.
     #[doc(hidden)]
     #[must_use]
     pub fn showing_vote(self, vote: Option<NodeId>) -> Self {
         Self { first_vote: vote.map(|candidate| (self.term, candidate)), ..self }
     }
 
-    /// Its role.
+    /// Returns the server's current role.
     pub fn role(&self) -> Role {
         self.role
     }
 
-    /// Its current term.
+    /// Returns the server's current term.
     pub fn term(&self) -> u32 {
         self.term
     }
 
-    /// Its log; the first entry has index 1.
+    /// Returns the server's log. The first entry has Raft index 1.
     pub fn log(&self) -> &[Entry] {
         &self.log
     }
 
-    /// The highest index that it knows to be committed.
+    /// Returns the highest log index that the server knows to be committed.
     pub fn commit_index(&self) -> u32 {
         self.commit_index
     }
@@ -309,7 +318,7 @@ impl Server {
         self.log.len() as u32
     }
 
-    /// The term of the entry at an index; 0 for index 0, and `None` beyond the log.
+    /// Returns the term of the log entry at `index`: 0 for index 0, and `None` past the end of the log.
     fn term_at(&self, index: u32) -> Option<u32> {
         match index.checked_sub(1) {
             None => Some(0),
@@ -363,7 +372,7 @@ impl Actor for Server {
         if let Some(term) = later {
             self.become_follower(cx);
             (self.term, self.voted_for) = (term, None);
-            // A request for a vote writes term and vote together.
+            // The handler for `RequestVote` persists the term together with the vote.
             if !matches!(message, Message::RequestVote { .. }) {
                 self.persist_term(cx);
             }
@@ -396,7 +405,7 @@ impl Actor for Server {
     }
 
     fn timer(&mut self, timer: TimerId, cx: &mut Context<'_>) {
-        // A timer that ran out during a pause arrives even if the role has changed since.
+        // A timer that expired during a process pause fires even if the role has changed since.
         match (self.role, timer == HEARTBEAT) {
             (Role::Leader, true) => self.on_heartbeat_timer(cx),
             (Role::Leader, false) | (_, true) => {}

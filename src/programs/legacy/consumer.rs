@@ -1,20 +1,23 @@
-//! Takes records from a broker one by one and applies each, before or after it says so, or in one step with saying so.
+//! A consumer that applies a broker's records one by one, before, after or atomically with committing their
+//! offsets.
 //!
 //! # What it does
-//! It fetches the record behind the last one that was committed. With the promise of at most once it commits first, and
-//! applies the record when the broker has acknowledged that. With at least once it applies the record first. An
-//! idempotent consumer writes down what it applies and its key in one write, and skips keys that it knows. With
-//! transactions it sends result and offset to the broker in one message, again and again until that is acknowledged.
+//! The consumer fetches the record after the last committed one. For at-most-once delivery it commits first,
+//! and applies the record once the broker has acknowledged the commit. For at-least-once delivery it applies
+//! the record first. An idempotent consumer persists the result and the record's key in one write, and skips
+//! known keys. With transactions, it sends the result and the offset to the broker in one message, which it
+//! repeats until it is acknowledged.
 //!
 //! # The assumption it breaks
-//! That doing a thing and saying that it is done are one.
+//! That doing the work and reporting it as done are one atomic step.
 //!
 //! # What to look for
-//! What lies between the two when it crashes: a record that is committed and never applied, or one that is applied and
-//! comes again.
+//! A crash between the two steps. A record is then either committed but never applied, or applied and
+//! delivered again.
 //!
 //! # Sources
-//! Kleppmann, *Designing Data-Intensive Applications* (2017), chapter 11, "Fault tolerance". Kafka's KIP-98 (2016).
+//! Kleppmann, *Designing Data-Intensive Applications* (2017), chapter 11, "Fault tolerance". Kafka's KIP-98
+//! (2016).
 
 use lightcone_engine::base::{Duration, MonotonicReading, NodeId};
 use lightcone_engine::sim::{Actor, Card, Context, TimerId};
@@ -24,7 +27,7 @@ use crate::ProgramEntry;
 use crate::log_broker::{APPLIED, Policy, Topic};
 use crate::thruster::Keys;
 
-/// The line of the catalogue.
+/// This program's entry in the program catalogue.
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "consumer",
     title: "Consumer",
@@ -32,33 +35,33 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("consumer.rs"),
 };
 
-/// How many keys an idempotent consumer keeps.
+/// The number of keys that an idempotent consumer remembers for deduplication.
 const WINDOW: usize = 1_000;
 
 const POLL: TimerId = TimerId::new("poll", 0);
 
-/// The program and its memory.
+/// A consumer that applies records from a log broker and commits its offset.
 #[derive(Clone, Debug, Serialize)]
 pub struct Consumer {
     broker: NodeId,
     policy: Policy,
-    /// How often it asks again for what has not come.
+    /// The interval at which an unanswered request is repeated.
     poll: Duration,
-    /// When it started.
+    /// The time at which the consumer last started, which identifies its session.
     session: MonotonicReading,
-    /// Where the next record stands; none before the broker has said.
+    /// The offset of the next record, or `None` until the broker has sent a record.
     next: Option<u32>,
-    /// The record that it has begun with, by offset and key, and not yet got acknowledged.
+    /// The offset and key of the record whose commit is waiting for an acknowledgement, if any.
     open: Option<(u32, u32)>,
-    /// The keys that were applied; also on the disk.
+    /// The keys of the applied records, which are also persisted.
     keys: Keys,
-    /// The record that it applied last. Only the card reads it.
+    /// The key of the last applied record. Used only for display.
     #[serde(skip)]
     last_applied: Option<u32>,
 }
 
 impl Consumer {
-    /// A consumer of this broker.
+    /// Creates a consumer of `broker` that repeats unanswered requests at the interval `poll`.
     pub fn new(broker: NodeId, policy: Policy, poll: Duration) -> Self {
         Self {
             broker,
@@ -72,7 +75,7 @@ impl Consumer {
         }
     }
 
-    /// Asks for what it waits for, for the first time or again.
+    /// Sends the pending commit or transaction, or else a fetch. `is_again` marks the message as a retry.
     fn ask(&self, is_again: bool, cx: &mut Context<'_>) {
         cx.again(is_again);
         match (self.open, self.policy) {
@@ -114,7 +117,7 @@ impl Consumer {
                 cx.persist(APPLIED, &self.keys);
             }
         }
-        // Should this be lost, the next one says it as well.
+        // If this commit is lost, the next one covers it.
         self.commit(offset + 1, cx);
         self.ask(false, cx);
     }

@@ -1,22 +1,22 @@
-//! A satellite that notes what it observes, and gossips: all end up with all notes, each with its stamps.
+//! A satellite that timestamps its observations and spreads them to all others by gossip.
 //!
 //! # What it does
-//! Now and then it observes something and stamps the note with its Lamport clock, its vector clock and its
-//! wall clock. Once a second it tells a satellite picked by chance how many notes it has of each, and gets
-//! those that it lacks. Every message carries the sender's logical stamps, which the receiver merges. Notes
-//! are on the disk; the logical clocks are too, written before anything else happens in a turn, unless the
-//! scene says that they are kept in memory alone.
+//! At random intervals the satellite records an observation, with timestamps from its Lamport, vector and
+//! wall clocks. Once a second it tells a random peer how many observations it has from each satellite, and
+//! receives the missing ones. Every message carries the sender's logical timestamps, which the receiver
+//! merges. Observations are persisted. So are the logical clocks, before anything else happens in a turn,
+//! unless the scene keeps them only in memory.
 //!
 //! # The assumption it breaks
-//! That order needs clocks that agree. And that a clock which was right goes on to be right after a restart.
+//! That ordering events needs synchronised clocks, and that a correct clock stays correct after a restart.
 //!
 //! # What to look for
-//! Each turn ticks or merges first, then writes, and only then lets out what bears the stamp. A clock that
-//! lived in memory alone starts again at 0 after a crash, and its law breaks.
+//! Each turn first ticks or merges the clocks, then persists them, and only then exposes the timestamp. A
+//! clock kept only in memory restarts at 0 after a crash, which violates the clock condition.
 //!
 //! # Sources
-//! Lamport 1978; Fidge 1988 and Mattern 1988 for vectors. Gossip: Demers and others 1987, "Epidemic Algorithms
-//! for Replicated Database Maintenance".
+//! Lamport 1978; Fidge 1988 and Mattern 1988 for vectors. Gossip: Demers and others 1987, "Epidemic
+//! Algorithms for Replicated Database Maintenance".
 
 use lightcone_engine::base::{Draw, Duration, NodeId, Sort};
 use lightcone_engine::clocks::{Lamport, LamportStamp, Vector, VectorStamp};
@@ -26,7 +26,7 @@ use serde::{Deserialize, Serialize};
 use crate::ProgramEntry;
 use crate::counts::spaced;
 
-/// The line of the catalogue.
+/// This program's entry in the program catalogue.
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "gossip",
     title: "Satellite that gossips",
@@ -34,27 +34,27 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("gossip.rs"),
 };
 
-/// What stands beside an observation; the number says which of this satellite's it is, counted from 1.
+/// The label of an observation. It is followed by the satellite's sequence number for it, starting at 1.
 pub const OBSERVES: &str = "observes";
 
-/// What stands along a lane with the satellite's own Lamport count.
+/// The name of the span that shows a satellite's own Lamport counter.
 const COUNT: &str = "counts";
 
 const GOSSIP: TimerId = TimerId::new("gossip", 0);
 const OBSERVE: TimerId = TimerId::new("observe", 0);
 
 const GOSSIP_EVERY: Duration = Duration::secs(1);
-/// Between two observations, at least and at most.
+/// The minimum and maximum interval between two observations, in nanoseconds.
 const OBSERVE_BETWEEN: (u64, u64) = (1_000_000_000, 3_000_000_000);
 
-/// An observation and its stamps.
+/// The timestamps of one observation.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Note {
-    /// By the Lamport clock of who observed.
+    /// The observer's Lamport timestamp.
     pub lamport: LamportStamp,
-    /// By its vector clock.
+    /// The observer's vector timestamp.
     pub vector: VectorStamp,
-    /// By its wall clock, in nanoseconds.
+    /// The observer's wall-clock time in nanoseconds.
     pub wall: i64,
 }
 
@@ -65,12 +65,12 @@ struct Logical {
     vector: Vector,
 }
 
-/// What travels with each message.
+/// The logical timestamps attached to every gossip message.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Stamps {
-    /// Of the sender's Lamport clock.
+    /// The sender's Lamport timestamp.
     pub lamport: LamportStamp,
-    /// Of its vector clock.
+    /// The sender's vector timestamp.
     pub vector: VectorStamp,
 }
 
@@ -85,49 +85,51 @@ impl Logical {
     }
 }
 
-/// What satellites say to each other.
+/// A message of the gossip protocol.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Gossip {
-    /// How many notes of each satellite the sender has.
+    /// The number of observations that the sender has from each satellite.
     Have(Stamps, Vec<u32>),
-    /// Notes that the receiver lacked: of each satellite, from which one on.
+    /// The observations that the receiver is missing. Each satellite's list comes with the index of its first
+    /// observation.
     Notes(Stamps, Vec<(u32, Vec<Note>)>),
 }
 
-/// How a satellite of this scene goes about it.
+/// The settings of a gossiping satellite.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Habits {
-    /// How many satellites there are.
+    /// The number of satellites.
     pub nodes: u16,
-    /// How often it observes something.
+    /// The number of observations that each satellite makes.
     pub observations: u32,
-    /// Whether its logical clocks live in memory alone.
+    /// Whether the logical clocks are kept only in memory, so that a crash resets them.
     pub forgets_clocks: bool,
 }
 
-/// The program and its memory.
+/// A satellite that timestamps its observations and spreads them by gossip.
 #[derive(Clone, Debug, Serialize)]
 pub struct Gossiper {
     habits: Habits,
     me: NodeId,
     clocks: Logical,
-    /// The notes of each satellite, in the order in which it made them.
+    /// The known observations of each satellite, in the order in which they were made.
     notes: Vec<Vec<Note>>,
 }
 
 impl Gossiper {
-    /// The notes of each satellite that it knows of, in the order in which that one made them.
+    /// Returns the known observations of each satellite, in the order in which they were made.
     pub fn notes(&self) -> &[Vec<Note>] {
         &self.notes
     }
 
-    /// A satellite that has observed nothing yet.
+    /// Creates a satellite with no observations.
     pub fn new(me: NodeId, habits: Habits) -> Self {
         let clocks = Logical { lamport: Lamport::default(), vector: Vector::new(me, habits.nodes.into()) };
         Self { habits, me, clocks, notes: vec![Vec::new(); habits.nodes.into()] }
     }
 
-    /// The notes by a stamp, each as its author's initial and its number. One that sorts before a cause is marked.
+    /// Returns the observations sorted by `stamp`, each displayed as its author's initial and its number. An
+    /// observation that sorts before one of its causes is marked as wrong.
     fn sorted(&self, card: &Card, stamp: fn(&Note) -> i64) -> Vec<Item> {
         let mut order: Vec<(i64, usize, usize)> = Vec::new();
         for (author, notes) in self.notes.iter().enumerate() {
@@ -137,7 +139,7 @@ impl Gossiper {
         let item = |(place, &(_, author, nth)): (usize, &(i64, usize, usize))| {
             let is_cause = |&(_, by, other): &(i64, usize, usize)| match by == author {
                 true => other < nth,
-                // Vectors that a crash has reset say nothing of causes.
+                // Vector clocks that a crash may have reset do not reflect causality.
                 false => {
                     !self.habits.forgets_clocks
                         && self.notes[by][other].vector < self.notes[author][nth].vector
@@ -156,7 +158,8 @@ impl Gossiper {
         }
     }
 
-    /// Says what its own Lamport clock shows, where that may differ from what a clock without faults would.
+    /// Records the Lamport counter in the trace if the clocks are not persisted, because it may then differ
+    /// from the correct value.
     fn tell_count(&self, count: LamportStamp, cx: &mut Context<'_>) {
         if self.habits.forgets_clocks {
             cx.end(COUNT, None);
@@ -215,7 +218,7 @@ impl Gossiper {
         self.save_clocks(cx);
         let mut is_news = false;
         for (known, (first, notes)) in self.notes.iter_mut().zip(news) {
-            // What came twice or too early is left out, so that each satellite's notes stay without a gap.
+            // Skip duplicates and batches that arrive too early, so that each satellite's list has no gaps.
             let skipped = known.len().checked_sub(first as usize);
             let Some(fresh) = skipped.and_then(|skipped| notes.get(skipped..)) else { continue };
             is_news |= !fresh.is_empty();
@@ -280,7 +283,7 @@ impl Actor for Gossiper {
         if timer == OBSERVE { self.observe(cx) } else { self.gossip(cx) }
     }
 
-    /// Lies about when it was, in every note that it passes on.
+    /// Simulates a Byzantine node by shifting the wall-clock time of every observation that it forwards.
     fn forge(&self, sent: &mut Gossip, lie: &mut Draw) -> Option<()> {
         let seconds = lie.between(1, 1_000) as i64;
         match sent {

@@ -1,21 +1,21 @@
-//! A broker that keeps a log of records, and how far its consumer has come in it.
+//! A broker that stores a log of records and its consumer's committed offset.
 //!
 //! # What it does
-//! What a producer sends is appended to a log on the disk, and acknowledged. A consumer fetches the record at an offset,
-//! and waits there for one that has not come yet. It commits how far it has come; after a restart it asks for that. A
-//! broker may refuse records whose number it knows (an idempotent producer), and may take a result and the offset
-//! behind its record in one write (a transaction).
+//! The broker appends each produced record to a log on disk, and acknowledges it. A consumer fetches the
+//! record at an offset, and waits if there is none yet. It commits its offset, and resumes from there after a
+//! restart. The broker can drop records whose sequence number it has seen (an idempotent producer), and can
+//! store a result and the next offset in one write (a transaction).
 //!
 //! # The assumption it breaks
-//! None: it is what consumers and producers with different promises meet at.
+//! None. It connects producers and consumers that have different delivery guarantees.
 //!
 //! # What to look for
-//! The log is written before the acknowledgement goes out. A crash or a loss between the two brings the same record
-//! once more, and by itself the broker cannot tell it from a new one that says the same.
+//! The log is written before the acknowledgement is sent. A crash or loss at that point makes the producer
+//! resend the record, and without help the broker cannot tell it from a new record with the same content.
 //!
 //! # Sources
-//! J. Kreps, N. Narkhede and J. Rao, *Kafka: a Distributed Messaging System for Log Processing* (2011). Idempotent
-//! producers and transactions: Kafka's KIP-98 (2016).
+//! J. Kreps, N. Narkhede and J. Rao, *Kafka: a Distributed Messaging System for Log Processing* (2011).
+//! Idempotent producers and transactions: Kafka's KIP-98 (2016).
 
 use lightcone_engine::base::{MonotonicReading, NodeId};
 use lightcone_engine::sim::{Actor, Card, Context};
@@ -23,7 +23,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::ProgramEntry;
 
-/// The line of the catalogue.
+/// This program's entry in the program catalogue.
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "log-broker",
     title: "Log broker",
@@ -31,84 +31,86 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("log_broker.rs"),
 };
 
-/// What stands beside a result: an event of its own, or the write that it is.
+/// The label of the local event or disk write that applies a record.
 pub const APPLIED: &str = "applied";
 
-/// What stands beside a write of the log that bears no result.
+/// The label of a broker's disk write that does not apply a record.
 pub const LOG: &str = "log";
 
-/// What producer, broker and consumer say to each other. Keys of records are counted from 1, offsets from 0.
+/// A message between producer, broker and consumer. Record keys start at 1, and offsets at 0.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Topic {
-    /// Producer to broker: append this record.
+    /// A producer's request to append a record to the log.
     Produce {
-        /// Its key.
+        /// The key of the record to append.
         key: u32,
     },
-    /// Broker to producer: it is in the log.
+    /// The broker's acknowledgement that a record is in the log.
     Stored {
-        /// Its key.
+        /// The key of the stored record.
         key: u32,
     },
-    /// Consumer to broker: the record at this offset, or behind what was committed last.
+    /// A consumer's request for one record.
     Fetch {
-        /// Where; none after a restart.
+        /// The offset to fetch, or `None` to resume from the committed offset after a restart.
         offset: Option<u32>,
-        /// When the consumer started, by its own clock: what was sent to it before a crash is not meant for it any more.
+        /// The consumer's start time by its own clock, which lets it ignore replies to fetches from before a
+        /// crash.
         session: MonotonicReading,
     },
-    /// Broker to consumer: a record.
+    /// The broker's reply to a fetch.
     Record {
-        /// For which of the consumer's starts it is meant.
+        /// The consumer session that requested the record, identified by its start time.
         session: MonotonicReading,
-        /// Where it stands.
+        /// The record's offset in the log.
         offset: u32,
-        /// Its key.
+        /// The record's key.
         key: u32,
     },
-    /// Consumer to broker: all before this offset is done.
+    /// A consumer's request to mark all records before `offset` as consumed.
     Commit {
-        /// The offset of the next one.
+        /// The offset of the next record to consume.
         offset: u32,
     },
-    /// Consumer to broker: the result of the record at this offset, and that it is done, as one.
+    /// A consumer's request to store a record's result and commit its offset atomically.
     Transaction {
-        /// Where the record stands.
+        /// The offset of the processed record.
         offset: u32,
-        /// Its key.
+        /// The key of the processed record.
         key: u32,
     },
-    /// Broker to consumer: so far has it come.
+    /// The broker's confirmation of the committed offset.
     Committed {
-        /// The offset of the next one.
+        /// The offset of the next record to consume.
         offset: u32,
     },
 }
 
-/// What is promised of each record, and how the promise is kept.
+/// The delivery guarantee for records, and the mechanism that provides it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Policy {
-    /// Each is sent once, and committed before it is applied.
+    /// Each record is sent once, and its offset is committed before it is applied.
     AtMostOnce,
-    /// Each is sent until it is acknowledged, and committed after it was applied.
+    /// Each record is resent until it is acknowledged, and its offset is committed after it is applied.
     AtLeastOnce,
-    /// The same, and the consumer writes down the key of what it applies in the same write.
+    /// At-least-once delivery, with a consumer that persists each record's key together with its result to
+    /// detect duplicates.
     IdempotentConsumer,
-    /// The broker refuses numbers that it knows, and takes result and offset in one write.
+    /// The broker drops duplicate records, and stores each result and offset in one write.
     Transactions,
 }
 
-/// What outlasts a crash.
+/// The broker's persistent state.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 struct Disk {
     /// The keys of the records, by offset.
     log: Vec<u32>,
-    /// The results that came by transactions.
+    /// The results stored by transactions.
     results: Vec<u32>,
     committed: u32,
 }
 
-/// What a consumer asked for.
+/// A consumer's request for the record at an offset.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 struct Fetch {
     consumer: NodeId,
@@ -116,23 +118,23 @@ struct Fetch {
     session: MonotonicReading,
 }
 
-/// The program and its memory.
+/// A broker that stores a log of records and its consumer's committed offset.
 #[derive(Clone, Debug, Serialize)]
 pub struct LogBroker {
     policy: Policy,
     disk: Disk,
-    /// The fetch that waits for the next record.
+    /// The fetch that is waiting for a record to be appended, if any.
     waiting: Option<Fetch>,
 }
 
 impl LogBroker {
-    /// A broker whose log is empty.
+    /// Creates a broker with an empty log.
     pub fn new(policy: Policy) -> Self {
         Self { policy, disk: Disk::default(), waiting: None }
     }
 
     fn produce(&mut self, from: NodeId, key: u32, cx: &mut Context<'_>) {
-        // A producer sends in the order of its numbers.
+        // A producer sends its records in key order.
         let is_known = self.disk.log.last().is_some_and(|&last| key <= last);
         let refuses_known = matches!(self.policy, Policy::AtMostOnce | Policy::Transactions);
         if !(is_known && refuses_known) {
@@ -165,7 +167,8 @@ impl LogBroker {
         self.answer(consumer, cx);
     }
 
-    /// Result and offset are one write. One that comes again finds the offset moved on.
+    /// Stores a result and advances the committed offset in one write. A duplicate is only acknowledged,
+    /// because the offset has already advanced.
     fn transact(&mut self, consumer: NodeId, offset: u32, key: u32, cx: &mut Context<'_>) {
         if offset == self.disk.committed {
             self.disk.results.push(key);
@@ -185,7 +188,8 @@ impl Actor for LogBroker {
     type Message = Topic;
 
     fn start(&mut self, cx: &mut Context<'_>) {
-        // Two kinds of writes hold the same; the one that knows more is the newer.
+        // The state is persisted under two keys. The copy with the longer log, or else the higher offset, is
+        // newer.
         let found: [Disk; 2] = [LOG, APPLIED].map(|place| cx.disk(place).unwrap_or_default());
         let newest = found.into_iter().max_by_key(|disk| (disk.log.len(), disk.committed));
         self.disk = newest.unwrap_or_default();

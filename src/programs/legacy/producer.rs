@@ -1,19 +1,19 @@
-//! Hands records to a broker: once and that is it, or until each is acknowledged.
+//! A producer that sends each record to a broker, either once or until it is acknowledged.
 //!
 //! # What it does
-//! An order `produce` gives it a record with the order's number as its key. With the promise of at most once it sends
-//! it and forgets it. Otherwise it writes it into its outbox on the disk, and sends the oldest again and again until
-//! the broker says that it is stored.
+//! The command `produce` creates a record whose key is the command's number. For at-most-once delivery, the
+//! producer sends it once. Otherwise it adds the record to its outbox on disk, and resends the oldest record
+//! until the broker acknowledges it.
 //!
 //! # The assumption it breaks
-//! That what was sent has come, and that what was not acknowledged has not.
+//! That a sent message has arrived, and that an unacknowledged one has not.
 //!
 //! # What to look for
-//! The outbox: who wants to try again after a crash must have written down what.
+//! The outbox. To retry after a crash, a producer must have persisted its pending records.
 //!
 //! # Sources
-//! The transactional outbox: C. Richardson, *Microservices Patterns* (2018), section 3.3. `acks` and `retries` of
-//! Kafka's producer.
+//! The transactional outbox: C. Richardson, *Microservices Patterns* (2018), section 3.3. `acks` and
+//! `retries` of Kafka's producer.
 
 use std::collections::VecDeque;
 
@@ -24,7 +24,7 @@ use serde::Serialize;
 use crate::ProgramEntry;
 use crate::log_broker::{Policy, Topic};
 
-/// The line of the catalogue.
+/// This program's entry in the program catalogue.
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "producer",
     title: "Producer",
@@ -32,7 +32,7 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("producer.rs"),
 };
 
-/// The order to produce a record, and what stands beside its sending.
+/// The command to produce a record, and the label of the resulting message.
 pub const PRODUCE: &str = "produce";
 
 /// The key of the outbox on the disk.
@@ -40,24 +40,24 @@ const OUTBOX: &str = "outbox";
 
 const AGAIN: TimerId = TimerId::new("retry", 0);
 
-/// The program and its memory.
+/// A producer that sends records to a log broker.
 #[derive(Clone, Debug, Serialize)]
 pub struct Producer {
     broker: NodeId,
     policy: Policy,
-    /// How long it waits for an acknowledgement before it sends again.
+    /// How long to wait for an acknowledgement before resending a record.
     patience: Duration,
-    /// The keys that were not acknowledged, the oldest first; also on the disk.
+    /// The keys of the unacknowledged records, oldest first. They are also persisted.
     outbox: VecDeque<u32>,
 }
 
 impl Producer {
-    /// A producer of this broker.
+    /// Creates a producer for `broker`, with the retry timeout `patience`.
     pub fn new(broker: NodeId, policy: Policy, patience: Duration) -> Self {
         Self { broker, policy, patience, outbox: VecDeque::new() }
     }
 
-    /// Sends the oldest, for the first time or again.
+    /// Sends the oldest record in the outbox, if any. `is_again` marks the message as a retry.
     fn send(&self, is_again: bool, cx: &mut Context<'_>) {
         match self.outbox.front() {
             Some(&key) => {
@@ -74,7 +74,7 @@ impl Actor for Producer {
 
     fn start(&mut self, cx: &mut Context<'_>) {
         self.outbox = cx.disk(OUTBOX).unwrap_or_default();
-        // It was noted in the turn in which it was sent.
+        // This is a retry, because the outbox was persisted in the turn that first sent its oldest record.
         self.send(true, cx);
     }
 

@@ -1,14 +1,16 @@
-//! Visits a server now and then, by a certificate that has a date, and wants all parts of the page in time.
+//! A client that periodically presents a dated certificate and requests a page of several parts.
 //!
 //! # What it does
-//! Every so often it asks one of the servers, in turn, and waits for all parts of the answer. A visit is served when the
-//! last part is there, refused when the server finds the date wrong, and late otherwise.
+//! The client sends requests to the servers in round-robin order, and waits for all parts of each reply. A
+//! visit is *served* when the last part arrives in time, *refused* if the server rejects the certificate's
+//! date, and *late* otherwise.
 //!
 //! # The assumption it breaks
-//! That a page that does not come is the server's fault.
+//! That the server is to blame when a page does not load.
 //!
 //! # What to look for
-//! What is missing of a late visit: the question, one part, the last parts, or nothing but time.
+//! Why a visit is late: the request, one part or the last parts may be missing, or everything may just be
+//! slow.
 //!
 //! # Sources
 //! Certificates with dates: RFC 5280, section 4.1.2.5.
@@ -20,7 +22,7 @@ use serde::Serialize;
 use crate::ProgramEntry;
 use crate::pair::{PARTS, Word};
 
-/// The line of the catalogue.
+/// This program's entry in the program catalogue.
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "visitor",
     title: "Visitor",
@@ -28,37 +30,39 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("visitor.rs"),
 };
 
-/// What stands beside a visit.
+/// The label of a page request.
 pub const VISIT: &str = "visit";
 
-/// What stands beside the good end of a visit.
+/// The label of the event recorded when a page request succeeds.
 pub const SERVED: &str = "served";
 
-/// What stands beside the end of one that was refused for its date.
+/// The label of the event recorded when a request is rejected because of its certificate's date.
 pub const REFUSED: &str = "refused";
 
-/// What stands beside the end of one that was not complete in time.
+/// The label of the event recorded when a page request times out.
 pub const LATE: &str = "late";
 
 const NEXT: TimerId = TimerId::new("next", 0);
 const TIMEOUT: TimerId = TimerId::new("timeout", 0);
 
-/// The program and its memory.
+/// A client that periodically requests a page of several parts.
 #[derive(Clone, Debug, Serialize)]
 pub struct Visitor {
     servers: Vec<NodeId>,
     every: Duration,
     patience: Duration,
     visits: u32,
-    /// The visit that is open, and the parts of its answer that are there.
+    /// The number of the pending request and the indices of the reply parts received so far, or `None` when
+    /// idle.
     open: Option<(u32, Vec<u32>)>,
-    /// How the last visit ended. Only the card reads it.
+    /// The label of the last request's outcome. Used only for display.
     #[serde(skip)]
     ended: Option<&'static str>,
 }
 
 impl Visitor {
-    /// A visitor of these servers, every so often and each time with so much patience, which must be less.
+    /// Creates a client that sends a request to one of `servers` at the interval `every`. The timeout
+    /// `patience` must be shorter than that interval.
     pub fn new(servers: Vec<NodeId>, every: Duration, patience: Duration) -> Self {
         Self { servers, every, patience, visits: 0, open: None, ended: None }
     }
@@ -95,7 +99,7 @@ impl Actor for Visitor {
     }
 
     fn timer(&mut self, timer: TimerId, cx: &mut Context<'_>) {
-        // A paused process finds both timers at once.
+        // After a process pause both timers fire together, so either one ends the pending visit.
         self.end(LATE, cx);
         if timer == TIMEOUT {
             return;

@@ -1,14 +1,14 @@
-//! Reads a value that several sensors tell, and believes the first of them or what most of them say.
+//! A voter that accepts either the first of several sensors' readings, or the one that most of them report.
 //!
 //! # What it does
-//! Every sensor tells the voter the value of each round. The voter believes what it hears first, or waits until so many
-//! sensors have said the same.
+//! In each round, every sensor sends its reading to the voter. The voter accepts the first value that
+//! arrives, or waits until a set number of sensors agree.
 //!
 //! # The assumption it breaks
-//! *Nodes don't lie*: whoever answers knows, and says what it knows.
+//! *Nodes don't lie*: a node that replies knows the truth, and reports it.
 //!
 //! # What to look for
-//! With one liar among three, two say the same, and it is the truth. With two liars of one mind it is not.
+//! With one liar among three sensors, the two that agree are right. With two colluding liars, they are wrong.
 //!
 //! # Sources
 //! R. Lyons and W. Vanderkulk, *The Use of Triple-Modular Redundancy to Improve Computer Reliability* (1962).
@@ -21,7 +21,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::ProgramEntry;
 
-/// The line of the catalogue.
+/// This program's entry in the program catalogue.
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "voter",
     title: "Voter and sensors",
@@ -29,29 +29,29 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("voter.rs"),
 };
 
-/// What stands beside a reading; the number is the round.
+/// The label of a sensor reading. It is followed by the round number.
 pub const READING: &str = "reading";
 
-/// What stands beside a value that is believed; the number is the value.
+/// The label of the voter's decision. It is followed by the accepted value.
 pub const BELIEVES: &str = "believes";
 
-/// What a sensor tells.
+/// A sensor's report for one round.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Reading {
-    /// The round, counted from 1.
+    /// The round number, starting at 1.
     pub round: u32,
-    /// What was read.
+    /// The measured value.
     pub value: u32,
 }
 
-/// What there is to read in a round, for every sensor alike.
+/// Returns the true value that every sensor measures in `round`.
 pub const fn truth(round: u32) -> u32 {
     round * 10
 }
 
 const ROUND: TimerId = TimerId::new("round", 0);
 
-/// A sensor, which tells what there is once a round.
+/// A sensor that sends its reading to the voter once per round.
 #[derive(Clone, Debug, Serialize)]
 pub struct Sensor {
     voter: NodeId,
@@ -60,7 +60,7 @@ pub struct Sensor {
 }
 
 impl Sensor {
-    /// A sensor of this voter, with a round every so often.
+    /// Creates a sensor that reports to `voter` at the interval `every`.
     pub fn new(voter: NodeId, every: Duration) -> Self {
         Self { voter, every, rounds: 0 }
     }
@@ -82,7 +82,7 @@ impl Actor for Sensor {
         cx.set_timer(timer, self.every);
     }
 
-    /// Lies about the value.
+    /// Simulates a Byzantine sensor by adding a random amount to its reading.
     fn forge(&self, sent: &mut Reading, lie: &mut Draw) -> Option<()> {
         sent.value = sent.value.saturating_add(lie.between(1, 1_000) as u32);
         Some(())
@@ -97,22 +97,22 @@ impl Actor for Sensor {
     }
 }
 
-/// The voter.
+/// A node that accepts a reading once enough sensors agree on it.
 #[derive(Clone, Debug, Serialize)]
 pub struct Voter {
-    /// How many sensors must say the same.
+    /// The number of sensors that must report the same value.
     agree: usize,
-    /// What each sensor said of the rounds that are not decided yet.
+    /// Each sensor's reading, for each undecided round.
     said: BTreeMap<u32, BTreeMap<NodeId, u32>>,
-    /// Up to which round all is decided or past.
+    /// The latest decided round. Readings for this or an earlier round are ignored.
     decided: u32,
-    /// The value that it believed last. Only the card reads it.
+    /// The last accepted value. Used only for display.
     #[serde(skip)]
     believed: Option<u32>,
 }
 
 impl Voter {
-    /// A voter that believes what so many sensors say alike.
+    /// Creates a voter that accepts a value once `agree` sensors have reported it.
     pub fn new(agree: usize) -> Self {
         Self { agree, said: BTreeMap::new(), decided: 0, believed: None }
     }
