@@ -1,9 +1,9 @@
-//! The seam through which everything that goes wrong reaches a run.
+//! The interface through which faults are injected into a run.
 //!
-//! A fault is a rule on packets, links and nodes. It sees one hop at a time, adds to the packet's fate and
-//! signs what it did; it may also hold packets up until it lets them go on, and act on the world at
-//! instants of its own choice. Effects add up, and faults never meet one another. Must not know which faults
-//! exist.
+//! A fault acts on packets, links and nodes. It sees one hop at a time, and its effects are recorded under
+//! its ID in the packet's fate (its hop-by-hop history). It can also hold packets until it releases them, and
+//! change the world at times of its choosing. The effects of several faults accumulate, and faults never
+//! interact directly. Must not depend on which faults exist.
 
 mod hop;
 mod world;
@@ -30,157 +30,158 @@ use crate::base::{Duration, NodeId, TrueTime};
 pub enum FaultKind {
     /// One of the eight fallacies of distributed computing.
     Fallacy,
-    /// A hazard of the nodes themselves.
+    /// A failure of the nodes themselves, rather than of the network.
     Hazard,
 }
 
-/// A line of the catalogue of faults.
+/// An entry in the catalogue of faults.
 #[derive(Debug)]
 pub struct FaultEntry {
-    /// The name in commands, links and fates, such as `reliable`.
+    /// The fault's name in commands, links and traces, such as `reliable`.
     pub id: &'static str,
-    /// The assumption in the words of the list: the name of the switch.
+    /// The assumption that the fault breaks, as worded on its switch in the UI.
     pub assumption: &'static str,
-    /// Fallacy or hazard.
+    /// Whether the fault is one of the eight fallacies or a node failure.
     pub kind: FaultKind,
-    /// What it lets in when the assumption is broken, in one line: `loses, doubles and reorders packets`.
+    /// A one-line description of what the fault does when enabled, such as
+    /// `loses, doubles and reorders packets`.
     pub effect: &'static str,
-    /// The opening comment of its file: see [`crate::module_doc!`].
+    /// The module comment of the fault's source file: see [`crate::module_doc!`].
     pub doc: &'static str,
-    /// What can be turned.
+    /// The fault's adjustable parameters.
     pub dials: &'static [Dial],
-    /// Makes the fault with the dials at these values, in the order of `dials`.
+    /// Creates the fault from its dial values, given in the order of `dials`.
     pub make: fn(&[i64]) -> Box<dyn Fault>,
 }
 
-/// A node that a fault brings along.
+/// An extra node that a fault adds to the run, such as an attacker.
 pub struct Agent {
-    /// What it is.
+    /// The agent node's name, role and hardware.
     pub spec: NodeSpec,
-    /// Where it is drawn.
+    /// The position at which the agent is drawn.
     pub place: Place,
-    /// What runs on it.
+    /// The program that the agent runs.
     pub program: Box<dyn Program>,
 }
 
-/// Where on a hop a fault acts. Packets pass the stages in this order, and within one the faults in the order
-/// of the catalogue.
+/// The phase of a hop in which a fault processes packets.
 ///
-/// What uses a link comes before what loses the packet on it: a lost packet has taken up its share of
-/// the line all the same.
+/// Packets pass through the stages in declaration order, and through the faults of one stage in catalogue
+/// order. Capacity comes before loss, because a lost packet still uses bandwidth.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Stage {
-    /// Whether it may set out at all: filters and limits.
+    /// Admission: filters and limits decide whether the packet may leave at all.
     Gate,
-    /// What it uses up and waits for: processors, queues, capacity.
+    /// Queueing: the packet waits for, and uses, processor time and link capacity.
     Queue,
-    /// How long it is on its way.
+    /// Propagation: the packet's travel time is determined.
     #[default]
     Way,
-    /// What befalls it there: attacks, loss, damage.
+    /// Damage in transit: the packet may be attacked, lost or corrupted.
     Harm,
-    /// Nowhere: the fault leaves packets alone, and is not asked about them.
+    /// No stage: the fault does not affect packets, and is never called for them.
     Aside,
 }
 
-/// A rule on packets, links and nodes.
+/// A simulated failure mode that acts on packets, links and nodes.
 ///
-/// All its chance comes from the hop or the world that it is given, so that equal packets meet equal draws.
-/// What it keeps in its fields advances by time and never by packets.
+/// A fault must take all randomness from the `Hop` or `World` that it is given, so that the same packet
+/// always gets the same random numbers. The state in its fields should advance with time, and never with the
+/// packets that it sees.
 pub trait Fault: FaultObject {
-    /// The dials were turned; what has happened so far stays. Wake-ups that were asked for still come,
-    /// unless they are called off with [`WorldActs::sleep`].
+    /// Applies new dial values without undoing past effects. Scheduled wake-ups still fire, unless cancelled
+    /// with [`WorldActs::sleep`].
     fn retune(&mut self, values: &[i64], world: &World<'_>, acts: &mut WorldActs);
 
-    /// Where on a hop it acts: always the same.
+    /// Returns the phase of a hop in which this fault acts. The result must never change.
     fn stage(&self) -> Stage {
         Stage::default()
     }
 
-    /// The node that it brings along while its assumption is broken, if it does.
+    /// Returns the extra node that this fault adds while it is enabled, if any.
     fn agent(&self) -> Option<Agent> {
         None
     }
 
-    /// The assumption is dropped: at the start of a run or in the middle.
+    /// Called when the fault is enabled, at the start of a run or during it.
     fn begin(&mut self, _world: &World<'_>, _acts: &mut WorldActs) {}
 
-    /// A packet sets out on a hop.
+    /// Called when a packet starts a hop, so that the fault can apply effects to it.
     fn hop(&mut self, _hop: &Hop<'_>, _effects: &mut Effects) {}
 
-    /// A program has looked up the address of another node.
+    /// Called when a program looks up the address of another node.
     fn looks_up(&mut self, _who: NodeId, _whose: NodeId, _now: TrueTime) {}
 
-    /// The instant that was asked for with [`WorldActs::wake_at`] has come.
+    /// Called when a wake-up scheduled with [`WorldActs::wake_at`] is due.
     fn wake(&mut self, _token: u32, _world: &World<'_>, _acts: &mut WorldActs) {}
 
-    /// The assumption is held again: what still lasts should be put right. Packets that it holds go on by
-    /// themselves.
+    /// Called when the fault is disabled, so that it can undo its lasting effects. Packets that it holds are
+    /// released automatically.
     fn end(&mut self, _world: &World<'_>, _acts: &mut WorldActs) {}
 
-    /// Why a hand may not do this while the fault is in force, in a sentence; `None` where it may. The script
-    /// and the faults may do everything.
+    /// Returns a message that explains why the user may not apply an act while this fault is enabled, or
+    /// `None` if the act is allowed. Scripts and faults are never restricted.
     fn forbids(&self, _act: &Act, _world: &World<'_>) -> Option<String> {
         None
     }
 
-    /// Whether it makes processors take longer. If not, it is not asked how much.
+    /// Returns whether this fault adds processing time on nodes. If not, `service` is never called.
     fn slows_processors(&self) -> bool {
         false
     }
 
-    /// How much longer a node's processor takes for a piece of work. Meanwhile the node takes no input, and
-    /// what it sends waits for its turn.
+    /// Returns the extra processing time that this fault adds to a piece of work. During that time, the node
+    /// handles no input and its outgoing messages wait.
     fn service(&self, _work: &Work) -> Duration {
         Duration::ZERO
     }
 
-    /// What a piece of work that took the processor so long used up besides: a word, and what it counts.
+    /// Returns any further resource consumed by work of the given duration, as `(effect name, amount, unit)`.
     fn bill(&self, _work: &Work, _took: Duration) -> Option<(&'static str, u64, FateUnit)> {
         None
     }
 
-    /// What it keeps besides its dials and its wake-ups, as numbers that say whether two states are the same: what
-    /// is still to come depends on it. Times count from `now`.
+    /// Returns the internal state that affects the fault's future behaviour, encoded as numbers for the state
+    /// digest. Excludes dials and wake-ups. Times must be relative to `now`.
     fn remembers(&self, _now: TrueTime) -> Vec<i64> {
         Vec::new()
     }
 
-    /// What it can tell about links and nodes as they are now. What is at rest is left out.
+    /// Returns the fault's current measurements of links and nodes, omitting idle ones.
     fn gauges(&self, _world: &World<'_>) -> Vec<Gauge> {
         Vec::new()
     }
 }
 
-/// What a node's processor is to do.
+/// A unit of work for a node's processor, such as sending a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Work {
-    /// The node.
+    /// The node that does the work.
     pub node: NodeId,
-    /// What it is about.
+    /// The kind of work.
     pub kind: WorkKind,
-    /// How long the payload is, in bytes; 0 where there is none.
+    /// The payload size in bytes, or 0 if there is no payload.
     pub bytes: usize,
-    /// How the payload is written down.
+    /// The payload's serialisation format.
     pub codec: Codec,
 }
 
-/// What a piece of work is about.
+/// The kind of work that a node's processor performs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum WorkKind {
-    /// A message is written down and sent.
+    /// Serialising and sending a message.
     Send,
-    /// A message is read.
+    /// Receiving and deserialising a message.
     Receive,
-    /// A timer has run out.
+    /// Handling an expired timer.
     Timer,
-    /// Someone outside the network asked for something.
+    /// Handling a command from outside the network.
     Order,
 }
 
-/// What every [`Fault`] can do because it is `Clone`.
+/// Object-safe cloning, implemented automatically for every [`Fault`] that is `Clone`.
 pub trait FaultObject: Send + Sync {
-    /// A copy in the same state.
+    /// Returns a boxed clone of the fault.
     fn boxed(&self) -> Box<dyn Fault>;
 }
 

@@ -1,4 +1,4 @@
-//! What can be seen of a run from outside. Must not change it.
+//! Read-only accessors for inspecting a run.
 
 use std::sync::Arc;
 
@@ -15,100 +15,101 @@ use crate::base::{Duration, MessageId, NodeId, Sort, TrueTime};
 use crate::clocks::Oscillator;
 
 impl Engine {
-    /// What the run started from.
+    /// Returns the run's initial configuration.
     pub fn setup(&self) -> &Arc<Setup> {
         &self.setup
     }
 
-    /// What was recorded.
+    /// Returns the trace recorded so far.
     pub fn trace(&self) -> &Trace {
         &self.trace
     }
 
-    /// The tape, including actions that come after where the run is.
+    /// Returns the tape of recorded interventions, including those not yet applied.
     pub fn tape(&self) -> &Tape {
         &self.tape
     }
 
-    /// How many actions of the tape have been carried out.
+    /// Returns the number of the tape's actions that have been applied.
     pub fn actions_done(&self) -> usize {
         self.state.actions
     }
 
-    /// How many turns were taken.
+    /// Returns the number of turns (engine steps) taken.
     pub fn turns(&self) -> u64 {
         self.trace.turns()
     }
 
-    /// The true time.
+    /// Returns the current simulated time.
     pub fn now(&self) -> TrueTime {
         self.state.now
     }
 
-    /// Why there is no further turn, if the last attempt to take one found that.
+    /// Returns why the run has ended, if the last attempt to take a turn failed.
     pub fn ended(&self) -> Option<&Ended> {
         self.state.ended.as_ref()
     }
 
-    /// The nodes' places and links as they are now.
+    /// Returns the current positions of the nodes and the links between them.
     pub fn topology(&self) -> &Topology {
         &self.network.topology
     }
 
-    /// What a node is doing.
+    /// Returns whether `node` is running, paused or crashed.
     pub fn status(&self, node: NodeId) -> NodeStatus {
         self.state.nodes[node.index()].status
     }
 
-    /// A node's memory as a person reads it; `None` while it is down.
+    /// Returns a node's program state as JSON for display, or `None` while the node is down.
     pub fn memory(&self, node: NodeId) -> Option<serde_json::Value> {
         self.state.nodes[node.index()].program.as_ref().map(|program| program.show())
     }
 
-    /// The program of a node with its memory, if it is of this type; `None` while the node is down.
+    /// Returns a node's program, or `None` if the node is down or the program is not a `P`.
     pub fn program<P: Program + 'static>(&self, node: NodeId) -> Option<&P> {
         self.state.nodes[node.index()].program.as_ref()?.as_any().downcast_ref()
     }
 
-    /// The keys and sizes in bytes of what a node has on its disk.
+    /// Returns the `(key, size in bytes)` of each value on a node's disk.
     pub fn disk(&self, node: NodeId) -> impl Iterator<Item = (&str, usize)> + '_ {
         self.state.nodes[node.index()].disk.iter().map(|(key, bytes)| (key.as_str(), bytes.len()))
     }
 
-    /// Which version of its software a node runs.
+    /// Returns a node's software version.
     pub fn version(&self, node: NodeId) -> u16 {
         self.state.nodes[node.index()].version
     }
 
-    /// How far ahead of the true time the time is that a node goes by, in nanoseconds.
+    /// Returns how far a node's time source is ahead of true time, in nanoseconds.
     pub fn time_source(&self, node: NodeId) -> i64 {
         self.state.nodes[node.index()].source
     }
 
-    /// The node's clock as it is now.
+    /// Returns the current state of a node's clock.
     pub fn clock(&self, node: NodeId) -> &Oscillator {
         &self.state.nodes[node.index()].clock
     }
 
-    /// The timers that a node has set: name, number and how long they still run in true time.
+    /// Returns a node's running timers as `(name, number, remaining true time)`.
     pub fn timers(&self, node: NodeId) -> impl Iterator<Item = (&str, u32, Duration)> + '_ {
         let timers = self.state.nodes[node.index()].timers.iter();
         timers.map(|timer| (timer.id.name.as_str(), timer.id.nth, timer.at.since(self.state.now)))
     }
 
-    /// How many inputs wait at a node because it is paused or busy.
+    /// Returns the number of inputs queued at a node because it is paused or busy.
     pub fn waiting(&self, node: NodeId) -> usize {
         self.state.nodes[node.index()].inbox.len()
     }
 
-    /// How many parts of long messages wait at a node for the others.
+    /// Returns the number of message fragments awaiting reassembly at a node.
     pub fn gathering(&self, node: NodeId) -> usize {
         let piles = self.network.piles.iter();
         let own = piles.filter(|((message, _), _)| self.trace.receiver(*message) == node);
         own.map(|(_, pile)| pile.parts.len()).sum()
     }
 
-    /// A payload of a message, as sent or as received, as a person reads it: explained by the programs at its ends.
+    /// Decodes a message's payload, as sent or as received, into JSON for display. Tries the sender's program
+    /// and then the receiver's.
     pub fn explain(&self, message: MessageId, payload: &[u8]) -> Option<serde_json::Value> {
         let codec = self.trace.codec(message);
         [self.trace.sender(message), self.trace.receiver(message)].into_iter().find_map(|node| {
@@ -117,7 +118,8 @@ impl Engine {
         })
     }
 
-    /// Whether an assumption is held, and the values of the fault's dials.
+    /// Returns whether the fault `id` is disabled (its assumption is held) and its dial values, or `None` if
+    /// there is no such fault.
     pub fn fault(&self, id: &str) -> Option<(bool, &[i64])> {
         let slot = self.slot(id)?;
         let fault = &self.state.faults[slot];
@@ -128,7 +130,7 @@ impl Engine {
         self.setup.faults.iter().position(|fault| fault.entry.id == id)
     }
 
-    /// The copies of messages that are on their way, in the order of their names.
+    /// Returns the packets in flight, sorted by message ID and copy number.
     pub fn in_flight(&self) -> Vec<InFlight> {
         let now = self.state.now;
         let show = |packet: &Packet| InFlight {
@@ -148,8 +150,10 @@ impl Engine {
         all
     }
 
-    /// How long a message must be held back so that all others which are about to reach its receiver pass it; `None` where it
-    /// comes last already, or is not about to.
+    /// Returns the delay needed for a message to be overtaken by all others on their last hop to the same
+    /// receiver.
+    ///
+    /// Returns `None` if the message would already arrive last, or is not on its last hop.
     pub fn until_passed(&self, name: MessageRef) -> Option<Duration> {
         let (mut own, mut last) = (None, Duration::ZERO);
         for packet in self.in_flight().into_iter().filter(|it| it.is_last_hop && it.name.to == name.to) {
@@ -161,8 +165,8 @@ impl Engine {
         own.filter(|own| *own <= last).map(|own| Duration(last.0 - own.0) + Duration::millis(1))
     }
 
-    /// Whether a message in flight will change nothing when it arrives, as far as its receiver can tell: see
-    /// [`Program::is_past`].
+    /// Returns whether the receiver considers a message in flight obsolete, so that its arrival would change
+    /// nothing. See [`Program::is_past`].
     pub fn is_past(&self, name: MessageRef) -> bool {
         let Some(packet) = self.in_flight().into_iter().find(|packet| packet.name == name) else {
             return true;
@@ -172,7 +176,8 @@ impl Engine {
         node.is_none_or(|program| program.is_past(&incoming))
     }
 
-    /// What an adversary may let happen next: any message in flight, and each node's earliest timer.
+    /// Returns what an adversarial scheduler can choose to happen next: any message in flight, or any running
+    /// node's earliest timer.
     pub fn choices(&self) -> Vec<Choice> {
         let messages = self.in_flight().into_iter().map(|packet| Choice::Message(packet.name));
         let has_timer = |node: &NodeId| {
@@ -183,7 +188,7 @@ impl Engine {
         messages.chain(timers).collect()
     }
 
-    /// When the next thing happens, if anything is left.
+    /// Returns the time of the next pending item, or `None` if nothing is pending.
     pub fn next_at(&self) -> Option<TrueTime> {
         match self.state.front.is_some() || !self.state.forced.is_empty() {
             true => Some(self.state.now),

@@ -1,5 +1,5 @@
-//! What the network finds around it in a run: faults that look at packets, agents that listen, the queue, and the trace in
-//! which fates are written down.
+//! The engine's implementation of `NetworkContext`, which gives the network access to the faults, agents,
+//! event queue and trace.
 
 use super::super::agent::Tapped;
 use super::super::codec::FRAME_BYTES;
@@ -13,7 +13,7 @@ use super::super::trace::Trace;
 use super::{Engine, FaultState, Pending, Scratch, Setup, State};
 use crate::base::{Duration, MessageId, NodeId, TrueTime};
 
-/// A run without its network.
+/// References to the parts of the engine that the network needs.
 pub(super) struct Surroundings<'a> {
     setup: &'a Setup,
     state: &'a mut State,
@@ -21,7 +21,7 @@ pub(super) struct Surroundings<'a> {
     scratch: &'a mut Scratch,
 }
 
-/// A fault that did something to a packet, and how far what it did goes in the lists of all that was done.
+/// A fault that affected a packet, with the end indices of its entries in the lists of `Effects`.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Touched {
     slot: u16,
@@ -30,7 +30,8 @@ pub(super) struct Touched {
 }
 
 impl Engine {
-    /// The network and what is around it. That is done for each packet, so the latter is four references and no more.
+    /// Borrows the network and the rest of the engine separately. This runs for every packet, so the second
+    /// part is kept to four references.
     #[inline]
     pub(super) fn split(&mut self) -> (&mut Network, Surroundings<'_>) {
         let Self { setup, state, network, trace, scratch, .. } = self;
@@ -100,8 +101,8 @@ impl NetworkContext for Surroundings<'_> {
 }
 
 impl Surroundings<'_> {
-    /// Asks the faults from the packet's place on, until one has done what must be carried out before the next is asked.
-    /// What they did is in the scratch memory.
+    /// Passes the packet through its remaining faults, stopping at the first whose effects must be applied
+    /// immediately. The effects accumulate in `scratch`.
     fn ask_faults(&mut self, hopping: &mut Hopping, link: &Link) {
         let Scratch { effects, touched, .. } = &mut *self.scratch;
         let packet = &hopping.packet;
@@ -124,7 +125,7 @@ impl Surroundings<'_> {
             trace: self.trace,
             is_from_agent: packet.from.index() >= self.setup.nodes.len(),
             sender: self.state.nodes[packet.from.index()].program.as_deref(),
-            // Each fault has its own; this one is replaced before anyone is asked.
+            // A placeholder, replaced by each fault's own random source before that fault runs.
             chance: first.chance,
         };
         let mut before = 0;
@@ -150,13 +151,15 @@ impl Surroundings<'_> {
         }
     }
 
-    /// Writes down what the faults did to a packet, and adds up the delay: see [`NetworkContext::offer`]. Kept out of the loop in
-    /// which packets are offered, since most pass untouched and that loop is the faster the shorter it is.
+    /// Records the faults' effects on a packet in the trace, and accumulates the delay: see
+    /// [`NetworkContext::offer`].
+    ///
+    /// Not inlined, to keep the per-packet loop short: most packets pass unaffected.
     #[inline(never)]
     fn write_down(&mut self, hopping: &mut Hopping) -> Option<u16> {
         let Scratch { effects, touched, .. } = &mut *self.scratch;
         let last = touched.last()?.slot;
-        // As a rule they have delayed it or noted something, and all is said in lines of its fate.
+        // Usually the faults only added a delay or a note, so recording fate entries is all that is needed.
         let (mut signed, mut wakes) = (0, 0);
         for part in touched.drain(..) {
             let by = self.setup.faults[usize::from(part.slot)].entry.id;
@@ -178,7 +181,7 @@ impl Surroundings<'_> {
         None
     }
 
-    /// Something reaches the agent of a fault, if it has one, in so long.
+    /// Schedules `input` for the fault's agent node, if it has one, with a delay of `after`.
     pub(super) fn hand_over(&mut self, slot: usize, input: Input, after: Duration) {
         if let Some(place) = self.state.guests.iter().position(|guest| guest.slot == slot) {
             let id = NodeId((self.setup.nodes.len() + place) as u16);

@@ -1,7 +1,7 @@
-//! Carries out the faults that the tape has planned: see [`Planned`].
+//! Executes the faults scheduled on the tape: see [`Planned`].
 //!
-//! Cuts and crashes are recorded like those of a script. A message of a slow kind is signed as held back by `latency`, and a
-//! single late one by `script`.
+//! Cuts and crashes are recorded like those of a script. In the trace, the delay of a whole message type is
+//! attributed to `latency`, and that of a single message to `script`.
 
 use lightcone_words::say;
 
@@ -16,10 +16,10 @@ use super::acts::MAX_DELAY;
 use super::{Engine, Pending, State};
 use crate::base::{Cause, Chance, Duration, NodeId, Seed, SpanId, TrueTime};
 
-/// How many faults a run may plan. Every turn looks at all of them.
+/// The maximum number of planned faults in a run. Every turn scans all of them.
 const MAX_PLANS: usize = 1_000;
 
-/// A planned fault in a run.
+/// A planned fault together with its progress in the run.
 #[derive(Clone, Debug)]
 pub(crate) struct Plan {
     planned: Planned,
@@ -28,11 +28,11 @@ pub(crate) struct Plan {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Progress {
-    /// For its time, or for the turn that sets it off.
+    /// The fault is waiting for its start time, or for the turn that triggers it.
     Waiting,
-    /// An ambush has chosen this node, and waits to cut it off.
+    /// An ambush fault has chosen this node as its target, and will isolate it after a delay.
     Aimed(NodeId),
-    /// Its cut or outage is this span.
+    /// The fault is active, and its cut or outage is recorded as this span.
     Lasting(SpanId),
     Over,
 }
@@ -42,7 +42,7 @@ impl Plan {
         self.progress == Progress::Waiting && (self.planned.from..self.planned.until).contains(&now)
     }
 
-    /// As a text that says whether two states are the same; `None` if it has no further effect.
+    /// Describes the plan for the state digest, or returns `None` if it can have no further effect.
     pub(super) fn row(&self, now: TrueTime) -> Option<String> {
         let Planned { from, until, fault } = &self.planned;
         let progress = match self.progress {
@@ -56,7 +56,7 @@ impl Plan {
 }
 
 impl Engine {
-    /// Whether this fault can be planned.
+    /// Checks that a planned fault has valid nodes and times, and that the run has room for another.
     pub(super) fn check_plan(&self, Planned { from, until, fault }: &Planned) -> Result<(), String> {
         let (nodes, longest) = match *fault {
             Disruption::Isolate { node, .. }
@@ -89,7 +89,7 @@ impl Engine {
         let (place, now) = (self.state.plans.len(), self.state.now);
         self.state.plans.push(Plan { planned: planned.clone(), progress: Progress::Waiting });
         match planned.fault {
-            // At once, so that a cut from the start also stops what the programs send as they start.
+            // Apply it immediately, so that a cut at time zero also blocks the programs' start-up messages.
             Disruption::Isolate { .. } | Disruption::Cut { .. } if planned.from <= now => {
                 self.plan_is_due(place);
             }
@@ -99,7 +99,7 @@ impl Engine {
             Disruption::Traitor { .. } | Disruption::Faces { .. } => {
                 self.state.nodes.iter_mut().for_each(|node| node.treason.push(planned.clone()));
             }
-            // The others wait for a turn or a message.
+            // The other kinds are triggered by a turn or a message.
             _ => {}
         }
     }
@@ -108,7 +108,7 @@ impl Engine {
         self.state.queue.push(at.max(self.state.now), Pending::Plan(place as u32));
     }
 
-    /// Begins or ends a fault.
+    /// Starts the planned fault with the given index, or ends it if it is active.
     pub(super) fn plan_is_due(&mut self, place: usize) {
         let Plan { planned: Planned { until, fault, .. }, progress } = self.state.plans[place].clone();
         self.state.plans[place].progress = Progress::Over;
@@ -117,7 +117,7 @@ impl Engine {
                 _ = self.carry_out(&Act::Restart(node), "script");
             }
             (Progress::Lasting(span), _) => {
-                // A hand may have healed it already.
+                // The user may have healed the cut already.
                 if let Some(barrier) = self.network.barriers.iter().position(|it| it.span == span) {
                     self.network.barriers.remove(barrier);
                     self.trace.end_span(span, self.state.now);
@@ -134,7 +134,8 @@ impl Engine {
         }
     }
 
-    /// Each fault has a barrier of its own, so that the end of one does not heal another around the same node.
+    /// Starts a planned cut or partition. Each gets its own barrier, so that ending one does not heal another
+    /// around the same node.
     fn cut_as_planned(&mut self, place: usize, what: Wall, one_way: bool) {
         let span = match &what {
             Wall::Link(from, to) => self.begin_span(SpanKind::Cut, vec![*from, *to], one_way),
@@ -146,7 +147,7 @@ impl Engine {
     }
 
     fn crash_as_planned(&mut self, place: usize, node: NodeId, down: Option<Duration>) {
-        // Whoever crashed it before sees to its restart.
+        // The node is already down, and whoever crashed it is responsible for its restart.
         if down.is_some() && self.outage(node).is_some() {
             return;
         }
@@ -157,21 +158,23 @@ impl Engine {
         }
     }
 
-    /// The span for which a node is down, if it is.
+    /// Returns the span of a node's current outage, or `None` if the node is not down.
     fn outage(&self, node: NodeId) -> Option<SpanId> {
         let node = &self.state.nodes[node.index()];
         node.span.filter(|_| node.status == NodeStatus::Down).map(|(span, _)| span)
     }
 
-    /// Whether a node is down for good.
+    /// Returns whether a planned fault has crashed `node` permanently.
     pub(super) fn is_stopped(&self, node: NodeId) -> bool {
         let outage = self.outage(node).map(Progress::Lasting);
         let stops = |plan: &Plan| matches!(plan.planned.fault, Disruption::Crash { down: None, .. });
         self.state.plans.iter().any(|plan| stops(plan) && Some(plan.progress) == outage)
     }
 
-    /// Sets off the faults that wait for a turn like the one whose commands are about to be carried out. If one of them crashes
-    /// the node, gives its place and the number of commands before the crash.
+    /// Triggers the planned faults that match the commands which node `id` is about to execute.
+    ///
+    /// If one of them crashes the node, returns that fault's index and the number of commands to execute
+    /// before the crash.
     #[cold]
     pub(super) fn spring_plans(&mut self, id: NodeId) -> Option<(usize, usize)> {
         let send = |(place, command): (usize, &Command)| match *command {
@@ -214,7 +217,8 @@ impl Engine {
 }
 
 impl State {
-    /// Signs and returns by how many nanoseconds the planned faults hold back a packet that leaves its sender.
+    /// Returns the delay in nanoseconds that planned faults add to a packet leaving its sender, and records
+    /// it in the trace.
     #[cold]
     pub(super) fn lateness(&mut self, packet: &Packet, seed: Seed, trace: &mut Trace) -> u64 {
         let label = trace.sent(packet.message).and_then(|sent| trace.label_word(sent).split(' ').next());

@@ -1,7 +1,7 @@
-//! A record in place of a run: what was read from a log, with everything around it at rest.
+//! Wraps an existing trace, such as an imported log, in an `Engine`.
 //!
-//! Whoever looks at a run can look at it in the same way; nothing more happens in it. Must not know where the record
-//! came from.
+//! The result can be inspected like any run, but cannot advance. Must not depend on where the trace came
+//! from.
 
 use std::sync::Arc;
 
@@ -16,10 +16,10 @@ use super::super::topology::{Link, Topology};
 use super::{Ended, Engine, Limits, Network, Setup, State, Tape, Trace};
 use crate::base::{Chance, Duration, NodeId, Seed};
 
-/// From how many hosts on nobody could follow who talks with whom in a picture, so that no links are drawn.
+/// The maximum number of hosts for which links are drawn. With more, the picture would be unreadable.
 const MAX_LINKED: usize = 64;
 
-/// Does nothing.
+/// A placeholder program that does nothing.
 #[derive(Clone, Serialize)]
 struct Still;
 
@@ -32,8 +32,8 @@ impl Program for Still {
 }
 
 impl Engine {
-    /// A run that is over and of which only the trace is known. Its nodes stand in a circle, and those that talked
-    /// with one another are linked.
+    /// Creates a finished run from a trace alone. The nodes are arranged in a circle, with links between
+    /// those that exchanged messages.
     ///
     /// # Example
     /// ```
@@ -94,13 +94,13 @@ impl Engine {
         self.trace
     }
 
-    /// Whether it is a record, in which nothing more happens.
+    /// Returns whether the engine only wraps an existing trace, and so cannot advance.
     pub fn is_record(&self) -> bool {
         self.is_record
     }
 }
 
-/// Who talked with whom.
+/// Builds a topology that links the nodes which exchanged messages in `trace`.
 fn talks(trace: &Trace) -> Topology {
     let mut topology = Topology::circle(trace.nodes());
     if trace.nodes() <= MAX_LINKED {

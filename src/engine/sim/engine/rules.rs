@@ -1,6 +1,6 @@
-//! Faults in a run: let in and shut out, asked what they do, and given what they asked for.
+//! Enables and disables faults, calls their hooks, and executes the actions that they request.
 //!
-//! Must not know what any of them is about.
+//! Must not depend on what any particular fault does.
 
 use super::super::fault::{Fault, WorldAct, WorldActs};
 use super::super::node::Input;
@@ -11,7 +11,7 @@ use super::{Engine, Pending};
 use crate::base::{Chance, Duration, NodeId, TrueTime};
 
 impl Engine {
-    /// Drops an assumption: its fault is let in.
+    /// Enables the fault with the index `slot`, unless it is already enabled.
     pub(super) fn let_in(&mut self, slot: usize) {
         let entry = self.setup.faults[slot].entry;
         let fault = &mut self.state.faults[slot];
@@ -34,7 +34,7 @@ impl Engine {
     }
 
     pub(super) fn shut_out(&mut self, slot: usize) {
-        // Whatever holds it back, what it has done is put right.
+        // Remove the fault's filter temporarily, so that it can undo everything that it did.
         let only = self.state.faults[slot].only.take();
         self.with_rule(slot, |rule, world, acts| rule.end(world, acts));
         self.state.faults[slot].only = only;
@@ -52,21 +52,20 @@ impl Engine {
         }
     }
 
-    /// A program looks an address up: told to the faults that make addresses grow old.
+    /// Notifies the enabled faults that node `who` has looked up the address of node `whose`.
     pub(super) fn look_up(&mut self, who: NodeId, whose: NodeId) {
         let now = self.state.now;
         let rules = self.state.faults.iter_mut().filter_map(|fault| fault.rule.as_mut());
         rules.for_each(|rule| rule.looks_up(who, whose, now));
     }
 
-    /// Why a hand may not do this, if a fault forbids it.
+    /// Returns the reason why an enabled fault forbids the user to apply `act`, or `None` if none does.
     pub(super) fn forbidden(&self, act: &Act) -> Option<String> {
         let faults = &self.state.faults;
         faults.iter().find_map(|fault| fault.rule.as_ref()?.forbids(act, &self.world(fault.chance)))
     }
 
-    /// The place in the order where a fault's packets go on: behind those that they pass before it, and behind
-    /// itself.
+    /// Returns the position just after the fault `slot` in the sequence of faults that packets pass through.
     pub(super) fn place_behind(&self, slot: usize) -> usize {
         let stage = |slot: usize| -> Option<Stage> { Some(self.state.faults[slot].rule.as_ref()?.stage()) };
         let key = (stage(slot), slot);
@@ -74,7 +73,8 @@ impl Engine {
         self.state.order.partition_point(is_before)
     }
 
-    /// Runs `work` with the rule of a fault, which has the world in view and may act on it.
+    /// Calls `work` with a fault and a view of the world, and then executes the actions that it requested.
+    /// Does nothing if the fault is disabled.
     pub(super) fn with_rule(
         &mut self,
         slot: usize,
@@ -90,7 +90,7 @@ impl Engine {
         self.carry_out_all(slot, acts);
     }
 
-    /// What the faults that are let in can tell about links and nodes as they are now, each under its id.
+    /// Returns the enabled faults' current measurements of links and nodes, as `(fault ID, gauge)` pairs.
     pub fn gauges(&self) -> Vec<(&'static str, Gauge)> {
         let mut all = Vec::new();
         for (setting, fault) in self.setup.faults.iter().zip(&self.state.faults) {
@@ -113,7 +113,7 @@ impl Engine {
         }
     }
 
-    /// Does what a fault asked for.
+    /// Executes the actions that a fault requested.
     fn carry_out_all(&mut self, slot: usize, acts: WorldActs) {
         let by = self.setup.faults[slot].entry.id;
         let now = self.state.now;
@@ -122,14 +122,15 @@ impl Engine {
             if !self.may_do(slot, &act) {
                 continue;
             }
-            // Routes take a while to find, and a pass of the satellites changes many links at once.
+            // Routing is expensive and satellite movement changes many links at once, so recompute routes
+            // once per batch.
             let is_link = matches!(act, WorldAct::Connect(_) | WorldAct::Disconnect(..));
             if has_new_links && !is_link {
                 self.network.find_routes();
             }
             has_new_links = is_link;
             match act {
-                // A fault may crash what is down already; then there is nothing to do.
+                // Ignore errors: a fault may try to crash a node that is already down.
                 WorldAct::Act(act) => drop(self.carry_out(&act, by)),
                 WorldAct::Connect(link) => drop(self.network.topology_mut().connect(link)),
                 WorldAct::Disconnect(from, to) => self.network.topology_mut().disconnect(from, to),
@@ -183,14 +184,14 @@ impl Engine {
         let clock = &mut self.state.nodes[node.index()].clock;
         clock.step(self.state.now, by);
         let clock = *clock;
-        // Before its first event and at the very start, a clock is not set: it goes wrong.
+        // A step at time zero, before the node's first event, is an initial offset and gets no event.
         match self.state.now == TrueTime::ZERO && self.trace.last_of(node).is_none() {
             true => self.trace.clock_changes(node, clock),
             false => self.clock_changed(node),
         }
     }
 
-    /// Lets a packet go on that a fault held.
+    /// Releases a packet that a fault was holding.
     fn release(&mut self, slot: usize, name: MessageRef, by: &'static str, release: &Release) {
         let Some(mut packet) = self.network.take_held(slot as u16, name) else { return };
         let now = self.state.now;

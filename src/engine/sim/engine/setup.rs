@@ -1,4 +1,5 @@
-//! What a run starts from, and why it ends. Must not know what happens in between.
+//! The initial configuration of a run, and the reasons why a run can end. Must not depend on how a run is
+//! executed.
 
 use std::fmt;
 
@@ -11,14 +12,14 @@ use super::super::script::Script;
 use super::super::topology::Topology;
 use crate::base::{Duration, Seed, TrueTime};
 
-/// How large a run may grow before it ends with a sentence.
+/// Resource limits for a run. Reaching one ends the run with an error message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Limits {
-    /// Events in the trace.
+    /// The maximum number of events in the trace.
     pub events: usize,
-    /// Bytes of memory that the trace may take.
+    /// The maximum memory that the trace may use, in bytes.
     pub memory: usize,
-    /// Turns at one instant of true time, which only a loop without delay reaches.
+    /// The maximum number of turns at a single instant of true time. Only a zero-delay loop reaches it.
     pub turns_at_once: u32,
 }
 
@@ -28,65 +29,66 @@ impl Default for Limits {
     }
 }
 
-/// Everything that a run starts from, apart from its tape.
+/// The initial configuration of a run: everything that determines it except the user's interventions.
 #[derive(Clone)]
 pub struct Setup {
-    /// The nodes, by id.
+    /// The nodes, indexed by ID.
     pub nodes: Vec<NodeSpec>,
-    /// Who is where and linked with whom; one place a node.
+    /// The position of every node, and the links between nodes.
     pub topology: Topology,
-    /// Makes the program of a node.
+    /// The factory that creates a node's program.
     pub spawn: Spawn,
-    /// What happens from outside.
+    /// The external inputs that the scene schedules.
     pub script: Script,
-    /// What chance grows from.
+    /// The random seed.
     pub seed: Seed,
-    /// The faults in the order of their catalogue.
+    /// The faults and their settings, in catalogue order.
     pub faults: Vec<FaultSetting>,
-    /// When the scene ends.
+    /// The time at which the scene ends.
     pub horizon: TrueTime,
-    /// How long a partition, a cut or an outage lasts at least, so that it is seen.
+    /// The minimum duration of a partition, cut or outage, which ensures that it is visible.
     pub stay_least: Duration,
-    /// How large the run may grow.
+    /// The resource limits of the run.
     pub limits: Limits,
 }
 
 impl Setup {
-    /// How many nodes a run of this can have: those of the scene, and those that faults may bring along.
+    /// Returns the maximum number of nodes in a run: those of the scene plus those that faults can add.
     pub fn nodes_most(&self) -> usize {
         let brings = |fault: &&FaultSetting| (fault.entry.make)(&fault.dials).agent().is_some();
         self.nodes.len() + self.faults.iter().filter(brings).count()
     }
 }
 
-/// A fault and how it is set.
+/// A fault with its initial settings.
 #[derive(Clone, Debug)]
 pub struct FaultSetting {
-    /// The line of the catalogue.
+    /// The fault's catalogue entry.
     pub entry: &'static FaultEntry,
-    /// Whether the assumption is held, so that the fault is absent.
+    /// Whether the fault's assumption holds, which means that the fault is disabled.
     pub is_held: bool,
-    /// The values of its dials, in the order of the entry's.
+    /// The values of the fault's dials, in the order of `entry.dials`.
     pub dials: Vec<i64>,
 }
 
-/// Why there is no further turn.
+/// The reason why the engine cannot take another turn.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Ended {
-    /// Nothing is left to happen.
+    /// The event queue is empty.
     Idle,
-    /// What is left would happen after the scene's end.
+    /// Everything still pending is scheduled after the scene's end time.
     Horizon,
-    /// A limit was reached; the sentence says which and what to do.
+    /// A resource limit was reached. The message says which, and what to do about it.
     Limit(String),
-    /// An action of the tape could not be carried out; the sentence says which and why.
+    /// An action on the tape could not be applied. The message says which, and why.
     Refused(String),
-    /// The script's monitor halted the run; the sentence says why.
+    /// The script's monitor halted the run. The message says why.
     Halted(String),
 }
 
 impl Ended {
-    /// Whether the run came to an end of its own, so that claims about the end can be decided.
+    /// Returns whether the run finished rather than hitting a limit or an invalid action, so that claims
+    /// about its final state can be checked.
     pub const fn is_over(&self) -> bool {
         matches!(self, Self::Idle | Self::Horizon | Self::Halted(_))
     }
@@ -102,11 +104,11 @@ impl fmt::Display for Ended {
     }
 }
 
-/// A turn that was taken: its number, counted from 1, and when it happened.
+/// The number and time of a completed turn (one step of the engine).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Turn {
-    /// Its number.
+    /// The turn's number, starting at 1.
     pub number: u64,
-    /// The true time.
+    /// The simulated time of the turn.
     pub at: TrueTime,
 }

@@ -1,6 +1,6 @@
-//! Where a run is: all that what happens next depends on, as plain data that can be kept and restored.
+//! The mutable state of a run, as plain data that can be saved and restored.
 //!
-//! Must not know how one state leads to the next.
+//! Must not depend on how one state leads to the next.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -19,7 +19,7 @@ use super::plans::Plan;
 use super::{Ended, FaultSetting, Setup};
 use crate::base::{Chance, Duration, EventId, MessageId, NodeId, TrueTime};
 
-/// A place in a run, to which it can go back.
+/// A saved state of a run, to which the engine can be restored.
 pub(crate) struct Snapshot {
     pub(super) state: State,
     pub(super) network: Network,
@@ -27,57 +27,58 @@ pub(crate) struct Snapshot {
 }
 
 impl Snapshot {
-    /// How many actions of the tape had been carried out.
+    /// Returns how many of the tape's actions had been applied when the snapshot was taken.
     pub(crate) fn actions(&self) -> usize {
         self.state.actions
     }
 }
 
-/// All that what happens next depends on, except for the network.
+/// All state that determines the run's future, except for the network.
 #[derive(Clone)]
 pub(crate) struct State {
     pub(crate) nodes: Vec<Node>,
     pub(crate) queue: Queue<Pending>,
     pub(crate) faults: Vec<FaultState>,
     pub(crate) now: TrueTime,
-    /// When the run ends: with the scene, or earlier if its monitor finishes it.
+    /// The time at which the run ends: the scene's end time, or earlier if the monitor finishes the run.
     pub(crate) horizon: TrueTime,
-    /// What was picked by hand to be the next to happen.
+    /// What the user has selected to happen next, if anything.
     pub(crate) front: Option<Front>,
-    /// Orders and forced timeouts, which reach their nodes before anything else happens, in this order.
+    /// Commands and forced timeouts, which are delivered to their nodes in this order before anything else
+    /// happens.
     pub(crate) forced: Vec<(NodeId, Input)>,
-    /// How many turns there were at the present instant.
+    /// The number of turns taken at the current instant.
     pub(crate) turns_at_once: u32,
-    /// The faults that packets pass, in that order.
+    /// The indices of the enabled faults that packets pass through, in processing order.
     pub(crate) order: Vec<u16>,
-    /// The faults that make processors take longer.
+    /// The indices of the enabled faults that slow down the nodes' processors.
     pub(crate) slow: Vec<u16>,
-    /// The steps of the script that were taken before their time, by hand.
+    /// The indices of the script steps that the user ran ahead of their place in the queue.
     pub(crate) script_ahead: Vec<u32>,
-    /// How many actions of the tape have been carried out.
+    /// The number of the tape's actions that have been applied.
     pub(crate) actions: usize,
-    /// Acts that wait for the least stay to pass, and by whom they are.
+    /// Acts deferred until an outage or barrier has lasted its minimum duration, each with its originator.
     pub(crate) later: Vec<(Act, &'static str)>,
-    /// The faults that the tape has planned.
+    /// The faults scheduled by actions on the tape.
     pub(crate) plans: Vec<Plan>,
-    /// The sender and receiver of the message that is to be late in the present turn, and by how much.
+    /// The `(sender, receiver, extra delay)` of the message chosen to be delayed in the current turn, if any.
     pub(crate) straggler: Option<(NodeId, NodeId, Duration)>,
-    /// The nodes that faults have brought along, behind those of the scene.
+    /// The nodes that faults have added. Their IDs follow those of the scene's nodes.
     pub(crate) guests: Vec<Guest>,
-    /// What waits to reach an agent, by its number in the queue.
+    /// The pending inputs of agent nodes, keyed by their sequence number in the event queue.
     pub(crate) for_agents: BTreeMap<u64, Input>,
-    /// In whose name agents have sent what they sent.
+    /// The claimed sender of each spoofed message.
     pub(crate) posing: BTreeMap<MessageId, NodeId>,
-    /// The monitor's counter.
+    /// The counter that the script's monitor keeps between checks.
     pub(crate) monitored: u64,
-    /// Where and why the monitor halted the run.
+    /// The event at which the monitor halted the run, and the reason.
     pub(crate) halt: Option<(EventId, Arc<Halt>)>,
-    /// Why the run is over, if it is.
+    /// The reason why the run has ended, or `None` if it has not.
     pub(crate) ended: Option<Ended>,
 }
 
 impl State {
-    /// Before anything has happened, in the memory of a queue that is empty.
+    /// Creates the initial state, reusing the allocation of the empty `queue`.
     pub(crate) fn at_start(setup: &Setup, queue: Queue<Pending>) -> Self {
         let node = |(id, spec)| Node::new(spec, (setup.spawn)(id));
         let fault = |fault: &FaultSetting| FaultState {
@@ -114,49 +115,50 @@ impl State {
     }
 }
 
-/// A fault in a run.
+/// The state of one fault during a run.
 #[derive(Clone)]
 pub(crate) struct FaultState {
-    /// The rule; `None` while the assumption is held.
+    /// The fault's implementation, or `None` while the fault is disabled.
     pub(crate) rule: Option<Box<dyn Fault>>,
     pub(crate) dials: Vec<i64>,
-    /// What its chance grows from.
+    /// The source of the fault's random streams.
     pub(crate) chance: Chance,
-    /// How often its wake-ups were called off, as when it is shut out, so that one from before is known to
-    /// be stale.
+    /// A generation counter that identifies stale wake-ups. It is incremented whenever the fault's wake-ups
+    /// are cancelled, as when the fault is disabled.
     pub(crate) times: u32,
-    /// How many deeds it has wanted to do.
+    /// The number of actions, such as crashes, that the fault has attempted.
     pub(crate) deeds: u32,
-    /// What it may do, if it may not do everything.
+    /// The packets and actions to which the fault is restricted, or `None` if it is unrestricted.
     pub(crate) only: Option<Box<Only>>,
 }
 
-/// What the queue holds.
+/// An entry in the engine's event queue.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Pending {
-    /// The packet at this place reaches the next node.
+    /// The packet with this index reaches the next node on its route.
     Packet(u32),
-    /// A timer of this node runs out, if its number still fits.
+    /// A timer of this node expires, unless it has since been cancelled or rescheduled.
     Timer(NodeId),
-    /// A step of the script.
+    /// The script step with this index is due.
     Script(u32),
-    /// A node looks into its inbox.
+    /// The node processes the next input in its inbox.
     Inbox(NodeId),
-    /// A fault asked to be woken: which, how often its wake-ups had been called off by then, and its token.
+    /// A fault's wake-up is due. The fields are the fault's index, its generation counter when it asked, and
+    /// its token.
     Fault(u16, u32, u32),
-    /// An act that had to wait.
+    /// The deferred act with this index in `State::later` is due.
     Later(u32),
-    /// A receiver has waited long enough for the missing parts of this copy.
+    /// Reassembly of a fragmented packet times out. The fields are the message and its copy number.
     Incomplete(MessageId, u16),
-    /// Something reaches an agent.
+    /// A pending input reaches this agent node.
     Agent(NodeId),
-    /// The planned fault at this place begins or ends.
+    /// The planned fault with this index begins or ends.
     Plan(u32),
-    /// An empty turn.
+    /// A turn in which nothing happens.
     Idle,
 }
 
-/// What was picked by hand.
+/// What the user has selected to happen in the next turn.
 #[derive(Clone, Debug)]
 pub(crate) enum Front {
     Packet(Box<Packet>),

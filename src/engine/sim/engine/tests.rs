@@ -1,4 +1,4 @@
-//! Tests of the engine on small programs of their own. They speak of what the trace shows.
+//! Tests that run small programs on the engine and check the resulting trace.
 
 use std::sync::Arc;
 
@@ -14,7 +14,8 @@ use crate::base::{Duration, NodeId, Seed, TrueTime, WallReading};
 pub(super) const A: NodeId = NodeId(0);
 pub(super) const B: NodeId = NodeId(1);
 
-/// Sends a ball to and fro, counts on disk what it has seen, and serves again when its timer runs out.
+/// A ping-pong program. It returns every ball, counts the balls on disk, and serves a new one when its timer
+/// expires.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 struct Player {
     seen: u32,
@@ -74,7 +75,7 @@ fn engine() -> Engine {
     Engine::new(Arc::new(setup()))
 }
 
-/// Steps until the run ends, and says why.
+/// Steps until the run ends, and returns the reason.
 fn finish(engine: &mut Engine) -> Ended {
     loop {
         if let Err(ended) = engine.step() {
@@ -87,7 +88,7 @@ pub(super) fn ball(nth: u32) -> MessageRef {
     MessageRef { from: A, to: B, nth, copy: 0 }
 }
 
-/// A run in which the first ball is on its way.
+/// Returns a run in which the first ping-pong message is in flight.
 pub(super) fn served() -> Engine {
     let mut engine = engine();
     while engine.in_flight().is_empty() {
@@ -198,7 +199,7 @@ fn a_crash_loses_memory_and_keeps_the_disk() {
     assert!(kinds.windows(2).any(|pair| pair == [EventKind::Crash, EventKind::Restart]));
     let outage = engine.trace().spans().next().expect("an outage");
     assert!(outage.to.expect("over").since(outage.from) >= Duration::micros(50));
-    // It is a process that crashes, on a machine whose monotonic clock goes on.
+    // Only the process crashes. The machine's monotonic clock keeps running.
     let trace = engine.trace();
     let readings: Vec<_> =
         trace.events().filter(|&event| trace.node(event) == B).map(|event| trace.monotonic(event)).collect();
@@ -406,7 +407,7 @@ fn a_run_that_starts_anew_is_as_if_it_were_the_first() {
     assert_eq!(third.trace().mark(), fresh.trace().mark());
 }
 
-/// Sends to an address that it was told, which nobody has.
+/// A test program that sends a message to a node that does not exist.
 #[derive(Clone, Debug, serde::Serialize)]
 struct Misled;
 

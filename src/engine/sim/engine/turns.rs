@@ -1,4 +1,5 @@
-//! Turns: what happens next is taken from the queue and given to a node, whose commands are carried out.
+//! The engine's main loop: takes the next entry from the queue, passes it to a node, and executes the node's
+//! commands.
 
 use lightcone_words::{say, translated};
 
@@ -12,7 +13,7 @@ use super::super::{Work, WorkKind};
 use super::{Ended, Engine, Front, Pending, Turn};
 use crate::base::{Duration, MessageId, NodeId, TrueTime};
 
-/// How often the memory of the trace is measured: once in so many turns.
+/// The number of turns between checks of the trace's memory use.
 const MEASURE_EVERY: u64 = 4_096;
 
 impl Engine {
@@ -32,15 +33,15 @@ impl Engine {
         while self.turns() == before {
             match self.next() {
                 Ok(is_stale) => has_happened |= !is_stale,
-                // Packets moved on or links changed after the last turn, and no node noticed. That is a turn
-                // of its own, so that a place in a run says all that has happened there, at its end too.
+                // Packets moved or links changed after the last turn, without any node running. Count that as
+                // a turn, so that a position identifies the state even at the end of the run.
                 Err(ended) if has_happened => {
                     self.state.ended = Some(ended).filter(|ended| matches!(ended, Ended::Limit(_)));
                     self.begin_turn();
                 }
                 Err(ended) => {
-                    // Nothing has happened, and so nothing has changed: the tape knows nothing of this attempt. A node
-                    // that had no timer may be given one before the next.
+                    // The tape does not record this failed attempt, so it must not change the state. Restore
+                    // the selection: a node without a timer may get one before the next attempt.
                     self.state.front = chosen;
                     self.state.ended = Some(ended.clone());
                     return Err(ended);
@@ -50,8 +51,8 @@ impl Engine {
         Ok(Turn { number: self.turns(), at: self.state.now })
     }
 
-    /// Lets the next thing happen, which may or may not be a turn. Says whether it was stale: then nothing
-    /// happened.
+    /// Processes the next pending item, which may or may not start a turn. Returns `true` if the item was
+    /// stale and nothing happened.
     fn next(&mut self) -> Result<bool, Ended> {
         if let Some((_, halt)) = &self.state.halt {
             return Err(Ended::Halted(halt.sentence.clone()));
@@ -116,7 +117,7 @@ impl Engine {
             Pending::Later(place) => {
                 self.advance(at);
                 let (act, by) = self.state.later[place as usize].clone();
-                // What it was to put right may have been put right by hand in the meantime.
+                // Ignore errors: the user may have made the same repair in the meantime.
                 let _ = self.carry_out(&act, by);
             }
             Pending::Incomplete(message, whole) => {
@@ -131,7 +132,7 @@ impl Engine {
         Ok(false)
     }
 
-    /// What was picked by hand happens before everything else; says whether it was stale.
+    /// Processes the item that the user selected, ahead of the queue. Returns whether it was stale.
     fn bring_forward(&mut self, front: Front) -> Result<bool, Ended> {
         match front {
             Front::End => return self.come_to_end(Ended::Horizon),
@@ -152,7 +153,7 @@ impl Engine {
         Ok(false)
     }
 
-    /// Which limit ends the run here, in a sentence, if one does.
+    /// Returns an error message if the run has reached a resource limit.
     #[inline]
     fn limit_reached(&self) -> Option<String> {
         let limits = &self.setup.limits;
@@ -172,7 +173,8 @@ impl Engine {
         } else if self.state.turns_at_once >= limits.turns_at_once {
             say!("ended.turns", turns = limits.turns_at_once, time = self.state.now)
         } else if self.turns() >= self.trace.kept_turns() && self.trace.memory() > limits.memory {
-            // After going back, the trace holds what comes next as well, and the run has got as far before.
+            // Not checked during replay: the trace then also holds later turns, and the run has passed this
+            // point before.
             say!("ended.memory", size = limits.memory >> 20)
         } else {
             return None;
@@ -181,7 +183,8 @@ impl Engine {
         Some(say!("ended.limit", what, way_out))
     }
 
-    /// Moves the true time on. What was overtaken by hand happens late, so time never goes back.
+    /// Advances true time to `at` if that is later. Time never goes backward, so items that the user skipped
+    /// over happen late.
     pub(super) fn advance(&mut self, at: TrueTime) {
         if at > self.state.now {
             self.state.now = at;
@@ -196,7 +199,7 @@ impl Engine {
         self.trace.begin_turn(self.state.now);
     }
 
-    /// When the script's next step is to come, and which it is.
+    /// Returns the time and index of the script's next step, if any.
     pub(super) fn next_of_script(&self) -> Option<(TrueTime, u32)> {
         let steps = self.state.queue.iter().filter_map(|(at, _, pending)| match pending {
             Pending::Script(place) if !self.state.script_ahead.contains(place) => Some((at, *place)),
@@ -211,19 +214,19 @@ impl Engine {
             ScriptStep::Order(node, _) => self.reach(*node, Input::Order(place)),
             ScriptStep::Act(act) => {
                 self.begin_turn();
-                // A script may heal what a hand has healed before; then there is nothing to do.
+                // Ignore errors: the script may try to heal a link that the user has already healed.
                 let _ = self.carry_out(act, "script");
             }
         }
     }
 
-    /// The timer at this place among those of a node runs out.
+    /// Fires the node's timer with the given index.
     fn timer_runs_out(&mut self, node: NodeId, place: usize) {
         let timer = self.state.nodes[node.index()].timers.remove(place);
         self.reach(node, Input::Timer(timer.id));
     }
 
-    /// A message leaves its sender, as soon as that one's processor is free.
+    /// Sends a packet into the network as soon as its sender's processor is free.
     pub(super) fn set_out(&mut self, packet: Packet) {
         let (now, from) = (self.state.now, packet.from);
         let mut at = self.state.nodes[from.index()].busy_until;
@@ -241,12 +244,14 @@ impl Engine {
         if at <= now {
             return network.set_out(packet, &mut around);
         }
-        // Meanwhile it waits at its sender's door, on no link yet, and one to oneself takes no link at all, yet time.
+        // Until then, the packet waits at its sender, on no link. A message to the sender itself uses no
+        // link, but must still take time.
         let at = if from == packet.to { at + Duration::MICROSECOND } else { at };
         network.launch(Packet { at, ..packet }, &mut around);
     }
 
-    /// A packet has reached the next node; if a message is complete there, the node gets it.
+    /// Handles a packet's arrival at the next node, and delivers the message if it is complete and at its
+    /// destination.
     #[inline]
     fn packet_arrives(&mut self, packet: Packet) {
         let is_down = self.state.nodes[packet.to.index()].status == NodeStatus::Down;
@@ -259,14 +264,14 @@ impl Engine {
         }
     }
 
-    /// A packet that was picked by hand goes all the way at once, each hop at its time.
+    /// Moves a packet that the user selected along its whole route, advancing time at each hop.
     fn rush(&mut self, mut packet: Packet) {
         let name = (packet.message, packet.copy);
         loop {
             self.advance(packet.at);
             let is_there = packet.next == packet.to;
             self.packet_arrives(packet);
-            // There, lost on this hop, or held up, which ends the rush.
+            // Stop if the packet has arrived, was lost on this hop or is being held.
             let is_it = |p: &Packet| (p.message, p.copy) == name && p.held.is_none();
             let network = &mut self.network;
             let under_way = network.packets_with_places().find(|(_, p)| !is_there && is_it(p));
@@ -276,7 +281,8 @@ impl Engine {
         }
     }
 
-    /// An input reaches a node, which takes it now, later or never.
+    /// Delivers an input to a node. The input is queued if the node is paused or busy, lost if it is down,
+    /// and otherwise handled immediately.
     #[inline]
     pub(super) fn reach(&mut self, id: NodeId, input: Input) {
         let node = &mut self.state.nodes[id.index()];
@@ -297,7 +303,8 @@ impl Engine {
         self.wake_after(id, cost);
     }
 
-    /// A process that was paused goes on with what it was at, or begins with what came meanwhile.
+    /// Schedules the processing of the first input in a node's inbox, for example after a pause. An input's
+    /// processing time is charged only once.
     pub(super) fn return_to_inbox(&mut self, id: NodeId) {
         let node = &self.state.nodes[id.index()];
         let is_first_served = node.is_first_served;
@@ -308,8 +315,8 @@ impl Engine {
         }
     }
 
-    /// Sees to it that the node looks into its inbox, when its processor has had so long for it, unless it will
-    /// anyway.
+    /// Schedules the node to read its inbox `cost` after its processor becomes free, unless that is already
+    /// scheduled.
     pub(super) fn wake_after(&mut self, id: NodeId, cost: Duration) {
         let node = &mut self.state.nodes[id.index()];
         if !node.is_waking {
@@ -328,13 +335,13 @@ impl Engine {
         let Some(input) = node.inbox.pop_front() else { return };
         node.is_first_served = false;
         self.take(id, input);
-        // A crash in that turn has emptied it; a pause leaves it for later.
+        // A crash during that turn has emptied the inbox. A pause leaves it for later.
         if self.state.nodes[id.index()].status == NodeStatus::Up {
             self.return_to_inbox(id);
         }
     }
 
-    /// How long the node's processor takes for an input.
+    /// Returns the time that the node's processor needs to handle `input`.
     #[inline]
     fn service(&mut self, id: NodeId, input: &Input) -> Duration {
         let own = self.state.nodes[id.index()].cost;
@@ -359,8 +366,8 @@ impl Engine {
         }
     }
 
-    /// How much longer a node's processor takes because of the faults, which sign it on the message that it is
-    /// about.
+    /// Returns the extra processing time that faults add to `work`, and records it for the `(message, copy)`
+    /// in `about`, if any.
     pub(super) fn service_by_faults(&mut self, work: &Work, about: Option<(MessageId, u16)>) -> Duration {
         let mut sum = Duration::ZERO;
         for place in 0..self.state.slow.len() {
@@ -386,8 +393,8 @@ impl Engine {
         sum
     }
 
-    /// Notes how long a message has waited at a node for the processor, which turns to it as soon as it is free. The
-    /// first of the faults that make processors slow signs, since it waits because of them all.
+    /// Records how long a message waits for the node's processor. All faults that slow processors contribute
+    /// to the wait, so it is attributed to the first of them.
     pub(super) fn sign_waiting(&mut self, id: NodeId, message: MessageId, copy: u16, since: TrueTime) {
         let begins = self.state.nodes[id.index()].busy_until.max(self.state.now);
         let waited = begins.since(since);
@@ -408,7 +415,7 @@ impl Engine {
         debug_assert_eq!(self.state.nodes[id.index()].status, NodeStatus::Down);
     }
 
-    /// A node takes an input: one turn.
+    /// Runs one turn, in which node `id` handles `input`.
     fn take(&mut self, id: NodeId, input: Input) {
         self.begin_turn();
         let at = self.state.now;

@@ -1,6 +1,6 @@
-//! A packet on a hop as a fault sees it.
+//! A fault's view of a packet on one hop.
 //!
-//! Must not know which faults exist.
+//! Must not depend on which faults exist.
 
 use super::super::Codec;
 use super::super::packet::Class;
@@ -10,32 +10,32 @@ use super::super::topology::Link;
 use super::super::trace::Trace;
 use crate::base::{Cause, Chance, Draw, LinkId, MessageId, NodeId, TrueTime};
 
-/// A packet that sets out on a hop.
+/// A packet that is about to cross a link, as presented to a fault.
 #[derive(Clone, Copy)]
 pub struct Hop<'a> {
-    /// When, in true time.
+    /// The simulated time at which the hop starts.
     pub at: TrueTime,
-    /// The message's sender and receiver, wherever the packet is now.
+    /// The message's original sender, which need not be the start of this link.
     pub from: NodeId,
-    /// The receiver.
+    /// The message's final receiver.
     pub to: NodeId,
-    /// Which message of that pair it is, counted from 0.
+    /// The zero-based number of the message among those sent from `from` to `to`.
     pub nth: u32,
-    /// Which copy of it.
+    /// The packet's copy number, which is 0 for the original.
     pub copy: u16,
-    /// Which hop of its way, counted from 0.
+    /// The zero-based index of this hop on the packet's route.
     pub hop: u16,
-    /// The link.
+    /// The link that the packet is about to cross.
     pub link: &'a Link,
-    /// The link's id, for a fault that keeps something for each.
+    /// The link's ID, for faults that keep per-link state.
     pub id: LinkId,
-    /// How much the message matters to its sender.
+    /// The priority class that the sender gave the message.
     pub class: Class,
-    /// The payload as it sets out.
+    /// The payload as it enters the link.
     pub payload: &'a [u8],
     /// The length of the whole frame in bytes.
     pub frame: usize,
-    /// How the payload is written down.
+    /// The payload's serialisation format.
     pub codec: Codec,
     pub(crate) message: MessageId,
     pub(crate) trace: &'a Trace,
@@ -45,27 +45,28 @@ pub struct Hop<'a> {
 }
 
 impl Hop<'_> {
-    /// The packet's name, by which a fault that holds it lets it go.
+    /// Returns the packet's identifier, which a fault needs to release a held packet.
     pub fn name(&self) -> MessageRef {
         MessageRef { from: self.from, to: self.to, nth: self.nth, copy: self.copy }
     }
 
-    /// The word that its sender put on the message; `None` when nobody in the trace has sent it.
+    /// Returns the label that the sender gave the message, or `None` if the trace has no send event for it.
     pub fn label(&self) -> Option<&str> {
         self.trace.sent(self.message).map(|sent| self.trace.label_word(sent))
     }
 
-    /// What its sender would have written as a lie that is drawn from `lie`; see [`Program::forge`].
+    /// Asks the sender's program for a falsified payload, using the random stream `lie`. See
+    /// [`Program::forge`].
     pub fn forged(&self, lie: &mut Draw) -> Option<Vec<u8>> {
         self.sender?.forge(&Incoming::new(self.payload, self.codec), lie)
     }
 
-    /// Whether an agent sent it, in someone's name.
+    /// Returns whether the message was sent by a fault's agent, such as an attacker who spoofs its sender.
     pub fn is_from_agent(&self) -> bool {
         self.is_from_agent
     }
 
-    /// The stream of chance for an effect on this packet on this hop.
+    /// Returns the random stream for `effect` on this packet and hop.
     #[inline]
     pub fn draw(&self, effect: &'static str) -> Draw {
         let cause =
@@ -73,29 +74,29 @@ impl Hop<'_> {
         self.chance.draw(effect, cause)
     }
 
-    /// The stream of chance for a word, such as a message's label, and a number that goes with it.
+    /// Returns a random stream keyed only by `word` (such as a message's label) and the number `nth`.
     pub fn draw_word(&self, word: &str, nth: u64) -> Draw {
         self.chance.draw(word, Cause { from: NodeId(0), to: NodeId(0), nth, copy: 0, hop: 0 })
     }
 
-    /// The stream of chance for the packet's sender and receiver, for what outlasts a message.
+    /// Returns a random stream that is the same for all packets with this sender and receiver.
     pub fn draw_pair(&self, effect: &'static str) -> Draw {
         self.chance.draw(effect, Cause { from: self.from, to: self.to, nth: 0, copy: 0, hop: 0 })
     }
 
-    /// The stream of chance for the packet's sender alone, for what outlasts a message.
+    /// Returns a random stream that is the same for all packets from this sender.
     pub fn draw_sender(&self, effect: &'static str) -> Draw {
         self.chance.draw(effect, Cause { from: self.from, to: self.from, nth: 0, copy: 0, hop: 0 })
     }
 
-    /// The stream of chance for the line that this link is one direction of.
+    /// Returns a random stream that is the same for both directions of this link.
     pub fn draw_line(&self, effect: &'static str) -> Draw {
         let Link { from, to, .. } = *self.link;
         let cause = Cause { from: from.min(to), to: from.max(to), nth: 0, copy: 0, hop: 0 };
         self.chance.draw(effect, cause)
     }
 
-    /// The stream of chance for the state of this link in its `nth` interval of time.
+    /// Returns the random stream for the state of this link during its `nth` time interval.
     pub fn draw_link(&self, effect: &'static str, nth: u64) -> Draw {
         self.chance.draw(effect, Cause { from: self.link.from, to: self.link.to, nth, copy: 0, hop: 0 })
     }

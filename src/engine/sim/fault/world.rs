@@ -1,6 +1,6 @@
-//! The world as a fault sees it, and what the fault may do to it.
+//! A fault's view of the simulated system, and the actions that it can request.
 //!
-//! Must not know which faults exist.
+//! Must not depend on which faults exist.
 
 use super::super::Codec;
 use super::super::network::Network;
@@ -13,12 +13,12 @@ use super::super::word::Word;
 use crate::base::{Cause, Chance, Draw, Duration, LinkId, NodeId, TrueTime};
 use crate::clocks::Oscillator;
 
-/// What a fault may know of the world when it acts on it.
+/// A fault's read-only view of the nodes and the network.
 #[derive(Clone, Copy)]
 pub struct World<'a> {
-    /// The true time.
+    /// The current simulated time.
     pub now: TrueTime,
-    /// Nodes, links and orbits as they are.
+    /// The current node positions, links and orbits.
     pub topology: &'a Topology,
     pub(crate) nodes: &'a [Node],
     pub(crate) network: &'a Network,
@@ -27,84 +27,85 @@ pub struct World<'a> {
 }
 
 impl<'a> World<'a> {
-    /// All nodes.
+    /// Returns the IDs of all nodes of the scene.
     pub fn nodes(&self) -> impl DoubleEndedIterator<Item = NodeId> + Clone + use<> {
         NodeId::first(self.nodes.len())
     }
 
-    /// A node's name.
+    /// Returns a node's name.
     pub fn name(&self, node: NodeId) -> &'a str {
         self.specs.get(node.index()).map_or("?", |spec| spec.name.as_str())
     }
 
-    /// What a node is doing.
+    /// Returns whether `node` is running, paused or crashed.
     pub fn status(&self, node: NodeId) -> NodeStatus {
         self.nodes[node.index()].status
     }
 
-    /// What a node is made of at the start: its kind and its codec among others.
+    /// Returns a node's initial configuration, including its role and codec.
     pub fn spec(&self, node: NodeId) -> &'a NodeSpec {
         &self.specs[node.index()]
     }
 
-    /// How many inputs wait at a node, the one that its processor is busy with included.
+    /// Returns the number of inputs queued at a node, including the one being processed.
     pub fn waiting(&self, node: NodeId) -> usize {
         self.nodes[node.index()].inbox.len()
     }
 
-    /// Whether some fault still holds this packet: a hand may have taken it away.
+    /// Returns whether a fault still holds `packet`. The user may have delivered or dropped it in the
+    /// meantime.
     pub fn is_held(&self, packet: MessageRef) -> bool {
         self.network.packets().any(|other| other.held.is_some() && other.is_named(packet))
     }
 
-    /// A node's clock as it goes now.
+    /// Returns the current state of a node's clock.
     pub fn clock(&self, node: NodeId) -> &'a Oscillator {
         &self.nodes[node.index()].clock
     }
 
-    /// How far ahead of the true time the time is that a node goes by, in nanoseconds.
+    /// Returns how far a node's time source is ahead of true time, in nanoseconds.
     pub fn time_source(&self, node: NodeId) -> i64 {
         self.nodes[node.index()].source
     }
 
-    /// The stream of chance for an effect on a node, the `nth` time.
+    /// Returns the random stream for the `nth` occurrence of `effect` on a node.
     pub fn draw(&self, effect: &'static str, node: NodeId, nth: u64) -> Draw {
         self.chance.draw(effect, Cause { from: node, to: node, nth, copy: 0, hop: 0 })
     }
 
-    /// The stream of chance for an effect on the link from one node to another, the `nth` time.
+    /// Returns the random stream for the `nth` occurrence of `effect` on the link from `from` to `to`.
     pub fn draw_link(&self, effect: &'static str, from: NodeId, to: NodeId, nth: u64) -> Draw {
         self.chance.draw(effect, Cause { from, to, nth, copy: 0, hop: 0 })
     }
 }
 
-/// How a packet that was held goes on.
+/// The details to record, and any delay to add, when a held packet is released.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Release {
-    /// The word under which its fate says for how long it was held.
+    /// The effect name under which the packet's waiting time is recorded.
     pub effect: &'static str,
-    /// A further effect, and how much longer the hop takes by it.
+    /// An optional extra delay for the hop, as `(effect name, duration)`.
     pub delay: Option<(&'static str, Duration)>,
-    /// A further word, and what it counts.
+    /// An optional measurement to record, as `(effect name, amount, unit)`.
     pub note: Option<(&'static str, u64, FateUnit)>,
 }
 
-/// Something that a fault can tell about a link or a node as it is now, such as how much waits in a queue.
+/// A fault's current measurement of a link or node, such as a queue's length.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Gauge {
-    /// The link; `None` if it is about a node.
+    /// The measured link, or `None` if a node is measured.
     pub link: Option<LinkId>,
-    /// The node that it is about, or at which the link begins.
+    /// The measured node, or the node at which the measured link starts.
     pub node: NodeId,
-    /// What it tells, as the word that the fates have for it.
+    /// The name of the measured quantity, matching the effect name in the trace.
     pub effect: &'static str,
-    /// How much.
+    /// The measured amount.
     pub size: u64,
-    /// What `size` counts.
+    /// The unit of `size`.
     pub unit: FateUnit,
 }
 
-/// What a fault does to the world at an instant.
+/// A buffer of actions that a fault requests, which the engine executes once the fault returns.
 #[derive(Clone, Debug, Default)]
 pub struct WorldActs {
     pub(crate) acts: Vec<WorldAct>,
@@ -130,88 +131,90 @@ pub(crate) enum WorldAct {
 }
 
 impl WorldActs {
-    /// Does what a hand could do: crash, restart, pause, resume, cut, heal, partition, join.
+    /// Applies an intervention that is also available to the user: crash, restart, pause, resume, cut, heal,
+    /// partition or join.
     pub fn act(&mut self, act: Act) {
         self.acts.push(WorldAct::Act(act));
     }
 
-    /// Lets a packet that this fault holds go on. Its fate says for how long it was held, with this word. Nothing
-    /// happens if a hand has taken it away in the meantime.
+    /// Releases a packet that this fault holds, and records its waiting time under `effect`. Does nothing if
+    /// the user has taken the packet in the meantime.
     pub fn release(&mut self, packet: MessageRef, effect: &'static str) {
         self.release_with(packet, Release { effect, delay: None, note: None });
     }
 
-    /// Lets a packet that this fault holds go on, with more to say about it.
+    /// Releases a packet that this fault holds, with an optional extra delay and note.
     pub fn release_with(&mut self, packet: MessageRef, release: Release) {
         self.acts.push(WorldAct::Release(packet, release));
     }
 
-    /// Loses a packet that this fault holds.
+    /// Drops a packet that this fault holds.
     pub fn lose(&mut self, packet: MessageRef, effect: &'static str) {
         self.acts.push(WorldAct::Lose(packet, effect));
     }
 
-    /// Brings a directed link into contact, or changes its delay. Routes follow.
+    /// Brings a directed link up, or changes its delay. Routes are then recomputed.
     pub fn connect(&mut self, link: Link) {
         self.acts.push(WorldAct::Connect(link));
     }
 
-    /// Takes a directed link out of contact. Routes follow.
+    /// Takes a directed link down. Routes are then recomputed.
     pub fn disconnect(&mut self, from: NodeId, to: NodeId) {
         self.acts.push(WorldAct::Disconnect(from, to));
     }
 
-    /// Steps a node's wall clock by this many nanoseconds. That is an event of the node, except before the
-    /// run begins: there the clock has been wrong all along.
+    /// Steps a node's wall clock by `by` nanoseconds. This records an event, except before the run begins,
+    /// when it sets the clock's initial error.
     pub fn step_clock(&mut self, node: NodeId, by: i64) {
         self.acts.push(WorldAct::Step(node, by));
     }
 
-    /// Slews a node's wall clock by this many nanoseconds in all, at most this many parts per million faster
-    /// or slower.
+    /// Gradually adjusts a node's wall clock by `by` nanoseconds in total, at a rate of at most `ppm` parts
+    /// per million.
     pub fn slew_clock(&mut self, node: NodeId, by: i64, ppm: u32) {
         self.acts.push(WorldAct::Slew(node, by, ppm));
     }
 
-    /// Lets a node's oscillator run this many parts per billion fast.
+    /// Sets the drift of a node's oscillator in parts per billion. Positive means fast.
     pub fn drift_clock(&mut self, node: NodeId, ppb: i64) {
         self.acts.push(WorldAct::Drift(node, ppb));
     }
 
-    /// Lets a node write its messages in this codec from now on, and read all in `reads`, whether they were written
-    /// in it or not; with `None`, each as it was written.
+    /// Makes a node encode messages with `writes` and decode all messages with `reads`, even if they use
+    /// another codec. If `reads` is `None`, each message is decoded with its own codec.
     pub fn set_codec(&mut self, node: NodeId, writes: Codec, reads: Option<Codec>) {
         self.acts.push(WorldAct::Codec(node, writes, reads));
     }
 
-    /// Makes a node go by a time that is so many nanoseconds ahead of the true one: its clock is stepped there,
-    /// and is right when it shows that.
+    /// Makes a node follow a time source that is `ahead` nanoseconds ahead of true time. The node's clock is
+    /// stepped accordingly, and counts as correct when it matches that source.
     pub fn follow_time(&mut self, node: NodeId, ahead: i64) {
         self.acts.push(WorldAct::Source(node, ahead));
     }
 
-    /// Asks something of the fault's agent: see [`Program::order`](crate::sim::Program::order).
+    /// Sends a command to the fault's agent node: see [`Program::order`](crate::sim::Program::order).
     pub fn ask(&mut self, what: impl Into<Word>, number: u64) {
         self.acts.push(WorldAct::Ask(Order { what: what.into(), number }));
     }
 
-    /// Puts another version of its software on a node: what [`crate::sim::Context::version`] says from the next
-    /// turn on. All begin with version 1.
+    /// Installs a software version on a node, which [`crate::sim::Context::version`] returns from the next
+    /// turn on. All nodes start with version 1.
     pub fn install(&mut self, node: NodeId, version: u16) {
         self.acts.push(WorldAct::Install(node, version));
     }
 
-    /// Asks for [`Fault::wake`](super::Fault::wake) at an instant that has not passed.
+    /// Schedules a call to [`Fault::wake`](super::Fault::wake) at the time `at`, which must not be in the
+    /// past.
     pub fn wake_at(&mut self, at: TrueTime, token: u32) {
         self.acts.push(WorldAct::Wake(at, token));
     }
 
-    /// Calls off all wake-ups that have been asked for so far.
+    /// Cancels all wake-ups requested so far.
     pub fn sleep(&mut self) {
         self.acts.push(WorldAct::Sleep);
     }
 
-    /// Takes back an [`Act::CrashAfter`] that no turn has met yet.
+    /// Cancels a node's pending [`Act::CrashAfter`].
     pub fn spare(&mut self, node: NodeId) {
         self.acts.push(WorldAct::Spare(node));
     }
