@@ -103,7 +103,7 @@ fn kinds_of(engine: &Engine, node: NodeId) -> Vec<EventKind> {
 }
 
 #[test]
-fn the_same_run_twice_has_the_same_hash_and_another_seed_is_another_run() {
+fn trace_hash_is_reproducible_and_depends_on_the_horizon() {
     let hash = |setup: Setup| {
         let mut engine = Engine::new(Arc::new(setup));
         assert_eq!(finish(&mut engine), Ended::Horizon);
@@ -127,7 +127,7 @@ fn every_cause_comes_before_its_effect() {
 }
 
 #[test]
-fn going_back_and_forth_ends_where_going_straight_does() {
+fn seeking_back_and_forth_matches_an_uninterrupted_run() {
     let mut straight = engine();
     finish(&mut straight);
     let mut recording = Recording::new(Arc::new(setup()));
@@ -144,7 +144,7 @@ fn going_back_and_forth_ends_where_going_straight_does() {
 }
 
 #[test]
-fn a_dropped_ball_is_lost_and_the_tape_repeats_it() {
+fn dropped_message_is_lost_again_on_replay() {
     let mut engine = served();
     engine.act(&Act::Drop(ball(0))).expect("it is in flight");
     let message = engine.trace().message_ids().next().expect("a ball");
@@ -215,7 +215,7 @@ fn a_crash_may_fall_between_two_commands_of_one_turn() {
 }
 
 #[test]
-fn what_reaches_a_paused_node_comes_at_once_when_it_goes_on() {
+fn paused_node_handles_queued_messages_on_resume() {
     let mut engine = served();
     engine.act(&Act::Pause(B)).expect("it is up");
     while engine.trace().messages() < 4 {
@@ -245,7 +245,7 @@ fn a_slow_processor_takes_its_time_for_each_input() {
 }
 
 #[test]
-fn a_partition_stops_what_crosses_it_and_stays_a_while() {
+fn partition_drops_crossing_messages_for_its_minimum_duration() {
     let mut engine = served();
     (0..4).for_each(|_| drop(engine.step()));
     let group = vec![B];
@@ -287,7 +287,7 @@ fn the_adversary_may_let_a_timer_come_before_a_message() {
 }
 
 #[test]
-fn a_clock_that_is_set_shows_it_from_that_event_on() {
+fn setting_a_wall_clock_leaves_earlier_readings_unchanged() {
     let mut engine = served();
     let before = engine.trace().last_of(A).expect("events of a");
     engine.act(&Act::SetClock(A, WallReading(-5))).expect("a fitting reading");
@@ -299,7 +299,7 @@ fn a_clock_that_is_set_shows_it_from_that_event_on() {
 }
 
 #[test]
-fn acting_after_going_back_forgets_the_other_future() {
+fn acting_after_a_rewind_discards_the_later_trace() {
     let mut recording = Recording::new(Arc::new(setup()));
     recording.seek(Position { turn: 3_000, actions: 0 }).expect("long enough");
     recording.seek(Position { turn: 2, actions: 0 }).expect("back");
@@ -314,7 +314,7 @@ fn acting_after_going_back_forgets_the_other_future() {
 }
 
 #[test]
-fn a_refused_act_changes_nothing_and_a_lenient_run_goes_on() {
+fn invalid_act_changes_nothing_and_is_skipped_in_lenient_runs() {
     let mut engine = served();
     let before = (engine.trace().hash(), engine.tape().clone());
     assert!(engine.act(&Act::Restart(B)).is_err());
@@ -334,14 +334,14 @@ fn a_refused_act_changes_nothing_and_a_lenient_run_goes_on() {
 }
 
 #[test]
-fn a_run_that_grows_too_large_ends_with_a_sentence() {
+fn event_limit_ends_the_run_with_a_message() {
     let limits = Limits { events: 500, ..Limits::default() };
     let mut engine = Engine::new(Arc::new(Setup { limits, ..setup() }));
     assert!(matches!(finish(&mut engine), Ended::Limit(why) if why.contains("500 events")));
 }
 
 #[test]
-fn an_attempt_to_step_where_nothing_is_left_changes_nothing() {
+fn stepping_a_finished_run_changes_nothing() {
     let no_stay = || Arc::new(Setup { stay_least: Duration::ZERO, ..setup() });
     let mut played = Engine::new(no_stay());
     finish(&mut played);
@@ -360,7 +360,7 @@ fn an_attempt_to_step_where_nothing_is_left_changes_nothing() {
 }
 
 #[test]
-fn a_run_that_took_too_much_memory_can_be_wound_to_its_end_again() {
+fn run_that_hit_the_memory_limit_can_seek_to_its_end() {
     let long = || Setup { horizon: TrueTime(20_000_000), ..setup() };
     let mut whole = Engine::new(Arc::new(long()));
     finish(&mut whole);
@@ -380,7 +380,7 @@ fn a_run_that_took_too_much_memory_can_be_wound_to_its_end_again() {
 }
 
 #[test]
-fn payloads_are_explained_by_the_programs_at_their_ends() {
+fn payloads_are_decoded_by_the_sender_or_receiver() {
     let engine = served();
     let message = engine.trace().message_ids().next().expect("a ball");
     let shown = engine.explain(message, engine.trace().payload(message)).expect("a ball is a ball");
@@ -388,7 +388,7 @@ fn payloads_are_explained_by_the_programs_at_their_ends() {
 }
 
 #[test]
-fn a_run_that_starts_anew_is_as_if_it_were_the_first() {
+fn reused_engine_matches_a_fresh_engine() {
     let mut engine = engine();
     finish(&mut engine);
     let mut again = engine.start_anew(Seed(7));
@@ -424,7 +424,7 @@ impl Program for Misled {
 }
 
 #[test]
-fn what_is_sent_to_an_address_that_nobody_has_is_not_sent() {
+fn send_to_an_unknown_node_is_logged_and_ignored() {
     let mut engine = Engine::new(Arc::new(Setup { spawn: Arc::new(|_| Box::new(Misled)), ..setup() }));
     assert!(matches!(finish(&mut engine), Ended::Idle | Ended::Horizon));
     assert_eq!(engine.trace().messages(), 0);
