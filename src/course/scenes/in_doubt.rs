@@ -1,20 +1,22 @@
 //! Two-phase commit: three satellites have voted to swap places, and the coordinator crashes.
 //!
 //! # What it does
-//! C sends *prepare* to P1, P2 and P3, which must all commit or all abort. The dial `crash` lets C crash between that and
-//! its last message, `returns` says whether it comes back, and `doubt` what a participant does that has said yes and hears nothing.
+//! C sends *prepare* to P1, P2 and P3, which must all commit or all abort. The dial `crash` selects the point
+//! in the protocol at which C crashes, and `returns` whether it restarts. `doubt` selects what a participant
+//! does if it has voted yes and receives no decision.
 //!
 //! # The assumption it breaks
-//! *Nodes don't crash.* And with it: when all have said yes, it is decided.
+//! *Nodes don't crash*, and hence that the outcome is settled once all have voted yes.
 //!
 //! # What to look for
-//! The stretch *in doubt* on each lane. A participant that waits may wait for ever, and one that aborts after a timeout may
-//! contradict another that has committed. With Paxos, a majority finishes without C.
+//! The *in doubt* interval on each lane. A participant that waits may wait for ever, and one that aborts
+//! after a timeout may contradict another that has committed. With Paxos, a majority finishes without C.
 //!
 //! # Sources
-//! J. Gray and L. Lamport, *Consensus on Transaction Commit* (2006): two-phase commit blocks when its coordinator fails, and a
-//! commit by consensus does not while a majority is up. That locks, elections and membership need consensus too:
-//! M. Kleppmann, *Designing Data-Intensive Applications* (2017), chapter 9, "Fault-Tolerant Consensus".
+//! J. Gray and L. Lamport, *Consensus on Transaction Commit* (2006): two-phase commit blocks when its
+//! coordinator fails, whereas commit by consensus does not while a majority is up. That locks, elections and
+//! membership also need consensus: M. Kleppmann, *Designing Data-Intensive Applications* (2017), chapter 9,
+//! "Fault-Tolerant Consensus".
 
 use std::sync::Arc;
 
@@ -32,7 +34,7 @@ use super::extras::{Entry, breach};
 use super::harms::harm;
 use super::{Claim, DialOf, Dials, Question, STEADY, Scene, Scope, Stage, Verdict};
 
-/// The scene.
+/// The scene about a coordinator crash in two-phase commit.
 pub static SCENE: Scene = Scene {
     id: "in-doubt",
     number: "3.8",
@@ -83,8 +85,8 @@ const DOUBT: DialOf<Doubt> = choices!(
     "wait",
 );
 
-/// Where C crashes, as how many commands it still carries out: before its question, when it has the last vote, or at its
-/// decision.
+/// The point at which the coordinator crashes: before sending *prepare*, on receiving the last vote, or while
+/// deciding. `Deciding` holds the number of commands (such as sends) that it still executes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Crash {
     Never,
@@ -127,7 +129,8 @@ const THIRD: DialOf<bool> = choices!(
     "yes"
 );
 
-/// What P1 and P3 settle with P2 by the same call, each with a value of its own; nothing where C asks them all.
+/// The dial that selects what the participants run consensus on, with P1 and P3 proposing different values.
+/// `None` runs the commit protocol with the coordinator instead.
 const MATTER: DialOf<Option<Matter>> = choices!(
     "matter",
     say!("dial.in-doubt.matter"),
@@ -142,7 +145,7 @@ const MATTER: DialOf<Option<Matter>> = choices!(
     "of-c"
 );
 
-/// How long C waits for the votes.
+/// The dial for the coordinator's vote timeout. `None` waits for ever.
 const OVERDUE: DialOf<Option<Duration>> = choices!(
     "overdue",
     say!("dial.in-doubt.overdue"),
@@ -157,14 +160,15 @@ const OVERDUE: DialOf<Option<Duration>> = choices!(
 const C: NodeId = NodeId(0);
 const PARTICIPANTS: [NodeId; 3] = [NodeId(1), NodeId(2), NodeId(3)];
 
-/// One way from C to each, and between any two of the others.
+/// The one-way latency from the coordinator to each participant. `BETWEEN` is the latency between
+/// participants.
 const WAYS: [Duration; 3] = [Duration::millis(60), Duration::millis(70), Duration::millis(80)];
 const BETWEEN: Duration = Duration::millis(50);
 
-/// When P3 makes its call: P1 has begun at [`BEGINS`], and P2 holds by now what it wrote.
+/// The time of P3's proposal. By then, P2 has accepted the value that P1 proposed at [`BEGINS`].
 const FOLLOWS: Duration = Duration::millis(330);
 
-/// When C asks, how long one is patient in doubt, and how long doubt may last.
+/// The time at which the coordinator sends *prepare*.
 const BEGINS: Duration = Duration::millis(200);
 const PATIENCE: Duration = Duration::millis(600);
 const MAX_DOUBT: Duration = Duration::secs(2);
@@ -204,8 +208,8 @@ fn stage(dials: Dials<'_>) -> Stage {
 
 fn script(crash: Crash, returns: bool, doubt: Doubt) -> Script {
     let mut script = Script::default();
-    // The last vote comes one way there and back after the question, and where a majority is to hold the decision, the second
-    // of them says so after as long again as its own way takes.
+    // The last vote arrives one round trip after *prepare*. If a majority must store the decision, that adds
+    // a round trip to the second-nearest participant.
     let last_vote = BEGINS + Duration(2 * WAYS[2].0);
     let decision = if doubt == Doubt::Settle { last_vote + Duration(2 * WAYS[1].0) } else { last_vote };
     let right_before = |at: Duration| Duration(at.0 - Duration::millis(5).0);
@@ -225,14 +229,15 @@ fn script(crash: Crash, returns: bool, doubt: Doubt) -> Script {
     script
 }
 
-/// P1 and P3 make the same call, one right after the other.
+/// Builds a script in which participants P1 and P3 each propose a value, in quick succession.
 fn calls() -> Script {
     let mut script = Script::default();
     script.order(BEGINS, PARTICIPANTS[0], PROPOSE, 0).order(FOLLOWS, PARTICIPANTS[2], PROPOSE, 0);
     script
 }
 
-/// C crashes where its dial says, and any word may take any time.
+/// An exhaustive search with arbitrary message delays, in which the coordinator crashes at the point set by
+/// its dial.
 static ORDERS: EveryOrder = EveryOrder {
     scene: "in-doubt",
     claim: "together",
@@ -262,7 +267,7 @@ static CLAIMS: [Claim; 3] = [
         check: |run| {
             let trace = run.trace();
             let mut doubts = trace.notes().filter(|note| note.words == IN_DOUBT);
-            // When nothing is left to happen, a doubt that lasts has no end.
+            // A participant that is still in doubt when the run ends would stay so for ever.
             let is_long = doubts.any(|note| match note.to {
                 None if run.is_over => true,
                 to => to.unwrap_or(trace.now()).since(note.from) > MAX_DOUBT,
@@ -290,14 +295,14 @@ static CLAIMS: [Claim; 3] = [
     },
 ];
 
-/// The first decision that is another than one before it.
+/// Returns the first decision that differs from an earlier one.
 fn parted(trace: &Trace) -> Option<EventId> {
     let mut decisions = trace.events().filter(|event| trace.kind(*event) == EventKind::Decide);
     let first = decisions.next()?;
     decisions.find(|event| trace.label_word(*event) != trace.label_word(first))
 }
 
-/// What each way to deal with doubt comes to, wherever C crashes.
+/// A table of the outcomes of each participant timeout strategy, for different coordinator crashes.
 static BOARD: Board = Board {
     id: "doubts",
     scene: "in-doubt",
@@ -341,7 +346,8 @@ mod tests {
         RunSpec::of(&SCENE).with_dials(&dials).expect("values of the dials")
     }
 
-    /// What the participants have done in the end: gone, stayed, or `?` where one is in doubt and `-` where it never voted.
+    /// Returns one character per participant for its final state: `g` (goes, committed), `s` (stays,
+    /// aborted), `?` (in doubt) or `-` (never voted).
     fn done(spec: &RunSpec) -> String {
         let mut engine = spec.start();
         while engine.step().is_ok() {}

@@ -1,19 +1,21 @@
-//! A station orders a turn while a wheel is hot. Could it have known?
+//! A station commands a satellite to turn while one of its wheels is overheating. Could the station have
+//! known?
 //!
 //! # What it does
-//! Satellite S17 has a hot wheel and warns G1. G1 tells G3, which takes a while. G3 sends a summary to G2, and G2 orders S17 to
-//! turn. With a second summary G2 learns of the wheel, and orders S17 to stop. The dial `takes` says how long G1's message to G3
-//! is under way.
+//! Satellite S17 detects a hot wheel and warns G1. G1 informs G3 over a slow link. G3 sends a summary to G2,
+//! and G2 commands S17 to turn. G2 learns of the wheel from a second summary, and commands S17 to stop. The
+//! dial `takes` sets the latency of G1's message to G3.
 //!
 //! # The assumption it breaks
-//! Latency is zero, and with it: what three others know, everybody knows.
+//! Latency is zero, and hence that what three nodes know, every node knows.
 //!
 //! # What to look for
-//! Three arrows lead from S17 to G1, to G3 and to G2, and they are no chain: the last one left before the one before it came.
+//! Three arrows lead from S17 via G1 and G3 to G2, but they do not form a causal chain: the third message was
+//! sent before the second arrived.
 //!
 //! # Sources
-//! L. Lamport, *Time, Clocks, and the Ordering of Events in a Distributed System* (1978); F. Mattern, *Virtual Time and Global
-//! States of Distributed Systems* (1989).
+//! L. Lamport, *Time, Clocks, and the Ordering of Events in a Distributed System* (1978); F. Mattern,
+//! *Virtual Time and Global States of Distributed Systems* (1989).
 
 use std::sync::Arc;
 
@@ -25,7 +27,7 @@ use lightcone_words::say;
 use super::extras::{Entry, breach};
 use super::{Claim, DialOf, Dials, Evidence, Question, STEADY, Scene, Scope, Stage, Verdict};
 
-/// The scene.
+/// The scene about what a node could have known at the time of an event.
 pub static SCENE: Scene = Scene {
     id: "inquiry",
     number: "2.4",
@@ -73,7 +75,7 @@ const HOT: &str = "wheel hot";
 const TURN: &str = "turn";
 const STOP: &str = "stop";
 
-/// What happens and who writes to whom, at how many milliseconds.
+/// The scripted events, as `(time in milliseconds, node, label, receiver)`. Local events have no receiver.
 const LOG: [(u64, NodeId, &str, Option<NodeId>); 7] = [
     (1_000, S17, HOT, None),
     (1_200, S17, "warning", Some(G1)),
@@ -151,7 +153,7 @@ static CLAIMS: [Claim; 4] = [
     },
 ];
 
-/// Where something was noticed, or said first.
+/// Returns the first local or send event labelled `what`.
 fn happened(run: &Evidence<'_>, what: &str) -> Option<EventId> {
     let trace = run.trace();
     let is_it = |&event: &EventId| {
@@ -160,7 +162,8 @@ fn happened(run: &Evidence<'_>, what: &str) -> Option<EventId> {
     trace.events().find(is_it)
 }
 
-/// The first event whose vector stamp tells something else of an earlier event than the arrows, followed one by one.
+/// Returns the first event whose vector timestamp disagrees with its causal past, as computed independently
+/// from the trace's edges.
 fn first_wrong_vector(run: &Evidence<'_>) -> Option<EventId> {
     let trace = run.trace();
     let mut pasts: Vec<Vec<bool>> = Vec::with_capacity(trace.len());

@@ -1,24 +1,24 @@
-//! Two stations update one attitude record, and the later update is lost to the earlier one.
+//! Two stations update one attitude record, and the earlier update wins over the later one.
 //!
 //! # What it does
-//! G1 and G2 write the attitude of a satellite through replicas that are joined by fibre. In rounds one and
-//! five G1 writes, and G2 trims what it has just read; in round three it is the other way round; in rounds two and
-//! four both write without knowing of each other. G1's clock is ahead by the dial `skew`, and by what it has
-//! gained at the rate `drift` in the time `since`. The dial `versions` says what replicas go by: the writers' wall
-//! clocks, their hybrid clocks, or dotted version vectors.
+//! G1 and G2 write a satellite's attitude through replicas connected by fibre. In rounds one and five, G1
+//! writes and G2 adjusts the value that it has just read. In round three, the roles are reversed. In rounds
+//! two and four, both write concurrently. G1's clock is ahead by the dial `skew`, plus the error accumulated
+//! at the rate `drift` over the time `since`. The dial `versions` selects how replicas resolve conflicts: by
+//! the writers' wall clocks, their hybrid clocks, or dotted version vectors.
 //!
 //! # The assumption it breaks
 //! Clocks are accurate: the update with the latest timestamp is the latest update.
 //!
 //! # What to look for
-//! Write 11 is stamped 10:00:00.002 and write 12, which was made because of it, 10:00:00.000. Every replica
-//! keeps 11 and says nothing. With hybrid clocks the trim wins, and of two concurrent writes one still
-//! vanishes. With version vectors both stay, until a write comes from somebody who has read both.
+//! Write 11 has the timestamp 10:00:00.002, while write 12, which it caused, has 10:00:00.000. Every replica
+//! silently keeps write 11. With hybrid clocks the adjustment wins, but one of two concurrent writes is still
+//! lost. With version vectors both are kept, until a writer who has read both overwrites them.
 //!
 //! # Sources
-//! Incident MSS-17. The timestamps …002 and …000 are those of the example in Kleppmann, *Designing
-//! Data-Intensive Applications* (2017), chapter 8. Three milliseconds are enough because news takes one: between
-//! stations on fibre, not over an orbit.
+//! Incident MSS-17. The timestamps …002 and …000 are from the example in Kleppmann, *Designing Data-Intensive
+//! Applications* (2017), chapter 8. A skew of three milliseconds is enough because an update propagates in
+//! one: the stations are connected by fibre, not via orbit.
 
 mod losses;
 
@@ -38,7 +38,7 @@ use crate::scenes::harms::harm;
 use crate::scenes::{Claim, DialOf, Dials, Evidence, Question, Scene, Scope, Stage, Verdict};
 use losses::{Kind, losses, write_of};
 
-/// The scene.
+/// The scene about updates lost to last-write-wins conflict resolution.
 pub static SCENE: Scene = Scene {
     id: "last-write-wins",
     number: "2.2",
@@ -50,7 +50,7 @@ pub static SCENE: Scene = Scene {
     epoch: Some(9 * 3_600 + 59 * 60 + 59),
     seed: Seed(17),
     breaks: &["latency", "clocks"],
-    // The clocks differ by the scene's own dial and by nothing else, and a way takes what light takes.
+    // Only the scene's own dials make the clocks differ, and latency is pure propagation delay.
     turns: &[
         ("latency.jitter", 0),
         ("latency.tail", 0),
@@ -93,7 +93,7 @@ const SKEW: DialOf<i64> = DialOf {
     read: |nanos| nanos,
 };
 
-/// In parts per million.
+/// The dial for the drift rate of station G1's clock, in parts per million.
 const DRIFT: DialOf<i64> = DialOf {
     dial: Dial::number(
         "drift",
@@ -117,7 +117,7 @@ const SINCE: DialOf<i64> = DialOf {
     read: |nanos| nanos,
 };
 
-/// When write 11 is made.
+/// The time of the scene's first write (number 11), in nanoseconds.
 const FIRST_WRITE_NS: i64 = 999_000_000;
 
 const VERSIONS: DialOf<Versions> = choices!(
@@ -139,7 +139,8 @@ const R3: NodeId = NodeId(3);
 const G2: NodeId = NodeId(4);
 const REPLICAS: [NodeId; 3] = [R1, R2, R3];
 
-/// Each line is some 60 km of fibre. News from station to station takes three of them.
+/// The one-way latency of each link, equivalent to about 60 km of fibre. An update crosses three links from
+/// station to station.
 const LINE: Duration = Duration::micros(300);
 
 fn stage(dials: Dials<'_>) -> Stage {
@@ -150,7 +151,8 @@ fn stage(dials: Dials<'_>) -> Stage {
     let drift = dials.get(DRIFT);
     let clock = &mut nodes[G1.index()].clock;
     clock.drift_ppb = drift * 1_000;
-    // The clock also drifts during the run, so that part is left out of its offset at the start.
+    // The clock also drifts between the start and the first write, so subtract that drift from the initial
+    // offset.
     clock.offset_ns = dials.get(SKEW) + drift * (dials.get(SINCE) - FIRST_WRITE_NS) / 1_000_000;
     let spawn = move |node: NodeId| -> Box<dyn Program> {
         let others = || REPLICAS.into_iter().filter(|&other| other != node).collect();
@@ -183,7 +185,8 @@ fn topology() -> Topology {
     topology
 }
 
-/// Five rounds, one a second. In the first, G2's trim falls on the full second exactly.
+/// Builds a script with five rounds of writes, one per second. In the first round, G2's write falls exactly
+/// on a whole second.
 fn script() -> Script {
     let mut script = Script::default();
     for round in 1..=5_u64 {
@@ -267,7 +270,8 @@ static CLAIMS: [Claim; 6] = [
     },
 ];
 
-/// The first loss, of this kind or of any.
+/// Returns the first event at which a replica lost a write. If `kind` is given, only losses of that kind
+/// count.
 fn first_loss(run: &Evidence<'_>, kind: Option<Kind>) -> Option<EventId> {
     losses(run, &REPLICAS)
         .into_iter()
@@ -275,12 +279,12 @@ fn first_loss(run: &Evidence<'_>, kind: Option<Kind>) -> Option<EventId> {
         .map(|loss| loss.at)
 }
 
-/// Whether no node has crashed and none was lied to before this event.
+/// Returns whether no node crashed and no forged message was received up to `event`.
 fn is_undisturbed(run: &Evidence<'_>, event: EventId) -> bool {
     !has_crashed(run, event) && run.first_forged().is_none_or(|forged| forged > event)
 }
 
-/// Whether a node has crashed before this event.
+/// Returns whether any node crashed before `event`.
 fn has_crashed(run: &Evidence<'_>, event: EventId) -> bool {
     let trace = run.trace();
     trace.events().take(event.index()).any(|event| trace.kind(event) == EventKind::Crash)

@@ -1,24 +1,25 @@
-//! The scenes whose code is there: all, but in the release page.
+//! The registry of scenes whose code is loaded. Outside the release page, this is all of them.
 //!
-//! That page is split into chunks, and a reference to the catalogue would put every scene into the chunk that has it. So with
-//! the feature `split` a scene is found only after a chunk has provided it.
+//! The release page is split into WebAssembly chunks, and any chunk that referenced the catalogue would
+//! contain every scene. With the feature `split`, a scene can therefore be found only after a chunk has
+//! registered it.
 
 use std::cell::RefCell;
 
 use super::extras::Entry;
 use super::{CATALOGUE, crossed_letters, sandbox, shop};
 
-/// What the playground runs.
+/// The scenes that the playground needs.
 pub static OF_PLAYGROUND: &[&Entry] = &[&shop::ENTRY];
 
-/// What the built-in puzzles run, and the default scene of their files.
+/// The scenes that the built-in puzzles need: the sandbox, and the default scene of their lesson files.
 pub static OF_PUZZLES: &[&Entry] = &[&sandbox::ENTRY, &crossed_letters::ENTRY];
 
 thread_local! {
     static PROVIDED: RefCell<Vec<&'static [&'static Entry]>> = const { RefCell::new(Vec::new()) };
 }
 
-/// Lets these scenes be found.
+/// Registers scenes so that they can be looked up by ID.
 pub fn provide(entries: &'static [&'static Entry]) {
     PROVIDED.with_borrow_mut(|all| {
         if !all.iter().any(|known| std::ptr::eq(*known, entries)) {

@@ -1,23 +1,24 @@
-//! The same function is called on its own machine and over a network, and only one of the two calls is a call.
+//! The same function is called locally and over a network, and only the local call behaves like a function
+//! call.
 //!
 //! # What it does
-//! Four callers call the same function four times, three seconds apart. One of them has it on its own machine. The other
-//! three ask machine `remote` for it: one waits for ever, one gives up after a second and a half, one asks once more
-//! before it gives up. Messages get lost and doubled. Before the third round both machines that have the function lose
-//! power, in the middle of a call.
+//! Four callers each call the same function four times, three seconds apart. One calls it locally. The other
+//! three call the machine `remote`: one waits for ever, one gives up after 1.5 s, and one retries once before
+//! giving up. Messages are lost and duplicated. In the third round, both machines that host the function lose
+//! power in the middle of a call.
 //!
 //! # The assumption it breaks
-//! A remote call is a call. A machine fails as a whole, and whoever called on it fails with it; over a network one half
-//! fails, and the other one has to go on.
+//! That a remote call is like a local one. A single machine fails as a whole, together with its callers. Over
+//! a network, one side can fail while the other has to continue.
 //!
 //! # What to look for
-//! Each call's end at its caller, and how often the function ran for it at `remote`. Returned, and it ran once. Hangs.
-//! Ran twice. Given up, and it ran, or it did not: its caller cannot tell. The local call returns, or there is nobody
-//! left to ask.
+//! Compare each call's outcome at the caller with how often the function ran at `remote`. A remote call may
+//! return after running once, hang, run twice, or time out without the caller knowing whether it ran. A local
+//! call either returns, or its caller has crashed too.
 //!
 //! # Sources
-//! J. Waldo, G. Wyant, A. Wollrath and S. Kendall, *A Note on Distributed Computing* (1994). A. Birrell and B. Nelson,
-//! *Implementing Remote Procedure Calls* (1984).
+//! J. Waldo, G. Wyant, A. Wollrath and S. Kendall, *A Note on Distributed Computing* (1994). A. Birrell and
+//! B. Nelson, *Implementing Remote Procedure Calls* (1984).
 
 pub mod outcomes;
 
@@ -36,7 +37,7 @@ use super::harms::harm;
 use super::{Claim, Dials, Evidence, Question, Scene, Scope, Stage, Verdict};
 use outcomes::{Outcome, outcomes};
 
-/// The scene.
+/// The scene that compares local and remote calls.
 pub static SCENE: Scene = Scene {
     id: "local-and-remote",
     number: "1.0",
@@ -64,7 +65,7 @@ pub static SCENE: Scene = Scene {
 
 pub(super) static ENTRY: Entry = Entry {
     cast: &[
-        // His machine has the function too, and crashes.
+        // Dave has a server icon because his machine also hosts the function, and crashes.
         Member::new("local", "Dave").icon(Icon::Server).job(say!("job.local-call")),
         Member::new("waiter", "Alice").job(say!("job.waits")),
         Member::new("quitter", "Bob").icon(Icon::Man).job(say!("job.gives-up")),
@@ -88,23 +89,23 @@ pub(super) static ENTRY: Entry = Entry {
     ..Entry::of(&SCENE)
 };
 
-/// The caller that has the function itself.
+/// The node that calls the function locally.
 pub const LOCAL: NodeId = NodeId(0);
-/// The three that have not: it waits, it gives up, it asks again.
+/// The three remote callers. The first waits for ever, the second gives up, and the third retries.
 pub const CALLERS: [NodeId; 3] = [NodeId(1), NodeId(2), NodeId(3)];
-/// The machine that has it.
+/// The server that hosts the function for the remote callers.
 pub const REMOTE: NodeId = NodeId(4);
 
-/// How often each of them calls.
+/// The number of calls that each caller makes.
 pub const CALLS: u64 = 4;
 
-/// One way to the machine that has it.
+/// The one-way latency between each remote caller and the server.
 const WAY: Duration = Duration::millis(200);
-/// How far apart the calls are.
+/// The interval between a caller's successive calls.
 const APART: Duration = Duration::secs(3);
-/// How long after one caller the next one calls, so that each call has a place of its own in the picture.
+/// The offset between different callers' calls, which keeps them apart in the diagram.
 const STAGGER: Duration = Duration::millis(100);
-/// When the power fails, before the third call.
+/// The time at which the power failure is triggered, just before the third round of calls.
 const FAILS: Duration = Duration::millis(6_500);
 const BACK: Duration = Duration::millis(8_500);
 const PATIENCE: Duration = Duration::millis(1_500);
@@ -128,7 +129,7 @@ fn stage(_: Dials<'_>) -> Stage {
     for round in 0..CALLS {
         let at = Duration::secs(1) + Duration(APART.0 * round);
         for (place, node) in (0..).zip([LOCAL].into_iter().chain(CALLERS)) {
-            // Ten numbers for each caller, so that no two calls have the same.
+            // Each caller gets its own range of ten numbers, so that call numbers are unique.
             script.order(at + Duration(STAGGER.0 * place), node, CALL, u64::from(node.0) * 10 + round + 1);
         }
     }
@@ -218,7 +219,7 @@ static CLAIMS: [Claim; 6] = [
     },
 ];
 
-/// Whether some remote call has ended like this.
+/// Checks that at least one remote call ends with `outcome`.
 fn some(run: &Evidence<'_>, outcome: Outcome) -> Verdict {
     let is_so = outcomes(run.trace()).iter().any(|call| call.outcome == outcome);
     match (is_so, run.is_over) {

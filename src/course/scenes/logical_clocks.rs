@@ -1,20 +1,20 @@
-//! Three nodes, five messages and five local events: a run small enough to stamp by hand.
+//! Three nodes, five messages and five local events: a run small enough to timestamp by hand.
 //!
 //! # What it does
-//! Satellite S2 hears from station G1 and from satellite S1, and writes to both; G1 writes once more. Meanwhile S1 takes
-//! photos and G1 keeps a log. Every message takes 700 ms. The dial `clock` says whether the nodes keep Lamport clocks or
-//! vector clocks.
+//! Satellite S2 receives messages from station G1 and satellite S1, and sends one to each; G1 then sends
+//! another. Meanwhile, S1 takes photos and G1 writes a log. Every message takes 700 ms. The dial `clock`
+//! selects Lamport clocks or vector clocks.
 //!
 //! # The assumption it breaks
-//! Latency is zero, and so any two events have an order on which all nodes agree.
+//! Latency is zero, so all nodes agree on the order of any two events.
 //!
 //! # What to look for
-//! The second photo has a lower Lamport timestamp than S2's first send, yet the two are concurrent, which only their vectors
-//! show. G1 gets no message from S1, and its vector counts an event of S1 all the same.
+//! The second photo has a lower Lamport timestamp than S2's first send, yet the two are concurrent, which
+//! only their vectors show. G1 receives no message from S1, yet its vector counts an event of S1.
 //!
 //! # Sources
-//! Lamport 1978, "Time, Clocks, and the Ordering of Events in a Distributed System"; Mattern 1989, "Virtual Time and Global
-//! States of Distributed Systems".
+//! Lamport 1978, "Time, Clocks, and the Ordering of Events in a Distributed System"; Mattern 1989, "Virtual
+//! Time and Global States of Distributed Systems".
 
 use std::sync::Arc;
 
@@ -28,7 +28,7 @@ use super::dials::choices;
 use super::extras::Entry;
 use super::{Claim, DialOf, Dials, Evidence, Question, STEADY, Scene, Scope, Stage, Verdict};
 
-/// The scene.
+/// The scene with a small worked example of logical clocks.
 pub static SCENE: Scene = Scene {
     id: "logical-clocks",
     number: "2.7",
@@ -73,7 +73,7 @@ const NEWS: &str = "news";
 const PHOTO: &str = "photo";
 const LOG: &str = "log";
 
-/// The millisecond, node and label of each local event or send, and the receiver of a send.
+/// The scripted events, as `(time in milliseconds, node, label, receiver)`. Local events have no receiver.
 const EVENTS: [(u64, NodeId, &str, Option<NodeId>); 10] = [
     (200, G1, NEWS, Some(S2)),
     (750, S1, NEWS, Some(S2)),

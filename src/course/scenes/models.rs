@@ -1,20 +1,24 @@
-//! Four protocols that agree on one bit, and what each may assume of time and of nodes.
+//! Four protocols for agreeing on one bit, and the timing and failure model that each needs.
 //!
 //! # What it does
-//! Three or four satellites, one of them for 0 and the others for 1, agree by a protocol. The dial `time` says whether words have
-//! a bound, `nodes` what may happen to a satellite: it stops with half of its first round said, it comes back, or it lies.
+//! Three or four satellites run a consensus protocol. One proposes 0 and the others 1. The dial `time`
+//! selects whether message delays are bounded. `nodes` selects how a satellite fails: it stops partway
+//! through its first broadcast, it crashes and restarts, or it lies.
 //!
 //! # The assumption it breaks
-//! *Latency is zero*, *Nodes don't crash* and *Nodes don't lie*, by choice: a protocol is right for a model, and not as such.
+//! Any of *Latency is zero*, *Nodes don't crash* and *Nodes don't lie*. A protocol is correct only relative
+//! to a system model.
 //!
 //! # What to look for
-//! Two decisions that differ although nobody crashed. Which protocols never disagree, however late words are, and which never end.
+//! Two different decisions although no node crashed. Which protocols never disagree however late the messages
+//! are, and which never terminate.
 //!
 //! # Sources
-//! The models: C. Dwork, N. Lynch and L. Stockmeyer, *Consensus in the Presence of Partial Synchrony* (1988). Rounds and
-//! deadlines: N. Lynch, *Distributed Algorithms* (1996), FloodSet. Votes and terms: L. Lamport, *The Part-Time Parliament*
-//! (1998). Votes with a coin: M. Ben-Or, *Another Advantage of Free Choice* (1983). Word of mouth: L. Lamport, R. Shostak and
-//! M. Pease, *The Byzantine Generals Problem* (1982). Safety and liveness: B. Alpern and F. Schneider, *Defining Liveness* (1985).
+//! The models: C. Dwork, N. Lynch and L. Stockmeyer, *Consensus in the Presence of Partial Synchrony* (1988).
+//! Rounds with deadlines: N. Lynch, *Distributed Algorithms* (1996), FloodSet. Paxos: L. Lamport, *The
+//! Part-Time Parliament* (1998). Randomised consensus: M. Ben-Or, *Another Advantage of Free Choice* (1983).
+//! Oral messages: L. Lamport, R. Shostak and M. Pease, *The Byzantine Generals Problem* (1982). Safety and
+//! liveness: B. Alpern and F. Schneider, *Defining Liveness* (1985).
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -35,7 +39,7 @@ use super::extras::{Entry, breach};
 use super::harms::harm;
 use super::{Claim, DialOf, Dials, Evidence, Question, Scene, Scope, Stage, Verdict};
 
-/// The scene.
+/// The scene that compares consensus protocols under different system models.
 pub static SCENE: Scene = Scene {
     id: "models",
     number: "3.6",
@@ -67,7 +71,7 @@ pub(super) static ENTRY: Entry = Entry {
     ..Entry::of(&SCENE)
 };
 
-/// How they agree.
+/// The consensus protocol: FloodSet, Paxos, Ben-Or or oral messages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Protocol {
     Deadlines,
@@ -89,7 +93,7 @@ const PROTOCOL: DialOf<Protocol> = choices!(
     "deadlines",
 );
 
-/// How long words can take.
+/// The timing model, which determines how long messages can take.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Time {
     Bounded,
@@ -111,7 +115,7 @@ const TIME: DialOf<Time> = choices!(
     "bounded",
 );
 
-/// What may happen to a node.
+/// The failure model for nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Nodes {
     Well,
@@ -141,7 +145,8 @@ const SATELLITES: DialOf<u16> = choices!(
     "three",
 );
 
-/// Whether each proposer has ballot numbers of its own. The default keeps the released runs.
+/// The dial that gives each proposer unique ballot numbers. It is off by default, so that released runs stay
+/// unchanged.
 const BALLOTS: DialOf<bool> = choices!(
     "ballots",
     say!("dial.models.ballots"),
@@ -155,11 +160,11 @@ const BALLOTS: DialOf<bool> = choices!(
 
 const S1: NodeId = NodeId(0);
 
-/// One way, without jitter; when all begin; and how long a round with a deadline lasts.
+/// The one-way latency between two satellites, without jitter.
 const WAY: Duration = Duration::millis(40);
 const BEGINS: Duration = Duration::millis(50);
 const ROUND: Duration = Duration::millis(80);
-/// For how long one is patient before it asks for votes.
+/// How long a Paxos node waits before it requests votes.
 const PATIENCE: Duration = Duration::millis(300);
 const CALM: Duration = Duration::secs(5);
 
@@ -187,7 +192,8 @@ fn stage(dials: Dials<'_>) -> Stage {
         (a + 1..count).for_each(|b| topology.join(NodeId(a), NodeId(b), WAY));
         script.order(BEGINS, NodeId(a), if protocol == Protocol::Oral { SPEAK } else { flood::BEGIN }, 0);
     }
-    // The worst moment to stop: who floods has told one alone, and who goes by the majority has told just enough for one.
+    // Crash at the worst moment: after informing one node when flooding, or just enough nodes for a majority
+    // with oral messages.
     let told = if protocol == Protocol::Oral { 2 } else { 1 };
     trouble(&mut script, dials.get(TIME), dials.get(NODES), told);
     Stage {
@@ -201,13 +207,14 @@ fn stage(dials: Dials<'_>) -> Stage {
     }
 }
 
-/// Lets go wrong what the model allows. Who stops has told so many others.
+/// Adds the faults that the timing and failure models allow to `script`. A crashing node first sends to
+/// `told` other nodes.
 fn trouble(script: &mut Script, time: Time, nodes: Nodes, told: u16) {
     let turn = |dial: &str, value| Act::Turn { fault: "latency".to_owned(), dial: dial.to_owned(), value };
     match time {
         Time::Bounded => {}
         Time::ThreeLate => {
-            // Of the first round both words of S1, and of the second that to S3.
+            // Delay S1's first-round messages to S2 and S3, and its second-round message to S3.
             for (at, to, nth) in [(BEGINS, 1, 0), (BEGINS, 2, 0), (BEGINS + ROUND, 2, 1)] {
                 let word = MessageRef { from: S1, to: NodeId(to), nth, copy: 0 };
                 script.act(at + Duration::millis(1), Act::Delay(word, ROUND));
@@ -249,9 +256,9 @@ static CLAIMS: [Claim; 4] = [
         scope: Scope::ThisRun,
         check: |run| {
             let (decided, liars) = (decisions(run), liars(run));
-            // A coordinator by word of mouth has its own order to follow.
+            // With oral messages, the commander follows its own order and records no decision.
             let follows = |node: &NodeId| run.dial(PROTOCOL) == Protocol::Oral && *node == S1;
-            // Who has crashed counts as failed, also if it comes back and remembers nothing.
+            // A crashed node counts as faulty, even if it restarts with empty state.
             let trace = run.trace();
             let has_crashed = |node: &NodeId| {
                 trace.events().any(|it| trace.kind(it) == EventKind::Crash && trace.node(it) == *node)
@@ -287,13 +294,13 @@ static CLAIMS: [Claim; 4] = [
     },
 ];
 
-/// Who has lied.
+/// Returns the nodes that have sent a falsified message.
 fn liars(run: &Evidence<'_>) -> BTreeSet<NodeId> {
     let trace = run.trace();
     trace.fates().filter(|entry| entry.fault == "liars").map(|entry| trace.sender(entry.message)).collect()
 }
 
-/// What the honest have decided, in order: whether it is 1.
+/// Returns the honest nodes' decision events in order, each with whether the decided value is 1.
 fn decisions(run: &Evidence<'_>) -> Vec<(EventId, bool)> {
     let (trace, liars) = (run.trace(), liars(run));
     let decides =
@@ -305,7 +312,7 @@ fn decisions(run: &Evidence<'_>) -> Vec<(EventId, bool)> {
     trace.events().filter(decides).map(|event| (event, is_one(event))).collect()
 }
 
-/// The first decision that is another than one before it.
+/// Returns the first decision by an honest node that differs from an earlier one.
 fn parted(run: &Evidence<'_>) -> Option<EventId> {
     let decisions = decisions(run);
     decisions.iter().find(|(_, value)| *value != decisions[0].1).map(|(event, _)| *event)
@@ -314,13 +321,14 @@ fn parted(run: &Evidence<'_>) -> Option<EventId> {
 const AGREE: Ask = Ask::Holds("agree", say!("board.models.agree"));
 const FINISH: Ask = Ask::Holds("decide", say!("board.models.all-decide"));
 
-/// The rows of the two protocols without a deadline. A finite sample cannot show that they always finish.
+/// The row index of Paxos in the results table. Like Ben-Or, it has no deadline, so a finite sample of runs
+/// cannot show that it always terminates.
 const PAXOS: usize = 1;
 const BEN_OR: usize = 2;
 const MAY_NOT_FINISH: &str = say!("board.models.may-not-finish");
 const ALMOST_SURELY: Ask = Ask::Provided(BEN_OR, say!("board.models.almost-surely"));
 
-/// What each protocol bears.
+/// A table of which protocols agree and terminate under each system model.
 static BOARD: Board = Board {
     id: "models",
     scene: "models",

@@ -1,22 +1,24 @@
-//! Two orders, the second given because the first was accepted, and carried out the other way round.
+//! A second command is issued because the first was accepted, but the two are executed in reverse order.
 //!
 //! # What it does
-//! Satellite S17 may only turn when its wheels are off. Desk D1 orders `wheels off` through station G1, is told `accepted`, and
-//! phones desk D2, which orders `turn` through G2. S17 collects orders for 25 ms and carries them out by their stamps. Each way
-//! takes 1 ms. The dial `ahead` says how far ahead the clock of G1 is, `stamps` what the stations stamp by, `admits` how far
-//! off they admit to be, and `reads-out` whether D1 reads out the stamp on the phone.
+//! Satellite S17 may turn only when its wheels are off. Desk D1 sends `wheels off` through station G1,
+//! receives `accepted`, and phones desk D2, which sends `turn` through G2. S17 collects commands for 25 ms
+//! and executes them in timestamp order. Every link takes 1 ms. The dial `ahead` sets how far ahead G1's
+//! clock is, `stamps` selects the kind of timestamp, `admits` sets the stations' declared clock uncertainty,
+//! and `reads-out` whether D1 passes the timestamp on over the phone.
 //!
 //! # The assumption it breaks
-//! Clocks are accurate; and where they are not, a logical clock makes up for it.
+//! Clocks are accurate, or else a logical clock compensates for their error.
 //!
 //! # What to look for
-//! The chain from one order to the other goes through a call that no station hears. With intervals and a wait G2 need not be
-//! told: when `accepted` is said, the stamp lies in everybody's past.
+//! The causal chain between the two commands passes through a phone call that no station sees. With
+//! uncertainty intervals and a commit wait, G2 need not be told: by the time `accepted` is sent, the
+//! timestamp is in the past for every node.
 //!
 //! # Sources
-//! L. Lamport, *Time, Clocks, and the Ordering of Events in a Distributed System* (1978), on anomalous behaviour: the
-//! telephone call is his. J. Corbett and others, *Spanner: Google's Globally-Distributed Database* (2012): an uncertainty of
-//! 1 to 7 ms, and the wait.
+//! L. Lamport, *Time, Clocks, and the Ordering of Events in a Distributed System* (1978), on anomalous
+//! behaviour: the telephone call is his example. J. Corbett and others, *Spanner: Google's
+//! Globally-Distributed Database* (2012): an uncertainty of 1 to 7 ms, and commit wait.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -36,7 +38,7 @@ use super::dials::choices;
 use super::extras::{Entry, breach};
 use super::{Claim, DialOf, Dials, Evidence, Question, Scene, Scope, Stage, Verdict};
 
-/// The scene.
+/// The scene about causality that passes outside the system, and commit wait.
 pub static SCENE: Scene = Scene {
     id: "phone-call",
     number: "2.5",
@@ -75,7 +77,7 @@ pub(super) static ENTRY: Entry = Entry {
     ..Entry::of(&SCENE)
 };
 
-/// What the dial for stamps picks.
+/// The method by which the stations timestamp commands.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum By {
     Wall,
@@ -194,7 +196,7 @@ static CLAIMS: [Claim; 4] = [
             };
             match (first(WHEELS_OFF), first(TURN)) {
                 (Some(off), Some(turn)) => Verdict::unless(Some(turn).filter(|_| turn < off)),
-                // With its wheels on.
+                // The satellite turned while its wheels were still on.
                 (None, Some(turn)) => Verdict::Broken(Some(turn)),
                 _ => Verdict::Undecided,
             }
@@ -232,17 +234,18 @@ static CLAIMS: [Claim; 4] = [
     },
 ];
 
-/// An order that a station has stamped and answered.
+/// A command that a station has timestamped and acknowledged.
 struct Stamped {
     station: NodeId,
     stamp: HybridStamp,
-    /// The event at which it was stamped: the order's arrival.
+    /// The event at which the command arrived and was timestamped.
     ordered: EventId,
-    /// The event at which it was answered.
+    /// The event at which the station acknowledged the command.
     done: EventId,
 }
 
-/// All orders that were answered. A station stamps with the last order that came, so that this is the one before the answer.
+/// Returns all acknowledged commands. A station's timestamp belongs to the last command that it received, so
+/// each acknowledgement is paired with that command.
 fn stamped(run: &Evidence<'_>) -> Vec<Stamped> {
     let trace = run.trace();
     let mut ordered: BTreeMap<NodeId, EventId> = BTreeMap::new();
@@ -266,8 +269,8 @@ fn stamped(run: &Evidence<'_>) -> Vec<Stamped> {
     all
 }
 
-/// The first order that came because another was done and bears the lower stamp, where both clocks were as good as they
-/// admit.
+/// Returns the first command that causally follows another's acknowledgement but is not timestamped later.
+/// Only pairs whose clocks were both within their declared uncertainty count.
 fn first_out_of_order(run: &Evidence<'_>) -> Option<EventId> {
     let (trace, admits) = (run.trace(), run.dial(ADMITS).0);
     let is_good = |event: EventId| trace.wall(event).0.abs_diff(trace.at(event).0 as i64) <= admits;
@@ -283,7 +286,8 @@ fn first_out_of_order(run: &Evidence<'_>) -> Option<EventId> {
     all.iter().find(is_wrong).map(|order| order.ordered)
 }
 
-/// The first event whose hybrid stamp is not above those of its causes, or not of the latest wall reading in its past.
+/// Returns the first event whose hybrid timestamp is not greater than those of its causes, or whose wall
+/// component is not the highest reading in its causal past.
 fn first_against_hybrid_law(run: &Evidence<'_>) -> Option<EventId> {
     let trace = run.trace();
     let stamps = Observed::of(trace);

@@ -1,6 +1,6 @@
-//! Which writes were lost at replicas, and to which, by the causes that the trace shows.
+//! Finds the writes that replicas lost, and classifies each by its causal relation to the surviving writes.
 //!
-//! Must not know by what the replicas chose: stamps are not looked at.
+//! Must not depend on how the replicas resolve conflicts, so it ignores timestamps.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,27 +11,27 @@ use lightcone_programs::replica::{IGNORED, KEPT, REPLACED};
 
 use crate::scenes::Evidence;
 
-/// How a write that had to go stands to those that stayed.
+/// The causal relation between a discarded write and the surviving writes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Kind {
-    /// It came causally after one that stayed.
+    /// The discarded write was causally later than a surviving write.
     ToItsCause,
-    /// It was concurrent with all that stayed.
+    /// The discarded write was concurrent with all surviving writes.
     ToAConcurrent,
 }
 
-/// A write that had to go although no later one took its place.
+/// A write that a replica discarded although no causally later write replaced it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Loss {
-    /// The replica's event.
+    /// The event at which the replica discarded the write.
     pub(super) at: EventId,
-    /// The write's number.
+    /// The number of the discarded write.
     pub(super) write: u32,
-    /// To what it was lost.
+    /// How the discarded write relates causally to the surviving writes.
     pub(super) kind: Kind,
 }
 
-/// The losses at these replicas in the order in which they happened.
+/// Returns the writes lost at `replicas`, in chronological order.
 pub(super) fn losses(run: &Evidence<'_>, replicas: &[NodeId]) -> Vec<Loss> {
     let trace = run.trace();
     let written = writes(trace);
@@ -59,7 +59,7 @@ pub(super) fn losses(run: &Evidence<'_>, replicas: &[NodeId]) -> Vec<Loss> {
     found
 }
 
-/// The event at which each write was made, by the write's number.
+/// Maps each write's number to the event at which the write was issued.
 fn writes(trace: &Trace) -> BTreeMap<u32, EventId> {
     let is_write =
         |&event: &EventId| trace.kind(event) == EventKind::Local && trace.label_word(event) == WRITE;
@@ -72,7 +72,8 @@ fn writes(trace: &Trace) -> BTreeMap<u32, EventId> {
     written
 }
 
-/// How a write stands to those that stayed; `None` if one of them came after it, and rightly took its place.
+/// Classifies the discarded write `gone` relative to the surviving writes. Returns `None` if a causally later
+/// write correctly replaced it.
 fn judge(
     run: &Evidence<'_>,
     written: &BTreeMap<u32, EventId>,
@@ -88,7 +89,7 @@ fn judge(
     Some(if is_after { Kind::ToItsCause } else { Kind::ToAConcurrent })
 }
 
-/// The event at which a write was made.
+/// Returns the event at which write number `write` was issued.
 pub(super) fn write_of(trace: &Trace, write: u32) -> Option<EventId> {
     trace.events().find(|&event| {
         trace.kind(event) == EventKind::Local

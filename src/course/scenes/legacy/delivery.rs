@@ -1,21 +1,22 @@
-//! Six records go through a log broker, the consumer crashes, and the policy says what becomes of them.
+//! Six records pass through a log broker while the consumer crashes, and the delivery policy determines their
+//! outcome.
 //!
 //! # What it does
-//! Producer P hands broker B a record every two seconds. B keeps them in a log; consumer K takes them from there one by one,
-//! applies each, and commits how far it has come. Messages get lost. The dial `policy` says what is promised of each
-//! record; `crash` says who crashes in the middle of its work with the third one.
+//! Producer P sends broker B a record every two seconds. B appends them to a log. Consumer K fetches them one
+//! by one, applies each, and commits its offset. Some messages are lost. The dial `policy` selects the
+//! delivery guarantee, and `crash` selects which node crashes while handling the third record.
 //!
 //! # The assumption it breaks
-//! The network is reliable and nodes don't crash, and with it: what was handed over is applied once.
+//! The network is reliable and nodes don't crash, and hence that every record sent is applied once.
 //!
 //! # What to look for
-//! Each record's end: how often there is an `applied` with its number. At most once loses, at least once doubles. No
-//! policy makes the network deliver exactly once. The two that come to the same count do it otherwise: the records come
-//! twice, and the second one finds that it is known.
+//! Count the `applied` events for each record. At-most-once delivery loses records, and at-least-once
+//! delivery duplicates them. No policy makes the network deliver exactly once. The two policies that apply
+//! each record once do so by detecting duplicates: records still arrive twice.
 //!
 //! # Sources
-//! Kafka's KIP-98 (2016), "Exactly Once Delivery and Transactional Messaging". Kleppmann, *Designing Data-Intensive
-//! Applications* (2017), chapter 11, "Fault tolerance".
+//! Kafka's KIP-98 (2016), "Exactly Once Delivery and Transactional Messaging". Kleppmann, *Designing
+//! Data-Intensive Applications* (2017), chapter 11, "Fault tolerance".
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -35,7 +36,7 @@ use crate::scenes::harms::harm;
 use crate::scenes::said::said_by;
 use crate::scenes::{Claim, DialOf, Dials, Evidence, Question, Scene, Scope, Stage, Verdict};
 
-/// The scene.
+/// The legacy scene about a log broker's delivery guarantees.
 pub static SCENE: Scene = Scene {
     id: "delivery",
     number: "1.8",
@@ -85,8 +86,8 @@ const POLICY: DialOf<Policy> = choices!(
     "at-least-once",
 );
 
-/// Who crashes, and when: where nothing is lost, the third record sets out at 5.0 s and reaches the broker at 5.1 and the
-/// consumer at 5.2.
+/// The dial that selects which node crashes, and when. Without losses, the third record is sent at 5.0 s, and
+/// reaches the broker at 5.1 s and the consumer at 5.2 s.
 const CRASH: DialOf<Option<(NodeId, Duration)>> = choices!(
     "crash",
     say!("dial.delivery.crash"),
@@ -100,14 +101,14 @@ const CRASH: DialOf<Option<(NodeId, Duration)>> = choices!(
     "consumer",
 );
 
-/// The producer, the broker and the consumer.
+/// The producer node.
 pub const P: NodeId = NodeId(0);
-/// The broker.
+/// The broker node.
 pub const B: NodeId = NodeId(1);
-/// The consumer.
+/// The consumer node.
 pub const K: NodeId = NodeId(2);
 
-/// How many records there are.
+/// The number of records that the producer sends.
 pub const RECORDS: u32 = 6;
 
 const WAY: Duration = Duration::millis(100);
@@ -143,7 +144,8 @@ fn script(crash: Option<(NodeId, Duration)>) -> Script {
     }
     if let Some((node, at)) = crash {
         script.act(at, Act::CrashAfter(node, 1));
-        // By then each of them has had a turn, even if a message was lost: they ask again after 1.3 s at most.
+        // By this time the node has had a turn and crashed, even if a message was lost: retries come within
+        // 1.3 s.
         script.act(Duration::millis(6_700), Act::Restart(node));
     }
     script
@@ -203,7 +205,7 @@ static CLAIMS: [Claim; 5] = [
     },
 ];
 
-/// How often each record was applied that the producer sent.
+/// Maps each record that the producer sent to the number of times it was applied.
 pub fn counts(trace: &Trace) -> BTreeMap<u32, u32> {
     let is_sent = |&event: &EventId| {
         trace.node(event) == P && trace.kind(event) == EventKind::Send && trace.label_word(event) == PRODUCE
@@ -216,7 +218,8 @@ pub fn counts(trace: &Trace) -> BTreeMap<u32, u32> {
     counts
 }
 
-/// The records as they were applied, in order. Where that is a write, the record is the one that came right before it.
+/// Returns the key and event of each application of a record, in order. For a disk write, the key comes from
+/// the message received just before it.
 fn applied(trace: &Trace) -> impl Iterator<Item = (u32, EventId)> {
     trace.events().filter(|&event| trace.label_word(event) == APPLIED).filter_map(|event| {
         let key = match trace.kind(event) {
@@ -230,13 +233,14 @@ fn applied(trace: &Trace) -> impl Iterator<Item = (u32, EventId)> {
     })
 }
 
-/// The first time that a record is applied that had been before.
+/// Returns the first event that applies a record for the second time.
 fn applied_again(trace: &Trace) -> Option<EventId> {
     let mut known = BTreeSet::new();
     applied(trace).find(|(key, _)| !known.insert(*key)).map(|(_, event)| event)
 }
 
-/// That under these policies no record is applied twice up to the first forgery.
+/// Checks that no record is applied twice before the first forged message. Holds trivially unless the run
+/// uses one of `policies`.
 fn never_again(run: &Evidence<'_>, policies: &[Policy]) -> Verdict {
     let policy = run.dial(POLICY);
     let again = applied_again(run.trace()).filter(|_| policies.contains(&policy));

@@ -1,21 +1,22 @@
-//! Eight things that have happened to somebody, each let into the same small system for a minute.
+//! Eight real-world failures, each injected into the same small system for a minute.
 //!
 //! # What it does
-//! Two pairs of file servers watch each other: A1 and B1, A2 and B2. Who hears nothing of the partner for seven seconds
-//! takes over and tells the power supply, W, to cut it off. A visitor, V, asks the servers for a page every two seconds.
-//! After 10 seconds the `cause` is let in, by the very dials of its preset, and after 70 it is taken away again. `obeys`
-//! says whom the power supply obeys.
+//! The file servers in each of two pairs monitor each other: A1 and B1, A2 and B2. A server that hears
+//! nothing from its partner for seven seconds takes over, and tells the power supply, W, to turn the partner
+//! off. A visitor, V, requests a page from the servers every two seconds. The fault preset selected by
+//! `cause` is active from 10 s to 70 s. The dial `obeys` selects which requests the power supply accepts.
 //!
 //! # The assumption it breaks
-//! One of the list, as somebody met it: see the preset's own story.
+//! This depends on the incident: see the description of its preset.
 //!
 //! # What to look for
-//! What of the system notices, and what it takes it for. A few visits are late; visits are refused; a pair loses its
-//! weaker half. In the last of the eight nothing is lost and nobody is ill, and in the end both of a pair are off.
+//! Which part of the system notices the failure, and how it misinterprets it. Some visits are late or
+//! refused, or a pair loses one of its servers. In the last of the eight incidents, no message is lost and no
+//! server fails, yet both servers of a pair end up powered off.
 //!
 //! # Sources
-//! M. Imbriaco, *Downtime last Saturday*, the GitHub blog (2012). P. Bailis and K. Kingsbury, *The Network is Reliable*,
-//! ACM Queue 12(7) (2014).
+//! M. Imbriaco, *Downtime last Saturday*, the GitHub blog (2012). P. Bailis and K. Kingsbury, *The Network is
+//! Reliable*, ACM Queue 12(7) (2014).
 
 use std::sync::Arc;
 
@@ -33,7 +34,7 @@ use crate::scenes::extras::{Entry, breach};
 use crate::scenes::harms::harm;
 use crate::scenes::{Claim, DialOf, Dials, Evidence, Question, STEADY, Scene, Scope, Stage, Verdict};
 
-/// The scene.
+/// The legacy scene that replays real-world incidents.
 pub static SCENE: Scene = Scene {
     id: "real-causes",
     number: "1.10",
@@ -67,7 +68,7 @@ pub(crate) static ENTRY: Entry = Entry {
     ..Entry::of(&SCENE)
 };
 
-/// What happens: nothing, or the preset of the same id.
+/// The dial that selects the incident. Its value is the ID of a fault preset, or `"none"`.
 pub const CAUSE: DialOf<&str> = choices!(
     "cause",
     say!("dial.real-causes.cause"),
@@ -127,7 +128,7 @@ fn stage(dials: Dials<'_>) -> Stage {
             W => Box::new(Power::new(obeys).showing(&SERVERS)),
             V => Box::new(Visitor::new(SERVERS.to_vec(), VISITS, PATIENCE)),
             server => {
-                // Partners are neighbours, the even one first.
+                // Partners have adjacent IDs, with the even one first.
                 Box::new(pair::Member::new(NodeId(server.0 ^ 1), W, WATCH))
             }
         }
@@ -145,7 +146,7 @@ fn stage(dials: Dials<'_>) -> Stage {
     }
 }
 
-/// Turns the dials of a cause's preset and breaks its assumptions, and holds them again a minute later.
+/// Builds a script that applies the fault preset `cause`, and ends its faults a minute later.
 fn script(cause: &str) -> Script {
     let mut script = Script::default();
     let Some(preset) = presets::find(cause) else { return script };
@@ -160,7 +161,7 @@ fn script(cause: &str) -> Script {
         script.act(BREAKS, Act::Assume { fault: owned(fault), held: false });
     }
     match preset.breaks.contains(&"latency") {
-        // Light takes its time in any case; what came on top of that goes.
+        // Keep the propagation delay, and remove only the added latency.
         true => {
             for (dial, value) in [("extra", 0), ("jitter", 0), ("tail", 0), ("distance", 1_000), ("load", 0)]
             {
@@ -218,7 +219,8 @@ static CLAIMS: [Claim; 5] = [
     },
 ];
 
-/// Holds if it is over and there was no offender.
+/// Returns `Broken` if there is an `offender`, `Holds` if the run ended without one, and `Undecided`
+/// otherwise.
 fn at_last(run: &Evidence<'_>, offender: Option<EventId>) -> Verdict {
     Verdict::in_the_end(run.is_over, offender)
 }
@@ -231,7 +233,8 @@ fn is_decision(trace: &Trace, event: EventId, word: &str) -> bool {
     trace.kind(event) == EventKind::Decide && trace.label_word(event) == word
 }
 
-/// Whether the partner of this event's node runs at that instant: neither crashed nor paused nor cut off.
+/// Returns whether the partner of the event's node is running at that time: not crashed, paused or powered
+/// off.
 fn is_partner_alive(trace: &Trace, event: EventId) -> bool {
     let (partner, at) = (NodeId(trace.node(event).0 ^ 1), trace.at(event));
     let is_off =
@@ -245,12 +248,12 @@ fn is_partner_alive(trace: &Trace, event: EventId) -> bool {
     !is_off && !is_down
 }
 
-/// Whether at this event a server is cut off.
+/// Returns whether a server is powered off at `event`.
 fn cuts_off(trace: &Trace, event: EventId) -> bool {
     trace.kind(event) == EventKind::Write && trace.label_word(event) == OFF && trace.node(event) != W
 }
 
-/// Where the second of a pair is cut off.
+/// Returns the first event at which both servers of a pair have been powered off.
 fn both_off(trace: &Trace) -> Option<EventId> {
     let off = |server: NodeId| first(trace, |event| trace.node(event) == server && cuts_off(trace, event));
     PAIRS.into_iter().filter_map(|(a, b)| Some(off(a)?.max(off(b)?))).min()

@@ -1,20 +1,22 @@
-//! Six sentences of a vendor, each of them true of the run beside it, and what each leaves out.
+//! Six statements by a database vendor, each true of its accompanying run, and what each leaves out.
 //!
 //! # What it does
-//! The set-up is that of the two clients who write and read at three members. Each step of the lesson sets the store so that the
-//! vendor's sentence holds in the run, and the run shows what a customer did not expect. For the question on clocks it is the store
-//! with a leader and a lease, whose other dials have nothing to turn.
+//! This reuses the scene `promises`, in which two clients write to and read from three replicas. Each lesson
+//! step configures the store so that the vendor's statement holds, and the run shows behaviour that a
+//! customer would not expect. The question about clocks uses the leader-and-lease store of the scene
+//! `deposed`, for which the other dials have no effect.
 //!
 //! # The assumption it breaks
-//! That *strongly consistent*, *serializable* or *always available* says what a store does.
+//! That *strongly consistent*, *serializable* or *always available* fully describes a store's behaviour.
 //!
 //! # What to look for
-//! The question that would have told.
+//! The question that would have revealed the omission.
 //!
 //! # Sources
-//! M. Herlihy and J. Wing, *Linearizability* (1990), on how it differs from serializability: one is about single objects and real
-//! time, the other about transactions and any order. M. Kleppmann, *Designing Data-Intensive Applications* (2017), chapters 7 and 9,
-//! for two who each look and then act (*write skew*).
+//! M. Herlihy and J. Wing, *Linearizability* (1990), on how it differs from serializability: the former
+//! concerns single objects and real time, the latter transactions in any order. M. Kleppmann, *Designing
+//! Data-Intensive Applications* (2017), chapters 7 and 9, for two clients that each check and then act
+//! (*write skew*).
 
 use lightcone_words::say;
 
@@ -22,7 +24,7 @@ use crate::scenes::dials::choices;
 use crate::scenes::extras::{Entry, breach};
 use crate::scenes::{DialOf, Dials, Question, Scene, Stage, deposed, promises};
 
-/// The scene.
+/// The legacy scene about a vendor's consistency claims.
 pub static SCENE: Scene = Scene {
     id: "vendor",
     number: "3.4",
@@ -55,7 +57,8 @@ pub(crate) static ENTRY: Entry = Entry {
     ..Entry::of(&SCENE)
 };
 
-/// How much too slow the clock is by which a leader answers alone, in millionths; `None` for a store without a lease.
+/// The dial for how slow the leaseholder's clock is, in parts per million. `None` selects a store without a
+/// lease.
 const LEASE: DialOf<Option<i64>> = choices!(
     "lease",
     say!("dial.vendor.lease"),

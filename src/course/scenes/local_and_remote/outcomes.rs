@@ -1,6 +1,6 @@
-//! What became of each remote call: its end at the caller, beside how often its function ran.
+//! Classifies each remote call by its result at the caller and by how often the function ran.
 //!
-//! Must not know why.
+//! Must not depend on the causes of these outcomes.
 
 use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::{EventKind, Trace};
@@ -9,33 +9,33 @@ use lightcone_programs::caller::{CALL, GAVE_UP, RETURNED};
 
 use super::{CALLERS, REMOTE};
 
-/// What became of a remote call.
+/// The outcome of a remote call.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Outcome {
-    /// It returned, and its function ran once.
+    /// The call returned, and the function ran once.
     Returned,
-    /// It has neither returned nor been given up.
+    /// The call has neither returned nor timed out.
     Hung,
-    /// Its function ran more than once.
+    /// The function ran more than once for this call.
     Doubled,
-    /// It was given up. Whether its function ran the caller cannot tell.
+    /// The caller gave up, and cannot tell whether the function ran.
     Unknown,
 }
 
-/// A remote call.
+/// A remote call and its outcome.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct RemoteCall {
-    /// Who calls.
+    /// The node that made the call.
     pub caller: NodeId,
-    /// Which of its caller's calls it is, counted from 1.
+    /// The 1-based number of this call among its caller's calls.
     pub call: u32,
-    /// How often its function ran.
+    /// The number of times that the function ran for this call.
     pub runs: usize,
-    /// What became of it.
+    /// The outcome of the call.
     pub outcome: Outcome,
 }
 
-/// All remote calls that were begun, in their order.
+/// Returns all remote calls with their outcomes, in the order in which they started.
 pub fn outcomes(trace: &Trace) -> Vec<RemoteCall> {
     let count = |node: NodeId, word: &str, number: u32| {
         let is_it = |&event: &_| {
