@@ -372,7 +372,7 @@ mod tests {
     }
 
     #[test]
-    fn each_rule_does_what_was_worked_out_by_hand() {
+    fn each_timeout_strategy_gives_the_expected_decisions() {
         let no = &[("in-doubt.third", "no")][..];
         let back = &[("in-doubt.returns", "after-20-s")][..];
         let cases = [
