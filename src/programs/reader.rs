@@ -1,18 +1,20 @@
-//! Wants to know what all sensors of a satellite show: asks one after another, all at once, or in one question.
+//! Reads all sensors of a satellite: sequentially, in parallel, or in one batch.
 //!
 //! # What it does
-//! An order `read` gives it the number of sensors. It asks for one, and for the next when that is answered; or for each
-//! at once; or for all in one question. What is not answered within the patience is asked again, as it was.
+//! The command `read` gives the number of sensors. The reader requests them one after another, sends all the
+//! requests at once, or asks for everything in one request. A request that times out is repeated unchanged.
 //!
 //! # The assumption it breaks
-//! That a call costs what a function costs: a loop over calls is a loop over journeys.
+//! That a remote call costs as little as a function call. A loop of remote calls is a loop of round trips.
 //!
 //! # What to look for
-//! When the last reading is there. One after another takes as many round trips as there are sensors; at once takes one,
-//! and as many messages; a batch takes one of both. And if the one answer is lost, all of it is.
+//! When the last reading arrives. Sequential requests take one round trip per sensor. Parallel requests take
+//! one round trip, but just as many messages. A batch takes one round trip and one request, but loses
+//! everything if its reply is lost.
 //!
 //! # Sources
-//! J. Dean, *Numbers Everyone Should Know* (2009), for what a round trip is worth. Batching in databases: "N + 1 queries".
+//! J. Dean, *Numbers Everyone Should Know* (2009), for the cost of a round trip. Batching in databases: "N +
+//! 1 queries".
 
 use std::collections::BTreeSet;
 
@@ -23,7 +25,7 @@ use serde::Serialize;
 use crate::ProgramEntry;
 use crate::sensors::{Sensed, Survey};
 
-/// The line of the catalogue.
+/// This program's entry in the program catalogue.
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "reader",
     title: "Reader",
@@ -31,44 +33,44 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("reader.rs"),
 };
 
-/// The order to read; its number is how many sensors there are.
+/// The command to read the sensors. Its argument is the number of sensors.
 pub const READ: &str = "read";
 
-/// What stands beside the moment in which it has all.
+/// The label of the event recorded when the last sensor reading arrives.
 pub const ALL_READ: &str = "has all";
 
 const AGAIN: TimerId = TimerId::new("retry", 0);
 
-/// How it asks.
+/// The strategy for requesting many sensor readings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Manner {
-    /// For one, and for the next when that is there.
+    /// Request one sensor at a time, waiting for each reply.
     InTurn,
-    /// For each, in a message of its own, without waiting.
+    /// Send a separate request for every sensor, without waiting for replies.
     AtOnce,
-    /// For all in one message.
+    /// Request all sensors in one message.
     Batch,
 }
 
-/// The program and its memory.
+/// A client that reads all sensors of a satellite.
 #[derive(Clone, Debug, Serialize)]
 pub struct Reader {
     satellite: NodeId,
     manner: Manner,
     patience: Duration,
-    /// How many sensors it was told to read.
+    /// The number of sensors to read.
     wanted: u32,
-    /// What it knows, by sensor.
+    /// Each sensor's reading, or `None` if it has not arrived.
     known: Vec<Option<Sensed>>,
 }
 
 impl Reader {
-    /// A reader of this satellite's sensors, which asks again after so long.
+    /// Creates a client that reads the sensors of `satellite`, and retries after the timeout `patience`.
     pub fn new(satellite: NodeId, manner: Manner, patience: Duration) -> Self {
         Self { satellite, manner, patience, wanted: 0, known: Vec::new() }
     }
 
-    /// Asks for what is missing, for the first time or again.
+    /// Requests the missing readings. `is_again` marks the requests as retries.
     fn ask(&self, is_again: bool, cx: &mut Context<'_>) {
         let missing: BTreeSet<u32> =
             (0..self.wanted).filter(|&sensor| self.known[sensor as usize].is_none()).collect();

@@ -1,9 +1,9 @@
-//! The last few entries of a history that only a card reads.
+//! A short history of recent values, for display on a node's card.
 
-/// The most entries that are kept.
+/// The maximum number of entries stored.
 const MAX_ENTRIES: usize = 6;
 
-/// A bounded list, the oldest entry first.
+/// A bounded list of the most recent entries, oldest first.
 #[derive(Clone, Debug)]
 pub(crate) struct Recent<T>(Vec<T>);
 

@@ -1,22 +1,21 @@
-//! A relay that is called: it accepts a connection, takes a request, and answers in parts.
+//! A server that accepts a connection, receives a request, and replies in several parts.
 //!
 //! # What it does
-//! Whoever connects is accepted, or refused while it is full. A request on an open connection is answered after a
-//! moment of thought with several parts, one after the other, each of which says how many there are; then the
-//! relay closes the connection. Connections are in memory: after a restart it knows none of them, and resets those on
-//! which something still comes.
+//! The relay accepts connections unless it is full. After a short processing time, it answers a request with
+//! a series of parts, each of which states the total number. It then closes the connection. Connections are
+//! kept only in memory, so after a restart the relay answers a request on an old one with a reset.
 //!
 //! # The assumption it breaks
-//! That whoever has accepted will answer, and that whoever is silent has failed: the relay may be well and answer
-//! others all the time.
+//! That a server which accepts a connection will reply, and that a silent server has failed. The relay may be
+//! healthy and serving others the whole time.
 //!
 //! # What to look for
-//! It never learns that a caller has gone. Nor does a caller learn that the relay has forgotten it, unless it says
-//! something more.
+//! The relay never learns that a caller has gone. A caller learns that the relay has forgotten it only by
+//! sending again.
 //!
 //! # Sources
-//! J. Postel, *Transmission Control Protocol* (RFC 793), section 3.4, half-open connections and resets. A message here
-//! stands for a segment that has been repeated as often as it is worth while: what is lost is lost for good.
+//! J. Postel, *Transmission Control Protocol* (RFC 793), section 3.4, on half-open connections and resets.
+//! One message here represents a segment with all its retransmissions, so a loss is permanent.
 
 use std::collections::BTreeMap;
 
@@ -26,7 +25,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::ProgramEntry;
 
-/// The line of the catalogue.
+/// This program's entry in the program catalogue.
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "relay",
     title: "Relay",
@@ -34,78 +33,80 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("relay.rs"),
 };
 
-/// The order to refuse new connections; with the number 0, to accept them again.
+/// The command that makes the relay refuse new connections, or accept them again if its argument is 0.
 pub const FULL: &str = "full";
 
-/// The order to say that answers have so many parts: somebody else has the relay's address now.
+/// The command that makes the relay announce a false number of reply parts, given as the argument. It
+/// simulates another server taking over the relay's address.
 pub const SAYS: &str = "says";
 
-/// What stands beside a caller's connecting.
+/// The label of a connection request.
 pub const CONNECT: &str = "connect";
 
-/// What stands beside the acceptance of a connection.
+/// The label of the reply that accepts a connection.
 pub const ACCEPTED: &str = "accepted";
 
-/// What stands beside a request.
+/// The label of a request on an open connection.
 pub const REQUEST: &str = "request";
 
-/// How many parts an answer has.
+/// The number of parts in a reply.
 pub const PARTS: u16 = 3;
 
-/// How long the relay thinks about a request.
+/// The time that the relay takes to process a request.
 const THINKS: Duration = Duration::millis(200);
 
-/// How long after one part of an answer the next one follows.
+/// The interval between consecutive parts of a reply.
 const APART: Duration = Duration::millis(100);
 
-/// What callers and relays say. A connection has its caller's number for the call.
+/// A message between a caller and the relay. The caller's call number identifies the connection.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Call {
-    /// May I talk to you?
+    /// A request to open a connection.
     Connect {
-        /// Which call.
+        /// The call number, which identifies the connection.
         call: u32,
     },
-    /// Yes.
+    /// A reply that accepts a connection.
     Accepted {
-        /// Which call.
+        /// The call number of the accepted connection.
         call: u32,
     },
-    /// No.
+    /// A reply that refuses a connection.
     Refused {
-        /// Which call.
+        /// The call number of the refused connection.
         call: u32,
     },
-    /// I know of no such connection.
+    /// A reply to a request on a connection that the relay does not know.
     Reset {
-        /// Which call.
+        /// The call number of the unknown connection.
         call: u32,
     },
-    /// Tell me the satellite's telemetry.
+    /// A request for the satellite's telemetry.
     Request {
-        /// Which call.
+        /// The call number, which identifies the connection.
         call: u32,
     },
-    /// A part of it.
+    /// One part of the reply to a telemetry request.
     Part {
-        /// Which call.
+        /// The call number, which identifies the connection.
         call: u32,
-        /// Which part, counted from 0.
+        /// The zero-based index of this part within the reply.
         part: u16,
-        /// How many there are: the frame that lets a caller know when it has all.
+        /// The total number of parts, which lets the caller detect that the reply is complete.
         of: u16,
-        /// What it says.
+        /// The telemetry data in this part of the reply.
         telemetry: [u8; 16],
     },
-    /// There is no more.
+    /// A notification that the relay has closed the connection.
     Closed {
-        /// Which call.
+        /// The call number of the closed connection.
         call: u32,
     },
 }
 
 impl Call {
-    /// Its chip with the line of the client's code that sends or awaits it: 1 connects, 2 writes and 3 reads.
+    /// Returns the message's label, prefixed with the line of the client's example code that sends or awaits
+    /// it. Line 1 connects, line 2 writes and line 3 reads.
     pub(crate) fn with_line(self) -> Item {
         let (line, what) = match self {
             Self::Connect { .. } => (1, CONNECT.to_owned()),
@@ -120,44 +121,44 @@ impl Call {
     }
 }
 
-/// The program and its memory.
+/// A server that accepts connections, and answers each request in several parts.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Relay {
     is_full: bool,
-    /// How many parts it says that there are, if that is not so.
+    /// A false number of reply parts to announce, or `None` to announce the true number.
     says: Option<u16>,
-    /// The connections that are open, by the caller's node and its number for the call.
+    /// The call numbers of the open connections, by the caller's node ID.
     open: BTreeMap<u16, Vec<u32>>,
-    /// The answers that are under way.
+    /// The replies that are still being sent.
     answers: Vec<Answer>,
-    /// How many answers were begun.
+    /// The number of replies started.
     begun: u32,
-    /// The callers that have a row. Only the card reads it.
+    /// The callers whose connection state is shown. Used only for display.
     #[serde(skip)]
     shown: Vec<NodeId>,
-    /// Whether its chips name the line of the client's code. Only they read it.
+    /// Whether message labels show line numbers of the client's example code. Used only for display.
     #[serde(skip)]
     shows_lines: bool,
 }
 
-/// An answer that is under way.
+/// A multi-part reply in progress.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 struct Answer {
     nth: u32,
     to: NodeId,
     call: u32,
-    /// The part that comes next; as many as there are when the connection is to be closed.
+    /// The index of the next part to send. Once it reaches `PARTS`, the next step closes the connection.
     next: u16,
 }
 
 impl Relay {
-    /// The same with a row on its card for the connection of each of these callers.
+    /// Sets the callers whose connection state is shown in the relay's state panel.
     #[must_use]
     pub fn showing(self, callers: &[NodeId]) -> Self {
         Self { shown: callers.to_vec(), ..self }
     }
 
-    /// The same with the line of the client's code on its chips, if `shows_lines`.
+    /// Sets whether message labels show line numbers of the client's example code.
     #[must_use]
     pub fn showing_lines(self, shows_lines: bool) -> Self {
         Self { shows_lines, ..self }
@@ -176,7 +177,7 @@ impl Relay {
         cx.set_timer(TimerId::new("answer", self.begun), THINKS);
     }
 
-    /// Sends the next part, or closes the connection behind the last.
+    /// Sends the next part of a reply, or closes the connection after the last part.
     fn go_on(&mut self, nth: u32, cx: &mut Context<'_>) {
         let Some(place) = self.answers.iter().position(|answer| answer.nth == nth) else { return };
         let Answer { to, call, next: part, .. } = self.answers[place];
@@ -253,7 +254,7 @@ impl Actor for Relay {
         card.count("requests", self.begun);
     }
 
-    /// A part has the colour of its call, like the call's other messages.
+    /// Returns a message's label. A reply part has the same colour as the other messages of its call.
     fn chip(&self, sent: &Call) -> Option<Item> {
         if self.shows_lines {
             return Some(sent.with_line());

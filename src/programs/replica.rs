@@ -1,22 +1,22 @@
-//! A replica of one record, which two stations write: it keeps the write with the highest stamp, or all
-//! that no one has seen yet.
+//! A replica of a record that two stations write. It resolves conflicts by timestamp, or keeps concurrent
+//! writes as siblings.
 //!
 //! # What it does
-//! A station writes through the replica next to it. What changed there is kept on disk, sent to the other
-//! replicas, and shown to the station. Of two versions a replica keeps the one with the larger stamp
-//! (last write wins), the stamp being the writer's wall clock or its hybrid clock; or it keeps both as siblings
-//! until a write comes whose author had read them, as dotted version vectors tell.
+//! A station writes through its local replica, which persists the change, sends it to the other replicas and
+//! reports it to the station. With last-write-wins, a replica keeps the version with the higher timestamp,
+//! taken from the writer's wall clock or hybrid clock. With dotted version vectors, it keeps concurrent
+//! versions as siblings until a write arrives whose author had read them.
 //!
 //! # The assumption it breaks
 //! Clocks are accurate: the write with the latest timestamp is the latest write.
 //!
 //! # What to look for
-//! `ignored` and `replaced` beside the events: which write had to go, and for which. With the wall clock it may
-//! be the later one, and nobody is told.
+//! The labels `ignored` and `replaced` show which write lost, and to which. With wall clocks the later write
+//! may lose, and nobody is notified.
 //!
 //! # Sources
-//! Kleppmann, *Designing Data-Intensive Applications* (2017), chapter 8, "Timestamps for ordering events", and
-//! chapter 5, "Last write wins". For the siblings see the clock of that name, [`lightcone_engine::clocks::dotted`].
+//! Kleppmann, *Designing Data-Intensive Applications* (2017), chapter 8, "Timestamps for ordering events",
+//! and chapter 5, "Last write wins". For siblings, see [`lightcone_engine::clocks::dotted`].
 
 use lightcone_engine::base::{Draw, NodeId};
 use lightcone_engine::clocks::{Context as Seen, HybridStamp, Siblings};
@@ -26,7 +26,7 @@ use serde::{Deserialize, Serialize};
 use crate::ProgramEntry;
 use crate::counts::spaced;
 
-/// The line of the catalogue.
+/// This program's entry in the program catalogue.
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "replica",
     title: "Replica of a record",
@@ -34,60 +34,61 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("replica.rs"),
 };
 
-/// What stands beside an event at which a replica begins to hold a write; the number is the write's.
+/// The label of the event in which a replica stores a write. It is followed by the write's number.
 pub const KEPT: &str = "kept";
 
-/// What stands beside an event at which a write that was held had to go.
+/// The label of the event in which a replica discards a stored write in favour of another.
 pub const REPLACED: &str = "replaced";
 
-/// What stands beside an event at which a write that came was not kept.
+/// The label of the event in which a replica discards an incoming write.
 pub const IGNORED: &str = "ignored";
 
-/// What stands along a lane while the replica holds more than one write.
+/// The name of the span during which a replica holds several concurrent versions.
 const SIBLINGS: &str = "keeps siblings";
 
-/// One write of the record.
+/// A value written to the replicated record: a satellite's orientation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Attitude {
-    /// The number of the write, by which the scene and the labels name it.
+    /// The number that identifies the write in the scene and in labels.
     pub write: u32,
     /// The satellite's roll in thousandths of a degree.
     pub roll: i32,
 }
 
-/// How versions of the record are told apart.
+/// The method for resolving conflicts between versions of a record.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Versions {
-    /// By the writer's wall clock; the highest wins.
+    /// The version with the highest wall-clock timestamp wins.
     WallClock,
-    /// By the writer's hybrid clock; the highest wins.
+    /// The version with the highest hybrid logical clock timestamp wins.
     HybridClock,
-    /// By dotted version vectors; none wins that has not seen the other.
+    /// Dotted version vectors: a write replaces only the versions that its author has seen.
     Dotted,
 }
 
-/// A write and its stamp. Field order is comparison order: equal stamps fall to the larger node.
+/// A write with its timestamp. Fields are compared in declaration order, so the higher node ID wins if the
+/// timestamps are equal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Stamped {
-    /// By the writer's clock; a wall clock's has no logical part.
+    /// The writer's timestamp. Its logical part is zero if it comes from a wall clock.
     pub stamp: HybridStamp,
-    /// Who wrote.
+    /// The node that made the write.
     pub writer: NodeId,
-    /// What was written.
+    /// The written value.
     pub attitude: Attitude,
 }
 
-/// What a replica holds of the record.
+/// A replica's copy of the record.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Record {
-    /// The write with the highest stamp, if there was one.
+    /// The write with the highest timestamp, or `None` before the first write.
     Latest(Option<Stamped>),
-    /// All that no other write was meant to replace.
+    /// All writes that have not been superseded, kept as siblings.
     All(Siblings<Attitude>),
 }
 
 impl Record {
-    /// A record that nobody has written yet.
+    /// Creates an empty record that resolves conflicts as `versions` specifies.
     pub fn new(versions: Versions) -> Self {
         match versions {
             Versions::WallClock | Versions::HybridClock => Self::Latest(None),
@@ -95,7 +96,7 @@ impl Record {
         }
     }
 
-    /// The writes that it holds.
+    /// Returns the writes that the record currently holds.
     pub fn writes(&self) -> Vec<Attitude> {
         match self {
             Self::Latest(latest) => latest.iter().map(|latest| latest.attitude).collect(),
@@ -113,7 +114,7 @@ impl Record {
             (Self::All(siblings), Write::Seen(seen, attitude)) => {
                 siblings.write(me, seen, *attitude);
             }
-            // A station that tells versions apart in another way than its replica is a mistake of the scene.
+            // The scene is misconfigured if a station and its replica use different kinds of versioning.
             (Self::Latest(_), Write::Seen(..)) | (Self::All(_), Write::Stamped(_)) => {}
         }
     }
@@ -127,17 +128,17 @@ impl Record {
     }
 }
 
-/// A write on its way to a replica.
+/// A write request to a replica.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Write {
-    /// With a stamp by which it wins or loses.
+    /// A write with a timestamp for last-write-wins resolution.
     Stamped(Stamped),
-    /// With what its author had seen.
+    /// A write with its causal context: the versions that its author had seen.
     Seen(Seen, Attitude),
 }
 
 impl Write {
-    /// What is written.
+    /// Returns the written value.
     pub fn attitude(&self) -> Attitude {
         match self {
             Self::Stamped(stamped) => stamped.attitude,
@@ -146,17 +147,18 @@ impl Write {
     }
 }
 
-/// What stations and replicas say to each other.
+/// A message between stations and replicas.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Store {
-    /// A station writes.
+    /// A station's write request.
     Write(Write),
-    /// A replica tells what it holds.
+    /// A replica's current copy of the record.
     Holds(Record),
 }
 
 impl Store {
-    /// The writes that it carries, with their stamp or their version vector over these replicas.
+    /// Returns a label that lists the message's writes, with their timestamp or their version vector over
+    /// `replicas`.
     pub(crate) fn chip(&self, replicas: &[NodeId]) -> Option<Item> {
         let vector = |seen| spaced(counts(seen, replicas));
         let (text, write) = match self {
@@ -176,19 +178,19 @@ impl Store {
 }
 
 impl Stamped {
-    /// The write's number and its stamp: `11 @ 1.002`.
+    /// Formats the write's number and timestamp, as in `11 @ 1.002`.
     fn text(self) -> String {
         format!("{} @ {}", self.attitude.write, self.stamp)
     }
 }
 
-/// The version vector of what was seen: a count for each of these replicas.
+/// Converts the causal context `seen` to a version vector with one counter for each of `replicas`.
 pub(crate) fn counts<'a>(seen: &'a Seen, replicas: &'a [NodeId]) -> impl Iterator<Item = u32> + 'a {
     replicas.iter().map(|&replica| seen.seen_of(replica))
 }
 
-/// What a liar says instead: another roll, up to 45° either way, with the same stamp. About siblings it says
-/// that it has none.
+/// Falsifies a message for a Byzantine node. The roll angle becomes a random one within ±45°, with the
+/// timestamp unchanged. A set of siblings is emptied instead.
 pub(crate) fn forged(sent: &mut Store, lie: &mut Draw) -> Option<()> {
     let roll = lie.between(0, 90_000) as i32 - 45_000;
     match sent {
@@ -202,41 +204,42 @@ pub(crate) fn forged(sent: &mut Store, lie: &mut Draw) -> Option<()> {
     Some(())
 }
 
-/// The program and its memory.
+/// A node that stores one copy of a replicated record.
 #[derive(Clone, Debug, Serialize)]
 pub struct Replica {
-    /// What it holds; also on the disk.
+    /// This replica's copy of the record, which is also persisted.
     record: Record,
     /// The other replicas.
     others: Vec<NodeId>,
-    /// The station that it shows every change to, if one is next to it.
+    /// The local station to notify of every change, if any.
     watcher: Option<NodeId>,
-    /// The last write that came and was not kept. Only the card reads it.
+    /// The number of the last incoming write that was discarded. Used only for display.
     #[serde(skip)]
     ignored: Option<u32>,
-    /// All replicas, in the order of their counts in a version vector. Only the card reads it.
+    /// All replicas, in the order of their entries in a version vector. Used only for display.
     #[serde(skip)]
     replicas: Vec<NodeId>,
 }
 
 impl Replica {
-    /// What it holds.
+    /// Returns this replica's copy of the record.
     pub fn record(&self) -> &Record {
         &self.record
     }
 
-    /// A replica of a record that nobody has written yet.
+    /// Creates a replica with an empty record.
     pub fn new(versions: Versions, others: Vec<NodeId>, watcher: Option<NodeId>) -> Self {
         Self { record: Record::new(versions), others, watcher, ignored: None, replicas: Vec::new() }
     }
 
-    /// Names the replicas whose counts its card and its chips show as a version vector.
+    /// Sets the replicas whose counters appear in displayed version vectors.
     #[must_use]
     pub fn among(self, replicas: &[NodeId]) -> Self {
         Self { replicas: replicas.to_vec(), ..self }
     }
 
-    /// Takes `next` for what it holds, if that is a change, and tells those who should know.
+    /// Replaces the record with `next`. A change is persisted and sent to the local station, and also to the
+    /// other replicas if `is_news` is true.
     fn hold(&mut self, next: Record, came: &[u32], is_news: bool, cx: &mut Context<'_>) {
         let before = std::mem::replace(&mut self.record, next);
         let is_changed = before != self.record;
@@ -312,7 +315,7 @@ impl Actor for Replica {
         }
     }
 
-    /// Lies about what was written, under the stamp that it was written with.
+    /// Simulates a Byzantine replica by changing the written value but not its timestamp.
     fn forge(&self, sent: &mut Store, lie: &mut Draw) -> Option<()> {
         forged(sent, lie)
     }

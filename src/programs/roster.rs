@@ -1,11 +1,11 @@
-//! Two guards, of whom one must stay, and the roster in which they sign out.
+//! Two guards, at least one of whom must stay on duty, and the roster in which they sign out.
 //!
 //! # What it does
-//! A guard reads how many are on duty, and signs out if both are. A roster with transactions refuses that if the read is out of
-//! date by then. It may also answer reads from an old snapshot.
+//! A guard reads how many guards are on duty, and signs out if both are. A roster with transactions rejects
+//! the sign-out if that read has become stale. It can also serve reads from an old snapshot.
 //!
 //! # The assumption it breaks
-//! That a rule holds if every single read and write is right.
+//! That an invariant holds if each individual read and write is correct.
 //!
 //! # What to look for
 //! Both guards read before either has signed out.
@@ -19,7 +19,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::ProgramEntry;
 
-/// The line of the catalogue.
+/// This program's entry in the program catalogue.
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "roster",
     title: "Guards and roster",
@@ -27,13 +27,13 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("roster.rs"),
 };
 
-/// The order to read the roster.
+/// The command that makes a guard read the duty roster.
 pub const READ: &str = "read";
 
-/// The order to read it, and to sign out if the other guard is on duty.
+/// The command that makes a guard read the duty roster, and sign out if both guards are on duty.
 pub const SIGN_OUT: &str = "sign out";
 
-/// The label of a guard's leaving, and its state from then on.
+/// The label of the event in which a guard goes off duty, and of the span that follows.
 pub const HAS_LEFT: &str = "has left";
 
 const IS_ON_DUTY: &str = "is on duty";
@@ -42,33 +42,33 @@ const GUARDS: u32 = 2;
 const SNAPSHOT: TimerId = TimerId::new("tick", 0);
 const SNAPSHOT_LAG: Duration = Duration::secs(8);
 
-/// What they send.
+/// A message between a guard and the duty roster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Message {
-    /// How many are on duty?
+    /// A request for the number of guards on duty.
     Read,
-    /// So many.
+    /// The reply to a read, with the number of guards on duty.
     OnDuty(u32),
-    /// Sign me out; I have read this number.
+    /// A guard's request to sign out, with the on-duty count that it read.
     SignOut(u32),
-    /// You are signed out.
+    /// A confirmation that the guard is signed out.
     Done,
-    /// Your read is out of date.
+    /// A rejection of a sign-out that was based on a stale read.
     Refused,
 }
 
-/// What the roster guarantees.
+/// The consistency guarantee of the duty roster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Guarantee {
-    /// Each operation by itself acts on the newest state.
+    /// Each operation acts on the latest state, but there are no transactions.
     Linearizable,
-    /// A write needs a current read, but reads come from a snapshot.
+    /// A write based on a stale read is rejected. Reads come from a snapshot that may be old.
     Serializable,
-    /// A write needs a current read, and reads see the newest state.
+    /// Strict serialisability: a write based on a stale read is rejected, and reads see the latest state.
     Strict,
 }
 
-/// Either guard.
+/// One of two guards, who signs out only after reading that both are on duty.
 #[derive(Clone, Debug, Serialize)]
 pub struct Guard {
     roster: NodeId,
@@ -78,7 +78,7 @@ pub struct Guard {
 }
 
 impl Guard {
-    /// One on duty.
+    /// Creates a guard who is on duty.
     pub fn new(roster: NodeId) -> Self {
         Self { roster, wants_to_leave: false, has_left: false, read: None }
     }
@@ -119,7 +119,7 @@ impl Actor for Guard {
     }
 }
 
-/// The store. It has no disk.
+/// An in-memory store that tracks which guards are on duty.
 #[derive(Clone, Debug, Serialize)]
 pub struct Roster {
     guarantee: Guarantee,
@@ -129,7 +129,7 @@ pub struct Roster {
 }
 
 impl Roster {
-    /// One with both guards on duty.
+    /// Creates a roster with both guards on duty.
     pub fn new(guarantee: Guarantee) -> Self {
         Self { guarantee, signed_out: Vec::new(), on_duty: GUARDS, snapshot: GUARDS }
     }

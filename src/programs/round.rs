@@ -1,15 +1,15 @@
-//! One question to many, and how many answers are enough.
+//! Collects the replies to one request until they form a quorum.
 //!
-//! Quorum reads and writes, elections and the two phases of a commit are all rounds. A round has a number that goes with the
-//! question and with each answer, so that an answer to an earlier one, which was only late, is not counted. Nobody is counted
-//! twice. Must not know what is asked.
+//! Quorum reads and writes, elections and both phases of a commit are all rounds. The request and its replies
+//! carry the round's number, so that a late reply to an earlier round is not counted. No node is counted
+//! twice. Must not depend on the content of the request.
 
 use std::collections::BTreeMap;
 
 use lightcone_engine::base::NodeId;
 use serde::Serialize;
 
-/// A question that is out, and the answers so far.
+/// The replies collected so far for a request that needs a quorum.
 ///
 /// # Example
 /// ```
@@ -24,19 +24,20 @@ use serde::Serialize;
 /// ```
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Round<A> {
-    /// The number that goes with the question.
+    /// The round number, which the request and its replies carry.
     pub number: u32,
     enough: usize,
     answers: BTreeMap<NodeId, A>,
 }
 
 impl<A> Round<A> {
-    /// A question with this number, for which so many answers are enough.
+    /// Creates the round `number`, with a quorum of `enough` replies.
     pub fn new(number: u32, enough: usize) -> Self {
         Self { number, enough, answers: BTreeMap::new() }
     }
 
-    /// Notes an answer to the question `number`. True for the one answer that makes it enough.
+    /// Records a reply, ignoring duplicates and replies to other rounds. Returns `true` only for the reply
+    /// that completes the quorum.
     pub fn hear(&mut self, number: u32, from: NodeId, answer: A) -> bool {
         if number != self.number || self.answers.contains_key(&from) {
             return false;
@@ -45,23 +46,23 @@ impl<A> Round<A> {
         self.answers.len() == self.enough
     }
 
-    /// Whether enough have answered.
+    /// Returns whether a quorum has replied.
     pub fn is_enough(&self) -> bool {
         self.answers.len() >= self.enough
     }
 
-    /// How many answers are enough.
+    /// Returns the number of replies required.
     pub(crate) fn quorum(&self) -> usize {
         self.enough
     }
 
-    /// Who has answered what, in the order of the nodes.
+    /// Returns the replies received so far, by sender.
     pub fn answers(&self) -> &BTreeMap<NodeId, A> {
         &self.answers
     }
 }
 
-/// How many of `members` are a majority: any two majorities share a member.
+/// Returns the size of the smallest majority of `members` nodes. Any two majorities overlap.
 pub const fn majority(members: usize) -> usize {
     members / 2 + 1
 }

@@ -1,23 +1,23 @@
-//! A satellite that is asked for telemetry: it records what it served on its disk, then answers.
+//! A satellite that records each telemetry request on disk and then replies.
 //!
 //! # What it does
-//! A pull is carried out by writing to the recorder and answered with a frame: the battery's voltage and when
-//! it was measured. An `Open` begins a command session. Either bears an instant up to which it is
-//! valid, by the asker's wall clock; what comes later is left without a word, so that a command can't act after
-//! its sender has given up on it. A crash loses the memory; the recorder and so the count of what
-//! was served stay.
+//! The satellite serves a pull request by writing to its recorder, and replies with a frame that holds the
+//! battery voltage and the time of measurement. `Open` starts a command session. Both requests carry a
+//! deadline by the sender's wall clock. Expired requests are silently dropped, so that a command cannot take
+//! effect after its sender has given up. A crash erases the satellite's memory, but not the recorder with its
+//! count of served requests.
 //!
 //! # The assumption it breaks
-//! That silence has one meaning. From outside, a satellite that never got the pull, one that served it and
-//! whose frame was lost, and one that is down look the same.
+//! That silence has only one meaning. From outside, a lost request, a lost reply and a crashed satellite look
+//! the same.
 //!
 //! # What to look for
-//! A pull's receive, the write behind it, the frame: a crash can fall between any two of them. After a pause
-//! what has piled up is looked at at once, and what is too old is dropped.
+//! The satellite receives a pull, writes to disk and sends the frame, and can crash between any two of these
+//! steps. After a pause it processes its whole backlog at once, and drops the expired requests.
 //!
 //! # Sources
-//! The deadline that travels with a request is common practice in remote calls; see the chapter on addressing
-//! cascading failures in *Site Reliability Engineering* (Beyer and others 2016), "Propagating deadlines".
+//! Sending a deadline with a request is common practice in remote calls. See "Propagating deadlines" in the
+//! chapter on addressing cascading failures in *Site Reliability Engineering* (Beyer and others 2016).
 
 use lightcone_engine::base::{Draw, NodeId, WallReading};
 use lightcone_engine::sim::{Actor, Card, Context, Item};
@@ -25,7 +25,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::ProgramEntry;
 
-/// The line of the catalogue.
+/// This program's entry in the program catalogue.
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "satellite",
     title: "Satellite",
@@ -33,81 +33,82 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("satellite.rs"),
 };
 
-/// What stands beside the sending and the receiving of a frame.
+/// The label of a message that carries a telemetry frame.
 pub const FRAME: &str = "frame";
 
-/// What stands beside the sending and the receiving of the word that a session is open.
+/// The label of the reply that confirms a command session.
 pub const OPENED: &str = "opened";
 
-/// The key of the recorder on the disk, and so what stands beside a write to it.
+/// The disk key for the count of served requests. It also labels each write to that key.
 pub const RECORDER: &str = "done";
 
-/// What is shown on the lane, with how many they were.
+/// The text shown in the diagram before the number of expired requests that were dropped.
 const LEFT: &str = "too old, left undone:";
 
-/// What stations and satellites say to each other.
+/// A message between a ground station and a satellite.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Telemetry {
-    /// A station asks for a frame.
+    /// A station's request for a telemetry frame.
     Pull {
-        /// Which pull of this station from this satellite it is, counted from 1.
+        /// The sequence number of this station's request to this satellite, starting at 1.
         nth: u32,
-        /// Up to when it is valid, by the station's wall clock, in nanoseconds.
+        /// The request's deadline by the station's wall clock, in nanoseconds.
         until: i64,
     },
-    /// A satellite answers a pull.
+    /// A satellite's reply to a telemetry request.
     Frame {
-        /// The pull's number.
+        /// The sequence number of the request being answered.
         nth: u32,
         /// The battery's voltage in millivolts.
         battery_mv: u16,
-        /// When it was measured, by the satellite's wall clock, in nanoseconds.
+        /// The time of the measurement by the satellite's wall clock, in nanoseconds.
         taken: i64,
     },
-    /// A station asks for a command session.
+    /// A station's request to open a command session.
     Open {
-        /// Which attempt it is, counted from 1.
+        /// The attempt number, starting at 1.
         nth: u32,
-        /// Up to when it is valid, by the station's wall clock, in nanoseconds.
+        /// The request's deadline by the station's wall clock, in nanoseconds.
         until: i64,
     },
-    /// A satellite is ready for commands.
+    /// A satellite's confirmation that it is ready for commands.
     Opened {
-        /// The attempt's number.
+        /// The number of the attempt being answered.
         nth: u32,
     },
 }
 
-/// The program and its memory.
+/// A satellite that serves telemetry requests and opens command sessions.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Satellite {
-    /// How many pulls were carried out; also on the disk.
+    /// The number of telemetry requests served, which is also persisted.
     served: u32,
-    /// How many requests came too late since the last start.
+    /// The number of expired requests received since the node last started.
     outdated: u32,
-    /// Whether it answers what comes too late all the same.
+    /// Whether the satellite serves requests even after their deadline.
     answers_late: bool,
-    /// The station whose pulls are listed, if not all. Only the card reads it.
+    /// The station whose requests are shown, or `None` for all stations. Used only for display.
     #[serde(skip)]
     shown: Option<NodeId>,
-    /// The last of those pulls that it carried out. Only the card reads it.
+    /// The sequence number of the last request served for a displayed station. Used only for display.
     #[serde(skip)]
     last_done: Option<u32>,
 }
 
 impl Satellite {
-    /// A satellite that leaves what comes too late without a word, or answers it if `answers_late`.
+    /// Creates a satellite that silently drops expired requests, unless `answers_late` is true.
     pub fn new(answers_late: bool) -> Self {
         Self { answers_late, ..Self::default() }
     }
 
-    /// The same with a card that follows the pulls of one station.
+    /// Makes the satellite's state panel track the requests of `station` only.
     #[must_use]
     pub fn showing(self, station: NodeId) -> Self {
         Self { shown: Some(station), ..self }
     }
 
-    /// Whether a request is to be left since it came too late; then the lane says how many were.
+    /// Returns whether to drop a request because its deadline `until` has passed. If so, updates the count of
+    /// dropped requests in the trace.
     fn leaves(&mut self, until: i64, cx: &mut Context<'_>) -> bool {
         if cx.wall().0 <= until {
             return false;
@@ -151,7 +152,7 @@ impl Actor for Satellite {
         }
     }
 
-    /// Lies about the battery.
+    /// Simulates a Byzantine satellite by reporting a random battery voltage.
     fn forge(&self, sent: &mut Telemetry, lie: &mut Draw) -> Option<()> {
         match sent {
             Telemetry::Frame { battery_mv, .. } => {
@@ -170,9 +171,10 @@ impl Actor for Satellite {
     }
 }
 
-/// The battery's voltage: up in the sun and down in the shadow, twice an hour or so.
+/// Returns the battery voltage in millivolts, which rises in sunlight and falls in shadow with a period of 30
+/// minutes.
 ///
-/// It depends on the time alone, so that a frame tells nothing of what the satellite went through.
+/// The voltage depends only on the time, so that it reveals nothing about the satellite's history.
 fn battery_mv(now: WallReading) -> u16 {
     const HALF: i64 = 900;
     let second = now.0.div_euclid(1_000_000_000).rem_euclid(2 * HALF);

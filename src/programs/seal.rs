@@ -1,14 +1,17 @@
-//! Messages that prove who wrote them: what programs put around their bytes where the network is not secure.
+//! Message authentication and replay protection.
 //!
-//! Three guards, each of which keeps out what the one before lets in. A *tag* over the bytes, made with a key that
-//! both ends share, keeps out what was forged or changed. A *window* over the counter in each message keeps out
-//! what comes twice. *Encryption* keeps out who listens. A *checksum*, which everyone can make, keeps out none of
-//! them. Neither keeps out who cuts or delays; and the counter has to outlive a crash, for a nonce that is used
-//! twice gives the key away. Must not know what is sealed.
+//! There are three levels of protection, each of which adds to the previous one. An authentication *tag*,
+//! made with a shared key, detects forged or altered messages. A replay *window* over each message's counter
+//! rejects duplicates. *Encryption* prevents eavesdropping. A *checksum* does none of this, because anyone
+//! can compute it.
+//!
+//! No level stops an attacker from dropping or delaying messages. The counter must survive a crash, because
+//! reusing a nonce breaks the cipher's security. This module must not depend on the content of messages.
 //!
 //! # Sources
-//! RFC 2104 and FIPS 198-1 for HMAC, with SHA-256; RFC 8439 for ChaCha20-Poly1305. RFC 4303, section 3.4.3, and
-//! RFC 6479 for the window. One key for each direction, so that a message is no answer to itself.
+//! RFC 2104 and FIPS 198-1 for HMAC, with SHA-256; RFC 8439 for ChaCha20-Poly1305. RFC 4303, section 3.4.3,
+//! and RFC 6479 for the window. Each direction has its own key, so that a message cannot be reflected to its
+//! sender.
 
 use chacha20poly1305::aead::{Aead, Payload};
 use chacha20poly1305::{ChaCha20Poly1305, KeyInit};
@@ -17,52 +20,52 @@ use lightcone_engine::base::NodeId;
 use serde::{Deserialize, Serialize};
 use sha2::Sha256;
 
-/// What a program puts around its messages.
+/// The cryptographic protection applied to messages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Guard {
-    /// Nothing.
+    /// Messages are not protected.
     None,
-    /// A tag by a shared key.
+    /// An authentication tag made with a shared key.
     Tag,
-    /// A tag, and a counter that is accepted once.
+    /// An authentication tag, plus a counter that prevents replay.
     Window,
-    /// Encryption with a tag, and a counter that is accepted once.
+    /// Authenticated encryption, plus a counter that prevents replay.
     Encryption,
 }
 
-/// A message with what was put around it.
+/// A message together with its cryptographic protection.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Frame {
-    /// As it is.
+    /// An unprotected message.
     Plain(Vec<u8>),
-    /// Readable, with a tag over the counter and the bytes.
+    /// A plaintext message with an authentication tag over its counter and body.
     Tagged {
-        /// Which message of this direction it is, counted from 1.
+        /// The message's sequence number in this direction, starting at 1.
         counter: u64,
-        /// The message.
+        /// The plaintext of the message.
         body: Vec<u8>,
-        /// HMAC-SHA-256, cut to 128 bits.
+        /// The HMAC-SHA-256 tag, truncated to 128 bits.
         tag: [u8; 16],
     },
-    /// Encrypted, the tag included.
+    /// An encrypted and authenticated message.
     Sealed {
-        /// Which message of this direction it is, counted from 1.
+        /// The message's sequence number in this direction, starting at 1.
         counter: u64,
-        /// The message, encrypted, and behind it a tag of 16 bytes.
+        /// The ciphertext, followed by a 16-byte authentication tag.
         body: Vec<u8>,
     },
 }
 
-/// Why a message was not accepted.
+/// The reason why a message was rejected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Refused {
-    /// It bears no tag that fits it.
+    /// The message has no valid authentication tag.
     Forged,
-    /// Its counter was seen before, or is too old to tell.
+    /// The message's counter was seen before, or is older than the replay window.
     Replayed,
 }
 
-/// One end of a guarded conversation of two nodes: its keys, its counter and its window.
+/// One end of a protected channel between two nodes, with its keys, send counter and replay window.
 ///
 /// ```
 /// use lightcone_engine::base::NodeId;
@@ -78,30 +81,32 @@ pub enum Refused {
 #[derive(Clone, Debug, Serialize)]
 pub struct Channel {
     guard: Guard,
-    /// The key for what is sent and the one for what is received. A person who looks into the memory sees none of them.
+    /// The keys for sending and for receiving. They are not serialised, so inspecting the node's state does
+    /// not reveal them.
     #[serde(skip)]
     keys: [[u8; 32]; 2],
-    /// What has been sent and received; to be kept on disk.
+    /// The send counter and replay window, which the caller must persist.
     pub state: Counters,
 }
 
-/// How far both directions of a channel have come.
+/// A channel's send counter and replay window.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Counters {
-    /// How many messages have been sent.
+    /// The number of messages sent.
     pub sent: u64,
-    /// Which have been received.
+    /// The counters of recently received messages.
     pub window: Window,
 }
 
 impl Channel {
-    /// The channel of `own` to `other`, who share a secret.
+    /// Creates the node `own`'s end of a channel to `other`. Both ends must use the same `secret`.
     pub fn new(guard: Guard, secret: &[u8; 32], own: NodeId, other: NodeId) -> Self {
         let keys = [(own, other), (other, own)].map(|(from, to)| key(secret, from, to));
         Self { guard, keys, state: Counters::default() }
     }
 
-    /// A message with the guard around it. The counter must be on the disk before the message goes out.
+    /// Protects `body` and increments the send counter. The caller must persist the counter before sending
+    /// the frame.
     pub fn wrap(&mut self, body: &[u8]) -> Frame {
         self.state.sent += 1;
         let counter = self.state.sent;
@@ -114,11 +119,11 @@ impl Channel {
         }
     }
 
-    /// The message in a frame.
+    /// Verifies a frame and returns its plaintext.
     ///
     /// # Errors
-    /// When it is not to be believed, or was believed before. A frame with less around it than was agreed counts as
-    /// forged.
+    /// Fails if the frame is forged or, with a replay window, was accepted before. A frame with less
+    /// protection than the channel requires counts as forged.
     pub fn open(&mut self, frame: &Frame) -> Result<Vec<u8>, Refused> {
         let key = &self.keys[1];
         let (counter, body) = match (self.guard, frame) {
@@ -136,22 +141,23 @@ impl Channel {
     }
 }
 
-/// Which counters have been seen, as far back as 64 before the highest.
+/// A replay window that tracks which of the latest 64 message counters have been seen.
 ///
-/// Whether a message is believed has to be known first: else whoever forges a high counter shuts out all that
-/// follow.
+/// Authenticate a message before passing in its counter. Otherwise a forged high counter would block all
+/// later messages.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Window {
     highest: u64,
-    /// Bit n tells whether the highest less n was seen.
+    /// A bitmap in which bit n is set if the counter `highest - n` has been seen.
     seen: u64,
 }
 
 impl Window {
-    /// How many counters it remembers.
+    /// The number of counters that the replay window tracks.
     pub const SIZE: u64 = 64;
 
-    /// Takes a counter, counted from 1, if it is new; says whether it was. What is too old to tell counts as seen.
+    /// Records `counter` and returns whether it is new. Counters start at 1, and those older than the window
+    /// count as seen.
     pub fn accept(&mut self, counter: u64) -> bool {
         if counter > self.highest {
             let by = counter - self.highest;
@@ -166,7 +172,7 @@ impl Window {
     }
 }
 
-/// The key of one direction.
+/// Derives the key for messages from `from` to `to`.
 fn key(secret: &[u8; 32], from: NodeId, to: NodeId) -> [u8; 32] {
     let mut mac = hmac(secret);
     mac.update(b"lightcone channel");
@@ -211,7 +217,7 @@ fn cipher(key: &[u8; 32]) -> ChaCha20Poly1305 {
     ChaCha20Poly1305::new(key.into())
 }
 
-/// The number used once: the counter, in the 96 bits of RFC 8439.
+/// Pads `counter` to a 96-bit nonce as required by RFC 8439.
 fn nonce(counter: u64) -> [u8; 12] {
     let mut nonce = [0; 12];
     nonce[4..].copy_from_slice(&counter.to_be_bytes());
@@ -303,7 +309,7 @@ mod tests {
         for _ in 0..300 {
             let (mut window, mut seen, mut near) = (Window::default(), BTreeSet::new(), 1_u64);
             for _ in 0..300 {
-                // Mostly near the front, sometimes far ahead or long ago.
+                // Most counters are close to the highest so far. Some are far ahead or far behind.
                 let counter = match draw.below(10) {
                     0 => near + draw.below(200),
                     1 => draw.below(near + 1),

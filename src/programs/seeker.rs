@@ -1,20 +1,21 @@
-//! Calls a service by an address that it has from somewhere, and from somewhere else when that fails.
+//! A client that finds a service through a static list or a directory, and may try another address after a
+//! failure.
 //!
 //! # What it does
-//! It calls every so often and waits a while for the answer. Where to, it knows from a list that somebody wrote once, or
-//! from the directory: looked up at the start and never again, looked up when the record is older than its time to live,
-//! or, besides, whenever a call has failed. The last one goes by its old record while the directory does not answer, and
-//! looks up where the nodes themselves are that did not.
+//! The client calls the service periodically, with a timeout. It takes the address from a static list or from
+//! the directory. It can query the directory once at the start, whenever the record's time to live (TTL) has
+//! expired, or additionally after each failed call. In the last mode it keeps using its old record while the
+//! directory is silent, and also refreshes the network addresses of the nodes that did not reply.
 //!
 //! # The assumption it breaks
-//! *Topology doesn't change*: what was found under an address is found there now.
+//! *Topology doesn't change*: a service is still at the address where it was last found.
 //!
 //! # What to look for
-//! `failed` in a row: how many, until a new record comes. With a list they have no end; with a time to live they last as
-//! long as it; with a lookup after a failure it is one.
+//! The number of consecutive `failed` calls before a new record arrives. With a static list they never end,
+//! with a TTL they last until it expires, and with a lookup after each failure there is just one.
 //!
 //! # Sources
-//! P. Mockapetris, RFC 1035 (1987). Clients that cache for ever: J. Jung and others, *DNS Performance and the
+//! P. Mockapetris, RFC 1035 (1987). Clients that cache forever: J. Jung and others, *DNS Performance and the
 //! Effectiveness of Caching* (2002).
 
 use lightcone_engine::base::{Duration, MonotonicReading, NodeId, Sort};
@@ -24,7 +25,7 @@ use serde::Serialize;
 use crate::ProgramEntry;
 use crate::directory::{CALL, LOOK_UP, Word, address};
 
-/// The line of the catalogue.
+/// This program's entry in the program catalogue.
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "seeker",
     title: "Seeker",
@@ -32,65 +33,66 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("seeker.rs"),
 };
 
-/// What stands beside a call that was answered.
+/// The label of the event recorded when a call is answered.
 pub const ANSWERED: &str = "answered";
 
-/// What stands beside a call that was not.
+/// The label of the event recorded when a call times out.
 pub const FAILED: &str = "failed call";
 
-/// Where addresses come from.
+/// The way in which a client finds a service's address.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum Source {
-    /// These, one after the other when one fails.
+    /// A static list of addresses. After a failure, the client tries the next one.
     List(Vec<NodeId>),
-    /// The directory, asked once.
+    /// The client queries the directory once, and caches the result forever.
     Once,
-    /// The directory, asked when the record is older than this.
+    /// The client queries the directory whenever its cached record is older than this duration.
     Ttl(Duration),
-    /// The directory, asked when the record is older than this and after each failure.
+    /// The client queries the directory after each failed call, and whenever its cached record is older than
+    /// this duration.
     Rediscovery(Duration),
 }
 
-/// How a caller calls.
+/// The interval and timeout of a client's periodic calls.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Rhythm {
-    /// How often.
+    /// The interval between calls.
     pub every: Duration,
-    /// How long it waits for an answer; less than the time between two calls.
+    /// The timeout for a call, which must be shorter than the interval between calls.
     pub patience: Duration,
 }
 
 const NEXT: TimerId = TimerId::new("next", 0);
 const TIMEOUT: TimerId = TimerId::new("timeout", 0);
 
-/// The program and its memory.
+/// A client that discovers a service's address and calls it periodically.
 #[derive(Clone, Debug, Serialize)]
 pub struct Seeker {
     directory: NodeId,
     source: Source,
     rhythm: Rhythm,
-    /// The addresses that it goes by, the first first, and since when it has had them.
+    /// The cached addresses of the service, in order of preference.
     record: Vec<NodeId>,
     since: Option<MonotonicReading>,
     calls: u32,
-    /// The call that is open, and to whom it went, if it went out already.
+    /// The pending call's number and destination. The destination is `None` until the call is sent.
     open: Option<(u32, Option<NodeId>)>,
-    /// Who did not answer last.
+    /// The address at which the last call failed, which is tried last.
     avoids: Option<NodeId>,
-    /// Who answered last, as long as it does.
+    /// The address that answered the last call, which is preferred until it fails.
     trusts: Option<NodeId>,
-    /// Whether a lookup was not answered.
+    /// Whether a directory lookup is still unanswered.
     is_lookup_open: bool,
-    /// How many calls failed. Only the card reads it.
+    /// The number of failed calls. Used only for display.
     #[serde(skip)]
     failures: u32,
-    /// How often it asked the directory. Only the card reads it.
+    /// The number of directory lookups sent. Used only for display.
     #[serde(skip)]
     lookups: u32,
 }
 
 impl Seeker {
-    /// A caller of whatever the source leads it to.
+    /// Creates a client that obtains the service's address from `source`.
     pub fn new(directory: NodeId, source: Source, rhythm: Rhythm) -> Self {
         let record = if let Source::List(list) = &source { list.clone() } else { Vec::new() };
         Self {
@@ -109,7 +111,7 @@ impl Seeker {
         }
     }
 
-    /// Whether the directory must be asked before the next call.
+    /// Returns whether the directory must be queried before the next call.
     fn is_stale(&self, now: MonotonicReading) -> bool {
         let is_older = |ttl| self.since.is_none_or(|since| now.since(since) > ttl);
         match self.source {
@@ -119,7 +121,7 @@ impl Seeker {
         }
     }
 
-    /// Sends the call that is open to the first address.
+    /// Sends the pending call to the preferred address, unless it has already been sent.
     fn send(&mut self, cx: &mut Context<'_>) {
         let Some((call, to @ None)) = &mut self.open else { return };
         if let Some(&address) = self.record.first() {
@@ -128,7 +130,8 @@ impl Seeker {
         }
     }
 
-    /// Who answered last comes first, and who did not comes last: the order of a record is advice, this is evidence.
+    /// Moves the address that last answered to the front, and the one that last failed to the back. The
+    /// client trusts its own observations more than the directory's order.
     fn order_record(&mut self) {
         let (trusts, avoids) = (self.trusts, self.avoids);
         let rank = |address: &NodeId| i8::from(Some(*address) == avoids) - i8::from(Some(*address) == trusts);
@@ -143,7 +146,7 @@ impl Seeker {
             Source::List(_) if !self.record.is_empty() => self.record.rotate_left(1),
             Source::Rediscovery(_) => {
                 self.since = None;
-                // Its address may be out of date, or that of the directory, from which a new one comes.
+                // The service's network address may be stale, and so may that of the directory itself.
                 to.into_iter().chain([self.directory]).for_each(|address| cx.look_up(address));
                 self.avoids = to;
                 self.trusts = None;
@@ -185,7 +188,7 @@ impl Actor for Seeker {
         if timer == TIMEOUT {
             return self.failed(cx);
         }
-        // A paused process finds both timers at once.
+        // After a process pause both timers fire together, so the previous call may still be pending.
         self.failed(cx);
         self.calls += 1;
         self.open = Some((self.calls, None));
@@ -197,7 +200,7 @@ impl Actor for Seeker {
         let is_deaf = std::mem::replace(&mut self.is_lookup_open, true);
         self.lookups += 1;
         cx.again(is_deaf).send(self.directory, LOOK_UP, &Word::LookUp);
-        // Perhaps it is the directory that can't be reached: then what was known before is all there is.
+        // The directory may be unreachable, so fall back on the cached record.
         if is_deaf && matches!(self.source, Source::Rediscovery(_)) {
             self.send(cx);
         }

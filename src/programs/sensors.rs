@@ -1,19 +1,19 @@
-//! A satellite with many sensors, which tells what they show: one by one or all in one answer.
+//! A satellite that reports the readings of its sensors, individually or in one batch.
 //!
 //! # What it does
-//! A question names the first sensor and how many. The answer has what each of them shows, with its number. Asking
-//! changes nothing, so that a question may come twice.
+//! A request gives the first sensor and the number of sensors. The reply lists each sensor's index and
+//! reading. Requests have no side effects, so they can safely be repeated.
 //!
 //! # The assumption it breaks
-//! None: it answers as it is asked.
+//! None. It simply answers each request.
 //!
 //! # What to look for
-//! How long an answer is by what it is written in: the compact codec writes numbers, JSON writes each field's name as
-//! well, for each sensor again.
+//! How the encoding affects the size of a reply. The compact codec writes only numbers, whereas JSON repeats
+//! every field name for every sensor.
 //!
 //! # Sources
-//! M. Fowler, *Patterns of Enterprise Application Architecture* (2002), "Remote Facade": coarse questions for calls that
-//! travel.
+//! M. Fowler, *Patterns of Enterprise Application Architecture* (2002), "Remote Facade": coarse-grained
+//! requests for remote calls.
 
 use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::{Actor, Card, Codec, Context, Item};
@@ -21,7 +21,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::ProgramEntry;
 
-/// The line of the catalogue.
+/// This program's entry in the program catalogue.
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "sensors",
     title: "Sensors",
@@ -29,25 +29,25 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("sensors.rs"),
 };
 
-/// What a reader and a satellite with sensors say to each other.
+/// A message between a client and a satellite with sensors.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Survey {
-    /// What do these show?
+    /// A request for the readings of a range of sensors.
     Ask {
-        /// The first sensor, counted from 0.
+        /// The zero-based index of the first sensor to read.
         first: u32,
-        /// How many, from that one on.
+        /// The number of consecutive sensors to read.
         count: u32,
     },
-    /// This.
+    /// A reply with the requested sensor readings.
     Shown {
-        /// One reading a sensor, in their order.
+        /// One reading per requested sensor, in index order.
         readings: Vec<Sensed>,
     },
 }
 
 impl Survey {
-    /// Sends it, labelled with its sensor, counted from 1, or with how many sensors it is about.
+    /// Sends the message. Its label shows the sensor's 1-based index or, for a batch, the number of sensors.
     pub(crate) fn send(&self, to: NodeId, cx: &mut Context<'_>) {
         let (word, number) = match self {
             Self::Ask { first, count: 1 } => ("ask", first + 1),
@@ -61,21 +61,21 @@ impl Survey {
     }
 }
 
-/// What a sensor shows.
+/// The reading of one sensor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Sensed {
-    /// Which sensor, counted from 0.
+    /// The sensor's zero-based index.
     pub sensor: u32,
-    /// Thousandths of a degree.
+    /// The temperature in thousandths of a degree.
     pub temperature_milli: i32,
-    /// Thousandths of a volt.
+    /// The voltage in millivolts.
     pub voltage_milli: u32,
-    /// How often it has been read since it was built.
+    /// The number of readings taken in the sensor's lifetime.
     pub readings_taken: u32,
 }
 
 impl Sensed {
-    /// What this sensor shows. It always shows the same, so that a reader's record can be checked.
+    /// Returns the reading of `sensor`. It is constant, so that a client's results can be verified.
     pub const fn of(sensor: u32) -> Self {
         Self {
             sensor,
@@ -86,24 +86,24 @@ impl Sensed {
     }
 }
 
-/// The most sensors that an answer is about, whatever a question says.
+/// The maximum number of readings in a reply, however many were requested.
 const MAX: u32 = 1_000;
 
-/// The program and its memory.
+/// A satellite that answers requests for sensor readings.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Sensors {
-    /// How many questions it answered.
+    /// The number of requests answered.
     answered: u32,
-    /// The codec by which its card and chips count bytes. Only they read it.
+    /// The codec used to compute displayed reply sizes, or `None` to show no sizes.
     #[serde(skip)]
     codec: Option<Codec>,
-    /// The bytes of its answers. Only the card reads it.
+    /// The total size of the replies sent, in bytes. Used only for display.
     #[serde(skip)]
     sent: usize,
 }
 
 impl Sensors {
-    /// One whose card and chips say how long its answers are in this codec.
+    /// Creates a satellite that displays the size of its replies when encoded with `codec`.
     #[doc(hidden)]
     pub fn counting_bytes(codec: Codec) -> Self {
         Self { codec: Some(codec), ..Self::default() }

@@ -1,16 +1,17 @@
-//! A buyer, a shop and a bank with eight defences, each of which can be switched in mid-run.
+//! A buyer, a shop and a bank with eight defences, each of which can be toggled during a run.
 //!
 //! # What it does
-//! The buyer orders a download. The shop has the bank check her card, then charge it, and sends the goods. The buyer may retry
-//! and back off. The shop may batch both calls, mark charges as idempotent, sign its calls, compress the goods, look the bank's
-//! address up after a silence, and negotiate a format.
+//! The buyer orders a download. The shop asks the bank to check her card and then to charge it, and sends the
+//! goods. The buyer can retry and back off. The shop can batch both calls, make charges idempotent, sign its
+//! calls, compress the goods, look up the bank's address after a timeout, and negotiate a format.
 //!
 //! # The assumption it breaks
-//! None by itself. Without defences it takes all eight of the fallacies for granted.
+//! None in particular. Without defences, it relies on all eight fallacies of distributed computing.
 //!
 //! # What to look for
-//! Each defence's limit. A retry repeats the charge. A key stops a replay and no forgery, a signature a forgery and no replay.
-//! A lookup comes too late for the call that prompted it.
+//! The limit of each defence. A retry repeats the charge. An idempotency key stops a replay but not a
+//! forgery, and a signature stops a forgery but not a replay. A lookup comes too late for the call that
+//! prompted it.
 //!
 //! # Sources
 //! P. Helland, *Idempotence Is Not a Medical Condition* (2012). RFC 2104 for the signature, an HMAC.
@@ -31,7 +32,7 @@ pub use policy::{Defence, Policy};
 pub use seller::Seller;
 pub use wire::{Attempt, Body, Message};
 
-/// The line of the catalogue.
+/// This program's entry in the program catalogue.
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "shop",
     title: "Shop",
@@ -39,36 +40,36 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("shop.rs"),
 };
 
-/// The buyer.
+/// The buyer's node ID.
 pub const ANN: NodeId = NodeId(0);
-/// The seller.
+/// The seller's node ID.
 pub const SHOP: NodeId = NodeId(1);
-/// The bank.
+/// The bank's node ID.
 pub const BANK: NodeId = NodeId(2);
 
-/// How long shop and bank take before they act on a message.
+/// The time that the shop and the bank take to process a message.
 pub const THINK: Duration = Duration::millis(220);
 
-/// The labels of events. Their number is the order's, where the node knows it.
+/// Event labels. Each is followed by the purchase order's number, if the node knows it.
 pub mod label {
-    /// The script's order to buy, and the buyer's message.
+    /// The command to make a purchase, and the label of the buyer's request.
     pub const BUY: &str = "buy";
-    /// The buyer has got the goods.
+    /// The label of the event in which the buyer receives the goods.
     pub const HAS: &str = "has";
-    /// The timer of a retry, and the order that sets its length in nanoseconds.
+    /// The name of the retry timer, and of the command that sets its duration in nanoseconds.
     pub const TIMEOUT: &str = "timeout";
-    /// The buyer waits no longer.
+    /// The label of the event in which the buyer stops waiting for the goods.
     pub const GAVE_UP: &str = "gave up";
-    /// The bank has taken the money.
+    /// The label of the event in which the bank charges the buyer's card.
     pub const CHARGED: &str = "charged";
-    /// The bank has recognised an idempotency key.
+    /// The label of the event in which the bank recognises a repeated idempotency key.
     pub const SEEN_BEFORE: &str = "seen before";
-    /// The bank has refused a call.
+    /// The label of the event in which the bank rejects a call because of its signature.
     pub const BAD_SIGNATURE: &str = "bad signature";
-    /// A message was in a format that its receiver does not read.
+    /// The label for receiving a message in an unsupported format.
     pub const UNREADABLE: &str = "can't read it";
-    /// The shop has looked the bank's address up.
+    /// The label of the event in which the shop looks up the bank's address.
     pub const LOOK_UP: &str = "look up";
-    /// The shop has taken on the bank's format.
+    /// The label of the event in which the shop adopts the bank's message format.
     pub const NEW_FORMAT: &str = "new format";
 }

@@ -1,4 +1,4 @@
-//! A Raft server's card, and the chips of Raft's messages.
+//! Displays a Raft server's state (its card) and the labels of Raft messages (chips).
 
 use lightcone_engine::sim::{Card, EntryState, Item, LogEntry};
 
@@ -37,7 +37,7 @@ impl Server {
         card.on_disk(["term", "log", "vote for"]);
     }
 
-    /// The log, with each overwritten entry before the one that has taken its index.
+    /// Returns the log for display, with each overwritten entry just before its replacement.
     fn shown_log(&self) -> Vec<LogEntry> {
         let shown = |entry: &Entry, state| LogEntry { term: entry.term, command: entry.command(), state };
         let (mut log, mut gone) = (Vec::new(), self.overwritten.iter().peekable());
@@ -52,7 +52,7 @@ impl Server {
     }
 }
 
-/// What a message carries, in the colour of its term.
+/// Returns a short label for a message's content, coloured by its term or, for a client's message, its value.
 pub(super) fn chip(sent: &Message) -> Option<Item> {
     let (text, term) = match *sent {
         Message::AppendEntries { term, ref entries, .. } => match entries.as_slice() {

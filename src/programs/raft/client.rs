@@ -1,15 +1,15 @@
 //! A client of a Raft cluster, which retries each request until a leader answers it.
 //!
 //! # What it does
-//! Writes and reads `x` when it is told to, one operation after the other. It asks the server that it believes to lead, follows a
-//! redirect, and after a timeout asks the next server. Each request has a sequence number, which a retry repeats and which is kept
-//! on disk.
+//! The client writes and reads `x` on command, one operation at a time. It contacts the server that it
+//! believes to be the leader, follows a redirect, and tries the next server after a timeout. Each request has
+//! a sequence number, which is persisted and is reused for retries.
 //!
 //! # The assumption it breaks
-//! That a request without an answer has not happened.
+//! That a request without a reply had no effect.
 //!
 //! # What to look for
-//! A retried write that stands in the log twice and is applied once.
+//! A retried write that appears in the log twice but is applied once.
 //!
 //! # Sources
 //! D. Ongaro, *Consensus: Bridging Theory and Practice* (2014), sections 6.2 and 6.3.
@@ -23,7 +23,7 @@ use crate::ProgramEntry;
 use crate::customer::{HAS_READ, READ, WROTE};
 use crate::store::assigned;
 
-/// The line of the catalogue.
+/// This program's entry in the program catalogue.
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "raft-client",
     title: "Raft client",
@@ -35,30 +35,32 @@ const RETRY: TimerId = TimerId::new("retry", 0);
 const RETRY_AFTER: Duration = Duration::millis(300);
 const SEQUENCE: &str = "sequence";
 
-/// A client and its memory.
+/// A client of a Raft cluster.
 #[derive(Clone, Debug, Serialize)]
 pub struct Client {
     #[serde(skip)]
     servers: u16,
-    /// The server that it believes to lead.
+    /// The server that the client believes to be the leader.
     leader: NodeId,
-    /// The number of its latest request.
+    /// The sequence number of the latest request.
     sequence: u32,
-    /// The operations that are not answered, the current one first: the value to write, or `None` for a read.
+    /// The unanswered operations, starting with the current one. Each is the value to write, or `None` for a
+    /// read.
     queue: Vec<Option<u32>>,
-    /// The current operation in the history.
+    /// The current operation's handle in the operation history, or `None` when idle.
     call: Option<Call>,
-    /// Whether it has followed a redirect since the last timeout. Two stale servers may point at each other.
+    /// Whether the client has followed a redirect since the last timeout. It follows only one, because two
+    /// stale servers may point at each other.
     is_redirected: bool,
     wrote: Option<u32>,
     read: Option<u32>,
-    /// If it never retries, the value that it writes when an order names none.
+    /// If set, the client never times out, and writes this value when a command specifies none.
     #[serde(skip)]
     patient: Option<u32>,
 }
 
 impl Client {
-    /// A client of this many servers, which are the first nodes of the run.
+    /// Creates a client for a cluster of `servers` servers, which have the lowest node IDs.
     pub fn new(servers: u16) -> Self {
         let (leader, queue) = (NodeId(0), Vec::new());
         Self {
@@ -74,7 +76,8 @@ impl Client {
         }
     }
 
-    /// A client that first asks this server and never times out. It writes `value` when an order names none.
+    /// Creates a client that contacts `leader` first and never times out. It writes `value` when a command
+    /// specifies none.
     #[doc(hidden)]
     pub fn patient(servers: u16, leader: NodeId, value: u32) -> Self {
         Self { leader, patient: Some(value), ..Self::new(servers) }

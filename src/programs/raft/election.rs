@@ -1,4 +1,4 @@
-//! Elections: Figure 2's `RequestVote` and its rules for candidates, with pre-vote.
+//! Raft elections: `RequestVote` and the rules for candidates from Figure 2 of the paper, plus pre-vote.
 
 use lightcone_engine::base::{Duration, NodeId};
 use lightcone_engine::sim::Context;
@@ -8,13 +8,14 @@ use super::{
     Timeouts, labels,
 };
 
-/// The band on a leader's lane.
+/// The name of the span during which a server is the leader.
 const LEADING: &str = "leads term";
 
-/// A timeout beyond the end of every run.
+/// A timeout longer than any run.
 const NEVER: Duration = Duration::secs(3_600);
 
-/// The term and the index of a log's last entry. Their order as a pair is the paper's "up-to-date".
+/// The term and index of a log's last entry. The greater tuple belongs to the more "up-to-date" log in Raft's
+/// sense.
 type Last = (u32, u32);
 
 impl Server {
@@ -33,7 +34,7 @@ impl Server {
         cx.set_timer(ELECTION, timeout);
     }
 
-    /// Becomes a follower that knows no leader.
+    /// Makes this server a follower with no known leader.
     pub(super) fn become_follower(&mut self, cx: &mut Context<'_>) {
         if self.role == Role::Leader {
             cx.local(labels::STEPS_DOWN);
@@ -47,9 +48,9 @@ impl Server {
         self.reads.clear();
     }
 
-    /// Candidates: start an election, or the pre-vote before it.
+    /// Starts an election, or the pre-vote that precedes it.
     pub(super) fn campaign(&mut self, is_pre_vote: bool, cx: &mut Context<'_>) {
-        // A forged message may have brought the last possible term.
+        // A forged message may have raised the term to its maximum.
         let Some(term) = self.term.checked_add(1) else { return };
         self.become_follower(cx);
         self.role = if is_pre_vote { Role::PreCandidate } else { Role::Candidate };
@@ -70,7 +71,8 @@ impl Server {
         self.peers().for_each(|peer| cx.send_nth(peer, label, term, &request));
     }
 
-    /// The election restriction (§5.4.1): whether a candidate's log is at least as up-to-date as this one.
+    /// Returns whether a candidate's log is at least as up-to-date as this server's (the election
+    /// restriction, §5.4.1 of the Raft paper).
     fn is_up_to_date(&self, candidate: Last) -> bool {
         match self.config.bug {
             Some(Bug::NoLogCheck) => true,
@@ -79,7 +81,8 @@ impl Server {
         }
     }
 
-    /// `RequestVote`, receiver. `is_term_new` says that the request has raised the term, which is not on disk yet.
+    /// Handles a `RequestVote`. `is_term_new` means that the request raised this server's term, which has not
+    /// been persisted yet.
     pub(super) fn on_request_vote(
         &mut self,
         from: NodeId,
@@ -106,7 +109,8 @@ impl Server {
         );
     }
 
-    /// A pre-vote changes nothing at its receiver, and is refused while that hears a leader.
+    /// Handles a pre-vote request without changing any state. The vote is refused if this server leads or has
+    /// recently heard from a leader.
     pub(super) fn on_pre_vote(&self, from: NodeId, term: u32, last: Last, cx: &mut Context<'_>) {
         let hears_leader = self.role == Role::Leader
             || self.heard.is_some_and(|heard| cx.monotonic().since(heard) < MIN_ELECTION_TIMEOUT);
@@ -116,7 +120,7 @@ impl Server {
         cx.reply().send_nth(from, if is_granted { "pre-granted" } else { "pre-refused" }, term, &vote);
     }
 
-    /// Candidates: count a granted vote. A late one of an earlier term does not count.
+    /// Counts a granted vote, ignoring late votes from earlier terms.
     pub(super) fn on_vote(&mut self, from: NodeId, term: u32, is_pre_vote: bool, cx: &mut Context<'_>) {
         let expected = match is_pre_vote {
             true => (Role::PreCandidate, term.wrapping_sub(1)),

@@ -3,103 +3,105 @@
 use lightcone_engine::base::NodeId;
 use serde::{Deserialize, Serialize};
 
-/// An entry of the log.
+/// An entry in a Raft log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Entry {
-    /// The term of the leader that appended it.
+    /// The term of the leader that appended the entry.
     pub term: u32,
-    /// The value that it writes to `x`; `None` for a no-op.
+    /// The value to write to the register `x`, or `None` for a no-op.
     pub value: Option<u32>,
-    /// The client that asked for it, and the sequence number of its request.
+    /// The requesting client and its request's sequence number, or `None` if no client requested the entry.
     pub session: Option<(NodeId, u32)>,
 }
 
 impl Entry {
-    /// A write that no client has asked for.
+    /// Creates a write entry that belongs to no client session.
     pub const fn write(term: u32, value: u32) -> Self {
         Self { term, value: Some(value), session: None }
     }
 
-    /// Its command as text: `x=3`, or `no-op`.
+    /// Returns the entry's command as text, such as `x=3` or `no-op`.
     pub fn command(&self) -> String {
         self.value.map_or_else(|| "no-op".to_owned(), |value| format!("x={value}"))
     }
 }
 
-/// Figure 2's two RPCs with their results, and what clients ask.
+/// A Raft message: one of the two RPCs, a client request, or a reply to either.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Message {
     /// A candidate asks for a vote.
     RequestVote {
-        /// The term that it wants to lead.
+        /// The term for which the candidate is standing.
         term: u32,
-        /// The index of its last entry.
+        /// The index of the candidate's last log entry.
         last_index: u32,
-        /// The term of that entry.
+        /// The term of the candidate's last log entry.
         last_term: u32,
-        /// Whether it only asks if it would get the vote.
+        /// Whether this is a pre-vote, which only asks if the vote would be granted.
         is_pre_vote: bool,
     },
-    /// The result of `RequestVote`.
+    /// The reply to `RequestVote`.
     Vote {
-        /// The voter's term; in a granted pre-vote, the term that was asked for.
+        /// The voter's term or, in a granted pre-vote, the requested term.
         term: u32,
         /// Whether the candidate gets the vote.
         is_granted: bool,
-        /// Whether it answers a pre-vote.
+        /// Whether this is the reply to a pre-vote.
         is_pre_vote: bool,
     },
-    /// A leader replicates entries. Without any it is a heartbeat.
+    /// A leader's request to replicate log entries. With no entries, it serves as a heartbeat.
     AppendEntries {
         /// The leader's term.
         term: u32,
         /// The index of the entry before the new ones.
         prev_index: u32,
-        /// The term of that entry.
+        /// The term of the entry at `prev_index`.
         prev_term: u32,
         /// The entries to store.
         entries: Vec<Entry>,
         /// The leader's commit index.
         commit_index: u32,
-        /// The leader's latest round of ReadIndex.
+        /// The number of the leader's latest heartbeat round for confirming reads (ReadIndex).
         round: u32,
     },
-    /// The result of `AppendEntries`. Messages are no calls here, so it says which request it answers.
+    /// The reply to `AppendEntries`. It identifies its request, because there is no RPC layer to match the
+    /// two.
     Appended {
         /// The follower's term.
         term: u32,
         /// Whether the follower held the entry at `prev_index`.
         is_success: bool,
-        /// On success the index of the request's last entry, else its `prev_index`.
+        /// The index of the request's last entry on success, or the request's `prev_index` on failure.
         index: u32,
-        /// The request's round.
+        /// The ReadIndex round number, copied from the request.
         round: u32,
     },
-    /// A client asks for an operation.
+    /// A client's read or write request.
     Request {
-        /// The client's number for it, which a retry repeats.
+        /// The client's sequence number for the request, which retries reuse.
         sequence: u32,
         /// The value to write; `None` for a read.
         write: Option<u32>,
     },
-    /// The operation is done.
+    /// The reply to a client request that has completed.
     Done {
-        /// The request's number.
+        /// The sequence number of the completed request.
         sequence: u32,
         /// The value that was written or read.
         value: u32,
     },
-    /// The server does not lead.
+    /// A rejection of a client request by a server that is not the leader.
     NotLeader {
-        /// The request's number.
+        /// The sequence number of the rejected request.
         sequence: u32,
-        /// The leader that it knows.
+        /// The current leader, if the server knows it.
         leader: Option<NodeId>,
     },
 }
 
 impl Message {
-    /// The sender's current term, if the message tells it. A pre-vote names a term that has not begun.
+    /// Returns the sender's current term, if the message carries it. A pre-vote request or grant carries a
+    /// future term instead.
     pub(super) fn sender_term(&self) -> Option<u32> {
         match *self {
             Self::RequestVote { is_pre_vote: true, .. }

@@ -1,4 +1,5 @@
-//! Log replication: Figure 2's `AppendEntries` and its rules for leaders, with check-quorum.
+//! Raft log replication: `AppendEntries` and the rules for leaders from Figure 2 of the paper, plus
+//! check-quorum.
 
 use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::Context;
@@ -10,7 +11,7 @@ use super::{
 const APPEND_ENTRIES: &str = "AppendEntries";
 
 impl Server {
-    /// Leaders: append an entry of the current term, and send it.
+    /// Appends an entry in the current term to the leader's log, and sends it to the followers.
     pub(super) fn append(
         &mut self,
         value: Option<u32>,
@@ -29,13 +30,14 @@ impl Server {
 
     pub(super) fn replicate(&self, cx: &mut Context<'_>) {
         self.peers().for_each(|peer| self.send_entries(peer, APPEND_ENTRIES, cx));
-        // Heartbeats are for idle periods. Check-quorum counts them as its clock, so there they keep their pace.
+        // Postpone the heartbeat, which is needed only when idle. Check-quorum uses heartbeats as its clock,
+        // so it needs them at a fixed interval.
         if !self.config.check_quorum {
             cx.set_timer(HEARTBEAT, HEARTBEAT_INTERVAL);
         }
     }
 
-    /// Leaders: repeat `AppendEntries` while idle. That also retries whatever was lost.
+    /// Sends the leader's periodic `AppendEntries`, which also retransmits any lost entries.
     pub(super) fn on_heartbeat_timer(&mut self, cx: &mut Context<'_>) {
         if self.config.check_quorum {
             self.ticks = (self.ticks + 1) % (MIN_ELECTION_TIMEOUT.0 / HEARTBEAT_INTERVAL.0);
@@ -63,7 +65,8 @@ impl Server {
         cx.send(to, label, &message);
     }
 
-    /// `AppendEntries`, receiver: the five steps of Figure 2. On success, the index of the last new entry.
+    /// Handles `AppendEntries` in the five steps of the Raft paper's Figure 2. Returns the index of the last
+    /// new entry, or `None` if the request is rejected.
     pub(super) fn on_append_entries(
         &mut self,
         from: NodeId,
@@ -108,12 +111,13 @@ impl Server {
             self.persist_log(cx);
         }
 
-        // 5. Follow the leader's commit index, as far as this request vouches for the log.
+        // 5. Adopt the leader's commit index, but only up to the last entry that this request has verified.
         self.commit(leader_commit.min(last_new).min(self.last_index()), cx);
         Some(last_new)
     }
 
-    /// Sends the result: the index of the last new entry, or the `prev_index` that was rejected.
+    /// Replies to `AppendEntries`. `result` holds the index of the last new entry, or the rejected
+    /// `prev_index`.
     pub(super) fn answer_append_entries(
         &self,
         to: NodeId,
@@ -131,7 +135,7 @@ impl Server {
         }
     }
 
-    /// Leaders: take a result of the current term.
+    /// Handles a follower's reply to an `AppendEntries` of the leader's current term.
     pub(super) fn on_appended(
         &mut self,
         from: NodeId,
@@ -161,7 +165,8 @@ impl Server {
         }
     }
 
-    /// Leaders: commit the highest entry of the current term that a majority holds (§5.4.2).
+    /// Commits up to the highest entry of the current term that a majority has stored (§5.4.2 of the Raft
+    /// paper).
     fn advance_commit_index(&mut self, cx: &mut Context<'_>) {
         let is_committed = |&index: &u32| {
             self.is_quorum(|peer| peer.match_index >= index)
@@ -172,7 +177,7 @@ impl Server {
         }
     }
 
-    /// All servers: raise the commit index, and apply the entries up to it.
+    /// Raises the commit index to `index`, and applies the newly committed entries.
     fn commit(&mut self, index: u32, cx: &mut Context<'_>) {
         if index > self.commit_index {
             cx.decide_nth(if self.role == Role::Leader { labels::COMMITS } else { labels::APPLIES }, index);
@@ -183,7 +188,7 @@ impl Server {
         }
     }
 
-    /// The number of servers of which a leader knows this, itself included.
+    /// Counts the followers whose progress satisfies `holds`, plus the leader itself.
     pub(super) fn count(&self, holds: impl Fn(&Progress) -> bool) -> usize {
         1 + self.peers().filter(|peer| holds(&self.progress[peer.index()])).count()
     }

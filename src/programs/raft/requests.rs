@@ -1,4 +1,4 @@
-//! A server's side of clients' requests: writes that take effect once, and reads by ReadIndex.
+//! A Raft server's handling of client requests: deduplicated writes, and reads using ReadIndex.
 
 use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::{Context, NoteKind};
@@ -6,7 +6,8 @@ use serde::Serialize;
 
 use super::{Entry, Message, Role, Server, labels};
 
-/// A read that waits until a majority has confirmed that its server still led when the read arrived.
+/// A pending read. It waits for a majority to confirm that the server was still the leader when the read
+/// arrived.
 #[derive(Clone, Copy, Debug, Serialize)]
 pub(super) struct Read {
     client: NodeId,
@@ -35,12 +36,13 @@ impl Server {
         }
         let own = &mut self.progress[self.me.index()];
         own.round += 1;
-        // A retry keeps the round of its first attempt. Otherwise no round slower than the client's timeout would count.
+        // A retry keeps the round of its first attempt. Otherwise the read would never finish if rounds took
+        // longer than the client's timeout.
         let waiting = self.reads.iter().find(|it| (it.client, it.sequence) == (client, sequence));
         let read = waiting.copied().unwrap_or(Read { client, sequence, round: own.round });
         self.reads.retain(|earlier| earlier.client != client);
         self.reads.push(read);
-        // A leader knows what is committed only once an entry of its own term is.
+        // A leader knows the true commit index only after committing an entry of its own term.
         if self.last_term() == self.term {
             self.replicate(cx);
         } else {
@@ -48,12 +50,13 @@ impl Server {
         }
     }
 
-    /// A write that is ordered at the server itself.
+    /// Handles a write issued directly at the server rather than through a client.
     pub(super) fn on_write_order(&mut self, value: u32, cx: &mut Context<'_>) {
         if self.role != Role::Leader {
             return cx.local(labels::NOT_LEADER);
         }
-        // 21 is the first write of term 2, so that two leaders never pick the same value.
+        // Derive the value from the term, so that different leaders pick different values: 21 is the first
+        // write of term 2.
         let written =
             self.log.iter().filter(|entry| entry.term == self.term && entry.value.is_some()).count();
         let picked = self.term.saturating_mul(10).saturating_add(written as u32 + 1);
@@ -64,7 +67,8 @@ impl Server {
         self.append(Some(value), None, cx);
     }
 
-    /// Applies the entry after the commit index, unless its client's session has had it.
+    /// Advances the commit index by one and returns that entry. The entry is applied unless it duplicates an
+    /// earlier client request.
     pub(super) fn apply_next(&mut self) -> Entry {
         let entry = self.log[self.commit_index as usize];
         self.commit_index += 1;
@@ -82,7 +86,7 @@ impl Server {
         entry
     }
 
-    /// Answers the write of the entry that was just applied.
+    /// Acknowledges the write whose log entry was just applied.
     pub(super) fn answer_write(&mut self, entry: Entry, cx: &mut Context<'_>) {
         if let Some(place) =
             self.calls.iter().position(|call| (call.0, call.1) == (self.commit_index, entry.term))
@@ -95,7 +99,7 @@ impl Server {
         }
     }
 
-    /// Answers the reads whose round a majority has confirmed.
+    /// Replies to the pending reads whose heartbeat round a majority has acknowledged.
     pub(super) fn answer_reads(&mut self, cx: &mut Context<'_>) {
         while let Some(place) =
             self.reads.iter().position(|read| self.is_quorum(|peer| peer.round >= read.round))

@@ -1,4 +1,4 @@
-//! Work that a node does after thinking. Jobs overlap, so that a node is never the bottleneck.
+//! Jobs that a node executes after a processing delay. The delays overlap, so a node is never the bottleneck.
 
 use lightcone_engine::base::MonotonicReading;
 use lightcone_engine::sim::{Context, TimerId};
@@ -8,7 +8,8 @@ use super::THINK;
 
 const THINKS: &str = "thinks";
 
-/// The jobs that wait, oldest first. Those of one order share a timer, which bears the order's number.
+/// The jobs waiting for their processing delay, oldest first. Jobs for the same purchase order share a timer,
+/// identified by the order's number.
 #[derive(Clone, Debug, Serialize)]
 pub(super) struct Agenda<T>(Vec<Entry<T>>);
 
@@ -31,7 +32,8 @@ impl<T> Agenda<T> {
         self.0.push(Entry { order, since: cx.monotonic(), job });
     }
 
-    /// The job for which an order's timer has run out.
+    /// Removes and returns the oldest job for `order`, whose timer has fired. Restarts the timer if that
+    /// order has another job.
     pub(super) fn pop(&mut self, order: u32, cx: &mut Context<'_>) -> Option<T> {
         let entry = self.0.remove(self.first_of(order)?);
         if let Some(next) = self.first_of(order) {
