@@ -72,7 +72,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_answer_that_comes_twice_counts_once() {
+    fn duplicate_reply_counts_once() {
         let mut round = Round::new(1, 2);
         let heard =
             [(1, 'a'), (1, 'b'), (2, 'c'), (3, 'd')].map(|(who, said)| round.hear(1, NodeId(who), said));
@@ -82,7 +82,7 @@ mod tests {
     }
 
     #[test]
-    fn two_majorities_meet_and_two_halves_may_not() {
+    fn majority_is_the_smallest_size_that_guarantees_overlap() {
         for members in 1..10 {
             assert!(2 * majority(members) > members && 2 * (majority(members) - 1) <= members, "{members}");
         }

@@ -187,7 +187,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_battery_rises_and_falls_and_knows_no_jumps() {
+    fn battery_voltage_rises_and_falls_continuously() {
         let at = |second: i64| battery_mv(WallReading(second * 1_000_000_000));
         assert_eq!([at(0), at(900), at(1_800), at(-1)], [27_000, 28_800, 27_000, 27_002]);
         assert!((0..4_000).all(|second| at(second).abs_diff(at(second + 1)) <= 2));

@@ -239,7 +239,7 @@ mod tests {
     }
 
     #[test]
-    fn hmac_and_the_cipher_are_those_of_the_standards() {
+    fn hmac_and_cipher_match_the_rfc_test_vectors() {
         // RFC 4231, test case 2: HMAC-SHA-256 of a short key.
         let mut mac = <Hmac<Sha256> as KeyInit>::new_from_slice(b"Jefe").expect("a key");
         mac.update(b"what do ya want for nothing?");
@@ -259,7 +259,7 @@ mod tests {
     }
 
     #[test]
-    fn what_was_wrapped_opens_once_and_nothing_else_opens() {
+    fn valid_frames_open_forgeries_fail_and_a_window_stops_replays() {
         for guard in [Guard::Tag, Guard::Window, Guard::Encryption] {
             let (mut from, mut to) = ends(guard);
             let frame = from.wrap(b"fire for three seconds");
@@ -274,7 +274,7 @@ mod tests {
     }
 
     #[test]
-    fn every_flipped_bit_is_found() {
+    fn every_flipped_bit_is_detected() {
         for guard in [Guard::Tag, Guard::Window, Guard::Encryption] {
             let (mut from, to) = ends(guard);
             let frame = from.wrap(b"fire");
@@ -302,7 +302,7 @@ mod tests {
     }
 
     #[test]
-    fn the_window_agrees_with_a_set_that_forgets_nothing() {
+    fn replay_window_agrees_with_an_unbounded_set() {
         let mut draw = Chance::new(Seed(1), "window")
             .draw("counters", Cause { from: NodeId(0), to: NodeId(0), nth: 0, copy: 0, hop: 0 });
         let (mut fresh, mut again, mut old) = (0, 0, 0);
