@@ -1,7 +1,7 @@
-//! A node on its own: its program, disk and timers, without network, trace or time. It is what a search steps.
+//! A single node (program, disk and timers) without network, trace or time, for exhaustive search.
 //!
-//! It is a [`Node`] like those of a run, and takes its inputs in the same way. Timers have names and no instants, so that it
-//! does not tell which of several runs out first.
+//! It wraps the same [`Node`] that a run uses, and handles inputs in the same way. Its state includes the
+//! names of its timers but not their deadlines, so it does not determine which expires first.
 
 use std::sync::Arc;
 
@@ -15,7 +15,7 @@ use super::script::ScriptStep;
 use super::tape::Act;
 use crate::base::{Chance, Duration, NodeId, Sort, TrueTime};
 
-/// A node on its own.
+/// A node without network, trace or time, which a search drives one input at a time.
 #[derive(Clone)]
 pub struct IsolatedNode {
     id: NodeId,
@@ -23,75 +23,78 @@ pub struct IsolatedNode {
     chance: Chance,
 }
 
-/// A message that a node on its own has sent.
+/// A message sent by an `IsolatedNode`.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Sent {
-    /// Its sender.
+    /// The sending node.
     pub from: NodeId,
-    /// Its receiver.
+    /// The receiving node.
     pub to: NodeId,
-    /// How it is written down.
+    /// The payload's serialisation format.
     pub codec: Codec,
-    /// What it says.
+    /// The serialised message.
     pub payload: Box<[u8]>,
 }
 
-/// What a node on its own did with an input.
+/// The result of giving one input to an `IsolatedNode`.
 pub struct Turn {
-    /// The node afterwards.
+    /// The node's state after handling the input.
     pub node: IsolatedNode,
-    /// What it sent, in this order.
+    /// The messages that the node sent, in order.
     pub sent: Vec<Sent>,
-    /// Whether it looked at a clock, which shows nothing here.
+    /// Whether the program read a clock. Readings are meaningless here, because no time passes.
     pub has_read_clock: bool,
-    /// Whether it asked for chance that can decide something, of which it got one of many answers.
+    /// Whether the program used randomness other than nonces, so that this is only one of several possible
+    /// outcomes.
     pub has_drawn: bool,
 }
 
 impl Turn {
-    /// The node is like this now, and has sent nothing.
+    /// Creates a turn that results in `node` and sends no messages.
     pub fn still(node: IsolatedNode) -> Self {
         Self { node, sent: Vec::new(), has_read_clock: false, has_drawn: false }
     }
 }
 
 impl IsolatedNode {
-    /// A node of a run before it starts.
+    /// Creates node `id` of `setup`, without starting its program.
     ///
     /// # Panics
-    /// When there is no such node.
+    /// Panics if there is no such node.
     pub fn new(setup: &Setup, id: NodeId) -> Self {
         let node = Node::new(&setup.nodes[id.index()], (setup.spawn)(id));
         Self { id, node, chance: Chance::new(setup.seed, "program") }
     }
 
-    /// It starts.
+    /// Runs the program's start handler, and returns the result.
     pub fn start(&self) -> Turn {
         self.take(&Given::Start)
     }
 
-    /// A message reaches it. One that is down takes nothing.
+    /// Delivers a message, and returns the result. A crashed node ignores the message.
     pub fn message(&self, message: &Sent) -> Turn {
         self.take(&Given::Message(message.from, &Incoming::new(&message.payload, message.codec)))
     }
 
-    /// Whether receiving a message now or later changes nothing and sends nothing: see [`Program::is_past`].
+    /// Returns whether `message` is obsolete, so that receiving it now or later would change and send
+    /// nothing. See [`Program::is_past`].
     pub fn is_past(&self, message: &Sent) -> bool {
         let incoming = Incoming::new(&message.payload, message.codec);
         self.node.program.as_ref().is_some_and(|program| program.is_past(&incoming))
     }
 
-    /// The timers that are set, by name.
+    /// Returns the running timers, sorted by ID.
     pub fn timers(&self) -> impl ExactSizeIterator<Item = &TimerId> {
         self.node.timers.iter().map(|timer| &timer.id)
     }
 
-    /// The place among [`Self::timers`] of the one that was set for the shortest time, since no time passes here.
+    /// Returns the index in [`Self::timers`] of the timer with the shortest duration, which is the earliest
+    /// because no time passes here.
     pub fn earliest_timer(&self) -> Option<usize> {
         self.node.earliest_timer()
     }
 
-    /// Those of its timers that the last input has set, in that order, each with its length.
+    /// Returns the timers set while handling the last input, with their durations, in the order set.
     #[doc(hidden)]
     pub fn new_timers(&self) -> Vec<(&TimerId, Duration)> {
         let mut timers: Vec<_> = self.node.timers.iter().filter(|timer| timer.seq > 0).collect();
@@ -99,19 +102,19 @@ impl IsolatedNode {
         timers.into_iter().map(|timer| (&timer.id, timer.length)).collect()
     }
 
-    /// The timer at this place among [`Self::timers`] runs out.
+    /// Fires the timer with the given index in [`Self::timers`], and returns the result.
     pub fn timer(&self, place: usize) -> Turn {
         let mut node = self.clone();
         let timer = node.node.timers.remove(place);
         node.take(&Given::Timer(&timer.id))
     }
 
-    /// Someone asks something of it from outside.
+    /// Delivers a command from outside the network, and returns the result.
     pub fn order(&self, order: &Order) -> Turn {
         self.take(&Given::Order(order))
     }
 
-    /// It crashes: its program is gone, and its disk stays.
+    /// Returns the node after a crash, which loses its program state and timers but keeps its disk.
     #[must_use]
     pub fn crash(&self) -> Self {
         let mut crashed = self.clone();
@@ -122,7 +125,7 @@ impl IsolatedNode {
         crashed
     }
 
-    /// It will crash in its next turn, after this many of the commands that it gives.
+    /// Returns a copy of the node that will crash in its next turn, after executing `commands` commands.
     #[must_use]
     pub fn crash_after(&self, commands: u16) -> Self {
         let mut doomed = self.clone();
@@ -130,7 +133,7 @@ impl IsolatedNode {
         doomed
     }
 
-    /// It starts again with a new program, if it is down.
+    /// Restarts a crashed node with a fresh program, and returns the result.
     pub fn restart(&self, setup: &Setup) -> Turn {
         let mut restarted = self.clone();
         restarted.node.program = Some((setup.spawn)(self.id));
@@ -138,27 +141,28 @@ impl IsolatedNode {
         restarted.start()
     }
 
-    /// Which node of the run it is.
+    /// Returns the node's ID.
     pub fn id(&self) -> NodeId {
         self.id
     }
 
-    /// The program's memory as a person reads it; `None` while the node is down.
+    /// Returns the program's state as JSON for display, or `None` while the node is down.
     pub fn memory(&self) -> Option<serde_json::Value> {
         self.node.program.as_ref().map(|program| program.show())
     }
 
-    /// Whether it runs.
+    /// Returns whether the node is running.
     pub fn is_up(&self) -> bool {
         self.node.status == NodeStatus::Up
     }
 
-    /// The program that runs on it, if it is of this type.
+    /// Returns the node's program, or `None` if the node is down or the program is not a `P`.
     pub fn program<P: Program + 'static>(&self) -> Option<&P> {
         self.node.program.as_ref()?.as_any().downcast_ref()
     }
 
-    /// All that tells it from itself in another state, as bytes: memory, disk, timers. Times don't count.
+    /// Serialises the node's state, including its program, disk and timer IDs, so that states can be
+    /// compared. Times are excluded.
     pub fn state(&self) -> Vec<u8> {
         let node = &self.node;
         let memory = node.program.as_ref().map(|program| program.memory());
@@ -170,7 +174,7 @@ impl IsolatedNode {
 
     fn take(&self, given: &Given<'_>) -> Turn {
         let (mut next, mut outbox, mut sent) = (self.clone(), Outbox::default(), Vec::new());
-        // What it is told by chance depends on its state and its input, not on how it got there.
+        // Random numbers must depend only on the state and the input, and not on the path to that state.
         next.node.draws = 0;
         next.node.take(self.id, given, TrueTime::ZERO, self.chance, &mut outbox);
         let has_drawn = std::mem::take(&mut next.node.draws) > outbox.nonces;
@@ -191,9 +195,9 @@ impl IsolatedNode {
                 Command::Persist { label, start, end } => {
                     next.node.persist(&label.word, &outbox.bytes[*start as usize..*end as usize]);
                 }
-                // What only the trace would show.
+                // These commands affect only the trace.
                 Command::Local(..) | Command::Decide(..) | Command::Log { .. } | Command::Remark(_) => {}
-                // Addresses never grow old here, and agents are not of the scene.
+                // Addresses never become stale here, and only agents, which are not scene nodes, can spoof.
                 Command::LookUp(_) | Command::Pose { .. } => {}
             }
         }
@@ -206,15 +210,15 @@ impl IsolatedNode {
 }
 
 impl Setup {
-    /// The steps of the script in the order of their times.
+    /// Returns the script's steps, sorted by time.
     pub fn script_in_order(&self) -> Vec<ScriptStep> {
         let mut steps: Vec<_> = self.script.steps.iter().collect();
         steps.order_by_key(|(at, _)| *at);
         steps.into_iter().map(|(_, step)| step.clone()).collect()
     }
 
-    /// Whether a message gets from each node to each other, row by row, when these steps of a script have cut and healed what
-    /// they do.
+    /// Returns which nodes can reach each other after the cuts, partitions and repairs in `steps`, as a
+    /// matrix indexed by `from * nodes + to`.
     pub fn reach(&self, steps: &[ScriptStep]) -> Vec<bool> {
         let mut network = Network::new(Arc::new(self.topology.clone()));
         for step in steps {

@@ -13,54 +13,56 @@ use super::tape::{Act, Action};
 use super::trace::Trace;
 use crate::base::{NodeId, TrueTime};
 
-/// Checks a run after each call of a program, after each crash, and at the end.
+/// A global invariant checker, called after each program handler, after each crash, and at the end of the
+/// run.
 pub trait Monitor: Send + Sync {
-    /// Why the run must halt here, if it must. The answer may depend on `run` alone.
+    /// Returns a reason to halt the run now, or `None` to continue. The result must depend only on `run`.
     fn check(&self, run: &mut Observed<'_>) -> Option<Halt>;
 
-    /// The node that a halt at the end of the run is about; `None` if it is about all of them.
+    /// Returns the node responsible for a failure at the end of the run, or `None` if it concerns all nodes.
     fn culprit(&self, _run: &Observed<'_>) -> Option<NodeId> {
         None
     }
 
-    /// The node that a halt during the run is about; `None` for the one that just ran.
+    /// Returns the node responsible for a failure during the run, or `None` to blame the node that just ran.
     #[doc(hidden)]
     fn blamed(&self, _run: &Observed<'_>) -> Option<NodeId> {
         None
     }
 }
 
-/// Why a monitor halted a run.
+/// The reason why a monitor halted a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Halt {
-    /// The id of the claim that is broken.
+    /// The ID of the violated claim.
     pub claim: &'static str,
-    /// The line of the program's text; 0 for none.
+    /// The line number in the program's source code, or 0 if there is none.
     pub line: u32,
-    /// The label of the event that records it.
+    /// The label of the event that records the failure.
     pub label: String,
-    /// The sentence with which the run ends.
+    /// The message shown when the run ends.
     pub sentence: String,
 }
 
-/// What a monitor sees.
+/// A monitor's view of the run.
 pub struct Observed<'a> {
     /// The node that just ran or crashed; `None` at the end of the run.
     pub node: Option<NodeId>,
-    /// How many events the run has.
+    /// The number of events recorded so far.
     pub events: usize,
-    /// A counter of the monitor's own, which is kept with the run's state.
+    /// A counter for the monitor's own use, saved with the run's state between checks.
     pub spent: u64,
-    /// The run so far.
+    /// The trace recorded so far.
     #[doc(hidden)]
     pub trace: &'a Trace,
-    /// The actions of the tape that have been carried out.
+    /// The tape's actions that have been applied so far.
     #[doc(hidden)]
     pub actions: &'a [Action],
-    /// What the monitor adds here is done as by the script, unless the run halts or is at its end.
+    /// Interventions that the monitor requests. They are applied like the script's, unless the run halts or
+    /// has ended.
     #[doc(hidden)]
     pub acts: Vec<Act>,
-    /// The monitor sets it to end the run at this instant, as the horizon would.
+    /// A flag that the monitor sets to end the run now, as if its time were up.
     #[doc(hidden)]
     pub is_finished: bool,
     pub(super) now: TrueTime,
@@ -68,30 +70,31 @@ pub struct Observed<'a> {
 }
 
 impl<'a> Observed<'a> {
-    /// A node's program, if it is of this type; `None` while the node is down.
+    /// Returns a node's program, or `None` if the node is down or the program is not a `P`.
     pub fn program<P: Program + 'static>(&self, node: NodeId) -> Option<&'a P> {
         self.nodes.get(node.index())?.program.as_ref()?.as_any().downcast_ref()
     }
 
-    /// What a node last wrote to its disk under `key`.
+    /// Returns the value that `node` last wrote to its disk under `key`, if any.
     pub fn disk<V: DeserializeOwned>(&self, node: NodeId, key: &str) -> Option<V> {
         Codec::Compact.decode(self.nodes.get(node.index())?.disk.get(key)?)
     }
 
-    /// As [`Context::treason`](super::Context::treason).
+    /// Returns the planned Byzantine behaviours that are active now, like
+    /// [`Context::treason`](super::Context::treason).
     #[doc(hidden)]
     pub fn treason(&self) -> impl Iterator<Item = &'a Disruption> {
         in_force(self.nodes.first().map_or(&[], |node| &node.treason), self.now)
     }
 
-    /// How far a node's wall clock is ahead of true time, in nanoseconds.
+    /// Returns how far a node's wall clock is ahead of true time, in nanoseconds.
     pub fn skew(&self, node: NodeId) -> i64 {
         let ahead = |node: &Node| node.clock.wall(self.now).0.saturating_sub_unsigned(self.now.0);
         self.nodes.get(node.index()).map_or(0, ahead)
     }
 }
 
-/// A monitor in a script, compared by identity.
+/// A shared handle to a script's monitor, compared by pointer.
 #[derive(Clone)]
 pub(crate) struct Shared(pub(crate) Arc<dyn Monitor>);
 

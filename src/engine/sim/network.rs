@@ -1,9 +1,11 @@
-//! The network. A message's packet comes in at its sender; lines of its fate come out, and in the end the message at its
-//! receiver's door.
+//! The simulated network, which carries packets from sender to receiver and records what happens to them.
 //!
-//! Read from the top, this file follows a packet: it sets out from a node, runs into a barrier or passes the faults, is on
-//! its way, and reaches the next node. There it is passed on, or it is at its receiver's, where the parts of a long
-//! message wait for one another. Must not know nodes, programs, or who writes the fates down: that is [`NetworkContext`] it.
+//! From top to bottom, this file follows a packet. The packet leaves a node, is stopped by a barrier or
+//! passes through the faults, crosses the link, and reaches the next node. There it is forwarded or, at its
+//! receiver, reassembled from its fragments and delivered.
+//!
+//! Must not depend on nodes, programs or the trace. The rest of the run is reached only through
+//! [`NetworkContext`].
 
 mod barriers;
 mod packets;
@@ -21,114 +23,118 @@ use super::packet::{FateEntry, FateUnit, Flipped, Held, Outcome, Packet, Part};
 use super::topology::{Link, Routes, Topology};
 use crate::base::{Duration, MessageId, NodeId, Sort, TrueTime};
 
-/// How long a receiver waits for missing parts: as long as Linux does (`ipfrag_time`).
+/// How long a receiver waits for missing fragments. The value matches Linux's `ipfrag_time`.
 const PATIENCE: Duration = Duration::secs(30);
 
-/// Into how many parts a packet is split at most. A longer one is refused, as a datagram of IP beyond 65,535 bytes is.
+/// The maximum number of fragments per packet. A longer packet is dropped, like an IP datagram over 65,535
+/// bytes.
 const MAX_PARTS: usize = 2_000;
 
-/// What the network asks of the run around it, and what it tells.
+/// The network's interface to the rest of the engine.
 pub(crate) trait NetworkContext {
-    /// The true time.
+    /// Returns the current simulated time.
     fn now(&self) -> TrueTime;
-    /// The payload of a message as it was sent.
+    /// Returns a message's original payload.
     fn sent(&self, message: MessageId) -> &[u8];
-    /// Writes down a line of a message's fate.
+    /// Appends an entry to a message's hop-by-hop history.
     fn sign(&mut self, entry: FateEntry<'static>);
-    /// The number of the next copy of a message.
+    /// Returns the copy number for the next duplicate or fragment of a message.
     fn next_copy(&self, message: MessageId) -> u16;
-    /// Whether any fault looks at packets.
+    /// Returns whether any enabled or planned fault may affect packets.
     fn has_faults(&self) -> bool;
-    /// Signs and returns by how many nanoseconds a planned fault holds back a packet that leaves its sender.
+    /// Records and returns the delay in nanoseconds that planned faults add to a packet leaving its sender.
     fn lateness(&mut self, packet: &Packet) -> u64;
-    /// Offers a packet to one fault after the other, writes down what they say of it, and adds up the delay. Stops behind
-    /// the first whose [`Effects`] must be carried out before the next is asked, and gives its place in the catalogue.
+    /// Passes a packet through its remaining faults, recording their effects and accumulating the delay.
+    ///
+    /// Stops after the first fault whose [`Effects`] must be applied immediately, and returns that fault's
+    /// catalogue index. Returns `None` once the packet has passed all faults.
     fn offer(&mut self, hopping: &mut Hopping, link: &Link) -> Option<u16>;
-    /// What that fault does to the packet, to be carried out and cleared.
+    /// Returns the pending effects from the last call to `offer`, which the caller must apply and clear.
     fn effects(&mut self) -> &mut Effects;
-    /// The id of a fault.
+    /// Returns the ID of the fault with the index `slot`.
     fn fault(&self, slot: u16) -> &'static str;
-    /// The agent of a fault overhears a packet.
+    /// Passes an intercepted packet to the agent of the fault with the index `slot`.
     fn overhear(&mut self, slot: u16, tapped: Tapped);
-    /// The sequence number of what is scheduled next.
+    /// Returns the sequence number that the next entry in the event queue will get.
     fn next_seq(&self) -> u64;
-    /// At this instant the packet at this place reaches the next node.
+    /// Schedules the packet with the given index to reach its next node at the time `at`.
     fn schedule_arrival(&mut self, at: TrueTime, place: u32);
-    /// At this instant the receiver of these parts gives up, unless they are complete: see [`Network::give_up`].
+    /// Schedules the reassembly timeout of a fragmented `(message, copy)`: see [`Network::give_up`].
     fn schedule_patience(&mut self, at: TrueTime, parts: (MessageId, u16));
 }
 
-/// The network in a run.
+/// The state of the network: links, routes, barriers and packets in flight.
 #[derive(Clone)]
 pub(crate) struct Network {
     pub(crate) topology: Arc<Topology>,
     routes: Arc<Routes>,
-    /// The links and routes at the start.
+    /// The initial topology and routes.
     at_start: (Arc<Topology>, Arc<Routes>),
     packets: Vec<Option<Packet>>,
     free: Vec<u32>,
     pub(crate) barriers: Vec<Barrier>,
-    /// Parts that wait at their receivers for the others, by message and copy.
+    /// The fragments awaiting reassembly, keyed by message and copy number.
     pub(crate) piles: BTreeMap<(MessageId, u16), Pile>,
-    /// How many messages each node has sent to each other, row by row.
+    /// The number of messages sent between each pair of nodes, indexed by `from * nodes + to`.
     sent: Vec<u32>,
     nodes: usize,
-    /// Whether a packet waits for those that set out on its link before it.
+    /// Whether links deliver packets in the order in which they entered.
     is_fifo: bool,
-    /// The links of this node and of all later ones meet no fault.
+    /// The lowest node ID that is exempt from faults. No fault affects the links of this or any higher node.
     first_exempt: NodeId,
-    /// Copies and parts of the packet that passes the faults, the next at the end. Empty between hops.
+    /// A stack of the current packet's duplicates and fragments that have yet to pass the faults. Empty
+    /// between hops.
     copies: Vec<Hopping>,
 }
 
-/// A packet that is about to set out on a link.
+/// A packet that is about to enter a link, with its progress through the faults.
 #[derive(Clone, Debug)]
 pub(crate) struct Hopping {
     pub(crate) packet: Packet,
-    /// The place in their order of the next fault that it is offered.
+    /// The position of the packet's next fault in the processing order.
     pub(crate) place: usize,
-    /// How long the hop takes, as far as is known.
+    /// The hop's delay accumulated so far, in nanoseconds.
     pub(crate) delay: u64,
 }
 
-/// What becomes of a packet that was offered to the faults.
+/// The decision of the faults about a packet: forward, hold or drop it.
 enum Onward {
-    /// It sets out.
+    /// The packet is forwarded.
     Goes,
-    /// This fault holds it.
+    /// The packet is held by the fault with this index.
     Stays(u16),
-    /// It is lost.
+    /// The packet is dropped.
     Ends,
 }
 
-/// A message at its receiver's door.
+/// A complete message that is ready to be delivered to its receiver.
 pub(crate) struct Delivery {
     pub(crate) message: MessageId,
     pub(crate) from: NodeId,
     pub(crate) to: NodeId,
     pub(crate) copy: u16,
-    /// Its bytes, if they are not those that were sent.
+    /// The altered payload, or `None` if the message arrived as sent.
     pub(crate) flipped: Option<Box<Flipped>>,
 }
 
-/// The parts of a copy that have reached their receiver.
+/// A reassembly buffer: the fragments of one packet that have reached the receiver.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Pile {
-    /// Until when the receiver waits for the others.
+    /// The deadline for the missing fragments.
     pub(crate) due: TrueTime,
-    /// Those that are there.
+    /// The fragments received so far, in order of arrival.
     pub(crate) parts: Vec<Packet>,
 }
 
 impl Network {
-    /// A packet sets out from the node where it is toward its receiver.
+    /// Sends a packet from its current node on the next hop towards its receiver.
     pub(crate) fn set_out(&mut self, mut packet: Packet, run: &mut impl NetworkContext) {
         let (now, at) = (run.now(), packet.next);
         packet.since = now;
         let Some(id) = self.next_link(at, packet.to) else {
             packet.link = None;
             if at == packet.to {
-                // A message to oneself takes no link, yet time.
+                // A message to the sender itself uses no link, but still takes time.
                 packet.at = now + Duration::MICROSECOND;
                 return self.launch(packet, run);
             }
@@ -144,8 +150,8 @@ impl Network {
         self.go_on(packet, 0, run);
     }
 
-    /// It goes on along its link: past barriers, and past the faults from this place in their order on. Copies and parts
-    /// that are made of it there set out behind it.
+    /// Sends a packet along its link, checking barriers and then applying the faults from the given position
+    /// in their order. Any resulting duplicates and fragments are sent after it.
     #[inline(always)]
     pub(crate) fn go_on(&mut self, mut packet: Packet, place: usize, run: &mut impl NetworkContext) {
         let delay = packet.held.take().map_or(Duration::MICROSECOND.0, |held| held.delay);
@@ -176,7 +182,7 @@ impl Network {
                 }
                 Onward::Stays(slot) => {
                     let held = Box::new(Held { slot, delay: hopping.delay });
-                    // No entry of the queue has this number, so that a stale one does not set it free.
+                    // No queue entry has this sequence number, so a stale entry cannot release the packet.
                     self.insert(Packet { held: Some(held), seq: u64::MAX, ..hopping.packet });
                 }
                 Onward::Ends => {}
@@ -188,7 +194,8 @@ impl Network {
         }
     }
 
-    /// It arrives no earlier than the packets that are on its link already. The queue keeps the order of one instant.
+    /// Delays a packet so that it arrives no earlier than those already on its link. The queue breaks ties in
+    /// scheduling order.
     #[cold]
     fn keep_in_order(&self, packet: &mut Packet, run: &mut impl NetworkContext) {
         let ahead = self.packets().filter(|other| other.link == packet.link && other.held.is_none());
@@ -199,7 +206,7 @@ impl Network {
         }
     }
 
-    /// Offers it to the faults in their order, from its place on.
+    /// Passes a packet through its remaining faults, and returns whether it is forwarded, held or dropped.
     #[inline(always)]
     fn pass_faults(&mut self, hopping: &mut Hopping, link: &Link, run: &mut impl NetworkContext) -> Onward {
         while let Some(slot) = run.offer(hopping, link) {
@@ -211,7 +218,8 @@ impl Network {
         Onward::Goes
     }
 
-    /// Carries out what a fault does to it. Few packets come here, and the loop around it is the faster the shorter it is.
+    /// Applies a fault's pending effects to a packet. Not inlined, because few packets need it and the
+    /// caller's loop should stay short.
     #[inline(never)]
     fn apply(&mut self, hopping: &mut Hopping, slot: u16, run: &mut impl NetworkContext) -> Onward {
         let mut effects = std::mem::take(run.effects());
@@ -227,7 +235,7 @@ impl Network {
         }
     }
 
-    /// A fault's agent hears it, its bytes are changed, and copies are made of it.
+    /// Applies the effects that intercept, modify or duplicate a packet.
     fn suffer(&mut self, hopping: &mut Hopping, slot: u16, effects: &Effects, run: &mut impl NetworkContext) {
         let (by, now, message) = (run.fault(slot), run.now(), hopping.packet.message);
         for &number in &effects.overheard {
@@ -253,10 +261,11 @@ impl Network {
         }
     }
 
-    /// Splits it into parts whose frames have at most `mtu` bytes, each a packet of its own, which may be lost, overtaken or
-    /// split again by itself. It becomes the first of them, and the others set out after it. As with fragments of IP (RFC
-    /// 791, section 3.2), those who pass them on do not put them together again. Says whether it could be done; if not, the
-    /// packet is lost.
+    /// Splits a packet into fragments whose frames have at most `mtu` bytes. Returns `false`, and records the
+    /// packet as lost, if that needs too many fragments.
+    ///
+    /// `hopping` becomes the first fragment, and the others follow it. Each can be lost, reordered or split
+    /// again independently. As in IP (RFC 791, section 3.2), intermediate nodes do not reassemble them.
     fn split(
         &mut self,
         hopping: &mut Hopping,
@@ -275,7 +284,7 @@ impl Network {
         }
         let entry = packet.fate_entry(now, by, "split", Outcome::Onward);
         run.sign(FateEntry { size: mtu as u64, unit: FateUnit::Bytes, ..entry });
-        // It is offered to the same fault once more, now that it fits.
+        // Pass the fragments to the same fault again, now that they fit.
         hopping.place -= 1;
         let whole = packet.part.as_ref().map_or(packet.copy, |part| part.whole);
         let total = packet.part.as_ref().map_or(length as u32, |part| part.total);
@@ -286,7 +295,7 @@ impl Network {
         };
         let first_copy = run.next_copy(packet.message);
         hopping.packet.part = part(0);
-        // What sets out next is taken from the end.
+        // `copies` is a stack, so the new fragments are reversed below.
         let first_of_copies = self.copies.len();
         for nth in 1..count {
             let mut next = hopping.clone();
@@ -300,7 +309,7 @@ impl Network {
         true
     }
 
-    /// It is on its way until its `at`.
+    /// Puts a packet in flight, and schedules its arrival for `packet.at`.
     #[inline]
     pub(crate) fn launch(&mut self, mut packet: Packet, run: &mut impl NetworkContext) {
         packet.seq = run.next_seq();
@@ -309,8 +318,11 @@ impl Network {
         run.schedule_arrival(at, place);
     }
 
-    /// It has reached the next node, which passes it on, or its receiver's door, where a garbled one is turned away if the
-    /// checksum shows it. Gives the message if that is complete. A node that is down puts nothing together.
+    /// Handles a packet's arrival at the next node, and returns the message if it is complete and at its
+    /// receiver.
+    ///
+    /// An intermediate node forwards the packet. The receiver drops it if a checksum test fails, and does not
+    /// reassemble fragments while it is down.
     #[inline]
     pub(crate) fn arrive(
         &mut self,
@@ -336,7 +348,7 @@ impl Network {
         Some(Delivery { message, from, to, copy, flipped })
     }
 
-    /// A part waits at its receiver's door for the others.
+    /// Adds a fragment to its reassembly buffer, and returns the message once it is complete.
     fn gather(&mut self, packet: Packet, is_down: bool, run: &mut impl NetworkContext) -> Option<Delivery> {
         if is_down {
             run.sign(packet.fate_at_node(run.now(), "crash", "node down", Outcome::Lost));
@@ -356,15 +368,15 @@ impl Network {
         let sent = run.sent(key.0);
         let mut payload = vec![0; part.total as usize];
         let mut by = "network";
-        // Among parts of the same bytes the one that came first counts.
+        // Where fragments overlap, the first to arrive wins.
         for packet in pile.parts.iter().rev() {
             payload[packet.range(part.total as usize)].copy_from_slice(packet.carries(sent));
             by = packet.flipped.as_ref().map_or(by, |flipped| flipped.by);
         }
-        // The parts were checked one by one, by those who check at all.
+        // Checksums, where enabled, were already verified for each fragment.
         let flipped = (payload != sent)
             .then(|| Box::new(Flipped { checksum: checksum(&payload), payload, checked: false, by }));
-        // One packet arrives, and the others are no more.
+        // The first fragment counts as the delivered packet, and the others as merged into it.
         for packet in &pile.parts[1..] {
             run.sign(packet.fate_at_node(run.now(), packet.split_by(), "joined", Outcome::Joined));
         }
@@ -372,14 +384,14 @@ impl Network {
         Some(Delivery { message: key.0, from, to, copy: key.1, flipped })
     }
 
-    /// A receiver has waited long enough for the missing parts of a copy.
+    /// Discards the fragments of a `(message, copy)` whose reassembly has timed out.
     pub(crate) fn give_up(&mut self, key: (MessageId, u16), run: &mut impl NetworkContext) {
         for packet in self.piles.remove(&key).into_iter().flat_map(|pile| pile.parts) {
             run.sign(packet.fate_at_node(run.now(), packet.split_by(), "incomplete", Outcome::Lost));
         }
     }
 
-    /// A node has crashed, and with it goes what it was about to put together.
+    /// Discards the fragments that a crashed node was reassembling.
     pub(crate) fn forget_parts(&mut self, node: NodeId, run: &mut impl NetworkContext) {
         let is_its = |pile: &Pile| pile.parts.first().is_some_and(|packet| packet.to == node);
         let keys: Vec<_> = self.piles.iter().filter(|(_, pile)| is_its(pile)).map(|(key, _)| *key).collect();
@@ -390,7 +402,7 @@ impl Network {
 }
 
 impl Pile {
-    /// Whether its parts cover a payload of so many bytes.
+    /// Returns whether the fragments cover a whole payload of `length` bytes.
     fn is_complete(&self, length: usize) -> bool {
         let mut ranges: Vec<_> = self.parts.iter().map(|packet| packet.range(length)).collect();
         ranges.order_by_key(|range| range.start);

@@ -1,6 +1,6 @@
-//! A node: its program and memory, its disk, its clock, its timers, and the inputs that wait for it.
+//! A simulated node: its program, disk, clock, timers and queued inputs.
 //!
-//! Must not know the network.
+//! Must not depend on the network.
 
 use std::collections::{BTreeMap, VecDeque};
 
@@ -16,7 +16,7 @@ use super::word::Word;
 use crate::base::{Chance, Duration, MessageId, MonotonicReading, NodeId, SpanId, TrueTime};
 use crate::clocks::{ClockSpec, Oscillator};
 
-/// What a node is, for the picture and for speech.
+/// The kind of a node, which determines how it is drawn and described.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Role {
@@ -28,27 +28,27 @@ pub enum Role {
     Server,
     /// A client or a person.
     Client,
-    /// An attacker, which a fault has brought along.
+    /// An attacker added by a fault.
     Attacker,
 }
 
-/// What a node is made of at the start.
+/// The initial configuration of a node.
 #[derive(Clone, Debug, PartialEq)]
 pub struct NodeSpec {
-    /// Its name, unique in the scene: `S23`.
+    /// The node's name, such as `S23`, which is unique within the scene.
     pub name: String,
-    /// What it is.
+    /// The kind of node, such as a server or a client.
     pub role: Role,
-    /// How its clock goes.
+    /// The initial parameters of the node's clock.
     pub clock: ClockSpec,
-    /// How it writes messages down.
+    /// The format in which the node serialises messages.
     pub codec: Codec,
-    /// How long its processor takes for each input.
+    /// The node's processing time per input.
     pub cost: Duration,
 }
 
 impl NodeSpec {
-    /// A node with an accurate clock, the compact codec and a processor that takes no time.
+    /// Creates a node with a perfect clock, the compact codec and zero processing time.
     pub fn new(name: impl Into<String>, role: Role) -> Self {
         Self {
             name: name.into(),
@@ -60,100 +60,101 @@ impl NodeSpec {
     }
 }
 
-/// What a node is doing.
+/// Whether a node is running, paused or crashed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum NodeStatus {
-    /// It runs.
+    /// The node is running.
     Up,
-    /// It is paused and does not notice.
+    /// The node is paused, without its program being notified.
     Paused,
-    /// It has crashed.
+    /// The node has crashed.
     Down,
 }
 
-/// A timer that is set.
+/// A running timer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Timer {
     pub(crate) id: TimerId,
-    /// When it runs out, by the node's monotonic clock.
+    /// The timer's deadline on the node's monotonic clock.
     pub(crate) due: MonotonicReading,
-    /// How long it was set for.
+    /// The duration for which the timer was set.
     pub(crate) length: Duration,
-    /// When that is in true time, as far as the clock's rate does not change.
+    /// The deadline in true time, assuming that the clock's rate does not change.
     pub(crate) at: TrueTime,
-    /// Its place in the queue; another number there is stale.
+    /// The sequence number of the timer's entry in the event queue. Its entries with other numbers are stale.
     pub(crate) seq: u64,
 }
 
-/// Something that reached a node.
+/// An input that has reached a node and awaits processing.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Input {
-    /// A message, when it came, and its bytes if they are not those that were sent.
+    /// A message that arrived at the time `at`. `flipped` holds its payload if that was altered in transit.
     Message { message: MessageId, from: NodeId, copy: u16, at: TrueTime, flipped: Option<Box<Flipped>> },
-    /// A timer that ran out.
+    /// An expired timer.
     Timer(TimerId),
-    /// A step of the script.
+    /// The command in the script step with this index.
     Order(u32),
-    /// Someone else's message, which an agent overheard.
+    /// A message between other nodes that an agent intercepted.
     Overheard(Box<Tapped>),
-    /// Something that an agent's fault asks of it.
+    /// A command from the user, or from a fault to its agent.
     Asked(Order),
 }
 
-/// What a program is given in a turn.
+/// The input passed to a program in one turn.
 pub(crate) enum Given<'a> {
-    /// The node starts, perhaps again.
+    /// The node starts or restarts.
     Start,
-    /// A message from a node.
+    /// A message and its sender.
     Message(NodeId, &'a Incoming<'a>),
-    /// A timer that ran out.
+    /// An expired timer.
     Timer(&'a TimerId),
-    /// What someone asks from outside.
+    /// A command from outside the network.
     Order(&'a Order),
-    /// Someone else's message.
+    /// An intercepted message between other nodes.
     Overheard(&'a Overheard<'a>),
 }
 
-/// A node in a run.
+/// The state of one node during a run.
 #[derive(Clone)]
 pub(crate) struct Node {
     /// The program; `None` while the node is down.
     pub(crate) program: Option<Box<dyn Program>>,
-    /// What was written under each key.
+    /// The node's persistent key-value store.
     pub(crate) disk: BTreeMap<Word, Vec<u8>>,
     pub(crate) clock: Oscillator,
-    /// How it writes messages down.
+    /// The codec for outgoing messages.
     pub(crate) codec: Codec,
-    /// How it reads them, if not as each was written.
+    /// The codec for incoming messages, or `None` to use each message's own codec.
     pub(crate) reads: Option<Codec>,
     pub(crate) status: NodeStatus,
     /// The timers that are set, in the order in which they were set.
     pub(crate) timers: Vec<Timer>,
-    /// What waits because the node is paused or busy.
+    /// The inputs that are waiting because the node is paused or busy.
     pub(crate) inbox: VecDeque<Input>,
-    /// Whether the queue holds an instant at which the inbox is looked into.
+    /// Whether the event queue already has an entry to process this node's inbox.
     pub(crate) is_waking: bool,
-    /// Whether the first input in the inbox has had its time on the processor, or is having it. What came during a pause
-    /// has not.
+    /// Whether processing time has already been charged for the first input in the inbox. It has not for an
+    /// input that arrived during a pause.
     pub(crate) is_first_served: bool,
-    /// How long the processor takes for each input.
+    /// The processing time per input.
     pub(crate) cost: Duration,
-    /// Until when the processor is busy with what the node has sent.
+    /// The time until which the processor is busy sending messages.
     pub(crate) busy_until: TrueTime,
-    /// After how many commands of its next turn the node crashes, if it is to.
+    /// The number of commands after which the node will crash in its next turn, or `None` if no crash is
+    /// pending.
     pub(crate) crash_after: Option<u16>,
-    /// How many streams of chance its program has asked for.
+    /// The number of random streams that the node's program has requested.
     pub(crate) draws: u64,
-    /// How many operations its program has called.
+    /// The number of client operations that the node's program has started.
     pub(crate) calls: u32,
-    /// How far ahead of the true time the time is that its clock is meant to show, in nanoseconds.
+    /// How far the node's time source is ahead of true time, in nanoseconds.
     pub(crate) source: i64,
-    /// Which version of its software it runs.
+    /// The node's software version.
     pub(crate) version: u16,
-    /// The pause or outage that lasts, and since when.
+    /// The span and start time of the current pause or outage, if any.
     pub(crate) span: Option<(SpanId, TrueTime)>,
-    /// The plans that its program carries out.
+    /// The planned Byzantine behaviours, which the program itself implements.
     pub(crate) treason: Vec<Planned>,
 }
 
@@ -182,7 +183,8 @@ impl Node {
         }
     }
 
-    /// The program is given something, and what it asks for is in the outbox. Nothing of that has been done.
+    /// Runs the program's handler for one input, and collects its commands in `outbox` without executing
+    /// them.
     #[inline(always)]
     pub(crate) fn take(
         &mut self,
@@ -226,8 +228,8 @@ impl Node {
         }
     }
 
-    /// Sets a timer that runs out after this much time of the node's own clock, in place of the one of its name.
-    /// `schedule` gives the number of its place in the queue.
+    /// Sets a timer that expires once `after` has elapsed on the node's clock, replacing any timer with the
+    /// same ID. `schedule` must queue the expiry and return the entry's sequence number.
     pub(crate) fn set_timer(
         &mut self,
         id: &TimerId,
@@ -246,7 +248,7 @@ impl Node {
         self.timers.retain(|other| other.id != *id);
     }
 
-    /// The place of the timer that runs out first; among equals of the one that was set first.
+    /// Returns the index of the timer that expires first. Ties go to the one set first.
     pub(crate) fn earliest_timer(&self) -> Option<usize> {
         let key = |&place: &usize| (self.timers[place].due, self.timers[place].seq);
         (0..self.timers.len()).min_by_key(key)

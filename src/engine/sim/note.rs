@@ -1,73 +1,74 @@
-//! Notes: what a program says of itself beside its events, for whoever looks at the run.
+//! Notes: annotations that a program adds to the trace alongside its events.
 //!
-//! A program that holds a lease from here to there, believes something, or has called a store and waits for the answer
-//! says so with [`Context::begin`](super::Context::begin), [`believe`](super::Context::believe) and
-//! [`call`](super::Context::call). None of it is an event: it moves no clock, sends nothing and is not in the trace hash.
+//! A program can record a span (such as holding a lease), a belief or a client operation with
+//! [`Context::begin`](super::Context::begin), [`believe`](super::Context::believe) and
+//! [`call`](super::Context::call). A note is not an event: it advances no clock, sends nothing and is not
+//! part of the trace hash.
 
 use serde::{Deserialize, Serialize};
 
 use super::word::{Label, Word};
 use crate::base::{EventId, NodeId, TrueTime};
 
-/// What a note is about.
+/// The kind of a note: a span, a belief or a client operation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum NoteKind {
-    /// Something that the node does or has for a while: it leads, it holds a lease.
+    /// An activity or role that lasts for some time, such as being the leader or holding a lease.
     Stretch,
-    /// Something that the node believes, true or not.
+    /// A belief of the node, which may be false.
     Belief,
     /// A client writes a value under a key.
     Write,
     /// A client reads the value under a key.
     Read,
-    /// A client writes a value under a key if another one is there (*compare and swap*).
+    /// A client replaces the value under a key if it equals an expected value (*compare and swap*).
     Cas,
-    /// A client puts a text behind what is under a key. Only logs have it.
+    /// A client appends text to the value under a key. Occurs only in imported logs.
     Append,
 }
 
 impl NoteKind {
-    /// All kinds, in the order of their codes.
+    /// All note kinds, in the order of their numeric codes.
     pub const ALL: [Self; 6] =
         [Self::Stretch, Self::Belief, Self::Write, Self::Read, Self::Cas, Self::Append];
 
-    /// Whether it is an operation, which a client calls and which is answered.
+    /// Returns whether this is a client operation rather than a span or belief.
     pub const fn is_operation(self) -> bool {
         matches!(self, Self::Write | Self::Read | Self::Cas | Self::Append)
     }
 }
 
-/// A stretch, a belief or an operation of a node.
+/// A span, belief or client operation that a node recorded in the trace.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Note<'a> {
-    /// What it is about.
+    /// Whether the note is a span, a belief or a particular kind of operation.
     pub kind: NoteKind,
-    /// The node that says it; of an operation the client.
+    /// The node that recorded the note. For an operation, this is the client.
     pub node: NodeId,
-    /// What it says; of an operation the key.
+    /// The note's label or, for an operation, its key.
     pub words: &'a str,
-    /// A number that goes with the words. Of an operation the value: what is written, or what was read, which is `None`
-    /// until the answer is there.
+    /// The number in the label or, for an operation, the value written or read. A read has `None` until it
+    /// completes.
     pub number: Option<u32>,
-    /// The value of a log's operation as JSON, where it is no such number: a text, or of a cas the list of the value that it
-    /// asks for and the one that it writes. Empty otherwise.
+    /// An operation's value as JSON, if it does not fit in `number`: a string, or `[expected, new]` for a
+    /// compare-and-swap. Empty otherwise.
     pub value: &'a str,
-    /// Whether the operation was answered, and the answer was that it did not happen.
+    /// Whether the operation is known to have failed without taking effect.
     pub is_refused: bool,
-    /// Since when, in true time.
+    /// The simulated time at which the note began.
     pub from: TrueTime,
-    /// Until when; `None` while it lasts, and for an operation that has no answer.
+    /// The time at which the note ended, or `None` if it is still open, like an unanswered operation.
     pub to: Option<TrueTime>,
-    /// The event of the turn in which it began: the node's last one up to then, else its next. `None` where the turn had
-    /// no event.
+    /// The event at which the note began: the node's preceding event in that turn, or else its next one.
+    /// `None` if the turn had no event.
     pub began: Option<EventId>,
-    /// The event of the turn in which it ended, in the same way.
+    /// The event at which the note ended, if any, chosen in the same way as `began`.
     pub ended: Option<EventId>,
 }
 
 impl Note<'_> {
-    /// A note without words, number and events.
+    /// Creates a note with no label, value or associated events.
     pub const fn new(kind: NoteKind, node: NodeId, from: TrueTime, to: Option<TrueTime>) -> Self {
         Self {
             kind,
@@ -84,26 +85,26 @@ impl Note<'_> {
     }
 }
 
-/// An operation that a client has called, to be kept by its program until there is an answer.
+/// A handle to a pending client operation, which the program keeps until the reply arrives.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Call {
-    /// Which of the node's operations it is, counted from 0.
+    /// The zero-based number of the operation among those of its node.
     pub(crate) nth: u32,
 }
 
-/// Something that a program says in a turn, to be noted in the trace.
+/// A program's request to record a span, belief or client operation in the trace.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Remark {
-    /// A stretch or a belief begins.
+    /// Starts a span or belief.
     Begin(NoteKind, Label),
-    /// A stretch or a belief ends; without a number, all of these words.
+    /// Ends a span or belief. A label without a number ends all those with the same text.
     End(NoteKind, Label),
-    /// An operation is called.
+    /// Starts a client operation.
     Call(Call, NoteKind, Label),
-    /// An operation is answered, perhaps with a value.
+    /// Completes a client operation, optionally with a result.
     Answer(Call, Option<u32>),
-    /// A compare-and-swap is called on a key, with its old and its new value.
+    /// Starts a compare-and-swap on a key, with its `[expected, new]` values.
     Swap(Call, Word, Box<[u64; 2]>),
-    /// An operation is answered that it did not happen.
+    /// Completes a client operation as failed without effect.
     Refuse(Call),
 }

@@ -1,6 +1,6 @@
-//! Packets: copies of a message on their way, and the fate that befalls them.
+//! Packets (copies of a message in transit) and the entries of a message's fate (its hop-by-hop history).
 //!
-//! Must not know which faults exist: those sign by name.
+//! Must not depend on which faults exist: entries identify them by name.
 
 use std::ops::Range;
 
@@ -10,33 +10,33 @@ use super::codec::checksum;
 use super::tape::MessageRef;
 use crate::base::{Duration, LinkId, MessageId, NodeId, TrueTime};
 
-/// How much a message matters to its sender, which a link may go by when it has to choose.
+/// A message's priority class, which a link may use to choose between packets.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Class {
-    /// It can wait: debug output, copies of files.
+    /// Low priority, such as debug output and file transfers.
     Background,
-    /// Like most.
+    /// Normal priority.
     #[default]
     Ordinary,
-    /// It cannot wait: commands, alarms.
+    /// High priority, such as commands and alarms.
     Urgent,
 }
 
 impl Class {
-    /// How many there are.
+    /// The number of priority classes.
     pub const COUNT: usize = 3;
 }
 
-/// What a signed number counts.
+/// The unit of the `size` of a `FateEntry`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum FateUnit {
-    /// Nothing: the effect has no size.
+    /// The effect has no size.
     None,
     /// Nanoseconds of delay.
     Nanos,
-    /// The place of a bit, counted from the first of the frame.
+    /// The position of a bit, counted from the start of the frame's payload.
     Bit,
-    /// The number of a copy.
+    /// The copy number of a duplicate or fragment.
     Copy,
     /// Bytes.
     Bytes,
@@ -44,14 +44,14 @@ pub enum FateUnit {
     Nanojoules,
     /// Millionths of a euro.
     MicroEuros,
-    /// Things that wait.
+    /// A number of queued inputs.
     Inputs,
     /// The id of a node.
     Node,
 }
 
 impl FateUnit {
-    /// All units; what is written down by its place here is read again by it.
+    /// All units. Serialisation identifies a unit by its index in this array.
     pub const ALL: [Self; 9] = [
         Self::None,
         Self::Nanos,
@@ -64,7 +64,7 @@ impl FateUnit {
         Self::Node,
     ];
 
-    /// The name in exported traces.
+    /// Returns the unit's name in exported traces.
     pub const fn name(self) -> &'static str {
         match self {
             Self::None => "",
@@ -80,46 +80,47 @@ impl FateUnit {
     }
 }
 
-/// What a signature means for the packet that bears it.
+/// The effect of one fate entry on a packet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Outcome {
-    /// It went on, perhaps later or changed.
+    /// The packet continued, possibly delayed or modified.
     Onward,
-    /// It was lost here.
+    /// The packet was lost.
     Lost,
-    /// A further copy of it set out from here.
+    /// A duplicate or fragment of the packet was created.
     Copied,
-    /// It was a part, and its receiver joined it to the others: it is no packet of its own any more.
+    /// The packet was a fragment, and its receiver merged it into the reassembled message.
     Joined,
 }
 
-/// One line of a message's fate: who did what to which copy of it, where and when.
+/// One entry in a message's hop-by-hop history (its *fate*), such as a delay or loss and its cause.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct FateEntry<'a> {
-    /// The message.
+    /// The affected message.
     pub message: MessageId,
-    /// Who signed: a fault's id, or `network`, `crash`, `cut`, `partition`, `hand`.
+    /// The cause of the effect: a fault's ID, `network`, `crash`, `cut`, `partition`, `script` or `hand` (the
+    /// user).
     pub fault: &'a str,
-    /// What it did, as a word: `loss`, `jitter`, `copy`.
+    /// The name of the effect, such as `loss`, `jitter` or `copy`.
     pub effect: &'a str,
-    /// How much, in `unit`.
+    /// The size of the effect, measured in `unit`.
     pub size: u64,
-    /// What `size` counts.
+    /// The unit of `size`.
     pub unit: FateUnit,
-    /// When, in true time.
+    /// The simulated time of the effect.
     pub at: TrueTime,
-    /// To which copy; 0 is the original.
+    /// The affected copy of the message. The original is 0.
     pub copy: u16,
-    /// On which hop of its way, counted from 0.
+    /// The zero-based index of the hop on which the effect occurred.
     pub hop: u16,
-    /// On which link; `None` at a node.
+    /// The link on which the effect occurred, or `None` if it occurred at a node.
     pub link: Option<LinkId>,
-    /// What it meant for the packet.
+    /// Whether the packet continued, or was lost, copied or merged.
     pub outcome: Outcome,
 }
 
 impl FateEntry<'static> {
-    /// What befalls a message at one of its ends, without a size.
+    /// Creates an entry without a size for an effect at the message's sender or receiver.
     pub(crate) fn at_node(
         message: MessageId,
         copy: u16,
@@ -132,93 +133,95 @@ impl FateEntry<'static> {
     }
 }
 
-/// One copy of a message on its way.
+/// One copy or fragment of a message in transit.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Packet {
     /// The message of which this is a copy.
     pub(crate) message: MessageId,
-    /// Its sender and its receiver.
+    /// The message's sender.
     pub(crate) from: NodeId,
-    /// The receiver.
+    /// The message's final receiver.
     pub(crate) to: NodeId,
-    /// Which message of the pair it is, counted from 0.
+    /// The zero-based number of the message among those sent from `from` to `to`.
     pub(crate) nth: u32,
-    /// Which copy this is.
+    /// The packet's copy number, which is 0 for the original.
     pub(crate) copy: u16,
-    /// How much it matters to its sender.
+    /// The priority class that the sender gave the message.
     pub(crate) class: Class,
-    /// How many hops lie behind it.
+    /// The number of hops that the packet has taken.
     pub(crate) hops: u16,
-    /// The node that it reaches next.
+    /// The node that the packet reaches next.
     pub(crate) next: NodeId,
-    /// The link that it is on, if it is on one.
+    /// The link that the packet is on, if any.
     pub(crate) link: Option<LinkId>,
-    /// When it set out on this hop.
+    /// The time at which the current hop started.
     pub(crate) since: TrueTime,
-    /// When it reaches the next node.
+    /// The time at which the packet reaches the next node.
     pub(crate) at: TrueTime,
-    /// The sequence number of its place in the queue; an entry with another one is stale.
+    /// The sequence number of the packet's entry in the event queue. Its entries with other numbers are
+    /// stale.
     pub(crate) seq: u64,
-    /// The payload with its bits flipped, and who flipped them, if anyone did.
+    /// The altered payload and the fault responsible, or `None` if the payload is as sent.
     pub(crate) flipped: Option<Box<Flipped>>,
-    /// Which fault holds it, if one does; then it has no place in the queue. Few are held, so that it lies
-    /// elsewhere.
+    /// The fault that is holding the packet, if any. A held packet has no queue entry. Boxed because it is
+    /// rare.
     pub(crate) held: Option<Box<Held>>,
-    /// Which part of its message it is, if it was too long for a link. Few are.
+    /// The fragment details, if the message was too long for a link and was split. Boxed because it is rare.
     pub(crate) part: Option<Box<Part>>,
 }
 
-/// A part of a message that was too long for a link.
+/// A fragment of a message that was too long for a link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Part {
-    /// The copy of which it is a part: parts of different copies are not put together.
+    /// The copy number of the packet that was split. Fragments of different copies are reassembled
+    /// separately.
     pub(crate) whole: u16,
-    /// Where in the payload it begins.
+    /// The fragment's start offset in the payload, in bytes.
     pub(crate) start: u32,
-    /// Where it ends.
+    /// The fragment's exclusive end offset in the payload, in bytes.
     pub(crate) end: u32,
-    /// How long the payload was that was split.
+    /// The length of the whole payload, in bytes.
     pub(crate) total: u32,
-    /// The fault that split it.
+    /// The ID of the fault that split the packet.
     pub(crate) by: &'static str,
 }
 
 impl Part {
-    /// Which bytes of the payload it carries.
+    /// Returns the byte range of the payload that this fragment carries.
     pub(crate) fn range(&self) -> Range<usize> {
         self.start as usize..self.end as usize
     }
 }
 
-/// How a packet is held by a fault.
+/// The state of a packet that a fault is holding.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Held {
-    /// The fault's place in the catalogue.
+    /// The catalogue index of the fault that holds the packet.
     pub(crate) slot: u16,
-    /// What the hop takes by the faults before it.
+    /// The hop's delay accumulated before the packet was held, in nanoseconds.
     pub(crate) delay: u64,
 }
 
-/// A frame whose bits are not those that were sent.
+/// A frame that was corrupted or replaced in transit.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Flipped {
-    /// The payload as it is now.
+    /// The altered payload.
     pub(crate) payload: Vec<u8>,
-    /// The checksum as it is now.
+    /// The checksum that the frame carries, which may no longer match its payload.
     pub(crate) checksum: u32,
-    /// Whether the receiver looks at the checksum.
+    /// Whether the receiver verifies the checksum.
     pub(crate) checked: bool,
-    /// Who did it.
+    /// The ID of the fault that altered the frame.
     pub(crate) by: &'static str,
 }
 
 impl Packet {
-    /// Its name on the tape.
+    /// Returns the stable identifier by which interventions refer to this packet.
     pub(crate) fn name(&self) -> MessageRef {
         MessageRef { from: self.from, to: self.to, nth: self.nth, copy: self.copy }
     }
 
-    /// A message that is at a node from which it is about to leave for its receiver.
+    /// Creates the original packet of a message, ready to leave from the node `next`.
     pub(crate) fn new(
         message: MessageId,
         (from, to): (NodeId, NodeId),
@@ -245,18 +248,20 @@ impl Packet {
         }
     }
 
-    /// The payload of which it is the whole or a part, as it is now.
+    /// Returns the whole message's payload, even for a fragment: the altered version if there is one, and
+    /// otherwise `sent`.
     pub(crate) fn payload<'a>(&'a self, sent: &'a [u8]) -> &'a [u8] {
         self.flipped.as_ref().map_or(sent, |flipped| &flipped.payload)
     }
 
-    /// The bytes that it carries.
+    /// Returns the bytes that this packet carries, which for a fragment are only part of the payload.
     pub(crate) fn carries<'a>(&'a self, sent: &'a [u8]) -> &'a [u8] {
         let payload = self.payload(sent);
         &payload[self.range(payload.len())]
     }
 
-    /// Puts another payload into the frame. Of a part its own bytes are changed, and it stays as long as it was.
+    /// Replaces the packet's payload and updates the checksum. For a fragment, overwrites only its own bytes
+    /// and keeps its length.
     pub(crate) fn replace(&mut self, sent: &[u8], with: &[u8], by: &'static str) {
         let payload = match &self.part {
             None => with.to_vec(),
@@ -270,7 +275,7 @@ impl Packet {
         self.flipped = Some(Box::new(Flipped { payload, checksum, checked: true, by }));
     }
 
-    /// Flips a bit of what it carries, counted modulo its length.
+    /// Flips one bit of the packet's bytes. `bit` is taken modulo their length in bits.
     pub(crate) fn flip(&mut self, sent: &[u8], bit: u64, checked: bool, by: &'static str) {
         let flipped = self.flipped.get_or_insert_with(|| {
             Box::new(Flipped { checksum: checksum(sent), payload: sent.to_vec(), checked, by })
@@ -284,12 +289,12 @@ impl Packet {
         }
     }
 
-    /// Who split the message of which it is a part.
+    /// Returns the ID of the fault that created this fragment, or `network` if the packet is not a fragment.
     pub(crate) fn split_by(&self) -> &'static str {
         self.part.as_ref().map_or("network", |part| part.by)
     }
 
-    /// Which bytes of a payload of so many it carries.
+    /// Returns the byte range that this packet carries of a payload of `length` bytes.
     pub(crate) fn range(&self, length: usize) -> Range<usize> {
         match &self.part {
             Some(part) => part.range(),
@@ -297,17 +302,17 @@ impl Packet {
         }
     }
 
-    /// Whether this is the copy that `name` names.
+    /// Returns whether `name` refers to this packet.
     pub(crate) fn is_named(&self, name: MessageRef) -> bool {
         (self.from, self.to, self.nth, self.copy) == (name.from, name.to, name.nth, name.copy)
     }
 
-    /// Whether the fault at this place in the catalogue holds it.
+    /// Returns whether the fault with the index `slot` is holding this packet.
     pub(crate) fn is_held_by(&self, slot: u16) -> bool {
         self.held.as_ref().is_some_and(|held| held.slot == slot)
     }
 
-    /// A line of its message's fate, without a size.
+    /// Creates a fate entry without a size for this packet's current hop.
     pub fn fate_entry(
         &self,
         at: TrueTime,
@@ -329,7 +334,7 @@ impl Packet {
         }
     }
 
-    /// The same for what befalls it at one of its ends.
+    /// Creates a fate entry without a size for an effect at this packet's sender or receiver.
     pub(crate) fn fate_at_node(
         &self,
         at: TrueTime,
@@ -340,7 +345,7 @@ impl Packet {
         FateEntry { outcome, ..FateEntry::at_node(self.message, self.copy, at, fault, effect) }
     }
 
-    /// How far between the ends of its link the packet is at `now`, in thousandths.
+    /// Returns the packet's progress along its link at `now`, in thousandths.
     pub(crate) fn progress(&self, now: TrueTime) -> u16 {
         if self.held.is_some() {
             return 0;
@@ -350,7 +355,7 @@ impl Packet {
         if whole == 0 { 1_000 } else { (u128::from(done) * 1_000 / u128::from(whole)) as u16 }
     }
 
-    /// How long until it reaches the next node; zero while that is not known.
+    /// Returns the time until the packet reaches the next node, or zero if that is not yet known.
     pub(crate) fn remaining(&self, now: TrueTime) -> Duration {
         self.at.since(now)
     }

@@ -1,21 +1,21 @@
-//! A stretch of a column as bytes and back. Numbers keep their width, so that this costs about as much as a copy.
+//! Serialisation of slices of a column. Numbers keep their fixed width, so this is about as fast as a copy.
 //!
-//! Must not know what the values mean.
+//! Must not depend on what the values mean.
 
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 
 use super::codec::Codec;
 
-/// A value that columns hold.
+/// A value type whose slices can be serialised in bulk, for use in a `Column`.
 pub(crate) trait Packed: Serialize + DeserializeOwned {
-    /// Appends the values to `bytes`.
+    /// Serialises `values` and appends them to `bytes`.
     #[inline(never)]
     fn pack(values: &[Self], bytes: &mut Vec<u8>) {
         values.iter().for_each(|value| Codec::Compact.encode(value, bytes));
     }
 
-    /// Fills `values` from the front of `bytes`; `None` if they are cut off.
+    /// Fills `values` from the front of `bytes`. Returns `None` if the input is truncated.
     #[inline(never)]
     fn unpack(values: &mut [Self], bytes: &mut &[u8]) -> Option<()> {
         values.iter_mut().try_for_each(|value| take(bytes).map(|taken| *value = taken))
@@ -48,7 +48,7 @@ macro_rules! numbers {
 
 numbers!(u16, u32, u64, i64);
 
-/// Takes one value in the compact codec from the front of `bytes`.
+/// Deserialises one Postcard value from the front of `bytes`, and advances `bytes`.
 pub(crate) fn take<T: DeserializeOwned>(bytes: &mut &[u8]) -> Option<T> {
     let (value, rest) = postcard::take_from_bytes(bytes).ok()?;
     *bytes = rest;

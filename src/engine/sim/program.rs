@@ -1,7 +1,7 @@
-//! What runs on a node: programs and the inputs that reach them.
+//! The traits that node programs implement, and the inputs that they receive.
 //!
-//! A program is a state machine. It gets its own clock readings and what reached it, and asks for things through its
-//! [`Context`]; it never touches the network. Must not know the true time, any fault or any scene.
+//! A program is a state machine. It receives inputs and its own clock readings, and requests effects through
+//! its [`Context`] rather than accessing the network. Must not depend on true time, or on any fault or scene.
 
 use std::any::Any;
 use std::cell::Cell;
@@ -18,19 +18,19 @@ use super::tape::MessageRef;
 use super::word::Word;
 use crate::base::{Draw, NodeId};
 
-/// Something asked of a node from outside the network, by a scene's script: an operator's key press.
+/// A command given to a node from outside the network, such as an operator's key press. Not an ordering.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Order {
-    /// What is asked, as a word that the program knows.
+    /// The command's name, which the program interprets.
     pub what: Word,
-    /// A number that goes with it, such as a node or an amount.
+    /// The command's argument, such as a node ID or an amount.
     pub number: u64,
 }
 
-/// A program whose messages are all of one type: how most programs are written.
+/// A program whose messages all have one type. Most programs implement this trait.
 ///
-/// The simulator decodes what reaches it, and drops what makes no sense; the packet's fate then says so. Every actor is a
-/// [`Program`], which is what a node runs.
+/// The simulator decodes incoming messages. It drops those that cannot be decoded, and records that in the
+/// trace. Every actor automatically implements [`Program`], which is what a node runs.
 ///
 /// # Example
 /// ```
@@ -62,36 +62,36 @@ pub struct Order {
 /// }
 /// ```
 pub trait Actor: Clone + Serialize + Send + Sync + 'static {
-    /// What it receives, and as a rule sends as well.
+    /// The type of the messages that the actor receives, and usually also sends.
     type Message: Serialize + DeserializeOwned;
 
-    /// See [`Program::start`].
+    /// Handles the node's start or restart. See [`Program::start`].
     fn start(&mut self, _cx: &mut Context<'_>) {}
 
-    /// A message from `from` reached the node. [`Context::received`] names it.
+    /// Handles a message from the node `from`. [`Context::received`] returns a handle to the message.
     fn message(&mut self, from: NodeId, message: Self::Message, cx: &mut Context<'_>);
 
-    /// See [`Program::timer`].
+    /// Handles an expired timer. See [`Program::timer`].
     fn timer(&mut self, _timer: TimerId, _cx: &mut Context<'_>) {}
 
-    /// See [`Program::order`].
+    /// Handles a command from outside the network. See [`Program::order`].
     fn order(&mut self, _order: &Order, _cx: &mut Context<'_>) {}
 
-    /// See [`Program::card`].
+    /// Declares the rows of the node's state panel. See [`Program::card`].
     fn card(&self, _card: &mut Card) {}
 
-    /// See [`Program::chip`].
+    /// Returns a short summary to show on a sent message's arrow. See [`Program::chip`].
     fn chip(&self, _sent: &Self::Message) -> Option<Item> {
         None
     }
 
-    /// Whether a message means nothing to it any more: see [`Program::is_past`].
+    /// Returns whether a message is obsolete and would be ignored. See [`Program::is_past`].
     fn is_past(&self, _message: &Self::Message) -> bool {
         false
     }
 
-    /// Changes a message that it sent into what it would have written as a liar: see [`Program::forge`]. `None` where it
-    /// has nothing to lie about.
+    /// Falsifies a sent message in place, as a Byzantine node would. Returns `None` if there is nothing to
+    /// falsify. See [`Program::forge`].
     fn forge(&self, _sent: &mut Self::Message, _lie: &mut Draw) -> Option<()> {
         None
     }
@@ -138,62 +138,69 @@ impl<A: Actor> Program for A {
     }
 }
 
-/// A state machine on a node. Where all messages are of one type, [`Actor`] is less to write.
+/// A state machine that runs on a node. If all its messages have one type, [`Actor`] is more convenient.
 ///
-/// Its fields are the node's memory: a crash loses them, and a restart makes the program anew. What must
-/// outlive a crash goes to the disk with [`Context::persist`]. Derive `Clone` and `Serialize`: the one
-/// lets the simulator go back in time, the other shows the memory in the inspector and tells whether
-/// two branches have reached the same state.
+/// The program's fields are volatile: a crash loses them, and a restart creates a new program. Use
+/// [`Context::persist`] for data that must survive a crash.
+///
+/// Derive `Clone`, which lets the simulator rewind, and `Serialize`, which shows the state in the inspector
+/// and detects that two branches have reached the same state.
 pub trait Program: ProgramObject {
-    /// The node starts or restarts. What it finds in [`Context::disk`] is all it has left.
+    /// Handles the node's start or restart. After a restart, only the data in [`Context::disk`] remains.
     fn start(&mut self, _cx: &mut Context<'_>) {}
 
-    /// A message from `from` reached the node.
+    /// Handles a message from the node `from`.
     fn message(&mut self, from: NodeId, incoming: &Incoming<'_>, cx: &mut Context<'_>);
 
-    /// Someone else's message was overheard. That happens to agents alone.
+    /// Handles an intercepted message between other nodes. Called only for a fault's agent, such as an
+    /// attacker.
     fn overhear(&mut self, _overheard: &Overheard<'_>, _cx: &mut Context<'_>) {}
 
-    /// A timer that was set has run out.
+    /// Handles an expired timer.
     fn timer(&mut self, _timer: TimerId, _cx: &mut Context<'_>) {}
 
-    /// Someone outside the network asks something of the node.
+    /// Handles a command from outside the network.
     fn order(&mut self, _order: &Order, _cx: &mut Context<'_>) {}
 
-    /// Declares what the node's card shows. It only reads, so runs and searches stay the same.
+    /// Declares the rows of the node's card (its state panel). This is read-only, so it affects neither runs
+    /// nor searches.
     fn card(&self, _card: &mut Card) {}
 
-    /// What a message of this program says on its arrow, where its label does not tell what it carries: `x=10`. It must
-    /// follow from the message alone.
+    /// Returns a short summary, such as `x=10`, to show on the arrow of a sent message whose label does not
+    /// reveal its content. The result must depend only on the message.
     fn chip(&self, _sent: &Incoming<'_>) -> Option<Item> {
         None
     }
 
-    /// What it would have written instead of a payload that it sent, if it were a liar: well formed, and not
-    /// true. `None` where it has nothing to lie about. Equal draws make equal lies.
+    /// Returns a well-formed but false version of a sent payload, as a Byzantine node would send, or `None`
+    /// if there is nothing to falsify. The same random stream must give the same result.
     fn forge(&self, _sent: &Incoming<'_>, _lie: &mut Draw) -> Option<Vec<u8>> {
         None
     }
 
-    /// Whether receiving this, now or at any later time, changes nothing and sends nothing. A search through all orders
-    /// forgets such messages, which makes the difference between hopeless and instant. When in doubt it is not so.
+    /// Returns whether a message is obsolete: receiving it now or at any later time would change and send
+    /// nothing.
+    ///
+    /// An exhaustive search discards such messages, which can make it vastly faster. When in doubt, return
+    /// `false`.
     fn is_past(&self, _incoming: &Incoming<'_>) -> bool {
         false
     }
 
-    /// A payload that this program sent or may receive, for a person to read; `None` if it is not one.
+    /// Decodes a payload into JSON for display. Returns `None` if it is not a message that this program sends
+    /// or receives.
     fn explain(&self, incoming: &Incoming<'_>) -> Option<serde_json::Value>;
 }
 
-/// What every [`Program`] can do because it is `Clone` and `Serialize`.
+/// Object-safe helpers, implemented automatically for every [`Program`] that is `Clone` and `Serialize`.
 pub trait ProgramObject: Send + Sync {
-    /// A copy with the same memory.
+    /// Returns a boxed clone of the program.
     fn boxed(&self) -> Box<dyn Program>;
-    /// The memory as bytes, to compare two states.
+    /// Serialises the program's state, so that two states can be compared.
     fn memory(&self) -> Vec<u8>;
-    /// The memory as a person reads it.
+    /// Returns the program's state as JSON for display.
     fn show(&self) -> serde_json::Value;
-    /// The program itself, for whoever knows its type.
+    /// Returns the program as `Any`, for downcasting.
     fn as_any(&self) -> &dyn Any;
 }
 
@@ -223,10 +230,10 @@ impl Clone for Box<dyn Program> {
     }
 }
 
-/// Makes the program of a node, at the start and at every restart.
+/// A factory that creates a node's program at the start and at every restart.
 pub type Spawn = Arc<dyn Fn(NodeId) -> Box<dyn Program> + Send + Sync>;
 
-/// A payload that arrived, still as bytes.
+/// A received payload that has not been decoded yet.
 pub struct Incoming<'a> {
     bytes: &'a [u8],
     codec: Codec,
@@ -235,22 +242,23 @@ pub struct Incoming<'a> {
 }
 
 impl<'a> Incoming<'a> {
-    /// A payload of these bytes, written in this codec.
+    /// Wraps `bytes` that are to be decoded with `codec`.
     pub fn new(bytes: &'a [u8], codec: Codec) -> Self {
         Self { bytes, codec, name: Received(None), garbled: Cell::new(false) }
     }
 
-    /// The same with the name of the message that brought it.
+    /// Attaches the identifier of the message that carried this payload.
     pub(crate) fn named(self, name: MessageRef) -> Self {
         Self { name: Received(Some(name)), ..self }
     }
 
-    /// The message that brought it, for what the node does about it later.
+    /// Returns a handle to the message, with which later events can refer to it.
     pub fn received(&self) -> Received {
         self.name
     }
 
-    /// The message, or `None` when the bytes make no sense; the packet's fate then says so.
+    /// Decodes the message. If the bytes are invalid, returns `None`, and the trace records the message as
+    /// garbled.
     pub fn read<M: DeserializeOwned>(&self) -> Option<M> {
         let message = self.codec.decode(self.bytes);
         if message.is_none() {
@@ -259,12 +267,13 @@ impl<'a> Incoming<'a> {
         message
     }
 
-    /// The message as a person reads it, for [`Program::explain`].
+    /// Decodes the message into JSON, for implementing [`Program::explain`].
     pub fn explain<M: DeserializeOwned + Serialize>(&self) -> Option<serde_json::Value> {
         self.read::<M>().and_then(|message| serde_json::to_value(message).ok())
     }
 
-    /// The message with something changed, written down again; `None` when `change` finds nothing to change.
+    /// Decodes the message, applies `change` and encodes it again. Returns `None` if decoding fails or
+    /// `change` returns `None`.
     pub fn altered<M: DeserializeOwned + Serialize>(
         &self,
         change: impl FnOnce(&mut M) -> Option<()>,
@@ -276,17 +285,17 @@ impl<'a> Incoming<'a> {
         Some(bytes)
     }
 
-    /// The bytes as they arrived.
+    /// Returns the raw payload as received.
     pub fn bytes(&self) -> &'a [u8] {
         self.bytes
     }
 
-    /// Marks a message that was read as one that makes no sense; the packet's fate then says so.
+    /// Marks the message as invalid even though it could be decoded. The trace records it as garbled.
     pub fn reject(&self) {
         self.garbled.set(true);
     }
 
-    /// Whether reading it failed.
+    /// Returns whether decoding failed or the program rejected the message.
     pub(crate) fn is_garbled(&self) -> bool {
         self.garbled.get()
     }

@@ -1,28 +1,30 @@
-//! What is still to happen, in order of time.
+//! The simulator's event queue, ordered by time.
 //!
-//! The order is total: `(at, seq)`, where `seq` counts what was ever scheduled. Without it a heap's
-//! internals would choose which of two simultaneous arrivals comes first, and one seed could give two
-//! diagrams. Must not know what the items mean.
+//! Entries are totally ordered by `(at, seq)`, where `seq` counts all items ever scheduled. Without `seq`,
+//! the heap's internals would break ties between simultaneous items, and one seed could give two different
+//! runs. Must not depend on what the items mean.
 
 use std::cmp::Reverse;
 use std::collections::{BinaryHeap, VecDeque};
 
 use crate::base::TrueTime;
 
-/// A queue of things that happen at instants of true time.
+/// A priority queue of items scheduled in simulated time.
 ///
-/// Nothing is ever taken out of the middle: what was cancelled or moved stays as a stale entry, which its
-/// owner recognises by its `seq`. So a heap will do, with a short sorted list before it: a message on a quick link
-/// arrives before most timers run out, and would rise through the whole heap only to be taken out at once.
+/// Entries are never removed from the middle. A cancelled or rescheduled item leaves a stale entry, which its
+/// owner recognises by the sequence number, so a heap is enough. A short sorted list sits in front of the
+/// heap: a message on a fast link arrives before most timers expire, and would otherwise sift through the
+/// whole heap only to be popped at once.
 #[derive(Clone, Debug)]
 pub struct Queue<T> {
-    /// At most [`MAX_SOON`] items that happen before all others, in their order.
+    /// Up to [`MAX_SOON`] sorted entries that precede everything in `heap`.
     soon: VecDeque<Entry<T>>,
     heap: BinaryHeap<Reverse<Entry<T>>>,
     next_seq: u64,
 }
 
-/// How long the list before the heap is at most: about as many as fit into the time of a move within the heap.
+/// The maximum length of the sorted list in front of the heap. Scanning this many entries costs about one
+/// heap operation.
 const MAX_SOON: usize = 8;
 
 #[derive(Clone, Copy, Debug)]
@@ -33,8 +35,8 @@ struct Entry<T> {
 }
 
 impl<T> Entry<T> {
-    /// Time and sequence number in one number, which is compared without a branch. A heap compares at random,
-    /// so a branch would be mispredicted half of the time.
+    /// Combines the time and sequence number into one integer, for a branch-free comparison. Heap comparisons
+    /// are unpredictable, so a branch would be mispredicted half of the time.
     #[inline]
     fn key(&self) -> u128 {
         u128::from(self.at.0) << 64 | u128::from(self.seq)
@@ -68,13 +70,13 @@ impl<T> Default for Queue<T> {
 }
 
 impl<T> Queue<T> {
-    /// The sequence number that the next item to be scheduled will have.
+    /// Returns the sequence number that the next scheduled item will get.
     #[inline]
     pub fn next_seq(&self) -> u64 {
         self.next_seq
     }
 
-    /// Schedules `item` and gives its sequence number.
+    /// Schedules `item` and returns its sequence number.
     #[inline]
     pub fn push(&mut self, at: TrueTime, item: T) -> u64 {
         let seq = self.next_seq;
@@ -94,25 +96,25 @@ impl<T> Queue<T> {
         seq
     }
 
-    /// Forgets all items, and counts from 0 again.
+    /// Removes all items and resets the sequence number to 0.
     pub fn clear(&mut self) {
         self.soon.clear();
         self.heap.clear();
         self.next_seq = 0;
     }
 
-    /// The next item to happen: its time, its sequence number and itself.
+    /// Removes the earliest entry, and returns its time, sequence number and item.
     pub fn pop(&mut self) -> Option<(TrueTime, u64, T)> {
         let next = self.soon.pop_front().or_else(|| self.heap.pop().map(|Reverse(entry)| entry));
         next.map(|entry| (entry.at, entry.seq, entry.item))
     }
 
-    /// When the next item happens, stale or not.
+    /// Returns the time of the earliest entry, which may be stale.
     pub fn next_at(&self) -> Option<TrueTime> {
         self.soon.front().or_else(|| self.heap.peek().map(|Reverse(entry)| entry)).map(|entry| entry.at)
     }
 
-    /// All items in no particular order, stale ones included.
+    /// Iterates over all `(time, sequence number, item)` entries in arbitrary order, including stale ones.
     pub fn iter(&self) -> impl Iterator<Item = (TrueTime, u64, &T)> {
         let all = self.soon.iter().chain(self.heap.iter().map(|Reverse(entry)| entry));
         all.map(|entry| (entry.at, entry.seq, &entry.item))
@@ -144,7 +146,7 @@ mod tests {
         for step in 0..20_000 {
             state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
             let now = queue.next_at().unwrap_or(TrueTime(step));
-            // Soon as a rule, as messages arrive, and late at times, as timers run out.
+            // Mostly short delays, like messages, and occasionally long ones, like timers.
             let after = if state >> 62 == 0 { state >> 54 } else { state >> 61 };
             let at = TrueTime(now.0 + after);
             sorted.insert((at, queue.push(at, ())));

@@ -1,7 +1,7 @@
-//! A run that can be wound to any place: the engine, and states kept along the way.
+//! A run that can seek to any position, using checkpoints taken along the way.
 //!
-//! Going back restores the nearest kept state and replays the rest, which records nothing new. Must not
-//! know what is done with the places that it goes to.
+//! Seeking backward restores the nearest earlier checkpoint and replays from there, which records nothing
+//! new. Must not depend on why a position is visited.
 
 use std::sync::Arc;
 
@@ -9,19 +9,19 @@ use super::engine::{Ended, Engine, Setup, Snapshot, Turn};
 use super::tape::{Act, Action, Tape};
 use super::trace::Trace;
 
-/// A place in a run: so many turns were taken and so many actions of the tape carried out.
+/// A position in a run, given by the numbers of turns taken and interventions applied.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Position {
-    /// How many turns.
+    /// The number of turns (engine steps) taken.
     pub turn: u64,
-    /// How many actions.
+    /// The number of the tape's actions that have been applied.
     pub actions: usize,
 }
 
-/// How many turns lie between two kept states at first. Replaying that many takes a few milliseconds.
+/// The initial number of turns between checkpoints. Replaying this many takes a few milliseconds.
 const SPACING: u64 = 1_024;
 
-/// How many states are kept at most; then every second one goes and the spacing doubles.
+/// The maximum number of checkpoints. Beyond it, every second one is dropped and the spacing doubles.
 const MAX_KEPT: usize = 256;
 
 struct Kept {
@@ -29,7 +29,7 @@ struct Kept {
     snapshot: Snapshot,
 }
 
-/// A run with its kept states.
+/// A run with periodic checkpoints, which allow seeking backward and forward.
 pub struct Recording {
     engine: Engine,
     kept: Vec<Kept>,
@@ -37,17 +37,17 @@ pub struct Recording {
 }
 
 impl Recording {
-    /// A run at its start.
+    /// Creates a recording of a new run, positioned at its start.
     pub fn new(setup: Arc<Setup>) -> Self {
         Self::of(Engine::new(setup))
     }
 
-    /// A run at its start, with a tape that will be carried out.
+    /// Creates a recording of a new run that will replay the interventions on `tape`.
     pub fn with_tape(setup: Arc<Setup>, tape: Tape) -> Self {
         Self::of(Engine::with_tape(setup, tape, false))
     }
 
-    /// What was recorded elsewhere, all of which has happened: see [`Engine::of_record`].
+    /// Wraps an existing trace as a finished run: see [`Engine::of_record`].
     pub fn of_record(trace: Trace) -> Self {
         let engine = Engine::of_record(trace);
         let at = Position { turn: engine.turns(), actions: 0 };
@@ -62,60 +62,60 @@ impl Recording {
         }
     }
 
-    /// What was recorded, and nothing else of it.
+    /// Consumes the recording and returns its trace.
     pub fn into_trace(self) -> Trace {
         self.engine.into_trace()
     }
 
-    /// The run.
+    /// Returns the engine at the current position.
     pub fn engine(&self) -> &Engine {
         &self.engine
     }
 
-    /// Where it is.
+    /// Returns the current position in the run.
     pub fn position(&self) -> Position {
         Position { turn: self.engine.turns(), actions: self.engine.actions_done() }
     }
 
-    /// Takes one turn, after the actions that the tape puts before it.
+    /// Applies the tape's actions that are due, and then advances the simulation by one turn.
     ///
     /// # Errors
-    /// When there is none to take, and why.
+    /// Returns the reason if no turn can be taken.
     pub fn step(&mut self) -> Result<Turn, Ended> {
         let turn = self.engine.step()?;
         self.keep();
         Ok(turn)
     }
 
-    /// Carries out the next action of the tape if its place is here, and says whether there was one.
+    /// Applies the tape's next action if it is due, and returns whether there was one.
     ///
     /// # Errors
-    /// When it cannot be carried out.
+    /// Fails if the action cannot be applied.
     pub fn follow_tape(&mut self) -> Result<bool, Ended> {
         self.engine.follow_tape()
     }
 
-    /// Whether the tape has an action here that was not carried out.
+    /// Returns whether an action on the tape is due before the next turn.
     pub fn has_action_here(&self) -> bool {
         self.engine.has_action_here()
     }
 
-    /// Does something now and puts it on the tape: see [`Engine::act`].
+    /// Applies an intervention now and records it on the tape: see [`Engine::act`].
     ///
     /// # Errors
-    /// When it cannot be done; then nothing has changed.
+    /// Fails without changing anything if the act is impossible or forbidden.
     pub fn act(&mut self, act: &Act) -> Result<(), String> {
         let tape = self.engine.tape().clone();
         self.engine.act(act)?;
         if *self.engine.tape() != tape {
-            // States behind here belong to the future that was given up.
+            // Later checkpoints belong to the discarded branch.
             let here = Position { turn: self.engine.turns(), actions: self.engine.actions_done() - 1 };
             self.kept.retain(|kept| kept.at <= here);
         }
         Ok(())
     }
 
-    /// Goes on with another tape, which agrees with this one on what was done up to here.
+    /// Switches to another tape, which must start with the actions already applied.
     pub fn follow(&mut self, tape: Tape) {
         if *self.engine.tape() != tape {
             let here = self.position();
@@ -124,13 +124,13 @@ impl Recording {
         self.engine.follow(tape);
     }
 
-    /// Goes on with another tape of the same run, from as far as both agree: back to there, if it is behind. What
-    /// was recorded up to there stays.
+    /// Switches to another tape for the same setup. If the run is past the point where the tapes diverge, it
+    /// rewinds to that point. The trace up to there is kept.
     pub fn take_up(&mut self, tape: Tape) {
         let (ours, others) = (self.engine.tape().actions(), tape.actions());
         let common = ours.iter().zip(others).take_while(|(one, other)| one == other).count();
         if common < self.kept[0].snapshot.actions() || begins_before_start(&others[common..]) {
-            // They part before the run begins.
+            // The tapes diverge before the programs start, so the run must be recreated.
             *self = Self::with_tape(Arc::clone(self.engine.setup()), tape);
             return;
         }
@@ -145,10 +145,10 @@ impl Recording {
         self.follow(tape);
     }
 
-    /// Goes to a place, back or forth; stops early where the run ends.
+    /// Moves backward or forward to the position `to`.
     ///
     /// # Errors
-    /// When the run ends before the place is reached, and why. It then stands at its end.
+    /// If the run ends before that position, stops at the end and returns the reason.
     pub fn seek(&mut self, to: Position) -> Result<(), Ended> {
         let nearest = self.kept.partition_point(|kept| kept.at <= to).max(1) - 1;
         let nearest = &self.kept[nearest];
@@ -162,7 +162,7 @@ impl Recording {
         Ok(())
     }
 
-    /// Keeps the state if the last kept one is far behind.
+    /// Takes a checkpoint if at least `spacing` turns have passed since the last one.
     fn keep(&mut self) {
         let at = self.position();
         let Some(last) = self.kept.last() else { return };
@@ -181,7 +181,8 @@ impl Recording {
     }
 }
 
-/// Whether the first of these actions limits or plans a fault from the start of the run, if nothing but such stands before it.
+/// Returns whether the first of `actions` is a fault filter or planned fault at turn 0, which may take effect
+/// before the programs start.
 fn begins_before_start(actions: &[Action]) -> bool {
     actions.first().is_some_and(|first| first.after_turn == 0 && first.act.can_lead())
 }

@@ -1,4 +1,4 @@
-//! A scene's script: what happens from outside, and when. Must not know any scene.
+//! A scene's script: the schedule of external inputs to a run. Must not depend on any particular scene.
 
 use std::sync::Arc;
 
@@ -12,13 +12,13 @@ use crate::base::{Duration, NodeId, TrueTime};
 /// One step of a script.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ScriptStep {
-    /// Ask something of a node.
+    /// Gives a command to a node.
     Order(NodeId, Order),
-    /// Do something to the world.
+    /// Applies an intervention, such as a crash or a partition.
     Act(Act),
 }
 
-/// Steps at instants of true time. Each takes a turn.
+/// A schedule of commands and interventions at fixed simulated times. Each step takes one turn.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Script {
     pub(crate) steps: Vec<(TrueTime, ScriptStep)>,
@@ -30,51 +30,53 @@ pub struct Script {
 }
 
 impl Script {
-    /// Gives the nodes the names and icons under which they are shown. The run stays the same.
+    /// Sets the nodes' display names and icons, which do not affect the run.
     pub fn cast(&mut self, cast: &'static [Member]) -> &mut Self {
         self.cast = cast;
         self
     }
 
-    /// Lets a monitor check the run.
+    /// Installs a monitor that checks invariants during the run.
     pub fn monitor(&mut self, monitor: Arc<dyn Monitor>) -> &mut Self {
         self.monitor = Some(Shared(monitor));
         self
     }
 
-    /// Shows labels, cards and chips as the programs wrote them, neither reworded nor translated: they are a user's.
+    /// Shows labels, cards and chips exactly as written, without rewording or translation. Intended for a
+    /// user's own programs.
     pub fn verbatim(&mut self) -> &mut Self {
         self.is_verbatim = true;
         self
     }
 
-    /// Makes every link keep the order of its packets, whatever the faults do. A hand can still reorder them.
+    /// Makes every link deliver its packets in order, regardless of faults. The user can still reorder them.
     #[doc(hidden)]
     pub fn fifo(&mut self) -> &mut Self {
         self.is_fifo = true;
         self
     }
 
-    /// Exempts the links of this node and of all later ones from the faults, and from cuts that do not name such a node.
+    /// Exempts the links of `node` and of all nodes with higher IDs from faults, and from cuts that do not
+    /// name such a node.
     #[doc(hidden)]
     pub fn exempt_from(&mut self, node: NodeId) -> &mut Self {
         self.first_exempt = Some(node);
         self
     }
 
-    /// Asks something of a node, this long after the start.
+    /// Schedules a command for `node`. `after` is measured from the start of the run.
     pub fn order(&mut self, after: Duration, node: NodeId, what: impl Into<Word>, number: u64) -> &mut Self {
         self.steps
             .push((TrueTime::ZERO + after, ScriptStep::Order(node, Order { what: what.into(), number })));
         self
     }
 
-    /// Keeps the steps for which this is true, and drops the others.
+    /// Keeps only the steps for which `is_kept` returns `true`.
     pub fn retain(&mut self, is_kept: impl Fn(&ScriptStep) -> bool) {
         self.steps.retain(|(_, step)| is_kept(step));
     }
 
-    /// Does something to the world, this long after the start.
+    /// Schedules an intervention. `after` is measured from the start of the run.
     pub fn act(&mut self, after: Duration, act: Act) -> &mut Self {
         self.steps.push((TrueTime::ZERO + after, ScriptStep::Act(act)));
         self

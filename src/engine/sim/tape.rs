@@ -1,8 +1,7 @@
-//! The tape: what the learner did and after which turn.
+//! The tape: a record of the learner's interventions, each with the turn after which it was applied.
 //!
-//! An action names what it acts on by something that stays the same in a branch or a shrunk run: ids of
-//! nodes, and for a message its sender, receiver and number among their messages. Must not know how an
-//! action is carried out.
+//! Actions identify their targets in a way that stays valid in a branch or a shrunk run: nodes by ID, and
+//! messages by sender, receiver and per-pair sequence number. Must not depend on how an action is applied.
 
 pub(super) mod planned;
 
@@ -14,16 +13,16 @@ use serde::{Deserialize, Serialize};
 use self::planned::Planned;
 use crate::base::{Duration, NodeId, TrueTime, WallReading};
 
-/// A message, named so that the name survives changes elsewhere in the run.
+/// An identifier for one copy of a message that is stable under changes elsewhere in the run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct MessageRef {
-    /// Its sender.
+    /// The message's sender.
     pub from: NodeId,
-    /// Its receiver.
+    /// The message's receiver.
     pub to: NodeId,
-    /// Which message of that pair it is, counted from 0.
+    /// The zero-based number of the message among those sent from `from` to `to`.
     pub nth: u32,
-    /// Which copy of it; 0 is the original.
+    /// The copy number, which is 0 for the original.
     pub copy: u16,
 }
 
@@ -34,20 +33,21 @@ impl fmt::Display for MessageRef {
     }
 }
 
-/// Something that a hand does to a run: the learner's, or a scene's script.
+/// An intervention in a run, such as dropping a message or crashing a node. It comes from the learner or a
+/// scene's script.
 ///
-/// Links hold it in this order, fields included: only ever add at the end.
+/// Shared links depend on the order of the variants and their fields, so add new ones only at the end.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Act {
-    /// Hold an assumption, or let its fault in.
+    /// Enables or disables a fault.
     Assume {
         /// The fault's id.
         fault: String,
-        /// Whether the assumption is held.
+        /// Whether the fault's assumption holds. `true` disables the fault.
         held: bool,
     },
-    /// Turn a fault's dial.
+    /// Sets one of a fault's dials.
     Turn {
         /// The fault's id.
         fault: String,
@@ -56,129 +56,134 @@ pub enum Act {
         /// The new value.
         value: i64,
     },
-    /// Deliver a message in flight now: its arrival is the next turn.
+    /// Delivers a message in flight immediately, as the next turn.
     Deliver(MessageRef),
-    /// Lose a message in flight.
+    /// Drops a message in flight.
     Drop(MessageRef),
-    /// Make a further copy of a message in flight, which arrives right after it.
+    /// Duplicates a message in flight. The duplicate arrives just after the original.
     Duplicate(MessageRef),
-    /// Hold a message in flight back.
+    /// Delays a message in flight by the given duration.
     Delay(MessageRef, Duration),
-    /// Let this message in flight be what happens next, at its own time.
+    /// Makes this message's arrival the next event, advancing time to when it is due.
     Choose(MessageRef),
-    /// Let this node's earliest timer be what happens next, at its own time.
+    /// Makes this node's earliest timer the next event, advancing time to when it is due.
     ChooseTimer(NodeId),
-    /// Crash a node: its program and all that it remembers are gone. The machine runs on, so that its disk stays and
-    /// its monotonic clock never goes back: that a reading outlives the process that took it is a reboot's affair,
-    /// which no scene has.
+    /// Crashes a node's process, which loses all its volatile state.
+    ///
+    /// The machine keeps running, so the disk is preserved and the monotonic clock does not go backward. Only
+    /// a reboot would reset that clock, and no scene has one.
     Crash(NodeId),
-    /// Let a node crash in its next turn, after this many of the commands that it gives.
+    /// Crashes a node during its next turn, after it has executed the given number of commands.
     CrashAfter(NodeId, u16),
-    /// Restart a crashed node.
+    /// Restarts a crashed node.
     Restart(NodeId),
-    /// Pause a node, which will not notice.
+    /// Pauses a node without notifying its program.
     Pause(NodeId),
-    /// Let a paused node go on.
+    /// Resumes a paused node.
     Resume(NodeId),
-    /// Set a node's wall clock to this reading.
+    /// Sets a node's wall clock to the given reading.
     SetClock(NodeId, WallReading),
-    /// Set how long a node's processor takes for each input.
+    /// Sets a node's processing time per input.
     SetSpeed(NodeId, Duration),
-    /// Cut the link from one node to another; the other direction too unless `one_way`.
+    /// Cuts the link from `from` to `to`, and also the reverse direction unless `one_way` is set.
     Cut {
-        /// One end.
+        /// The sending end of the link to cut.
         from: NodeId,
-        /// The other end.
+        /// The receiving end of the link to cut.
         to: NodeId,
-        /// Whether packets still pass the other way.
+        /// Whether packets can still travel from `to` to `from`.
         one_way: bool,
     },
-    /// Heal what a `Cut` with the same ends cut.
+    /// Undoes the `Cut` with the same `from` and `to`.
     Heal {
-        /// One end.
+        /// The sending end of the cut link.
         from: NodeId,
-        /// The other end.
+        /// The receiving end of the cut link.
         to: NodeId,
     },
-    /// Part this group from all other nodes.
+    /// Partitions a group of nodes from all others.
     Partition {
-        /// The nodes on one side, ascending.
+        /// The nodes on one side of the partition, in ascending order.
         group: Vec<NodeId>,
-        /// Whether packets still pass into the group (only what it says is lost).
+        /// Whether only the group's outgoing packets are dropped, so that it still receives.
         one_way: bool,
     },
-    /// Join this group with the others again.
+    /// Undoes the `Partition` of the same group.
     Join {
-        /// The nodes on one side, ascending.
+        /// The nodes on one side of the partition, in ascending order.
         group: Vec<NodeId>,
     },
-    /// Let a fault do this and nothing else from now on; at the very beginning of a tape, from the start of the run.
+    /// Restricts a fault to the listed packets and actions from now on. At the very beginning of a tape, it
+    /// applies before the programs start.
     Only {
         /// The fault's id.
         fault: String,
-        /// The packets that it may touch.
+        /// The packets that the fault may affect.
         packets: Vec<MessageRef>,
-        /// What else it may do: of the deeds that it would do to the world those with these numbers, counted from 0.
+        /// The zero-based sequence numbers of the fault's actions, such as crashes, that are allowed.
         deeds: Vec<u32>,
     },
-    /// Let the script's next step be what happens next.
+    /// Makes the script's next step the next event.
     ChooseScript,
-    /// Let time pass until this instant; at most until the next thing happens or the run ends.
+    /// Advances time to the given instant, but not past the next queue entry or the end of the run.
     Wait(TrueTime),
-    /// Give a node an order, as a script does. The node takes it in the next turn, at the present instant.
+    /// Gives a node a command, as a script does. The node handles it in the next turn, at the current time.
     Order {
-        /// The node.
+        /// The node that receives the command.
         node: NodeId,
-        /// What is asked, as a word that its program knows.
+        /// The command's name, which the node's program interprets.
         what: String,
-        /// A number that goes with it.
+        /// The command's argument.
         number: u64,
     },
-    /// Let a node's earliest timer run out early: in the next turn, at the present instant.
+    /// Fires a node's earliest timer ahead of its deadline: in the next turn, at the current time.
     Timeout(NodeId),
-    /// Add an empty turn at this instant, so that an act can take place exactly there. [`Act::Wait`] may stop earlier, at a
-    /// cancelled timer or at a packet's next hop.
+    /// Schedules an empty turn at the given instant, so that an act can be applied at exactly that time.
+    /// [`Act::Wait`] may stop earlier, at a cancelled timer or a packet's next hop.
     Idle(TrueTime),
-    /// Plan a fault by true time; at the very beginning of a tape, from the start of the run.
+    /// Schedules a fault for a window of simulated time. At the very beginning of a tape, it applies before
+    /// the programs start.
     #[doc(hidden)]
     Plan(Planned),
-    /// End the run here, as if its time were up, so that its last state is checked.
+    /// Ends the run now, as if its time were up, so that its final state is checked.
     End,
 }
 
 impl Act {
-    /// Whether it takes effect before the programs start, if only such acts precede it at turn 0.
+    /// Returns whether this kind of act takes effect before the programs start, provided that it is at turn 0
+    /// and only such acts precede it.
     pub(crate) const fn can_lead(&self) -> bool {
         matches!(self, Self::Only { .. } | Self::Plan(_))
     }
 
-    /// Whether it says who is a traitor, or who talks with which face. Programs need that as they start.
+    /// Returns whether this act marks a node as Byzantine, or assigns peers to its two program instances.
+    /// Programs need this information at start-up.
     #[doc(hidden)]
     pub const fn is_treason(&self) -> bool {
         matches!(self, Self::Plan(planned) if planned.fault.is_treason())
     }
 }
 
-/// An act and its place: after a turn, behind those that came after the same turn.
+/// An `Act` with the turn after which it is applied. Actions after the same turn are applied in tape order.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Action {
-    /// The turn after which it takes place; 0 is before the first.
+    /// The turn after which the act is applied. 0 means before the first turn.
     pub after_turn: u64,
-    /// What is done.
+    /// The intervention to apply.
     pub act: Act,
 }
 
-/// The acts of a run in their order. The place among those of one turn is the ordinal.
+/// The recorded interventions of a run, in the order in which they are applied.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Tape {
     actions: Vec<Action>,
 }
 
 impl Tape {
-    /// A tape of these actions.
+    /// Creates a tape from actions sorted by turn.
     ///
     /// # Errors
-    /// When an action stands behind one of a later turn; the message names its place.
+    /// Fails if the actions are out of order. The message identifies the first offender.
     pub fn new(actions: Vec<Action>) -> Result<Self, String> {
         match actions.windows(2).position(|pair| pair[0].after_turn > pair[1].after_turn) {
             None => Ok(Self { actions }),
@@ -191,18 +196,19 @@ impl Tape {
         }
     }
 
-    /// All actions in order.
+    /// Returns all actions, in order.
     pub fn actions(&self) -> &[Action] {
         &self.actions
     }
 
-    /// The first `length` actions.
+    /// Returns a tape of at most the first `length` actions.
     #[must_use]
     pub fn prefix(&self, length: usize) -> Self {
         Self { actions: self.actions[..length.min(self.actions.len())].to_vec() }
     }
 
-    /// The actions of which [`Act::is_treason`] holds, as the beginning of another tape.
+    /// Returns a tape of only the acts that configure Byzantine nodes (see [`Act::is_treason`]), all moved to
+    /// turn 0.
     #[doc(hidden)]
     #[must_use]
     pub fn treason(&self) -> Self {
@@ -210,12 +216,12 @@ impl Tape {
         Self { actions: acts.map(|act| Action { after_turn: 0, act: act.clone() }).collect() }
     }
 
-    /// Forgets the actions from `length` on.
+    /// Removes the actions from index `length` on.
     pub(crate) fn truncate(&mut self, length: usize) {
         self.actions.truncate(length);
     }
 
-    /// Adds an action; its turn must not be before that of the last.
+    /// Appends an action. Panics if its turn is earlier than that of the last action.
     pub(crate) fn push(&mut self, action: Action) {
         assert!(
             self.actions.last().is_none_or(|last| last.after_turn <= action.after_turn),

@@ -1,30 +1,30 @@
-//! What cuts packets off: a link that is cut, a group that is parted from all others.
+//! Barriers that block packets: cut links and partitions.
 
 use crate::base::{NodeId, SpanId, TrueTime};
 use crate::sim::topology::Link;
 
-/// A group or a link that is cut off.
+/// An active link cut or network partition.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Barrier {
     pub(crate) what: Wall,
     pub(crate) one_way: bool,
     pub(crate) span: SpanId,
     pub(crate) since: TrueTime,
-    /// Who put it up: `hand`, `script` or a fault's id.
+    /// The barrier's originator: `hand` (the user), `script` or a fault's ID.
     pub(crate) by: &'static str,
 }
 
-/// What a barrier stands around.
+/// The link or node group that a barrier blocks.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Wall {
-    /// Between two nodes.
+    /// The link between two nodes.
     Link(NodeId, NodeId),
-    /// Between these nodes and all others.
+    /// All links between these nodes and the others.
     Group(Vec<NodeId>),
 }
 
 impl Barrier {
-    /// Whether a packet on this link runs into the barrier.
+    /// Returns whether the barrier blocks packets on `link`.
     pub(super) fn stops(&self, link: &Link) -> bool {
         match &self.what {
             Wall::Link(from, to) => {
@@ -38,7 +38,7 @@ impl Barrier {
         }
     }
 
-    /// Whether a node is an end of its link, or in its group.
+    /// Returns whether `node` is an end of the cut link or a member of the partitioned group.
     pub(super) fn names(&self, node: NodeId) -> bool {
         match &self.what {
             Wall::Link(from, to) => [*from, *to].contains(&node),
@@ -46,7 +46,7 @@ impl Barrier {
         }
     }
 
-    /// The name with which it is signed on a packet's fate.
+    /// Returns the name under which the trace records packets lost at this barrier.
     pub(crate) fn name(&self) -> &'static str {
         match self.what {
             Wall::Link(..) => "cut",

@@ -1,4 +1,4 @@
-//! The packets under way, each at a place of its own, and the links and routes as they are now.
+//! The network's storage for packets in flight, and its current links and routes.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -12,31 +12,31 @@ use crate::sim::script::Script;
 use crate::sim::tape::MessageRef;
 use crate::sim::topology::{Link, Place, Topology};
 
-/// A copy of a message on its way, as the page shows it.
+/// The display data of a packet in flight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct InFlight {
-    /// The message.
+    /// The message that the packet carries.
     pub message: MessageId,
-    /// Its name on the tape.
+    /// The stable identifier by which interventions refer to the packet.
     pub name: MessageRef,
-    /// The link that it is on, if it is on one.
+    /// The link that the packet is on, if any.
     pub link: Option<LinkId>,
-    /// How far along it is, in thousandths.
+    /// The packet's progress along its link, in thousandths.
     pub progress: u16,
-    /// How long until it reaches the next node; zero while that is not known.
+    /// The time until the packet reaches the next node, or zero if that is not yet known.
     pub remaining: Duration,
-    /// The id of the fault that holds it up, if one does.
+    /// The ID of the fault that is holding the packet, if any.
     pub held_by: Option<&'static str>,
-    /// Whether that node is its receiver.
+    /// Whether the next node is the packet's receiver.
     pub is_last_hop: bool,
 }
 
-/// What an adversary may let happen next.
+/// An event that an adversarial scheduler can choose to happen next.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Choice {
     /// A message in flight arrives.
     Message(MessageRef),
-    /// A node's earliest timer runs out.
+    /// A node's earliest timer expires.
     Timer(NodeId),
 }
 
@@ -60,7 +60,7 @@ impl Network {
         }
     }
 
-    /// The same network with what a script says of its links: whether they keep their order, and which are exempt.
+    /// Applies a script's link settings: whether links are FIFO, and which are exempt from faults.
     pub(crate) fn with_rules_of(self, script: &Script) -> Self {
         Self {
             is_fifo: script.is_fifo,
@@ -69,19 +69,19 @@ impl Network {
         }
     }
 
-    /// Whether the links of a node are exempt from the faults.
+    /// Returns whether a node's links are exempt from faults.
     #[inline]
     pub(crate) fn is_exempt(&self, node: NodeId) -> bool {
         node >= self.first_exempt
     }
 
-    /// Makes room for one more sender, who has no link.
+    /// Adds an agent node, which can send messages but has no links.
     pub(crate) fn bring(&mut self, place: Place) {
         self.topology_mut().guests.push(place);
         self.sent.resize(self.sent.len() + self.nodes, 0);
     }
 
-    /// Puts everything back to the start. Routes that have not changed are not searched again.
+    /// Resets the network to its initial state, reusing the initial routes.
     pub(crate) fn start_anew(&mut self) {
         self.topology = Arc::clone(&self.at_start.0);
         self.routes = Arc::clone(&self.at_start.1);
@@ -93,12 +93,12 @@ impl Network {
         self.sent.fill(0);
     }
 
-    /// Whether a node has this address. Who came along with a fault has none.
+    /// Returns whether `node` is a valid destination. Nodes added by a fault are not.
     pub(crate) fn has(&self, node: NodeId) -> bool {
         node.index() < self.nodes
     }
 
-    /// The number of the next message of this pair, which is thereby taken.
+    /// Allocates the sequence number of the next message from `from` to `to`.
     #[inline]
     pub(crate) fn number(&mut self, from: NodeId, to: NodeId) -> u32 {
         let count = &mut self.sent[from.index() * self.nodes + to.index()];
@@ -106,13 +106,13 @@ impl Network {
         *count - 1
     }
 
-    /// The link that leads from `at` toward `to`, if there is a way.
+    /// Returns the first link on the route from `at` to `to`, if there is one.
     #[inline]
     pub(crate) fn next_link(&self, at: NodeId, to: NodeId) -> Option<LinkId> {
         self.routes.next(at, to)
     }
 
-    /// The first barrier that a packet on this link runs into.
+    /// Returns the first barrier that blocks `link`, if any.
     #[inline]
     pub(crate) fn barrier(&self, link: &Link) -> Option<&Barrier> {
         let exempt = Some(link.from.max(link.to)).filter(|node| self.is_exempt(*node));
@@ -121,12 +121,12 @@ impl Network {
             .find(|barrier| barrier.stops(link) && exempt.is_none_or(|node| barrier.names(node)))
     }
 
-    /// Puts a barrier up from the beginning, where nobody asks for how long it has stood.
+    /// Adds a barrier without a recorded span or start time, for reachability checks.
     pub(crate) fn raise(&mut self, what: Wall, one_way: bool) {
         self.barriers.push(Barrier { what, one_way, span: SpanId(0), since: TrueTime::ZERO, by: "script" });
     }
 
-    /// Whether there is a way from a node to another past all barriers.
+    /// Returns whether there is a route from `from` to `to` and no barrier blocks it.
     pub(crate) fn reaches(&self, from: NodeId, to: NodeId) -> bool {
         let mut at = from;
         while at != to {
@@ -140,21 +140,21 @@ impl Network {
         true
     }
 
-    /// The links, to be changed; [`Self::find_routes`] must follow.
+    /// Returns the topology for modification. Call [`Self::find_routes`] after changing links.
     pub(crate) fn topology_mut(&mut self) -> &mut Topology {
         Arc::make_mut(&mut self.topology)
     }
 
-    /// Works out the routes anew.
+    /// Recomputes the routing table.
     pub(crate) fn find_routes(&mut self) {
         self.routes = Arc::new(self.topology.routes());
     }
 
-    /// The links that are not as they were at the start, and whether each is in contact.
+    /// Returns the links that have changed since the start, as `(ID, link, whether it is up)`.
     pub(crate) fn moved_links(&self) -> impl Iterator<Item = (LinkId, &Link, bool)> {
         let (now, start) = (&self.topology, &self.at_start.0);
         let ids = (0..now.links.len() as u32).map(LinkId);
-        // All are looked at only where something has changed at all.
+        // Skip the scan if the topology was never modified.
         let ids = ids.take(if Arc::ptr_eq(now, start) { 0 } else { usize::MAX });
         ids.filter_map(move |id| {
             let (link, has_contact) = (&now.links[id.index()], now.contact[id.index()]);
@@ -164,7 +164,7 @@ impl Network {
         })
     }
 
-    /// The names of the packets that a fault holds, those that have waited longest first.
+    /// Returns the packets that the fault `slot` is holding, longest wait first.
     pub(crate) fn held_by(&self, slot: u16) -> Vec<MessageRef> {
         let is_held = |packet: &&Packet| packet.is_held_by(slot);
         let mut held: Vec<&Packet> = self.packets().filter(is_held).collect();
@@ -172,7 +172,7 @@ impl Network {
         held.into_iter().map(Packet::name).collect()
     }
 
-    /// Takes a packet that a fault holds.
+    /// Removes and returns the packet `name`, if the fault `slot` is holding it.
     pub(crate) fn take_held(&mut self, slot: u16, name: MessageRef) -> Option<Packet> {
         let is_it = |packet: &Packet| packet.is_held_by(slot) && packet.is_named(name);
         let place = self.packets_with_places().find(|(_, packet)| is_it(packet)).map(|(place, _)| place)?;
@@ -180,7 +180,7 @@ impl Network {
         self.take(place, seq)
     }
 
-    /// Keeps a packet and gives its place.
+    /// Stores a packet and returns its index.
     #[inline]
     pub(crate) fn insert(&mut self, packet: Packet) -> u32 {
         match self.free.pop() {
@@ -195,7 +195,7 @@ impl Network {
         }
     }
 
-    /// The packet at a place, if its place in the queue still has this number. It is under way no longer.
+    /// Removes and returns the packet with the given index, if its queue sequence number is still `seq`.
     #[inline]
     pub(crate) fn take(&mut self, place: u32, seq: u64) -> Option<Packet> {
         let packet = self.packets[place as usize].take_if(|packet| packet.seq == seq)?;
@@ -203,22 +203,22 @@ impl Network {
         Some(packet)
     }
 
-    /// The packet at a place.
+    /// Returns the packet with the given index, if that slot is occupied.
     pub(crate) fn at_mut(&mut self, place: u32) -> Option<&mut Packet> {
         self.packets[place as usize].as_mut()
     }
 
-    /// The place of the packet of this name.
+    /// Returns the index of the packet `name`, if it is in flight.
     pub(crate) fn find(&self, name: MessageRef) -> Option<u32> {
         self.packets_with_places().find(|(_, packet)| packet.is_named(name)).map(|(place, _)| place)
     }
 
-    /// The packets under way with their places.
+    /// Iterates over the packets in flight with their indices.
     pub(crate) fn packets_with_places(&self) -> impl Iterator<Item = (u32, &Packet)> {
         (0..).zip(&self.packets).filter_map(|(place, packet)| Some((place, packet.as_ref()?)))
     }
 
-    /// The packets under way.
+    /// Iterates over the packets in flight.
     pub(crate) fn packets(&self) -> impl Iterator<Item = &Packet> {
         self.packets.iter().flatten()
     }
