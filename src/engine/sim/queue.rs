@@ -128,7 +128,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn equals_in_time_come_in_the_order_of_scheduling() {
+    fn simultaneous_items_pop_in_scheduling_order() {
         let mut queue = Queue::default();
         for n in 0..100_u64 {
             queue.push(TrueTime(n % 3), n);
@@ -141,7 +141,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_scheduled_while_others_happen_comes_in_its_turn() {
+    fn interleaved_pushes_and_pops_match_a_sorted_set() {
         let (mut queue, mut sorted, mut state) = (Queue::default(), BTreeSet::new(), 1_u64);
         for step in 0..20_000 {
             state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);

@@ -236,7 +236,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_tape_out_of_order_is_refused_by_place() {
+    fn out_of_order_tape_is_rejected_with_the_action_number() {
         let action = |after_turn| Action { after_turn, act: Act::Crash(NodeId(1)) };
         assert!(Tape::new(vec![action(1), action(1), action(2)]).is_ok());
         let refused = Tape::new(vec![action(1), action(3), action(2)]).unwrap_err();
