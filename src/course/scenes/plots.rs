@@ -1,16 +1,16 @@
-//! Plots of one run that belong to a scene. A lesson step shows one by the key `chart`.
+//! The plots that a scene computes from a single run. A lesson step shows one with the key `chart`.
 
 use lightcone_analysis::plots::Plot;
 use lightcone_engine::sim::Trace;
 
 use super::entry;
 
-/// The ids of the plots of the scene of this id.
+/// Returns the IDs of the plots that `scene` defines.
 pub fn ids(scene: &str) -> &'static [&'static str] {
     entry(scene).map_or(&[], |entry| entry.plots.ids)
 }
 
-/// The plots of the scene of this id, for a run of it up to the trace's mark.
+/// Computes the plots of `scene` from a run's trace so far.
 pub fn of(scene: &str, trace: &Trace) -> Vec<Plot> {
     entry(scene).map_or_else(Vec::new, |entry| (entry.plots.make)(trace))
 }
@@ -52,7 +52,7 @@ mod tests {
     fn what_is_served_each_second_is_served_in_all() {
         let mut engine = RunSpec::of(find("cascade").expect("a scene")).start();
         while engine.step().is_ok() {}
-        // What is served after the last full second is in no number yet.
+        // Requests served after the last whole second are not plotted yet.
         let last = engine.trace().now().0 / 1_000_000_000;
         let plots = of("cascade", engine.trace());
         let total = |line: usize| plots[0].lines[line].points.iter().map(|point| point.1).sum::<u64>();

@@ -1,23 +1,27 @@
-//! Every read meets the last write, and yet one reader reads the new value and then the old one.
+//! Read and write quorums overlap, yet a client reads the new value and then the old one.
 //!
 //! # What it does
-//! A writes a record at M1, B reads it at M3. Each write waits for two of three members, each read asks two. The dials say
-//! from what reads are answered, whether clients stay at their member, and whether three messages of the first write and of
-//! the second read are held back, or A and M1 are cut off during the write. The clients can also use two records, one operation
-//! after the other or in transactions: some promises can only be told apart by two. A write first queries a quorum for the newest
-//! version, unless the dial `query` says to skip that.
+//! A writes a record at M1, and B reads it at M3. Each write waits for two of the three replicas, and each
+//! read queries two. The dials select how reads are served, and whether clients stick to one replica. They
+//! can also delay three messages of the first write and the second read, or cut A and M1 off during the
+//! write. The clients can use two records, in separate operations or in transactions, because some
+//! consistency models can be told apart only with two. A write first queries a quorum for the newest version,
+//! unless the dial `query` disables that.
 //!
 //! # The assumption it breaks
-//! That W + R > N makes a store linearizable. It makes every read meet every write that has *ended*.
+//! That W + R > N makes a store linearizable. It only ensures that every read sees every write that has
+//! *completed*.
 //!
 //! # What to look for
-//! A write that is under way: one member has it, two do not. Which of them a read meets is a matter of milliseconds.
+//! A write in progress: one replica has it, and two do not. Which replicas answer a read is a matter of
+//! milliseconds.
 //!
 //! # Sources
-//! M. Kleppmann, *Designing Data-Intensive Applications* (2017), chapter 9, "Linearizability and quorums". H. Attiya, A. Bar-Noy
-//! and D. Dolev, *Sharing Memory Robustly in Message-Passing Systems* (1995): a reader tells what it found before it answers.
-//! Copies in causal order: W. Lloyd and others, *Don't Settle for Eventual* (2011), whose store answers on both sides of a cut.
-//! For the levels see the opening of `analysis/history/levels.rs`.
+//! M. Kleppmann, *Designing Data-Intensive Applications* (2017), chapter 9, "Linearizability and quorums".
+//! H. Attiya, A. Bar-Noy and D. Dolev, *Sharing Memory Robustly in Message-Passing Systems* (1995): a reader
+//! writes back the value before returning it. Causally ordered replication: W. Lloyd and others, *Don't
+//! Settle for Eventual* (2011), whose store stays available on both sides of a partition. For the consistency
+//! levels, see the module documentation of `analysis/history/levels.rs`.
 
 mod ladder;
 
@@ -37,7 +41,7 @@ use super::extras::every_order::EveryOrder;
 use super::extras::{Entry, breach};
 use super::{Claim, DialOf, Dials, Evidence, Question, STEADY, Scene, Scope, Stage, Verdict};
 
-/// The scene.
+/// The scene about the consistency guarantees of a replicated store.
 pub static SCENE: Scene = Scene {
     id: "promises",
     number: "3.4",
@@ -66,7 +70,7 @@ pub static SCENE: Scene = Scene {
     lanes: &[],
 };
 
-/// Two clients and three replicas, in every scene of a store.
+/// The display names of the two clients and three replicas in every scene with a replicated store.
 pub(super) const CAST: &[sim::Member] = &[
     sim::Member::new("A", "Alice"),
     sim::Member::new("M1", "Replica 1"),
@@ -88,7 +92,8 @@ pub(super) static ENTRY: Entry = Entry {
     ..Entry::of(&SCENE)
 };
 
-/// What a store is like of which nobody is elected.
+/// Returns the rules of a store without elections. `holds`, `of` and `told` are the quorum sizes for writes,
+/// reads and read repair.
 const fn store(leads: Leads, holds: usize, of: usize, told: usize) -> Rules {
     let in_order = matches!(leads, Leads::First);
     Rules { leads, holds, reads: Reads::Newest { of, told }, keeps_votes: true, asks_first: false, in_order }
@@ -113,10 +118,10 @@ pub(super) const STORE: DialOf<Rules> = choices!(
     "newest-of-two",
 );
 
-/// Stands for the numbers of the dials.
+/// A placeholder quorum size, which means that the actual sizes come from separate dials.
 pub(super) const MIXED: usize = 0;
 
-/// A number of members, for those who mix a store of their own.
+/// Defines a dial that selects a quorum size of one, two or three for a custom store.
 macro_rules! members {
     ($id:literal, $title:expr, $effect:expr, $first:literal) => {
         choices!(
@@ -151,7 +156,7 @@ pub(super) const READS: DialOf<usize> =
 pub(super) const TOLD: DialOf<usize> =
     members!("told", say!("dial.promises.told"), say!("dial.promises.told.effect"), "one");
 
-/// What the network does to the first write of one record.
+/// The network fault that affects the first write of the single-record workload.
 #[derive(Clone, Copy, PartialEq)]
 pub(super) enum Network {
     Steady,
@@ -171,7 +176,7 @@ pub(super) const NETWORK: DialOf<Network> = choices!(
     "holds-back",
 );
 
-/// What the clients do.
+/// The workload that the two clients run.
 #[derive(Clone, Copy, PartialEq)]
 pub(super) enum Work {
     OneRecord,
@@ -210,7 +215,7 @@ pub(super) const CLIENTS: DialOf<bool> = choices!(
     "stay",
 );
 
-/// Whether a write queries a quorum for the newest version.
+/// The dial that sets whether a write first queries a quorum for the newest version.
 pub(super) const QUERY: DialOf<bool> = choices!(
     "query",
     say!("dial.promises.query"),
@@ -231,7 +236,8 @@ pub(super) fn stage(dials: Dials<'_>) -> Stage {
     if rules.holds == MIXED {
         rules = store(dials.get(LEADS), dials.get(WRITES), dials.get(READS), dials.get(TOLD));
     }
-    // Of one record a newer copy takes the place of an older, whatever the order in which they come.
+    // Ordered replication matters only with two records. With one, the newer version wins regardless of
+    // arrival order.
     let has_two = !matches!(work, Work::OneRecord | Work::OneWrite | Work::TwoWriters);
     let queries = dials.get(QUERY);
     rules.in_order &= has_two;
@@ -262,7 +268,8 @@ pub(super) fn stage(dials: Dials<'_>) -> Stage {
     }
 }
 
-/// M1 and M3 are a little closer to each other than to M2, so that the first two answers are theirs.
+/// Builds the topology. Replicas M1 and M3 are slightly closer to each other than to M2, so they supply the
+/// first two replies.
 fn topology() -> Topology {
     let (at, ms) = (Place::at, Duration::millis);
     let mut topology =
@@ -280,7 +287,7 @@ fn script(work: Work, network: Network, has_leader: bool) -> Script {
         script.order(Duration::ZERO, M1, LEAD, 1);
     }
     if work == Work::OneRecord && network == Network::HoldsBack {
-        // M1 keeps 1 after 131 ms and tells it; B reads for the second time from 152 ms on.
+        // M1 stores and replicates the value 1 at 131 ms. B's second read starts at 152 ms.
         let copy = |to, nth| MessageRef { from: M1, to, nth, copy: 0 };
         script.act(at(135), Act::Delay(copy(M2, 1), at(100)));
         script.act(at(135), Act::Delay(copy(M3, 1), at(100)));
@@ -289,7 +296,7 @@ fn script(work: Work, network: Network, has_leader: bool) -> Script {
     if work == Work::OneRecord && network == Network::Cut {
         script.act(at(50), Act::Partition { group: vec![A, M1], one_way: false });
         script.act(at(1_300), Act::Join { group: vec![A, M1] });
-        // Or an answer would still come, long after A gave up.
+        // Without this cut, a reply would still arrive long after A has given up.
         script.act(at(1_300), Act::Cut { from: M1, to: A, one_way: true });
     }
     for &(after, client, what, value) in orders(work, network) {
@@ -298,7 +305,7 @@ fn script(work: Work, network: Network, has_leader: bool) -> Script {
     script
 }
 
-/// What the clients are told: when in milliseconds, who, what, and the value.
+/// Returns the clients' scripted operations, as `(time in milliseconds, client, command, value)`.
 fn orders(work: Work, network: Network) -> &'static [(u64, NodeId, &'static str, u64)] {
     match (work, network) {
         (Work::OneRecord, Network::Cut) => {
@@ -318,12 +325,12 @@ fn orders(work: Work, network: Network) -> &'static [(u64, NodeId, &'static str,
         (Work::OneWrite, _) => &[(100, A, WRITE, 1), (120, B, READ, 0), (121, B, READ, 0)],
         (Work::TwoWriters, _) => &[(100, B, WRITE, 1), (190, A, WRITE, 2), (280, A, READ, 0)],
         (Work::TwoRecords, _) => &[
-            // Each writes one record, and looks at the other's.
+            // Each client writes one record and reads the other.
             (100, A, WRITE, 1),
             (100, A, READ_Y, 0),
             (101, B, WRITE_Y, 2),
             (101, B, READ, 0),
-            // A writes one record after the other, and B looks at the second first.
+            // A writes both records in turn, and B reads them in the opposite order.
             (500, A, WRITE, 3),
             (500, A, WRITE_Y, 4),
             (530, B, READ_Y, 0),
@@ -335,7 +342,7 @@ fn orders(work: Work, network: Network) -> &'static [(u64, NodeId, &'static str,
             (900, A, READ, 0),
             (900, A, READ, 0),
             (900, A, READ, 0),
-            // One write after the other, and B looks all the time, or nobody would notice that it goes back.
+            // B reads continuously during a series of writes, so that it notices if the value goes backwards.
             (900, A, WRITE, 6),
             (900, A, WRITE, 7),
             (900, A, WRITE, 8),
@@ -382,18 +389,18 @@ fn orders(work: Work, network: Network) -> &'static [(u64, NodeId, &'static str,
     }
 }
 
-/// The orders for the second record.
+/// The command that writes the second record, `y`.
 const WRITE_Y: &str = "write y";
 const READ_Y: &str = "read y";
 
-/// A claim that a run keeps a level.
+/// Defines a claim that a run satisfies a consistency level.
 macro_rules! level {
     ($id:literal, $says:expr, $level:expr) => {
         Claim { id: $id, says: $says, scope: Scope::ThisRun, check: |run| keeps(run, $level) }
     };
 }
 
-/// A writes once, B reads twice, and any word may take any time.
+/// An exhaustive search in which A writes once and B reads twice, with arbitrary message delays.
 static ORDERS: EveryOrder = EveryOrder {
     scene: "promises",
     claim: "linearizable",
@@ -402,14 +409,15 @@ static ORDERS: EveryOrder = EveryOrder {
     crashes: 0,
     loses_patience: |_| false,
     within: say!("orders.promises"),
-    // How many reads had begun when the write ended, and one more; 0 until then.
+    // Record the 1-based number of the first read to start after the write completed, or 0 until it has.
     notes: Some(|noted, nodes| match [A, B].map(|client| nodes[client.index()].program::<Customer>()) {
         [Some(writer), Some(reader)] if noted == 0 && !writer.answers().is_empty() => {
             1 + reader.answers().len() as u32 + u32::from(reader.is_waiting())
         }
         _ => noted,
     }),
-    // Of one write that is: whoever begins to read when it has ended reads it, and whoever has read it reads it again.
+    // With a single write, linearizability means that a read returns the new value if it starts after the
+    // write completed or after a read that returned it.
     is_broken: |nodes, noted| {
         let read = nodes[B.index()].program::<Customer>().map_or(&[][..], Customer::answers);
         let is_late = |(nth, value): (u32, &u32)| *value == 0 && noted > 0 && nth >= noted;
@@ -449,12 +457,13 @@ static CLAIMS: [Claim; 10] = [
     },
 ];
 
-/// Whether the history so far keeps a level. It is broken at the last answer without which it would not be.
+/// Checks whether the run's history so far satisfies the consistency `level`. A violation is reported at the
+/// last reply of a minimal violating set of operations.
 pub(super) fn keeps(run: &Evidence<'_>, level: Level) -> Verdict {
     verdict(&History::of(run.trace()), level, run.is_over)
 }
 
-/// The same for any history of a run.
+/// Checks whether `history` satisfies the consistency `level`, and returns the result as a claim's verdict.
 pub(super) fn verdict(history: &History, level: Level, is_over: bool) -> Verdict {
     let has_transactions = history.operations().iter().any(|operation| operation.transaction.is_some());
     if Level::TRANSACTIONS.contains(&level) && !has_transactions {

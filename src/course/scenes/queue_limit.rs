@@ -1,19 +1,21 @@
-//! One server is slow for five seconds, and its long queue keeps it useless afterwards.
+//! A server is slow for five seconds, and its long queue prevents it from recovering.
 //!
 //! # What it does
-//! Clients make four requests a second, wait 1.5 s for each answer, and try up to three times. The server gives six answers
-//! a second, and only one a second from 3 s to 8 s. The dial `limit` says how many requests may wait; the server rejects the rest.
+//! Clients make four requests a second, with a timeout of 1.5 s and up to three attempts. The server handles
+//! six requests a second, but only one a second from 3 s to 8 s. The dial `limit` sets how many requests may
+//! wait; the server rejects the rest.
 //!
 //! # The assumption it breaks
 //! That a server recovers once the cause of its overload is gone.
 //!
 //! # What to look for
-//! With a long queue every request waits for longer than the timeout, so the server works at full capacity for nobody, and the
-//! retries keep the queue full. With a short one it rejects some requests and recovers.
+//! With a long queue, every request waits longer than the timeout. The server runs at full capacity without
+//! doing useful work, and the retries keep the queue full. With a short queue, it rejects some requests and
+//! recovers.
 //!
 //! # Sources
-//! N. Bronson and others, *Metastable Failures in Distributed Systems* (HotOS 2021). *Site Reliability Engineering* (Beyer
-//! and others 2016), chapter 22.
+//! N. Bronson and others, *Metastable Failures in Distributed Systems* (HotOS 2021). *Site Reliability
+//! Engineering* (Beyer and others 2016), chapter 22.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -31,7 +33,7 @@ use super::cascade::served;
 use super::extras::{Entry, breach};
 use super::{Claim, DialOf, Dials, Question, STEADY, Scene, Scope, Stage, Verdict};
 
-/// The scene.
+/// The scene about metastable overload and queue limits.
 pub static SCENE: Scene = Scene {
     id: "queue-limit",
     number: "1.12",
@@ -94,10 +96,11 @@ const SERVER: NodeId = NodeId(1);
 
 const WAY: Duration = Duration::millis(100);
 const EVERY: Duration = Duration::millis(250);
-/// Answers a second.
+/// The server's normal capacity, in requests per second.
 const RATE: u64 = 6;
 
-/// The stretch in which recovery is judged, and how many of its twenty or so requests must be served.
+/// The start of the interval in which recovery is checked. At least `ENOUGH` of the roughly twenty requests
+/// until `END` must be served.
 const JUDGED: Duration = Duration::secs(15);
 const END: Duration = Duration::secs(20);
 const ENOUGH: usize = 15;
@@ -127,7 +130,7 @@ fn stage(dials: Dials<'_>) -> Stage {
     }
 }
 
-/// How many attempts were served only after more than [`LONG_WAIT`].
+/// Counts the attempts that were served after waiting longer than [`LONG_WAIT`].
 fn long_waits(trace: &Trace) -> usize {
     let times = |word: &'static str| {
         trace

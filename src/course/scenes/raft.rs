@@ -1,19 +1,20 @@
-//! A Raft cluster, in which any one rule of the protocol can be switched off.
+//! A Raft cluster in which any one rule of the protocol can be disabled.
 //!
 //! # What it does
-//! Three, five or seven servers elect a leader and replicate a log of writes to `x`. Writes come from clients, or are ordered at a
-//! server by hand. The scene has no script of failures: a lesson, a learner or the search brings them. The dials choose the
-//! protocol's options, the logs at the start, and a bug.
+//! Three, five or seven servers elect a leader and replicate a log of writes to `x`. Writes come from
+//! clients, or from a user's command to a server. The scene scripts no failures: a lesson, a learner or the
+//! search injects them. The dials select the protocol's options, the initial logs and a bug.
 //!
 //! # The assumption it breaks
-//! That the rules of Figure 2 are details.
+//! That the rules in Figure 2 of the paper are mere details.
 //!
 //! # What to look for
-//! Cut the leader off and write on both sides: only the majority commits. Then choose a bug and search for a counterexample.
+//! Partition the leader and write on both sides: only the majority commits. Then choose a bug and search for
+//! a counterexample.
 //!
 //! # Sources
-//! D. Ongaro and J. Ousterhout, *In Search of an Understandable Consensus Algorithm* (extended version, 2014): the five properties
-//! are Figure 3, and the starting logs are Figures 7 and 8.
+//! D. Ongaro and J. Ousterhout, *In Search of an Understandable Consensus Algorithm* (extended version,
+//! 2014): the five properties are from Figure 3, and the initial logs from Figures 7 and 8.
 
 mod audit;
 mod claims;
@@ -34,7 +35,7 @@ use super::extras::{Entry, breach};
 use super::harms::harm;
 use super::{DialOf, Dials, Question, STEADY, Scene, Stage};
 
-/// The scene.
+/// The scene that runs a Raft cluster.
 pub static SCENE: Scene = Scene {
     id: "raft",
     number: "3.9",
@@ -128,7 +129,7 @@ const NODES: DialOf<usize> = choices!(
     "5",
 );
 
-/// A dial that is off or on.
+/// Defines an on/off dial that is off by default.
 macro_rules! switch {
     ($id:literal, $title:expr, $effect:expr) => {
         choices!(
@@ -157,7 +158,7 @@ const ENTRIES: DialOf<usize> = choices!(
     "all",
 );
 
-/// The first server's timeouts. The others have the same, but no early first one.
+/// The dial for the election timeout policy. An early first timeout applies only to the first server.
 const ELECTIONS: DialOf<Timeouts> = choices!(
     "elections",
     say!("dial.raft.elections"),
@@ -170,15 +171,17 @@ const ELECTIONS: DialOf<Timeouts> = choices!(
     "vega-first",
 );
 
-/// Logs to start from, for each server the terms of its entries and its commit index. None means empty logs.
+/// Each server's initial log, as a string with one term digit per entry, and its commit index. An empty slice
+/// means that all logs start empty.
 type Logs = &'static [(&'static str, u32)];
 
 const UNEVEN: Logs = &[("111", 1), ("12", 2), ("12", 2)];
 
-/// Figure 8 (b).
+/// The logs in Figure 8 (b) of the Raft paper.
 const FIGURE_8: Logs = &[("12", 1), ("12", 1), ("1", 1), ("1", 1), ("13", 1)];
 
-/// The server that is about to run for term 8, and then (a) to (f).
+/// The logs in Figure 7 of the Raft paper: first the server about to stand for term 8, then followers (a) to
+/// (f).
 const FIGURE_7: Logs = &[
     ("1114455666", 3),
     ("111445566", 3),
@@ -202,7 +205,7 @@ const LOGS: DialOf<Logs> = choices!(
     "empty",
 );
 
-/// How many clients there are, and whether each waits for a server of its own.
+/// The dial for the number of clients, and for whether each keeps waiting for its own fixed server.
 const CLIENTS: DialOf<(usize, bool)> = choices!(
     "clients",
     say!("dial.raft.clients"),
@@ -233,10 +236,10 @@ const LENGTH: DialOf<Duration> = DialOf::time(Dial::nanos(
     6_000_000_000,
 ));
 
-/// The delay of every link.
+/// The one-way latency of every link.
 const DELAY: Duration = Duration::millis(20);
 
-/// The servers before they start.
+/// Creates the Raft servers in their initial states.
 fn servers(dials: Dials<'_>) -> Vec<Server> {
     let logs = dials.get(LOGS);
     let count = if logs.is_empty() { dials.get(NODES) } else { logs.len() };
@@ -249,7 +252,8 @@ fn servers(dials: Dials<'_>) -> Vec<Server> {
     config.has_clients = dials.get(CLIENTS).0 > 0;
     let terms = |log: &'static str| log.bytes().map(|digit| u32::from(digit - b'0'));
     let term = logs.iter().flat_map(|(log, _)| terms(log)).max().unwrap_or(0);
-    // That term's leader wrote its entries. It had the vote of each server whose log was not ahead of its own before.
+    // Infer the latest term's leader from its entries. Each server whose earlier log was not ahead of the
+    // leader's is shown as having voted for it.
     let leader = logs.iter().position(|(log, _)| terms(log).any(|own| own == term));
     let end_before = |place: usize| {
         let earlier = || terms(logs[place].0).filter(|own| *own < term);
@@ -277,7 +281,7 @@ fn stage(dials: Dials<'_>) -> Stage {
         (1..=count).map(|nth| NodeSpec::new(format!("S{nth}"), Role::Satellite)).collect();
     nodes.extend((1..=clients).map(|nth| NodeSpec::new(format!("C{nth}"), Role::Client)));
     let mut script = Script::default();
-    // The clients take turns. Each writes, reads a second later, and so on; every write has a value of its own.
+    // The clients take turns. Each writes, reads a second later, and so on. Every write has a unique value.
     for client in 0..clients as u64 {
         for nth in 0..dials.get(OPERATIONS) {
             let at = Duration::millis(500 + 1_000 * nth + 500 * client);
@@ -301,7 +305,7 @@ fn stage(dials: Dials<'_>) -> Stage {
         }),
         script,
         horizon: TrueTime::ZERO + length,
-        // A server may restart at once: what it has forgotten by then is the point of two bugs.
+        // A server may restart immediately, because two of the bugs depend on state lost in a restart.
         stay_least: Duration::ZERO,
         limits: Limits::default(),
     }

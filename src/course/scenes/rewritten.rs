@@ -1,4 +1,5 @@
-//! Carries a sandbox run over to another text: the same seed and settings, and the same acts as far as they are possible.
+//! Transfers a sandbox run to a different program, keeping the seed, the settings and as many of the acts as
+//! possible.
 
 use lightcone_engine::base::{MessageId, TrueTime};
 use lightcone_engine::sim::{Act, Engine, MessageRef, Trace};
@@ -7,23 +8,23 @@ use lightcone_exercises::Mistake;
 use super::sandbox::workload::referee::is_judged_in_full;
 use super::{RunSpec, sandbox};
 
-/// An act that is still to be repeated.
+/// An intervention from the old run that has yet to be replayed in the new one.
 struct Pending {
     act: Act,
-    /// When it was done, and how many turns after the timed act before it. `None` for an act on a message in flight, which
-    /// is repeated as soon as that is sent.
+    /// The act's time, and the number of turns since the previous timed act. `None` for an act on a message
+    /// in flight, which is replayed as soon as the message is sent.
     when: Option<(TrueTime, u64)>,
 }
 
 impl RunSpec {
-    /// This run of another text. An act finds its message again by sender, receiver, word and rank, and is left out if
-    /// there is none.
+    /// Returns this run with its program replaced by `text`. Each recorded act on a message is matched by
+    /// sender, receiver, label and occurrence number, and is dropped if no message matches.
     ///
     /// # Errors
-    /// When the text's header cannot be read.
+    /// Fails if the program's header cannot be parsed.
     pub fn rewritten(&self, text: &str) -> Result<Self, Mistake> {
         let mut new = self.clone().with_program(text)?;
-        // The faults of a workload's run are planned by true time, whatever the text.
+        // A workload's faults are scheduled by true time, so they do not depend on the program.
         let is_submitted = new.workload().is_some() && is_judged_in_full(&new);
         if self.program() == Some(text) || self.tape.actions().is_empty() || is_submitted {
             return Ok(new);
@@ -54,7 +55,7 @@ impl RunSpec {
     }
 }
 
-/// Runs to the end, and lists what was done on the way.
+/// Runs `engine` to the end, and returns the acts that it applied from its tape.
 fn pending(engine: &mut Engine) -> Vec<Pending> {
     let (mut all, mut last) = (Vec::new(), 0);
     loop {
@@ -70,7 +71,7 @@ fn pending(engine: &mut Engine) -> Vec<Pending> {
     }
 }
 
-/// Does an act of the old run in the new one. Returns whether that was possible.
+/// Applies an act from the old run to the new run. Returns whether it succeeded.
 fn repeat(act: &Act, old: &Trace, engine: &mut Engine) -> bool {
     let mut act = act.clone();
     if let Act::Deliver(name)

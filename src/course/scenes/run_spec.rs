@@ -1,4 +1,5 @@
-//! What a run is a function of: scene, seed, settings and tape. A `RunSpec` that exists can be run.
+//! The inputs that determine a run: scene, seed, settings and tape. They are validated on construction, so
+//! every `RunSpec` can be run.
 
 use std::sync::Arc;
 
@@ -12,39 +13,39 @@ use super::sandbox::workload::timetable;
 use super::sandbox::{Source, node_count};
 use super::{Dials, Evidence, Finding, Scene, Stage, debris, on_board};
 
-/// A run that can be repeated.
+/// Everything needed to reproduce a run: the scene, seed, settings and recorded interventions.
 #[derive(Clone, Debug)]
 pub struct RunSpec {
-    /// The scene.
+    /// The scene to run.
     pub scene: &'static Scene,
-    /// What chance grows from.
+    /// The random seed.
     pub seed: Seed,
-    /// What was set differently from the scene's own settings. Every value has been checked.
+    /// The overrides of the scene's default settings. Every value has been validated.
     settings: Settings,
-    /// What a hand does and when.
+    /// The user's interventions, each with the turn at which it applies.
     pub tape: Tape,
-    /// The learner's text, in a run of the sandbox that has one of its own.
+    /// The learner's program in a sandbox run. `None` for the default program and for other scenes.
     pub(super) program: Option<Arc<Source>>,
 }
 
 impl RunSpec {
-    /// The scene's own run.
+    /// Returns the scene's default run.
     pub fn of(scene: &'static Scene) -> Self {
         Self { scene, seed: scene.seed, settings: Settings::default(), tape: Tape::default(), program: None }
     }
 
-    /// The scene's own run with the same program: seed, settings and tape are as at first.
+    /// Returns a run of the same scene and program, with the default seed and settings and no interventions.
     #[must_use]
     pub fn anew(&self) -> Self {
         Self { program: self.program.clone(), ..Self::of(self.scene) }
     }
 
-    /// What was set differently from the scene's own settings.
+    /// Returns the overrides of the scene's default settings.
     pub fn settings(&self) -> &Settings {
         &self.settings
     }
 
-    /// The settings in force: the scene's own and what was set differently.
+    /// Returns the effective settings: the scene's defaults with the overrides applied.
     pub fn all_settings(&self) -> Settings {
         let mut all = Settings::default();
         for entry in faults::ALL {
@@ -62,21 +63,22 @@ impl RunSpec {
         all.overlaid(&self.settings)
     }
 
-    /// Where the scene's own dials stand.
+    /// Returns the values of the scene's dials in this run.
     pub fn dials(&self) -> Dials<'_> {
         Dials { scene: self.scene, settings: &self.settings, program: self.program.as_ref() }
     }
 
-    /// The id of a dial of the scene that has no effect, since another overrides it.
+    /// Returns the ID of a dial that has no effect in this run, because another dial overrides it.
     #[doc(hidden)]
     pub fn overridden_dial(&self) -> Option<&'static str> {
         (super::entry(self.scene.id)?.overridden)(self.dials())
     }
 
-    /// The same run with dials at other values, each by its name and as a person writes it: `[("cascade.load", "3")]`.
+    /// Sets dials from `(name, value)` pairs in the textual form that users write, as in
+    /// `[("cascade.load", "3")]`.
     ///
     /// # Errors
-    /// When there is no such dial, or the value is none of it.
+    /// Fails if a dial does not exist or its value is invalid.
     pub fn with_dials(mut self, dials: &[(&str, &str)]) -> Result<Self, BadSetting> {
         for (name, value) in dials {
             let (owner, dial) = self.find_dial(name)?;
@@ -86,16 +88,16 @@ impl RunSpec {
         Ok(self)
     }
 
-    /// Whether an assumption is held at the start.
+    /// Returns whether `fault` is disabled (its assumption is held) at the start of the run.
     fn is_held(&self, fault: &str) -> bool {
         let own = !self.scene.breaks.contains(&fault);
         self.settings.assume.get(fault).copied().unwrap_or(own)
     }
 
-    /// Replaces the settings.
+    /// Replaces the overrides of the scene's default settings.
     ///
     /// # Errors
-    /// When one does not fit; then nothing has changed.
+    /// Fails if any setting is invalid, leaving the run unchanged.
     pub fn set(&mut self, settings: Settings) -> Result<(), BadSetting> {
         for id in settings.assume.keys() {
             if faults::find(id).is_none() {
@@ -112,10 +114,10 @@ impl RunSpec {
         Ok(())
     }
 
-    /// The dial of this name, `owner.dial`, and its owner.
+    /// Looks up a dial by its full name, `owner.dial`. Returns the owner (a scene or fault ID) and the dial.
     ///
     /// # Errors
-    /// When there is none; the message lists what there is.
+    /// Fails if there is no such dial. The message lists the available dials.
     pub fn find_dial<'n>(&self, name: &'n str) -> Result<(&'n str, &'static Dial), BadSetting> {
         let unknown = || {
             let of_faults =
@@ -146,15 +148,15 @@ impl RunSpec {
         Ok((owner, dial))
     }
 
-    /// What the engine starts from.
+    /// Builds the engine's initial configuration for this run.
     pub fn setup(&self) -> Setup {
         let Stage { mut nodes, topology, spawn, mut script, horizon, stay_least, limits } =
             (self.scene.stage)(self.dials());
         if let Some(entry) = super::entry(self.scene.id) {
             script.cast(entry.cast);
         }
-        // A scene may have clocks that are off, or set them; where clocks are assumed to be accurate, they are. The skews
-        // that a learner's text asks for stay.
+        // If clocks are assumed to be accurate, remove the scene's clock errors and adjustments. Skews
+        // requested by a learner's program are kept.
         if self.is_held("clocks") && self.program.is_none() {
             nodes.iter_mut().for_each(|node| node.clock = ClockSpec::default());
             script.retain(|step| !matches!(step, ScriptStep::Act(Act::SetClock(..))));
@@ -171,12 +173,12 @@ impl RunSpec {
         )
     }
 
-    /// The run at its start, with its tape ahead.
+    /// Creates an engine at the start of the run. It replays the recorded interventions as it advances.
     pub fn start(&self) -> Engine {
         Engine::with_tape(Arc::new(self.setup()), self.tape.clone(), false)
     }
 
-    /// What a run of this says of the scene's claims.
+    /// Checks each of the scene's claims against the run in `engine`.
     pub fn findings(&self, engine: &Engine, is_over: bool) -> Vec<Finding> {
         let evidence = Evidence::new(engine, self, is_over);
         let find = |claim: &'static super::Claim| Finding { claim, verdict: (claim.check)(&evidence) };

@@ -1,12 +1,13 @@
-//! What a receive said to the program that got it: the bytes that came, whoever they were from.
+//! Decodes the payload that a program actually received, regardless of who sent it.
 //!
-//! Labels tell what a sender meant. Must not know any message.
+//! Labels, by contrast, show what the sender intended. Must not depend on any message type.
 
 use lightcone_engine::base::EventId;
 use lightcone_engine::sim::{Incoming, Trace};
 use serde::de::DeserializeOwned;
 
-/// The message that a receive brought, if its program could read it.
+/// Decodes the message received at `event`. Returns `None` if the receiving program could not have decoded
+/// it.
 pub(super) fn said_by<M: DeserializeOwned>(trace: &Trace, event: EventId) -> Option<M> {
     let message = trace.message(event)?;
     if trace.fate(message).iter().any(|entry| entry.effect == "garbled") {

@@ -1,19 +1,19 @@
 //! A protocol that a learner wrote in Rust, run by the interpreter on every node.
 //!
 //! # What it does
-//! The text defines a `Message`, a `Node` with its handlers, and assertions about all nodes. Its header comments set the nodes,
-//! the delays and the length of the run. Without a text of its own, the scene runs a client that asks a server for three
-//! additions and repeats each request until it is confirmed.
+//! The program defines a `Message`, a `Node` with its handlers, and assertions about all nodes. Its header
+//! comments set the nodes, the delays and the length of the run. In the default program, a client asks a
+//! server for three additions and repeats each request until it is confirmed.
 //!
 //! # The assumption it breaks
-//! Whichever the learner's protocol makes. The default one assumes that a request arrives once.
+//! Whichever the learner's protocol makes. The default program assumes that a request arrives only once.
 //!
 //! # What to look for
-//! The event at which an assertion fails, and the lost, late or doubled message in its past.
+//! The event at which an assertion fails, and the lost, late or duplicated message in its causal past.
 //!
 //! # Sources
-//! L. Lamport, *Proving the Correctness of Multiprocess Programs* (1977), for safety and liveness, which `always` and `at_end`
-//! check on one run.
+//! L. Lamport, *Proving the Correctness of Multiprocess Programs* (1977), for safety and liveness, which
+//! `always` and `at_end` check on one run.
 
 mod checked;
 pub(crate) mod code;
@@ -66,12 +66,12 @@ use monitor::{ALWAYS, AT_END};
 use workload::referee::{OWED, RULE};
 use workload::timetable;
 
-/// The text that the scene runs unless it is given another.
+/// The source of the sandbox's default program.
 pub const DEFAULT: &str = include_str!("sandbox/default.txt");
 
 const SEED: Seed = Seed(1);
 
-/// The scene.
+/// The sandbox scene, which runs a learner's program on every node.
 pub static SCENE: Scene = Scene {
     id: "sandbox",
     number: "3.5",
@@ -111,7 +111,7 @@ pub static SCENE: Scene = Scene {
     lanes: &[],
 };
 
-/// The scene as the runs of a text with a workload have it: with two more claims.
+/// The sandbox scene for programs with a workload. It adds the workload's safety and liveness claims.
 pub(super) static WITH_WORKLOAD: Scene = Scene {
     claims: &[
         SCENE.claims[0],
@@ -175,7 +175,7 @@ fn stage(dials: Dials<'_>) -> Stage {
         script.fifo();
     }
     if let Some(calm) = source.calm {
-        // Without latency the links would lose their delays.
+        // Keep the latency fault enabled, or the links would lose their base delays.
         for fault in lightcone_faults::ALL.iter().filter(|fault| fault.id != "latency") {
             script.act(calm, Act::Assume { fault: fault.id.to_owned(), held: true });
         }
@@ -194,7 +194,7 @@ fn stage(dials: Dials<'_>) -> Stage {
     }
 }
 
-/// The text that a run of the sandbox runs.
+/// Returns the program of a sandbox run, adjusted for any override of the node count.
 pub(crate) fn source(dials: Dials<'_>) -> Arc<Source> {
     let default = || Arc::new(Source::read(DEFAULT).expect("the default text has a valid header"));
     let source = dials.program.map_or_else(default, Arc::clone);
@@ -202,27 +202,28 @@ pub(crate) fn source(dials: Dials<'_>) -> Arc<Source> {
 }
 
 impl RunSpec {
-    /// The learner's text, if it is a run of the sandbox.
+    /// Returns the program's source code, or `None` if this is not a sandbox run.
     pub fn program(&self) -> Option<&str> {
         (self.scene.id == SCENE.id).then(|| self.program.as_ref().map_or(DEFAULT, |source| &source.text))
     }
 
-    /// The same run of the sandbox with another text. A run of another scene becomes the sandbox's own. It reads only the header
-    /// comments, and needs no interpreter: see [`check`].
+    /// Replaces the program of a sandbox run. A run of any other scene is first replaced by the default
+    /// sandbox run. Only the header comments are parsed, so no interpreter is needed; use [`check`] to
+    /// validate the code.
     ///
     /// # Errors
-    /// When the text is too long, or a header comment makes no sense.
+    /// Fails if the source is too long or a header comment is invalid.
     pub fn with_program(self, text: &str) -> Result<Self, Mistake> {
         let mut run = if self.scene.id == SCENE.id { self } else { Self::of(&SCENE) };
         let source = Source::read(text)?;
         run.scene = if source.workload.is_some() { &WITH_WORKLOAD } else { &SCENE };
-        // The calls and faults of one workload's run mean nothing to another text.
+        // The calls and faults planned for one workload do not apply to a program without that workload.
         let name = |it: &workload::Workload| it.name;
         let is_submitted = run.settings().dials.keys().any(|dial| timetable::is_dial(dial));
         if is_submitted && run.workload().is_some_and(|old| Some(old.name) != source.workload.map(name)) {
             run = run.anew();
         }
-        // No control shows the dial, so it must not override a header that names other nodes.
+        // The node count dial is hidden, so it must not override a header that lists different nodes.
         if node_count::is_set(&run) && run.program.as_ref().is_some_and(|old| old.nodes != source.nodes) {
             run = run.anew();
         }
@@ -231,10 +232,10 @@ impl RunSpec {
     }
 }
 
-/// Reads a text as a run would: its header, types, borrows and signatures.
+/// Validates a program as a run would, checking its header, types, borrows and signatures.
 ///
 /// # Errors
-/// The first mistake.
+/// Returns the first error in the program.
 pub fn check(text: &str) -> Result<(), Mistake> {
     let source = Source::read(text)?;
     match interpreter::ask(&source.text, &Request::Read { has_traitors: source.traitors.is_some() }) {
@@ -244,7 +245,7 @@ pub fn check(text: &str) -> Result<(), Mistake> {
 }
 
 impl Source {
-    /// The labels of the variants of `Message`.
+    /// Returns the labels of the variants of the program's `Message` enum.
     pub(crate) fn kinds(&self) -> Vec<String> {
         match interpreter::ask(&self.text, &Request::Kinds) {
             Reply::Kinds { labels, .. } => labels,
@@ -252,18 +253,18 @@ impl Source {
         }
     }
 
-    /// Whether a `faults` line of the header has this fault.
+    /// Returns whether a `faults` line in the program's header explicitly lists the fault `id`.
     pub(crate) fn names_fault(&self, id: &str) -> bool {
         self.header.iter().any(|(key, _)| key == "faults") && self.faults.contains(&id)
     }
 }
 
-/// The header lines of a text that count, as key and value; `None` if one of them is an error.
+/// Returns the program's effective header lines as `(key, value)` pairs, or `None` if the header is invalid.
 pub(crate) fn header(text: &str) -> Option<Vec<(String, String)>> {
     Some(Source::read(text).ok()?.header)
 }
 
-/// The event at which a run failed, with the line and what went wrong there.
+/// Returns the event at which a sandbox run failed, with the source line and error message.
 pub fn failure(run: &Engine) -> Option<(EventId, Mistake)> {
     let (event, halt) = run.halt()?;
     let what = halt.label.split_once(": ").filter(|_| halt.line > 0).map_or(&*halt.label, |(_, what)| what);
@@ -271,7 +272,8 @@ pub fn failure(run: &Engine) -> Option<(EventId, Mistake)> {
     Some((event, Mistake { line: halt.line, column: 1, what: what.to_owned(), help: String::new() }))
 }
 
-/// The text as a file that `rustc` compiles: with `Net` and an empty `main` appended. The sandbox reads that file too.
+/// Converts a program into a file that `rustc` can compile, by appending `Net` and, if needed, an empty
+/// `main`. The sandbox also accepts the result.
 pub fn standalone(text: &str) -> String {
     let text = own_part(text).trim_end();
     [text, "\n\n", &appended(text), if text.contains("fn main(") { "" } else { "\nfn main() {}\n" }].concat()

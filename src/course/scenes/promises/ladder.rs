@@ -1,10 +1,10 @@
-//! The board of six stores against four consistency models.
+//! A table that tests six stores against four consistency models.
 
 use lightcone_words::say;
 
 use crate::scenes::extras::board::{Ask, Board, Line};
 
-/// Which promises break, by store.
+/// A table of which consistency models each store violates.
 pub(super) static BOARD: Board = Board {
     id: "ladder",
     scene: "promises",
@@ -43,6 +43,6 @@ pub(super) static BOARD: Board = Board {
     ],
 };
 
-/// A network that loses nothing and holds many messages up, so that a write is under way for long enough to be read by half.
+/// Settings that delay many messages without losing any, so that reads can observe a partly replicated write.
 const HOLDS_UP: &[&str] = &["latency.tail = 30 %", "latency.tail-least = 100 ms"];
 const TWO: &str = "promises.work = two-records";

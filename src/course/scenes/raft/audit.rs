@@ -1,6 +1,8 @@
-//! Rebuilds every server's log from a run's trace, and checks the five properties of the paper's Figure 3 along the way.
+//! Reconstructs every server's log from a trace, and checks the five safety properties in Figure 3 of the
+//! Raft paper.
 //!
-//! It reads events and payloads only, never a server's memory: so it sees the whole past, crashed servers included.
+//! The audit reads only events and payloads, never a server's current state, so it covers the whole run,
+//! including crashed servers.
 
 use lightcone_engine::base::{EventId, NodeId};
 use lightcone_engine::sim::{EventKind, Trace};
@@ -8,61 +10,61 @@ use lightcone_programs::raft::{Entry, Message, labels};
 
 use crate::scenes::Evidence;
 
-/// The ids of the five claims.
+/// The claim ID of Raft's Election Safety property. The IDs of the other four properties follow.
 pub(super) const ELECTION_SAFETY: &str = "election-safety";
 pub(super) const LEADER_APPEND_ONLY: &str = "leader-append-only";
 pub(super) const LOG_MATCHING: &str = "log-matching";
 pub(super) const LEADER_COMPLETENESS: &str = "leader-completeness";
 pub(super) const STATE_MACHINE_SAFETY: &str = "state-machine-safety";
 
-/// A server as the trace shows it so far.
+/// A Raft server's state, as reconstructed from the trace so far.
 #[derive(Clone, Default)]
 pub(super) struct Replica {
     pub term: u32,
     pub log: Vec<Entry>,
     pub commit_index: usize,
     pub is_leader: bool,
-    /// The servers that have granted it a vote in its term.
+    /// The servers that have voted for this server in its current term.
     pub voters: Vec<NodeId>,
-    /// The log on its disk.
+    /// The log as persisted on the server's disk.
     disk: Vec<Entry>,
-    /// The log that its current turn leads to, if the log changes.
+    /// The log that the server will have if the input that it is now handling changes its log.
     next_log: Vec<Entry>,
 }
 
-/// An entry that a server has counted as committed.
+/// A log entry that some server has treated as committed.
 #[derive(Clone, Copy)]
 pub(super) struct Committed {
     pub entry: Entry,
-    /// The first server that did, and its term then.
+    /// The first server that committed the entry. `term` is that server's term at the time.
     pub by: NodeId,
     pub term: u32,
 }
 
-/// The first breach of a property.
+/// The first violation of one of Raft's safety properties.
 #[derive(Clone, Copy)]
 pub(super) struct Violation {
     pub claim: &'static str,
     pub event: EventId,
-    /// The server that breaks it, and the one that it disagrees with.
+    /// The server that violates the property. `other` is the server that it conflicts with.
     pub node: NodeId,
     pub other: NodeId,
-    /// The place in the log, counted from 0.
+    /// The 0-based log index at which the violation occurs.
     pub place: usize,
 }
 
-/// The state of the whole cluster after some events.
+/// The state of the whole Raft cluster, reconstructed from a prefix of the trace.
 pub(super) struct Audit {
     pub replicas: Vec<Replica>,
-    /// The committed log.
+    /// The entries committed so far, in log order.
     pub committed: Vec<Committed>,
-    /// Each election that was won: term and winner.
+    /// The term and winner of each successful election.
     pub leaders: Vec<(u32, NodeId)>,
     pub violations: Vec<Violation>,
 }
 
 impl Audit {
-    /// The cluster at the start of a run.
+    /// Creates an audit with the cluster's initial state.
     pub(super) fn new(run: &Evidence<'_>) -> Self {
         let mut audit =
             Self { replicas: Vec::new(), committed: Vec::new(), leaders: Vec::new(), violations: Vec::new() };
@@ -76,14 +78,14 @@ impl Audit {
         audit
     }
 
-    /// The cluster after a run so far.
+    /// Audits all events of the run so far.
     pub(super) fn of(run: &Evidence<'_>) -> Self {
         let mut audit = Self::new(run);
         run.trace().events().for_each(|event| audit.take(run.trace(), event));
         audit
     }
 
-    /// Takes the next event.
+    /// Updates the reconstructed state with the next event, and records any violations.
     pub(super) fn take(&mut self, trace: &Trace, event: EventId) {
         let (node, kind) = (trace.node(event), trace.kind(event));
         let Some(replica) = self.replicas.get_mut(node.index()) else { return };
@@ -155,7 +157,7 @@ impl Audit {
         self.check_leaders(event);
     }
 
-    /// Every leader must hold what was committed in earlier terms.
+    /// Checks Leader Completeness: every leader must have all entries committed in earlier terms.
     fn check_leaders(&mut self, event: EventId) {
         for node in NodeId::first(self.replicas.len()) {
             let leader = &self.replicas[node.index()];
@@ -203,12 +205,13 @@ impl Replica {
     }
 }
 
-/// The number of entries with which both logs begin.
+/// Returns the length of the common prefix of two logs.
 pub(super) fn shared_prefix(one: &[Entry], other: &[Entry]) -> usize {
     one.iter().zip(other).take_while(|(one, other)| one == other).count()
 }
 
-/// The first place at which two logs differ although they have the same term there or at a later place.
+/// Returns the first index at which two logs differ, if they have equal terms at that or a later index. This
+/// violates Raft's Log Matching property.
 pub(super) fn mismatch(one: &[Entry], other: &[Entry]) -> Option<usize> {
     let shared = shared_prefix(one, other);
     one[shared..].iter().zip(&other[shared..]).any(|(one, other)| one.term == other.term).then_some(shared)

@@ -13,13 +13,13 @@ use super::{BUG, CLIENTS, LOGS};
 use crate::scenes::promises::{keeps, verdict};
 use crate::scenes::{Claim, Evidence, Scope, Verdict};
 
-/// How long the cluster may take to recover once nothing is cut, down or paused.
+/// The time allowed for the cluster to recover after the last partition, crash or pause ends.
 const RECOVERY: Duration = Duration::secs(5);
 
-/// How long a client's request may take.
+/// The maximum time that a client's request may take.
 const DEADLINE: Duration = Duration::secs(3);
 
-/// The claim that a property of Figure 3 holds.
+/// Defines the claim for one of the safety properties in Figure 3 of the Raft paper.
 macro_rules! property {
     ($id:path, $says:expr) => {
         Claim { id: $id, says: $says, scope: Scope::ThisRun, check: |run| property(run, $id) }
@@ -75,7 +75,8 @@ fn linearizable(run: &Evidence<'_>) -> Verdict {
     }
 }
 
-/// Each preset entry writes its term, and no client has called that write. The elections decide which is the initial value.
+/// Checks linearizability when the servers start with non-empty logs. Those entries are writes that no client
+/// issued, and elections decide which survive, so each is tried as the initial value.
 fn linearizable_after_preset_logs(run: &Evidence<'_>) -> Verdict {
     let terms: BTreeSet<char> = run.dial(LOGS).iter().flat_map(|(log, _)| log.chars()).collect();
     let (mut history, mut latest) = (History::of(run.trace()), None);
@@ -89,7 +90,7 @@ fn linearizable_after_preset_logs(run: &Evidence<'_>) -> Verdict {
     Verdict::Broken(latest)
 }
 
-/// Raft without a bug breaks no safety claim before the first forged message.
+/// Checks that Raft without an injected bug violates no safety claim before the first forged message.
 fn safe(run: &Evidence<'_>) -> Verdict {
     if run.dial(BUG).is_some() {
         return Verdict::Holds;
@@ -106,7 +107,7 @@ fn safe(run: &Evidence<'_>) -> Verdict {
     }
 }
 
-/// The clients' operations, without those that a client has forgotten in a crash.
+/// Returns the clients' operations, except those left unfinished by a client crash.
 fn requests<'r>(run: &'r Evidence<'_>) -> impl Iterator<Item = Note<'r>> {
     let trace = run.trace();
     let servers = super::servers(run.dials()).len();
@@ -119,8 +120,9 @@ fn requests<'r>(run: &'r Evidence<'_>) -> impl Iterator<Item = Note<'r>> {
         .filter(move |note| note.kind.is_operation() && note.node.index() >= servers && !is_forgotten(note))
 }
 
-/// Judged at the end of a run whose last [`RECOVERY`] was free of cuts, outages and pauses: a server leads the latest term, and
-/// no request from before that time is open.
+/// Checks that the latest term has a leader, and that no request has been pending for [`RECOVERY`] or longer.
+/// The verdict is undecided unless the run ended with a period of that length without partitions, crashes or
+/// pauses.
 fn progress(run: &Evidence<'_>) -> Verdict {
     let (trace, end) = (run.trace(), run.engine.setup().horizon);
     let healed = trace.spans().map(|span| span.to.unwrap_or(end)).max().unwrap_or(TrueTime::ZERO);

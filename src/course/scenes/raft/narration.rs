@@ -1,4 +1,5 @@
-//! Tells a run of Raft from its trace: who won which term by whose vote, what was committed, and where a property broke.
+//! Narrates a Raft run from its trace: who won each term with whose votes, what was committed, and where a
+//! property was violated.
 
 use lightcone_engine::base::{EventId, NodeId};
 use lightcone_engine::sim::{EventKind, Trace};
@@ -10,10 +11,10 @@ use super::audit::{self, Audit, Replica, Violation, shared_prefix};
 use crate::scenes::Evidence;
 use crate::scenes::extras::Line;
 
-/// The most entries that a sentence lists.
+/// The maximum number of log entries that a sentence lists individually.
 const MAX_LISTED: usize = 3;
 
-/// One line for each turn in which something happened that matters.
+/// Narrates a Raft run, with one line for each turn that contains a significant event.
 pub(super) fn tell(run: &Evidence<'_>) -> Vec<Line> {
     let (trace, mut audit, mut lines) = (run.trace(), Audit::new(run), Vec::<Line>::new());
     for event in trace.events() {
@@ -37,7 +38,7 @@ pub(super) fn tell(run: &Evidence<'_>) -> Vec<Line> {
     lines
 }
 
-/// What an event did to its server, which was like `before`.
+/// Describes the effect of `event` on its server, whose previous state was `before`.
 fn sentence(trace: &Trace, event: EventId, before: &Replica, audit: &Audit) -> Option<String> {
     let node = trace.node(event);
     let (name, after) = (trace.shown_name(node), &audit.replicas[node.index()]);
@@ -90,7 +91,7 @@ fn sentence(trace: &Trace, event: EventId, before: &Replica, audit: &Audit) -> O
     })
 }
 
-/// The start of an election, or a vote.
+/// Describes a send event that starts an election, or that grants or refuses a vote.
 fn election(trace: &Trace, event: EventId, word: &str, audit: &Audit) -> Option<String> {
     let (name, term) = (trace.shown_name(trace.node(event)), trace.label_number(event)?);
     let receiver = trace.receiver(trace.message(event)?);
@@ -128,7 +129,7 @@ fn breach(trace: &Trace, audit: &Audit, violation: &Violation) -> String {
     }
 }
 
-/// `x=1 and x=2`, or `5 entries`.
+/// Formats log entries as `x=1 and x=2`, or as `5 entries` if there are too many to list.
 fn commands(entries: &[Entry]) -> String {
     match entries.len() {
         ..=MAX_LISTED => list(entries.iter().map(Entry::command).collect()),
@@ -136,7 +137,7 @@ fn commands(entries: &[Entry]) -> String {
     }
 }
 
-/// `a, b and c`.
+/// Joins `parts` in the form `a, b and c`.
 fn list(mut parts: Vec<String>) -> String {
     let last = parts.pop().unwrap_or_default();
     if parts.is_empty() { last } else { format!("{} {} {last}", parts.join(", "), translated!("raft.and")) }

@@ -1,6 +1,8 @@
-//! What the search by conversations may do to a Raft cluster, and the invariants that it checks.
+//! The bounds and invariants of the conversation search, which explores whole message exchanges in a Raft
+//! cluster.
 //!
-//! The bounds are the same for every bug, so Raft without one is searched wherever the bugs are found.
+//! The bounds are the same for every bug, so correct Raft is searched as thoroughly as is needed to find the
+//! bugs.
 
 use lightcone_engine::sim::{BadSetting, IsolatedNode};
 use lightcone_programs::raft::{Role, Server, labels};
@@ -21,10 +23,12 @@ pub(super) static PLAN: ConversationPlan = ConversationPlan {
     invariants,
 };
 
-/// Restarts and delayed messages multiply the states, so they are tried in short runs.
+/// The search bounds for short runs. Restarts and delayed messages multiply the number of states, so they are
+/// tried only within these bounds.
 const SHALLOW: Bounds = Bounds { may_time_out: |node| may_time_out(node, 2), orders: 1, ..DEEP };
 
-/// Figure 8 needs four terms and two writes.
+/// The search bounds for long runs. They allow the four terms and two writes needed for Figure 8 of the Raft
+/// paper.
 const DEEP: Bounds = Bounds {
     may_time_out: |node| may_time_out(node, 4),
     order: labels::WRITE,
@@ -35,12 +39,14 @@ const DEEP: Bounds = Bounds {
     is_symmetric: true,
 };
 
-/// A leader may always send a heartbeat; others start elections up to `max_term`.
+/// Returns whether a server's timer may fire. A leader may always send a heartbeat; other servers may start
+/// elections up to term `max_term`.
 fn may_time_out(node: &IsolatedNode, max_term: u32) -> bool {
     node.program::<Server>().is_some_and(|server| server.role() == Role::Leader || server.term() < max_term)
 }
 
-/// Three servers with the learner's bug, no-op and entries per message. Pre-vote and check-quorum depend on time, and stay off.
+/// Returns the run to search: three servers with the learner's settings for the bug, no-op entries and
+/// entries per message. Pre-vote and check-quorum depend on timing, so they stay off.
 fn run(learners: &RunSpec) -> Result<RunSpec, BadSetting> {
     let mut settings = learners.settings().clone();
     settings.assume.clear();
@@ -53,7 +59,8 @@ fn run(learners: &RunSpec) -> Result<RunSpec, BadSetting> {
     run.with_dials(&[("raft.nodes", "3"), ("raft.elections", "random")])
 }
 
-/// The four properties that show in the servers' present states. Leader Append-Only needs the past.
+/// Checks the four Raft safety properties that depend only on the servers' current states, and returns the ID
+/// of a violated one. Leader Append-Only is omitted because it needs the history.
 fn invariants(nodes: &[&IsolatedNode]) -> Option<&'static str> {
     let servers = || nodes.iter().filter_map(|node| node.program::<Server>()).enumerate();
     let mut pairs = servers()

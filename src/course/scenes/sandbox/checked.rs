@@ -1,12 +1,12 @@
-//! The fields of a node that a program's checks read.
+//! Finds the node fields that a program's checks read.
 
 use lightcone_exercises::sandbox::{Call, Reply, Request};
 
 use super::interpreter::{ask, recorded};
 use crate::scenes::RunSpec;
 
-/// The labels of the cards' rows that the failed check of a run has read, the latest read first. If none fails, those that
-/// `always` and `at_end` read in the last state. It replays the run.
+/// Replays a run and returns the labels of the node fields (card rows) that its failed check read, most
+/// recent first. If no check fails, returns those that `always` and `at_end` read in the final state.
 pub fn checked_rows(run: &RunSpec) -> Vec<String> {
     let Some(text) = run.program().filter(|text| text.contains("always") || text.contains("at_end")) else {
         return Vec::new();

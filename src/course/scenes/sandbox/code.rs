@@ -1,15 +1,16 @@
-//! A program as tokens and items, to find and replace its parts whatever their blanks and comments.
+//! Splits a program into tokens and items, so that code can be found and replaced regardless of whitespace
+//! and comments.
 
 use std::ops::Range;
 
-/// The checks that a program may have.
+/// The names of the check functions that a program may define.
 pub(crate) const CHECKS: [&str; 2] = ["always", "at_end"];
 
-/// A program, or a part of one.
+/// A tokenised program or code fragment, without its comments.
 pub(crate) struct Code<'t> {
     text: &'t str,
     pub(crate) tokens: Vec<&'t str>,
-    /// The byte at which each token begins.
+    /// The starting byte offset of each token.
     starts: Vec<usize>,
 }
 
@@ -27,7 +28,7 @@ impl<'t> Code<'t> {
         code
     }
 
-    /// The tokens of each occurrence of a part.
+    /// Returns the token range of each occurrence of the code fragment `part`.
     pub(crate) fn find(&self, part: &str) -> Vec<Range<usize>> {
         let part = Code::of(part).tokens;
         let starts =
@@ -35,7 +36,7 @@ impl<'t> Code<'t> {
         starts.map(|at| at..at + part.len()).collect()
     }
 
-    /// The tokens of each item at the top level, with its attributes.
+    /// Returns the token range of each top-level item, including its attributes.
     pub(crate) fn items(&self) -> Vec<Range<usize>> {
         let (mut items, mut start, mut depth) = (Vec::new(), 0, 0);
         for (at, token) in self.tokens.iter().enumerate() {
@@ -49,19 +50,20 @@ impl<'t> Code<'t> {
         items
     }
 
-    /// The name behind a keyword in an item's head.
+    /// Returns the identifier that follows `keyword` (such as `fn`) before the item's body.
     pub(crate) fn name(&self, item: &Range<usize>, keyword: &str) -> Option<&'t str> {
         let head = self.tokens[item.clone()].iter().take_while(|token| **token != "{");
         head.skip_while(|token| **token != keyword).nth(1).copied()
     }
 
-    /// The items from the first function with one of these names on.
+    /// Returns the first function named in `functions` and all items after it, as token ranges.
     pub(crate) fn items_from(&self, functions: &[&str]) -> Vec<Range<usize>> {
         let is_named = |item: &Range<usize>| self.name(item, "fn").is_some_and(|it| functions.contains(&it));
         self.items().into_iter().skip_while(|item| !is_named(item)).collect()
     }
 
-    /// Where it has an item of another program unchanged: at the top level, and behind no other attribute.
+    /// Finds an unchanged top-level copy of `item`, which belongs to the program `other`. The copy may add
+    /// `pub`, but no attributes.
     pub(crate) fn kept(&self, other: &Code<'_>, item: &Range<usize>) -> Option<Range<usize>> {
         let wanted = &other.tokens[item.clone()];
         self.items().into_iter().find(|own| {
@@ -70,17 +72,18 @@ impl<'t> Code<'t> {
         })
     }
 
-    /// The text of some tokens.
+    /// Returns the source text of a token range.
     pub(crate) fn source(&self, tokens: &Range<usize>) -> &'t str {
         &self.text[self.bytes(tokens)]
     }
 
-    /// The line of a token, from 1.
+    /// Returns the 1-based line number of a token.
     pub(crate) fn line(&self, token: usize) -> u32 {
         self.text[..self.starts[token]].matches('\n').count() as u32 + 1
     }
 
-    /// The text with some tokens replaced. Of edits that overlap, the first in the text counts.
+    /// Returns the source with the given token ranges replaced. If edits overlap, the one that starts first
+    /// wins.
     pub(crate) fn edited(&self, edits: &[(Range<usize>, String)]) -> String {
         let (mut text, mut done) = (String::new(), 0);
         for (at, start) in self.starts.iter().enumerate() {
@@ -98,7 +101,8 @@ impl<'t> Code<'t> {
     }
 }
 
-/// The bytes of the comment, literal, word or sign with which a text begins; `None` if it lasts to the end.
+/// Returns the byte length of the comment, literal, identifier or punctuation at the start of `text`, or
+/// `None` if it runs to the end.
 fn token_length(text: &str) -> Option<usize> {
     let is_word = |letter: char| letter.is_alphanumeric() || letter == '_';
     let (bytes, first) = (text.as_bytes(), text.chars().next()?);

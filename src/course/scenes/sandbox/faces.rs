@@ -1,6 +1,8 @@
-//! Runs a text twice on a traitor: as two faces with one name, and with their own state, disk, timers and random numbers.
+//! Simulates a traitor (a Byzantine node) by running two instances of the program, called *faces*. They share
+//! a name, but each has its own state, disk, timers and random numbers.
 //!
-//! In a text with traitors every message ends in a byte that names the face which sent it. Only traitors and the picture read it.
+//! In a program with traitors, every message ends in a byte that identifies the sending face. Only traitors
+//! and the diagram read that byte.
 
 use std::borrow::Cow;
 
@@ -13,40 +15,44 @@ use super::interpreter::ask;
 use super::source::Source;
 use super::traitors::Sides;
 
-/// The second face's name in labels, which stay English, and the key of its memory.
+/// The name of a Byzantine node's second program instance. It is used in event labels, which are not
+/// translated, and as the key of that instance's state.
 pub(super) const SECOND_FACE: &str = "second face";
 const FIRST_FACE: &str = "first face";
 
 const SECOND_DISK: &str = "disk of second face";
 
-/// What a traitor has besides the state of its first face.
+/// The extra state of a Byzantine node, which runs a second instance of the program.
 #[derive(Clone, Default)]
 pub(super) struct Twin {
-    /// The state of the second.
+    /// The serialised state of the second program instance.
     pub(super) state: Bytes,
-    /// How many messages and timers it has had since it started. The story matches calls and events by it.
+    /// The number of messages and timers handled since the node started. The narration uses it to match
+    /// handler calls to events.
     inputs: u32,
 }
 
-/// As whom a handler runs.
+/// The role in which a handler runs: as an honest node, or as one of a Byzantine node's two program
+/// instances.
 #[derive(Clone, Copy)]
 pub(super) struct Part {
     has_traitors: bool,
     face: Option<Face>,
-    /// A bit for each node that the face does not send to.
+    /// A bit mask of the nodes that this program instance does not send to.
     muted: u64,
     inputs: u32,
 }
 
-/// The names of the values that a text with traitors agrees on.
+/// The names of the values that the nodes try to agree on, in a program with Byzantine nodes.
 pub(super) struct Values(Vec<String>);
 
-/// A face as a number in messages and timers; 0 stands for an honest node.
+/// Encodes a Byzantine node's program instance as 1 or 2, for use in messages and timers. An honest node is
+/// 0.
 fn number(face: Option<Face>) -> u8 {
     face.map_or(0, |face| face as u8 + 1)
 }
 
-/// The inverse of [`number`].
+/// Decodes a program instance encoded by [`number`]. Returns `None` for an honest node.
 pub(super) fn face_of(number: u32) -> Option<Face> {
     match number {
         1 => Some(Face::First),
@@ -56,7 +62,7 @@ pub(super) fn face_of(number: u32) -> Option<Face> {
 }
 
 impl Part {
-    /// A node of a text without traitors.
+    /// The role of every node in a program without Byzantine nodes.
     pub(super) const PLAIN: Self = Self { has_traitors: false, face: None, muted: 0, inputs: 0 };
 
     pub(super) fn traitor(self) -> Option<Traitor> {
@@ -75,7 +81,8 @@ impl Part {
         TimerId { name: name.into(), nth: number(self.face).into() }
     }
 
-    /// A face's notes name it, so that nobody takes them for those of an honest node.
+    /// Prefixes a Byzantine node's event label with the name of its program instance, so that it is not
+    /// mistaken for an honest node's.
     pub(super) fn label(self, word: String) -> String {
         match self.face {
             Some(face) => format!("{}: {word}", [FIRST_FACE, SECOND_FACE][face as usize]),
@@ -83,14 +90,14 @@ impl Part {
         }
     }
 
-    /// A message as it is sent.
+    /// Appends the byte that identifies the sending program instance, if the program has Byzantine nodes.
     pub(super) fn signed(self, message: &[u8]) -> Cow<'_, [u8]> {
         if self.has_traitors { [message, &[number(self.face)]].concat().into() } else { message.into() }
     }
 }
 
 impl Source {
-    /// The inverse of [`Part::signed`].
+    /// Splits a payload produced by [`Part::signed`] into the message and the sending program instance.
     pub(super) fn opened<'m>(&self, sent: &'m [u8]) -> (&'m [u8], Option<Face>) {
         match sent.split_last().filter(|_| self.traitors.is_some()) {
             Some((face, message)) => (message, face_of((*face).into())),
@@ -98,7 +105,8 @@ impl Source {
         }
     }
 
-    /// None without traitors, where messages have the colour of their number or their sender.
+    /// Returns the consensus values by which messages are coloured. The list is empty without Byzantine
+    /// nodes, in which case messages are coloured by number or sender.
     pub(super) fn values(&self) -> Values {
         match self.traitors.as_ref().map(|_| ask(&self.text, &Request::Kinds)) {
             Some(Reply::Kinds { values, .. }) => Values(values),
@@ -108,7 +116,8 @@ impl Source {
 }
 
 impl Values {
-    /// A chip or a cell, in the colour of the first value that it names.
+    /// Creates a label for a message or card cell, coloured by the first consensus value that `text`
+    /// mentions.
     pub(super) fn item(&self, text: &str) -> Item {
         let mut words = text.split(|sign: char| !sign.is_alphanumeric() && sign != '_');
         let mut item = Item::new(text);
@@ -118,7 +127,8 @@ impl Values {
 }
 
 impl Guest {
-    /// Gives an input to an honest node, or to the faces of a traitor that it is for: none, one or both.
+    /// Handles an input in a program with Byzantine nodes. An honest node handles it once; a Byzantine node
+    /// passes it to none, one or both of its program instances.
     pub(super) fn handle_among_traitors(
         &mut self,
         input: Input,
