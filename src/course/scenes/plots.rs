@@ -23,7 +23,7 @@ mod tests {
     use crate::scenes::{RunSpec, find};
 
     #[test]
-    fn over_a_circuit_all_delays_are_one() {
+    fn circuit_plot_shows_a_constant_delay() {
         let mut engine = RunSpec::of(find("circuit").expect("a scene")).start();
         while engine.step().is_ok() {}
         let plots = of("circuit", engine.trace());
@@ -34,7 +34,7 @@ mod tests {
     }
 
     #[test]
-    fn after_midnight_nineteen_pulls_go_the_longer_way() {
+    fn stopwatch_plots_show_rerouting_after_the_leap_second() {
         let mut engine = RunSpec::of(find("stopwatch").expect("a scene")).start();
         while engine.step().is_ok() {}
         let plots = of("stopwatch", engine.trace());
@@ -49,7 +49,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_served_each_second_is_served_in_all() {
+    fn per_second_counts_sum_to_the_totals_in_the_trace() {
         let mut engine = RunSpec::of(find("cascade").expect("a scene")).start();
         while engine.step().is_ok() {}
         // Requests served after the last whole second are not plotted yet.

@@ -192,7 +192,7 @@ mod tests {
     use crate::scenes::ALL;
 
     #[test]
-    fn a_run_starts_where_all_settings_say() {
+    fn setup_matches_the_effective_settings() {
         let mut over = Settings::default();
         over.assume.insert("reliable".to_owned(), false);
         over.dials.insert("latency.tail".to_owned(), 123_456);
