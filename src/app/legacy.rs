@@ -1,4 +1,5 @@
-//! Deprecated items, which only released programs use. Their public paths are re-exports.
+//! Deprecated items, kept only for code written against earlier releases. They are re-exported at their
+//! public paths.
 
 pub(crate) mod card;
 mod front;

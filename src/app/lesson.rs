@@ -1,20 +1,21 @@
-//! All that is about a lesson: the learner's state, the kinds of step, their view-models, and lessons as files and on paper.
+//! Plays lessons. Holds the learner's state, the step kinds and their view-models, and loads and prints
+//! lesson files.
 //!
-//! | module | job |
+//! | Module | Responsibility |
 //! |---|---|
-//! | `state`, `progress` | the step and its phase; what is done in all lessons |
-//! | `flow` | entering a step, and what all kinds share |
-//! | `tidying` | putting away what the screen before has left |
-//! | `beats`, `replay` | the beats before a step's task, and the playback of a change |
+//! | `state`, `progress` | the current step and its phase; progress in all lessons |
+//! | `flow` | entering a step, and behaviour shared by all step kinds |
+//! | `tidying` | clearing state left by the previous screen |
+//! | `beats`, `replay` | the beats (short animations) before a step's task; playback after a change |
 //! | `kinds` | one struct for each kind of step |
-//! | `scene`, `lab` | a lesson's scenes, and a lesson in the Lab |
-//! | `frame`, `plan` | the stretch of a run that is shown, and its playback |
-//! | `telling`, `credit`, `drag`, `flips` | a step's texts, its evidence, the point of a drag, and the labels of its switches |
-//! | `cell`, `counterexample`, `quizzing` | a board's run, a search's result and a quiz, within a step |
-//! | `pending_fix` | a fix whose search may outlast its step |
+//! | `scene`, `lab` | switching between a lesson's scenes; opening a lesson in the Lab |
+//! | `frame`, `plan` | the visible time range of a run, and its playback |
+//! | `telling`, `credit`, `drag`, `flips` | a step's texts, grading evidence, drag point and switch labels |
+//! | `cell`, `counterexample`, `quizzing` | a table cell's run, a search result and a quiz within a step |
+//! | `pending_fix` | a fix whose verification may continue after its step is left |
 //! | `screen` | the view-models |
-//! | `file`, `paper`, `problem_file` | reading, linting and printing; writing a lesson of one problem |
-//! | `recap` | a recap's file, and the picture with which a lesson ends |
+//! | `file`, `paper`, `problem_file` | parsing and linting; printing; generating a one-problem lesson |
+//! | `recap` | recap files, and the picture with which a lesson ends |
 //! | `released` | public methods of `Model` that forward to the step's kind |
 
 #[doc(hidden)]
@@ -68,8 +69,8 @@ pub use state::{Guide, Phase, Quiz, Told};
 pub use telling::right_answer;
 pub(crate) use telling::{plain, verdict};
 
-/// The id under which the free cluster is opened like a lesson. It has no progress.
+/// The lesson ID under which the free-play cluster is opened. No progress is recorded for it.
 pub const CLUSTER: &str = "cluster";
 
-/// The free cluster as a lesson of one step.
+/// The source of the free-play cluster, written as a one-step lesson.
 pub const CLUSTER_LESSON: &str = include_str!("lesson/cluster.txt");

@@ -1,4 +1,4 @@
-//! The sentence on what the last change did to the Lab's run.
+//! Describes the effect of the user's last change on the Lab's run.
 
 use std::collections::BTreeSet;
 
@@ -10,19 +10,19 @@ use super::undo::is_at_end;
 use crate::screen::{self, ClaimRow};
 use crate::{Model, ViewAs, session, titles};
 
-/// The last change. It is told while its run is on screen.
+/// The effect of the user's last change, shown for as long as the resulting run is on screen.
 pub(crate) struct Effect {
     run: RunSpec,
     says: String,
-    /// The fault that it let in.
+    /// The ID of the fault that the change enabled or adjusted.
     fault: Option<&'static str>,
-    /// Where the runs before and after it were compared, and what that showed.
+    /// The position at which the old and new runs were compared, and a description of the result.
     compared: Option<(Position, String)>,
     /// The ids of the claims whose verdicts changed.
     claims: Vec<&'static str>,
 }
 
-/// Notes a change that the status describes.
+/// Records the current status message as the description of the last change.
 pub(crate) fn note_status(model: &mut Model) {
     let effect = || Effect {
         run: model.spec(),
@@ -34,7 +34,7 @@ pub(crate) fn note_status(model: &mut Model) {
     model.effect = (!model.is_guided()).then(effect);
 }
 
-/// Notes a rerun that has just replaced the run with the claims `before`.
+/// Records the effect of a rerun that has just finished. `before` holds the claims of the replaced run.
 pub(crate) fn note_rerun(model: &mut Model, outcome: &session::Outcome, before: &[ClaimRow]) {
     let fault =
         outcome.change.fault.filter(|id| model.engine().fault(id).is_some_and(|(is_held, _)| !is_held));
@@ -72,12 +72,13 @@ fn current(model: &Model) -> Option<&Effect> {
     model.effect.as_ref().filter(|it| model.session.is_run_of(&it.run))
 }
 
-/// Whether the last change gave a claim another verdict.
+/// Returns whether the last change altered the verdict of `claim`.
 pub fn has_changed(model: &Model, claim: &str) -> bool {
     current(model).is_some_and(|it| it.claims.contains(&claim))
 }
 
-/// The change, what its fault has done so far, and what became of the claims. A node's view has only the first.
+/// Describes the last change, the effects of its fault so far, and any changed verdict. When the run is
+/// viewed as a single node, only the change is described.
 pub fn sentence(model: &Model) -> Option<String> {
     let effect = current(model)?;
     let mut parts = vec![effect.says.clone()];
@@ -92,7 +93,7 @@ pub fn sentence(model: &Model) -> Option<String> {
     Some(parts.join(" "))
 }
 
-/// Why a fallacy's switch is struck through although it is on.
+/// Explains why a fallacy's switch is struck through even though the switch is on.
 pub fn contradiction(model: &Model) -> Option<String> {
     screen::exceptions(model).into_iter().find_map(|(id, but)| {
         let entry = lightcone_faults::find(id).filter(|entry| entry.kind == FaultKind::Fallacy)?;
@@ -100,7 +101,8 @@ pub fn contradiction(model: &Model) -> Option<String> {
     })
 }
 
-/// A second administrator changes a run without touching a message: by the time that its nodes follow.
+/// Describes the clock offset caused by the second-administrator fault, which can change a run without
+/// affecting any message.
 fn shifted_clock(model: &Model, fault: &str) -> Option<String> {
     let dials = screen::assumptions(model).into_iter().find(|it| it.id == fault)?.dials;
     let gap = dials.into_iter().find(|it| it.name == "administrator.gap" && it.value > 0)?.shown;
@@ -108,7 +110,8 @@ fn shifted_clock(model: &Model, fault: &str) -> Option<String> {
     Some(say!("effect.shifted-clock", node, gap))
 }
 
-/// How many messages a fault has lost, copied, faked and delayed, if any.
+/// Describes how many messages `fault` has lost, duplicated, forged and delayed. Returns `None` if it has
+/// affected none.
 fn tally(model: &Model, fault: &str) -> Option<String> {
     let fates: Vec<_> = model.trace().fates().filter(|entry| entry.fault == fault).collect();
     let count = |is_it: fn(&FateEntry<'_>) -> bool| {

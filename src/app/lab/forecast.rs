@@ -1,4 +1,5 @@
-//! How many turns a run will have. A copy of it runs ahead, so that the session's recording and history stay as they are.
+//! Predicts the number of turns in a run. A copy of the engine runs ahead, so the session's recording and
+//! history are unaffected.
 
 use std::sync::Arc;
 
@@ -6,33 +7,33 @@ use lightcone_engine::sim::{Engine, Setup, Tape};
 
 use crate::Model;
 
-/// The copy stops after so many events.
+/// Maximum number of events that the look-ahead engine simulates.
 const MAX_EVENTS: usize = 50_000;
 
-/// The count of one run's turns.
+/// An incremental count of the turns in a run.
 pub struct Forecast {
     setup: Arc<Setup>,
     tape: Tape,
-    /// The copy, until it stops.
+    /// The look-ahead engine, or `None` once it has stopped.
     ahead: Option<Engine>,
     turns: u64,
     is_exact: bool,
 }
 
 impl Forecast {
-    /// Begins to count the model's run.
+    /// Starts counting the turns of the model's current run.
     pub fn of(model: &Model) -> Self {
         let (setup, tape) = (Arc::clone(model.engine().setup()), model.engine().tape().clone());
         let ahead = Some(Engine::with_tape(Arc::clone(&setup), tape.clone(), false));
         Self { setup, tape, ahead, turns: 0, is_exact: false }
     }
 
-    /// Whether the model still has the run that is counted.
+    /// Returns whether this forecast is for the model's current run.
     pub fn is_of(&self, model: &Model) -> bool {
         Arc::ptr_eq(&self.setup, model.engine().setup()) && self.tape == *model.engine().tape()
     }
 
-    /// Counts one more turn. Returns whether there may be others.
+    /// Simulates one more turn. Returns whether more turns may follow.
     pub fn advance(&mut self) -> bool {
         let Some(engine) = &mut self.ahead else { return false };
         self.is_exact = engine.step().is_err();
@@ -43,7 +44,7 @@ impl Forecast {
         self.ahead.is_some()
     }
 
-    /// The turns that were counted, and whether the run ends there.
+    /// Returns the number of turns counted so far, and whether the end of the run was reached.
     pub fn turns(&self) -> (u64, bool) {
         (self.turns, self.is_exact)
     }

@@ -7,15 +7,15 @@ use lightcone_words::say;
 use crate::subject::Subject;
 use crate::{Model, screen, titles};
 
-/// The scenes of the short menu.
+/// IDs of the scenes in the short menu.
 const FEATURED: [&str; 6] = ["debris", "clock-sync", "telemetry", "logical-clocks", "shop", "thruster"];
-/// The scenes that come next, whichever lesson runs them.
+/// IDs of the scenes listed directly after the featured ones, even if a lesson uses them.
 const FREE_PLAY: [&str; 2] = ["switches", "sandbox"];
 
-/// A heading, and the id and name of each entry below it.
+/// A menu group: its heading, and the ID and name of each entry.
 pub type Group = (&'static str, Vec<(String, String)>);
 
-/// The menu's groups.
+/// Returns the groups of the full menu.
 pub fn groups(model: &Model) -> Vec<Group> {
     let mut rest = screen::header(model).scenes.options;
     // A legacy scene is listed only while a link has put it on screen.
@@ -41,7 +41,7 @@ pub fn groups(model: &Model) -> Vec<Group> {
     groups
 }
 
-/// The short menu: the featured scenes, and the entry that is shown.
+/// Returns the short menu, which lists the featured scenes and the current entry.
 pub fn short(model: &Model) -> Group {
     let (heading, mut entries) = featured();
     if !FEATURED.contains(&chosen(model)) {
@@ -63,7 +63,7 @@ fn name(scene: &'static scenes::Scene) -> &'static str {
     }
 }
 
-/// The name of what is shown. A lesson's program goes by its lesson.
+/// Returns the title of the current scene or log. A lesson's program is named after the lesson.
 pub fn title(model: &Model) -> &str {
     match Subject::of(model).scene() {
         Some(scene) => shown_lesson(model).map_or_else(|| name(scene), titles::term),
@@ -71,7 +71,7 @@ pub fn title(model: &Model) -> &str {
     }
 }
 
-/// The id of the entry that is shown.
+/// Returns the ID of the selected menu entry.
 pub fn chosen(model: &Model) -> &'static str {
     match Subject::of(model) {
         Subject::Log { .. } => screen::LOG,
@@ -81,17 +81,18 @@ pub fn chosen(model: &Model) -> &'static str {
     }
 }
 
-/// The lesson whose entry is shown. The scene `debris` has its own entry beside that of its lesson.
+/// Returns the lesson whose menu entry is selected, if any. The `debris` scene and its lesson have separate
+/// entries.
 fn shown_lesson(model: &Model) -> Option<&'static Topic> {
     lesson(model.lesson_id()).filter(|_| model.scene().id != scenes::debris::ID || is_loading(model))
 }
 
-/// Whether the chosen entry's run has yet to come with its lesson.
+/// Returns whether the selected entry is still waiting for its lesson, which defines the run, to load.
 pub fn is_loading(model: &Model) -> bool {
     model.page.opening == Some(model.lesson_id()) && !model.has_lesson()
 }
 
-/// The lesson of this id, if no scene stands for it in the menu.
+/// Returns the lesson with this ID, unless a scene already represents it in the menu.
 pub(crate) fn lesson(id: &str) -> Option<&'static Topic> {
     let mut own = scenes::HEADINGS.iter().filter(|scene| scene.id == id || scene.lesson_id == id);
     let has_scene = scenes::heading(id).is_some() && own.any(|scene| !scenes::is_legacy(scene.id));

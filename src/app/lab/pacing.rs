@@ -1,6 +1,7 @@
-//! Playback event by event: a short flight can be seen, and a long wait is soon over.
+//! Event-by-event playback, which slows down for fast messages and shortens long waits.
 //!
-//! Unlike a lesson's plan it needs no knowledge of the future, so the run may be changed while it plays.
+//! Unlike a lesson's playback plan, it needs no knowledge of future events, so the run may be changed while
+//! it plays.
 
 use lightcone_engine::base::{Duration, TrueTime};
 use lightcone_engine::sim::{Ended, Trace};
@@ -8,35 +9,36 @@ use lightcone_words::say;
 
 use crate::{Model, Msg, Pace, Speed};
 
-/// The least time between two instants when playback starts.
+/// Initial minimum playback time between two consecutive event times.
 const SHORTEST: Duration = Duration::millis(600);
-/// After so many turns that time is halved, so that a dense run does not take minutes.
+/// Number of turns after which the minimum time between events has halved, so that a dense run does not take
+/// minutes to play.
 const HALVED_AFTER: u64 = 24;
-/// The longest time between two instants.
+/// Maximum playback time between two consecutive event times.
 const LONGEST: Duration = Duration::millis(900);
-/// The most turns that are skipped at the start because no lane shows them.
+/// Maximum number of initial turns to skip because they have no events on visible lanes.
 const MAX_SKIPPED: u64 = 500;
 
-/// How far playback has come since it was started.
+/// The progress of event-by-event playback since it was started.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Pacing {
     turns: u64,
-    /// The learner's time since the last turn.
+    /// Playback time elapsed since the last turn.
     waited: Duration,
 }
 
-/// Whether the run plays event by event, and not at an even [`Speed`].
+/// Returns whether the run plays event by event instead of at a constant [`Speed`].
 pub fn is_by_events(model: &Model) -> bool {
     model.page.pacing.is_some() && !model.is_guided()
 }
 
-/// Plays event by event until a speed is chosen.
+/// Enables event-by-event playback until the user chooses a speed.
 pub fn by_events(model: &mut Model) {
     model.speed = usual_speed(model);
     model.page.pacing = Some(Pacing::default());
 }
 
-/// The same, unless the session has a speed of its own.
+/// Enables event-by-event playback, unless the session has a non-default speed.
 pub fn prefer_events(model: &mut Model) {
     if model.speed == usual_speed(model) {
         by_events(model);
@@ -47,7 +49,7 @@ fn usual_speed(model: &Model) -> Speed {
     Speed::fitting(model.engine().setup().horizon.since_epoch())
 }
 
-/// Starts playback. A run that has ended plays again.
+/// Starts playback, from the beginning if the run has ended.
 pub(crate) fn play(model: &mut Model) {
     if model.engine().ended().is_some() {
         model.update(Msg::Seek(0));
@@ -61,7 +63,7 @@ pub(crate) fn play(model: &mut Model) {
     model.status = say!("update.running-by-events").to_owned();
 }
 
-/// Plays on from the instant that is `shown`, by at most so many turns.
+/// Continues playback from the time `shown`, executing at most `max_turns` turns.
 pub(crate) fn tick(
     model: &mut Model,
     shown: TrueTime,
@@ -69,7 +71,7 @@ pub(crate) fn tick(
     max_turns: u32,
 ) -> Result<(), Ended> {
     let Pacing { mut turns, waited } = model.page.pacing.unwrap_or_default();
-    // A slow machine does not catch up later.
+    // Cap the backlog, so that a slow machine does not try to catch up later.
     let mut waited = waited.min(LONGEST).0.saturating_add(passed.0);
     for _ in 0..max_turns {
         let (engine, now) = (model.engine(), model.engine().now());

@@ -1,4 +1,4 @@
-//! The choices of the Lab's *Partition*.
+//! The options of the Lab's *Partition* control.
 
 use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::{Act, Position};
@@ -6,10 +6,11 @@ use lightcone_engine::sim::{Act, Position};
 use super::undo::{is_at_end, run_to_end};
 use crate::{Model, Msg};
 
-/// So many lanes are offered at most.
+/// Maximum number of lanes offered for partitioning.
 const MAX_LANES: usize = 6;
 
-/// The groups that can be isolated with one tap: each lane alone, and the lanes above each further gap.
+/// Returns the node groups that can be isolated with one tap: each single lane, then each prefix of the lanes
+/// that leaves at least two on both sides.
 pub fn groups(model: &Model) -> Vec<Vec<NodeId>> {
     let (nodes, mut lanes) = (model.engine().setup().nodes.len(), model.view.drawn_lanes());
     if lanes.is_empty() {
@@ -21,7 +22,8 @@ pub fn groups(model: &Model) -> Vec<Vec<NodeId>> {
     lanes.chunks(1).chain(above).map(<[NodeId]>::to_vec).collect()
 }
 
-/// Partitions from the instant shown. At the end of the run that would change nothing, so it then begins behind the last act.
+/// Starts a partition at the displayed time. At the end of the run that would have no effect, so the
+/// partition then starts right after the last recorded act.
 pub fn begin(model: &mut Model, act: Act) {
     let has_ended = is_at_end(model) && !model.is_guided();
     if has_ended {

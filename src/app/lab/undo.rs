@@ -1,4 +1,4 @@
-//! The Lab's *Undo*: takes back a change of settings, an act by hand, or a reset.
+//! The Lab's *Undo*, which reverts a settings change, a manual intervention or a reset.
 
 use lightcone_course::scenes::RunSpec;
 use lightcone_engine::base::{Duration, TrueTime};
@@ -9,21 +9,21 @@ use crate::rerun::AT_ONCE;
 use crate::session::StableSelection;
 use crate::{Model, Msg, Pace, Until};
 
-/// How many changes can be taken back.
+/// Maximum number of changes that can be undone.
 const MAX_CHANGES: usize = 100;
 
-/// A run before a change, and where it stood.
+/// An entry of the undo stack: the run and its position before a change.
 pub(crate) struct Earlier {
     lesson: &'static str,
     run: RunSpec,
     position: Position,
-    /// `None` at the end of the run.
+    /// The displayed time, or `None` if the run was at its end.
     instant: Option<TrueTime>,
     is_before_reset: bool,
 }
 
 impl Earlier {
-    /// The run on screen, if it is in the Lab.
+    /// Captures the current run for undoing. Returns `None` outside the Lab.
     pub(crate) fn of(model: &Model) -> Option<Self> {
         (!model.is_guided()).then(|| Self {
             lesson: model.lesson_id(),
@@ -34,13 +34,13 @@ impl Earlier {
         })
     }
 
-    /// The same before a reset, which also rewinds.
+    /// Captures the current run before a reset, so that undoing can also restore the position.
     pub(crate) fn before_reset(model: &Model) -> Option<Self> {
         Self::of(model).map(|earlier| Self { is_before_reset: true, ..earlier })
     }
 }
 
-/// Keeps the earlier run if the present one differs from it.
+/// Pushes `earlier` onto the undo stack if it differs from the current run.
 pub(crate) fn keep(model: &mut Model, earlier: Option<Earlier>) {
     model.undo.extend(earlier.filter(|it| !model.session.is_run_of(&it.run)));
     if model.undo.len() > MAX_CHANGES {
@@ -48,12 +48,13 @@ pub(crate) fn keep(model: &mut Model, earlier: Option<Earlier>) {
     }
 }
 
-/// Whether there is a change to take back.
+/// Returns whether there is a change to undo.
 pub fn is_possible(model: &Model) -> bool {
     model.undo.last().is_some_and(|it| it.lesson == model.lesson_id())
 }
 
-/// Shows the run before the last change at the present instant, or after a reset where it had stood.
+/// Undoes the last change and keeps the displayed time. Undoing a reset restores the position from before the
+/// reset.
 pub fn undo(model: &mut Model) {
     let shown = model.shown_now();
     model.update(Msg::Pause);
@@ -86,12 +87,12 @@ pub fn undo(model: &mut Model) {
     super::effect::note_status(model);
 }
 
-/// Whether the run has no further turn.
+/// Returns whether the run has ended or halted.
 pub fn is_at_end(model: &Model) -> bool {
     model.session.is_over() || model.engine().halt().is_some()
 }
 
-/// A long run arrives over the next ticks.
+/// Seeks to the end of the run. A long run is completed over the following ticks.
 pub(super) fn run_to_end(model: &mut Model) {
     model.run_until(Until::End);
     model.tick(Duration::ZERO, AT_ONCE);

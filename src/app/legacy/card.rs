@@ -1,6 +1,7 @@
-//! A lesson as a small picture without words, for the map of all lessons: what its first run shows.
+//! Draws a lesson's first run as a thumbnail without text, for the course map.
 //!
-//! Who has not answered yet sees the run where the question is asked. Must not know where the picture stands.
+//! Until the learner has answered, the run is shown only up to the question. Must not depend on where the
+//! thumbnail is displayed.
 
 use lightcone_course::lesson::{Along, Lesson, Moment, Reached};
 use lightcone_course::scenes::{Scene, plots};
@@ -13,16 +14,18 @@ use lightcone_engine::base::{EventId, NodeId, TrueTime};
 use crate::picture::with_trace;
 use crate::view::Axis;
 
-/// How large it is drawn, in pixels. It is shown smaller, so that its marks stay fine.
+/// Width and height of the thumbnail, in pixels. It is scaled down for display, so its marks look thin.
 const SIZE: (f64, f64) = (224.0, 128.0);
-/// What is cut off above and below the lanes, where the axis and the legend would stand.
+/// Total height cropped above and below the lanes, in pixels, where the axis and legend would be.
 const AROUND: f64 = 60.0;
-/// How many events it shows at most: the last ones.
+/// Maximum number of events in the thumbnail. The most recent ones are shown.
 const EVENTS: usize = 14;
 
-/// The picture of a lesson as an SVG document in the colours of the page around it; `None` where it has no run.
+/// Returns a lesson's thumbnail as an SVG document in the surrounding page's colours, or `None` if the lesson
+/// has no run.
 ///
-/// Deprecated: the course map has no pictures. [`figure::of_lesson`](crate::figure::of_lesson) draws a step.
+/// Deprecated: the course map has no pictures. Use [`figure::of_lesson`](crate::figure::of_lesson) to draw a
+/// step.
 #[deprecated]
 pub fn card(scene: &Scene, lesson: &Lesson, is_answered: bool) -> Option<String> {
     let moment = lesson.steps.iter().find_map(|step| step.moment.as_ref())?;
@@ -47,7 +50,8 @@ pub fn card(scene: &Scene, lesson: &Lesson, is_answered: bool) -> Option<String>
     Some(svg::part(&without_words(drawing), Theme::Page, corner, SIZE))
 }
 
-/// What the lanes have said last, and where the picture without its margins begins.
+/// Draws the most recent events as a space-time diagram. Also returns the top-left corner of the area that
+/// remains after cropping the margins.
 fn lanes(scene: &Scene, moment: &Moment, reached: &Reached) -> (Drawing, Point) {
     let trace = reached.engine.trace();
     let node = |name: &str| trace.names().iter().position(|known| known == name);
@@ -87,10 +91,10 @@ fn lanes(scene: &Scene, moment: &Moment, reached: &Reached) -> (Drawing, Point) 
     (picture.draw(), Point::new(0.0, middle - SIZE.1 / 2.0))
 }
 
-/// No word can be read at this size.
+/// Removes all text from a drawing, since it is unreadable at thumbnail size.
 fn without_words(mut drawing: Drawing) -> Drawing {
     for figure in drawing.layers.iter_mut().flatten() {
-        // The lines beside the names of a chart's lines say nothing without them.
+        // The line samples in a chart's legend are meaningless without their names.
         if figure.class == "label" {
             figure.shapes.clear();
         }

@@ -1,4 +1,5 @@
-//! A released model: the crossed letters, with two rings that open their cones and grade nothing.
+//! A deprecated demo model in which two letters cross in transit. Tapping either of two ringed events shows
+//! its causal cones. Nothing is graded.
 
 use lightcone_course::lesson::StagedLesson;
 use lightcone_course::scenes;
@@ -6,17 +7,18 @@ use lightcone_words::say;
 
 use crate::{LessonMsg, Model, Msg};
 
-/// The step's `run` block.
+/// The `run` block of the demo's only step.
 const RUN: &str = include_str!("front.txt");
 
 impl Model {
-    /// The crossed letters. If `is_calm`, both letters have arrived; otherwise they are about to leave.
+    /// Creates a demo in which two letters cross in transit. With `is_calm` (reduced motion), both have
+    /// already arrived. Otherwise they are about to be sent.
     ///
     /// # Panics
-    /// When the step no longer fits the scene, which is a bug.
+    /// Panics if the built-in step is invalid for the scene, which is a bug.
     #[deprecated]
     pub fn of_front_page(is_calm: bool) -> Self {
-        // The answers only name the rings.
+        // The answers serve only as labels for the rings.
         let (alice, bob) = (say!("front.ring-alice"), say!("front.ring-bob"));
         let text = format!("# -\n\n## ?\n\n- **{alice}**\n- {bob}\n\n```run\n{RUN}\n```\n");
         let lesson =

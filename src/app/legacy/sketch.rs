@@ -1,4 +1,4 @@
-//! Drawing a figure by strokes. `editor` supersedes it.
+//! The deprecated stroke-based figure editor, superseded by `editor`.
 
 #![allow(deprecated, reason = "the released items use each other")]
 

@@ -1,4 +1,5 @@
-//! Plays the beats with which a step opens. While one is shown, it stands in for the step.
+//! Plays beats, the short captioned animations that introduce a lesson step. While a beat is shown, it
+//! replaces its step.
 
 mod sentence;
 
@@ -12,47 +13,48 @@ use super::kinds::{Entry, Kind};
 use super::{LessonMsg, Phase, Stop};
 use crate::{Model, Msg, Pace};
 
-/// How long a movement takes at least and at most.
+/// Minimum and maximum duration of a beat's animation.
 const LENGTH: (Duration, Duration) = (Duration::millis(1_500), Duration::secs(4));
 
-/// What a learner does with beats.
+/// A message that navigates the beats (introductory animations) of a step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum BeatMsg {
-    /// Steps open with their beats from now on. Without this they ask at once, as a program that drives the model expects.
+    /// Makes steps open with their introductory beats. By default a step goes straight to its task, as
+    /// programs that drive the model expect.
     Enable,
-    /// Play the beat at this place, counted from 0.
+    /// Plays the beat with this zero-based index.
     Go(usize),
-    /// Play the next beat, or go on to the step's task.
+    /// Plays the next beat, or continues to the step's task after the last one.
     Next,
-    /// Play the beat before, or go to the step before.
+    /// Plays the previous beat, or returns to the previous step if there is none.
     Back,
-    /// Go to the step's task.
+    /// Skips the remaining beats and shows the step's task.
     Skip,
 }
 
-/// Where the learner is among the beats of the present step.
+/// The learner's position in the current step's sequence of beats.
 #[derive(Default)]
 pub(super) struct BeatState {
     pub place: Option<usize>,
-    /// Whether the task was reached through the last beat.
+    /// Whether the learner reached the task by continuing from the last beat.
     is_finished: bool,
-    /// The instant at which the present beat ends.
+    /// The simulation time at which the current beat ends.
     end: TrueTime,
     sentence: Sentence,
 }
 
-/// A beat as the page shows it.
+/// The view-model of a beat, one of a step's introductory animations.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct BeatView {
-    /// Its place, counted from 0.
+    /// The zero-based index of the beat within its step.
     pub place: usize,
-    /// How many the step has.
+    /// The number of beats in the step.
     pub count: usize,
-    /// What it says.
+    /// The beat's caption.
     pub sentence: Sentence,
 }
 
-/// The beat on screen, if one is.
+/// Returns the view-model of the current beat, or `None` if no beat is shown.
 pub fn view(model: &Model) -> Option<BeatView> {
     let guide = model.guide();
     Some(BeatView {
@@ -62,7 +64,7 @@ pub fn view(model: &Model) -> Option<BeatView> {
     })
 }
 
-/// The beat that Back leads to; `None` where it leads to the step before.
+/// Returns the index of the beat that *Back* leads to, or `None` if it leads to the previous step.
 pub fn previous(model: &Model) -> Option<usize> {
     let guide = model.guide();
     let has_task = guide.asks() || guide.kind().is_goal();
@@ -86,7 +88,8 @@ pub(super) fn update(model: &mut Model, msg: BeatMsg) {
     }
 }
 
-/// Enters a step at its first beat, if it has beats and no link leads into its run.
+/// Opens a step at its first beat. Goes straight to the task if the step has no beats or a link points into
+/// its run.
 pub(super) fn open_step(model: &mut Model, step: usize) {
     if model.guide().opens_with_beats(step) && !model.is_to_play_from() {
         show(model, step, 0);
@@ -103,7 +106,7 @@ fn show(model: &mut Model, step: usize, place: usize) {
     Beats.enter(model, Entry::new(None, false));
 }
 
-/// Goes on to the task, without playing again what the beats have shown.
+/// Continues to the step's task without replaying the part of the run that the beats have shown.
 fn finish(model: &mut Model) {
     let (run, end) = (model.spec(), model.guide().beat.end);
     model.enter(model.guide().step);
@@ -116,7 +119,7 @@ fn finish(model: &mut Model) {
     }
 }
 
-/// The instants at which a beat begins and ends.
+/// Returns the simulation times at which a beat starts and ends.
 fn stretch(moment: &Moment) -> Option<(TrueTime, TrueTime)> {
     let instant = |until: &Until| match until {
         Until::Time(at) => Some(*at),
@@ -125,7 +128,8 @@ fn stretch(moment: &Moment) -> Option<(TrueTime, TrueTime)> {
     Some((instant(moment.asked_at.as_ref()?)?, instant(&moment.until)?))
 }
 
-/// Frames all beats that continue one another alike, so that the axis holds still through them.
+/// Sets one time window for a whole sequence of continuing beats, so that the axis does not move between
+/// them.
 fn hold_frame(model: &mut Model, moment: &Moment) {
     let (beats, place) = (model.guide().beats(), model.guide().beat.place.unwrap_or(0));
     let first = beats[..=place].iter().rposition(|beat| !beat.is_continued).unwrap_or(0);
@@ -172,7 +176,7 @@ impl Kind for Beats {
             Msg::Guide(LessonMsg::Again) => self.enter(model, Entry::new(None, false)),
             Msg::Network(_) | Msg::Act(_) | Msg::Hand(_) => {}
             _ => {
-                // A host page, a link or the Lab means the step's own run.
+                // Messages from a host page, a link or the Lab refer to the step's run, not the beat's.
                 let is_for_step = match msg {
                     Msg::Guide(own) => {
                         matches!(own, LessonMsg::Show(false) | LessonMsg::Choose(_) | LessonMsg::Commit)

@@ -1,4 +1,5 @@
-//! Turns a drag, two taps or keys on the picture into an added message, a moved partition or a selection.
+//! Pointer and keyboard input on the debris diagram. A drag, two taps or a key sequence adds a message, moves
+//! the partition or selects an event.
 
 use lightcone_course::scenes::debris::plan::{
     Added, DRACO, END, IMPACT, Partition, Plan, TENTH, VEGA, just_after, tenths,
@@ -12,63 +13,63 @@ use super::sentences::{self, seconds};
 use super::{Deed, add, clock, note, select, selected, set_plan, study};
 use crate::Model;
 
-/// A drag across so much of the lanes' distance aims a message.
+/// Minimum drag distance across lanes that starts a message, as a fraction of the lane spacing.
 const ACROSS: f64 = 0.3;
-/// A press that moves along for so many seconds is no tap.
+/// Minimum pointer movement along the time axis, in seconds, that counts as a drag instead of a tap.
 const ALONG: f64 = 0.4;
-/// The least length of the partition, in tenths of a second, so that its handles stay apart on a phone.
+/// Minimum duration of the partition, in tenths of a second. Keeps its drag handles apart on a phone.
 const SHORTEST: i64 = 9;
 
-/// What the learner does on the picture.
+/// A pointer or keyboard input on the debris diagram.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Input {
-    /// The pointer goes down.
+    /// The pointer was pressed at this position.
     Press(Spot),
-    /// It moves while it is down.
+    /// The pointer moved to this position while pressed.
     Move(Spot),
-    /// It goes up.
+    /// The pointer was released.
     Release,
-    /// The browser takes the pointer or the focus away.
+    /// The browser cancelled the pointer, or the diagram lost focus.
     Cancel,
-    /// A key on the picture.
+    /// A key was pressed while the diagram had focus.
     Key(Key),
-    /// A key on a handle of the partition.
+    /// A key was pressed while one of the partition's drag handles had focus.
     Nudge(Grip, Key),
 }
 
-/// What a key means.
+/// A keyboard command on the debris diagram.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Key {
-    /// So many tenths of a second later.
+    /// Moves forward in time by this many tenths of a second, or backward if negative.
     Later(i64),
-    /// So many lanes down.
+    /// Moves down by this many lanes, or up if negative.
     Down(i64),
-    /// To the next event of the lane, or for -1 to the one before.
+    /// Selects the lane's next event for 1, or its previous event for -1.
     Event(i64),
-    /// Starts a message, or sends it.
+    /// Starts a draft message, or sends the current draft.
     Enter,
-    /// Gives up the message and the selection.
+    /// Discards the draft message and clears the selection.
     Escape,
 }
 
-/// A gesture under way.
+/// The state of a gesture in progress.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Gesture {
-    /// Where the pointer went down, and whether it has been dragged since.
+    /// The position where the pointer was pressed, and whether it has been dragged since.
     press: Option<(Spot, bool)>,
-    /// Where a message would start.
+    /// The node and time at which a new message would be sent.
     pub cursor: Option<(NodeId, TrueTime)>,
-    /// Whether a first tap has set the cursor.
+    /// Whether a first tap has set the cursor, so that a second tap chooses the receiver.
     awaits_tap: bool,
-    /// The message that a release or Enter sends.
+    /// The message to send when the pointer is released or Enter is pressed.
     pub draft: Option<Added>,
-    /// Whether the pointer is beyond that message's receiver.
+    /// Whether the pointer has been dragged past the lane of the draft message's receiver.
     is_beyond: bool,
-    /// The partition under the pointer.
+    /// The new position of the partition while it is being dragged.
     pub partition: Option<Partition>,
 }
 
-/// Takes an input.
+/// Handles a pointer or keyboard input on the debris diagram.
 pub fn input(model: &mut Model, input: Input) {
     let Some(study) = study(model) else { return };
     let (run, gesture) = (&study.run, &mut model.debris.gesture);
@@ -96,7 +97,7 @@ fn lane(nth: i64) -> NodeId {
     NodeId(nth.clamp(0, DRACO.0.into()) as u16)
 }
 
-/// The nearest instant at which a message can start.
+/// Converts `count` tenths of a second to a time, clamped to the range in which a message can be sent.
 fn instant(count: i64) -> TrueTime {
     tenths(count.clamp(1, (IMPACT.0 / TENTH) as i64 - 1).unsigned_abs())
 }
@@ -105,21 +106,23 @@ fn in_tenths(at: TrueTime) -> i64 {
     (at.0 / TENTH) as i64
 }
 
-/// The sender and instant of a spot. A message from an event's dot leaves just after that event.
+/// Returns the sender and send time of a message that starts at `spot`. A message that starts on an event's
+/// dot is sent just after that event.
 fn start(run: &Run, spot: Spot) -> (NodeId, TrueTime) {
     let (node, mut at) = (lane(spot.lane.round() as i64), instant((10.0 * spot.at).round() as i64));
     for event in run.lane(node) {
         let happens = run.trace().at(event);
         let is_passed = at < happens && happens.0 as f64 <= spot.at * 1e9;
         if is_passed || spot.is_on_dot && spot.event == Some(event.index()) {
-            // With one fault there is time for a gap, so that the dot need not make room.
+            // With a single fault there is time to leave a gap, so that the event's dot need not be shifted.
             at = instant(in_tenths(just_after(happens)) + if run.allowance() == 1 { 2 } else { 0 });
         }
     }
     (node, at)
 }
 
-/// A drag from between two lanes starts on the lane behind it. One from a lost message sends that again.
+/// Moves the start of a drag from between two lanes to the lane that the drag points away from. A drag that
+/// starts near a lost message resends that message.
 fn behind(run: &Run, spot: Spot, across: f64) -> Spot {
     if (spot.lane - spot.lane.round()).abs() < ACROSS {
         return spot;
@@ -130,7 +133,8 @@ fn behind(run: &Run, spot: Spot, across: f64) -> Spot {
     Spot { lane: from, at: near.map_or(spot.at, |at| at + ALONG), ..spot }
 }
 
-/// A message to the neighbour below or above, if there is one. The harness's runs take none.
+/// Creates a message to the adjacent node below (`down` > 0) or above. Returns `None` if there is no such
+/// node or the run was generated by the test harness.
 fn aimed(run: &Run, (from, at): (NodeId, TrueTime), down: i64) -> Option<Added> {
     let to = lane(i64::from(from.0) + down.signum());
     (to != from && !is_of_harness(&run.spec)).then_some(Added { at, from, to })
@@ -190,7 +194,8 @@ fn tap(model: &mut Model, run: &Run, spot: Spot, first: Option<(NodeId, TrueTime
     let (node, at) = start(run, spot);
     let is_on_lane = (spot.lane - f64::from(node.0)).abs() < ACROSS && spot.at >= 0.0;
     let down = first.map_or(0, |(from, _)| i64::from(node.0) - i64::from(from.0));
-    // Beside a dot a tap starts a message while one is asked for, since the room for it may be no wider than a finger.
+    // While the learner has to add a message, a tap next to a dot starts one instead of selecting the event.
+    // The gap in which to send it may be no wider than a finger.
     let event = spot.event.filter(|_| spot.is_on_dot || run.is_saved() || is_of_harness(&run.spec));
     if let Some(added) = first.and_then(|first| aimed(run, first, down)) {
         send(model, added, down.abs() > 1);
@@ -234,7 +239,7 @@ fn press_key(model: &mut Model, run: &Run, key: Key) {
     model.debris.gesture = Gesture { cursor: Some((node, at)), draft, ..Gesture::default() };
 }
 
-/// How to finish the gesture under way.
+/// Returns a hint on how to finish the gesture in progress.
 pub(super) fn hint(model: &Model, run: &Run) -> Option<String> {
     let gesture = model.debris.gesture;
     let (from, at) = gesture.cursor.map(|(node, at)| (run.trace().shown_name(node), seconds(at.0)))?;
@@ -245,7 +250,7 @@ pub(super) fn hint(model: &Model, run: &Run) -> Option<String> {
     }
 }
 
-/// For a screen reader: the selected event, and where the cursor and the partition are.
+/// Returns screen reader descriptions of the selected event, the cursor and the partition, in that order.
 pub fn cursor_words(model: &Model) -> [String; 3] {
     let Some(study) = study(model) else { return Default::default() };
     let (run, trace) = (&study.run, study.run.trace());

@@ -1,4 +1,5 @@
-//! The inquiry between the rescues and the attacker: for each clock how it stamps, and what two of its stamps tell.
+//! The inquiry, a tour of the three clocks that comes between the rescue tasks and the attacker. For each
+//! clock it shows how timestamps are assigned, then what a comparison of two timestamps reveals.
 
 use lightcone_course::scenes::debris::harness::Clock;
 use lightcone_course::scenes::debris::plan::VEGA;
@@ -10,20 +11,21 @@ use super::{Caption, Deed, Onward, card, clock, last_deed, selected, sentences};
 use crate::Model;
 use crate::lab::undo;
 
-/// One of the inquiry's six pictures.
+/// One of the six slides that compare wall, Lamport and vector clocks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Inquiry {
-    /// Whose stamps it shows.
+    /// The clock whose timestamps are shown.
     pub clock: Clock,
-    /// Whether it explains the clock. Otherwise it asks what the stamps alone tell.
+    /// Whether message arrows are shown, to explain the clock. Without them, the slide asks what the
+    /// timestamps alone reveal.
     pub has_arrows: bool,
 }
 
 impl Inquiry {
-    /// The first.
+    /// The first slide, which explains wall clocks.
     pub const FIRST: Self = Self { clock: Clock::Wall, has_arrows: true };
 
-    /// The one on screen. Playback, a selection or a drag suspends it.
+    /// Returns the slide on screen, if any. Playback, a selection or a drag suspends the slide.
     pub(super) fn of(model: &Model) -> Option<Self> {
         let Deed::Inquired { has_arrows } = last_deed(model)? else { return None };
         let is_undisturbed =
@@ -31,12 +33,13 @@ impl Inquiry {
         Some(Self { clock: clock(model).filter(|_| is_undisturbed)?, has_arrows })
     }
 
-    /// The receive whose sum is the example.
+    /// Returns the receive event whose timestamp calculation is this slide's worked example, if it has one.
     pub(super) fn example(self, run: &Run) -> Option<EventId> {
         run.hears(NodeId(VEGA.0 + 1)).filter(|_| self.has_arrows && self.clock != Clock::Wall)
     }
 
-    /// Whether an event's stamp is shown: those that lead to the example, or the two in question.
+    /// Returns whether this slide shows the timestamp of `event`. A worked example shows only the events that
+    /// lead to it, and a slide without arrows only the two events being compared.
     pub(super) fn shows_stamp(self, run: &Run, event: EventId) -> bool {
         match self.example(run) {
             Some(example) => run.leads(event, example),
@@ -48,7 +51,7 @@ impl Inquiry {
         2 * self.clock as usize + usize::from(!self.has_arrows)
     }
 
-    /// The way to the next picture, or for -1 to the one before.
+    /// Returns the navigation target of the next slide if `by` is 1, or of the previous slide if it is -1.
     pub(super) fn onward(self, by: isize) -> Onward {
         let index = self.index().saturating_add_signed(by);
         let picture = |&clock| Onward::Inquiry(Self { clock, has_arrows: index.is_multiple_of(2) });

@@ -1,4 +1,4 @@
-//! What the picture shows of a run: tones, signs, labels and stamps.
+//! Builds the diagram of a debris run, with its colours, icons, labels and timestamps.
 
 use lightcone_course::scenes::debris::harness::{Clock, Stamped};
 use lightcone_course::scenes::debris::plan::{END, Plan};
@@ -14,24 +14,24 @@ use super::sentences::{self, joined, seconds};
 use super::{Inquiry, SECURE, asks_for_forgery, clock, guess, is_whole, pair, selected, study};
 use crate::{Model, Msg};
 
-/// How a run is looked at.
+/// A run and the options with which it is drawn.
 #[derive(Clone, Copy)]
 struct View<'a> {
     run: &'a Run,
-    /// The event whose future is amber.
+    /// The event whose causal future is highlighted in amber.
     apex: EventId,
-    /// Whether its past is shown too.
+    /// Whether the causal past of `apex` is also highlighted.
     has_past: bool,
-    /// The events A and B.
+    /// The two events being compared, labelled A and B.
     pair: (EventId, EventId),
     clock: Option<Clock>,
-    /// Whether the learner is to find the altered stamp.
+    /// Whether the forged timestamp is left unmarked for the learner to find.
     hides_forgery: bool,
-    /// The event that the caption speaks of.
+    /// The event that the caption refers to, which is drawn with a ring.
     ringed: Option<EventId>,
 }
 
-/// The picture of what is on screen, with the preview of a drag.
+/// Builds the diagram of the current run, including a preview of any drag in progress.
 pub fn picture(model: &Model) -> Option<Timetable> {
     let (study, gesture) = (study(model)?, model.debris.gesture);
     let parted = gesture
@@ -97,7 +97,7 @@ pub fn picture(model: &Model) -> Option<Timetable> {
     Some(timetable)
 }
 
-/// The whole run with one switch off or none, and its verdict.
+/// Draws a complete run with `fault` enabled, or with no fault. Returns the drawing and the verdict text.
 pub fn poster(fault: Option<&str>, size: (f64, f64)) -> (Drawing, String) {
     let mut model = Model::new(&SCENE);
     super::update(&mut model, fault.map_or(Msg::Reset, |fault| Msg::Assume(fault.to_owned(), false)));
@@ -113,12 +113,12 @@ fn harm(sign: Option<Sign>, text: &str) -> Label {
     Label { sign, text: text.to_owned(), tone: Tone::Lost }
 }
 
-/// Whether it is the photo that is lost, but occupies the narrow link all the same.
+/// Returns whether `flight` is a photo that is lost but still occupies the low-bandwidth link.
 fn holds_link(flight: &Flight) -> bool {
     flight.loss.is_some() && matches!(flight.delay, Some((Trouble::Size, _)))
 }
 
-/// The same in every run that has the message.
+/// Returns a key that identifies a message across runs.
 fn key(flight: &Flight) -> String {
     format!("{}>{} {} {} {}", flight.from.0, flight.to.0, flight.due.0, flight.copy, flight.added.is_some())
 }
@@ -230,7 +230,8 @@ impl View<'_> {
         }
     }
 
-    /// A wall and a busy processor have labels of their own. Stamps take the room of all but the faults' labels.
+    /// Returns the labels of a message arrow. Barriers and busy processors are labelled separately. While
+    /// timestamps are shown, only faults and the learner's own messages get labels.
     fn labels(self, flight: &Flight, tone: Tone) -> Vec<Label> {
         let takes = seconds(flight.comes.since(flight.leaves).0);
         let trouble = match sentences::cause(self.run, flight) {
@@ -280,7 +281,7 @@ fn walls(run: &Run) -> Vec<Stretch> {
     walls.collect()
 }
 
-/// The stale address, and the processor that decodes the photo.
+/// Returns the time bands drawn on lanes: while an address is stale, and while a node decodes the photo.
 fn bands(run: &Run) -> Vec<Stretch> {
     let band = |node: NodeId, from, to, label| Stretch {
         lane: node.index(),

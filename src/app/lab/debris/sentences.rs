@@ -1,4 +1,4 @@
-//! The sentences about a run: its verdict, the fate of a message, an event, and the sum of a stamp.
+//! Sentences that describe a debris run: its verdict, messages, events and timestamp calculations.
 
 use lightcone_course::scenes::debris::harness::{Clock, Stamped};
 use lightcone_course::scenes::debris::plan::{DRACO, TENTH};
@@ -10,13 +10,13 @@ use lightcone_words::say;
 
 use super::Study;
 
-/// Nanoseconds as seconds with one decimal.
+/// Formats nanoseconds as seconds with one decimal place.
 pub(super) fn seconds(nanos: u64) -> String {
     let tenths = (nanos + TENTH / 2) / TENTH;
     format!("{}.{}", tenths / 10, tenths % 10)
 }
 
-/// The sentences that are not empty, as one text.
+/// Joins the non-empty sentences with spaces.
 pub(super) fn joined(sentences: &[&str]) -> String {
     Vec::from_iter(sentences.iter().copied().filter(|it| !it.is_empty())).join(" ")
 }
@@ -29,7 +29,7 @@ fn time(run: &Run, event: EventId) -> String {
     seconds(run.trace().at(event).0)
 }
 
-/// A message as the subject of a sentence.
+/// Returns a phrase that names a message, for use as the subject of a sentence.
 fn subject(run: &Run, flight: &Flight) -> String {
     let from = node(run, flight.sent);
     match flight {
@@ -41,7 +41,8 @@ fn subject(run: &Run, flight: &Flight) -> String {
     }
 }
 
-/// Why a message is lost, or else what delays it most. A queue that comes before the busy receiver is named first.
+/// Returns why a message was lost, or else the main cause of its delay. If it was queued before it reached a
+/// busy receiver, the queue takes precedence.
 pub(super) fn cause(run: &Run, flight: &Flight) -> Option<Trouble> {
     let is_queued = flight.leaves.since(run.trace().at(flight.sent)).0 > TENTH;
     match flight.loss.or(flight.delay.map(|(trouble, _)| trouble)) {
@@ -50,7 +51,7 @@ pub(super) fn cause(run: &Run, flight: &Flight) -> Option<Trouble> {
     }
 }
 
-/// That cause in a sentence, or nothing.
+/// Describes why a message was lost or delayed. Returns an empty string if it was neither.
 pub(super) fn trouble(run: &Run, flight: &Flight) -> String {
     let (what, from, to) = (subject(run, flight), node(run, flight.sent), run.trace().shown_name(flight.to));
     let takes = seconds(flight.comes.since(flight.leaves).0);
@@ -68,7 +69,7 @@ pub(super) fn trouble(run: &Run, flight: &Flight) -> String {
     }
 }
 
-/// Why a message does not save Draco.
+/// Explains why a message fails to warn the satellite Draco in time.
 pub(super) fn miss(run: &Run, flight: &Flight, miss: Miss) -> String {
     let (from, to, why) = (node(run, flight.sent), run.trace().shown_name(flight.to), trouble(run, flight));
     let what = if why.is_empty() { subject(run, flight) } else { say!("debris.it").to_owned() };
@@ -83,7 +84,7 @@ pub(super) fn miss(run: &Run, flight: &Flight, miss: Miss) -> String {
     }
 }
 
-/// Whether Draco dodges, and why.
+/// Describes whether the satellite Draco dodges the debris, and why.
 pub(super) fn verdict(Study { run, is_rescued, .. }: &Study) -> String {
     let Some(heard) = run.hears(DRACO).filter(|_| run.is_saved()) else {
         let why = run.failure().map(|(flight, why)| miss(run, flight, why));
@@ -102,7 +103,7 @@ pub(super) fn verdict(Study { run, is_rescued, .. }: &Study) -> String {
     }
 }
 
-/// What happens in an event, without a full stop.
+/// Describes an event, without a final full stop.
 pub(super) fn event(run: &Run, event: EventId) -> String {
     let Some(flight) = run.flight_of(event) else {
         return match event == run.sighting {
@@ -127,12 +128,13 @@ pub(super) fn event(run: &Run, event: EventId) -> String {
     }
 }
 
-/// The same with its true time.
+/// Describes an event and the simulation time at which it occurs.
 pub(super) fn timed_event(run: &Run, id: EventId) -> String {
     say!("debris.event-at", at = time(run, id), event = event(run, id))
 }
 
-/// An event, with what befalls its message, and the losses since the event before.
+/// Describes a playback step: the event, what happens to its message, and any messages lost since the
+/// previous event.
 pub(super) fn step(run: &Run, event: EventId) -> String {
     let trace = run.trace();
     let mut told = timed_event(run, event);
@@ -154,7 +156,8 @@ pub(super) fn step(run: &Run, event: EventId) -> String {
     joined(&[&told, if is_altered { say!("debris.was-altered") } else { "" }])
 }
 
-/// The entry of a message's vector that was altered, with the counts that were sent and got.
+/// Returns the first entry of a message's vector clock that was altered in transit, as (node, value sent,
+/// value received).
 pub(super) fn altered_entry(run: &Run, flight: &Flight) -> Option<(NodeId, u8, u8)> {
     let (sent, got) = (run.events[flight.sent.index()].stamp.vector, run.got(flight.received?)?.vector);
     NodeId::first(sent.len())
@@ -162,7 +165,7 @@ pub(super) fn altered_entry(run: &Run, flight: &Flight) -> Option<(NodeId, u8, u
         .find(|(_, sent, got)| sent != got)
 }
 
-/// A logical clock's stamp: `3` or `[1 3 0 0]`.
+/// Formats a logical timestamp, such as `3` or `[1 3 0 0]`.
 pub(super) fn logical(stamp: Stamp, clock: Clock) -> String {
     match clock {
         Clock::Vector => format!("[{}]", stamp.vector.map(|it| it.to_string()).join(" ")),
@@ -170,12 +173,12 @@ pub(super) fn logical(stamp: Stamp, clock: Clock) -> String {
     }
 }
 
-/// An event's stamp.
+/// Formats the timestamp that `clock` assigns to `event`.
 pub(super) fn stamp(event: &Stamped, clock: Clock) -> String {
     if clock == Clock::Wall { seconds(event.wall.0.unsigned_abs()) } else { logical(event.stamp, clock) }
 }
 
-/// How an event came by its stamp.
+/// Explains how the timestamp of `event` was computed.
 pub(super) fn sum(run: &Run, event: EventId, clock: Clock) -> String {
     let (node, now) = (node(run, event), stamp(&run.events[event.index()], clock));
     let had = logical(run.had(event), clock);

@@ -1,4 +1,4 @@
-//! Places and lanes of a figure in the picture of a run.
+//! Converts between a figure's grid positions (lane and instant) and picture coordinates.
 
 use lightcone_analysis::{Causality, Relation};
 use lightcone_diagram::{Axis, Dot, Lane, Picture, Theme, Window};
@@ -11,17 +11,18 @@ use super::empty;
 use super::viewport::{self, last_instant};
 use crate::log_figure::Form;
 
-/// The whole figure is shown in steps of so many instants, with at least so many free behind its end.
+/// The window that shows a whole figure grows in steps of `WINDOW_STEP` instants, and leaves at least
+/// `MIN_FREE` instants after the last event.
 const WINDOW_STEP: u64 = 10;
 const MIN_FREE: u64 = 2;
 
-/// How far from an event's mark the pointer still means it, in pixels.
+/// Maximum distance in pixels at which the pointer still hits an event's dot.
 const MAX_MISS: f64 = 14.0;
 
-/// Names for further lanes.
+/// Default names for added lanes.
 const NAMES: [&str; 8] = ["alice", "bob", "carol", "dave", "erin", "frank", "grace", "heidi"];
 
-/// The same text with one lane more below the others.
+/// Returns the figure's source with a new lane added below the others.
 #[deprecated]
 pub fn with_lane(text: &str, lanes: &[String]) -> String {
     let is_free = |name: &String| !lanes.contains(name);
@@ -38,25 +39,25 @@ pub fn with_lane(text: &str, lanes: &[String]) -> String {
     parts.iter().map(line).collect()
 }
 
-/// A place on a lane, at an instant: a line of the text.
+/// A grid position in a figure: a lane and an instant. An instant corresponds to a line of the source.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[deprecated]
 pub struct Spot {
-    /// The lane, counted from 0.
+    /// The zero-based lane index.
     pub lane: usize,
-    /// The instant, counted from 0.
+    /// The zero-based time step.
     pub instant: u32,
 }
 
-/// The stretch that shows the whole figure, and some room behind it.
+/// Returns a time window that covers the whole figure and some free space after it.
 #[deprecated]
 pub fn window(trace: &Trace) -> Window {
     let end = (u64::from(last_instant(trace)) + MIN_FREE).div_ceil(WINDOW_STEP) * WINDOW_STEP * INSTANT;
     Window::new(-(INSTANT as f64) / 2.0, end as f64)
 }
 
-/// What stands at a place of the picture: the nearest spot in sight, how far from its lane the place is as a share of the
-/// way to the next, and the event there.
+/// Hit-tests a point of the picture. Returns the nearest visible grid position, the distance from its lane as
+/// a fraction of the lane spacing, and the event under the point, if any.
 #[deprecated]
 pub fn at(picture: &Picture, x: f64, y: f64) -> Option<(Spot, f64, Option<EventId>)> {
     let off = |lane: &Lane| (lane.y - y).abs();
@@ -69,7 +70,7 @@ pub fn at(picture: &Picture, x: f64, y: f64) -> Option<(Spot, f64, Option<EventI
     Some((Spot { lane: lane.node.index(), instant }, off(lane) / picture.frame.gap.max(1.0), event))
 }
 
-/// Where a spot is in the picture: at its event, if it has one.
+/// Returns the picture coordinates of `spot`, or of the event at `spot` if there is one.
 #[deprecated]
 pub fn place(picture: &Picture, trace: &Trace, spot: Spot) -> Option<(f64, f64)> {
     let event = event_at(trace, spot);
@@ -80,8 +81,8 @@ pub fn place(picture: &Picture, trace: &Trace, spot: Spot) -> Option<(f64, f64)>
     Some((picture.frame.x(f64::from(spot.instant) * INSTANT as f64), lane.y))
 }
 
-/// The event of a lane that belongs to an instant: nearest to it, if there are several. Messages arrive up to two thirds of an
-/// instant before theirs, and what a node does is at most a quarter late.
+/// Returns the event at `spot`, or the nearest one if there are several. A message may arrive up to two
+/// thirds of an instant early, and a node's action may be up to a quarter late.
 #[deprecated]
 pub fn event_at(trace: &Trace, spot: Spot) -> Option<EventId> {
     let at = |event: EventId| trace.at(event).0;
@@ -93,10 +94,10 @@ pub fn event_at(trace: &Trace, spot: Spot) -> Option<EventId> {
     trace.events().filter(is_own).min_by_key(off)
 }
 
-/// How two events of a figure stand to each other, in a sentence.
+/// Describes the causal relation between two events of a figure in one sentence.
 #[deprecated]
 pub fn relation(trace: &Trace, one: EventId, other: EventId) -> String {
-    // The marks bear the numbers of a clock, so that a bare number would be taken for one of those.
+    // The dots are labelled with clock values, so a bare event number would be mistaken for one.
     let name = |event: EventId| {
         say!("sketch.nth-event-of", nth = trace.own_count(event), node = trace.name(trace.node(event)))
     };
@@ -118,7 +119,7 @@ pub fn relation(trace: &Trace, one: EventId, other: EventId) -> String {
     }
 }
 
-/// The form that shows the whole figure with room to draw on.
+/// Returns layout options that show the whole figure, with free space to draw in.
 #[deprecated]
 pub fn form(width: f64, trace: &Trace) -> Form {
     Form { window: Some(window(trace)), ..Form::new(width, Theme::Page, Axis::TrueTime) }

@@ -1,4 +1,4 @@
-//! Strokes, and the lines of the notation that they become.
+//! Converts strokes drawn by the user into lines of the figure notation.
 
 use lightcone_diagram::Picture;
 use lightcone_engine::sim::Trace;
@@ -7,29 +7,29 @@ use lightcone_words::say;
 
 use super::{Spot, at, quoted};
 
-/// From where on a message is let go between the lanes, as a share of the way from one to the next.
+/// Distance from the nearest lane, as a fraction of the lane spacing, beyond which a drag ends between lanes.
 const MIN_BETWEEN: f64 = 0.25;
 
-/// How far a new event keeps from the others on its lane.
+/// Minimum time between a new event and the other events on its lane.
 const MIN_APART: u64 = INSTANT / 3;
 
-/// What a hand draws.
+/// An element that the user draws on a figure.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[deprecated]
 pub enum Stroke {
-    /// An event.
+    /// A local event at this position.
     Event(Spot),
-    /// A message, from where it leaves to where it arrives.
+    /// A message, with its send and receive positions.
     Message(Spot, Spot),
-    /// A message that leaves and is lost on its way to this lane.
+    /// A lost message, with its send position and the index of its destination lane.
     Lost(Spot, usize),
-    /// A message that leaves and is lost on its way to the second spot's lane, at that spot's instant.
+    /// A lost message sent from the first spot. The second spot gives its destination lane and time of loss.
     LostAt(Spot, Spot),
 }
 
 impl Stroke {
-    /// The stroke of a drag from a spot to a place of the picture. Between two lanes the message is lost, on its way to the
-    /// next lane in the direction of the drag.
+    /// Returns the stroke for a drag from `from` to the point (`x`, `y`). A drag that ends between two lanes
+    /// gives a lost message, addressed to the next lane in the drag's direction.
     pub fn dragged(picture: &Picture, from: Spot, x: f64, y: f64) -> Option<Self> {
         let (to, off, _) = at(picture, x, y)?;
         let start = picture.lanes.iter().find(|lane| lane.node.index() == from.lane)?.y;
@@ -41,11 +41,14 @@ impl Stroke {
         })
     }
 
-    /// Writes it into the text of the figure with this trace, so that its events stand exactly at their spots and no other
-    /// event moves. An end of a message whose spot is taken goes to the next free one: that is how an answer is drawn.
+    /// Adds the stroke to the figure source `text`, whose trace is `trace`. The new events are placed exactly
+    /// where they were drawn, and no other event moves.
+    ///
+    /// If a message starts or ends at an occupied position, that end moves to the next free one. This is how
+    /// a reply is drawn.
     ///
     /// # Errors
-    /// A sentence for the person, if the stroke cannot be drawn.
+    /// Returns a user-facing message if the stroke cannot be drawn.
     ///
     /// # Example
     /// ```
@@ -83,8 +86,10 @@ impl Stroke {
         Ok(insert(&insert(&text, from.instant, &send), to.instant, &receive))
     }
 
-    /// Writes it into a figure's text in the shortest way. A message arrives shortly before its instant, at the earliest
-    /// before the next one, and events may move to make room; [`Self::pin`] moves none.
+    /// Adds the stroke to a figure's source in the shortest notation.
+    ///
+    /// A message arrives shortly before its target instant, which is at least one after the send. Unlike with
+    /// [`Self::pin`], other events may move to make room.
     ///
     /// ```
     /// use lightcone_app::sketch::{Spot, Stroke};
@@ -120,9 +125,9 @@ fn loss(lanes: &[String], from: Spot, to: Spot) -> String {
     format!("{} -x {}{after}", name(lanes, from.lane), name(lanes, to.lane))
 }
 
-/// The first spot of a lane, from this one on, that no event is close to.
+/// Returns the first position at or after `spot` on its lane that is not close to an event.
 fn free(trace: &Trace, mut spot: Spot) -> Spot {
-    // A lane's events are in the order of time.
+    // One pass is enough, because a lane's events are sorted by time.
     for event in trace.events() {
         let apart = trace.at(event).0.abs_diff(u64::from(spot.instant) * INSTANT);
         spot.instant += u32::from(trace.node(event).index() == spot.lane && apart < MIN_APART);
@@ -130,13 +135,13 @@ fn free(trace: &Trace, mut spot: Spot) -> Spot {
     spot
 }
 
-/// A name for the next message, such as `m3`.
+/// Returns an unused name for the next message, such as `m3`.
 fn unused_name(text: &str, trace: &Trace) -> String {
     let is_unused = |name: &String| text.split(|it: char| !it.is_alphanumeric()).all(|word| word != name);
     (trace.messages() + 1..).map(|nth| format!("m{nth}")).find(is_unused).unwrap_or_default()
 }
 
-/// The text with the line `pinned` below its title and lanes.
+/// Inserts the `pinned` directive after the source's title and lanes, unless it is already present.
 fn pinned(text: &str) -> String {
     let parts = notation::outline(text);
     let mut lines: Vec<&str> = text.lines().collect();
@@ -150,7 +155,8 @@ fn pinned(text: &str) -> String {
     lines.join("\n")
 }
 
-/// Puts a deed at an instant: beside what happens then, into a time in which nothing does, or behind all.
+/// Inserts an action into the source at `instant`. The action joins an existing line, splits a `wait`, or is
+/// appended at the end.
 fn insert(text: &str, instant: u32, deed: &str) -> String {
     let mut out = String::new();
     let mut now = 0;

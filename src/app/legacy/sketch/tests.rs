@@ -1,4 +1,4 @@
-//! Strokes in, places of events out.
+//! Tests that strokes produce events at the expected positions.
 
 use lightcone_engine::sim::MessageState;
 use lightcone_formats::notation::{self, Figure, INSTANT};
@@ -9,7 +9,7 @@ use crate::sketch::{link, read_link};
 
 const EMPTY: &str = "lanes alice, bob, carol\n";
 
-/// Typed with the liberties that the notation allows.
+/// A figure source that uses the notation's optional and lenient syntax.
 const TYPED: &str = "Title: typed\nLanes: alice bob carol\n// a remark\n- alice -> bob: issue #7 # a remark\r\n\
     Wait 3 # idle\nbob: waves & carol @10:00\nalice -> bob +2 & carol -> bob +2\n";
 
@@ -29,13 +29,13 @@ fn pin(stroke: Stroke, text: &str) -> Result<String, &'static str> {
     stroke.pin(text, &read(text).trace)
 }
 
-/// Lane, time and label of each event.
+/// Returns the lane, time and label of each event.
 fn events(text: &str) -> Vec<(usize, u64, String)> {
     let trace = read(text).trace;
     trace.events().map(|event| (trace.node(event).index(), trace.at(event).0, trace.label(event))).collect()
 }
 
-/// Strokes that cross one another, pass through events and hit taken spots.
+/// Generates strokes that cross each other, pass through events and land on occupied positions.
 fn strokes() -> impl Iterator<Item = Stroke> {
     (0..40_u32).map(|nth| {
         let (lane, instant) = (nth as usize % 3, nth * 7 % 23);
@@ -78,7 +78,7 @@ fn a_mark_stands_where_the_pointer_was_and_stays_there() {
         let empty = viewport.stage(&read(EMPTY)).picture;
         let point = |spot| place(&empty, &read(EMPTY).trace, spot).expect("a lane");
         let (mut text, mut wanted) = (EMPTY.to_owned(), Vec::new());
-        // The second passes through the first, and the third ends far out of sight.
+        // The second stroke passes through the first, and the third ends far outside the viewport.
         for (stroke, ends) in [
             (Stroke::Event(spot(1, 3)), vec![spot(1, 3)]),
             (Stroke::Message(spot(0, 1), spot(2, 5)), vec![spot(0, 1), spot(2, 5)]),
@@ -106,7 +106,7 @@ fn a_message_is_lost_in_the_direction_of_its_drag() {
     for viewport in [WIDE, TALL] {
         let figure = read(EMPTY);
         let picture = viewport.stage(&figure).picture;
-        // `across` counts lanes from alice's.
+        // `across` is measured in lanes, starting from alice's.
         let drag = |from: usize, across: f64| {
             let (x, y) = place(&picture, &figure.trace, spot(0, 4)).expect("a lane");
             Stroke::dragged(&picture, spot(from, 1), x, y + across * picture.frame.gap).expect("a stroke")

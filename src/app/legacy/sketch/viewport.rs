@@ -1,4 +1,5 @@
-//! The part of a figure that is in sight while it is drawn on. Its scale depends on its size alone, so no stroke moves the picture.
+//! The visible part of a figure during editing. The scale depends only on the viewport's size, so drawing
+//! never shifts the picture.
 
 use std::ops::RangeInclusive;
 
@@ -11,50 +12,51 @@ use lightcone_formats::notation::{Figure, INSTANT};
 
 use crate::log_figure::{self, Form};
 
-/// From one instant to the next, and the room along the axis that names and cards take, in pixels: where time runs to the
-/// right, and where it runs down.
+/// Pixels per instant, and pixels reserved along the time axis for names and cards. `ACROSS` is for the
+/// horizontal layout and `DOWN` for the vertical one.
 const ACROSS: (f64, f64) = (40.0, 280.0);
 const DOWN: (f64, f64) = (30.0, 140.0);
 
-/// So many instants are in sight at least.
+/// Minimum number of visible time steps.
 const MIN_INSTANTS: u32 = 8;
 
-/// The room for the lanes' names, in pixels. It is fixed so that a new lane moves no event along the axis.
+/// Space reserved for lane names, in pixels. It is fixed so that adding a lane does not shift events along
+/// the time axis.
 const NAMES: f64 = 84.0;
 
-/// How far apart lanes stand, in pixels, and the room above and below them all.
+/// Minimum and maximum lane spacing, and the total margin above and below the lanes, in pixels.
 const MIN_GAP: f64 = 44.0;
 const MAX_GAP: f64 = 300.0;
 const MARGINS: f64 = 140.0;
 
-/// With more spots in sight than this, there is no grid.
+/// Maximum number of visible grid points. With more, the grid is hidden.
 const MAX_SPOTS: usize = 2_000;
 
-/// How a figure is shown while it is drawn on.
+/// Display settings for a figure that is being edited.
 #[derive(Clone, Copy, Debug)]
 #[deprecated]
 pub struct Viewport {
-    /// The room on the screen, in pixels. The picture is higher if its lanes need that.
+    /// The available width and height, in pixels. The picture grows taller if its lanes need more space.
     pub size: (f64, f64),
-    /// Whether time runs down.
+    /// Whether the time axis is vertical.
     pub is_vertical: bool,
-    /// The first instant in sight; `None` for the whole figure.
+    /// The first visible instant, or `None` to show the whole figure.
     pub first: Option<u32>,
-    /// The clock whose stamps are shown.
+    /// The clock whose timestamps are shown.
     pub clock: Option<&'static ClockEntry>,
-    /// An event whose cones are shown, and one that it is compared with.
+    /// The event whose causal cones are shown, and a second event to compare it with.
     pub chosen: (Option<EventId>, Option<EventId>),
 }
 
 impl Viewport {
-    /// How many instants are in sight, unless the whole figure is.
+    /// Returns how many instants fit in the viewport when it shows only part of the figure.
     pub fn instants(&self) -> u32 {
         let (length, (step, rest)) =
             if self.is_vertical { (self.size.1, DOWN) } else { (self.size.0, ACROSS) };
         (((length - rest) / step) as u32).max(MIN_INSTANTS)
     }
 
-    /// The figure as it is seen.
+    /// Lays out the figure for this viewport.
     pub fn stage(&self, Figure { title, trace }: &Figure) -> lightcone_diagram::Stage {
         let time = |instant: u32| (f64::from(instant) - 0.5) * INSTANT as f64;
         let part = |first: u32| Window::new(time(first), time(first + self.instants()));
@@ -66,7 +68,7 @@ impl Viewport {
         let view = View {
             margin: NAMES,
             gap_most: MAX_GAP,
-            // The lanes reach to the end of the window, and the cards stand there.
+            // Extend the lanes to the end of the window, where the cards are drawn.
             now: Some(TrueTime(window.to as u64)),
             ..View::new(width, height.max(needed))
         };
@@ -74,19 +76,19 @@ impl Viewport {
     }
 }
 
-/// The last instant at which something happens in a figure.
+/// Returns the last instant at which anything happens in a figure.
 #[deprecated]
 pub fn last_instant(trace: &Trace) -> u32 {
     trace.now().0.div_ceil(INSTANT) as u32
 }
 
-/// The instants in sight.
+/// Returns the range of visible instants.
 pub(super) fn in_sight(frame: &Frame) -> RangeInclusive<u32> {
     let instant = |time: f64| (time / INSTANT as f64).max(0.0);
     instant(frame.window.from).ceil() as u32..=instant(frame.window.to) as u32
 }
 
-/// The places on the screen at which an event can be put.
+/// Returns the screen positions at which an event can be placed.
 #[deprecated]
 pub fn grid(picture: &Picture) -> Vec<Point> {
     let frame = &picture.frame;
