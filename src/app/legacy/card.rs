@@ -111,7 +111,7 @@ mod tests {
     use lightcone_course::lesson::syllabus;
 
     #[test]
-    fn every_lesson_has_a_picture_without_words() {
+    fn every_lesson_has_a_thumbnail_without_text() {
         for topic in syllabus::topics() {
             let file = format!("{}/../../www/lessons/{}.md", env!("CARGO_MANIFEST_DIR"), topic.id);
             let text = std::fs::read_to_string(&file).expect("a lesson");

@@ -73,7 +73,7 @@ fn no_stroke_moves_or_renames_an_event() {
 }
 
 #[test]
-fn a_mark_stands_where_the_pointer_was_and_stays_there() {
+fn events_appear_under_the_pointer_and_do_not_move() {
     for viewport in [WIDE, TALL] {
         let empty = viewport.stage(&read(EMPTY)).picture;
         let point = |spot| place(&empty, &read(EMPTY).trace, spot).expect("a lane");
@@ -127,7 +127,7 @@ fn a_message_is_lost_in_the_direction_of_its_drag() {
 }
 
 #[test]
-fn an_answer_leaves_after_the_arrival_that_it_is_drawn_from() {
+fn reply_drawn_from_a_receive_event_is_sent_after_it() {
     let asked = pin(Stroke::Message(spot(0, 0), spot(1, 2)), EMPTY).expect("it is drawn");
     let trace = read(&pin(Stroke::Message(spot(1, 2), spot(0, 5)), &asked).expect("it is drawn")).trace;
     let [ask, answer] = [spot(0, 0), spot(1, 3)].map(|spot| event_at(&trace, spot).expect("an event"));
@@ -144,7 +144,7 @@ fn impossible_strokes_are_refused() {
 }
 
 #[test]
-fn lanes_with_awkward_names_are_drawn_on() {
+fn strokes_work_on_lanes_with_awkward_names() {
     for name in ["wait", "Title", "pinned", "1.", "ground station", "m1"] {
         let text = empty(&[name.to_owned(), "b".to_owned()]);
         let text = pin(Stroke::Event(spot(0, 0)), &text).expect("it is drawn");
@@ -164,7 +164,7 @@ fn a_lane_is_added_below_the_others() {
 }
 
 #[test]
-fn a_link_brings_the_figure() {
+fn figure_round_trips_through_a_link() {
     let text = empty(&["ann".to_owned(), "ben 2".to_owned()]);
     assert_eq!(text, "lanes ann, \"ben 2\"\n");
     assert_eq!(read_link(&link(&text)), Some(text));
