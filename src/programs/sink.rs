@@ -1,15 +1,16 @@
-//! The far end of a line: takes datagrams as they come, and puts a stream together in its order.
+//! A receiver that delivers datagrams on arrival, or reassembles a stream in order.
 //!
 //! # What it does
-//! A frame of a datagram sender is delivered when it is there. Of a stream, a frame is delivered when all before it
-//! are; what came too early is kept, and each frame is answered with the number of the first that is still missing.
-//! Frames that others send are taken and not delivered to anyone.
+//! A datagram is delivered as soon as it arrives. A stream's frame is buffered until all earlier frames have
+//! been delivered, and is acknowledged with the number of the first missing frame. Frames from other senders
+//! are discarded.
 //!
 //! # The assumption it breaks
-//! That what has arrived is of use. In a stream, a frame that is there waits for one that is not.
+//! That data can be used as soon as it arrives. In a stream, a frame that has arrived must wait for an
+//! earlier one that has not.
 //!
 //! # What to look for
-//! `delivered 7` long after frame 7 came: it waited for 6, which had to be sent again.
+//! `delivered 7` long after frame 7 arrived, because it waited for the retransmission of frame 6.
 //!
 //! # Sources
 //! Cumulative acknowledgements: RFC 9293, section 3.4.
@@ -24,7 +25,7 @@ use crate::ProgramEntry;
 use crate::multiplexer::Frame;
 use crate::stream::Ack;
 
-/// The line of the catalogue.
+/// This program's entry in the program catalogue.
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "sink",
     title: "Sink",
@@ -32,27 +33,28 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("sink.rs"),
 };
 
-/// What stands beside the delivery of a frame.
+/// The label of the event in which a frame is delivered.
 pub const DELIVERED: &str = "delivered";
 
-/// What stands beside the answer to a frame of a stream.
+/// The label of the acknowledgement of a stream's frame.
 pub const ACK: &str = "ack";
 
-/// The program and its memory.
+/// A receiver that delivers datagrams on arrival, or reassembles a stream in order.
 #[derive(Clone, Debug, Serialize)]
 pub struct Sink {
-    /// Whose frames are delivered.
+    /// The sender whose frames are delivered. Frames from other nodes are discarded.
     of: NodeId,
     is_stream: bool,
     /// The number of the first frame that is missing.
     missing: u32,
-    /// What came too early.
+    /// The numbers of the buffered frames that arrived out of order.
     early: BTreeSet<u32>,
     delivered: u32,
 }
 
 impl Sink {
-    /// The far end for this sender, which sends a stream or datagrams.
+    /// Creates a receiver for the sender `of`, which sends a stream if `is_stream` is true and datagrams
+    /// otherwise.
     pub fn new(of: NodeId, is_stream: bool) -> Self {
         Self { of, is_stream, missing: 1, early: BTreeSet::new(), delivered: 0 }
     }

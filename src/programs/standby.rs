@@ -1,15 +1,17 @@
-//! A server that writes a file, a standby that takes over when it falls silent, and a power switch.
+//! A primary server that writes a file, a standby that takes over when the primary falls silent, and a power
+//! switch.
 //!
 //! # What it does
-//! The server in charge writes a block every second. The first one also sends heartbeats. When the standby's timeout runs out,
-//! it takes over. It may tell the switch to cut the other's power, and it may wait for a fixed time or until the switch confirms that.
-//! In a mutual pair the first server watches and shoots the standby in the same way.
+//! The active server writes a block every second. The primary also sends heartbeats, and the standby takes
+//! over when they time out. Before doing so, the standby can ask the switch to power off the primary, and can
+//! wait for a fixed time or for the switch's confirmation. In a mutual pair, the primary monitors and powers
+//! off the standby in the same way.
 //!
 //! # The assumption it breaks
 //! That a silent server has stopped writing.
 //!
 //! # What to look for
-//! Blocks of both servers alternate in the file.
+//! Blocks from both servers alternate in the file.
 //!
 //! # Sources
 //! A. Robertson, *Resource Fencing Using STONITH* (2001).
@@ -21,7 +23,7 @@ use serde::{Deserialize, Serialize};
 use crate::ProgramEntry;
 use crate::pair::{BEAT, IN_CHARGE, OFF, SHOOT, TAKES_OVER, power};
 
-/// The line of the catalogue.
+/// This program's entry in the program catalogue.
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "standby",
     title: "Server and standby",
@@ -29,10 +31,10 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("standby.rs"),
 };
 
-/// The label of a block whose writer has missed another server's blocks.
+/// The label of a write by a server that is unaware of another server's intervening writes.
 pub const CONFLICT: &str = "conflict";
 
-/// The label of the switch's confirmation.
+/// The label of the power switch's confirmation that a server is off.
 pub const DONE: &str = "done";
 
 const HEARTBEAT: TimerId = TimerId::new("tick", 0);
@@ -40,39 +42,39 @@ const WRITE: TimerId = TimerId::new("next", 0);
 const TIMEOUT: TimerId = TimerId::new("timeout", 0);
 const GRACE: TimerId = TimerId::new("timeout", 1);
 
-/// What they send.
+/// A message between the two servers, the file and the power switch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Message {
-    /// I am alive.
+    /// A heartbeat.
     Beat,
-    /// A block for the file.
+    /// A request to write a block to the shared file.
     Write,
-    /// Cut the other server's power.
+    /// A request that the switch power off the sender's partner.
     Shoot,
-    /// Your power is cut.
+    /// A message from the switch that powers off its receiver.
     Off,
-    /// The power has been cut.
+    /// The switch's confirmation that the other server has been powered off.
     Done,
 }
 
-/// The nodes, and what the standby does.
+/// The nodes and failover settings of a primary and its standby.
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct Setup {
-    /// The server that is in charge at first.
+    /// The primary server, which is initially active.
     pub first: NodeId,
-    /// The other server.
+    /// The standby server.
     pub standby: NodeId,
-    /// The file.
+    /// The node that stores the shared file.
     pub file: NodeId,
-    /// The power switch.
+    /// The node that can power off either server.
     pub switch: NodeId,
     /// How long the standby waits for a heartbeat.
     pub timeout: Duration,
-    /// Whether it then has the first server switched off.
+    /// Whether a server has its partner powered off after a heartbeat timeout.
     pub shoots: bool,
-    /// Whether it takes over only when the switch confirms.
+    /// Whether the standby takes over only after the switch confirms that the primary is off.
     pub waits: bool,
-    /// Whether the first server watches the standby too.
+    /// Whether the primary also monitors the standby.
     pub is_mutual: bool,
 }
 
@@ -90,23 +92,25 @@ enum State {
     Off,
 }
 
-/// Either server.
+/// A primary or standby server.
 #[derive(Clone, Debug, Serialize)]
 pub struct Server {
     setup: Setup,
     state: State,
-    /// How long it lets pass between its timeout and taking over. It never changes, so digests leave it out.
+    /// The delay between a heartbeat timeout and the takeover, if any. Omitted from state digests because it
+    /// never changes.
     #[serde(skip)]
     grace: Option<Duration>,
 }
 
 impl Server {
-    /// One that has not started.
+    /// Creates a server, whose node ID determines whether it starts as the primary or the standby.
     pub fn new(setup: Setup) -> Self {
         Self { setup, state: State::Listening, grace: None }
     }
 
-    /// Says how long it waits before it takes over without a confirmation.
+    /// Sets the delay between a heartbeat timeout and the takeover. It applies only if the server does not
+    /// wait for a confirmation.
     #[doc(hidden)]
     #[must_use]
     pub fn with_grace(self, grace: Option<Duration>) -> Self {
@@ -206,7 +210,7 @@ pub struct Switch {
 }
 
 impl Switch {
-    /// One that obeys every command, or only the first.
+    /// Creates a power switch. If `obeys_once` is true, it obeys only the first power-off request.
     pub fn new(setup: Setup, obeys_once: bool) -> Self {
         Self { setup, obeys_once, shots: 0 }
     }
@@ -232,10 +236,11 @@ impl Actor for Switch {
     }
 }
 
-/// The file. A server reads its layout only on taking over, so it does damage if another has written since.
+/// The shared file. A server reads the file's layout only when it takes over, so its write corrupts the file
+/// if another server has written since.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct File {
-    /// The servers that have written, the latest last.
+    /// The servers that have written to the file, with the most recent writer last.
     writers: Vec<NodeId>,
 }
 

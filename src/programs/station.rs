@@ -1,16 +1,16 @@
-//! A ground station that pulls telemetry from its satellites and gives up on a pull after a while.
+//! A ground station that polls its satellites for telemetry, with a timeout.
 //!
 //! # What it does
-//! Each satellite of its plan is asked once a period, each at its own moment. What is not answered within the
-//! patience counts as unanswered; two such pulls in a row raise an alarm. An order `open session` makes it ask
-//! for a command session, again and again until the satellite is ready. An answer that comes after it gave up
-//! is counted and otherwise ignored.
+//! The station sends each satellite in its plan one request (a pull) per period, at staggered times. Two
+//! consecutive timeouts raise an alarm. The command `open session` makes the station request a command
+//! session repeatedly until the satellite is ready. A reply that arrives after its timeout is counted, but
+//! otherwise ignored.
 //!
 //! # The assumption it breaks
-//! That no answer means no satellite. A timeout tells that the station has stopped waiting, and nothing else.
+//! That a missing reply means a failed satellite. A timeout shows only that the station has stopped waiting.
 //!
 //! # What to look for
-//! All that the station has to judge by is in its memory: what it asked, what it heard and when it gave up.
+//! The station's state holds all the evidence that it has: its requests, the replies and the timeouts.
 //!
 //! # Sources
 //! Kleppmann, *Designing Data-Intensive Applications* (2017), chapter 8, "Timeouts and unbounded delays".
@@ -24,7 +24,7 @@ use serde::Serialize;
 use crate::ProgramEntry;
 use crate::satellite::Telemetry;
 
-/// The line of the catalogue.
+/// This program's entry in the program catalogue.
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "station",
     title: "Ground station",
@@ -32,90 +32,93 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("station.rs"),
 };
 
-/// The order to ask for a command session; its number is the satellite's.
+/// The command that makes the station request a session with a satellite. Its argument is the satellite's
+/// node ID.
 pub const OPEN_SESSION: &str = "open session";
 
-/// What stands beside the sending and the receiving of a pull, and beside the timer for it.
+/// The label of a telemetry request, and the name of the timer that triggers it.
 pub const PULL: &str = "pull";
 
-/// What stands beside a station's giving up on a pull; the number is the satellite's, counted from 1.
+/// The label of a telemetry request's timeout. It is followed by the satellite's 1-based number.
 pub const NO_ANSWER: &str = "no answer";
 
-/// What stands beside an alarm; the number is the satellite's, counted from 1.
+/// The label of an alarm about a silent satellite. It is followed by the satellite's 1-based number.
 pub const ALARM: &str = "alarm";
 
-/// What a station believes from an alarm until the satellite is heard again.
+/// The name of the belief that a station records from an alarm until the satellite replies again.
 const SILENT: &str = "no answer from satellite";
 const ALARM_AFTER: u32 = 2;
 
-/// How a station does its work.
+/// A ground station's polling schedule.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Plan {
-    /// The satellites that it pulls from, in the order in which it begins.
+    /// The satellites to poll, in the order of their first requests.
     pub satellites: Vec<NodeId>,
-    /// When the first pull is due after the start.
+    /// The delay from the station's start to its first request.
     pub first: Duration,
-    /// How much later each next satellite's pull is due.
+    /// The offset between the requests to consecutive satellites.
     pub apart: Duration,
-    /// How often each satellite is asked.
+    /// The interval between requests to the same satellite.
     pub period: Duration,
-    /// How long it waits for an answer.
+    /// The timeout for each request.
     pub patience: Duration,
 }
 
-/// The program and its memory.
+/// A ground station that polls satellites for telemetry.
 #[derive(Clone, Debug, Serialize)]
 pub struct Station {
     plan: Plan,
-    /// What it knows of each satellite, by the satellite's number, counted from 1.
+    /// The polling state of each satellite, keyed by its 1-based number.
     contacts: BTreeMap<u32, Contact>,
-    /// The satellite that a session is asked for, and how often it was asked.
+    /// The satellite with which a session is being opened and the number of attempts so far, or `None` if no
+    /// request is pending.
     session: Option<(NodeId, u32)>,
-    /// How many answers came after it had given up.
+    /// The number of replies that arrived after the station had stopped waiting for them.
     late: u32,
-    /// The satellite that is followed. Only the card reads it.
+    /// The satellite whose status is shown. Used only for display.
     #[serde(skip)]
     shown: Option<NodeId>,
 }
 
-/// What a station knows of a satellite.
+/// A ground station's polling state for one satellite.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Contact {
-    /// How often it was asked.
+    /// The number of telemetry requests sent to the satellite.
     asked: u32,
-    /// Whether the last pull is still waited for.
+    /// Whether the latest request is still pending.
     waits: bool,
-    /// How many pulls in a row went unanswered.
+    /// The number of consecutive requests that timed out.
     missed: u32,
-    /// What was heard last.
+    /// The latest telemetry received, if any.
     heard: Option<Heard>,
 }
 
-/// What a frame said.
+/// The content of a received telemetry frame.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Heard {
-    /// Which pull it answered.
+    /// The sequence number of the request that the frame answered.
     pub nth: u32,
     /// The battery's voltage in millivolts.
     battery_mv: u16,
-    /// When it was measured, by the satellite's wall clock, in nanoseconds.
+    /// The time of the measurement by the satellite's wall clock, in nanoseconds.
     pub taken: i64,
 }
 
 impl Station {
-    /// What it heard last of each satellite.
+    /// Returns the latest telemetry from each satellite that has replied.
     pub fn last_heard(&self) -> impl Iterator<Item = (NodeId, Heard)> {
         let heard = |(number, contact): (&u32, &Contact)| Some((NodeId((number - 1) as u16), contact.heard?));
         self.contacts.iter().filter_map(heard)
     }
 
-    /// A station that has not begun.
+    /// Creates a station that polls according to `plan`.
     pub fn new(plan: Plan) -> Self {
         let shown = plan.satellites.first().copied();
         Self { plan, contacts: BTreeMap::new(), session: None, late: 0, shown }
     }
 
-    /// The same with a card that follows this satellite, and not the first of its plan.
+    /// Sets the satellite whose status is shown in the station's state panel. The default is the first one
+    /// polled.
     #[must_use]
     pub fn showing(self, satellite: NodeId) -> Self {
         Self { shown: Some(satellite), ..self }
@@ -125,7 +128,7 @@ impl Station {
         self.contacts.entry(number(satellite)).or_default()
     }
 
-    /// Up to when what is asked now is valid.
+    /// Returns the wall-clock deadline, in nanoseconds, for a request sent now.
     fn until(&self, cx: &Context<'_>) -> i64 {
         cx.wall().0.saturating_add_unsigned(self.plan.patience.0)
     }
@@ -239,7 +242,7 @@ impl Actor for Station {
     }
 }
 
-/// A satellite's number as people say it: satellites come first among the nodes and are counted from 1.
+/// Returns a satellite's 1-based display number. Satellites have the lowest node IDs.
 fn number(satellite: NodeId) -> u32 {
     u32::from(satellite.0) + 1
 }

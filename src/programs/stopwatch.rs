@@ -1,20 +1,20 @@
-//! Measures how long relays take to answer, pulls through the faster one, gives up, and dates its records.
+//! A station that uses its wall clock or monotonic clock for latency measurements, timeouts and dates.
 //!
 //! # What it does
-//! It pings relays and notes how long each answer took; of each relay it keeps a smoothed time, an eighth of which is the
-//! latest. Each pull goes to the relay with the smallest. A pull that is not answered is given up after two seconds: until
-//! then it looks at its clock four times a second. For measuring, giving up and dating it reads the clock that the scene
-//! says, its wall clock or its monotonic clock. Relays run the same program and answer.
+//! The station pings relays and keeps a smoothed round-trip time for each, in which the latest sample has a
+//! weight of 1/8. It sends each telemetry request (a pull) to the fastest relay. While waiting it checks its
+//! clock four times a second, and gives up after two seconds. The scene selects the clock for each purpose:
+//! measuring, timing out and dating records. Relays run the same program and reply.
 //!
 //! # The assumption it breaks
-//! That the difference of two times of day is the time that passed between them.
+//! That the difference between two wall-clock readings is the elapsed time.
 //!
 //! # What to look for
-//! A duration below zero. It is no slip of the clock: somebody set it, and was right to.
+//! A negative duration. The clock is not faulty: it was adjusted, and rightly so.
 //!
 //! # Sources
-//! J. Graham-Cumming, *How and why the leap second affected Cloudflare DNS* (2017). The documentation of `Instant` and
-//! `SystemTime` in Rust. The smoothing is that of RFC 6298.
+//! J. Graham-Cumming, *How and why the leap second affected Cloudflare DNS* (2017). The documentation of
+//! `Instant` and `SystemTime` in Rust. The smoothing is that of RFC 6298.
 
 use std::collections::BTreeMap;
 
@@ -24,7 +24,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::ProgramEntry;
 
-/// The line of the catalogue.
+/// This program's entry in the program catalogue.
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "stopwatch",
     title: "Station with a stopwatch",
@@ -32,28 +32,28 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("stopwatch.rs"),
 };
 
-/// The order on which it pings the relay of this number, and the word beside the ping.
+/// The command to ping the relay given as its argument, and the label of the ping.
 pub const PING: &str = "ping";
 
-/// The order on which it pulls, and the word beside the pull.
+/// The command to request telemetry, and the label of the request.
 pub const PULL: &str = "pull";
 
-/// The order on which it writes a record and dates it.
+/// The command to write a record with the current date.
 pub const RECORD: &str = "record";
 
-/// What stands, with the length of time, beside the noting of how long an answer took.
+/// The label of a round-trip measurement. It is followed by the measured duration.
 pub const TOOK: &str = "took";
 
-/// What stands, with the date, beside the writing of a record.
+/// The label for writing a record. It is followed by the record's date.
 pub const DATED: &str = "dated";
 
-/// What stands beside the giving up on a pull.
+/// The label of the event recorded when a telemetry request times out.
 pub const GAVE_UP: &str = "gave up";
 
-/// How long it waits for the answer to a pull.
+/// The timeout for a telemetry request.
 pub const PATIENCE: Duration = Duration::secs(2);
 
-/// How often it looks at its clock while it waits.
+/// The interval at which the station checks its clock while waiting for a reply.
 pub const LOOKS_EVERY: Duration = Duration::millis(250);
 
 const FASTER: &str = "{} is faster";
@@ -63,14 +63,14 @@ const DAY: i64 = 86_400;
 /// One of a machine's two clocks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Clock {
-    /// The time of day, which is set now and then.
+    /// The wall clock, which may be adjusted.
     Wall,
-    /// The time since the machine was started.
+    /// The monotonic clock, which measures the time since the machine started.
     Monotonic,
 }
 
 impl Clock {
-    /// What it shows, in nanoseconds.
+    /// Returns the clock's current reading in nanoseconds.
     fn read(self, cx: &Context<'_>) -> i64 {
         match self {
             Self::Wall => cx.wall().0,
@@ -79,59 +79,60 @@ impl Clock {
     }
 }
 
-/// Which clock is read for what.
+/// The clock that a station uses for each purpose.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Habits {
-    /// For how long an answer took.
+    /// The clock used to measure round-trip times.
     pub measures: Clock,
-    /// For when to give up.
+    /// The clock used for timeouts.
     pub gives_up: Clock,
-    /// For the date of a record.
+    /// The clock used to date records.
     pub dates: Clock,
-    /// At how many seconds after midnight the wall clock shows 0.
+    /// The time of day at which the wall clock reads 0, in seconds after midnight.
     pub epoch: i64,
 }
 
-/// What stations and relays say to each other.
+/// A message between a station and a relay.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Talk {
-    /// Are you there? With the ping's number.
+    /// A ping, with its sequence number.
     Ping(u32),
-    /// I am.
+    /// The reply to the ping with this sequence number.
     Pong(u32),
-    /// Telemetry, please. With the pull's number.
+    /// A telemetry request, with its number.
     Pull(u32),
-    /// Here it is.
+    /// The reply to the telemetry request with this number.
     Data(u32),
 }
 
-/// How long an answer took, as it was noted.
+/// A measured round-trip time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Noted {
-    /// The ping's number.
+    /// The sequence number of the measured ping.
     pub ping: u32,
-    /// Nanoseconds by the clock in use.
+    /// The round-trip time in nanoseconds. It can be negative if measured with the wall clock.
     pub took: i64,
 }
 
-/// The program and its memory.
+/// A station that measures the latency of relays and uses the fastest. Relays also run this program.
 #[derive(Clone, Debug, Serialize)]
 pub struct Stopwatch {
     habits: Habits,
-    /// The smoothed time of each relay, in nanoseconds; `None` before its first answer. A relay has none to ask.
+    /// Each relay's smoothed round-trip time in nanoseconds, or `None` before its first reply. Empty if this
+    /// node is itself a relay.
     relays: BTreeMap<NodeId, Option<i64>>,
     faster: Option<NodeId>,
     pings: u32,
-    /// What the clock showed when each open ping was sent.
+    /// The clock reading at which each unanswered ping was sent.
     pinged: BTreeMap<u32, i64>,
-    /// What it showed when each open pull was sent.
+    /// The clock reading at which each unanswered telemetry request was sent.
     pulled: BTreeMap<u32, i64>,
     noted: Vec<Noted>,
     dated: Option<i64>,
 }
 
 impl Stopwatch {
-    /// A station that asks these relays; a relay asks none.
+    /// Creates a station that uses `relays`. With an empty list, the node acts as a relay.
     pub fn new(habits: Habits, relays: &[NodeId]) -> Self {
         Self {
             habits,
@@ -145,17 +146,17 @@ impl Stopwatch {
         }
     }
 
-    /// How long each answer took since the program was started, in the order in which they came.
+    /// Returns the round-trip times measured since the program started, oldest first.
     pub fn noted(&self) -> &[Noted] {
         &self.noted
     }
 
-    /// The smoothed time of a relay in nanoseconds.
+    /// Returns the smoothed round-trip time to `relay` in nanoseconds, or `None` before its first reply.
     pub fn smoothed(&self, relay: NodeId) -> Option<i64> {
         self.relays.get(&relay).copied().flatten()
     }
 
-    /// The date of its latest record, in nanoseconds after the midnight at which its clock began.
+    /// Returns the date of the latest record, in nanoseconds since midnight of the clock's first day.
     pub fn dated(&self) -> Option<i64> {
         self.dated
     }
@@ -203,7 +204,8 @@ impl Actor for Stopwatch {
         card.clock("clock");
         if !self.relays.is_empty() {
             let item = |nanos: i64| Item::new(length(nanos)).wrong(nanos < 0);
-            // While a ping is under way, the time of the one before would pass for its own.
+            // Show nothing while a ping is in flight, or the previous measurement would be mistaken for its
+            // result.
             let latest = self.noted.last().filter(|_| !self.pinged.contains_key(&self.pings));
             card.maybe("ping took", latest.map(|noted| item(noted.took)));
             let in_millis = |nanos: i64| item(nanos - nanos % 1_000_000);
@@ -252,13 +254,14 @@ const fn looks(pull: u32) -> TimerId {
     TimerId::new("looks", pull)
 }
 
-/// A length of time that may be below zero: `−970 ms`.
+/// Formats a signed duration, as in `−970 ms`.
 fn length(nanos: i64) -> String {
     let sign = if nanos < 0 { "−" } else { "" };
     format!("{sign}{}", Duration(nanos.unsigned_abs()))
 }
 
-/// Nanoseconds after a midnight as a time of that day, or as another day: `23:59:55`, `day 12`.
+/// Formats nanoseconds since midnight of day 0: as a time such as `23:59:55` within that day, and otherwise
+/// as a day such as `day 12`.
 fn date(nanos: i64) -> String {
     let seconds = nanos.div_euclid(1_000_000_000);
     match (seconds.div_euclid(DAY), seconds.rem_euclid(DAY)) {

@@ -1,19 +1,20 @@
-//! A store whose members keep one record together, with a dial for each choice in which such stores differ.
+//! A replicated store of one record, with a setting for each design choice in which such stores differ.
 //!
 //! # What it does
-//! A client writes and reads the record at the member next to it. [`Rules`] say who takes a write, how many members hold it
-//! before it is answered, from what a read is answered, and who may lead. Without a leader whoever is asked does the work:
-//! see `store/quorum.rs`. With one, the others pass on to it what they are asked: see `store/leading.rs`.
+//! A client reads and writes the record at its nearest replica (a *member*). [`Rules`] specify which replica
+//! accepts a write, how many must store it before it is acknowledged, how reads are served, and how a leader
+//! is chosen. Without a leader, the replica that receives a request coordinates it: see `store/quorum.rs`.
+//! With a leader, the other replicas forward their requests: see `store/leading.rs`.
 //!
 //! # The assumption it breaks
-//! That a store is one thing which has one value.
+//! That a store is a single thing with a single value.
 //!
 //! # What to look for
-//! Who is asked before an answer is given. Where that is nobody, the answer is quick, and may be out of date.
+//! Which replicas are consulted before a reply. If none is, the reply is fast but may be stale.
 //!
 //! # Sources
-//! Members keep the last state of the record and no log of writes, as in D. Rystsov, *CASPaxos: Replicated State Machines
-//! without Logs* (2018). The sources of the two halves stand in their files.
+//! Replicas store the record's latest state rather than a log, as in D. Rystsov, *CASPaxos: Replicated State
+//! Machines without Logs* (2018). The leaderless and leader-based modules list their own sources.
 
 mod card;
 mod labels;
@@ -31,7 +32,7 @@ use crate::ProgramEntry;
 use crate::fenced_store::{Keeper, Refused, Version};
 use leading::Role;
 
-/// The line of the catalogue.
+/// This program's entry in the program catalogue.
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "store",
     title: "Member of a store",
@@ -39,28 +40,29 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("store.rs"),
 };
 
-/// The records, by name. The second is kept by stores that elect nobody, and whose members answer reads themselves.
+/// The keys of the records. The second is supported only by stores without elections whose replicas serve
+/// reads themselves.
 pub const RECORDS: [char; 2] = ['x', 'y'];
 
-/// The order to lead the first term, before anybody has led.
+/// The command that appoints a replica as the leader of the first term.
 pub const LEAD: &str = "lead";
 
-/// What stands beside an order that a leader gives; the number is the order's.
+/// The label of a completed write that the leader initiated itself. It is followed by the value written.
 pub const ORDER: &str = "order";
 
-/// What stands beside the decision to lead a term.
+/// The label of the event in which a replica becomes the leader of a term.
 pub const LEADS: &str = "leads";
 
-/// What stands beside the loss of orders that a leader had given alone, when another takes over.
+/// The label of the event in which a deposed leader loses writes that it had acknowledged without a majority.
 pub const UNDONE: &str = "orders undone";
 
-/// What stands beside the write of a promise: a term.
+/// The disk key and event label for persisting a promised term.
 pub const TERM: &str = "term";
 
-/// What stands beside the write of a value.
+/// The disk key and event label for persisting a record's value.
 pub const KEEPS: &str = "keeps";
 
-/// What stands beside the question for a vote.
+/// The label of a vote request.
 pub const VOTE: &str = "vote?";
 
 /// An operation on the record.
@@ -68,12 +70,12 @@ pub const VOTE: &str = "vote?";
 pub enum Op {
     /// Write this value.
     Write(u32),
-    /// Read it. A record that was never written holds 0.
+    /// Read the record's value, which is 0 if it has never been written.
     Read,
 }
 
 impl Op {
-    /// Asks a member for it, in the name of a client.
+    /// Sends this operation to the replica `to` on behalf of `client`.
     pub fn send(self, to: NodeId, key: char, client: NodeId, nth: u32, cx: &mut Context<'_>) {
         let message = Message::Do { client, nth, op: self, about: About::of(key) };
         match self {
@@ -83,15 +85,17 @@ impl Op {
     }
 }
 
-/// A value, and the write that it comes from.
+/// A record's version and value.
 type Held = (Version, u32);
 
-/// Which record a message is about, and what it brings along. It stands last in a message, and is left out where it is about the
-/// first record alone: so whatever was said before there was a second is still the same, byte for byte.
+/// The key of the record that a message concerns, and any causal dependencies sent with it.
+///
+/// This is the last field of a message, and is omitted if it has its default value. Messages about only the
+/// first record thus keep exactly the encoding of a single-record store.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct About {
     key: char,
-    /// All that the sender holds, where copies bring their causes along.
+    /// The sender's copy of each record, included only if causal ordering is enabled.
     brings: [Option<Held>; 2],
 }
 
@@ -110,157 +114,161 @@ impl About {
         *self == Self::default()
     }
 
-    /// Where the message is at its end, nothing was left to say.
+    /// Deserialises this optional trailing field, returning the default if the message ends before it.
     #[expect(clippy::unnecessary_wraps, reason = "serde wants a result")]
     fn read<'de, D: Deserializer<'de>>(from: D) -> Result<Self, D::Error> {
         Ok(Self::deserialize(from).unwrap_or_default())
     }
 }
 
-/// What clients and members say.
+/// A message of the replicated store's protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Message {
-    /// Do this.
+    /// A request to perform a client's operation.
     Do {
-        /// The client that wants it.
+        /// The client that issued the operation.
         client: NodeId,
-        /// The client's number for it.
+        /// The client's sequence number for the operation.
         nth: u32,
-        /// What is to be done.
+        /// The read or write to perform.
         op: Op,
-        /// The record.
+        /// The key of the record to operate on.
         #[serde(default, skip_serializing_if = "About::is_usual", deserialize_with = "About::read")]
         about: About,
     },
-    /// It is done.
+    /// The reply to a completed operation.
     Done {
-        /// The client that wanted it.
+        /// The client that issued the operation.
         client: NodeId,
-        /// The client's number for it.
+        /// The client's sequence number for the operation.
         nth: u32,
         /// The value that was written or read.
         value: u32,
-        /// The record.
+        /// The record's key, with any causal dependencies.
         #[serde(default, skip_serializing_if = "About::is_usual", deserialize_with = "About::read")]
         about: About,
     },
-    /// What do you hold?
+    /// A request for a replica's copy of a record.
     Ask {
-        /// The round that it belongs to.
+        /// The round number, which matches replies to this request.
         round: u32,
-        /// The record.
+        /// The key of the requested record.
         #[serde(default, skip_serializing_if = "About::is_usual", deserialize_with = "About::read")]
         about: About,
     },
-    /// Give me your vote for this term, and tell me what you hold.
+    /// A candidate's request for a vote and for the voter's copy of the record.
     Vote {
-        /// The round that it belongs to.
+        /// The round number, which matches replies to this request.
         round: u32,
-        /// The term.
+        /// The term for which the candidate is standing.
         term: u32,
-        /// Whether this only asks if the vote could be had, and promises nothing.
+        /// Whether this is a pre-vote, which does not bind the voter.
         is_trial: bool,
     },
-    /// This is what I hold; to a candidate it means yes.
+    /// A reply with the sender's copy of a record. In reply to a vote request, it also grants the vote.
     Holds {
-        /// The round that was asked in.
+        /// The round number of the request being answered.
         round: u32,
-        /// The record.
+        /// The record's version and value, or `None` if the sender has no write of it.
         held: Option<Held>,
     },
-    /// Keep this.
+    /// A request to store a version of a record.
     Keep {
-        /// The round that it belongs to.
+        /// The round number, which matches replies to this request.
         round: u32,
-        /// What is to be kept.
+        /// The version and value to store.
         held: Held,
-        /// The record.
+        /// The record's key, with any causal dependencies.
         #[serde(default, skip_serializing_if = "About::is_usual", deserialize_with = "About::read")]
         about: About,
     },
-    /// I lead this term.
+    /// A leader's heartbeat.
     Beat {
-        /// The round that it belongs to; 0 where no answer is needed.
+        /// The round number for acknowledgements, or 0 if the heartbeat needs none.
         round: u32,
-        /// The term.
+        /// The leader's term.
         term: u32,
     },
-    /// Yes: it is kept, or the term stands.
+    /// An acknowledgement that a write was stored, or that a leader's term is still current.
     Yes {
-        /// The round that was asked in.
+        /// The round number of the request being acknowledged.
         round: u32,
     },
-    /// No: that term is over, or its vote is given.
+    /// A rejection because the request's term is outdated, or has been promised to another node.
     No(Refused),
 }
 
-/// Who may lead.
+/// The store's leader selection policy.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Leads {
-    /// Nobody: whoever is asked does the work.
+    /// There is no leader. The replica that receives a request coordinates it.
     Nobody,
-    /// Whoever is told to at the beginning, and nobody after it.
+    /// One replica is appointed as the leader at the start, and is never replaced.
     First,
-    /// Who has so many votes.
+    /// A replica becomes the leader by winning `votes` votes.
     Elected {
-        /// How many. With fewer than a majority there may be two.
+        /// The number of votes needed to win. With fewer than a majority, there may be two leaders.
         votes: usize,
     },
-    /// Who hears no leader.
+    /// Any replica that times out waiting for a leader takes over without an election.
     WhoHearsNone,
 }
 
-/// From what a read is answered.
+/// The way in which a replicated store serves reads.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Reads {
-    /// From the newest that so many members hold, the one that is asked among them.
+    /// A read returns the newest value in a quorum that includes the contacted replica.
     Newest {
-        /// How many are asked.
+        /// The number of replicas whose values are compared (the read quorum).
         of: usize,
-        /// How many hold it before the answer is given.
+        /// The number of replicas that must store the value before the read returns it.
         told: usize,
     },
-    /// From the leader's memory.
+    /// The leader serves reads from its local state, without confirming that it still leads.
     Leader,
-    /// From the leader's memory, once a majority has said that its term still stands.
+    /// The leader serves each read after a majority has confirmed that its term is still current.
     Confirmed,
-    /// From the leader's memory for so long after it last asked a majority, and after asking one from then on.
+    /// The leader serves reads locally for this duration after sending a heartbeat that a majority
+    /// acknowledged. Once that lease expires, a read needs a new confirmation.
     Leased(Duration),
 }
 
-/// What a store is like.
+/// The protocol settings of a replicated store.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Rules {
-    /// Who may lead.
+    /// The leader selection policy.
     pub leads: Leads,
-    /// How many members hold a write before it is answered.
+    /// The number of replicas that must store a write before it is acknowledged.
     pub holds: usize,
-    /// From what a read is answered.
+    /// The way in which reads are served.
     pub reads: Reads,
-    /// Whether votes outlast a crash.
+    /// Whether votes are persisted, so that they survive a crash.
     pub keeps_votes: bool,
-    /// Whether a candidate first asks if it would be elected, so that one who was cut off disturbs nobody.
+    /// Whether a candidate runs a pre-vote first, so that a replica returning from a partition does not
+    /// disrupt the others.
     pub asks_first: bool,
-    /// Whether copies come in causal order: each brings along what its sender held.
+    /// Whether replication preserves causal order by sending all of the sender's records with each update.
     pub in_order: bool,
 }
 
-/// How long things take in a store with a leader.
+/// The heartbeat and election timing of a store with a leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Pace {
-    /// From one heartbeat of a leader to the next.
+    /// The interval between a leader's heartbeats.
     pub beat: Duration,
-    /// How long the least patient member waits for a leader.
+    /// The shortest election timeout of any replica.
     pub shortest: Duration,
-    /// How long this one does.
+    /// This replica's base election timeout.
     pub patience: Duration,
-    /// Up to how much longer, drawn anew each time.
+    /// The upper bound on the random delay added to each election timeout.
     pub spread: Duration,
-    /// After how many heartbeats a leader gives an order by itself, which is a write of the next number; 0 for never.
+    /// The number of heartbeats after which a leader increments the record on its own initiative, or 0 for
+    /// never.
     pub orders: u32,
 }
 
-/// An operation, and who is told when it is done: its client, or a member that passed it on.
+/// A requested operation with the node to reply to: either the client or a replica that forwarded the
+/// request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 struct Asked {
     from: NodeId,
@@ -270,23 +278,24 @@ struct Asked {
     key: char,
 }
 
-/// A member and its memory.
+/// One replica of a replicated store.
 #[derive(Clone, Debug, Serialize)]
 pub struct Member {
     rules: Rules,
     pace: Pace,
     others: Vec<NodeId>,
     keeper: Keeper<u32>,
-    /// How often it has started, where it asks others without leading a term.
+    /// The number of times this replica has started. In a leaderless store, it keeps round numbers unique
+    /// across crashes.
     starts: u32,
-    /// How many rounds it has begun in this term, or since it started.
+    /// The number of quorum rounds that this replica has begun since it last started.
     rounds: u32,
     role: Role,
-    /// When it last heard a leader or started, where that matters.
+    /// When this replica started or last heard from a leader. `None` unless pre-vote or leases are enabled.
     heard: Option<MonotonicReading>,
-    /// What no leader is known for.
+    /// The requests that are queued until a leader is known.
     waiting: Vec<Asked>,
-    /// What was passed on to a leader and is not answered.
+    /// The unanswered requests that were forwarded to a leader.
     passed: Vec<Asked>,
     tasks: Vec<quorum::Task>,
     #[serde(skip)]
@@ -294,10 +303,10 @@ pub struct Member {
     /// Whether a write queries a quorum for the newest version.
     #[serde(skip)]
     queries: bool,
-    /// How many votes it won its term with. Only the card reads it.
+    /// The number of votes with which this replica won its term. Used only for display.
     #[serde(skip)]
     votes: usize,
-    /// The last writes that it has kept. Only the card reads it.
+    /// The most recently stored writes. Used only for display.
     #[serde(skip)]
     log: Vec<LogEntry>,
     /// The term in which the newest entry of `log` was last written, which can be later than the entry's own.
@@ -306,7 +315,7 @@ pub struct Member {
 }
 
 impl Member {
-    /// A member of a store of these nodes, itself among them.
+    /// Creates the replica `me`. `members` lists all replicas, including `me`.
     pub fn new(me: NodeId, members: &[NodeId], rules: Rules, pace: Pace) -> Self {
         Self {
             rules,
@@ -328,12 +337,12 @@ impl Member {
         }
     }
 
-    /// The highest term that it has seen.
+    /// Returns the highest term that this replica has seen.
     pub fn term(&self) -> u32 {
         self.keeper.term()
     }
 
-    /// The term that it leads, as far as it knows.
+    /// Returns the term in which this replica believes that it is the leader, or `None` if it is not leading.
     pub fn leads(&self) -> Option<u32> {
         match &self.role {
             Role::Leads(leading) => Some(leading.term),
@@ -341,32 +350,34 @@ impl Member {
         }
     }
 
-    /// What it holds of a record.
+    /// Returns this replica's version and value of the record `key`, if any.
     fn held(&self, key: char) -> Option<Held> {
         self.keeper.held().get(&key).copied()
     }
 
-    /// What a message about a record says of it, beside the message itself.
+    /// Builds the metadata for a message about the record `key`. With causal ordering, it includes all local
+    /// records.
     fn about(&self, key: char) -> About {
         let brings = if self.rules.in_order { RECORDS.map(|key| self.held(key)) } else { [None; 2] };
         About { key, brings }
     }
 
-    /// Keeps what a message brought along.
+    /// Stores the causal dependencies that arrived with a message.
     fn take_in(&mut self, about: About, cx: &mut Context<'_>) {
         for (key, held) in RECORDS.into_iter().zip(about.brings) {
-            // What is of an older term has been replaced by something newer.
+            // A rejection is harmless: a write from an older term has already been superseded.
             let _ = held.map(|held| self.keep(key, held, cx));
         }
     }
 
-    /// A number for a question that no answer to an earlier one bears, before a crash either.
+    /// Returns a new round number that no reply to an earlier request can carry, even one from before a
+    /// crash.
     fn next_round(&mut self) -> u32 {
         self.rounds += 1;
         self.leads().unwrap_or(self.starts) << 16 | self.rounds
     }
 
-    /// Gives its vote, and writes that down if it is news.
+    /// Votes for the node `to` in `term`. The vote is persisted if the term is new and the rules require it.
     fn promise(&mut self, term: u32, to: NodeId, cx: &mut Context<'_>) -> Result<(), Refused> {
         let before = self.keeper.term();
         self.keeper.ask(term, to)?;
@@ -376,7 +387,7 @@ impl Member {
         Ok(())
     }
 
-    /// Keeps a value, and writes it down if it is news. The term that it bears is news with it.
+    /// Stores a versioned value, and persists it if it is newer. This also adopts the version's term.
     fn keep(&mut self, key: char, held: Held, cx: &mut Context<'_>) -> Result<(), Refused> {
         let before = self.held(key);
         self.keeper.keep(key, held.0, held.1)?;
@@ -422,7 +433,7 @@ impl Actor for Member {
     }
 
     fn start(&mut self, cx: &mut Context<'_>) {
-        // What is on the disk was taken once and is taken again, the higher term last.
+        // Restore the records first, because the promised term may be higher and would reject them.
         for key in RECORDS {
             if let Some((version, value)) = cx.disk::<Held>(&self.on(KEEPS, key)) {
                 let _ = self.keeper.keep(key, version, value);

@@ -1,4 +1,4 @@
-//! The bank: checks cards and signatures, and charges.
+//! The bank, which verifies signatures, checks cards and charges them.
 
 use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::{Card, Context, Incoming, Item, Order, Program, Received, TimerId};
@@ -7,28 +7,30 @@ use serde::Serialize;
 use super::agenda::Agenda;
 use super::{Body, Defence, Message, Policy, SHOP, label, wire};
 
-/// How many charges are remembered: far more than are made while one order is retried.
+/// The number of recent charges remembered for deduplication. It far exceeds the number made while one order
+/// is being retried.
 const MAX_INVOICES: usize = 100;
 
-/// The program and its memory.
+/// A bank that checks and charges the buyer's card at the shop's request.
 #[derive(Clone, Debug, Serialize)]
 pub struct Bank {
     policy: Policy,
-    /// Whether unsigned calls are refused. After a switch that begins with the first signed call, so that calls under way pass.
+    /// Whether unsigned calls are rejected. If signing is enabled during a run, this is set by the first
+    /// validly signed call, so that calls already in flight still pass.
     needs_signature: bool,
-    /// Each call, or its bytes if they are unreadable.
+    /// The calls waiting to be processed, each decoded or, if decoding failed, as raw bytes.
     agenda: Agenda<(Received, Result<Message, Vec<u8>>)>,
-    /// The orders and invoices that were charged lately.
+    /// The order number and invoice number of each recent charge.
     invoices: Vec<(u32, String)>,
     charges: u32,
-    /// Charges of an order that had been charged. Only the card reads it.
+    /// The number of duplicate charges. Used only for display.
     #[serde(skip)]
     repeats: u32,
     refusals: u32,
 }
 
 impl Bank {
-    /// A bank with these defences.
+    /// Creates a bank with the defences enabled in `policy`.
     pub fn new(policy: Policy) -> Self {
         let needs_signature = policy.has(Defence::Sign);
         Self {
@@ -51,7 +53,8 @@ impl Bank {
         is_valid
     }
 
-    /// Charges unless the key is known, and returns the label of what it did.
+    /// Charges the card unless `invoice` is an idempotency key that has been seen before. Returns the label
+    /// of the outcome.
     fn charge(&mut self, order: u32, invoice: String, is_keyed: bool) -> &'static str {
         let is_known = self.invoices.iter().any(|(_, known)| *known == invoice);
         if is_known && is_keyed {

@@ -1,4 +1,4 @@
-//! The buyer: orders, retries, backs off and gives up.
+//! The buyer, who places orders, retries with optional backoff, and eventually gives up.
 
 use lightcone_engine::base::{Duration, NodeId};
 use lightcone_engine::sim::{Card, Context, Incoming, Order, Program, TimerId};
@@ -9,37 +9,39 @@ use super::{Attempt, Body, Defence, Message, Policy, SHOP, wire};
 
 const DEADLINE: &str = "deadline";
 
-/// How long she waits after her last try.
+/// How long the buyer waits after the last attempt before giving up.
 const PATIENCE: Duration = Duration::secs(4);
-/// Backoff doubles a wait up to this, and adds jitter of at most a quarter.
+/// The maximum delay between retries, before jitter of up to 25% is added.
 const MAX_BACKOFF: Duration = Duration::secs(8);
 const JITTER_DIVISOR: u64 = 4;
 
-/// The program and its memory.
+/// A customer who orders from the shop, and can retry after a timeout.
 #[derive(Clone, Debug, Serialize)]
 pub struct Buyer {
-    /// How she treats new orders.
+    /// The retry settings for new orders.
     pub policy: Policy,
     tries: u8,
-    /// The latest try of each open order. An order keeps its policy, so that a new defence leaves earlier traffic as it was.
+    /// The latest attempt of each pending order, with the policy under which the order was placed. Enabling a
+    /// defence therefore does not affect earlier orders.
     open: Vec<(Attempt, Policy)>,
     served: u32,
     failed: u32,
 }
 
 impl Buyer {
-    /// One who makes at most so many tries at an order, if she retries.
+    /// Creates a buyer who makes at most `tries` attempts per order when retries are enabled.
     pub const fn new(policy: Policy, tries: u8) -> Self {
         Self { policy, tries, open: Vec::new(), served: 0, failed: 0 }
     }
 
-    /// A bound on how long an order stays open.
+    /// Returns an upper bound on how long a purchase stays pending, including all retries.
     pub fn longest_wait(&self) -> Duration {
         let waits = (0..self.tries).filter_map(|retry| self.wait(&self.policy, retry));
         waits.fold(PATIENCE, |sum, wait| sum + wait + Duration(wait.0 / JITTER_DIVISOR))
     }
 
-    /// The time from a try to the next, without jitter; `None` after the last.
+    /// Returns the delay from attempt `retry` to the next, without jitter, or `None` if it is the last
+    /// attempt.
     fn wait(&self, policy: &Policy, retry: u8) -> Option<Duration> {
         let doublings = if policy.has(Defence::Backoff) { retry.min(8) } else { 0 };
         (policy.has(Defence::Retry) && retry + 1 < self.tries)
@@ -89,7 +91,7 @@ impl Program for Buyer {
             let (attempt, policy) = self.open.remove(place);
             self.ask(Attempt { retry: attempt.retry + 1, ..attempt }, policy, cx);
         } else {
-            // Switching retries off stops those of open orders too.
+            // Disabling retries also stops those of pending orders.
             cx.set_timer(TimerId::new(DEADLINE, timer.nth), PATIENCE);
         }
     }

@@ -1,4 +1,4 @@
-//! The defences, and which of them a node uses.
+//! The shop's defences against faults, and the policy that enables them on a node.
 
 use lightcone_engine::base::{Duration, NodeId};
 use lightcone_engine::sim::Order;
@@ -7,12 +7,12 @@ use serde::{Serialize, Serializer};
 
 use super::{ANN, BANK, SHOP, label};
 
-/// What the programs can do about a fault.
+/// A measure that the buyer, shop or bank can take against a network fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Defence {
-    /// The buyer asks again after a timeout.
+    /// The buyer repeats the request after a timeout.
     Retry,
-    /// The bank charges each invoice once.
+    /// Idempotency keys: the bank charges each invoice only once.
     Key,
     /// Retries wait longer each time.
     Backoff,
@@ -20,16 +20,16 @@ pub enum Defence {
     Batch,
     /// The goods are run-length encoded.
     Compress,
-    /// The shop signs its calls, and the bank refuses others.
+    /// The shop signs its calls, and the bank rejects calls without a valid signature.
     Sign,
-    /// The shop looks the bank's address up when a call gets no answer.
+    /// The shop looks up the bank's address when a call gets no reply.
     Lookup,
-    /// The bank returns what it cannot read, and the shop repeats it in the bank's format.
+    /// The bank sends back any message that it cannot decode, and the shop resends it in the bank's format.
     Negotiate,
 }
 
 impl Defence {
-    /// All of them; `defence as usize` is the index.
+    /// All defences, indexed by `defence as usize`.
     pub const ALL: [Self; 8] = [
         Self::Retry,
         Self::Key,
@@ -41,7 +41,8 @@ impl Defence {
         Self::Negotiate,
     ];
 
-    /// The name of its dial, and of the order that switches it: off with the number 0, else on.
+    /// Returns the defence's ID, which names both its dial and the command that toggles it. The command's
+    /// argument is 0 to disable the defence, and any other value to enable it.
     pub const fn id(self) -> &'static str {
         match self {
             Self::Retry => "retry",
@@ -55,12 +56,12 @@ impl Defence {
         }
     }
 
-    /// The defence of this id.
+    /// Returns the defence with the given ID, if there is one.
     pub fn named(id: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|defence| defence.id() == id)
     }
 
-    /// The nodes that must be told when it is switched.
+    /// Returns the nodes that must be notified when this defence is toggled.
     pub const fn nodes(self) -> &'static [NodeId] {
         match self {
             Self::Retry | Self::Backoff => &[ANN],
@@ -70,22 +71,22 @@ impl Defence {
     }
 }
 
-/// A node's configuration.
+/// The enabled defences and retry timeout of a node in the shop scene.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Policy {
-    /// Which defences are on.
+    /// Whether each defence is enabled, indexed by `Defence as usize`.
     pub defences: [bool; 8],
     /// How long the buyer waits before her first retry.
     pub timeout: Duration,
 }
 
 impl Policy {
-    /// The shortest timeout.
+    /// The minimum retry timeout.
     pub const MIN_TIMEOUT: Duration = Duration::millis(500);
-    /// The longest timeout.
+    /// The maximum retry timeout.
     pub const MAX_TIMEOUT: Duration = Duration::secs(6);
 
-    /// The nearest timeout in range.
+    /// Clamps `timeout` to the allowed range.
     pub fn clamp_timeout(timeout: Duration) -> Duration {
         timeout.clamp(Self::MIN_TIMEOUT, Self::MAX_TIMEOUT)
     }
@@ -103,7 +104,7 @@ impl Policy {
     }
 }
 
-/// By name, for the inspector.
+/// Serialises the enabled defences by name, so that they are readable in the state inspector.
 impl Serialize for Policy {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let on: Vec<_> =

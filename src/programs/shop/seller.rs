@@ -1,4 +1,4 @@
-//! The shop: calls the bank for each try of the buyer, and ships when it is paid.
+//! The shop, which calls the bank for each of the buyer's attempts, and ships the goods once it is paid.
 
 use lightcone_engine::base::{Duration, NodeId};
 use lightcone_engine::sim::{Card, Class, Codec, Context, Incoming, Item, Order, Program, TimerId};
@@ -8,11 +8,11 @@ use super::agenda::Agenda;
 use super::wire::{self, Verbatim};
 use super::{ANN, Attempt, BANK, Body, Defence, Message, Policy, label};
 
-/// The timer after which a silent bank is looked up.
+/// The name of the timer that triggers an address lookup when the bank does not reply.
 const SILENCE: &str = "silence";
 const MAX_SILENCE: Duration = Duration::millis(1_100);
 
-/// How many unanswered calls are remembered.
+/// The maximum number of unanswered calls remembered.
 const MAX_CALLS: usize = 32;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -31,22 +31,22 @@ struct Call {
     format: Codec,
 }
 
-/// The program and its memory.
+/// A shop that has the bank charge each order, and then ships the goods.
 #[derive(Clone, Debug, Serialize)]
 pub struct Seller {
     policy: Policy,
-    /// The format in which it writes to the bank.
+    /// The encoding of messages sent to the bank.
     format: Codec,
     agenda: Agenda<(Attempt, Step)>,
     calls: Vec<Call>,
-    /// The orders whose timer of silence runs.
+    /// The purchase orders that have a timer running to detect a silent bank.
     watched: Vec<u32>,
     shipped: u32,
     lookups: u32,
 }
 
 impl Seller {
-    /// A shop with these defences.
+    /// Creates a shop with the defences enabled in `policy`.
     pub const fn new(policy: Policy) -> Self {
         Self {
             policy,
@@ -80,14 +80,15 @@ impl Seller {
             self.calls.remove(0);
         }
         self.calls.push(Call { attempt, step, format: self.format });
-        // Quick retries must not keep putting the lookup off.
+        // Do not restart the timer, or rapid retries would keep postponing the lookup.
         if self.policy.has(Defence::Lookup) && !self.watched.contains(&order) {
             self.watched.push(order);
             cx.set_timer(TimerId::new(SILENCE, order), MAX_SILENCE);
         }
     }
 
-    /// Closes the call that an answer fits, and returns its step. An answer to a replay finds none.
+    /// Removes the pending bank call for `attempt` that satisfies `fits`, and returns its step. Returns
+    /// `None` if there is no such call, as for the reply to a replayed message.
     fn close(
         &mut self,
         attempt: Attempt,
@@ -100,7 +101,7 @@ impl Seller {
         Some(self.calls.remove(place).step)
     }
 
-    /// What follows from a message that came in this format.
+    /// Returns the shop's next step after receiving `body` in the encoding `format`, if there is one.
     fn next_step(&mut self, body: &Body, format: Codec, cx: &mut Context<'_>) -> Option<(Attempt, Step)> {
         let attempt = body.attempt()?;
         let step = match body {

@@ -1,4 +1,4 @@
-//! The shop's messages, and how they are signed, compressed and written in either format.
+//! The shop's messages, with their signatures, compression and two encodings.
 
 use lightcone_engine::sim::{Codec, Context, Incoming, Item};
 use serde::ser::SerializeTuple;
@@ -7,54 +7,56 @@ use serde::{Deserialize, Serialize, Serializer};
 use super::{BANK, SHOP, label};
 use crate::seal::{Channel, Frame, Guard};
 
-/// What shop and bank share, and the attacker lacks.
+/// The signing key that the shop and the bank share. The simulated attacker does not have it.
 const SECRET: &[u8; 32] = b"known to the shop and its bank..";
 
-/// The download is a picture of so many stripes, each of so many equal bytes.
+/// The number of stripes in the downloaded picture. Each consists of `STRIPE` equal bytes.
 const STRIPES: u8 = 150;
 const STRIPE: usize = 16;
 
-/// One try at an order. All messages that follow from it carry it.
+/// Identifies one attempt at a purchase. Every message caused by the attempt carries this value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Attempt {
-    /// The order's number.
+    /// The number of the purchase order.
     pub order: u32,
-    /// How many tries came before.
+    /// The number of earlier attempts at this purchase.
     pub retry: u8,
 }
 
-/// What a message says.
+/// The content of a message between the buyer, the shop and the bank.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Body {
-    /// The buyer orders.
+    /// The buyer's purchase request.
     Buy(Attempt),
-    /// The shop asks whether the card is good.
+    /// The shop's request that the bank validate the buyer's card.
     Check(Attempt),
-    /// It is.
+    /// The bank's confirmation that the card is valid.
     Ok(Attempt),
-    /// The shop asks for the money.
+    /// The shop's request that the bank charge the buyer's card.
     Charge {
-        /// The try.
+        /// The purchase attempt being charged.
         attempt: Attempt,
-        /// Whether the card is to be checked in the same call.
+        /// Whether this call also validates the buyer's payment card.
         batched: bool,
-        /// Whether the invoice is an idempotency key.
+        /// Whether the bank should treat the invoice number as an idempotency key.
         keyed: bool,
-        /// The invoice's number. It comes last, where a forger changes a digit.
+        /// The invoice number. It is the last field because the simulated attacker forges a message by
+        /// changing a digit at its end.
         invoice: String,
     },
-    /// The bank has the money.
+    /// The bank's confirmation of the payment.
     Paid(Attempt),
-    /// The download.
+    /// The purchased download, which the shop sends to the buyer.
     Goods {
-        /// The try.
+        /// The purchase attempt being fulfilled.
         attempt: Attempt,
-        /// Whether the picture is pairs of a count and a byte.
+        /// Whether `picture` is run-length encoded as pairs of a count and a byte.
         compressed: bool,
-        /// What was bought.
+        /// The bytes of the purchased picture.
         picture: Vec<u8>,
     },
-    /// The bank returns bytes that it cannot read. It reads the format that this is written in.
+    /// The bank's reply to a message that it could not decode, containing that message's bytes. The reply's
+    /// own encoding shows which format the bank expects.
     Format(Vec<u8>),
 }
 
@@ -67,7 +69,7 @@ impl Body {
         Self::Goods { attempt, compressed, picture }
     }
 
-    /// The try that it belongs to.
+    /// Returns the purchase attempt to which the message belongs, if it can be determined.
     pub fn attempt(&self) -> Option<Attempt> {
         match self {
             Self::Buy(attempt)
@@ -90,12 +92,12 @@ impl Body {
     }
 }
 
-/// What travels.
+/// A message of the shop protocol, with an optional signature.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Message {
-    /// The shop's signature of the body.
+    /// The shop's signature of the body, or `None` if the message is unsigned.
     pub signature: Option<String>,
-    /// What it says.
+    /// The content of the message.
     pub body: Body,
 }
 
@@ -104,13 +106,13 @@ impl Message {
         Self { signature: None, body }
     }
 
-    /// The message in these bytes, and the format that it is written in.
+    /// Decodes `bytes` in either supported format, and returns the message with the format that matched.
     pub fn decode(bytes: &[u8]) -> Option<(Self, Codec)> {
         [Codec::Compact, Codec::Json].into_iter().find_map(|codec| Some((codec.decode(bytes)?, codec)))
     }
 }
 
-/// Bytes that the compact codec passes on unchanged: it writes a tuple without a length.
+/// Bytes that the compact codec writes unchanged. They are serialised as a tuple, which has no length prefix.
 pub(super) struct Verbatim(pub(super) Vec<u8>);
 
 impl Serialize for Verbatim {
@@ -121,7 +123,7 @@ impl Serialize for Verbatim {
     }
 }
 
-/// Reads a message in the node's own format, and records a failure.
+/// Decodes a message in the node's own format. If that fails, records an event and returns `None`.
 pub(super) fn read(incoming: &Incoming<'_>, cx: &mut Context<'_>) -> Option<Message> {
     let message = incoming.read();
     if message.is_none() {
@@ -130,7 +132,8 @@ pub(super) fn read(incoming: &Incoming<'_>, cx: &mut Context<'_>) -> Option<Mess
     message
 }
 
-/// What a defence has made of a message.
+/// Returns a label that shows whether the message is compressed, batched, signed or idempotent, or `None` for
+/// a plain message.
 pub(super) fn chip(sent: &Incoming<'_>) -> Option<Item> {
     let (Message { signature, body }, _) = Message::decode(sent.bytes())?;
     let order = body.attempt()?.order;
@@ -145,7 +148,7 @@ pub(super) fn chip(sent: &Incoming<'_>) -> Option<Item> {
     Some(Item::new(text).coloured(order))
 }
 
-/// A message for the inspector, with a picture's size in place of its bytes.
+/// Converts a message to JSON for the inspector, replacing a picture's bytes with its size.
 pub(super) fn explain(incoming: &Incoming<'_>) -> Option<serde_json::Value> {
     let (message, _) = Message::decode(incoming.bytes())?;
     let mut shown = serde_json::to_value(message).ok()?;

@@ -1,4 +1,4 @@
-//! The card of a store's member, and the chips of the store's messages.
+//! Displays a store replica's state (its card) and the labels of the store's messages (chips).
 
 use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::{Card, EntryState, Item, LogEntry};
@@ -7,16 +7,16 @@ use super::leading::{LEASE, PATIENCE, Role};
 use super::quorum::Task;
 use super::{Held, Leads, Member, Message, Op, RECORDS, Reads};
 
-/// The most entries of the log on a card.
+/// The maximum number of log entries displayed.
 const MAX_ENTRIES: usize = 4;
 
-/// `x=3`, in the value's colour.
+/// Returns display text such as `x=3`, coloured by the value.
 pub(crate) fn assigned(key: char, value: u32) -> Item {
     Item::new(format!("{key}={value}")).coloured(value)
 }
 
 impl Op {
-    /// `write x=3` or `read x`.
+    /// Returns the operation's display text, such as `write x=3` or `read x`.
     pub(crate) fn item(self, key: char) -> Item {
         match self {
             Self::Write(value) => Item::new(format!("write {key}={value}")).coloured(value),
@@ -26,19 +26,19 @@ impl Op {
 }
 
 impl Message {
-    /// The chip of a request.
+    /// Returns the label of a client request, or `None` for any other message.
     pub(crate) fn request(&self) -> Option<Item> {
         let Self::Do { op, about, .. } = self else { return None };
         Some(op.item(about.key))
     }
 }
 
-/// The last entry that is not overwritten.
+/// Returns the last log entry that has not been overwritten.
 fn newest(log: &mut [LogEntry]) -> Option<&mut LogEntry> {
     log.iter_mut().rfind(|entry| entry.state != EntryState::Overwritten)
 }
 
-/// Enough members hold the leader's last write.
+/// Marks the newest entry in the displayed log as committed.
 pub(super) fn commit_last(log: &mut [LogEntry]) {
     if let Some(last) = newest(log) {
         last.state = EntryState::Committed;
@@ -46,7 +46,8 @@ pub(super) fn commit_last(log: &mut [LogEntry]) {
 }
 
 impl Member {
-    /// Whether it serves clients, so that its values matter more than its elections.
+    /// Returns whether the store serves clients, in which case the display emphasises values rather than
+    /// elections.
     fn has_clients(&self) -> bool {
         self.pace.orders == 0
     }
@@ -55,7 +56,7 @@ impl Member {
         self.is_elected() && self.has_clients()
     }
 
-    /// Adds a write that it has kept to the log on its card.
+    /// Adds a stored write to the displayed log.
     pub(super) fn append(&mut self, key: char, (version, value): Held, me: NodeId) {
         if !self.has_log() {
             return;
@@ -136,7 +137,7 @@ impl Member {
         }
     }
 
-    /// The answers to its latest operation, where its own is not enough.
+    /// Displays the reply count for the latest operation, if operations need more than one replica.
     fn fill_quorum(&self, card: &mut Card) {
         let asks_others = matches!(self.rules.reads, Reads::Newest { of, told } if of.max(told) > 1);
         if self.rules.holds > 1 || asks_others {
@@ -149,7 +150,7 @@ impl Member {
     pub(super) fn chip_of(&self, sent: &Message) -> Option<Item> {
         let is_vote = self.is_elected() && !matches!(self.rules.reads, Reads::Newest { .. });
         match *sent {
-            // A round of votes has its term in the upper half of its number.
+            // The upper 16 bits of an election's round number hold its term.
             Message::Holds { round, .. } if is_vote => Some(Item::new("granted").coloured(round >> 16)),
             Message::No(no) => Some(Item::new(format!("rejected: term {}", no.term)).coloured(no.term)),
             Message::Keep { held: (version, order), .. } if !self.has_clients() => {

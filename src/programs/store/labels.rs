@@ -1,16 +1,17 @@
-//! How labels name the record that they are about. Must not know what is done with it.
+//! Adds record keys to event labels. Must not depend on the operations being labelled.
 
 use lightcone_engine::sim::Word;
 
 use super::{Member, RECORDS};
 
-/// What is done with a record, in words; the first needs no name.
+/// Returns the label `what` followed by the record's key. The key is omitted for the first record, `x`.
 pub fn on(what: &'static str, key: char) -> Word {
     if key == RECORDS[0] { what.into() } else { format!("{what} {key}").into() }
 }
 
 impl Member {
-    /// Says whether its labels name the first record too, as they should where both are in use.
+    /// Sets whether labels also include the key of the first record, which is useful when both records are in
+    /// use.
     #[must_use]
     pub fn naming_records(self, names_records: bool) -> Self {
         Self { names_records, ..self }

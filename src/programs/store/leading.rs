@@ -1,17 +1,17 @@
-//! The half of the store that has a leader: elections, heartbeats, and what a leader writes and reads.
+//! The store's leader-based mode: elections, heartbeats, and a leader's reads and writes.
 //!
-//! A member that has heard no leader for its patience runs for the next term, and leads it with the votes of a majority. Its
-//! voters tell it what they hold; it writes the newest of that again under its own term, and serves when that is done. So a
-//! write that a majority had kept outlives every change of leader. One that fewer had kept may come true or not, and whoever
-//! asked for it does not learn which.
+//! A replica that times out waiting for a leader stands for the next term, and wins with a majority of votes.
+//! Each vote carries the voter's copy of the record. The new leader writes the newest copy again in its own
+//! term before it serves requests, so a write stored by a majority survives every change of leader. A write
+//! stored by fewer replicas may or may not survive, and its client does not learn which.
 //!
-//! A leader cannot know that it still leads. It only learns that it did when it asked last.
+//! A leader cannot know that it still leads. It can only learn that it did when it last asked.
 //!
 //! # Sources
-//! D. Ongaro and J. Ousterhout, *In Search of an Understandable Consensus Algorithm* (2014), section 5.2, for elections with
-//! patience that is drawn anew. D. Ongaro, *Consensus: Bridging Theory and Practice* (2014), section 6.4, for reads that a
-//! majority confirms or a lease covers, and section 9.6 for candidates that ask first. L. Lamport, *Paxos Made Simple*
-//! (2001), for the value that a new leader writes again.
+//! D. Ongaro and J. Ousterhout, *In Search of an Understandable Consensus Algorithm* (2014), section 5.2, for
+//! randomised election timeouts. D. Ongaro, *Consensus: Bridging Theory and Practice* (2014), section 6.4,
+//! for reads confirmed by a majority or covered by a lease, and section 9.6 for pre-vote. L. Lamport, *Paxos
+//! Made Simple* (2001), for the value that a new leader writes again.
 
 use std::collections::VecDeque;
 
@@ -25,35 +25,35 @@ use crate::round::{Round, majority};
 
 pub(super) const PATIENCE: TimerId = TimerId::new("timeout", 0);
 pub(super) const BEAT: TimerId = TimerId::new("beat", 0);
-/// When a lease runs out, by the leader's own clock.
+/// The timer that fires when a leader's read lease expires by its own clock.
 pub(super) const LEASE: TimerId = TimerId::new("lease", 0);
 
-/// What a member believes of the leader, and what is so while it leads.
+/// The name under which a replica records which node it believes to be the leader.
 const FOLLOWS: &str = "leader is {}";
 const IN_TERM: &str = "leads term";
 
-/// What a leader believes while it answers reads under a lease.
+/// The name of the belief that a leader records while it holds a read lease.
 const HAS_LEASE: &str = "may answer alone";
 
-/// The record of which voters tell, and from which a leader answers.
+/// The key of the record that votes carry and that a leader serves reads from.
 const ELECTED: char = RECORDS[0];
 
-/// How many rounds of heartbeats can be out at once. What is not answered by then is lost.
+/// The maximum number of unacknowledged heartbeat rounds. Older rounds are discarded.
 const BEATS_OUT: usize = 8;
 
-/// What a member does about a leader.
+/// A replica's role: follower, candidate or leader.
 #[derive(Clone, Debug, Serialize)]
 pub(super) enum Role {
-    /// It follows one, or hears none.
+    /// A follower, with its leader if one is known.
     Follows(Option<NodeId>),
-    /// It asks for votes, or whether it would get them.
+    /// A candidate that is collecting votes, or pre-votes if `is_trial` is true.
     Runs { round: Round<Option<Held>>, is_trial: bool },
-    /// It leads.
+    /// The leader, with its state for the current term.
     Leads(Box<Leading>),
 }
 
 impl Role {
-    /// Whether it waits for answers with this number.
+    /// Returns whether this role is collecting replies for the round `number`.
     pub(super) fn is_round(&self, number: u32) -> bool {
         match self {
             Self::Follows(_) => false,
@@ -66,32 +66,33 @@ impl Role {
     }
 }
 
-/// What a leader has in hand.
+/// The state that a replica keeps while it is the leader.
 #[derive(Clone, Debug, Serialize)]
 pub(super) struct Leading {
     pub(super) term: u32,
-    /// How many writes there were in this term.
+    /// The number of writes started in this term.
     writes: u32,
-    /// The value with which reads are answered: the last that enough members hold, never one that is still being written.
-    /// `None` until the leader has written again what its voters told.
+    /// The latest committed value, which reads return even while a write is in progress. `None` until a new
+    /// leader has rewritten the value reported by its voters.
     value: Option<u32>,
-    /// The last write.
+    /// The leader's most recent write, if any.
     last: Option<Last>,
-    /// What is to be done after it.
+    /// The requests queued behind the write in progress.
     next: VecDeque<Asked>,
-    /// Heartbeats that are to be answered, and when they were sent.
+    /// The heartbeat rounds awaiting acknowledgements, each with its send time if times are tracked.
     beats: VecDeque<(Round<()>, Option<MonotonicReading>)>,
-    /// Reads that wait for a majority, each with the value and the round of heartbeats that will do.
+    /// The reads waiting for a majority to confirm leadership, each as (earliest sufficient heartbeat round,
+    /// request, value to return).
     reads: Vec<(u32, Asked, u32)>,
-    /// When it last asked a majority that then answered.
+    /// The send time of the latest heartbeat that a majority acknowledged.
     confirmed: Option<MonotonicReading>,
-    /// How many writes were answered since a majority held the last one.
+    /// The number of writes acknowledged since the last one that a majority stored.
     alone: u32,
-    /// How many heartbeats there were since it last gave an order.
+    /// The number of heartbeats since the leader last initiated a write itself.
     since_order: u32,
 }
 
-/// A write of a leader, which it repeats to whoever has not answered.
+/// A leader's most recent write, which it resends to replicas that have not acknowledged it.
 #[derive(Clone, Debug, Serialize)]
 struct Last {
     round: Round<()>,
@@ -101,12 +102,12 @@ struct Last {
 }
 
 impl Leading {
-    /// How many members hold its last write.
+    /// Returns the number of replicas known to have stored the leader's latest write.
     pub(super) fn copies(&self) -> usize {
         self.last.as_ref().map_or(0, |last| last.round.answers().len())
     }
 
-    /// Whether its last write is not held by enough.
+    /// Returns whether the leader's latest write is still waiting for a quorum.
     fn is_writing(&self) -> bool {
         self.last.as_ref().is_some_and(|last| !last.round.is_enough())
     }
@@ -121,7 +122,7 @@ impl Member {
         majority(self.others.len() + 1)
     }
 
-    /// Waits for a leader anew.
+    /// Restarts the election timer, if the store can change its leader.
     pub(super) fn wait(&self, cx: &mut Context<'_>) {
         if self.is_elected() || self.rules.leads == Leads::WhoHearsNone {
             let spread = self.pace.spread.0;
@@ -130,7 +131,8 @@ impl Member {
         }
     }
 
-    /// Whether it matters when a leader was heard last. Clocks are not read without need: a search knows none.
+    /// Returns whether the protocol needs to know when a leader was last heard. Clocks are read only if so,
+    /// because a state-space search has no clocks.
     fn needs_time(&self) -> bool {
         self.rules.asks_first || matches!(self.rules.reads, Reads::Leased(_))
     }
@@ -139,24 +141,26 @@ impl Member {
         self.heard = self.needs_time().then(|| cx.monotonic());
     }
 
-    /// Whether it has heard a leader so lately that nobody may have lost patience.
+    /// Returns whether this replica heard from a leader so recently that no election timeout can have expired
+    /// since.
     fn has_leader(&self, cx: &Context<'_>) -> bool {
         self.heard.is_some_and(|heard| cx.monotonic().since(heard) < self.pace.shortest)
     }
 
-    /// It has heard no leader for its patience.
+    /// Handles an election timeout by standing for election or, if the store has no elections, by taking
+    /// over.
     pub(super) fn run(&mut self, cx: &mut Context<'_>) {
         cx.doubt(FOLLOWS, None);
         let Leads::Elected { .. } = self.rules.leads else { return self.lead_next(cx) };
         self.ask_for_votes(self.rules.asks_first, cx);
     }
 
-    /// The next term that it can lead. The first is given from outside, and nobody runs for it.
+    /// Returns the next term to stand for. It is at least 2, because the leader of term 1 is appointed.
     fn next_term(&self) -> u32 {
         self.term().saturating_add(1).max(2)
     }
 
-    /// Leads the next term without asking anybody.
+    /// Becomes the leader of the next term without an election.
     fn lead_next(&mut self, cx: &mut Context<'_>) {
         let term = self.next_term();
         if self.promise(term, cx.me(), cx).is_ok() {
@@ -167,7 +171,8 @@ impl Member {
     fn ask_for_votes(&mut self, is_trial: bool, cx: &mut Context<'_>) {
         let Leads::Elected { votes } = self.rules.leads else { return };
         let (me, term) = (cx.me(), self.next_term());
-        // A vote in memory is given again after a crash, so the number of a round is no more than that of its term.
+        // An unpersisted vote can be given again after a crash, so the round number need only identify the
+        // term.
         let number = term << 16 | if is_trial { 0xffff } else { 0 };
         if !is_trial && self.promise(term, me, cx).is_err() {
             return;
@@ -185,9 +190,10 @@ impl Member {
         }
     }
 
-    /// Someone asks for its vote.
+    /// Handles a request for a vote or pre-vote.
     pub(super) fn vote(&mut self, from: NodeId, round: u32, term: u32, is_trial: bool, cx: &mut Context<'_>) {
-        // Who was cut off does not depose a leader that others hear, and a lease holds until all patience may have ended.
+        // Ignore the request, so that a partitioned replica cannot depose a live leader, and so that a lease
+        // stays valid until an election timeout may have expired.
         if self.has_leader(cx) {
             return;
         }
@@ -220,7 +226,7 @@ impl Member {
         }
     }
 
-    /// It has the votes that it asked for.
+    /// Handles reaching a quorum of votes: becomes the leader or, after a pre-vote, starts the real election.
     fn win(&mut self, cx: &mut Context<'_>) {
         let Role::Runs { round, is_trial } = &self.role else { return };
         if *is_trial {
@@ -231,14 +237,15 @@ impl Member {
         self.lead(self.term(), newest, cx);
     }
 
-    /// The first leader is told so from outside, before there was any term.
+    /// Becomes the appointed leader of term 1, unless a term has already begun.
     pub(super) fn lead_first(&mut self, cx: &mut Context<'_>) {
         if self.term() == 0 && self.promise(1, cx.me(), cx).is_ok() {
             self.lead(1, None, cx);
         }
     }
 
-    /// Leads a term, beginning with the newest value that was told to it.
+    /// Becomes the leader of `term`, and starts by rewriting `newest`, the newest value known at the
+    /// takeover.
     fn lead(&mut self, term: u32, newest: Option<Held>, cx: &mut Context<'_>) {
         cx.cancel_timer(PATIENCE);
         cx.decide_nth(LEADS, term);
@@ -264,7 +271,8 @@ impl Member {
         self.go_on(cx);
     }
 
-    /// Follows a leader, or nobody in particular. What it had in hand as a leader is handed on where that can do no harm.
+    /// Becomes a follower of `leader`, which is `None` if unknown. A former leader hands over the requests
+    /// that are safe to repeat.
     fn follow(&mut self, leader: Option<NodeId>, cx: &mut Context<'_>) {
         if matches!(self.role, Role::Follows(old) if old == leader) {
             return;
@@ -277,7 +285,7 @@ impl Member {
             if leading.alone > 0 {
                 cx.local_nth(UNDONE, leading.alone);
             }
-            // A write that it has begun may have been kept by someone, so nobody begins it again.
+            // A write in progress is not handed over, because some replica may already have stored it.
             let open = leading.reads.into_iter().map(|(_, asked, _)| asked).chain(leading.next);
             self.waiting.extend(open.filter(|asked| asked.from != cx.me()));
             self.wait(cx);
@@ -286,7 +294,8 @@ impl Member {
         let Some(leader) = leader else { return };
         cx.believe(FOLLOWS, u32::from(leader.0));
         if self.rules.leads == Leads::WhoHearsNone {
-            // What the last leader has not answered is asked again: here an answer counts for more than that it is done once.
+            // Resend the requests that the previous leader left unanswered. This mode prefers availability to
+            // at-most-once execution.
             self.waiting.append(&mut self.passed);
         }
         for asked in std::mem::take(&mut self.waiting) {
@@ -294,9 +303,10 @@ impl Member {
         }
     }
 
-    /// Follows whoever speaks as the leader of a term, or tells it that the term is over.
+    /// Follows the node `from` as the leader of `term`, or replies with a rejection. Returns whether the
+    /// leader was accepted.
     pub(super) fn heed(&mut self, from: NodeId, term: u32, cx: &mut Context<'_>) -> bool {
-        // Where nobody is elected there may be two in one term. The first by name goes on.
+        // Without elections, a term may have two leaders. The one with the lower node ID wins.
         let is_rival = self.leads() == Some(term) && cx.me() < from;
         let refused = match self.promise(term, from, cx) {
             Err(refused) if refused.term > term || is_rival => refused,
@@ -311,7 +321,7 @@ impl Member {
         false
     }
 
-    /// Someone has seen a higher term, or another leader in this one.
+    /// Handles a rejection, becoming a follower if it reveals a higher term or a rival leader with priority.
     pub(super) fn hear_no(&mut self, refused: Refused, cx: &mut Context<'_>) {
         let Refused { term, holder } = refused;
         let is_rival =
@@ -323,7 +333,8 @@ impl Member {
         }
     }
 
-    /// An operation that is the leader's.
+    /// Executes an operation if this replica is the leader. Otherwise forwards it to the leader, or queues
+    /// it.
     pub(super) fn serve_by_leader(&mut self, asked: Asked, cx: &mut Context<'_>) {
         match &mut self.role {
             Role::Leads(leading) if asked.op == Op::Read && leading.value.is_some() => self.read(asked, cx),
@@ -339,7 +350,7 @@ impl Member {
         }
     }
 
-    /// Does what waits, one write after the other.
+    /// Executes queued requests until a write has to wait for its quorum.
     fn go_on(&mut self, cx: &mut Context<'_>) {
         while let Role::Leads(leading) = &mut self.role
             && !leading.is_writing()
@@ -370,7 +381,7 @@ impl Member {
         self.hear_yes(me, number, cx);
     }
 
-    /// Someone has kept the last write, or says that the term stands.
+    /// Handles an acknowledgement of the leader's latest write or of a heartbeat.
     pub(super) fn hear_yes(&mut self, from: NodeId, number: u32, cx: &mut Context<'_>) {
         let majority = self.majority();
         let Role::Leads(leading) = &mut self.role else { return };
@@ -429,7 +440,8 @@ impl Member {
         }
     }
 
-    /// Begins a round of heartbeats that are to be answered: whether the term stands.
+    /// Starts a heartbeat round in which a majority must confirm the leader's term, and returns the round
+    /// number.
     fn begin_beats(&mut self, cx: &Context<'_>) -> u32 {
         let number = self.next_round();
         let mut round = Round::new(number, self.majority());
@@ -444,7 +456,8 @@ impl Member {
         number
     }
 
-    /// Tells all that it leads; those who have not kept the last write are told that again.
+    /// Sends a heartbeat to every other replica. Those that have not acknowledged the latest write are sent
+    /// that write instead.
     fn beat(&mut self, cx: &mut Context<'_>) {
         let Role::Leads(leading) = &self.role else { return };
         let is_asked = matches!(self.rules.reads, Reads::Leased(_)) || !leading.reads.is_empty();
@@ -463,7 +476,7 @@ impl Member {
         }
     }
 
-    /// From here on a leader has to ask before it answers.
+    /// Ends the leader's read lease, after which reads need confirmation by a majority.
     pub(super) fn end_lease(&self, cx: &mut Context<'_>) {
         if let Reads::Leased(_) = self.rules.reads {
             cx.cancel_timer(LEASE);
@@ -471,7 +484,8 @@ impl Member {
         }
     }
 
-    /// The next heartbeat is due, and perhaps the next order.
+    /// Handles the heartbeat timer by sending heartbeats or, if one is due, starting the leader's periodic
+    /// write.
     pub(super) fn beat_again(&mut self, cx: &mut Context<'_>) {
         cx.set_timer(BEAT, self.pace.beat);
         let (me, every) = (cx.me(), self.pace.orders);
