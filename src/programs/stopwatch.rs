@@ -275,7 +275,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn lengths_and_dates_read_as_people_write_them() {
+    fn durations_and_dates_are_formatted_readably() {
         assert_eq!([-970_000_000, 30_003_000, 0].map(length), ["−970 ms", "30.003 ms", "0 ns"]);
         let dates = [86_395, 3_661, 12 * DAY + 68, -1].map(|second| date(second * 1_000_000_000));
         assert_eq!(dates, ["23:59:55", "01:01:01", "day 12", "day -1"]);
