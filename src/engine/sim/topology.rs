@@ -1,6 +1,6 @@
-//! Who is where and who is linked with whom, as data; and the routes that follow from it.
+//! The network topology (node positions and links) and the routes derived from it.
 //!
-//! Must not know what travels on the links.
+//! Must not depend on what the links carry.
 
 pub mod orbit;
 
@@ -14,73 +14,73 @@ use crate::base::{Duration, LinkId, NodeId};
 /// A directed link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Link {
-    /// Where packets set out.
+    /// The sending end of the link.
     pub from: NodeId,
-    /// Where they get to.
+    /// The receiving end of the link.
     pub to: NodeId,
-    /// How long light takes along it: the base delay, which counts only while latency is not assumed to be zero.
+    /// The base propagation delay. It applies only when latency is not assumed to be zero.
     pub delay: Duration,
 }
 
-/// Where a node is drawn.
+/// The position at which a node is drawn.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Place {
     /// At a fixed point of the picture, each coordinate from 0 to 1.
     Fixed {
-        /// From left to right.
+        /// The horizontal position, from 0 (left) to 1 (right).
         x: f64,
-        /// From top to bottom.
+        /// The vertical position, from 0 (top) to 1 (bottom).
         y: f64,
     },
-    /// On the ground, in degrees.
+    /// At a point on the Earth's surface.
     Ground {
-        /// North is positive.
+        /// The latitude in degrees. North is positive.
         latitude: f64,
-        /// East is positive.
+        /// The longitude in degrees. East is positive.
         longitude: f64,
     },
-    /// In orbit.
+    /// In a slot of the satellite constellation.
     Orbit {
-        /// Which orbital plane, counted from 0.
+        /// The zero-based index of the orbital plane.
         plane: u16,
-        /// Which satellite of it, counted from 0.
+        /// The zero-based index of the satellite within its plane.
         slot: u16,
     },
 }
 
 impl Place {
-    /// A fixed point of the picture.
+    /// Creates a fixed position from coordinates between 0 and 1.
     pub const fn at(x: f64, y: f64) -> Self {
         Self::Fixed { x, y }
     }
 }
 
-/// Nodes' places and the links between them.
+/// The positions of the nodes and the links between them.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Topology {
-    /// One place a node.
+    /// The position of each node, indexed by node ID.
     pub places: Vec<Place>,
-    /// Where those are drawn who came along with a fault: no link leads to them, and no route.
+    /// The positions of the nodes that faults have added. These nodes have no links or routes.
     pub guests: Vec<Place>,
-    /// The directed links, by id. A link that went out of contact keeps its id.
+    /// The directed links, indexed by ID. A link that goes down keeps its ID.
     pub links: Vec<Link>,
-    /// Whether each link is in contact.
+    /// Whether each link is up, indexed by link ID.
     pub contact: Vec<bool>,
-    /// Whether nobody passes on what is for another: a packet takes the link to its receiver, or none.
+    /// Whether forwarding is disabled, so that a packet needs a direct link to its receiver.
     pub is_direct: bool,
-    /// The orbits, if there are any.
+    /// The satellite constellation, if the scene has one.
     pub constellation: Option<Constellation>,
-    /// Who owns which nodes, if the scene says so.
+    /// The organisations that own the nodes. Empty if the scene declares none.
     pub agencies: Agencies,
 }
 
 impl Topology {
-    /// Nodes at these places, without links.
+    /// Creates a topology with nodes at the given positions and no links.
     pub fn unlinked(places: Vec<Place>) -> Self {
         Self { places, ..Self::default() }
     }
 
-    /// `n` nodes on a circle, without links.
+    /// Creates a topology with `n` nodes on a circle and no links.
     pub fn circle(n: usize) -> Self {
         let place = |i: usize| {
             let angle = core::f64::consts::TAU * (i as f64 / n as f64 - 0.25);
@@ -89,20 +89,20 @@ impl Topology {
         Self::unlinked((0..n).map(place).collect())
     }
 
-    /// Every node linked with every other, both ways.
+    /// Creates a full mesh of `n` nodes, with links in both directions.
     pub fn mesh(n: usize, delay: Duration) -> Self {
         let mut topology = Self::circle(n);
         for (a, b) in
             NodeId::first(n).flat_map(|a| NodeId::first(n).map(move |b| (a, b))).filter(|(a, b)| a < b)
         {
-            // No two are linked yet, so nobody need look for their link, which would take time with its square.
+            // No links exist yet, so skip the search that `connect` does, which would take quadratic time.
             topology.add(Link { from: a, to: b, delay });
             topology.add(Link { from: b, to: a, delay });
         }
         topology
     }
 
-    /// Node 0 linked with every other, both ways.
+    /// Creates a star of `n` nodes around node 0, with links in both directions.
     pub fn star(n: usize, delay: Duration) -> Self {
         let mut topology = Self::circle(n);
         if let Some(centre) = topology.places.first_mut() {
@@ -114,7 +114,7 @@ impl Topology {
         topology
     }
 
-    /// Each node linked with the next, the last with the first, both ways.
+    /// Creates a ring of `n` nodes, with links in both directions.
     pub fn ring(n: usize, delay: Duration) -> Self {
         let mut topology = Self::circle(n);
         for node in NodeId::first(n) {
@@ -126,7 +126,7 @@ impl Topology {
         topology
     }
 
-    /// Rows and columns, each node linked with its neighbours, both ways.
+    /// Creates a grid in which each node is linked to its neighbours in both directions.
     pub fn grid(columns: usize, rows: usize, delay: Duration) -> Self {
         let at = |column: usize, row: usize| NodeId((row * columns + column) as u16);
         let share = |i: usize, n: usize| 0.08 + 0.84 * if n > 1 { i as f64 / (n - 1) as f64 } else { 0.5 };
@@ -150,7 +150,7 @@ impl Topology {
         self.connect(Link { from: b, to: a, delay });
     }
 
-    /// Brings a directed link into contact, or changes its delay.
+    /// Brings a directed link up with the given delay, creating it if necessary, and returns its ID.
     pub fn connect(&mut self, link: Link) -> LinkId {
         match self.link_between(link.from, link.to) {
             Some(id) => {
@@ -168,41 +168,42 @@ impl Topology {
         LinkId(self.links.len() as u32 - 1)
     }
 
-    /// Takes a directed link out of contact.
+    /// Takes a directed link down, if it exists.
     pub fn disconnect(&mut self, from: NodeId, to: NodeId) {
         if let Some(id) = self.link_between(from, to) {
             self.contact[id.index()] = false;
         }
     }
 
-    /// Where a node is drawn, of the scene or not.
+    /// Returns the position of a node, whether it belongs to the scene or was added by a fault.
     pub fn place(&self, node: NodeId) -> Place {
         let places = self.places.iter().chain(&self.guests);
         places.copied().nth(node.index()).unwrap_or(Place::Fixed { x: 0.5, y: 0.5 })
     }
 
-    /// The directed link from one node to another, in contact or not.
+    /// Returns the directed link from `from` to `to` if it exists, even if it is down.
     pub fn link_between(&self, from: NodeId, to: NodeId) -> Option<LinkId> {
         self.links.iter().position(|link| link.from == from && link.to == to).map(|i| LinkId(i as u32))
     }
 
-    /// Whether packets can pass from one node straight to another.
+    /// Returns whether a direct link from `from` to `to` exists and is up.
     pub fn is_linked(&self, from: NodeId, to: NodeId) -> bool {
         self.link_between(from, to).is_some_and(|id| self.contact[id.index()])
     }
 
-    /// The links in contact with their ids.
+    /// Iterates over the links that are up, with their IDs.
     pub fn contacts(&self) -> impl Iterator<Item = (LinkId, &Link)> {
         let ids = (0..self.links.len() as u32).map(LinkId);
         ids.zip(&self.links).filter(|(id, _)| self.contact[id.index()])
     }
 
-    /// Who owns which nodes: as the scene has it, or two agencies with half of them each.
+    /// Returns the owners of the nodes: those that the scene declares, or by default two agencies that each
+    /// own half.
     pub fn agencies(&self) -> std::borrow::Cow<'_, Agencies> {
         self.agencies.or_halves(self.places.len())
     }
 
-    /// The routes of least delay; among equals the one with fewer hops, then with smaller ids.
+    /// Computes the minimum-delay routes. Ties go to the route with fewer hops, and then to smaller IDs.
     pub(crate) fn routes(&self) -> Routes {
         let n = self.places.len();
         let mut next = vec![NO_LINK; n * n];
@@ -236,7 +237,7 @@ impl Topology {
 
 const NO_LINK: u32 = u32::MAX;
 
-/// For each node and destination, the link to take next.
+/// A routing table: the next link for each node and destination.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Routes {
     nodes: usize,
@@ -244,7 +245,7 @@ pub(crate) struct Routes {
 }
 
 impl Routes {
-    /// The link that leads from `at` toward `to`, if there is a way.
+    /// Returns the first link on the route from `at` to `to`, if there is one.
     #[inline]
     pub(crate) fn next(&self, at: NodeId, to: NodeId) -> Option<LinkId> {
         let link = self.next[at.index() * self.nodes + to.index()];
@@ -270,7 +271,7 @@ mod tests {
         assert_eq!(way(&topology, 0, 2), [0, 2]);
     }
 
-    /// The nodes that a packet passes on its way.
+    /// Returns the nodes on the route from `from` to `to`, or an empty list if there is no route.
     fn way(topology: &Topology, from: u16, to: u16) -> Vec<u16> {
         let routes = topology.routes();
         let mut at = NodeId(from);

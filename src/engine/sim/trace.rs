@@ -1,9 +1,11 @@
-//! The trace: everything that happened, in columns that only grow. The only source for whatever is shown.
+//! The trace: a columnar, append-only record of a run, from which everything on screen is derived.
 //!
-//! A trace can be wound back to a mark. What lies behind the mark is kept, and a replay that records the same
-//! again merely moves the mark forward, so that going back and forth costs no memory. Recording something
-//! else is a new branch: it starts by forgetting the kept future. All reading is up to the mark unless its
-//! name says otherwise. Must not know who reads it.
+//! A trace has a cursor, its *mark*, which can be rewound. The data after the mark is kept, and a replay that
+//! records the same data only moves the mark forward, so seeking costs no memory. Recording anything else
+//! starts a new branch, which first discards the data after the mark. Accessors see only the data up to the
+//! mark, unless their name says otherwise.
+//!
+//! Must not depend on the code that reads it.
 
 mod foreign;
 mod hash;
@@ -30,37 +32,37 @@ use super::column::Bytes;
 use super::word::{Label, Word};
 use crate::base::{EventId, LinkId, MessageId, NodeId, SpanId, TrueTime};
 
-/// What kind of thing happened at a node.
+/// The kind of an event at a node.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[repr(u8)]
 pub enum EventKind {
-    /// Something that only this node sees.
+    /// An internal event of the node.
     #[default]
     Local,
     /// A message was sent to one receiver.
     Send,
     /// A message was received.
     Receive,
-    /// A timer ran out.
+    /// A timer expired.
     Timer,
-    /// Something was decided for good.
+    /// The node made an irrevocable decision.
     Decide,
-    /// Something was written to the disk.
+    /// The node wrote to its disk.
     Write,
-    /// The node crashed and lost its memory.
+    /// The node crashed and lost its volatile state.
     Crash,
-    /// The node started again.
+    /// The node restarted after a crash.
     Restart,
-    /// The node was paused, without noticing.
+    /// The node was paused, without its program being notified.
     Pause,
-    /// The node went on, without noticing.
+    /// The node resumed after a pause, without its program being notified.
     Resume,
     /// The node's wall clock was set or stepped.
     ClockStep,
 }
 
 impl EventKind {
-    /// All kinds, in the order of their codes.
+    /// All event kinds, in the order of their numeric codes.
     pub const ALL: [Self; 11] = [
         Self::Local,
         Self::Send,
@@ -75,7 +77,7 @@ impl EventKind {
         Self::ClockStep,
     ];
 
-    /// The name in exported traces, in the page and in commands.
+    /// Returns the kind's name, as used in exported traces, the UI and commands.
     pub const fn name(self) -> &'static str {
         match self {
             Self::Local => "local",
@@ -92,33 +94,33 @@ impl EventKind {
         }
     }
 
-    /// Whether a node notices that it happens to it.
+    /// Returns whether a node's program is aware of events of this kind.
     ///
-    /// Nobody tells a program that it was paused, that it is about to crash, or that somebody set the clock: it finds
-    /// what its clock shows, and no more. That it starts again it is told.
+    /// A program is not notified of a crash, a pause, a resume or a clock step: it can only read its clock.
+    /// It is notified of a restart.
     pub const fn is_noticed(self) -> bool {
         !matches!(self, Self::Crash | Self::Pause | Self::Resume | Self::ClockStep)
     }
 
-    /// The kind of this name.
+    /// Returns the event kind with the given name, if any.
     pub fn named(name: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|kind| kind.name() == name)
     }
 }
 
-/// Where a message stands.
+/// The delivery status of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum MessageState {
-    /// A copy of it may still arrive, and none has.
+    /// No copy of the message has arrived, but one still may.
     InFlight,
-    /// It was received at least once.
+    /// The message was received at least once.
     Arrived,
-    /// Every copy of it was lost.
+    /// Every copy of the message was lost.
     Lost,
 }
 
 impl MessageState {
-    /// The name in exported traces.
+    /// Returns the state's name in exported traces.
     pub const fn name(self) -> &'static str {
         match self {
             Self::InFlight => "in-flight",
@@ -128,24 +130,24 @@ impl MessageState {
     }
 }
 
-/// What held for a while.
+/// The kind of disruption that a `Span` records.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum SpanKind {
     /// A node was paused.
     Pause,
     /// A node was down.
     Outage,
-    /// A group of nodes was parted from the others.
+    /// A group of nodes was partitioned from the others.
     Partition,
     /// A link was cut.
     Cut,
 }
 
 impl SpanKind {
-    /// All kinds.
+    /// All span kinds.
     pub const ALL: [Self; 4] = [Self::Pause, Self::Outage, Self::Partition, Self::Cut];
 
-    /// The name in exported traces.
+    /// Returns the kind's name in exported traces.
     pub const fn name(self) -> &'static str {
         match self {
             Self::Pause => "pause",
@@ -156,16 +158,16 @@ impl SpanKind {
     }
 }
 
-/// A stretch of true time in which something held.
+/// A time interval during which a pause, outage, partition or link cut lasted.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Span {
-    /// What held.
+    /// The kind of disruption.
     pub kind: SpanKind,
-    /// Since when.
+    /// The start time of the span.
     pub from: TrueTime,
-    /// Until when; `None` while it lasts.
+    /// The end time of the span, or `None` if it is still open.
     pub to: Option<TrueTime>,
-    /// The node, or the nodes of the group, or the two ends of the link.
+    /// The affected nodes: a single node, the partitioned group, or the two ends of the cut link.
     pub nodes: Vec<NodeId>,
     /// Whether only one direction was affected.
     pub one_way: bool,
@@ -174,39 +176,39 @@ pub struct Span {
 /// A line that a node wrote to its log.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LogLine {
-    /// The node.
+    /// The node that wrote the line.
     pub node: NodeId,
-    /// When, in true time.
+    /// The simulated time at which the line was written.
     pub at: TrueTime,
-    /// What it wrote.
+    /// The text of the line.
     pub text: String,
 }
 
-/// A place in a trace: how much of each table had been recorded.
+/// A cursor into a trace: the length of each of its tables.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Mark {
-    /// How many events.
+    /// The number of events recorded.
     pub events: u32,
-    /// How many messages.
+    /// The number of messages recorded.
     pub messages: u32,
-    /// How many lines of fate.
+    /// The number of entries recorded in the messages' hop-by-hop histories.
     pub fates: u32,
-    /// How many turns.
+    /// The number of turns recorded.
     pub turns: u32,
-    /// How many spans had begun.
+    /// The number of spans that have begun.
     pub spans: u32,
-    /// How many spans had begun or ended.
+    /// The number of spans that have ended.
     span_ends: u32,
     logs: u32,
     clocks: u32,
     copies: u32,
     notes: u32,
     note_ends: u32,
-    /// The true time.
+    /// The simulated time at this cursor.
     pub now: TrueTime,
 }
 
-/// A place in a trace to which it can be wound.
+/// A saved position to which a trace can seek.
 #[derive(Clone, Debug)]
 pub(crate) struct Place {
     mark: Mark,
@@ -214,7 +216,7 @@ pub(crate) struct Place {
     open_notes: Vec<u32>,
 }
 
-/// The last event of a node: which it is of all, and which of the node's own, counted from 1.
+/// A node's latest event: its ID in the trace, and its one-based number among the node's own events.
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
 struct LastEvent {
     id: u32,
@@ -222,11 +224,11 @@ struct LastEvent {
 }
 
 impl LastEvent {
-    /// Of a node that has none yet.
+    /// The value for a node that has no events yet.
     const NONE: Self = Self { id: NONE, own: 0 };
 }
 
-/// No event, no message, no number: what a column of ids holds where there is none.
+/// The sentinel that represents `None` in a `u32` column.
 const NONE: u32 = u32::MAX;
 
 /// The record of a run, or of a log that was imported.
@@ -245,34 +247,35 @@ pub struct Trace {
     copies: Vec<ReceivedCopy>,
     spans: Vec<Span>,
     span_ends: Vec<SpanId>,
-    // Of each span, which of all ends is its own; `NONE` while it lasts.
+    // For each span, its index in `span_ends`, or `NONE` while it is open.
     ended_as: Vec<u32>,
     logs: Vec<(EventId, LogLine)>,
     notes: Notes,
-    // Those that last at the mark, by place.
+    // The indices of the notes that are open at the mark.
     open_notes: Vec<u32>,
     readings: Readings,
     turns: TurnTable,
-    // One a node, up to the mark.
+    // Each node's latest event, as of the mark.
     last_of: Vec<LastEvent>,
-    // How many events were left each time that a future was forgotten.
+    // For each branch taken, the number of events that remained after truncation.
     branches: Vec<u32>,
-    // What a log from elsewhere brings; a run has none of it.
+    // Extra data of an imported log. `None` for a simulated run.
     foreign: Option<Box<Foreign>>,
     pub(crate) end_failure: Option<EndFailure>,
 }
 
-/// The event at which a monitor objected to the last state of a run.
+/// The event at which a monitor rejected the last state of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct EndFailure {
     pub(crate) event: EventId,
-    /// The node that ran, or else the first that is up. The hash puts the event there, whichever node is blamed.
+    /// The node to which the trace hash attributes the event, whichever node is blamed: the node that just
+    /// ran, or else the first that is up.
     pub(crate) hashed_at: NodeId,
-    /// Whether no single node is blamed.
+    /// Whether the failure concerns all nodes rather than a single one.
     pub(crate) is_of_all: bool,
 }
 
-/// A receive that was not the first of its message, or not of the bytes that were sent.
+/// Extra data for a receive event of a duplicate message or an altered payload.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 struct ReceivedCopy {
     event: EventId,
@@ -281,7 +284,7 @@ struct ReceivedCopy {
     payload: Option<Box<[u8]>>,
 }
 
-/// What a new event is made of.
+/// The fields of an event to be appended to the trace.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct NewEvent<'a> {
     pub(crate) kind: EventKind,
@@ -293,7 +296,7 @@ pub(crate) struct NewEvent<'a> {
 }
 
 impl<'a> NewEvent<'a> {
-    /// What a program does under this label.
+    /// Creates an event with the text and number of a program's label.
     pub(crate) fn of(
         kind: EventKind,
         node: NodeId,
@@ -305,7 +308,7 @@ impl<'a> NewEvent<'a> {
     }
 }
 
-/// The link on which an entry was signed, as it is exported.
+/// Encodes an optional link ID as a `u32`, with `NONE` for no link.
 pub(crate) fn link_number(link: Option<LinkId>) -> u32 {
     link.map_or(NONE, |link| link.0)
 }

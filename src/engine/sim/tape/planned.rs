@@ -1,100 +1,109 @@
-//! Faults that a tape plans by true time. Each includes its own end, so that leaving it out leaves nothing behind.
+//! Faults that a tape schedules in simulated time. Each includes its own end, so removing it from a tape
+//! leaves no dangling repair action.
 
 use serde::{Deserialize, Serialize};
 
 use super::MessageRef;
 use crate::base::{Duration, NodeId, TrueTime};
 
-/// A fault and the stretch of time in which it acts.
+/// A scheduled fault with its time window.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Planned {
-    /// When the stretch begins.
+    /// The start of the fault's time window.
     pub from: TrueTime,
-    /// When it ends.
+    /// The exclusive end of the fault's time window.
     pub until: TrueTime,
-    /// What happens in it.
+    /// What the fault does during its window.
     pub fault: Disruption,
 }
 
-/// What a [`Planned`] fault does. Links hold it in this order, fields included: only ever add at the end.
+/// What a [`Planned`] fault does.
+///
+/// Shared links depend on the order of the variants and their fields, so add new ones only at the end.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Disruption {
     /// A node is cut off from all others.
     Isolate {
-        /// The node.
+        /// The node to isolate.
         node: NodeId,
-        /// Whether it still receives.
+        /// Whether the isolated node can still receive messages.
         one_way: bool,
     },
     /// A link is cut in both directions.
     Cut {
-        /// One end.
+        /// One end of the cut link.
         from: NodeId,
-        /// The other end.
+        /// The other end of the cut link.
         to: NodeId,
     },
-    /// The first node that sends to two others in one turn is cut off for the rest of the stretch.
+    /// The first node that sends to at least two others in one turn is isolated for the rest of the fault's
+    /// window.
     Ambush {
-        /// How long after that turn. With zero, the turn's own messages are lost.
+        /// The delay between the node's broadcast and its isolation. If it is zero, the broadcast itself is
+        /// lost.
         after: Duration,
     },
-    /// Every message of one kind is late, each by its own draw.
+    /// Every message of one type gets an independent random delay.
     Slow {
-        /// The first word of the messages' label.
+        /// The type of message to delay, given as the first word of its label.
         kind: String,
-        /// The least lateness.
+        /// The minimum extra delay.
         least: Duration,
-        /// The greatest.
+        /// The maximum extra delay.
         most: Duration,
     },
-    /// Whenever a node sends to two others or more in one turn, one of these messages is late.
+    /// Whenever a node sends to at least two others in one turn, one of those messages is delayed at random.
     Stragglers {
-        /// The greatest lateness.
+        /// The maximum extra delay.
         most: Duration,
     },
-    /// One message is late.
+    /// One specific message is delayed.
     Late {
-        /// The message.
+        /// The message to delay.
         message: MessageRef,
-        /// By how much.
+        /// The extra delay.
         by: Duration,
     },
     /// A node crashes.
     Crash {
-        /// The node.
+        /// The node to crash.
         node: NodeId,
-        /// It crashes after so many sends, in its first turn that has more. With `None`, when the stretch begins.
+        /// The number of sends after which the node crashes, in its first turn with more sends than that. If
+        /// `None`, it crashes at the start of the window.
         sends: Option<u16>,
-        /// It restarts so much later, or when the stretch ends. With `None` it stays down, unless a hand restarts it.
+        /// The downtime before the node restarts, cut short by the end of the window. If `None`, the node
+        /// stays down unless the user restarts it.
         down: Option<Duration>,
     },
-    /// Another node is a traitor. The programs carry this out; to the engine it means nothing.
+    /// A different node takes the role of one of the traitors (Byzantine nodes). The programs implement this,
+    /// not the engine.
     Traitor {
-        /// Which of the traitors it replaces, counted from 0.
+        /// The zero-based index of the traitor to replace.
         nth: u16,
-        /// The node.
+        /// The node that becomes a traitor.
         node: NodeId,
     },
-    /// With which faces of the traitors a node talks. The programs carry this out too, and a later plan overrides it.
+    /// Selects which of each Byzantine node's two program instances (*faces*) a node communicates with. The
+    /// programs implement this, and a later plan overrides an earlier one.
     Faces {
-        /// The node.
+        /// The node whose communication with the traitors is configured.
         node: NodeId,
-        /// Whether it talks with the first face.
+        /// Whether the node communicates with each traitor's first program instance.
         first: bool,
-        /// Whether it talks with the second.
+        /// Whether the node communicates with each traitor's second program instance.
         second: bool,
     },
 }
 
 impl Disruption {
-    /// Whether it is one of those that the programs carry out.
+    /// Returns whether this is a Byzantine behaviour, which the programs implement rather than the engine.
     pub const fn is_treason(&self) -> bool {
         matches!(self, Self::Traitor { .. } | Self::Faces { .. })
     }
 }
 
-/// The faults of those plans whose stretch holds an instant.
+/// Returns the planned faults whose time window contains `at`.
 pub(crate) fn in_force(plans: &[Planned], at: TrueTime) -> impl Iterator<Item = &Disruption> {
     plans.iter().filter(move |plan| (plan.from..plan.until).contains(&at)).map(|plan| &plan.fault)
 }

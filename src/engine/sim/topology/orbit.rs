@@ -1,12 +1,12 @@
-//! Circular orbits: a Walker constellation around a round Earth that does not turn.
+//! Circular orbits: a Walker constellation around a spherical, non-rotating Earth.
 //!
-//! The picture of a constellation and the distances along its links come from here. The Earth stands still
-//! and has no atmosphere, which the closed forms of the tests can follow; a lesson about networks needs no
-//! better. Must not know what the satellites are for.
+//! This module provides the satellites' positions for drawing and the lengths of their links. Ignoring the
+//! Earth's rotation and atmosphere lets the tests use closed forms, and is accurate enough for lessons about
+//! networks. Must not depend on what the satellites are used for.
 //!
 //! # Sources
-//! Walker 1984, "Satellite constellations" (the delta pattern i: t/p/f). Constants: mean Earth radius
-//! 6,371 km; gravitational parameter 398,600.4418 km³/s²; light 299,792.458 km/s.
+//! Walker 1984, "Satellite constellations" (the delta pattern i: t/p/f). Constants: mean Earth radius 6,371
+//! km; gravitational parameter 398,600.4418 km³/s²; speed of light 299,792.458 km/s.
 
 mod passes;
 
@@ -27,25 +27,27 @@ const LIGHT_KM_PER_S: f64 = 299_792.458;
 /// A point in kilometres from the Earth's centre: x toward longitude 0 on the equator, z toward the north pole.
 pub type Point = [f64; 3];
 
-/// A Walker delta pattern i: t/p/f on circular orbits.
+/// A satellite constellation on circular orbits, in the Walker delta pattern `i: t/p/f`.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Constellation {
-    /// How many orbital planes (p).
+    /// The number of orbital planes (`p` in Walker notation).
     pub planes: u16,
-    /// How many satellites in each (t / p).
+    /// The number of satellites in each plane (`t / p` in Walker notation).
     pub per_plane: u16,
-    /// The relative spacing between neighbouring planes (f), in units of 360° / t.
+    /// The phase offset between neighbouring planes (Walker's `f`), in units of 360° divided by the number of
+    /// satellites.
     pub phasing: u16,
-    /// How high the orbits are above the ground, in kilometres.
+    /// The altitude of the orbits, in kilometres.
     pub altitude_km: f64,
-    /// Their inclination to the equator, in degrees.
+    /// The inclination of the orbits to the equator, in degrees.
     pub inclination: f64,
-    /// The least elevation above the horizon at which a station can talk to a satellite, in degrees.
+    /// The minimum elevation above the horizon at which a station can reach a satellite, in degrees.
     pub least_elevation: f64,
 }
 
 impl Constellation {
-    /// Forty-eight satellites in six planes, 780 km up at 60°, reached above 10° of elevation.
+    /// A constellation of 48 satellites in six planes, at 780 km altitude and 60° inclination, reachable
+    /// above 10° of elevation.
     pub const MERIDIAN: Self = Self {
         planes: 6,
         per_plane: 8,
@@ -55,18 +57,18 @@ impl Constellation {
         least_elevation: 10.0,
     };
 
-    /// The radius of the orbits, in kilometres.
+    /// Returns the radius of the orbits, in kilometres.
     pub fn radius_km(&self) -> f64 {
         EARTH_RADIUS_KM + self.altitude_km
     }
 
-    /// How long one revolution takes, by Kepler's third law.
+    /// Returns the orbital period, from Kepler's third law.
     pub fn period(&self) -> Duration {
         let r = self.radius_km();
         Duration((TAU * (r * r * r / GRAVITY).sqrt() * 1e9) as u64)
     }
 
-    /// Where a satellite is.
+    /// Returns a satellite's position at the time `at`.
     pub fn satellite(&self, plane: u16, slot: u16, at: TrueTime) -> Point {
         let (node, start) = self.elements(plane, slot);
         let period = self.period().0;
@@ -83,7 +85,8 @@ impl Constellation {
         ]
     }
 
-    /// Of a satellite's orbit the longitude of the ascending node, and how far from it the satellite starts.
+    /// Returns the longitude of the orbit's ascending node, and the satellite's initial angle from it, both
+    /// in radians.
     fn elements(&self, plane: u16, slot: u16) -> (f64, f64) {
         let planes = f64::from(self.planes);
         let total = planes * f64::from(self.per_plane);
@@ -93,7 +96,7 @@ impl Constellation {
         (node, start)
     }
 
-    /// Where a node is, if its place is on the ground or in orbit.
+    /// Returns the position in space of a ground station or satellite, or `None` for a `Place::Fixed`.
     pub fn point(&self, place: Place, at: TrueTime) -> Option<Point> {
         match place {
             Place::Fixed { .. } => None,
@@ -102,36 +105,36 @@ impl Constellation {
         }
     }
 
-    /// Whether a station at `ground` sees a satellite at `satellite` above the least elevation.
+    /// Returns whether `satellite` is at or above the minimum elevation when seen from `ground`.
     pub fn sees(&self, ground: Point, satellite: Point) -> bool {
         elevation_sine(ground, satellite) >= libm::sin(self.least_elevation * PI / 180.0)
     }
 }
 
-/// A point on the ground, from degrees north and east.
+/// Returns the point on the Earth's surface at the given latitude and longitude, in degrees north and east.
 pub fn ground(latitude: f64, longitude: f64) -> Point {
     let (lat, lon) = (latitude * PI / 180.0, longitude * PI / 180.0);
     let flat = EARTH_RADIUS_KM * libm::cos(lat);
     [flat * libm::cos(lon), flat * libm::sin(lon), EARTH_RADIUS_KM * libm::sin(lat)]
 }
 
-/// Degrees north and east of the point on the ground below.
+/// Returns the `(latitude, longitude)` of the ground directly below `point`, in degrees north and east.
 pub fn below(point: Point) -> (f64, f64) {
     let latitude = libm::asin((point[2] / length(point)).clamp(-1.0, 1.0));
     (latitude * 180.0 / PI, libm::atan2(point[1], point[0]) * 180.0 / PI)
 }
 
-/// How far apart two points are, in kilometres.
+/// Returns the distance between two points, in kilometres.
 pub fn distance_km(a: Point, b: Point) -> f64 {
     length([a[0] - b[0], a[1] - b[1], a[2] - b[2]])
 }
 
-/// How long light takes from one point to another.
+/// Returns the time that light takes from `a` to `b`.
 pub fn light_time(a: Point, b: Point) -> Duration {
     Duration((distance_km(a, b) / LIGHT_KM_PER_S * 1e9) as u64)
 }
 
-/// The sine of the angle above the horizon at which `target` stands, seen from `ground`.
+/// Returns the sine of the elevation angle of `target` when seen from `ground`.
 fn elevation_sine(ground: Point, target: Point) -> f64 {
     let way = [target[0] - ground[0], target[1] - ground[1], target[2] - ground[2]];
     let up = way[0] * ground[0] + way[1] * ground[1] + way[2] * ground[2];
@@ -143,10 +146,11 @@ fn length(point: Point) -> f64 {
 }
 
 impl Topology {
-    /// Satellites of a constellation, then stations at these places on the ground (degrees north and east).
+    /// Creates a topology of a constellation's satellites, followed by ground stations at the given
+    /// `(latitude, longitude)` in degrees.
     ///
-    /// Each satellite is linked with its neighbours in its plane and with the one of its own slot in the
-    /// planes beside; each station with every satellite that it sees at the start.
+    /// Each satellite is linked to its neighbours in its plane, and to the satellites in the same slot of the
+    /// adjacent planes. Each station is linked to every satellite that it sees at the start.
     pub fn orbiting(constellation: Constellation, stations: &[(f64, f64)]) -> Self {
         let (planes, slots) = (constellation.planes, constellation.per_plane);
         let id = |plane: u16, slot: u16| NodeId(plane * slots + slot);
@@ -165,7 +169,7 @@ impl Topology {
         topology
     }
 
-    /// The pairs of a station and a satellite that see each other at an instant, in order.
+    /// Returns the `(station, satellite)` pairs that can see each other at the time `at`, in ascending order.
     pub fn visible(&self, at: TrueTime) -> Vec<(NodeId, NodeId)> {
         let Some(constellation) = self.constellation else { return Vec::new() };
         let point = |node: NodeId| constellation.point(self.places[node.index()], at);
@@ -183,7 +187,8 @@ impl Topology {
             .collect()
     }
 
-    /// The time that light takes between two nodes at an instant, if both have a place in space.
+    /// Returns the light travel time between two nodes at the time `at`, or `None` unless both have positions
+    /// in space.
     pub fn light_between(&self, a: NodeId, b: NodeId, at: TrueTime) -> Option<Duration> {
         let constellation = self.constellation?;
         let point = |node: NodeId| constellation.point(self.places[node.index()], at);
@@ -240,7 +245,8 @@ mod tests {
 
     #[test]
     fn the_edge_of_sight_is_at_the_closed_form_of_the_central_angle() {
-        // cos(central + elevation) = R / r · cos(elevation), the law of sines in the triangle of sight.
+        // cos(central + elevation) = R / r · cos(elevation), by the law of sines in the triangle of the
+        // Earth's centre, the station and the satellite.
         let elevation = WALKER.least_elevation * PI / 180.0;
         let central = libm::acos(EARTH_RADIUS_KM / WALKER.radius_km() * libm::cos(elevation)) - elevation;
         let overhead = WALKER.satellite(0, 0, TrueTime::ZERO);

@@ -1,7 +1,7 @@
-//! What a log from elsewhere brings beside the tables of a run: texts of its own, lines, readings that it states,
-//! events that bring several messages at once, and doubts.
+//! Trace data that only imported logs have: extra fields, line numbers, logged clock readings, events that
+//! receive several messages, and flags on inconsistent events.
 //!
-//! A run has none of it and pays nothing for it. Must not know how a log was written.
+//! A simulated run stores none of this and pays nothing for it. Must not depend on any log format.
 
 use super::Trace;
 use super::{EventKind, NONE, Span};
@@ -12,75 +12,76 @@ use crate::sim::column::Column;
 use crate::sim::packet::FateEntry;
 use crate::sim::packing::{Packed, take};
 
-/// An event of a log.
+/// An event from an imported log.
 #[derive(Clone, Copy, Debug)]
 pub struct ForeignEvent<'a> {
-    /// What kind of event it is.
+    /// The kind of event.
     pub kind: EventKind,
-    /// The node at which it happened.
+    /// The node at which the event occurred.
     pub node: NodeId,
-    /// Its place on the axis of time; never before that of a cause.
+    /// The event's position on the time axis. Must not be earlier than that of any of its causes.
     pub at: TrueTime,
-    /// What the node's clock showed, if the log says so.
+    /// The node's wall-clock reading, if the log records it.
     pub wall: Option<WallReading>,
-    /// The line of the file where it stands, counted from 1; 0 if it has none.
+    /// The event's one-based line number in the log file, or 0 if it has none.
     pub line: u32,
-    /// What the log says of it.
+    /// The event's text in the log.
     pub text: &'a str,
-    /// Whether something about it cannot be right.
+    /// Whether the log's data for this event is inconsistent.
     pub is_suspect: bool,
-    /// Which copy of its message a receive brought; 0 is the original.
+    /// For a receive event, which copy of the message arrived. The original is 0.
     pub copy: u16,
 }
 
-/// A message of a log.
+/// A message from an imported log.
 #[derive(Clone, Copy, Debug)]
 pub struct ForeignMessage<'a> {
     /// The sender.
     pub from: NodeId,
     /// The receiver.
     pub to: NodeId,
-    /// Which message of the pair it is, counted from 0.
+    /// The zero-based number of the message among those sent from `from` to `to`.
     pub nth: u32,
-    /// Whether its send is the next event to be appended; otherwise it has none.
+    /// Whether the next event appended is this message's send. If `false`, the message has no send event.
     pub is_sent: bool,
-    /// What it says, if the log tells.
+    /// The message's content, or an empty slice if the log does not include it.
     pub payload: &'a [u8],
 }
 
-/// What a log says of the logical clocks at an event.
+/// The logical timestamps that an imported log records for an event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct StatedClocks<'a> {
-    /// Lamport's clock, if it says so.
+    /// The Lamport timestamp, if the log records one.
     pub lamport: Option<u32>,
-    /// The vector clock, without zeros and in the order of nodes; empty if it says nothing.
+    /// The non-zero entries of the vector timestamp, sorted by node. Empty if the log records none.
     pub vector: &'a [(NodeId, u32)],
 }
 
-/// What a log adds, one row an event where it is a column.
+/// The extra trace data of an imported log.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Foreign {
     lines: Column<u32>,
-    /// Stated readings; empty unless the log states some.
+    /// The wall-clock reading of each event. Empty if the log records none.
     walls: Column<i64>,
-    /// Further messages that events received, in order of events, and how many there are up to each event.
+    /// The messages that events received in addition to their first, in event order. `more_up_to` holds each
+    /// event's end index in this list.
     more: Vec<MessageId>,
     more_up_to: Column<u32>,
     suspects: Vec<EventId>,
-    /// Of an event what Lamport's clock says, 0 if nothing, and where its counts lie; in order of events. Empty where the
-    /// clocks are what the arrows say.
+    /// The logged timestamps as `(event, Lamport timestamp or 0, range in counts)`, sorted by event. Empty if
+    /// they match those implied by the messages.
     clocks: Vec<(EventId, u32, (u32, u32))>,
     counts: Vec<(NodeId, u32)>,
-    /// The names of further fields.
+    /// The names of the log's extra fields.
     fields: Vec<String>,
-    /// Of an event a field, and the place of its text among all words; in order of events.
+    /// The values of the extra fields as `(event, field index, string table index)`, sorted by event.
     values: Column<(EventId, u16, u32)>,
 }
 
 impl Packed for (EventId, u16, u32) {}
 
 impl Foreign {
-    /// Appends it to `bytes`.
+    /// Serialises the log data and appends it to `bytes`.
     pub(super) fn pack(&self, bytes: &mut Vec<u8>) {
         let Self { lines, walls, more, more_up_to, suspects, clocks, counts, fields, values } = self;
         Codec::Compact.encode(&(more, suspects, clocks, counts, fields), bytes);
@@ -90,7 +91,7 @@ impl Foreign {
         values.pack(bytes);
     }
 
-    /// Takes what [`Self::pack`] wrote from the front of `bytes`.
+    /// Deserialises data written by [`Self::pack`] from the front of `bytes`.
     pub(super) fn unpack(bytes: &mut &[u8]) -> Option<Self> {
         let (more, suspects, clocks, counts, fields) = take(bytes)?;
         let (lines, walls) = (Column::unpack(bytes)?, Column::unpack(bytes)?);
@@ -98,7 +99,7 @@ impl Foreign {
         Some(Self { lines, walls, more, more_up_to, suspects, clocks, counts, fields, values })
     }
 
-    /// The further messages that an event received.
+    /// Returns the messages that `event` received in addition to its first.
     #[inline]
     pub(super) fn more(&self, event: EventId) -> &[MessageId] {
         let up_to = |event: usize| self.more_up_to.get(event) as usize;
@@ -116,7 +117,8 @@ impl Foreign {
 }
 
 impl Trace {
-    /// An empty trace of these nodes, to be filled from a log. Their clocks go right as long as nothing is stated.
+    /// Creates an empty trace with the given node names, to be filled from a log. Clocks show true time
+    /// unless the log records readings.
     pub fn of_log(names: Vec<String>) -> Self {
         let clocks = vec![Oscillator::new(ClockSpec::default()); names.len()];
         let mut trace = Self::new(names, clocks);
@@ -124,14 +126,14 @@ impl Trace {
         trace
     }
 
-    /// Names the further fields that events of a log may have, by their places.
+    /// Sets the names of the extra fields that a log's events can have. `add_field` refers to them by index.
     pub fn name_fields(&mut self, names: &[String]) {
         if let Some(foreign) = &mut self.foreign {
             foreign.fields = names.to_vec();
         }
     }
 
-    /// Notes what a field, by its place, says of the last event that was added.
+    /// Sets the extra field with the index `field` on the most recently added event.
     pub fn add_field(&mut self, field: u16, text: &str) {
         let (Some(foreign), Some(last)) = (&mut self.foreign, self.mark.events.checked_sub(1)) else {
             return;
@@ -140,7 +142,7 @@ impl Trace {
         foreign.values.push((EventId(last), field, place));
     }
 
-    /// What the further fields of a log say of an event: name and text.
+    /// Returns the extra fields of a log event as `(name, value)` pairs.
     pub fn fields(&self, event: EventId) -> impl Iterator<Item = (&str, &str)> {
         let foreign = self.foreign.as_deref();
         let first =
@@ -154,7 +156,7 @@ impl Trace {
         (first..).map_while(value)
     }
 
-    /// Notes what a log says of the logical clocks at the last event that was added.
+    /// Stores the logged Lamport and vector timestamps of the most recently added event.
     pub fn state_clocks(&mut self, lamport: Option<u32>, vector: &[(NodeId, u32)]) {
         let (Some(foreign), Some(last)) = (&mut self.foreign, self.mark.events.checked_sub(1)) else {
             return;
@@ -164,8 +166,10 @@ impl Trace {
         foreign.clocks.push((EventId(last), lamport.unwrap_or(0), (from, foreign.counts.len() as u32)));
     }
 
-    /// What a log says of the logical clocks at an event, where that may be otherwise than the arrows say: events are
-    /// missing, or something is wrong.
+    /// Returns the logical timestamps that the log records for `event`.
+    ///
+    /// They are stored only if they may differ from those implied by the messages, because events are missing
+    /// or the log is inconsistent.
     pub fn stated_clocks(&self, event: EventId) -> Option<StatedClocks<'_>> {
         let foreign = self.foreign.as_ref()?;
         let place = foreign.clocks.binary_search_by_key(&event, |(event, ..)| *event).ok()?;
@@ -174,38 +178,40 @@ impl Trace {
         Some(StatedClocks { lamport: Some(lamport).filter(|&lamport| lamport > 0), vector })
     }
 
-    /// Whether it was read from a log and not recorded by a run.
+    /// Returns whether the trace was imported from a log rather than simulated.
     pub fn is_of_log(&self) -> bool {
         self.foreign.is_some()
     }
 
-    /// The line of its file where an event of a log stands, counted from 1.
+    /// Returns the one-based line number of an event in its log file, if known.
     pub fn line(&self, event: EventId) -> Option<u32> {
         let lines = &self.foreign.as_ref()?.lines;
         (event.index() < lines.len()).then(|| lines.get(event.index())).filter(|&line| line > 0)
     }
 
-    /// The events of a log of which something cannot be right, in order.
+    /// Returns the log events whose data is inconsistent, in ascending order.
     pub fn suspects(&self) -> &[EventId] {
         self.foreign.as_ref().map_or(&[], |foreign| &foreign.suspects)
     }
 
-    /// Whether something about an event cannot be right.
+    /// Returns whether the log's data for `event` is inconsistent.
     pub fn is_suspect(&self, event: EventId) -> bool {
         self.suspects().binary_search(&event).is_ok()
     }
 
-    /// Whether the readings of the nodes' clocks are those that a log states.
+    /// Returns whether the wall-clock readings come from an imported log.
     pub fn states_walls(&self) -> bool {
         self.foreign.as_ref().is_some_and(|foreign| !foreign.walls.is_empty())
     }
 
-    /// Whether nobody has said when anything happened: then places on the axis of time are an order and no times.
+    /// Returns whether this is a log without timestamps, so that positions on the time axis give only an
+    /// order.
     pub fn is_timeless(&self) -> bool {
         self.is_of_log() && !self.states_walls()
     }
 
-    /// Whether an event brings a message from somewhere that has no node here, or sends one there.
+    /// Returns whether a log event sends a message to, or receives one from, a party that is not a node of
+    /// the trace.
     pub fn is_with_outside(&self, event: EventId) -> bool {
         let outside = |message: MessageId| {
             self.sender(message) == self.receiver(message)
@@ -214,19 +220,19 @@ impl Trace {
         self.is_of_log() && self.message(event).is_some_and(outside)
     }
 
-    /// Appends a message.
+    /// Appends a message from a log, and returns its ID.
     pub fn add_message(&mut self, message: &ForeignMessage<'_>) -> MessageId {
         let ForeignMessage { from, to, nth, is_sent, payload } = *message;
         self.new_message(from, to, nth, is_sent, Codec::default(), payload)
     }
 
-    /// Notes a line of a message's fate. Lines come in the order in which they were signed.
+    /// Appends an entry to a message's hop-by-hop history. Entries must be added in their original order.
     pub fn add_fate(&mut self, entry: FateEntry<'_>) {
         let words = [entry.fault, entry.effect].map(|word| self.words.place_of_text(word));
         self.sign_in(entry, words);
     }
 
-    /// Notes a stretch of time in which something held.
+    /// Appends a span, such as an outage or partition, from a log.
     pub fn add_span(&mut self, span: Span) {
         let to = span.to;
         let id = self.begin_span(span);
@@ -235,8 +241,10 @@ impl Trace {
         }
     }
 
-    /// Appends an event of a log, the sends of whose messages come before it. An event with `received` messages
-    /// is a receive, whatever else it does.
+    /// Appends an event from a log, and returns its ID.
+    ///
+    /// The sends of all `received` messages must already be in the trace. An event with received messages
+    /// counts as a receive, whatever else it does.
     pub fn add_event(
         &mut self,
         event: &ForeignEvent<'_>,
@@ -249,7 +257,7 @@ impl Trace {
         let label = self.words.place_of_text(event.text);
         foreign.lines.push(event.line);
         if let Some(wall) = event.wall {
-            // A log that states some readings and not others: what is not stated is as it was true.
+            // If the log has readings for only some events, the others get their true time.
             while foreign.walls.len() < id as usize {
                 let before = self.events.at(foreign.walls.len());
                 foreign.walls.push(before as i64);
@@ -266,7 +274,7 @@ impl Trace {
         let message = received.first().copied().or(sent).map_or(NONE, |message| message.0);
         self.append(event.kind, event.node, event.at, message, (label, NONE));
         for &message in received {
-            // Whoever else receives it overhears it.
+            // A receive at any other node is an interception, not an arrival.
             if self.receiver(message) == event.node {
                 self.arrived(EventId(id), message, event.copy, None);
             }

@@ -1,8 +1,12 @@
-//! The trace hash: what tells whether two runs are the same.
+//! The trace hash, which shows whether two runs are identical.
 //!
-//! SHA-256 over canonical little-endian rows: of every event its true time, node, kind, readings, causes
-//! and message; of every message its ends, number, send and payload; of every line of fate who signed
-//! what, by stable names. Never labels, and never the order of a catalogue. Must not know what a row means.
+//! It is SHA-256 over canonical little-endian rows:
+//!
+//! - each event's true time, node, kind, clock readings, causes and message;
+//! - each message's endpoints, sequence number, send event and payload;
+//! - each fate entry, with its fault and effect identified by stable names.
+//!
+//! Labels and catalogue order are never hashed. Must not depend on what a row means.
 
 use std::fmt;
 
@@ -15,7 +19,7 @@ use super::{EndFailure, NONE, Trace, link_number};
 pub struct TraceHash([u8; 32]);
 
 impl TraceHash {
-    /// The first eight digits, enough to notice that a run has drifted.
+    /// Returns the first eight hexadecimal digits, which are enough to notice that a run has changed.
     pub fn short(&self) -> String {
         self.to_string()[..8].to_owned()
     }

@@ -1,4 +1,4 @@
-//! Labels and names as text: with ids for programs and files, and in the catalogue's words for people.
+//! Formats labels and node names, either in raw form for programs and files, or as display text for people.
 
 use lightcone_words::translate;
 
@@ -7,7 +7,7 @@ use crate::base::{EventId, NodeId};
 use crate::sim::cast::Member;
 
 impl Trace {
-    /// The name under which a node is shown: `Vega`. Without a cast it is the node's id, [`Self::name`].
+    /// Returns a node's display name, such as `Vega`. Falls back to [`Self::name`] if the scene defines none.
     pub fn shown_name(&self, node: NodeId) -> &str {
         self.member(node).map_or_else(|| self.name(node), |member| translate(member.name))
     }
@@ -20,26 +20,31 @@ impl Trace {
         self.cast.iter().find(|member| member.id == self.name(node))
     }
 
-    /// What stands beside an event: a word, and perhaps a number. Where the word has a place for a node, as `suspects {}`
-    /// has, the number is one and its id stands there. `{n}` is a place for the number itself: `noted {n} N·s`.
+    /// Returns an event's raw label: its text, followed by its number if it has one.
+    ///
+    /// If the text contains `{}`, as in `suspects {}`, the number identifies a node whose name is
+    /// substituted. `{n}` is replaced by the number itself, as in `noted {n} N·s`.
     pub fn label(&self, event: EventId) -> String {
         self.says(self.label_word(event), self.label_number(event), Self::name)
     }
 
-    /// The label as people read it, in the catalogue's words and with shown names. The number 0 of a timer is left out.
+    /// Returns an event's label for display, using display texts and display names. A timer's number is
+    /// omitted if it is 0.
     pub fn spoken_label(&self, event: EventId) -> String {
         let word = self.label_word(event);
         let counts = |number: &u32| *number > 0 || self.kind(event) != EventKind::Timer || word.is_empty();
         self.says(self.spoken(word), self.label_number(event).filter(counts), Self::shown_name)
     }
 
-    /// Whether an event is a check of all nodes that failed at the end of the run, so that its own node is not to blame.
+    /// Returns whether `event` is a failed end-of-run check that concerns all nodes, so that its own node is
+    /// not to blame.
     #[doc(hidden)]
     pub fn is_of_all_nodes(&self, event: EventId) -> bool {
         self.end_failure.is_some_and(|failure| failure.event == event && failure.is_of_all)
     }
 
-    /// A word of this trace as people read it. What a log or a user's program says stays as it is.
+    /// Returns the translated display text of a label. Labels from a log or a user's program are returned
+    /// unchanged.
     pub fn spoken<'a>(&self, word: &'a str) -> &'a str {
         if self.is_of_log() || self.is_verbatim {
             return word;
@@ -48,7 +53,8 @@ impl Trace {
         translate(own.map_or_else(|| crate::label(word), |it| it.1))
     }
 
-    /// Words with their number, or with the name of the node of that number.
+    /// Formats a label by appending `number`, or by substituting the number or that node's name for a
+    /// placeholder.
     pub(super) fn says(&self, words: &str, number: Option<u32>, name: fn(&Self, NodeId) -> &str) -> String {
         match number {
             None => words.to_owned(),

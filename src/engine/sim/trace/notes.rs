@@ -1,6 +1,7 @@
-//! The notes of a trace: stretches, beliefs and operations, which begin and end.
+//! The trace's storage for notes: spans, beliefs and client operations, each with a start and an end.
 //!
-//! As with everything here, what lies behind the mark is kept, and a replay that notes the same again moves on over it.
+//! As elsewhere in the trace, data after the mark is kept, and a replay that records the same notes only
+//! advances the mark.
 
 use serde::{Deserialize, Serialize};
 
@@ -9,7 +10,8 @@ use crate::base::{EventId, NodeId, TrueTime};
 use crate::sim::note::{Call, Note, NoteKind, Remark};
 use crate::sim::word::Label;
 
-/// All notes in the order in which they began, and the places of those that have ended, in the order of their ends.
+/// All notes in order of their start (`rows`), and the indices of the finished ones in order of their end
+/// (`ends`).
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub(super) struct Notes {
     rows: Vec<Row>,
@@ -20,26 +22,26 @@ pub(super) struct Notes {
 struct Row {
     kind: NoteKind,
     node: NodeId,
-    /// The place of its words.
+    /// The string table index of the note's label.
     words: u32,
     number: Option<u32>,
-    /// The place of a log's value, or `NONE`.
+    /// The string table index of the operation's JSON value, or `NONE`.
     value: u32,
     is_refused: bool,
     from: TrueTime,
     began: EventId,
-    /// Which operation of its node it is, if it is one.
+    /// The operation's handle, if the note is an operation started by a program.
     call: Option<Call>,
     end: Option<End>,
 }
 
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
 struct End {
-    /// Which of all ends it is.
+    /// The index of this end in `Notes::ends`.
     nth: u32,
     at: TrueTime,
     event: EventId,
-    /// The value that an answer brought.
+    /// The result that the operation returned, if any.
     value: Option<u32>,
 }
 
@@ -48,7 +50,7 @@ impl Notes {
         self.rows.len() * size_of::<Row>() + self.ends.len() * size_of::<u32>()
     }
 
-    /// Forgets all but the first notes and the first ends.
+    /// Keeps only the first `notes` notes and the first `ends` ends.
     pub(super) fn truncate(&mut self, notes: u32, ends: u32) {
         self.ends.drain(ends as usize..).for_each(|place| self.rows[place as usize].end = None);
         self.rows.truncate(notes as usize);
@@ -56,20 +58,20 @@ impl Notes {
 }
 
 impl Note<'_> {
-    /// The words and the number behind them, or the name of the node of that number where they have a place for it: see
-    /// [`Trace::label`].
+    /// Returns the note's raw label, with its number appended or substituted as in [`Trace::label`].
     pub fn says(&self, trace: &Trace) -> String {
         trace.says(self.words, self.number, Trace::name)
     }
 
-    /// The same as people read it: see [`Trace::spoken_label`].
+    /// Returns the note's label for display: see [`Trace::spoken_label`].
     pub fn spoken(&self, trace: &Trace) -> String {
         trace.says(trace.spoken(self.words), self.number, Trace::shown_name)
     }
 }
 
 impl Trace {
-    /// All notes that have begun, in that order; one that ends behind the mark lasts.
+    /// Iterates over the notes in order of their start. A note that ends after the trace's current position
+    /// is reported as open.
     pub fn notes(&self) -> impl DoubleEndedIterator<Item = Note<'_>> + '_ {
         self.notes.rows[..self.mark.notes as usize].iter().map(|row| {
             let &Row { kind, node, words, number, value, is_refused, from, began, end, .. } = row;
@@ -81,7 +83,7 @@ impl Trace {
                 words: self.words.get(words),
                 number: end.and_then(|end| end.value).or(number),
                 value: if value == NONE { "" } else { self.words.get(value) },
-                // A program's operation is refused only once its answer has come.
+                // A simulated operation counts as failed only once its reply has arrived.
                 is_refused: is_refused && (end.is_some() || row.call.is_none()),
                 from,
                 to: end.map(|end| end.at),
@@ -91,23 +93,24 @@ impl Trace {
         })
     }
 
-    /// How many notes have begun and how many have ended: when both are the same, no note has changed.
+    /// Returns the numbers of notes that have begun and ended. If neither number has changed, no note has.
     pub fn noted(&self) -> (u32, u32) {
         (self.mark.notes, self.mark.note_ends)
     }
 
-    /// Whether there is such an event, of this node at this instant.
+    /// Returns whether `event` exists and occurred on `node` at the time `at`.
     fn is_at(&self, event: EventId, node: NodeId, at: TrueTime) -> bool {
         event < EventId(self.mark.events) && (self.node(event), self.at(event)) == (node, at)
     }
 
-    /// The event of a node at this instant on which a note stands: its last, or the one that it may have next.
+    /// Returns the event to attach a note to: the node's latest event if it is at the time `at`, or else the
+    /// ID that the next event will get.
     fn event_of_note(&self, node: NodeId, at: TrueTime) -> EventId {
         let last = self.last_of(node).filter(|&last| self.at(last) == at);
         last.unwrap_or(EventId(self.mark.events))
     }
 
-    /// Notes what a program says of itself.
+    /// Records the start or end of a program's span, belief or client operation.
     pub(crate) fn remark(&mut self, node: NodeId, at: TrueTime, remark: &Remark) {
         match remark {
             Remark::Begin(kind, label) if self.open_note(node, *kind, label).is_some() => {}
@@ -156,7 +159,7 @@ impl Trace {
         }
     }
 
-    /// A node has lost its memory: what it held and believed is over. Nobody will answer its operations.
+    /// Ends all spans and beliefs of a node that has crashed. Its pending operations stay open.
     pub(crate) fn end_notes_of(&mut self, node: NodeId, at: TrueTime) {
         let rows = &self.notes.rows;
         let is_over = |place: &u32| {
@@ -167,7 +170,7 @@ impl Trace {
         over.into_iter().for_each(|place| self.end_note(place, at, None));
     }
 
-    /// The place of a stretch or belief that lasts; without a number, of any of these words.
+    /// Returns the index of a matching open span or belief. A label without a number matches any number.
     fn open_note(&self, node: NodeId, kind: NoteKind, label: &Label) -> Option<u32> {
         self.open_notes.iter().copied().find(|&place| {
             let row = &self.notes.rows[place as usize];
@@ -176,7 +179,7 @@ impl Trace {
         })
     }
 
-    /// Notes what a log says of a node.
+    /// Appends a note from an imported log.
     pub fn add_note(&mut self, note: &Note<'_>) {
         let &Note { kind, node, number, is_refused, from, to, began, ended, .. } = note;
         let [began, ended] = [began, ended].map(|event| event.unwrap_or(EventId(NONE)));

@@ -1,19 +1,20 @@
-//! The trace of a log as bytes and back, table by table: the way from the worker that read it to the page.
+//! Serialises an imported log's trace, table by table, for transfer from the web worker to the page.
 //!
-//! It is no format for files. Both ends are of the same build, so rows are not checked against one another.
+//! This is not a file format. Both ends run the same build, so rows are not checked for consistency.
 
 use super::{EventTable, FateTable, Foreign, MessageTable, Trace, TurnTable};
 use crate::sim::codec::Codec;
 use crate::sim::packing::take;
 
-/// Names the fields once for both directions. A field that is added to the trace and not here does not compile.
+/// Generates `pack` and `unpack` from one list of fields. Adding a field to `Trace` without listing it here
+/// is a compile error.
 macro_rules! packed {
     ($($field:ident),*; $($table:ident: $type:ty),*) => {
         impl Trace {
-            /// Appends the trace of a log to `bytes`.
+            /// Serialises the trace of an imported log and appends it to `bytes`.
             ///
             /// # Panics
-            /// For the trace of a run, whose clocks would be lost.
+            /// Panics on the trace of a simulated run, whose clocks would be lost.
             pub fn pack(&self, bytes: &mut Vec<u8>) {
                 let Self { names, $($field,)* $($table,)* foreign, cast: _, is_verbatim: _, readings: _, logs: _, branches: _, end_failure: _ } = self;
                 foreign.as_ref().expect("only logs are packed").pack(bytes);
@@ -22,7 +23,8 @@ macro_rules! packed {
                 $($table.pack(bytes);)*
             }
 
-            /// Takes what [`Self::pack`] wrote from the front of `bytes`; `None` if it is cut off.
+            /// Deserialises a trace written by [`Self::pack`] from the front of `bytes`. Returns `None` if
+            /// the input is truncated.
             pub fn unpack(bytes: &mut &[u8]) -> Option<Self> {
                 let foreign = Some(Box::new(Foreign::unpack(bytes)?));
                 let empty = Self::of_log(take(bytes)?);

@@ -1,4 +1,4 @@
-//! Reading a trace, up to the mark. Must not know who reads.
+//! Accessors that read a trace up to its current position (the mark). Must not depend on their callers.
 
 use super::{EventKind, LogLine, Mark, MessageState, ReceivedCopy, Span, Trace, TraceHash, hash, some};
 use crate::base::{EventId, LinkId, MessageId, MonotonicReading, NodeId, TrueTime, WallReading};
@@ -9,84 +9,85 @@ use crate::sim::tape::MessageRef;
 use crate::sim::word::Word;
 
 impl Trace {
-    /// The names of the nodes, by id.
+    /// Returns the names of the nodes, indexed by ID.
     pub fn names(&self) -> &[String] {
         &self.names[..self.last_of.len()]
     }
 
-    /// The name of a node.
+    /// Returns a node's name, or `?` if there is no such node.
     pub fn name(&self, node: NodeId) -> &str {
         self.names.get(node.index()).map_or("?", String::as_str)
     }
 
-    /// How many nodes there are.
+    /// Returns the number of nodes.
     pub fn nodes(&self) -> usize {
         self.last_of.len()
     }
 
-    /// How many events there are.
+    /// Returns the number of events.
     pub fn len(&self) -> usize {
         self.mark.events as usize
     }
 
-    /// Whether nothing has happened yet.
+    /// Returns whether the trace has no events.
     pub fn is_empty(&self) -> bool {
         self.mark.events == 0
     }
 
-    /// How many messages there are.
+    /// Returns the number of messages.
     pub fn messages(&self) -> usize {
         self.mark.messages as usize
     }
 
-    /// How many turns there are.
+    /// Returns the number of turns (engine steps).
     pub fn turns(&self) -> u64 {
         u64::from(self.mark.turns)
     }
 
-    /// The place up to which the trace is read.
+    /// Returns the trace's current position, up to which its accessors read.
     pub fn mark(&self) -> Mark {
         self.mark
     }
 
-    /// The true time up to which it is read.
+    /// Returns the simulated time at the trace's current position.
     pub fn now(&self) -> TrueTime {
         self.mark.now
     }
 
-    /// How often what lay behind the mark was forgotten: what was worked out from kept events is stale once
-    /// this has changed.
+    /// Returns how many times the trace has discarded its future to start a new branch. When this changes,
+    /// results computed from the stored events are stale.
     pub fn branch(&self) -> u32 {
         self.branches.len() as u32
     }
 
-    /// How many events, from the first on, are certainly the same as when there had been `branch`.
+    /// Returns how many leading events are certainly unchanged since `self.branch()` had the value `branch`.
+    /// Returns `usize::MAX` if there has been no new branch.
     pub fn same_since(&self, branch: u32) -> usize {
         let left = self.branches.get(branch as usize..).unwrap_or_default().iter().min();
         left.map_or(usize::MAX, |&events| events as usize)
     }
 
-    /// How many events are kept, those behind the mark included.
+    /// Returns the number of stored events, including those after the current position.
     pub fn kept_events(&self) -> usize {
         self.events.len()
     }
 
-    /// How many turns are kept, those behind the mark included.
+    /// Returns the number of stored turns, including those after the current position.
     pub fn kept_turns(&self) -> u64 {
         self.turns.len() as u64
     }
 
-    /// The true time of a kept turn, counted from 1; 0 is the start.
+    /// Returns the simulated time of a stored turn. Turns are numbered from 1, and 0 is the start of the run.
     pub fn turn_at(&self, turn: u64) -> TrueTime {
         if turn == 0 { TrueTime::ZERO } else { TrueTime(self.turns.at(turn as usize - 1)) }
     }
 
-    /// The first event of a kept turn or behind it, counted from 1.
+    /// Returns the first event in or after a stored turn. Turns are numbered from 1.
     pub fn turn_first(&self, turn: u64) -> EventId {
         if turn == 0 { EventId(0) } else { EventId(self.turns.first(turn as usize - 1)) }
     }
 
-    /// The turn in which a kept event happened, or after which, if no turn brought it.
+    /// Returns the turn in which a stored event occurred or, for an event between turns, the preceding turn.
     pub fn turn_of(&self, event: EventId) -> u64 {
         let (mut low, mut high) = (0, self.turns.len());
         while low < high {
@@ -96,59 +97,60 @@ impl Trace {
         low as u64
     }
 
-    /// All events in order.
+    /// Iterates over all event IDs in order.
     pub fn events(&self) -> impl DoubleEndedIterator<Item = EventId> + Clone + use<> {
         (0..self.mark.events).map(EventId)
     }
 
-    /// The events from this place on, in order. `skip` would walk past those before it.
+    /// Iterates over the event IDs from index `first` on. Faster than `events().skip(first)`, which visits
+    /// the earlier ones.
     pub fn events_from(&self, first: usize) -> impl DoubleEndedIterator<Item = EventId> + Clone + use<> {
         let events = self.mark.events;
         (u32::try_from(first).map_or(events, |first| first.min(events))..events).map(EventId)
     }
 
-    /// All messages in order.
+    /// Iterates over all message IDs in order.
     pub fn message_ids(&self) -> impl DoubleEndedIterator<Item = MessageId> + Clone + use<> {
         (0..self.mark.messages).map(MessageId)
     }
 
-    /// What kind of event it is.
+    /// Returns the kind of `event`.
     #[inline]
     pub fn kind(&self, event: EventId) -> EventKind {
         self.events.kind(event.index())
     }
 
-    /// The node at which it happened.
+    /// Returns the node at which `event` occurred.
     #[inline]
     pub fn node(&self, event: EventId) -> NodeId {
         NodeId(self.events.node(event.index()))
     }
 
-    /// When it happened, in true time.
+    /// Returns the simulated time of `event`.
     #[inline]
     pub fn at(&self, event: EventId) -> TrueTime {
         TrueTime(self.events.at(event.index()))
     }
 
-    /// The message that was sent or received, or that something which a node does is about.
+    /// Returns the message that `event` sends, receives or refers to, if any.
     #[inline]
     pub fn message(&self, event: EventId) -> Option<MessageId> {
         some(self.events.message(event.index())).map(MessageId)
     }
 
-    /// Which event of its node it is, counted from 1.
+    /// Returns the one-based position of `event` among the events of its node.
     #[inline]
     pub fn own_count(&self, event: EventId) -> u32 {
         self.events.own(event.index())
     }
 
-    /// The event before it on the same node, across crashes.
+    /// Returns the preceding event on the same node, even across a crash.
     #[inline]
     pub fn previous(&self, event: EventId) -> Option<EventId> {
         some(self.events.previous(event.index())).map(EventId)
     }
 
-    /// The send of which this is a receive.
+    /// Returns the matching send event, if `event` is a receive and the send is in the trace.
     #[inline]
     pub fn cause_elsewhere(&self, event: EventId) -> Option<EventId> {
         self.message(event)
@@ -156,134 +158,139 @@ impl Trace {
             .and_then(|message| self.sent(message))
     }
 
-    /// The further sends of what an event of a log received at once, beside [`cause_elsewhere`](Self::cause_elsewhere).
+    /// Returns the send events other than [`cause_elsewhere`](Self::cause_elsewhere), for a log event that
+    /// received several messages at once.
     #[inline]
     pub fn more_causes(&self, event: EventId) -> impl Iterator<Item = EventId> + '_ {
         self.more_received(event).filter_map(|message| self.sent(message))
     }
 
-    /// The further messages that an event of a log received at once, beside [`message`](Self::message).
+    /// Returns the messages other than [`message`](Self::message), for a log event that received several at
+    /// once.
     #[inline]
     pub fn more_received(&self, event: EventId) -> impl Iterator<Item = MessageId> + '_ {
         let more = self.foreign.as_ref().map_or(&[][..], |foreign| foreign.more(event));
         more.iter().copied()
     }
 
-    /// The sends of all that an event received: [`cause_elsewhere`](Self::cause_elsewhere) and
-    /// [`more_causes`](Self::more_causes).
+    /// Returns the send events of all messages that `event` received:
+    /// [`cause_elsewhere`](Self::cause_elsewhere) and [`more_causes`](Self::more_causes).
     #[inline]
     pub fn causes_elsewhere(&self, event: EventId) -> impl Iterator<Item = EventId> + '_ {
         self.cause_elsewhere(event).into_iter().chain(self.more_causes(event))
     }
 
-    /// The direct causes of an event: the one before it on its node, and the sends of what it received.
+    /// Returns the direct causes of `event`: the previous event on its node, and the sends of the messages
+    /// that it received.
     pub fn causes(&self, event: EventId) -> impl Iterator<Item = EventId> + '_ {
         self.previous(event).into_iter().chain(self.causes_elsewhere(event))
     }
 
-    /// The last event of a node, if it has one.
+    /// Returns a node's latest event, if it has any.
     pub fn last_of(&self, node: NodeId) -> Option<EventId> {
         some(self.last_of.get(node.index())?.id).map(EventId)
     }
 
-    /// The word of an event's label; in a log all that it says.
+    /// Returns the text of an event's label, without its number. For a log event, this is its whole text.
     pub fn label_word(&self, event: EventId) -> &str {
         self.words.get(self.events.label(event.index()))
     }
 
-    /// The word of an event's label, to be kept.
+    /// Returns the text of an event's label as an owned `Word`.
     pub(crate) fn word(&self, event: EventId) -> Word {
         self.words.word(self.events.label(event.index()))
     }
 
-    /// The number of an event's label.
+    /// Returns the number in an event's label, if any.
     pub fn label_number(&self, event: EventId) -> Option<u32> {
         some(self.events.number(event.index()))
     }
 
-    /// What the node's time-of-day clock showed at an event.
+    /// Returns the node's wall-clock reading at `event`.
     pub fn wall(&self, event: EventId) -> WallReading {
         let stated = self.foreign.as_ref().and_then(|foreign| foreign.wall(event));
         stated.unwrap_or_else(|| self.readings.wall(event, self.node(event), self.at(event)))
     }
 
-    /// What the node's monotonic clock showed at an event.
+    /// Returns the node's monotonic clock reading at `event`.
     pub fn monotonic(&self, event: EventId) -> MonotonicReading {
         self.readings.monotonic(event, self.node(event), self.at(event))
     }
 
-    /// What a node's monotonic clock showed at the epoch.
+    /// Returns a node's monotonic clock reading at the start of the run.
     pub fn monotonic_at_start(&self, node: NodeId) -> MonotonicReading {
         self.readings.monotonic(EventId(0), node, TrueTime::ZERO)
     }
 
-    /// What a node's time-of-day clock shows at an instant, by what had been done to it up to the mark.
+    /// Returns a node's wall-clock reading at the time `at`, given the adjustments made up to the trace's
+    /// current position.
     pub fn wall_at(&self, node: NodeId, at: TrueTime) -> WallReading {
         self.readings.wall(EventId(self.mark.events), node, at)
     }
 
-    /// How a node's clock went, from the start and after each change.
+    /// Iterates over the states of a node's clock: the initial one, and one after each change.
     pub fn clocks(&self, node: NodeId) -> impl Iterator<Item = &Oscillator> {
         self.readings.clocks(node)
     }
 
-    /// The sender of a message.
+    /// Returns the sender of a message.
     #[inline]
     pub fn sender(&self, message: MessageId) -> NodeId {
         NodeId(self.messages.from(message.index()))
     }
 
-    /// The receiver of a message.
+    /// Returns the receiver of a message.
     #[inline]
     pub fn receiver(&self, message: MessageId) -> NodeId {
         NodeId(self.messages.to(message.index()))
     }
 
-    /// Which message of its sender to its receiver it is, counted from 0.
+    /// Returns the zero-based number of a message among those with the same sender and receiver.
     pub fn nth(&self, message: MessageId) -> u32 {
         self.messages.nth(message.index())
     }
 
-    /// A copy of a message by its name on a tape.
+    /// Returns the stable identifier by which interventions refer to one copy of a message.
     pub fn message_ref(&self, message: MessageId, copy: u16) -> MessageRef {
         let (from, to) = (self.sender(message), self.receiver(message));
         MessageRef { from, to, nth: self.nth(message), copy }
     }
 
-    /// The send of a message; `None` when it has none in the trace.
+    /// Returns a message's send event, or `None` if the trace has none.
     #[inline]
     pub fn sent(&self, message: MessageId) -> Option<EventId> {
         some(self.messages.sent(message.index())).map(EventId)
     }
 
-    /// How a message was written down.
+    /// Returns the codec with which a message was serialised.
     pub fn codec(&self, message: MessageId) -> Codec {
         self.messages.codec(message.index())
     }
 
-    /// Whether its sender said of a message that it says again what was not answered. A log does not tell.
+    /// Returns whether the sender marked a message as a retry. Always `false` for imported logs.
     pub fn is_retry(&self, message: MessageId) -> bool {
         self.messages.is_retry(message.index())
     }
 
-    /// Whether its sender marked a message as an answer. A log does not tell.
+    /// Returns whether the sender marked a message as a reply. Always `false` for imported logs.
     pub fn is_reply(&self, message: MessageId) -> bool {
         self.messages.is_reply(message.index())
     }
 
-    /// The payload of a message as it was sent.
+    /// Returns a message's payload as it was sent.
     pub fn payload(&self, message: MessageId) -> &[u8] {
         self.bytes.get(self.messages.payload(message.index()), self.messages.length(message.index()) as usize)
     }
 
-    /// The payload that a receive brought, which differs from what was sent if bits flipped on the way.
+    /// Returns the payload that `event` received, which differs from the one sent if it was altered in
+    /// transit.
     pub fn received_payload(&self, event: EventId) -> Option<&[u8]> {
         let message = self.message(event)?;
         let flipped = self.copy_of(event).and_then(|copy| copy.payload.as_deref());
         Some(flipped.unwrap_or_else(|| self.payload(message)))
     }
 
-    /// Which copy of its message a receive brought; 0 is the original.
+    /// Returns which copy of its message `event` received. The original is 0.
     pub fn received_copy(&self, event: EventId) -> u16 {
         self.copy_of(event).map_or(0, |copy| copy.copy)
     }
@@ -293,18 +300,18 @@ impl Trace {
         copies.binary_search_by_key(&event, |copy| copy.event).ok().map(|place| &copies[place])
     }
 
-    /// The first receive of a message.
+    /// Returns a message's first receive event, or `None` if it has not arrived.
     #[inline]
     pub fn first_arrival(&self, message: MessageId) -> Option<EventId> {
         some(self.messages.received(message.index())).filter(|&event| event < self.mark.events).map(EventId)
     }
 
-    /// Whether a receive is one of whom the message was sent to.
+    /// Returns whether a receive event occurred at the message's intended receiver.
     fn is_arrival(&self, event: EventId) -> bool {
         self.message(event).is_some_and(|message| self.receiver(message) == self.node(event))
     }
 
-    /// All receives of a message by whom it was sent to, in order.
+    /// Returns all receive events of a message at its intended receiver, in order.
     pub fn arrivals(&self, message: MessageId) -> Vec<EventId> {
         let Some(first) = self.first_arrival(message) else { return Vec::new() };
         let later = self.copies[..self.mark.copies as usize].iter();
@@ -314,7 +321,7 @@ impl Trace {
         std::iter::once(first).chain(later).collect()
     }
 
-    /// What befell a message, in order.
+    /// Returns a message's hop-by-hop history (delays, losses and other effects), oldest entry first.
     pub fn fate(&self, message: MessageId) -> Vec<FateEntry<'_>> {
         let mut fate: Vec<FateEntry<'_>> = self.fate_backward(message).collect();
         fate.reverse();
@@ -328,7 +335,7 @@ impl Trace {
             .map(|place| self.fate_entry(place as usize))
     }
 
-    /// The line of fate at this place among all.
+    /// Returns the entry with the given index in the combined hop-by-hop history of all messages.
     pub fn fate_entry(&self, place: usize) -> FateEntry<'_> {
         let fates = &self.fates;
         FateEntry {
@@ -345,12 +352,12 @@ impl Trace {
         }
     }
 
-    /// All lines of fate of all messages, in the order in which they were signed.
+    /// Iterates over the history entries of all messages, in the order in which they were recorded.
     pub fn fates(&self) -> impl DoubleEndedIterator<Item = FateEntry<'_>> {
         (0..self.mark.fates as usize).map(|place| self.fate_entry(place))
     }
 
-    /// Where a message stands.
+    /// Returns whether a message is in flight, has arrived or is lost.
     pub fn state(&self, message: MessageId) -> MessageState {
         if self.first_arrival(message).is_some() {
             return MessageState::Arrived;
@@ -366,7 +373,8 @@ impl Trace {
         if copies > 0 { MessageState::InFlight } else { MessageState::Lost }
     }
 
-    /// All spans that have begun; one that ends behind the mark counts as lasting.
+    /// Iterates over the spans that have begun. A span that ends after the trace's current position is
+    /// reported as open.
     pub fn spans(&self) -> impl Iterator<Item = Span> + '_ {
         self.spans[..self.mark.spans as usize].iter().zip(&self.ended_as).map(|(span, &end)| {
             let to = span.to.filter(|_| end < self.mark.span_ends);
@@ -374,7 +382,7 @@ impl Trace {
         })
     }
 
-    /// What a node wrote to its log, in order.
+    /// Iterates over the lines that a node wrote to its log, in order.
     pub fn log(&self, node: NodeId) -> impl Iterator<Item = &LogLine> {
         self.logs[..self.mark.logs as usize]
             .iter()
@@ -382,12 +390,12 @@ impl Trace {
             .filter(move |line| line.node == node)
     }
 
-    /// The hash of everything up to the mark: see [`TraceHash`].
+    /// Computes the [`TraceHash`] of the trace up to its current position.
     pub fn hash(&self) -> TraceHash {
         hash::of(self)
     }
 
-    /// How many bytes of memory the trace takes, payloads included.
+    /// Returns the trace's memory use in bytes, including payloads.
     pub fn memory(&self) -> usize {
         let tables = self.events.memory() + self.messages.memory() + self.bytes.memory();
         let foreign = self.foreign.as_ref().map_or(0, |foreign| foreign.memory());
@@ -399,12 +407,13 @@ impl Trace {
             + foreign
     }
 
-    /// The message of this name, whatever copy of it is named; looked for from the latest on.
+    /// Finds the message that `name` refers to, ignoring the copy number. Searches from the most recent
+    /// message backward.
     pub(crate) fn find_message(&self, name: MessageRef) -> Option<MessageId> {
         self.message_ids().rev().find(|&message| self.message_ref(message, name.copy) == name)
     }
 
-    /// The number of the next copy of a message.
+    /// Returns the copy number for the next duplicate or fragment of a message.
     pub(crate) fn next_copy(&self, message: MessageId) -> u16 {
         let made = self.fate_backward(message).filter(|entry| entry.outcome == Outcome::Copied).count();
         made as u16 + 1
@@ -432,7 +441,8 @@ mod tests {
     #[test]
     fn spans_are_over_as_far_as_their_end_was_reached() {
         let mut trace = Trace::new(vec!["a".to_owned()], vec![Oscillator::new(ClockSpec::default())]);
-        // Begun as 0, 1, 2, 3 and ended as 2, 0, 3, two of them at one instant; 1 lasts.
+        // The spans begin in the order 0, 1, 2, 3 and end in the order 2, 0, 3, two of them simultaneously.
+        // Span 1 stays open.
         let mut places = vec![trace.place()];
         let steps: [&dyn Fn(&mut Trace); 7] = [
             &|t| begin(t, 1),
@@ -462,7 +472,7 @@ mod tests {
             trace.wind(&places[at]);
             assert_eq!(ends(&trace), reached[at], "after {at} steps");
         }
-        // Another future: what ended behind the mark lasts again, and may end at another time.
+        // On a new branch, spans that ended after the mark are open again, and may end at another time.
         trace.wind(&places[4]);
         trace.forget_future();
         trace.end_span(SpanId(1), TrueTime(9));

@@ -1,24 +1,24 @@
-//! What the nodes' own clocks showed at each event.
+//! The nodes' clock readings at each event.
 //!
-//! The trace keeps the clocks and works the readings out, which takes no memory an event. Must not know how
-//! a clock goes wrong.
+//! The trace stores the clocks and computes readings on demand, which needs no memory per event. Must not
+//! depend on why a clock is inaccurate.
 
 use crate::base::{EventId, MonotonicReading, NodeId, TrueTime, WallReading};
 use crate::clocks::Oscillator;
 
-/// What each clock was from which event on.
+/// The history of every node's clock, from which readings are computed.
 #[derive(Clone, Debug)]
 pub(super) struct Readings {
-    /// The node, the first event that the clock counts for, and the clock; in order of events.
+    /// The clock states as `(node, first event to which it applies, clock)`, in recording order.
     changes: Vec<(NodeId, EventId, Oscillator)>,
-    /// Per node, the places of its changes.
+    /// For each node, the indices of its entries in `changes`.
     by_node: Vec<Vec<u32>>,
-    /// How many nodes there were at first.
+    /// The number of nodes at the start of the run.
     at_first: usize,
 }
 
 impl Readings {
-    /// Readings of these clocks, one a node.
+    /// Creates the history from each node's initial clock.
     pub(super) fn of(clocks: Vec<Oscillator>) -> Self {
         let by_node = (0..clocks.len()).map(|place| vec![place as u32]).collect();
         let node = |place: usize| NodeId(place as u16);
@@ -28,19 +28,19 @@ impl Readings {
         Self { changes, by_node, at_first }
     }
 
-    /// How many changes of clocks there have been after the start.
+    /// Returns the number of clock changes since the start.
     pub(super) fn changes(&self) -> usize {
         self.changes.len() - self.at_first
     }
 
-    /// How many nodes there were at first.
+    /// Returns the number of nodes at the start of the run.
     pub(super) fn at_first(&self) -> usize {
         self.at_first
     }
 
-    /// From `event` on the clock of `node` is this one.
+    /// Records that `node` has the given clock from `event` on.
     pub(super) fn change(&mut self, event: EventId, node: NodeId, clock: Oscillator) {
-        // The first clock of a node that has come later counts from event 0 on, like everyone's.
+        // The first clock of a node added later applies from event 0, like those of the initial nodes.
         let is_new = node.index() == self.by_node.len();
         if is_new {
             self.by_node.push(Vec::new());
@@ -50,7 +50,7 @@ impl Readings {
         self.changes.push((node, event, clock));
     }
 
-    /// Forgets all but the first `length` changes after the start.
+    /// Keeps only the initial clocks and the first `length` changes.
     pub(super) fn truncate(&mut self, length: usize) {
         for (node, _, _) in self.changes.drain(self.at_first + length..) {
             self.by_node[node.index()].pop();
@@ -60,7 +60,7 @@ impl Readings {
         }
     }
 
-    /// The clocks that a node has had, one for each change.
+    /// Iterates over the states of a node's clock, oldest first.
     pub(super) fn clocks(&self, node: NodeId) -> impl Iterator<Item = &Oscillator> {
         self.by_node[node.index()].iter().map(|&place| &self.changes[place as usize].2)
     }
@@ -68,7 +68,7 @@ impl Readings {
     fn clock(&self, event: EventId, node: NodeId) -> &Oscillator {
         let places = &self.by_node[node.index()];
         let later = places.partition_point(|&place| self.changes[place as usize].1 <= event);
-        // Every clock counts from event 0 on, so there is always one that is not later.
+        // Every node's first clock applies from event 0, so `later` is at least 1.
         &self.changes[places[later - 1] as usize].2
     }
 

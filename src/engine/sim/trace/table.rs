@@ -1,7 +1,8 @@
-//! Tables whose columns grow together: one row an event, one row a message.
+//! Columnar tables for the trace's events, messages, turns and fate entries.
 //!
-//! A chunk holds the same rows of every column, one array after the other. So a column is still read in one
-//! stretch, and a new row finds the place of all its values at once. Must not know what the values mean.
+//! Each chunk holds the same range of rows for every column, as one array per column. A column can thus be
+//! scanned contiguously, while appending a row needs only one chunk look-up. Must not depend on what the
+//! values mean.
 
 use super::EventKind;
 use crate::sim::codec::Codec;
@@ -9,7 +10,7 @@ use crate::sim::column::BytesAt;
 use crate::sim::packet::{FateUnit, Outcome};
 use crate::sim::packing::{Packed, take};
 
-/// How many rows a chunk has: a power of two, so that finding one takes a shift and a mask.
+/// The number of rows per chunk. It is a power of two so that indexing is a shift and a mask.
 pub(super) const ROWS: usize = 1 << 10;
 
 impl Packed for bool {}
@@ -27,7 +28,7 @@ macro_rules! table {
             $(pub(super) $field: $type,)*
         }
 
-        /// The same rows of every column.
+        /// A block of `ROWS` rows, stored as one array per column.
         #[derive(Clone, Debug)]
         pub(super) struct $chunk {
             $(pub(super) $field: [$type; ROWS],)*
@@ -41,7 +42,7 @@ macro_rules! table {
         }
 
         impl $table {
-            /// How many rows there are.
+            /// Returns the number of rows.
             #[inline]
             pub(super) fn len(&self) -> usize {
                 self.length
@@ -64,13 +65,13 @@ macro_rules! table {
                 self.chunks.push(Box::new($chunk { $($field: [$blank; ROWS],)* }));
             }
 
-            /// Forgets all rows from `length` on. Their memory is kept for those to come, since what is
-            /// forgotten was another future or another run of about the same size.
+            /// Removes all rows from index `length` on. The memory is kept, because the next branch or run is
+            /// usually about the same size.
             pub(super) fn truncate(&mut self, length: usize) {
                 self.length = self.length.min(length);
             }
 
-            /// Appends the rows to `bytes`.
+            /// Serialises the table and appends it to `bytes`.
             pub(super) fn pack(&self, bytes: &mut Vec<u8>) {
                 Codec::Compact.encode(&self.length, bytes);
                 for (chunk, first) in self.chunks.iter().zip((0..self.length).step_by(ROWS)) {
@@ -79,7 +80,7 @@ macro_rules! table {
                 }
             }
 
-            /// Takes what [`Self::pack`] wrote from the front of `bytes`.
+            /// Deserialises a table written by [`Self::pack`] from the front of `bytes`.
             pub(super) fn unpack(bytes: &mut &[u8]) -> Option<Self> {
                 let mut all = Self { chunks: Vec::new(), length: take(bytes)? };
                 for first in (0..all.length).step_by(ROWS) {
@@ -90,13 +91,13 @@ macro_rules! table {
                 Some(all)
             }
 
-            /// How many bytes of memory the rows take, room to grow in the last chunk included.
+            /// Returns the memory used by the rows in bytes, including spare capacity in the last chunk.
             pub(super) fn memory(&self) -> usize {
                 self.length.div_ceil(ROWS) * size_of::<$chunk>()
             }
 
             $(
-                /// The value of this column in a row, which must be below the length.
+                /// Returns this column's value in `row`, which must be less than the table's length.
                 #[inline]
                 pub(super) fn $field(&self, row: usize) -> $type {
                     debug_assert!(row < self.length, "row {row} is behind the end, {}", self.length);
@@ -108,7 +109,7 @@ macro_rules! table {
 }
 
 table! {
-    /// One row an event.
+    /// A table with one row per event.
     EventTable, EventChunk, EventRow {
         at: u64 = 0,
         message: u32 = 0,
@@ -122,7 +123,7 @@ table! {
 }
 
 table! {
-    /// One row a message.
+    /// A table with one row per message.
     MessageTable, MessageChunk, MessageRow {
         nth: u32 = 0,
         sent: u32 = 0,
@@ -139,7 +140,7 @@ table! {
 }
 
 table! {
-    /// One row a turn: when it was, and the first event of it or after it.
+    /// A table with one row per turn, holding its time and the first event in or after it.
     TurnTable, TurnChunk, TurnRow {
         at: u64 = 0,
         first: u32 = 0,
@@ -147,7 +148,7 @@ table! {
 }
 
 table! {
-    /// One row a line of fate; `before` is the place of the line of the same message before it.
+    /// A table with one row per fate entry. `before` is the index of the same message's previous entry.
     FateTable, FateChunk, FateRow {
         at: u64 = 0,
         size: u64 = 0,
@@ -164,31 +165,31 @@ table! {
 }
 
 impl MessageTable {
-    /// Notes the first receive of a message.
+    /// Sets a message's first receive event.
     #[inline]
     pub(super) fn set_received(&mut self, row: usize, event: u32) {
         self.chunks[row / ROWS].received[row % ROWS] = event;
     }
 
-    /// Notes that a message is a retry.
+    /// Marks a message as a retry.
     #[inline]
     pub(super) fn set_retry(&mut self, row: usize) {
         self.chunks[row / ROWS].is_retry[row % ROWS] = true;
     }
 
-    /// Notes that a message is an answer.
+    /// Marks a message as a reply.
     #[inline]
     pub(super) fn set_reply(&mut self, row: usize) {
         self.chunks[row / ROWS].is_reply[row % ROWS] = true;
     }
 
-    /// Notes the last line of a message's fate, and gives the one that was the last before.
+    /// Sets the index of a message's latest fate entry, and returns the previous value.
     #[inline]
     pub(super) fn add_fate(&mut self, row: usize, fate: u32) -> u32 {
         std::mem::replace(&mut self.chunks[row / ROWS].last_fate[row % ROWS], fate)
     }
 
-    /// Takes the last line of a message's fate back to an earlier one.
+    /// Resets a message's latest fate entry to an earlier one.
     #[inline]
     pub(super) fn set_last_fate(&mut self, row: usize, fate: u32) {
         self.chunks[row / ROWS].last_fate[row % ROWS] = fate;

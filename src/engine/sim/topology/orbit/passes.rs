@@ -1,12 +1,13 @@
-//! When a satellite passes over a station: rises and sets in closed form.
+//! Closed-form rise and set times of satellites over ground stations.
 //!
-//! Around an Earth that does not turn, a satellite passes over a station once in each revolution, always in
-//! the same way. So a pass is worked out once and known for ever. Must not know what a contact is used for.
+//! Because the Earth does not rotate here, a satellite makes the same pass over a station in every
+//! revolution, so each pass is computed only once. Must not depend on what a contact is used for.
 //!
 //! # Sources
-//! The angle between station and satellite goes like a cosine along the orbit, and sight ends at the central
-//! angle λ with `cos(λ + ε) = R / r · cos ε`: Wertz and Larson, *Space Mission Analysis and Design* (1999),
-//! section 5.3.1, which gives the length of a pass as `P / π · acos(cos λ_max / cos λ_min)`.
+//! The cosine of the angle between station and satellite varies sinusoidally along the orbit, and visibility
+//! ends at the central angle λ with `cos(λ + ε) = R / r · cos ε`. See Wertz and Larson, *Space Mission
+//! Analysis and Design* (1999), section 5.3.1, which gives the length of a pass as
+//! `P / π · acos(cos λ_max / cos λ_min)`.
 
 use core::f64::consts::{PI, TAU};
 
@@ -14,32 +15,33 @@ use super::super::{Place, Topology};
 use super::{Constellation, EARTH_RADIUS_KM, ground};
 use crate::base::{Duration, NodeId, TrueTime};
 
-/// How a satellite passes over a station, once in every revolution.
+/// The window in which a satellite is visible from a ground station. It repeats in every revolution.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Pass {
-    /// The station.
+    /// The ground station.
     pub station: NodeId,
-    /// The satellite.
+    /// The satellite that passes over the station.
     pub satellite: NodeId,
-    /// How long after the start of a revolution it rises; less than a period.
+    /// The time from the start of a revolution until the satellite rises, in nanoseconds. Less than `period`.
     rises: u64,
-    /// How long it is above the least elevation.
+    /// How long the satellite stays above the minimum elevation, in nanoseconds.
     lasts: u64,
     period: u64,
 }
 
 impl Pass {
-    /// How long the satellite is above the least elevation.
+    /// Returns how long the satellite stays above the minimum elevation.
     pub const fn length(&self) -> Duration {
         Duration(self.lasts)
     }
 
-    /// Whether the satellite is up at an instant: from when it rises until just before it sets.
+    /// Returns whether the satellite is visible at the time `at`. The rise time is included, and the set time
+    /// excluded.
     pub const fn is_up(&self, at: TrueTime) -> bool {
         self.since_rise(at) < self.lasts
     }
 
-    /// The first instant after `at` at which it rises or sets.
+    /// Returns the first instant after `at` at which the satellite rises or sets.
     pub fn next_change(&self, at: TrueTime) -> TrueTime {
         let since = self.since_rise(at);
         let until = if since < self.lasts { self.lasts } else { self.period };
@@ -52,20 +54,22 @@ impl Pass {
 }
 
 impl Constellation {
-    /// The angle at the Earth's centre between a station and a satellite at the edge of its sight.
+    /// Returns the largest angle at the Earth's centre between a station and a satellite that it can see, in
+    /// radians.
     pub fn sight(&self) -> f64 {
         let elevation = self.least_elevation * PI / 180.0;
         libm::acos(EARTH_RADIUS_KM / self.radius_km() * libm::cos(elevation)) - elevation
     }
 
-    /// When a satellite rises over a point on the ground in its first revolution, and how long it stays up;
-    /// `None` if it never comes that near.
+    /// Returns the first rise time and the duration of a satellite's pass over a point on the ground, in
+    /// nanoseconds. Returns `None` if the satellite is never visible from there.
     fn rise(&self, (plane, slot): (u16, u16), (latitude, longitude): (f64, f64)) -> Option<(u64, u64)> {
         let up = ground(latitude, longitude).map(|part| part / EARTH_RADIUS_KM);
         let (node, start) = self.elements(plane, slot);
         let (c, s) = (libm::cos(node), libm::sin(node));
         let tilt = self.inclination * PI / 180.0;
-        // The cosine of the angle between the two is a · cos θ + b · sin θ, θ counted from the ascending node.
+        // The cosine of the angle between station and satellite is a · cos θ + b · sin θ, with θ measured
+        // from the ascending node.
         let a = up[0] * c + up[1] * s;
         let b = (up[1] * c - up[0] * s) * libm::cos(tilt) + up[2] * libm::sin(tilt);
         let nearest = (a * a + b * b).sqrt();
@@ -82,7 +86,7 @@ impl Constellation {
 }
 
 impl Topology {
-    /// The passes of all satellites over all stations, in the order of stations and then of satellites.
+    /// Returns the passes of all satellites over all stations, sorted by station and then by satellite.
     pub fn passes(&self) -> Vec<Pass> {
         let Some(constellation) = self.constellation else { return Vec::new() };
         let nodes = || NodeId::first(self.places.len()).zip(&self.places);
@@ -107,7 +111,7 @@ mod tests {
 
     const WALKER: Constellation = Constellation::MERIDIAN;
 
-    /// From pole to pole, and one where no satellite comes.
+    /// Ground stations at a wide range of latitudes, including one at the pole that no satellite reaches.
     const STATIONS: [(f64, f64); 6] =
         [(19.0, -155.7), (0.0, 0.0), (64.9, -147.7), (-31.0, 116.2), (-72.0, 2.5), (90.0, 0.0)];
 
@@ -115,7 +119,7 @@ mod tests {
         a[0] * b[0] + a[1] * b[1] + a[2] * b[2]
     }
 
-    /// Position and velocity of a body that falls around the Earth, a step later, by Runge and Kutta.
+    /// Advances the position and velocity of an orbiting body by one fourth-order Runge-Kutta step.
     fn fall((r, v): (Point, Point), step: f64) -> (Point, Point) {
         let pull = |r: Point| r.map(|x| -398_600.441_8 * x / libm::pow(dot(r, r), 1.5));
         let add = |a: Point, b: Point, times: f64| [0, 1, 2].map(|i| a[i] + times * b[i]);
@@ -138,7 +142,8 @@ mod tests {
         for satellite in 0..48_u16 {
             let (plane, slot) = (satellite / 8, satellite % 8);
             let start = WALKER.satellite(plane, slot, TrueTime::ZERO);
-            // A quarter of a revolution later it is where its velocity points to now.
+            // The initial velocity points in the direction of the satellite's position a quarter of a
+            // revolution later.
             let quarter = WALKER.satellite(plane, slot, TrueTime(WALKER.period().0 / 4));
             let mut body = (start, quarter.map(|x| x / WALKER.radius_km() * speed));
             let mut was_up = [None; STATIONS.len()];
@@ -152,7 +157,7 @@ mod tests {
                     let at = TrueTime(second * 1_000_000_000);
                     let pass =
                         passes.iter().find(|p| (p.station, p.satellite) == (station, NodeId(satellite)));
-                    // Within a hundredth of a degree of the edge the two may differ by the steps' error.
+                    // Within 0.01° of the visibility limit, integration error may change the result.
                     if margin.abs() > 2e-4 {
                         let is_up = pass.is_some_and(|pass| pass.is_up(at));
                         assert_eq!(is_up, margin > 0.0, "S{satellite} over {station} at {second} s");
@@ -174,7 +179,7 @@ mod tests {
         for pass in &passes {
             let (latitude, longitude) = STATIONS[pass.station.index() - 48];
             let plane = f64::from(pass.satellite.0 / 8);
-            // The station's least distance from the ground track is its angle to the orbital plane.
+            // The station's minimum distance from the ground track is its angle to the orbital plane.
             let (node, tilt) = (TAU * plane / 6.0, WALKER.inclination * PI / 180.0);
             let pole =
                 [libm::sin(node) * libm::sin(tilt), -libm::cos(node) * libm::sin(tilt), libm::cos(tilt)];
