@@ -260,7 +260,7 @@ mod tests {
     const HOP: Duration = Duration::millis(1);
 
     #[test]
-    fn without_forwarding_a_packet_takes_the_long_link_or_none() {
+    fn without_forwarding_only_direct_links_are_used() {
         let mut topology = Topology::unlinked(vec![Place::at(0.0, 0.0); 3]);
         topology.join(NodeId(0), NodeId(1), HOP);
         topology.join(NodeId(1), NodeId(2), HOP);
@@ -285,7 +285,7 @@ mod tests {
     }
 
     #[test]
-    fn shapes_have_the_links_of_their_name() {
+    fn standard_topologies_have_the_expected_link_counts() {
         let links = |topology: Topology| topology.links.len();
         assert_eq!(links(Topology::mesh(5, HOP)), 20);
         assert_eq!(links(Topology::star(5, HOP)), 8);
@@ -295,7 +295,7 @@ mod tests {
     }
 
     #[test]
-    fn routes_take_the_least_delay_and_agree_with_floyd_and_warshall() {
+    fn route_delays_match_floyd_warshall() {
         let mut topology = Topology::grid(4, 3, HOP);
         for (i, link) in topology.links.iter_mut().enumerate() {
             link.delay = Duration::micros(1_000 + (i as u64 * 7_919) % 997);
@@ -322,7 +322,7 @@ mod tests {
     }
 
     #[test]
-    fn a_link_out_of_contact_is_not_taken() {
+    fn routes_avoid_links_that_are_down() {
         let mut ring = Topology::ring(5, HOP);
         assert_eq!(way(&ring, 0, 1), [0, 1]);
         ring.disconnect(NodeId(0), NodeId(1));

@@ -213,7 +213,7 @@ mod tests {
     const WALKER: Constellation = Constellation::MERIDIAN;
 
     #[test]
-    fn the_period_is_the_one_of_a_table() {
+    fn period_matches_the_published_value_for_iridium() {
         // 780 km: Iridium's altitude, whose period is given as 100.4 minutes.
         let minutes = WALKER.period().0 as f64 / 60e9;
         assert!((minutes - 100.4).abs() < 0.2, "{minutes}");
@@ -244,7 +244,7 @@ mod tests {
     }
 
     #[test]
-    fn the_edge_of_sight_is_at_the_closed_form_of_the_central_angle() {
+    fn visibility_ends_at_the_closed_form_central_angle() {
         // cos(central + elevation) = R / r · cos(elevation), by the law of sines in the triangle of the
         // Earth's centre, the station and the satellite.
         let elevation = WALKER.least_elevation * PI / 180.0;

@@ -439,7 +439,7 @@ mod tests {
     }
 
     #[test]
-    fn spans_are_over_as_far_as_their_end_was_reached() {
+    fn span_is_open_until_the_mark_passes_its_end() {
         let mut trace = Trace::new(vec!["a".to_owned()], vec![Oscillator::new(ClockSpec::default())]);
         // The spans begin in the order 0, 1, 2, 3 and end in the order 2, 0, 3, two of them simultaneously.
         // Span 1 stays open.

@@ -133,7 +133,7 @@ mod tests {
     }
 
     #[test]
-    fn contacts_agree_with_satellites_that_fall_step_by_step() {
+    fn passes_match_numerically_integrated_orbits() {
         const STEP: u64 = 10;
         let topology = Topology::orbiting(WALKER, &STATIONS);
         let passes = topology.passes();
@@ -172,7 +172,7 @@ mod tests {
     }
 
     #[test]
-    fn passes_last_as_long_as_the_closed_form_has_it() {
+    fn pass_durations_match_the_closed_form() {
         let topology = Topology::orbiting(WALKER, &STATIONS);
         let period = WALKER.period().0 as f64;
         let passes = topology.passes();
@@ -208,7 +208,7 @@ mod tests {
     }
 
     #[test]
-    fn the_start_is_as_the_picture_has_it() {
+    fn passes_agree_with_geometric_visibility() {
         let topology = Topology::orbiting(WALKER, &STATIONS);
         for at in [0, 333_000_000_000, 12_345_678_901_234].map(TrueTime) {
             let up = topology.passes().into_iter().filter(|pass| pass.is_up(at));
