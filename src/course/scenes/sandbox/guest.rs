@@ -1,4 +1,5 @@
-//! The program that runs a learner's text: it keeps the node's state as bytes, and has the interpreter run each handler.
+//! The node that runs a learner's program. It stores the program's state as bytes, and calls the interpreter
+//! to run each handler.
 
 use std::sync::Arc;
 
@@ -13,44 +14,46 @@ use super::faces::{Part, SECOND_FACE, Twin, face_of};
 use super::interpreter::{ask, outcome};
 use super::source::Source;
 
-/// The key under which the field `disk` is written.
+/// The storage key under which a node's `disk` field is persisted.
 pub(super) const DISK: &str = "disk";
 
-/// Nanoseconds in a millisecond, the unit of a learner's clocks.
+/// The number of nanoseconds in a millisecond. A learner's program reads its clocks in milliseconds.
 pub(super) const MS: i64 = 1_000_000;
 
-/// The bound of a clock's offset under a workload, in ms.
+/// The upper bound of the random offset given to a node's clocks when a workload is running, in milliseconds.
 const MAX_OFFSET: u64 = 1_000;
 
-/// A node of the sandbox.
+/// A simulated node that runs the learner's program in the interpreter.
 #[derive(Clone)]
 pub(crate) struct Guest {
     pub(super) source: Arc<Source>,
-    /// In the interpreter's format.
+    /// The node's state, serialised in the interpreter's format.
     pub(super) state: Bytes,
-    /// What it last wrote to its disk, for the checks of a search.
+    /// The state that the node last wrote to disk. A search uses it to check assertions after a crash.
     pub(super) disk: Bytes,
-    /// Its last call; `None` before it has started.
+    /// A summary of the most recent handler call, or `None` before the node has started.
     pub(super) last: Option<LastCall>,
-    /// How many ms its monotonic and its wall clock are ahead in this life. Only a workload draws them.
+    /// The offsets of the monotonic and wall clocks, in milliseconds. With a workload they are chosen at
+    /// random on each start; otherwise they are 0.
     offsets: [i64; 2],
-    /// If it is a traitor, its second face; `state` is then that of the first.
+    /// The second program instance of a Byzantine node, or `None` for an honest node. `state` belongs to the
+    /// first instance.
     pub(super) twin: Option<Twin>,
 }
 
-/// What the monitor needs to know of a handler's call.
+/// A summary of a handler call, which the monitor uses to report failures and enforce limits.
 #[derive(Clone, Default)]
 pub(super) struct LastCall {
-    /// That of the handler; 0 if none ran.
+    /// The first source line of the handler, or 0 if no handler ran.
     pub(super) first_line: u32,
-    /// The line of the last message or timer, or else the handler's first.
+    /// The source line of the handler's last send or timer command, or its first line if it issued neither.
     pub(super) last_line: u32,
     pub(super) steps: u64,
     pub(super) failure: Option<Box<Failure>>,
 }
 
 impl LastCall {
-    /// The line at which a number overflowed, if the call failed so.
+    /// Returns the source line of the failure, if the call failed with an arithmetic overflow.
     pub(super) fn overflow(&self) -> Option<u32> {
         let mistake = &self.failure.as_ref()?.mistake;
         let is_of_integer =
@@ -59,7 +62,7 @@ impl LastCall {
     }
 }
 
-/// The state that a node has written under this key; empty if there is none.
+/// Returns the state that the node has persisted under `key`, or empty bytes if there is none.
 pub(super) fn stored(key: &str, cx: &Context<'_>) -> Bytes {
     Bytes::new(&cx.disk::<Vec<u8>>(key).unwrap_or_default())
 }
@@ -76,7 +79,8 @@ impl Guest {
         }
     }
 
-    /// Takes an input; `false` if its message made no sense. `face` is the one that sent the message or set the timer.
+    /// Handles an input, and returns `false` if its message could not be decoded. `face` is the Byzantine
+    /// program instance that sent the message or set the timer, if any.
     fn handle(&mut self, input: Input, face: Option<Face>, cx: &mut Context<'_>) -> bool {
         let sides = self.source.sides(&mut cx.treason());
         match sides {
@@ -85,7 +89,7 @@ impl Guest {
         }
     }
 
-    /// Runs a handler and carries out its commands; `false` if its message made no sense.
+    /// Runs a handler and executes its commands. Returns `false` if the input message could not be decoded.
     pub(super) fn run(&mut self, input: Input, part: Part, cx: &mut Context<'_>) -> bool {
         let (me, nodes, state) = (cx.me().0, self.source.nodes.len() as u16, self.state.clone());
         let mut call =
@@ -118,7 +122,7 @@ impl Guest {
         !outcome.is_rejected
     }
 
-    /// Declares a row for each field of a state.
+    /// Adds a row to `card` for each field of `state`.
     fn rows(&self, state: &Bytes, card: &mut Card) {
         let Reply::Show { json, rows } = ask(&self.source.text, &Request::Show(state.clone())) else {
             return;
@@ -142,14 +146,15 @@ impl Guest {
         }
     }
 
-    /// A message in the interpreter's format, and the face that sent it.
+    /// Decodes a payload into the interpreter's message bytes and the Byzantine program instance that sent
+    /// it, if any.
     fn opened(&self, sent: &Incoming<'_>) -> Option<(Bytes, Option<Face>)> {
         let bytes: Vec<u8> = sent.read()?;
         let (message, face) = self.source.opened(&bytes);
         Some((Bytes::new(message), face))
     }
 
-    /// The state or message of a request as JSON.
+    /// Asks the interpreter to convert the state or message in `request` to JSON.
     fn json(&self, request: &Request) -> Option<serde_json::Value> {
         match ask(&self.source.text, request) {
             Reply::Show { json, .. } | Reply::Describe { json, .. } => parsed(&json),
@@ -179,7 +184,7 @@ impl Program for Guest {
     fn start(&mut self, cx: &mut Context<'_>) {
         self.state = stored(DISK, cx);
         self.disk = self.state.clone();
-        // A clock that all nodes share would put their writes in order.
+        // Randomise the clocks, or a solution could order writes using perfectly synchronised time.
         if self.source.workload.is_some() {
             let mut draw = cx.chance("offsets");
             self.offsets = self.offsets.map(|_| draw.below(MAX_OFFSET) as i64);
@@ -188,7 +193,7 @@ impl Program for Guest {
     }
 
     fn message(&mut self, from: NodeId, incoming: &Incoming<'_>, cx: &mut Context<'_>) {
-        // No message is empty, so the interpreter rejects what the codec cannot read.
+        // An undecodable payload becomes an empty message, which the interpreter always rejects.
         let (message, face) = self.opened(incoming).unwrap_or_default();
         if !self.handle(Input::Message { from: from.0, message }, face, cx) {
             incoming.reject();
@@ -232,7 +237,8 @@ impl Program for Guest {
     }
 }
 
-/// People see the fields of `Node`; digests and searches compare the bytes, and whether the handler failed.
+/// Human-readable formats show the fields of the learner's `Node`. Binary formats, used by digests and
+/// searches, contain the raw state or a marker that the handler failed.
 impl Serialize for Guest {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         match serializer.is_human_readable() {
@@ -244,7 +250,8 @@ impl Serialize for Guest {
                 }
                 all.serialize(serializer)
             }
-            // A search may go on beside an overflow, so that must differ from other failures. No state begins with this byte.
+            // A search may continue past a branch that overflows, so overflows must differ from other
+            // failures. No valid state starts with this byte.
             false if let Some(line) = self.last.as_ref().and_then(LastCall::overflow) => {
                 serializer.serialize_bytes(&[&[u8::MAX][..], &line.to_le_bytes()].concat())
             }

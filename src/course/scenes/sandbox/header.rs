@@ -1,41 +1,45 @@
-//! Finds the comments of a text that set up its run, and those that only look as if they did.
+//! Finds the header comments that configure a program's run, and the comments that only resemble them.
 
 use super::fault_names;
 
-/// The keys of the header.
+/// The keys recognised in a program's header comments.
 const KEYS: [&str; 9] = ["nodes", "ends", "delay", "skew", "calm", "faults", "links", "workload", "traitors"];
 
-/// Keys whose lines are never [`Form::Strict`], since released texts may open with an ordinary comment that begins so.
+/// Header keys that are never treated as [`Form::Strict`], because programs written for earlier releases may
+/// start with an ordinary comment that begins with the same word.
 const LENIENT_KEYS: [&str; 2] = ["links", "traitors"];
 
-/// Misspelt keys that are errors where a line is [`Form::Strict`].
+/// Common misspellings of header keys, which are errors on a [`Form::Strict`] line.
 const REFUSED_KEYS: [&str; 5] = ["node", "end", "delays", "skews", "fault"];
 
-/// How a comment stands to the header.
+/// How closely a comment matches the syntax and position of a header line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Form {
-    /// `// key: value` in small letters, among the comments that open the text. A bad value is an error.
+    /// `// key: value` with a lower-case key, among the comments at the very top of the program. An invalid
+    /// value is an error.
     Strict,
-    /// The same in other capitals, or elsewhere above the first item other than `use`. It counts if its value parses.
+    /// A header line with different capitalisation, or elsewhere above the first item other than `use`. It
+    /// takes effect if its value parses.
     Lenient,
-    /// A misspelt key, no colon, or not a line comment of its own. It never counts.
+    /// A comment that has a misspelt key or no colon, or is not a whole-line `//` comment. It never takes
+    /// effect.
     Malformed,
-    /// Below the first item. It never counts.
+    /// A header line below the program's first item. It never takes effect.
     Misplaced,
 }
 
-/// A comment that begins with a key, or with nearly one.
+/// A comment that starts with a header key or a near misspelling of one.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Line<'t> {
-    /// Counted from 1.
+    /// The 1-based line number.
     pub(super) number: u32,
-    /// As in [`KEYS`]; in a strict line, as written.
+    /// The matching key from [`KEYS`]. For a strict line, this is the key as written.
     pub(super) key: &'t str,
     pub(super) value: &'t str,
     pub(super) form: Form,
 }
 
-/// All such comments, in order.
+/// Returns all comments in `text` that look like header lines, in order.
 pub(super) fn lines(text: &str) -> Vec<Line<'_>> {
     let (mut all, mut scanner, mut is_opening) = (Vec::new(), Scanner::default(), true);
     for (number, line) in (1..).zip(text.lines().map(str::trim)) {
@@ -53,14 +57,15 @@ pub(super) fn lines(text: &str) -> Vec<Line<'_>> {
         let (key, form) = match exact.or_else(|| KEYS.into_iter().find(|key| is_one_edit_from(key, &small))) {
             _ if is_plain
                 && !LENIENT_KEYS.contains(&word)
-                // The same holds for `workload`, unless the text answers calls, which no released one can.
+                // `workload` is lenient too, unless the program calls `net.answer`, which older programs
+                // could not do.
                 && (word != "workload" || text.contains("net.answer("))
                 && (KEYS.contains(&word) || REFUSED_KEYS.contains(&word)) =>
             {
                 (word, Form::Strict)
             }
             None => continue,
-            // In released texts `// Faults: loss` is an ordinary comment.
+            // In programs written for earlier releases, `// Faults: loss` is an ordinary comment.
             Some(key @ "faults")
                 if word != key && value.split([',', ' ']).any(|name| fault_names::id_of(name) != name) =>
             {
@@ -78,18 +83,19 @@ pub(super) fn lines(text: &str) -> Vec<Line<'_>> {
     all
 }
 
-/// Tells comments from code, line by line, and finds the first item other than `use`.
+/// A line-by-line scanner that separates comments from code, and detects the first item other than `use`.
 #[derive(Default)]
 struct Scanner {
-    /// How many block comments are open.
+    /// The current nesting depth of block comments.
     comments: usize,
-    /// The character that ends the open `use` or attribute.
+    /// The character that will end the `use` declaration or attribute being scanned, if any.
     until: Option<char>,
     is_below_header: bool,
 }
 
 impl Scanner {
-    /// The last comment of a line. Below the header only whole lines count, since `//` may be part of a string there.
+    /// Scans a line and returns its last comment. Below the header, only whole-line comments are recognised,
+    /// because `//` could be inside a string.
     fn comment_of<'t>(&mut self, line: &'t str) -> &'t str {
         let (mut rest, mut comment) = (line, "");
         while !rest.is_empty() {
@@ -123,7 +129,8 @@ impl Scanner {
     }
 }
 
-/// Whether one letter was added, left out or replaced, or two neighbours were swapped.
+/// Returns whether `word` differs from `key` by at most one insertion, deletion, substitution or swap of
+/// adjacent characters.
 fn is_one_edit_from(key: &str, word: &str) -> bool {
     let (mut key, mut word) = (key.as_bytes(), word.as_bytes());
     while let ([a, key_rest @ ..], [b, word_rest @ ..]) = (key, word)

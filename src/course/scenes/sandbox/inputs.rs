@@ -1,4 +1,5 @@
-//! Where a program reads a clock or draws a random number, which a search of orders does not vary.
+//! Finds where a program reads a clock or draws a random number. A search over interleavings does not vary
+//! these inputs.
 
 use lightcone_exercises::sandbox::{Reply, Request};
 
@@ -6,7 +7,8 @@ use super::code::Code;
 use super::{Source, interpreter};
 
 impl Source {
-    /// The line in which the code reads a clock, and that in which it draws a random number. What is only printed does not count.
+    /// Returns the source line that reads a clock and the line that draws a random number, if any. Values
+    /// that are only printed do not count.
     pub(crate) fn input_lines(&self) -> (Option<u32>, Option<u32>) {
         let (reads_clock, draws) = match interpreter::ask(&self.text, &Request::Inputs) {
             Reply::Inputs { reads_clock, draws } => (reads_clock, draws),
@@ -16,14 +18,15 @@ impl Source {
         (line(reads_clock, ["now", "wall"]), line(draws, ["random", "seed"]))
     }
 
-    /// Whether there are such lines.
+    /// Returns whether the program reads a clock, and whether it draws random numbers.
     pub(crate) fn inputs(&self) -> (bool, bool) {
         let (clock, chance) = self.input_lines();
         (clock.is_some(), chance.is_some())
     }
 }
 
-/// The program may have variables of these names too, so a use behind `net.` is preferred.
+/// Returns the line of the first use of either name, ignoring values that are only printed. A use after
+/// `net.` is preferred, because variables may have the same names.
 fn first_use(code: &Code<'_>, names: [&str; 2]) -> Option<u32> {
     let tokens = &code.tokens;
     let printed =
@@ -33,7 +36,7 @@ fn first_use(code: &Code<'_>, names: [&str; 2]) -> Option<u32> {
     uses.min_by_key(|at| !tokens[..*at].ends_with(&["net", "."])).map(|at| code.line(at))
 }
 
-/// The end of a macro's arguments; their start if they could do more than compute a value.
+/// Returns the token index at which a macro's arguments end, or `start` if they might have side effects.
 fn plain_end(tokens: &[&str], start: usize) -> usize {
     let mut depth = 0;
     for (at, token) in tokens.iter().enumerate().skip(start) {

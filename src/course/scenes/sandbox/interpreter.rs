@@ -1,4 +1,5 @@
-//! The way to the interpreter: a direct call natively, and in a browser a function that the page installs.
+//! Access to the interpreter: a direct call in native builds, and a function installed by the page in a
+//! browser.
 
 use std::cell::RefCell;
 use std::sync::OnceLock;
@@ -7,22 +8,25 @@ use lightcone_exercises::Mistake;
 use lightcone_exercises::sandbox::{Bytes, Call, Failure, Outcome, Reply, Request};
 use lightcone_words::translated;
 
-/// Answers a request about a text, as `lightcone_judge::sandbox::answer` does; with no bytes if it cannot.
+/// A function that answers an encoded request about a program, like `lightcone_judge::sandbox::answer`. It
+/// returns an empty vector on failure.
 pub type Interpreter = fn(&str, &[u8]) -> Vec<u8>;
 
 static INSTALLED: OnceLock<Interpreter> = OnceLock::new();
 
-/// Sets the interpreter, once. WebAssembly has none until then, so that it stays out of the page's main module.
+/// Installs the interpreter. Only the first call has an effect. WebAssembly builds have no interpreter until
+/// then, which keeps it out of the page's main module.
 pub fn install(interpreter: Interpreter) {
     INSTALLED.get_or_init(|| interpreter);
 }
 
-/// Whether there is an interpreter. Without one, a run of the sandbox ends at once with a sentence.
+/// Returns whether an interpreter is available. Without one, a sandbox run halts immediately with an error
+/// message.
 pub fn is_installed() -> bool {
     cfg!(not(target_arch = "wasm32")) || INSTALLED.get().is_some()
 }
 
-/// The reply to a request.
+/// Sends a request about the program `text` to the interpreter, and returns its reply.
 pub(super) fn ask(text: &str, request: &Request) -> Reply {
     let installed = INSTALLED.get();
     #[cfg(not(target_arch = "wasm32"))]
@@ -36,7 +40,7 @@ pub(super) fn ask(text: &str, request: &Request) -> Reply {
     })
 }
 
-/// Runs a handler or a check. Every call of a text that cannot be read fails.
+/// Runs one of the program's handlers or checks. Every call fails if the program does not compile.
 pub(super) fn outcome(text: &str, call: Call) -> Outcome {
     let request = Request::Call(call);
     let outcome = match ask(text, &request) {
@@ -54,7 +58,7 @@ pub(super) fn outcome(text: &str, call: Call) -> Outcome {
     outcome
 }
 
-/// A message with the names of its fields, if the bytes are one.
+/// Formats a message with its field names, or returns `None` if the bytes are not a valid message.
 pub(super) fn quote(text: &str, message: &Bytes, is_short: bool) -> Option<String> {
     match ask(text, &Request::Quote { message: message.clone(), is_short }) {
         Reply::Quote(quote) => Some(quote),
@@ -62,26 +66,27 @@ pub(super) fn quote(text: &str, message: &Bytes, is_short: bool) -> Option<Strin
     }
 }
 
-/// A call and what it did.
+/// A call to a handler or check, together with its outcome.
 #[derive(Debug)]
 pub(super) struct Exchange {
     pub(super) call: Call,
     pub(super) outcome: Outcome,
 }
 
-/// What a run has asked of the interpreter.
+/// A record of the interpreter calls made during a run.
 #[derive(Default)]
 pub(super) struct Transcript {
     pub(super) text: String,
-    /// The calls of handlers, in order.
+    /// The handler calls, in order.
     pub(super) handlers: Vec<Exchange>,
-    /// The last call of a check.
+    /// The most recent call to `always` or `at_end`.
     pub(super) check: Option<Exchange>,
 }
 
 thread_local!(static TRANSCRIPT: RefCell<Option<Transcript>> = const { RefCell::new(None) });
 
-/// Records the calls that `run` makes. An engine shows no state between two handlers of one turn, nor their arguments.
+/// Records the interpreter calls that `run` makes. This is needed because the engine exposes neither the
+/// handlers' arguments nor the state between two handlers in one turn.
 pub(super) fn recorded(run: &mut dyn FnMut()) -> Transcript {
     TRANSCRIPT.set(Some(Transcript::default()));
     run();

@@ -1,4 +1,5 @@
-//! The checks of a program on nodes outside a run, as a search has them. They agree with the monitor's.
+//! Runs a program's checks on the isolated nodes that a search uses. The results match those of the monitor
+//! in a normal run.
 
 use std::sync::Arc;
 
@@ -9,25 +10,26 @@ use lightcone_exercises::sandbox::{Call, NodeView};
 use super::guest::Guest;
 use super::interpreter::outcome;
 
-/// Which check is made.
+/// Which of a program's checks to run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Check {
-    /// `always`, and whether a handler has failed.
+    /// Runs the program's `always` check. A failed handler also counts as a failure.
     Always,
-    /// `always` just after this node has crashed.
+    /// Runs the `always` check as if the given node had just crashed.
     Crashed(NodeId),
-    /// `at_end`.
+    /// Runs the program's `at_end` check.
     AtEnd,
-    /// `always` as if no node were honest. No run without traitors makes this call, so a search can ask a condition by it.
+    /// Runs `always` with every node marked as dishonest. This never happens in a run without Byzantine
+    /// nodes, so a search can use it to query a custom condition.
     Marker,
 }
 
-/// The line at which a node's last handler has overflowed.
+/// Returns the source line at which the node's last handler had an arithmetic overflow, if it did.
 pub(crate) fn overflow(node: &IsolatedNode) -> Option<u32> {
     node.program::<Guest>()?.last.as_ref()?.overflow()
 }
 
-/// Whether a check fails on nodes that are all up.
+/// Returns whether `check` fails on `nodes`, all of which must be running.
 pub(crate) fn fails(nodes: &[Arc<IsolatedNode>], check: Check) -> bool {
     let guests: Vec<&Guest> = nodes.iter().filter_map(|node| node.program()).collect();
     let Some(source) = guests.first().map(|guest| &guest.source) else { return false };

@@ -10,17 +10,18 @@ use super::guest::{DISK, Guest, MS};
 use super::interpreter::{ask, outcome};
 use super::source::Source;
 
-/// The id of the claim that `always` holds.
+/// The ID of the claim that the program's `always` check passes.
 pub(super) const ALWAYS: &str = "always";
-/// The id of the claim that `at_end` holds.
+/// The ID of the claim that the program's `at_end` check passes.
 pub(super) const AT_END: &str = "at-end";
 /// The id of the claim that no handler panics and no bound is exceeded.
 pub(crate) const HANDLERS: &str = "handlers";
 
-/// How many events a run may have. The text `sandbox.events` names the number.
+/// The maximum number of events in a run. The UI string `sandbox.events` repeats this number.
 const MAX_EVENTS: usize = 10_000;
 
-/// How many steps of the interpreter a run may take: about a second in a browser. The text `sandbox.steps` names the number.
+/// The maximum number of interpreter steps in a run, about one second's work in a browser. The UI string
+/// `sandbox.steps` repeats this number.
 pub(super) const MAX_STEPS: u64 = 10_000_000;
 
 impl Monitor for Source {
@@ -37,10 +38,11 @@ impl Monitor for Source {
 }
 
 impl Source {
-    /// Why a run halts that may have `scale` times the usual events and steps, and whether that is an exceeded limit.
+    /// Checks whether the run must halt, with the event and step limits multiplied by `scale`. Returns the
+    /// reason, and whether it is an exceeded limit.
     pub(super) fn check_within(&self, scale: u8, run: &mut Observed<'_>) -> Option<(Halt, bool)> {
         let call = run.node.and_then(|node| run.program::<Guest>(node)?.last.as_ref());
-        // The function that took most steps in this turn, and its first line.
+        // The step count and first line of the function that took the most steps in this turn.
         let mut slowest = (0, 0);
         if let Some(call) = call {
             if let Some(failure) = &call.failure {
@@ -55,7 +57,8 @@ impl Source {
             run.spent += call.steps;
             slowest = (call.steps, call.first_line);
         }
-        // A submission has hundreds of runs, and few texts with a workload have checks of their own.
+        // Skip the call if there is no `always`: a submission has hundreds of runs, and few workload programs
+        // define checks.
         let is_absent = run.node.is_some() && self.workload.is_some() && !self.has_always;
         if !is_absent {
             let views = self.views(run)?;
@@ -75,7 +78,7 @@ impl Source {
             .then(|| (bound(slowest.1, say!("sandbox.steps"), help), true))
     }
 
-    /// What a check sees; `None` until every node has started.
+    /// Returns the node states passed to a check, or `None` until every node has started.
     fn views(&self, run: &Observed<'_>) -> Option<Vec<NodeView>> {
         let (mut views, sides) = (Vec::with_capacity(self.nodes.len()), self.sides(&mut run.treason()));
         for node in NodeId::first(self.nodes.len()) {
@@ -96,7 +99,8 @@ impl Source {
     }
 }
 
-/// The label stays English, since it is part of the trace.
+/// Converts a program error into a reason to halt the run. The label is not translated, because it is part of
+/// the trace.
 fn halt(claim: &'static str, Mistake { line, what, help, .. }: &Mistake) -> Halt {
     let label = if *line > 0 { format!("line {line}: {what}") } else { what.clone() };
     let what = translate(what).trim_end_matches('.');

@@ -1,4 +1,4 @@
-//! The unlisted dial that runs a program on more nodes than its header names, and leaves the program as it is.
+//! A hidden dial that runs a program on more nodes than its header declares, without changing its source.
 
 use lightcone_engine::sim::{Dial, Settings, Unit};
 use lightcone_words::say;
@@ -11,18 +11,19 @@ pub(crate) const NAME: &str = "sandbox.nodes";
 pub(crate) static DIAL: Dial =
     Dial::number("nodes", say!("sandbox.least-nodes"), "", Unit::Count, (2, MAX_NODES as i64), 2);
 
-/// Whether a run sets the dial.
+/// Returns whether `run` overrides the number of nodes.
 pub fn is_set(run: &RunSpec) -> bool {
     run.settings().dials.contains_key(NAME)
 }
 
-/// The source with the nodes that the dial adds, if it adds any. It removes none, since other header lines may name them.
+/// Returns `source` with the extra nodes requested in `settings`, or `None` if there are none. Nodes are
+/// never removed, because other header lines may refer to them.
 pub(super) fn enlarged(source: &Source, settings: &Settings) -> Option<Source> {
     let count = usize::try_from(*settings.dials.get(NAME)?).ok()?;
     if count <= source.nodes.len() || source.workload.is_some() {
         return None;
     }
-    // R4 follows R3, and N3 follows Orion.
+    // Continue a numbered series (R4 after R3), or else use the prefix N (N3 after Orion).
     let stem = source.nodes.last()?.strip_suffix(char::is_numeric).unwrap_or("N");
     let names = (source.nodes.len()..).map(|place| format!("{stem}{place}"));
     let unused = names.filter(|name| !source.nodes.contains(name));

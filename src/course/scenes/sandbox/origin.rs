@@ -1,4 +1,4 @@
-//! Which function and which line of a learner's text made an event.
+//! Finds the function and line of a learner's program that produced an event.
 
 use std::sync::Arc;
 
@@ -8,19 +8,20 @@ use lightcone_engine::sim::Engine;
 use super::monitor::{ALWAYS, AT_END};
 use super::turns::{Function, TurnKind, Turns};
 
-/// Where in the text an event comes from.
+/// The location in a learner's program that produced an event.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Origin {
-    /// The function: `start`, `timer`, `message`, `always` or `at_end`.
+    /// The function's name: `start`, `timer`, `message`, `always` or `at_end`.
     pub function: String,
-    /// A handler's first and last line; of a check, the line that failed.
+    /// The first and last source line of the handler. For a check, both are the line that failed.
     pub lines: (u32, u32),
-    /// The line of the send, the note or the failure.
+    /// The source line of the send, note or failure, if the event is one of these.
     pub line: Option<u32>,
 }
 
-/// The origin of an event, if a learner's code made or handled it. It replays the run up to the event.
+/// Returns the source location that produced or handled `event`, or `None` if the learner's code was not
+/// involved. This replays the run up to the event.
 pub fn origin(run: &Engine, event: EventId) -> Option<Origin> {
     let mut engine = Engine::with_tape(Arc::clone(run.setup()), run.tape().clone(), true);
     while engine.trace().len() <= event.index() {
@@ -35,7 +36,7 @@ pub fn origin(run: &Engine, event: EventId) -> Option<Origin> {
     }
     let turns = Turns::of(&engine);
     let (all, place) = (turns.all(), turns.of_event(event)?);
-    // A run's limit is reported at the last handler of its node.
+    // An exceeded run limit is attributed to the node's most recent handler.
     let turn =
         all[..=place].iter().rfind(|turn| turn.node == all[place].node && turn.kind != TurnKind::Check)?;
     let Function { name, lines } = turn.function.clone()?;

@@ -1,4 +1,4 @@
-//! What a text that runs leaves unchecked, so that nobody reports it as kept.
+//! Finds what a valid program leaves unchecked, so that an unchecked claim is not reported as holding.
 
 use lightcone_engine::base::Sort;
 use lightcone_exercises::Mistake;
@@ -10,22 +10,22 @@ use super::monitor::{ALWAYS, AT_END};
 use super::source::Source;
 use crate::scenes::RunSpec;
 
-/// The findings about a text. One that cannot run has none.
+/// Warnings and missing checks found in a learner's program. Empty if the program does not compile.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Review {
-    /// Comments and code without an effect on the run, in the order of their lines.
+    /// Warnings about header comments and code that have no effect on the run, sorted by line.
     pub warnings: Vec<Mistake>,
-    /// The `#[test]` functions that fail.
+    /// An error for each of the program's `#[test]` functions that fails.
     pub failed_tests: Vec<Mistake>,
-    /// Whether no run can reach an assertion.
+    /// Whether the program has neither a reachable assertion nor a workload to check it.
     pub lacks_assertion: bool,
-    /// The ids of the claims whose function is missing or has no assertion.
+    /// The IDs of the claims whose check function is missing or contains no assertion.
     unchecked: Vec<&'static str>,
 }
 
 impl Review {
-    /// Reviews the text of a run. A run of another scene has no findings.
+    /// Reviews the program of a sandbox run. For any other scene, the review is empty.
     pub fn of(run: &RunSpec) -> Self {
         run.program().map_or_else(Self::default, |_| Self::of_source(&super::source(run.dials())))
     }
@@ -50,12 +50,12 @@ impl Review {
         }
     }
 
-    /// Whether an assertion could break the claim of this id.
+    /// Returns whether the program has an assertion that could violate `claim`.
     pub fn checks(&self, claim: &str) -> bool {
         !self.unchecked.contains(&claim)
     }
 
-    /// The warning about a text without any assertion.
+    /// Returns a warning if the program has no assertions.
     pub fn missing_assertion(&self) -> Option<Mistake> {
         self.lacks_assertion.then(|| Mistake {
             line: 0,
@@ -65,7 +65,7 @@ impl Review {
         })
     }
 
-    /// What a search that found nothing says in place of "no counterexample", if the text has no assertion.
+    /// Returns the message to show instead of "no counterexample" if the program has no assertions.
     pub fn empty_search(&self) -> Option<&'static str> {
         self.lacks_assertion.then(|| translated!("sandbox.search.no-assertion"))
     }

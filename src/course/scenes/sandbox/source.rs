@@ -1,4 +1,4 @@
-//! A learner's text with the settings of its header comments, which are read without the interpreter.
+//! A learner's program and the settings in its header comments, which are parsed without the interpreter.
 
 use lightcone_engine::base::{Duration, NodeId};
 use lightcone_engine::sim::Link;
@@ -13,51 +13,53 @@ use super::workload::Workload;
 
 pub(super) const MAX_NODES: usize = 7;
 
-/// How many characters fit on a card.
+/// The maximum length of a node's name in characters, so that it fits on the node's card.
 const MAX_NAME: usize = 11;
 
-/// The longest run and delay, in ms.
+/// The maximum run length or message delay, in milliseconds.
 const MAX_MS: u64 = 60_000;
 
-/// The faults that a header may name besides those of the catalogue.
+/// The name of the partition fault. Like `CRASH_STOP`, it is valid in a header although it is not in the
+/// fault catalogue.
 pub(crate) const PARTITIONS: &str = "partitions";
 pub(crate) const CRASH_STOP: &str = "crash-stop";
 
-/// A text and what its header says.
+/// A program's source code, with the settings parsed from its header comments.
 #[derive(Clone, Debug)]
 pub(crate) struct Source {
     pub(super) text: String,
-    /// The workload whose clients call the nodes.
+    /// The workload whose clients send requests to the nodes, if the header selects one.
     pub(crate) workload: Option<&'static Workload>,
-    /// Whether the code may have the check `always`.
+    /// Whether the source mentions `always`, and so may define that check.
     pub(super) has_always: bool,
-    /// Whether it may have the check `at_end`.
+    /// Whether the source mentions `at_end`, and so may define that check.
     pub(crate) has_at_end: bool,
     /// The nodes' names.
     pub(crate) nodes: Vec<String>,
-    /// When the run ends.
+    /// The length of the run in simulated time.
     pub(crate) ends: Duration,
-    /// How long a message takes.
+    /// The default one-way message delay.
     pub(crate) delay: Duration,
-    /// The links with a delay of their own.
+    /// The links that override the default delay.
     pub(super) links: Vec<Link>,
-    /// Whether every link keeps the order of its messages.
+    /// Whether every link delivers its messages in the order sent.
     pub(crate) is_fifo: bool,
-    /// How far each wall clock is ahead at the start, in ms.
+    /// The initial offset of each node's wall clock, in milliseconds. Positive means ahead.
     pub(super) skews: Vec<i32>,
-    /// When the faults end.
+    /// The time at which all faults stop, or `None` if they never do.
     pub(crate) calm: Option<Duration>,
-    /// The faults that a search may use: ids of the catalogue, [`PARTITIONS`] and [`CRASH_STOP`].
+    /// The faults that a search may inject: IDs from the fault catalogue, [`PARTITIONS`] and [`CRASH_STOP`].
     pub(crate) faults: Vec<&'static str>,
-    /// The nodes that run the text twice.
+    /// The Byzantine nodes, each of which runs two instances of the program.
     pub(crate) traitors: Option<Traitors>,
-    /// Whether the code may read a clock, judged by its words. [`Self::inputs`] is exact.
+    /// Whether the program may read a clock, estimated from its identifiers. [`Self::inputs`] gives the exact
+    /// answer.
     pub(super) reads_clock: bool,
-    /// Whether the code may draw a random number. Without one, a sweep need not try other seeds.
+    /// Whether the program may draw random numbers. If not, a sweep need not try other seeds.
     pub(crate) draws: bool,
-    /// The header lines that count, as key and value.
+    /// The header lines that were applied, as `(key, value)` pairs.
     pub(super) header: Vec<(String, String)>,
-    /// The comments that look like header lines and do not count.
+    /// Warnings about comments that look like header lines but are ignored.
     pub(super) warnings: Vec<Mistake>,
 }
 
@@ -89,7 +91,8 @@ impl Source {
         }
         .with_workload();
         let lines = header::lines(text);
-        // A lenient `nodes` line may contradict a strict line, which wins.
+        // A lenient `nodes` line may make a strict line invalid. The strict line wins, so retry without the
+        // lenient one.
         defaults
             .clone()
             .with_header(&lines, true)
@@ -97,7 +100,7 @@ impl Source {
     }
 
     fn with_header(mut self, lines: &[Line<'_>], takes_lenient_nodes: bool) -> Result<Self, Mistake> {
-        // The nodes first, since other lines name them.
+        // Apply `nodes` first, because other lines refer to the node names.
         let (nodes, others): (Vec<&Line<'_>>, Vec<_>) = lines.iter().partition(|line| line.key == "nodes");
         for line @ &Line { number, key, value, form } in nodes.into_iter().chain(others) {
             let mut changed = self.clone();
@@ -140,7 +143,7 @@ impl Source {
                         continue;
                     }
                 },
-                // Ordinary comments begin with such words too.
+                // Do not warn here, because ordinary comments can start with these words too.
                 (Form::Malformed, _) if !is_setting => continue,
                 (Form::Misplaced, _) if !is_setting && value.parse::<u32>().is_err() => continue,
                 (Form::Malformed, _) => say!("sandbox.header.form", key),
@@ -151,7 +154,7 @@ impl Source {
         traitors::refusal(&self, lines).map_or(Ok(self), Err)
     }
 
-    /// Applies a line of the header, or says how to write it.
+    /// Applies one header line. On error, returns a message that explains the correct syntax.
     fn set(&mut self, key: &str, value: &str) -> Result<(), String> {
         let items = items(value);
         let help = |english: &str| translate(english).to_owned();
@@ -187,7 +190,8 @@ impl Source {
             }
             _ => return Err(help(say!("sandbox.header.key"))),
         }
-        // Stored work may name a lesson's faults by their ids, and its header must still equal the lesson's.
+        // Normalise fault aliases to IDs, so that the header of saved work that uses IDs still equals the
+        // lesson's.
         let value = if key == "faults" { self.faults.join(", ") } else { value.to_owned() };
         self.header.push((key.to_owned(), value));
         Ok(())
@@ -202,7 +206,8 @@ fn items(value: &str) -> Vec<&str> {
     value.split([',', ' ']).filter(|item| !item.is_empty()).collect()
 }
 
-/// What a line sets: its key, and the ends of the link if it sets one link's delay.
+/// Identifies the setting that a header line changes: its key, plus the two endpoints for a single link's
+/// delay.
 fn subject<'t>(line: &Line<'t>) -> (&'t str, Option<(&'t str, &'t str)>) {
     match items(line.value)[..] {
         [from, word, to, ..] if line.key == "delay" && word.eq_ignore_ascii_case("to") => {
@@ -212,7 +217,8 @@ fn subject<'t>(line: &Line<'t>) -> (&'t str, Option<(&'t str, &'t str)>) {
     }
 }
 
-/// Whether a value that parses is rather a heading, or a phrase such as `one leader and two followers`.
+/// Returns whether a header line is probably ordinary prose although it parses: a bare heading, or a phrase
+/// such as `one leader and two followers`.
 fn is_prose(line: &Line<'_>) -> bool {
     let is_phrase = |part: &str| {
         part.split_whitespace().count() > 1
@@ -225,7 +231,7 @@ fn numbered(nodes: usize) -> Vec<String> {
     (0..nodes).map(|node| format!("N{node}")).collect()
 }
 
-/// The names that `3` or `Head, Tail` stands for.
+/// Parses node names from a count such as `3` or a list such as `Head, Tail`.
 fn names(items: &[&str]) -> Option<Vec<String>> {
     if let [count] = items {
         return count.parse().ok().filter(|count| (2..=MAX_NODES).contains(count)).map(numbered);
@@ -240,7 +246,7 @@ fn names(items: &[&str]) -> Option<Vec<String>> {
     are_names.then(|| items.iter().map(|name| (*name).to_owned()).collect())
 }
 
-/// A time such as `100 ms`, `3 s` or `1.5s`.
+/// Parses a duration such as `100 ms`, `3 s` or `1.5s`.
 fn time(items: &[&str]) -> Option<Duration> {
     let text = items.concat().to_ascii_lowercase();
     let number = |digits: &str| digits.parse::<u32>().ok().map(u64::from);
@@ -255,7 +261,8 @@ fn time(items: &[&str]) -> Option<Duration> {
     (1..=MAX_MS).contains(&ms).then(|| Duration::millis(ms))
 }
 
-/// Whether the code may use this name. A line with a string keeps its comment, since `//` may be part of the string.
+/// Returns whether the program may use the identifier `name`. Comments are ignored except on lines with a
+/// string, which could contain `//`.
 fn mentions(text: &str, name: &str) -> bool {
     text.lines().any(|line| {
         let code = if line.contains('"') { line } else { line.split("//").next().unwrap_or(line) };

@@ -1,14 +1,15 @@
-//! The story of a failing run: each fault, the handlers on the way to the failure with what they changed, and the failure.
+//! Explains a failing run as a *story*: each fault, the handlers that led to the failure with their state
+//! changes, and the failure itself. The *short form* of a story contains only its most important sentences.
 //!
-//! | module | job |
+//! | module | purpose |
 //! |---|---|
-//! | `replay` | records each call of a handler, with the node's fields before and after it |
-//! | `chain` | finds the calls and fields that the failure needs |
-//! | `order` | adds those that it needs for their order alone |
-//! | `causes` | picks those that most likely hold a challenge's mistake |
-//! | `faults` | tells what the faults did |
-//! | `handlers` | tells the calls, and picks those of the short form |
-//! | `treason` | tells who is a traitor, and who talks with which face |
+//! | `replay` | records each handler call, with the node's fields before and after it |
+//! | `chain` | finds the calls and fields that the failure depends on |
+//! | `order` | adds the calls that matter only because of their order |
+//! | `causes` | selects the calls most likely to contain the bug in a challenge solution |
+//! | `faults` | describes the effects of faults |
+//! | `handlers` | describes the calls, and selects those for the short form |
+//! | `treason` | describes which nodes are traitors, and which face talks to which node |
 
 mod causes;
 mod chain;
@@ -30,58 +31,59 @@ use faults::Faults;
 use order::Order;
 use replay::{Replay, rounded};
 
-/// How many bytes the two values of a failed `assert_eq!` may take in the last sentence.
+/// The maximum combined length in bytes of the two values quoted from a failed `assert_eq!`.
 const MAX_VALUES: usize = 60;
 
-/// How a run has come to fail.
+/// A step-by-step explanation of how a run failed.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Story {
-    /// In the order of their events. The last one is the failure, if there is one.
+    /// The story's sentences, in event order. If the run failed, the last one describes the failure.
     pub sentences: Vec<Sentence>,
 }
 
-/// A fault, a handler, or the failure.
+/// One sentence in the explanation of a failing run. It describes a fault, a handler call or the failure.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Sentence {
-    /// The event at which it stands.
+    /// The event to which the sentence is attached.
     pub event: EventId,
-    /// What it says.
+    /// The full text of the sentence.
     pub text: String,
-    /// The part of the text that has the changed fields, `count 1 → 2`; may be empty.
+    /// The part of the sentence that lists changed fields, such as `count 1 → 2`. May be empty.
     pub changes: String,
-    /// The first change in few characters, for a label at the event; may be empty.
+    /// A short form of the first field change, used to label the event. May be empty.
     pub tag: String,
-    /// Whether it belongs to the short form. Every fault does, and the failure.
+    /// Whether the sentence is included in the short version of the story. Faults and the failure always are.
     pub is_main: bool,
-    /// Whether it tells of a fault.
+    /// Whether the sentence describes a fault.
     pub has_fault: bool,
-    /// All events that it tells of.
+    /// All events that the sentence describes.
     pub events: Vec<EventId>,
-    /// The messages that it tells of.
+    /// The messages that the sentence describes.
     pub messages: Vec<MessageId>,
-    /// The calls of handlers that it tells of, as places in [`Turns`](super::turns::Turns).
+    /// The handler calls that the sentence describes, as indices into [`Turns`](super::turns::Turns).
     pub turns: Vec<usize>,
-    /// The cuts of single nodes that it tells of.
+    /// The single-node partitions that the sentence describes.
     cuts: Vec<CutOff>,
 }
 
-/// A stretch in which a node is cut off from all others.
+/// An interval during which one node is partitioned from all others.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct CutOff {
     node: NodeId,
     from: TrueTime,
-    /// `None` if the run ends first.
+    /// The time at which the partition heals, or `None` if it lasts until the run ends.
     to: Option<TrueTime>,
 }
 
-/// A failure that the caller has found in a run, in place of a failed assertion.
+/// A failure detected by the caller, which the story explains instead of a failed assertion.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Ending {
-    /// The events that contradict each other, such as two answers to clients. The story leads to each of them.
+    /// The events that contradict each other, such as two replies to clients. The story explains how each
+    /// came about.
     pub events: Vec<EventId>,
-    /// The last sentence.
+    /// The story's final sentence, which describes the failure.
     pub text: String,
 }
 
@@ -104,14 +106,16 @@ impl Sentence {
 }
 
 impl Story {
-    /// The sentences of the short form.
+    /// Returns the sentences of the short version of the story.
     pub fn short(&self) -> impl Iterator<Item = &Sentence> {
         self.sentences.iter().filter(|it| it.is_main)
     }
 }
 
-/// Tells a run of the sandbox up to `ending`, or else up to where it has halted. Of a run with neither it tells the faults.
-/// It replays the run, and runs single handlers again.
+/// Explains how a sandbox run reached `ending`, or else the failure that halted it. With neither, only the
+/// faults are described.
+///
+/// This replays the run and re-executes individual handlers.
 pub fn story(run: &Engine, ending: Option<&Ending>) -> Story {
     let (trace, breach) = (run.trace(), referee::ending(run));
     let ending = ending.or(breach.as_ref());
@@ -149,8 +153,8 @@ pub fn story(run: &Engine, ending: Option<&Ending>) -> Story {
     Story { sentences }
 }
 
-/// A failure's sentence or label without what `assert_eq!` puts around the learner's own words, if there are any. Short
-/// values stay, and so does the hint that says where they differ.
+/// Strips the `assert_eq!` boilerplate from a failure message, if the learner supplied a custom message.
+/// Short values are kept, as is the hint that says where they differ.
 pub fn own_words(failure: &str) -> String {
     let hint = say!("sandbox.halted.help", help = "\n");
     let opening = hint.lines().next().filter(|opening| !opening.is_empty());
@@ -164,7 +168,8 @@ pub fn own_words(failure: &str) -> String {
     }
 }
 
-/// A failure without the words that `assert_eq!` puts before its message.
+/// Removes the prefix that `assert_eq!` or `assert_ne!` puts before a custom message, and the compared values
+/// if they are long.
 pub(crate) fn without_frame(failure: &str) -> String {
     let parts = ["==", "!="]
         .iter()
@@ -176,7 +181,8 @@ pub(crate) fn without_frame(failure: &str) -> String {
     }
 }
 
-/// Tells cut-off nodes in one sentence, if the cuts follow each other in the short form and do not overlap.
+/// Merges the sentences about single-node partitions that are consecutive in the short story and do not
+/// overlap in time.
 fn cuts_folded(sentences: Vec<Sentence>, trace: &Trace) -> Vec<Sentence> {
     let mut all: Vec<Sentence> = Vec::new();
     for next in sentences {
@@ -195,7 +201,7 @@ fn cuts_folded(sentences: Vec<Sentence>, trace: &Trace) -> Vec<Sentence> {
     all
 }
 
-/// `N0 is cut off 2 times, for 1 s in all, then N1 for 300 ms.`
+/// Describes a series of partitions, as in `N0 is cut off 2 times, for 1 s in all, then N1 for 300 ms.`
 fn series(cuts: &[CutOff], trace: &Trace) -> String {
     let length = |cut: &CutOff| Some(cut.to?.since(cut.from).0);
     let mut told = cuts.chunk_by(|one, next| one.node == next.node && next.to.is_some()).map(|own| {
@@ -211,14 +217,16 @@ fn series(cuts: &[CutOff], trace: &Trace) -> String {
     say!("story.plain", what)
 }
 
-/// Appends a fault to the handler just before it in the short form, if that ran on the same node.
+/// Merges each fault's sentence into the preceding one, if that describes a handler on the same node and is
+/// part of the short story.
 fn joined(sentences: Vec<Sentence>, trace: &Trace) -> Vec<Sentence> {
     let mut all: Vec<Sentence> = Vec::new();
     for next in sentences {
         let is_sequel = |last: &&mut Sentence| {
             let is_fault_alone =
                 next.has_fault && next.changes.is_empty() && trace.cause_elsewhere(next.event).is_none();
-            // A crash with an immediate restart is a move of its own on a board.
+            // Keep a crash with an immediate restart separate, because it is a move of its own in
+            // move-by-move play.
             let is_move = trace.kind(next.event) == EventKind::Crash
                 && trace.events_from(next.event.index() + 1).next().is_some_and(|it| {
                     trace.kind(it) == EventKind::Restart && trace.at(it) == trace.at(next.event)
@@ -243,12 +251,12 @@ fn joined(sentences: Vec<Sentence>, trace: &Trace) -> Vec<Sentence> {
     all
 }
 
-/// The short form, as the scene's narration.
+/// Returns the short version of the run's story as the sandbox scene's narration.
 pub(super) fn lines(run: &Evidence<'_>) -> Vec<Line> {
     story(run.engine, None).short().map(|it| Line { event: it.event, text: it.text.clone() }).collect()
 }
 
-/// `N0, N1 and N2`, each once.
+/// Formats node names without duplicates, as in `N0, N1 and N2`.
 fn names(trace: &Trace, nodes: impl IntoIterator<Item = NodeId>) -> String {
     let mut all: Vec<String> = Vec::new();
     for name in nodes.into_iter().map(|node| trace.shown_name(node).to_owned()) {

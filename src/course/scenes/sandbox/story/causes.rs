@@ -1,17 +1,18 @@
-//! Picks the handlers of a chain that most likely hold a challenge's mistake.
+//! Selects, from the handler calls that a failure depends on, those most likely to contain the bug in a
+//! challenge solution.
 //!
-//! A wrong answer comes long after its cause, so the handlers nearest to it say little. These rules know no protocol: they
-//! look for a node that tells its peers two things that do not agree.
+//! A wrong reply comes long after its cause, so the calls nearest to it reveal little. The heuristics here
+//! are independent of the protocol: they look for a node that sends its peers two conflicting messages.
 
 use lightcone_engine::base::NodeId;
 
 use super::chain::{Chain, EARLIER, LATEST, Need};
 use super::replay::Replay;
 
-/// To how many of the writes that a panic needs the story leads.
+/// The maximum number of earlier writes that the story includes as causes of a panic.
 const MAX_WRITERS: usize = 2;
 
-/// The places of those steps.
+/// Returns the indices of the handler calls most likely to contain the bug.
 pub(super) fn of(replay: &Replay<'_>, chain: &Chain) -> Vec<usize> {
     let causes = Causes { replay, chain };
     let mut all = causes.last_messages();
@@ -30,19 +31,20 @@ impl Causes<'_> {
         self.replay.steps[place].node
     }
 
-    /// The step of another node whose message a step handles.
+    /// Returns the index of the step that sent the message handled by the given step, if it ran on another
+    /// node.
     fn peer(&self, place: usize) -> Option<usize> {
         self.chain.0.get(&place)?.sender.filter(|sender| self.node(*sender) != self.node(place))
     }
 
-    /// The needed steps that handle a peer's message, and whose output is needed.
+    /// Returns the steps that handle a peer's message and produce an output that the failure depends on.
     fn replies(&self) -> impl Iterator<Item = (usize, &Need)> {
         let all = self.chain.0.iter().map(|(place, need)| (*place, need));
         all.filter(|(place, need)| !need.outputs.is_empty() && self.peer(*place).is_some())
     }
 
-    /// The senders of the messages that the answers rest on. For a panic, also the last writers of what it read, and
-    /// their senders.
+    /// Returns the steps that sent the messages handled by the failing steps. For a panic, also returns the
+    /// last writers of the fields that it read, and the steps that triggered them.
     fn last_messages(&self) -> Vec<usize> {
         let mut all = Vec::new();
         for (&place, need) in self.chain.0.iter().filter(|(_, need)| need.depth == 0) {
@@ -58,8 +60,10 @@ impl Causes<'_> {
         all
     }
 
-    /// A reply that sets a field, the handler that gives the field an earlier value again, and a reply that needs that value:
-    /// a vote, its loss and a second vote. Two replies to one kind of message are preferred, and then the earliest.
+    /// Finds three steps in which a node forgets something, such as a vote, its loss and a second vote. The
+    /// first replies and sets a field, the second resets the field to an earlier value, and the third sends a
+    /// reply that depends on that value. Prefers two replies to the same kind of message, and then the
+    /// earliest match.
     fn forgetting(&self) -> Option<[usize; 3]> {
         let (steps, trace) = (&self.replay.steps, self.replay.trace);
         let triple = |reader: usize, &(writer, field): &(usize, usize)| {
@@ -75,8 +79,8 @@ impl Causes<'_> {
         all.min_by_key(|&[setter, _, reader]| kind(setter) != kind(reader))
     }
 
-    /// The first reply that serves only one side of the contradiction, from a node that has served only the other side in an
-    /// earlier reply; and that earlier one. Two majorities meet in this node.
+    /// Finds the first node that supported both sides of a contradiction, which is where two majorities
+    /// overlap. Returns its earlier and later replies, each of which contributes to only one side.
     fn change_of_sides(&self) -> Option<[usize; 2]> {
         self.replies().find_map(|(place, need)| {
             let other = match need.heard_by {

@@ -1,8 +1,10 @@
-//! Finds the steps that a failure needs, and which of their writes and commands.
+//! Finds the steps (handler calls and crashes) that a failure depends on, and which of their writes and
+//! commands matter.
 //!
-//! It takes back the writes of fields, the latest first, and calls the failed check again. A write without which the check
-//! ends otherwise is needed. The same is done for the handler that made a needed write or sent a needed message, and so on
-//! back. This is a dynamic slice by experiment, so it needs no knowledge of the protocol or of the interpreter.
+//! The analysis undoes field writes, latest first, and re-runs the failed check. A write is *needed* if
+//! undoing it changes the check's outcome. The same is then done for each handler that made a needed write or
+//! sent a needed message, and so on backwards. This computes a dynamic slice by experiment, so it requires no
+//! knowledge of the protocol or the interpreter.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -13,61 +15,66 @@ use super::super::guest::MS;
 use super::super::interpreter::outcome;
 use super::replay::{Fields, Replay, joined};
 
-/// How many calls the experiments may make, and how many steps of the interpreter they may take.
+/// The maximum number of interpreter calls that the dependency analysis may make. `MAX_STEPS` limits their
+/// total steps.
 const MAX_CALLS: u32 = 3_000;
 const MAX_STEPS: u64 = 10_000_000;
 
-/// After so many writes of a field that made no difference, its first value is tried: if that makes none either, the
-/// field counts as unread. For the check, and for a handler.
+/// The number of writes to a field that are undone without affecting a check before its initial value is
+/// tried. If that has no effect either, the field counts as unread. `HANDLER_PATIENCE` is the equivalent for
+/// handlers.
 const CHECK_PATIENCE: u32 = 40;
 const HANDLER_PATIENCE: u32 = 2;
 
-/// The two sides of a contradiction, as bits: the latest of its events, and the others.
+/// The bit flag for one side of a contradiction: the latest of the conflicting events. `EARLIER` stands for
+/// all the others.
 pub(super) const LATEST: u8 = 1;
 pub(super) const EARLIER: u8 = 2;
 
-/// What is needed of a step.
+/// Describes how a failure depends on one step: which of its writes and outputs matter, and what the step
+/// itself depends on.
 #[derive(Clone, Default)]
 pub(super) struct Need {
-    /// How many steps lie between it and the failure.
+    /// The distance from this step to the failure in the dependency graph. 0 is a direct dependency.
     pub(super) depth: u32,
     pub(super) fields: BTreeSet<usize>,
-    /// Those of the fields that the failure itself needs.
+    /// The subset of `fields` that the failed check depends on directly.
     pub(super) key_fields: BTreeSet<usize>,
     pub(super) outputs: BTreeSet<EventId>,
-    /// The sides that need anything of it, and those that need its outputs.
+    /// Bit flags for the sides of a contradiction that depend on this step. `heard_by` has those that depend
+    /// on its outputs.
     pub(super) sides: u8,
     pub(super) heard_by: u8,
-    /// The step whose message it handles.
+    /// The index of the step that sent the message that this step handles.
     pub(super) sender: Option<usize>,
-    /// The writes that it needs, as step and field, the latest first.
+    /// The earlier writes that this step depends on, as `(step index, field index)`, latest first.
     pub(super) writes: Vec<(usize, usize)>,
-    /// The crashes without whose losses it would have acted otherwise, by their places.
+    /// The step indices of the crashes whose loss of state changed this step's behaviour.
     pub(super) crashes: BTreeSet<usize>,
-    /// The fault of its node's wall clock without which it would have acted otherwise.
+    /// The wall-clock error that changed this step's behaviour, if any.
     pub(super) clock: Option<ClockError>,
 }
 
 #[derive(Clone, Copy)]
 pub(super) enum ClockError {
-    /// The latest jump.
+    /// The most recent jump of the node's wall clock.
     Jump,
-    /// All that faults have added, in ms.
+    /// The total clock offset caused by faults, in milliseconds.
     Offset(i64),
 }
 
-/// The needed steps, by their places.
+/// The steps that a failure depends on, keyed by step index.
 #[derive(Default)]
 pub(super) struct Chain(pub(super) BTreeMap<usize, Need>);
 
-/// Calls of the interpreter within a budget.
+/// Re-runs handlers and checks with altered states, within a budget of calls and interpreter steps.
 struct Experiments<'a> {
     replay: &'a Replay<'a>,
     calls: u32,
     steps: u64,
 }
 
-/// The fields of some nodes, as an experiment has set them.
+/// The serialised field values of each node, as modified for a trial re-run.
 type States<'a> = BTreeMap<NodeId, Vec<&'a [u8]>>;
 
 impl Need {
@@ -79,7 +86,8 @@ impl Need {
 }
 
 impl Chain {
-    /// The chain that leads to the failed check, or else to the last handler, which has panicked or exceeded a bound.
+    /// Finds the dependencies of the failed check, or else of the last handler, which panicked or exceeded a
+    /// limit.
     pub(super) fn to_halt(replay: &Replay<'_>) -> Self {
         let (mut chain, mut experiments) = (Self::default(), Experiments::new(replay));
         match replay.check.as_ref().and_then(|check| Some((check, check.outcome.mistake()?))) {
@@ -104,7 +112,7 @@ impl Chain {
         chain
     }
 
-    /// The chain that leads to these events.
+    /// Finds the steps that `events` depend on.
     pub(super) fn to_events(replay: &Replay<'_>, events: &[EventId]) -> Self {
         let mut chain = Self::default();
         let latest = events.iter().filter_map(|it| replay.step_of(*it)).max();
@@ -124,7 +132,8 @@ impl Chain {
         need
     }
 
-    /// Adds what each step needs, the latest first, so that all that is needed of it is known by then.
+    /// Adds the transitive dependencies of every step. Steps are visited latest first, so that all demands on
+    /// a step are known when it is reached.
     fn follow(&mut self, experiments: &mut Experiments<'_>) {
         let (replay, mut end) = (experiments.replay, usize::MAX);
         while let Some((&place, need)) = self.0.range(..end).next_back().filter(|_| !experiments.is_spent()) {
@@ -158,7 +167,8 @@ impl Chain {
                 let mut handler = exchange.call.handler()?.clone();
                 handler.wall -= ms;
                 let is_misled = ms != 0 && !is_same(&experiments.call(Call::Handler(handler.clone())));
-                // A time that the node has stored since the jump has jumped too, so it is taken back with it.
+                // Timestamps stored since the jump include it too, so also retry with the state from before
+                // the jump.
                 let Some(state) = earlier.filter(|_| is_misled) else { return is_misled.then_some(error) };
                 (!is_same(&experiments.call(Call::Handler(HandlerCall { state, ..handler }))))
                     .then_some(error)
@@ -174,12 +184,13 @@ impl Chain {
     }
 }
 
-/// What faults have done to the wall clock of a step's node, each with its size in ms. A jump comes with the node's state
-/// before it.
+/// Returns the wall-clock errors that faults have caused on a step's node, each with its size in
+/// milliseconds. A jump also includes the node's state before the jump.
 fn clock_errors(replay: &Replay<'_>, place: usize) -> Vec<(ClockError, i64, Option<Bytes>)> {
     let (trace, step) = (replay.trace, &replay.steps[place]);
     let Some((event, own)) = step.input.zip(trace.clocks(step.node).next()) else { return Vec::new() };
-    // The offset that a workload gives a node's clock is only in the reading that the handler got.
+    // A workload's random clock offset is not in the trace; it appears only in the reading passed to the
+    // handler.
     let reading = step.call.as_ref().and_then(|exchange| Some(exchange.call.handler()?.wall));
     let drawn = reading.filter(|wall| *wall != 0).map_or(0, |wall| wall - trace.wall(event).0.div_euclid(MS));
     let offset = (trace.wall(event).0 - own.wall(trace.at(event)).0) / MS + drawn;
@@ -209,13 +220,14 @@ impl<'a> Experiments<'a> {
         outcome
     }
 
-    /// Makes a call again with other states.
+    /// Repeats `call` with the node states replaced by `states`.
     fn call_with(&mut self, call: &Call, states: &States<'_>) -> Outcome {
         self.call(call.clone().with_states(states.values().map(|fields| Bytes::new(&fields.concat()))))
     }
 
-    /// The writes before the step `end` that a call needs for the same outcome, as step and field. `seen` are its states,
-    /// with whether they are those of a second face.
+    /// Returns the writes before step `end` that the outcome of `call` depends on, as
+    /// `(step index, field index)`. `seen` holds the call's input states, and `is_second` says whether they
+    /// belong to a Byzantine node's second instance.
     fn writes(
         &mut self,
         call: &Call,
@@ -227,7 +239,7 @@ impl<'a> Experiments<'a> {
         let steps = &self.replay.steps;
         let mut states: States<'_> =
             seen.iter().map(|(node, fields)| (*node, fields.iter().map(Vec::as_slice).collect())).collect();
-        // For each field how many writes were taken back; `None` once it is settled.
+        // The number of writes undone for each field, or `None` once the field needs no more trials.
         let mut undone: BTreeMap<(NodeId, usize), Option<u32>> = BTreeMap::new();
         let mut needed = Vec::new();
         for (place, step) in
@@ -242,7 +254,7 @@ impl<'a> Experiments<'a> {
             if fields.is_empty() || !states.contains_key(&node) {
                 continue;
             }
-            // Sets fields to those of another state, and leaves them so if the outcome is the same.
+            // Copies `fields` from another state, and keeps the change if the outcome stays the same.
             let mut tries = |fields: &[usize], other: &'a Fields| {
                 let mut tried = states.clone();
                 for (field, value) in tried.entry(node).or_default().iter_mut().enumerate() {
@@ -260,7 +272,7 @@ impl<'a> Experiments<'a> {
                 let count = undone.entry((node, field)).or_insert(Some(0));
                 if are_all_idle || fields.len() > 1 && tries(&[field], &step.before) {
                     *count = count.map(|count| count + 1);
-                    // What a crash has erased may equal the first value, and still matter.
+                    // A value reset by a crash may equal the initial value and still matter.
                     let earlier =
                         || steps[..place].iter().filter(|it| (it.node, it.face) == (node, step.face));
                     let is_unread = *count == Some(patience)

@@ -1,4 +1,5 @@
-//! Tells what faults did in a run, from its trace: crashes, pauses, cuts, clocks, and messages that were lost, late or doubled.
+//! Describes the faults in a run's trace: crashes, pauses, partitions, clock errors, and lost, late or
+//! duplicated messages.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,13 +12,14 @@ use super::handlers::with_changes;
 use super::replay::{ClockChange, Replay, rounded};
 use super::{CutOff, Sentence, names};
 
-/// If more messages of one variant meet the same fate, one sentence tells them all.
+/// The maximum number of messages with the same variant and fault that are described individually. More are
+/// summarised in one sentence.
 const MAX_SINGLE: usize = 3;
 
-/// The effects of `latency` that every message meets.
+/// The ordinary effects of `latency`, which apply to every message and are not reported as delays.
 const USUAL: [&str; 4] = ["distance", "jitter", "extra", "behind others"];
 
-/// What is wrong with a message that a handler gets.
+/// The fault that affected a received message: a delay, duplication or alteration.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Arrival {
     Late(Duration),
@@ -25,13 +27,13 @@ pub(super) enum Arrival {
     Altered,
 }
 
-/// What befell messages, if no handler's sentence tells it.
+/// A message fault that gets its own sentence, unless it is mentioned with the receiving handler.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Fate<'a> {
-    /// With the effect that lost it, unless that was chance or a hand.
+    /// The message was lost. Contains the name of the cause, or `None` for a random or manual drop.
     Lost(Option<&'a str>),
     Late,
-    /// Late, as all of its variant.
+    /// The message was delayed along with all others of its variant.
     Slow,
     Doubled,
 }
@@ -39,15 +41,15 @@ enum Fate<'a> {
 #[derive(Default)]
 pub(super) struct Faults {
     pub(super) sentences: Vec<Sentence>,
-    /// The receives that are to be told with their handlers.
+    /// The receive events of faulty messages, which are described in the sentence of the receiving handler.
     pub(super) arrivals: BTreeMap<EventId, Arrival>,
 }
 
 impl Faults {
-    /// Those up to the event `end`.
+    /// Describes the faults that occurred up to the event `end`.
     pub(super) fn of(replay: &Replay<'_>, chain: &Chain, end: EventId) -> Self {
         let (trace, mut faults) = (replay.trace, Self::default());
-        // The lost messages that an outage or a cut accounts for.
+        // The lost messages that are already explained by an outage or a cut.
         let mut told = BTreeSet::new();
         let spans: Vec<Span> = trace.spans().filter(|span| span.from <= trace.at(end)).collect();
         for (place, span) in spans.iter().enumerate() {
@@ -73,7 +75,7 @@ impl Faults {
             let mut add =
                 |fate| groups.entry((fate, trace.label_word(sent))).or_default().push((message, sent));
             let loss = fate.iter().rfind(|it| it.outcome == Outcome::Lost);
-            // A delay may be what has put a message in the way of a crash or a cut, so it is told all the same.
+            // Still report delays to these messages, since a delay may be why one ran into the crash or cut.
             let is_stopped = told.contains(&message);
             if let Some(loss) = loss.filter(|_| !is_stopped && trace.state(message) == MessageState::Lost) {
                 add(Fate::Lost(Some(loss.effect).filter(|it| !["loss", "dropped"].contains(it))));
@@ -105,7 +107,8 @@ impl Faults {
         }
     }
 
-    /// Leaves a late or doubled message to the handler that gets it, if there is one.
+    /// Tries to attach a message's delay or duplication to the sentence of its receiving handler. Returns
+    /// whether it succeeded.
     fn tells_at_arrival(&mut self, replay: &Replay<'_>, fate: Fate<'_>, message: MessageId) -> bool {
         let (nth, arrival) = match fate {
             Fate::Lost(_) => return false,
@@ -120,12 +123,13 @@ impl Faults {
     }
 }
 
-/// A single late message of a storm is told however small its delay, which may be enough to change an order.
+/// Returns whether `entry` is a planned delay of a single message. Such a delay is reported however small it
+/// is, because it may change the order of events.
 fn is_planned_delay(entry: &FateEntry<'_>) -> bool {
     (entry.fault, entry.effect) == ("script", "held back")
 }
 
-/// How long faults have held up a message, apart from its copies.
+/// Returns the total delay that faults added to `message`, ignoring its duplicates.
 fn delay(trace: &Trace, message: MessageId) -> Duration {
     let is_fault = |it: &&FateEntry<'_>| match it.fault {
         "latency" => !USUAL.contains(&it.effect),
@@ -146,7 +150,7 @@ fn fault_at(sends: &[(MessageId, EventId)], text: String) -> Sentence {
     Sentence { messages, events, ..Sentence::new(sends[0].1, text) }
 }
 
-/// One message, or the lost ones of a broadcast.
+/// Describes the fault of a single message, or the loss of several messages from one broadcast.
 fn of_one(replay: &Replay<'_>, fate: Fate<'_>, sends: &[(MessageId, EventId)]) -> Sentence {
     let (trace, (first, sent)) = (replay.trace, sends[0]);
     let (from, message) = (replay.sender(first), replay.quote(sent));
@@ -173,7 +177,7 @@ fn of_many(trace: &Trace, fate: Fate<'_>, word: &str, sends: &[(MessageId, Event
     fault_at(sends, text)
 }
 
-/// Whether this line of fate is the loss of a message to an outage or a cut.
+/// Returns whether `entry` records the loss of a message to the outage, partition or cut `span`.
 fn is_stopped_by(trace: &Trace, span: &Span, entry: &FateEntry<'_>) -> bool {
     let ends = [trace.sender(entry.message), trace.receiver(entry.message)];
     let [from, to] = ends.map(|node| span.nodes.contains(&node));
@@ -191,8 +195,8 @@ fn is_stopped_by(trace: &Trace, span: &Span, entry: &FateEntry<'_>) -> bool {
         && trace.state(entry.message) == MessageState::Lost
 }
 
-/// A crash or a pause stands at its event, and a cut at the first message that it stops. `nth` counts the earlier spans of
-/// the same kind, nodes and instant.
+/// Describes a crash, pause, partition or cut. The sentence is attached to the crash or pause event, or to
+/// the first blocked message. `nth` is the number of earlier spans with the same kind, nodes and start time.
 fn of_span(
     replay: &Replay<'_>,
     chain: &Chain,
@@ -243,14 +247,14 @@ fn of_span(
     Some(sentence)
 }
 
-/// Whether a crash has kept the handler before it from giving all its commands.
+/// Returns whether `crash` interrupted the preceding handler before all its commands were executed.
 fn is_torn(replay: &Replay<'_>, crash: EventId) -> bool {
     let before = replay.step_of(crash).map_or(&[][..], |place| &replay.steps[..place]);
     let last = before.iter().rfind(|it| it.node == replay.trace.node(crash));
     last.is_some_and(|step| step.outputs.len() < replay.commands(step).len())
 }
 
-/// The first event that is not before an instant.
+/// Returns the first event at or after the time `at`.
 pub(super) fn event_at(trace: &Trace, at: TrueTime) -> Option<EventId> {
     trace.events().find(|&it| trace.at(it) >= at)
 }
@@ -277,7 +281,7 @@ fn of_clock(trace: &Trace, change: &ClockChange, end: EventId) -> Option<Sentenc
     Some(Sentence::new(own.filter(|it| *it <= end).unwrap_or(first.min(end)), text))
 }
 
-/// A span's length as the picture labels it: cut off after three digits.
+/// Truncates a duration to three significant digits, to match the labels in the diagram.
 fn three_digits(length: Duration) -> Duration {
     let unit = 10_u64.pow(length.0.checked_ilog10().unwrap_or(0).saturating_sub(2));
     Duration(length.0 / unit * unit)

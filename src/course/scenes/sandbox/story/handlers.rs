@@ -1,4 +1,5 @@
-//! Tells the handlers of a chain, and picks those of the short form.
+//! Describes the handler calls that a failure depends on, and selects those for the short version of the
+//! story.
 
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
@@ -14,30 +15,33 @@ use super::order::Order;
 use super::replay::{Change, Replay, Step};
 use super::{Sentence, listed, names};
 
-/// The short form is filled up to so many sentences. A story with one more is not shortened.
+/// The target number of sentences in the short story. A story with only one more is not shortened.
 const SHORT: usize = 6;
 
-/// How many of the handlers whose writes the failure needs are in the short form.
+/// The maximum number of handlers included in the short story because the failure depends directly on their
+/// writes.
 const MAX_KEYS: usize = 5;
 
-/// How many changes are told of a handler that is in the story for another reason than its writes.
+/// The maximum number of field changes listed for a handler whose writes do not affect the failure.
 const MAX_UNNEEDED: usize = 2;
 
-/// A field's value of so many bytes is taken for a copy where it turns up again. Shorter ones are often equal by chance.
+/// The minimum size in bytes at which equal field values are assumed to be copies. Shorter values are often
+/// equal by coincidence.
 const MIN_COPIED: usize = 3;
 
-/// A handler that is told.
+/// A handler call that the story describes.
 struct Told<'a> {
     place: usize,
     step: &'a Step,
     need: Need,
     arrival: Option<Arrival>,
-    /// The receive of the message that its own has overtaken.
+    /// The receive event of the message that this handler's message overtook, if any.
     overtaken: Option<EventId>,
     is_main: bool,
 }
 
-/// The sentences of the chain's handlers, and of those that got a late, doubled or altered message.
+/// Describes the handlers that the failure depends on, and those that received a late, duplicated or altered
+/// message.
 pub(super) fn tell(replay: &Replay<'_>, chain: &Chain, faults: &Faults, order: &Order) -> Vec<Sentence> {
     let mut all: Vec<Told<'_>> = Vec::new();
     for (place, step) in replay.steps.iter().enumerate().filter(|(_, it)| it.call.is_some()) {
@@ -72,8 +76,12 @@ pub(super) fn tell(replay: &Replay<'_>, chain: &Chain, faults: &Faults, order: &
     all.chunk_by(is_repeat).map(|repeats| sentence(replay, repeats, &read)).collect()
 }
 
-/// Marks the short form: the failure's own writers and the sources of what they copied, restarts that change something,
-/// the first handler that each crash or wrong clock misleads, and then the nearest others until there are `room`.
+/// Selects the handlers for the short story:
+///
+/// - those whose writes the failure depends on directly, and the origins of the values that they copied;
+/// - restarts that change a relevant field;
+/// - the first handler affected by each crash or clock error;
+/// - then the others closest to the failure, until there are `room` in total.
 fn pick(replay: &Replay<'_>, all: &mut [Told<'_>], room: usize) {
     let keys = all.iter_mut().rev().filter(|it| it.need.depth == 0 && it.step.input.is_some());
     keys.take(MAX_KEYS).for_each(|it| it.is_main = true);
@@ -106,7 +114,8 @@ fn pick(replay: &Replay<'_>, all: &mut [Told<'_>], room: usize) {
     others.into_iter().take(room).for_each(|place| all[place].is_main = true);
 }
 
-/// One handler, or several in a row that a node ran for equal inputs. `read` are the fields that any step needs.
+/// Describes one handler call, or consecutive calls on one node with equal inputs. `read` contains the fields
+/// that any step depends on.
 fn sentence(replay: &Replay<'_>, repeats: &[Told<'_>], read: &BTreeSet<usize>) -> Sentence {
     let (trace, first, last) = (replay.trace, &repeats[0], &repeats[repeats.len() - 1]);
     let is_key = first.is_main && !first.need.key_fields.is_empty();
@@ -143,7 +152,7 @@ fn sentence(replay: &Replay<'_>, repeats: &[Told<'_>], read: &BTreeSet<usize>) -
         let to = names(trace, alike.iter().filter_map(|it| trace.message(*it)).map(|it| trace.receiver(it)));
         sentence.text.push(' ');
         sentence.text += &match trace.kind(alike[0]) {
-            // Elsewhere the receiver's sentence has the fields.
+            // Otherwise the receiver's sentence lists the message's fields.
             EventKind::Send if first.is_main && changes.is_empty() => {
                 say!("story.sends", message = replay.quote(alike[0]), to)
             }
@@ -152,7 +161,7 @@ fn sentence(replay: &Replay<'_>, repeats: &[Told<'_>], read: &BTreeSet<usize>) -
             _ => say!("story.notes", label = trace.spoken_label(alike[0])),
         };
     }
-    // A late or doubled message may do no more than put off a timer.
+    // The only effect of a late or duplicated message may be to postpone a timer.
     let is_bare = first.arrival.is_some() && changes.is_empty() && outputs.is_empty();
     for timer in first.step.call.iter().filter(|_| is_bare).flat_map(|call| &call.outcome.effects) {
         if let EffectKind::Timer { ref name, ms: Some(ms) } = timer.kind {
@@ -166,7 +175,7 @@ fn sentence(replay: &Replay<'_>, repeats: &[Told<'_>], read: &BTreeSet<usize>) -
     Sentence { is_main: first.is_main, has_fault: first.arrival.is_some(), ..sentence }
 }
 
-/// What the handlers ran for: `N0 gets Add(1) from N1`.
+/// Describes the input that triggered the handler calls, as in `N0 gets Add(1) from N1`.
 fn input(replay: &Replay<'_>, repeats: &[Told<'_>]) -> String {
     let (trace, first) = (replay.trace, &repeats[0]);
     let node = replay.actor(first.step);
@@ -203,7 +212,7 @@ fn input(replay: &Replay<'_>, repeats: &[Told<'_>]) -> String {
     }
 }
 
-/// `WHAT: count 1 → 2.`
+/// Builds a sentence from `what` and a list of field changes, in the form `WHAT: count 1 → 2.`
 pub(super) fn with_changes(event: EventId, what: &str, all: &[Change]) -> Sentence {
     let Some(first) = all.first() else { return Sentence::new(event, say!("story.plain", what)) };
     let changes = all.iter().map(|it| it.text.as_str()).collect::<Vec<_>>().join("; ");

@@ -1,4 +1,5 @@
-//! Adds the handlers that a failure needs for their order alone. They write nothing that the check reads, so the chain lacks them.
+//! Adds the handler calls that contribute to a failure only through their order. They write nothing that the
+//! check reads, so the dependency analysis misses them.
 
 use std::collections::BTreeSet;
 
@@ -10,24 +11,26 @@ use super::super::interpreter::outcome;
 use super::chain::{Chain, Need};
 use super::replay::{Replay, Step, joined};
 
-/// How many handlers are run again at most, to find a message that came too early.
+/// The maximum number of handlers to re-run while looking for a message that arrived too early.
 const MAX_CALLS: usize = 1_000;
 
-/// How many handlers tell the way of a run at most, and how many of them do in the short form.
+/// The maximum number of handlers used to outline a run. The short story includes the first `MAX_SHORT_WAY`
+/// of them.
 const MAX_WAY: usize = 40;
 const MAX_SHORT_WAY: usize = 8;
 
-/// Steps of a story, by their places.
+/// The indices of the steps that a story includes because of their order.
 #[derive(Default)]
 pub(super) struct Order {
-    /// Those that belong to the short form.
+    /// The indices of the steps to include in the short story.
     pub(super) main: Vec<usize>,
-    /// The one whose message came too early, and the one whose message it overtook.
+    /// The indices of the step whose message arrived too early, and of the step whose message it overtook.
     pub(super) overtaking: Option<(usize, usize)>,
 }
 
 impl Order {
-    /// Adds its steps to the chain of a failed check. `is_endless` if a search has found that the run never ends.
+    /// Finds the steps whose order explains a failed check, and adds them to `chain`. `is_endless` means that
+    /// a search found that the run never terminates.
     pub(super) fn of(replay: &Replay<'_>, chain: &mut Chain, is_endless: bool) -> Self {
         let Some(check) = replay.check.as_ref().filter(|it| it.outcome.failure.is_some()) else {
             return Self::default();
@@ -52,7 +55,8 @@ fn is_handler(step: &Step) -> bool {
     step.input.is_some() && step.call.is_some()
 }
 
-/// The first handler of each kind: the way into a lap, and the lap once.
+/// Outlines a run by returning the first handler call of each kind. For an endless run, these cover the path
+/// into the cycle and one iteration of it.
 fn way(replay: &Replay<'_>) -> Vec<usize> {
     let (trace, mut kinds) = (replay.trace, BTreeSet::new());
     let is_new = |(_, step): &(usize, &Step)| {
@@ -62,8 +66,8 @@ fn way(replay: &Replay<'_>) -> Vec<usize> {
     replay.steps.iter().enumerate().filter(is_new).map(|(place, _)| place).take(MAX_WAY).collect()
 }
 
-/// The latest two steps of a node that handle messages against the order of their sends, and with which the check passes
-/// if the first comes after the second.
+/// Finds the latest two steps in which a node handled messages out of send order, such that the check would
+/// pass if the first were moved after the second.
 fn overtaking(replay: &Replay<'_>, chain: &Chain, check: &Call) -> Option<(usize, usize)> {
     let (steps, mut calls) = (&replay.steps, 0);
     let sent = |place: usize| -> Option<EventId> { replay.trace.cause_elsewhere(steps[place].input?) };
@@ -86,7 +90,8 @@ fn overtaking(replay: &Replay<'_>, chain: &Chain, check: &Call) -> Option<(usize
     None
 }
 
-/// Whether the check passes if a node takes these steps from its state before `first`; `None` if it crashes or fails on the way.
+/// Re-runs `steps` on one node from its state before `first`, and returns whether the check then passes.
+/// Returns `None` if a step is a crash or a handler fails.
 fn passes(replay: &Replay<'_>, first: &Step, steps: &[usize], check: &Call) -> Option<bool> {
     let mut state = joined(&first.before);
     for place in steps {
