@@ -1,6 +1,8 @@
-//! A run in which nothing happens until a player makes a move. Each move is acts on the engine's tape, and one column of the picture.
+//! A run that advances only when the player makes a move. Each move is recorded as acts on the engine's tape,
+//! and drawn as one column of the diagram.
 //!
-//! Faults are held, so every node is up, and whatever is chosen takes exactly one turn. The scene's horizon does not apply.
+//! All faults are disabled, so every node is up and each chosen event takes exactly one engine turn. The
+//! scene's time limit does not apply.
 
 mod budget;
 mod continuation;
@@ -22,13 +24,13 @@ pub use self::script::Cue;
 use crate::scenes::sandbox::turns::{Lines, Turns};
 use crate::scenes::{RunSpec, on_board, sandbox};
 
-/// How many moves a game may have.
+/// The maximum number of moves in a game.
 pub const MAX_MOVES: usize = 200;
 
-/// A run, and the moves that were made in it.
+/// A simulation run that is played move by move, with the moves made so far.
 #[derive(Clone)]
 pub struct Board {
-    /// Its tape has no move.
+    /// The specification of the run before any move.
     start: RunSpec,
     budget: Budget,
     left: Budget,
@@ -39,40 +41,43 @@ pub struct Board {
     close: Close,
 }
 
-/// A move that was made.
+/// A played move with its effects, drawn as one column of the diagram.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Column {
-    /// The move.
+    /// The move that was played.
     pub made: Move,
-    /// The node that took it, or that the message was for. A step of the script may have none.
+    /// The node that acted or to which the message was addressed. May be `None` for a step of the scene's
+    /// script.
     pub node: Option<NodeId>,
-    /// The message that was delivered, lost or copied.
+    /// The message that was delivered, dropped or duplicated, if any.
     pub message: Option<Message>,
-    /// The text of that message, the timer's name, or the label of the script's [`Cue`]. Empty for a restart.
+    /// The move's label: the message's text, the timer's name or the label of the script's [`Cue`]. Empty for
+    /// a restart.
     pub label: String,
-    /// What the handler printed or noted.
+    /// The labels of the local events, such as printed lines, that the node's handler recorded during the
+    /// move.
     pub notes: Vec<String>,
-    /// The indices of its events in the trace.
+    /// The trace indices of the events that the move caused.
     pub events: Range<usize>,
     pub(crate) key: Key,
 }
 
-/// A copy of a message.
+/// A message as shown to the player. Each duplicate is a separate value.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Message {
-    /// Its name on the tape, with sender and receiver.
+    /// The reference by which moves identify the message. It includes the sender and receiver.
     pub name: MessageRef,
-    /// What it carries: `Put old`.
+    /// The message's content as text, such as `Put old`.
     pub text: String,
-    /// The first word of its label: `Put`.
+    /// The first word of the message's label, such as `Put`.
     pub kind: String,
-    /// How many moves had been made when it was sent; 0 for the start.
+    /// The number of moves played when the message was sent, or 0 if it was sent at start-up.
     pub sent_at: usize,
     id: MessageId,
 }
 
 impl Board {
-    /// The start of a run, without its tape and its faults.
+    /// Creates a game at the start of `run`, ignoring the run's recorded interventions and its faults.
     pub fn new(run: &RunSpec, budget: Budget) -> Self {
         let start = on_board::start(run, budget.restarts > 0);
         let is_fifo = start.program().is_some() && sandbox::source(start.dials()).is_fifo;
@@ -91,10 +96,10 @@ impl Board {
         board
     }
 
-    /// The same game after these moves from its start.
+    /// Returns a new board on which `moves` have been played from this game's start.
     ///
     /// # Errors
-    /// When one of them is not offered.
+    /// Fails if a move is not legal in its position.
     pub fn after(&self, moves: &[Move]) -> Result<Self, String> {
         let mut board = Self::new(&self.start, self.budget);
         for (nth, made) in moves.iter().enumerate() {
@@ -103,10 +108,10 @@ impl Board {
         Ok(board)
     }
 
-    /// Makes a move.
+    /// Plays a move.
     ///
     /// # Errors
-    /// When it is not offered; then nothing has changed.
+    /// Fails if the move is not legal, in which case the board is unchanged.
     pub fn play(&mut self, made: Move) -> Result<(), String> {
         if !self.offers().contains(&made) {
             return Err(translated!("board.not-offered").to_owned());
@@ -115,7 +120,8 @@ impl Board {
         let message = packet.map(|packet| self.message(packet));
         let timer = if let Move::Ring(node) = made { self.timer(node) } else { None };
         let (key, first) = (self.key(made), self.engine.trace().len());
-        // A board's engine is small, and a failed move must leave nothing on the tape.
+        // Work on a clone, so that a failed move leaves nothing on the tape. A board's engine is cheap to
+        // clone.
         let mut engine = self.engine.clone();
         let cue = carry_out(made, &mut engine)?;
         self.engine = engine;
@@ -141,7 +147,7 @@ impl Board {
         Ok(())
     }
 
-    /// Takes back the last move, if there is one.
+    /// Undoes the last move, if there is one.
     pub fn undo(&mut self) {
         if let Some((_, before)) = self.moves().split_last()
             && let Ok(board) = self.after(before)
@@ -150,30 +156,32 @@ impl Board {
         }
     }
 
-    /// Has the engine call `at_end`, if nothing waits.
+    /// Runs the sandbox program's `at_end` check if no message or timer is pending.
     fn check_end(&mut self) {
         if self.start.program().is_some() && self.is_quiet() {
-            // Only the silent steps of `calm` and a failed check take a turn.
+            // The only remaining turns are the silent script steps of the `calm` setting, and a failed check.
             while self.engine.halt().is_none() && self.engine.step().is_ok() {}
         }
     }
 
-    /// Whether no message, timer or step of the script waits.
+    /// Returns whether no message, timer or script step is pending.
     pub fn is_quiet(&self) -> bool {
         self.engine.choices().is_empty() && !self.has_script()
     }
 
-    /// A program's script only ends faults, which are held here anyway.
+    /// Returns whether the scene's script has a step left. A sandbox program's script is ignored: it only
+    /// disables faults, which are already off.
     fn has_script(&self) -> bool {
         self.start.program().is_none() && self.engine.check(&Act::ChooseScript).is_ok()
     }
 
-    /// What the script's next move will show, if it has one.
+    /// Returns a preview of the script's next move, or `None` if there is none.
     pub fn cue(&self) -> Option<Cue> {
         self.has_script().then(|| script::go_on(&mut self.engine.clone()).ok()).flatten()
     }
 
-    /// The moves that can be made now: deliveries from the oldest, then timers, the script, losses, copies and restarts.
+    /// Returns the legal moves in this order: deliveries (oldest first), timers, the script's step, drops,
+    /// duplications and restarts.
     pub fn offers(&self) -> Vec<Move> {
         if self.engine.halt().is_some() || self.columns.len() >= self.max_moves {
             return Vec::new();
@@ -194,7 +202,7 @@ impl Board {
         offers
     }
 
-    /// The messages that wait, the oldest first.
+    /// Returns the messages in flight, oldest first.
     pub fn waiting(&self) -> Vec<Message> {
         self.engine.in_flight().into_iter().map(|packet| self.message(packet)).collect()
     }
@@ -213,16 +221,17 @@ impl Board {
         }
     }
 
-    /// The name of a node's earliest timer.
+    /// Returns the display name of a node's earliest timer, if it has one.
     pub fn timer(&self, node: NodeId) -> Option<String> {
         Some(self.engine.trace().spoken(&self.earliest_timer(node)?).to_owned())
     }
 
-    /// The same as the program has written it.
+    /// Returns the name of a node's earliest timer as it appears in the program.
     fn earliest_timer(&self, node: NodeId) -> Option<String> {
         let trace = self.engine.trace();
         if self.engine.timers(node).filter(|(.., left)| *left == Duration::ZERO).count() > 1 {
-            // The engine does not tell how long a timer is overdue.
+            // The engine does not report how overdue a timer is, so fire one in a clone to see which comes
+            // first.
             let mut rung = self.engine.clone();
             if let_happen(&Act::ChooseTimer(node), &mut rung).is_ok() {
                 let event = rung.trace().events_from(trace.len()).next()?;
@@ -233,11 +242,11 @@ impl Board {
         Some(name.to_owned())
     }
 
-    /// The assertion that has failed, with its line and message.
+    /// Returns the line and message of the program's failed assertion, if any.
     pub fn harm(&self) -> Option<Mistake> {
         let (_, mistake) = sandbox::failure(&self.engine)?;
         let what = sandbox::story::without_frame(&mistake.what);
-        // An assertion without a message has only its frame.
+        // An assertion without a message has only Rust's default text, so reword that.
         let what = match what.strip_prefix("assertion `left ").and_then(|it| it.split_once("` failed ")) {
             Some((_, values)) => say!("board.comparison", line = mistake.line, values),
             None => what,
@@ -245,7 +254,7 @@ impl Board {
         Some(Mistake { what, ..mistake })
     }
 
-    /// The lines of the program that the move of this column ran.
+    /// Returns the program lines executed by the move at index `column`.
     pub fn lines(&self, column: usize) -> Lines {
         let turns = Turns::of(&self.engine);
         let events = self.columns.get(column).map_or(0..0, |column| column.events.clone());
@@ -257,39 +266,40 @@ impl Board {
         input.and_then(|event| turns.of_event(event)).map_or_else(Lines::default, |turn| turns.lines(turn))
     }
 
-    /// The moves that were made.
+    /// Returns the moves played, with their effects.
     pub fn columns(&self) -> &[Column] {
         &self.columns
     }
 
-    /// The same without what they did.
+    /// Returns the moves played, without their effects.
     pub fn moves(&self) -> Vec<Move> {
         self.columns.iter().map(|column| column.made).collect()
     }
 
-    /// What the game allows in all.
+    /// Returns the move budget for the whole game.
     pub fn budget(&self) -> Budget {
         self.budget
     }
 
-    /// What is left of that.
+    /// Returns the remaining move budget.
     pub fn left(&self) -> Budget {
         self.left
     }
 
-    /// The run after the last move, for its cards and its trace.
+    /// Returns the engine after the last move, which gives access to node states and the trace.
     pub fn engine(&self) -> &Engine {
         &self.engine
     }
 
-    /// The game as an ordinary run, for links and the Lab.
+    /// Returns the game as an ordinary run, which can be shared as a link or opened in the Lab.
     pub fn run(&self) -> RunSpec {
         let mut run = self.start.clone();
         run.tape = self.engine.tape().clone();
         run
     }
 
-    /// What an offered move does, in terms that a search shares.
+    /// Returns the key that identifies a legal move by its effect, so that it can be matched with the
+    /// solver's moves.
     pub(crate) fn key(&self, offer: Move) -> Key {
         let (trace, packets) = (self.engine.trace(), self.engine.in_flight());
         let place = offer.message().and_then(|name| packets.iter().position(|it| it.name == name));

@@ -1,12 +1,16 @@
-//! The course: scenes, their lessons, and experiments over many runs.
+//! Lightcone's course: the simulated systems (scenes), their lessons, and experiments over many runs.
 //!
-//! | module | job |
+//! A `Scene` defines a system, with adjustable parameters (dials) and checkable statements about its runs
+//! (claims). A [`RunSpec`](scenes::RunSpec) identifies one reproducible run of a scene, and a `Lesson` guides
+//! a learner through such runs.
+//!
+//! | Module | Contents |
 //! |---|---|
-//! | [`scenes`] | the catalogue: topology, programs, script, dials and claims, one file for each scene |
-//! | [`lesson`] | the Markdown format of a lesson, and the syllabus |
-//! | `challenge` | the workloads of the sandbox, and the submission of a text to one |
-//! | `board`, `puzzle` | a run that is played move by move, and the puzzles on it |
-//! | [`explore`] | sweeps over seeds, the fault matrix, exhaustive search and shrinking |
+//! | [`scenes`] | The scene catalogue, with each scene's topology, programs, script, dials and claims |
+//! | [`lesson`] | The Markdown format of lessons, and the syllabus |
+//! | `challenge` | The sandbox's workloads, and the submission of a learner's program to one |
+//! | `board`, `puzzle` | Runs that are played move by move, and the puzzles built on them |
+//! | [`explore`] | Sweeps over seeds, the fault matrix, exhaustive search and shrinking |
 
 // The tests of this package are native. Those for WebAssembly are in `tests/web`.
 #![cfg(not(all(any(test, doctest), target_arch = "wasm32")))]
@@ -21,7 +25,7 @@ pub mod lesson;
 pub mod puzzle;
 pub mod scenes;
 
-/// The texts of this package, for `say!`.
+/// This package's translatable strings, which `say!` looks up.
 #[doc(hidden)]
 pub const WORDS: lightcone_words::Catalogue = lightcone_words::catalogue!(include_str!("words.txt"));
 use lightcone_words::english as plain_text;

@@ -1,19 +1,19 @@
-//! Sends frames until they are acknowledged, as fast as the network seems to bear.
+//! A reliable sender with TCP-style retransmission and congestion control.
 //!
 //! # What it does
-//! It makes a frame every so often. As many as the congestion window allows are under way; the others wait here. The
-//! far end acknowledges up to which frame it has all. What three acknowledgements in a row say is missing is sent again
-//! at once; what is not acknowledged within the time of RFC 6298 too. Each loss makes the window smaller.
+//! The sender generates frames periodically. It keeps as many in flight as the congestion window allows, and
+//! queues the rest. Acknowledgements are cumulative. A frame is retransmitted after three duplicate
+//! acknowledgements, or after the timeout of RFC 6298. Each loss shrinks the window.
 //!
 //! # The assumption it breaks
-//! That a reliable stream bounds anything. Nothing is missing in the end; when the end is, nobody says.
+//! That a reliable stream bounds the delay. Everything arrives eventually, but there is no limit on when.
 //!
 //! # What to look for
-//! `made 7` and `delivered 7`: how far they are apart, and how that differs from frame to frame. After a loss the frames
-//! behind it wait at the far end, and those not sent yet wait here, for the window is half of what it was.
+//! The time from `made 7` to `delivered 7`, and how it varies between frames. After a loss, later frames wait
+//! at the receiver, and unsent frames wait at the sender because the window has been halved.
 //!
 //! # Sources
-//! Congestion control: RFC 5681, and RFC 6582 for what is sent again in a recovery. The timer: RFC 6298.
+//! Congestion control: RFC 5681, and RFC 6582 for retransmission during recovery. The timer: RFC 6298.
 
 mod window;
 
@@ -29,7 +29,7 @@ use crate::detectors::Rfc6298;
 use crate::multiplexer::Frame;
 use window::Window;
 
-/// The line of the catalogue.
+/// This program's entry in the program catalogue.
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "stream",
     title: "Sender of a stream",
@@ -37,49 +37,49 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("stream.rs"),
 };
 
-/// What stands beside the making of a frame.
+/// The label of the event in which the sender generates a frame.
 pub const MADE: &str = "made";
 
-/// What stands beside a frame that is sent once more.
+/// The label of a retransmitted frame.
 pub const AGAIN: &str = "retry";
 
 const NEXT: TimerId = TimerId::new("next", 0);
 const LOST: TimerId = TimerId::new("timeout", 0);
 
-/// What the far end says of a stream.
+/// A cumulative acknowledgement from a stream's receiver.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Ack {
-    /// The number of the first frame that is missing there.
+    /// The number of the first frame that the receiver is missing.
     pub missing: u32,
 }
 
-/// Up to so many frames the window grows fast at first.
+/// The initial slow-start threshold, in frames.
 const THRESHOLD: u32 = 16;
-/// How long to wait for the first acknowledgement, and the least that is waited for any.
+/// The retransmission timeout before any round trip has been measured.
 const FIRST: Duration = Duration::secs(1);
 const FLOOR: Duration = Duration::millis(200);
-/// How many acknowledgements that say the same tell of a loss.
+/// The number of duplicate acknowledgements that triggers a fast retransmit.
 const SAME: u32 = 3;
 
-/// The program and its memory.
+/// A reliable sender with TCP-style retransmission and congestion control.
 #[derive(Clone, Debug, Serialize)]
 pub struct Stream {
     by_way_of: NodeId,
     pace: Pace,
-    /// How many frames were made, and how many of them were sent at least once.
+    /// The number of frames generated, including those not yet sent.
     made: u32,
     sent: u32,
     window: Window,
     timer: Rfc6298,
-    /// What was sent and not acknowledged, in order.
+    /// The unacknowledged frames, in the order sent.
     under_way: VecDeque<Sent>,
-    /// How many acknowledgements in a row have said nothing new.
+    /// The number of consecutive duplicate acknowledgements.
     same: u32,
-    /// While it recovers from a loss: the last frame that was sent when the loss was seen.
+    /// During loss recovery, the last frame that had been sent when the loss was detected. Otherwise `None`.
     recovers_to: Option<u32>,
 }
 
-/// A frame that was sent.
+/// A frame that has been sent but not acknowledged.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 struct Sent {
     nth: u32,
@@ -88,7 +88,7 @@ struct Sent {
 }
 
 impl Stream {
-    /// A sender by way of this node.
+    /// Creates a sender whose frames go through the node `by_way_of`.
     pub fn new(by_way_of: NodeId, pace: Pace) -> Self {
         Self {
             by_way_of,
@@ -103,7 +103,7 @@ impl Stream {
         }
     }
 
-    /// Sends what was made and not sent yet, as far as the window allows.
+    /// Sends as many queued frames as the congestion window allows.
     fn send(&mut self, cx: &mut Context<'_>) {
         while self.sent < self.made && self.under_way.len() < self.window.frames() as usize {
             self.sent += 1;
@@ -116,7 +116,7 @@ impl Stream {
         }
     }
 
-    /// Sends the first frame that is missing once more.
+    /// Retransmits the oldest unacknowledged frame.
     fn send_again(&mut self, cx: &mut Context<'_>) {
         if let Some(first) = self.under_way.front_mut() {
             first.was_repeated = true;
@@ -126,7 +126,7 @@ impl Stream {
         }
     }
 
-    /// Everything before `missing` is there.
+    /// Handles an acknowledgement of all frames before `missing`.
     fn acknowledged(&mut self, missing: u32, cx: &mut Context<'_>) {
         let mut newest = None;
         while let Some(&first) = self.under_way.front()
@@ -134,7 +134,7 @@ impl Stream {
         {
             newest = Some(first);
             self.under_way.pop_front();
-            // After a timeout it grows while it recovers; after a fast one it stays at the half.
+            // The window grows during recovery from a timeout, but stays halved during fast recovery.
             if self.recovers_to.is_none() || self.window.is_below_threshold() {
                 self.window.grow();
             }
@@ -144,7 +144,8 @@ impl Stream {
         }
         self.same = 0;
         match self.recovers_to {
-            // What was missing is there, and the next one is missing too (RFC 6582, section 3.2).
+            // A partial acknowledgement: the retransmitted frame arrived, but another is missing (RFC 6582,
+            // section 3.2).
             Some(last) if missing <= last => self.send_again(cx),
             Some(_) => self.recovers_to = None,
             None => {}
@@ -155,7 +156,8 @@ impl Stream {
         }
     }
 
-    /// Somebody behind it got through, and the first is still missing.
+    /// Handles a duplicate acknowledgement. The third in a row starts fast recovery, unless a recovery is in
+    /// progress.
     fn nothing_new(&mut self, cx: &mut Context<'_>) {
         self.same += 1;
         if self.same == SAME && self.recovers_to.is_none() {

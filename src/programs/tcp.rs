@@ -1,21 +1,22 @@
 //! The two ends of a TCP connection that carries one call, and a stateful firewall between them.
 //!
 //! # What it does
-//! An order `open` establishes the connection, which lives in memory only. An order `fetch` makes the client send its request;
-//! the server's program replies a second later. Each end acknowledges data and keepalives. It resends unacknowledged data after
-//! 1 s and 2 s more, and closes the connection 4 s after that. An end without the connection answers with a reset. The firewall
-//! forwards segments while it knows the connection, and otherwise drops them silently.
+//! The command `open` establishes the connection, which is kept only in memory. The command `fetch` makes the
+//! client send its request, and the server's application replies a second later. Each end acknowledges data
+//! and keepalives. It resends unacknowledged data after 1 s and again 2 s later, and closes the connection 4
+//! s after that. An end that does not know the connection replies with a reset. The firewall forwards
+//! segments while it knows the connection, and otherwise drops them silently.
 //!
 //! # The assumption it breaks
 //! That TCP reports a broken connection. Only an end that sends something can find out.
 //!
 //! # What to look for
-//! The client's timer stops when its request is acknowledged. Keepalives start it again, and TCP acknowledges them even while the
-//! server's program is stuck.
+//! The client's timer stops when its request is acknowledged. Keepalives restart it, but TCP acknowledges
+//! them even while the server's application is stuck.
 //!
 //! # Sources
-//! RFC 9293 (2022), section 3.5.1 on half-open connections and 3.8.4 on keepalives. The times are shortened: real TCP resends for
-//! minutes, and by default sends its first keepalive after two hours at the earliest.
+//! RFC 9293 (2022), section 3.5.1 on half-open connections and 3.8.4 on keepalives. The times are shortened:
+//! real TCP resends for minutes, and by default sends its first keepalive after two hours at the earliest.
 
 use lightcone_engine::base::{Duration, NodeId};
 use lightcone_engine::sim::{Actor, Card, Context, Item, Order, TimerId};
@@ -25,7 +26,7 @@ use crate::ProgramEntry;
 use crate::careful_client::{DONE, FETCH, RESET};
 use crate::watched::WEDGE;
 
-/// The line of the catalogue.
+/// This program's entry in the program catalogue.
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "tcp",
     title: "TCP connection",
@@ -33,14 +34,14 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("tcp.rs"),
 };
 
-/// The order that establishes the connection.
+/// The command that establishes the connection.
 pub const OPEN: &str = "open";
 
 const TIMED_OUT: &str = "timed out";
 const TIMER: TimerId = TimerId::new("timeout", 0);
 const WORK: TimerId = TimerId::new("work", 0);
 
-/// How often a segment is sent at most.
+/// The maximum number of times a segment is sent.
 const ATTEMPTS: u32 = 3;
 /// The first retransmission timeout, and the interval between keepalives.
 const RTO: Duration = Duration::secs(1);
@@ -48,7 +49,7 @@ const RTO: Duration = Duration::secs(1);
 const IDLE: Duration = Duration::secs(2);
 const WORKS: Duration = Duration::secs(1);
 
-/// What a segment carries.
+/// The kind of a TCP segment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 enum Kind {
     Request,
@@ -62,7 +63,7 @@ enum Kind {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Segment {
     kind: Kind,
-    /// How often it was sent before.
+    /// The number of earlier transmissions of this segment.
     attempt: u32,
 }
 
@@ -98,7 +99,7 @@ impl Segment {
     }
 }
 
-/// How far the program at an end has come with the call.
+/// The progress of the call in the application at one end of the connection.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 enum State {
     Idle,
@@ -119,7 +120,8 @@ pub struct Endpoint {
 }
 
 impl Endpoint {
-    /// An end that sends to this node, and probes an idle connection during a call if `has_keepalive`.
+    /// Creates an endpoint that sends through `next_hop`. If `has_keepalive` is true, it probes an idle
+    /// connection while waiting for a reply.
     pub fn new(next_hop: NodeId, has_keepalive: bool) -> Self {
         Self { next_hop, has_keepalive, is_open: false, state: State::Idle, unacknowledged: None }
     }
@@ -234,7 +236,7 @@ impl Actor for Endpoint {
     }
 }
 
-/// A firewall that forwards only the segments of a connection that it knows.
+/// A stateful firewall, which forwards only the segments of a known connection.
 #[derive(Clone, Debug, Serialize)]
 pub struct Firewall {
     ends: [NodeId; 2],
@@ -243,7 +245,7 @@ pub struct Firewall {
 }
 
 impl Firewall {
-    /// A firewall between these two, with an empty table of connections.
+    /// Creates a firewall between the two nodes in `ends`, with an empty connection table.
     pub fn new(ends: [NodeId; 2]) -> Self {
         Self { ends, is_known: false, dropped: 0 }
     }

@@ -1,24 +1,26 @@
-//! A satellite whose thruster fires when it is told to, and what may keep it from firing twice.
+//! A satellite that fires its thruster on command, with optional protection against duplicate commands.
 //!
 //! # What it does
-//! Each command asks for one burn. Without a remedy each command that comes is carried out. With a window of keys the
-//! satellite keeps the keys of the commands that it carried out last, and answers one that it knows without a further
-//! burn; key and burn are written in one step, or in two, in either order. With a conditional write a command says
-//! how many burns there were before it, and is refused if there were not. Or a command sets a level and adds nothing,
-//! in any case or only if it finds the level of the command before it.
+//! Each command requests one burn. Without protection, every command that arrives is executed. With
+//! idempotency keys, the satellite remembers a window of recent keys, and acknowledges a known one without
+//! burning again. The key and the burn happen in one step, or in two steps in either order. With a
+//! conditional write, a command states how many burns precede it, and is rejected if the count differs.
+//! Finally, a command can set an absolute level, either unconditionally or only if it finds the previous
+//! command's level.
 //!
 //! # The assumption it breaks
-//! That what arrives was meant to be done: it may have been done already.
+//! That every command that arrives should be executed. It may have been executed already.
 //!
 //! # What to look for
-//! A crash between the burn and the record of its key does the work twice, one between the record and the burn
-//! never. Only one step has no between: here the record *is* the burn, since the valve obeys the record. A window
-//! forgets: what comes again later than so many other commands is done again. A level that is set twice is set once,
-//! but a late command sets back what a newer one had set.
+//! A crash after the burn but before its key is recorded leads to a second burn. With the opposite order, a
+//! crash loses the burn. Only an atomic step is safe: here the record *is* the burn, because the valve
+//! follows the record. A duplicate that arrives after its key has left the window is executed again. Setting
+//! a level twice is harmless, but a late command overwrites a newer level.
 //!
 //! # Sources
-//! Idempotency keys: P. Helland, *Idempotence Is Not a Medical Condition* (2012). Compare and swap against lost
-//! updates: Kleppmann, *Designing Data-Intensive Applications* (2017), chapter 7; fencing by version, chapter 8.
+//! Idempotency keys: P. Helland, *Idempotence Is Not a Medical Condition* (2012). Compare and swap against
+//! lost updates: Kleppmann, *Designing Data-Intensive Applications* (2017), chapter 7; fencing by version,
+//! chapter 8.
 
 mod condition;
 mod keys;
@@ -31,7 +33,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::ProgramEntry;
 
-/// The line of the catalogue.
+/// This program's entry in the program catalogue.
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "thruster",
     title: "Thruster",
@@ -39,102 +41,102 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("thruster.rs"),
 };
 
-/// What stands beside a burn: an event of its own, or the write that is one.
+/// The label of a thruster burn, which is either a local event or the disk write that triggers it.
 pub const BURNED: &str = "burned";
 
-/// What stands beside the record of a key that is not the burn itself.
+/// The label of a disk write that records an idempotency key separately from the burn.
 pub const RECORD: &str = "record";
 
-/// What stands beside the setting of a level.
+/// The label of the event that sets the thrust level.
 pub const SET: &str = "set";
 
-/// How much a level rises from one command to the next.
+/// The increase in the thrust level from one command to the next.
 pub const STEP: u32 = 10;
 
-/// The most slots that a card shows before they are filled.
+/// The maximum number of empty slots displayed in the list of idempotency keys.
 const MAX_EMPTY_SLOTS: usize = 8;
 
-/// The speed that so many burns add.
+/// Formats the speed gained from `burns` burns, as in `+20 m/s`.
 pub(crate) fn speed(burns: u32) -> String {
     format!("+{} m/s", burns.saturating_mul(STEP))
 }
 
-/// What commander and satellite say.
+/// A message between a ground station and the satellite that it commands.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Command {
-    /// Burn.
+    /// A command to fire the thruster.
     Burn {
-        /// The command's key: commands are numbered from 1.
+        /// The command's idempotency key. Commands are numbered from 1.
         key: u32,
-        /// How it is meant.
+        /// Whether the command is incremental, conditional or absolute.
         form: Form,
     },
-    /// The command was carried out, now or before.
+    /// An acknowledgement that the command was executed, either now or earlier.
     Done {
-        /// Its key.
+        /// The key of the acknowledged command.
         key: u32,
     },
-    /// The command was not carried out, since its condition does not hold.
+    /// A rejection of a command whose precondition does not hold.
     Conflict {
-        /// Its key.
+        /// The key of the rejected command.
         key: u32,
-        /// How many burns there were.
+        /// The number of burns that the satellite has executed.
         version: u32,
     },
 }
 
-/// How a command is meant.
+/// The semantics of a thruster command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Form {
-    /// One burn more.
+    /// Perform one more burn, unconditionally.
     Add,
-    /// One burn more, if there were as many as commands before this one.
+    /// Perform one more burn, but only if the burn count equals the number of earlier commands.
     AddIf,
-    /// The level that belongs to this command.
+    /// Set the thrust to an absolute level derived from the command's key.
     Set,
 }
 
-/// What keeps a satellite from doing a command twice.
+/// The mechanism that prevents a command from being executed twice.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Remedy {
-    /// Nothing.
+    /// No protection: duplicate commands are executed again.
     None,
-    /// A window of keys, written together with the burn.
+    /// Idempotency keys, each persisted atomically with its burn.
     KeysInOneStep,
-    /// A window of keys, written after the burn.
+    /// Idempotency keys, each persisted after its burn.
     BurnThenRecord,
-    /// A window of keys, written before the burn.
+    /// Idempotency keys, each persisted before its burn.
     RecordThenBurn,
-    /// The command's condition.
+    /// A conditional write: a command is executed only if the burn count is as expected.
     Condition,
-    /// That a level is set and not raised.
+    /// Commands set an absolute level, which makes them idempotent.
     Level,
-    /// Compare-and-set: a level is set only if that of the command before is there.
+    /// Compare-and-set: a command sets its level only if it finds the previous command's level.
     LevelIf,
 }
 
-/// What a satellite does with a command whose key it knows.
+/// A satellite's response to a command whose idempotency key it has already seen.
 #[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum OnRepeat {
-    /// It answers as it did before.
+    /// Acknowledge the duplicate as it did the original command.
     Confirm,
-    /// It answers that the command was not carried out.
+    /// Reply that the command was not executed.
     Refuse,
-    /// It does not answer.
+    /// Send no reply to the duplicate.
     Ignore,
 }
 
-/// What outlasts a crash.
+/// The thruster's persistent state.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 struct Log {
-    /// How many burns it knows of.
+    /// The number of burns recorded.
     burns: u32,
     level: u32,
     keys: Keys,
 }
 
-/// The program and its memory.
+/// A satellite that fires its thruster on command, with optional deduplication.
 #[derive(Clone, Debug, Serialize)]
 pub struct Thruster {
     remedy: Remedy,
@@ -145,29 +147,30 @@ pub struct Thruster {
 }
 
 impl Thruster {
-    /// How many burns it knows of.
+    /// Returns the number of burns that the satellite has recorded.
     pub fn burns(&self) -> u32 {
         self.log.burns
     }
 
-    /// The level that was set last.
+    /// Returns the most recently set thrust level.
     pub fn level(&self) -> u32 {
         self.log.level
     }
 
-    /// A satellite with this remedy, which keeps so many keys.
+    /// Creates a satellite that handles duplicates with `remedy`, and remembers up to `window` idempotency
+    /// keys.
     pub fn new(remedy: Remedy, window: usize) -> Self {
         Self { remedy, window, log: Log::default(), on_repeat: OnRepeat::Confirm }
     }
 
-    /// The same with another reaction to a known key.
+    /// Sets the response to a command whose idempotency key has already been seen.
     #[doc(hidden)]
     #[must_use]
     pub fn on_repeat(self, on_repeat: OnRepeat) -> Self {
         Self { on_repeat, ..self }
     }
 
-    /// Where the log is on the disk, if this remedy keeps one.
+    /// Returns the disk key of the persistent state, or `None` if nothing is persisted.
     fn place(&self) -> Option<&'static str> {
         match self.remedy {
             Remedy::None => None,
@@ -183,7 +186,7 @@ impl Thruster {
         }
     }
 
-    /// Carries a command out, each remedy in its own order of steps.
+    /// Executes a command. The deduplication mechanism determines the order of the burn and the disk write.
     fn burn(&mut self, key: u32, cx: &mut Context<'_>) {
         self.log.burns += 1;
         self.log.keys.insert(key, self.window);
@@ -197,7 +200,7 @@ impl Thruster {
                 self.write(key, cx);
                 cx.local_nth(BURNED, key);
             }
-            // The valve obeys the record, so that this write is the burn.
+            // The valve follows the persisted record, so this write is the burn.
             Remedy::KeysInOneStep | Remedy::Condition => self.write(key, cx),
             Remedy::Level | Remedy::LevelIf => {
                 self.log.level = key.saturating_mul(STEP);
@@ -210,7 +213,7 @@ impl Thruster {
         matches!(self.remedy, Remedy::KeysInOneStep | Remedy::BurnThenRecord | Remedy::RecordThenBurn)
     }
 
-    /// What is to be done with a command: carried out, answered as done, or refused.
+    /// Decides whether a command is new, is a duplicate, or fails its precondition.
     fn judge(&self, key: u32, form: Form) -> Judgement {
         if self.has_keys() && self.log.keys.contains(key) {
             Judgement::Known
@@ -224,7 +227,7 @@ impl Thruster {
     }
 }
 
-/// What is to be done with a command.
+/// The classification of an incoming command as new, duplicate or rejected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Judgement {
     New,
@@ -281,7 +284,7 @@ impl Actor for Thruster {
                 return cx.reply().send_nth(from, "conflict", key, &Command::Conflict { key, version });
             }
         }
-        // Also to one that is known: its sender asks because it has not heard.
+        // Acknowledge duplicates too: the sender is retrying because it has had no reply.
         cx.reply().send_nth(from, "done", key, &Command::Done { key });
     }
 }

@@ -1,19 +1,19 @@
-//! Keeps a Lamport clock or a vector clock, and shows each merge on its card.
+//! A node that maintains a Lamport clock or a vector clock, and displays each merge on its card.
 //!
 //! # What it does
-//! An order for itself is a local event, and an order for another node is a message to that node. Every event adds one to its
-//! own count. A message carries the sender's counts, and the receiver first keeps the higher of each. A Lamport clock is the
-//! case of one count that all nodes regard as their own.
+//! A command causes either a local event or a message to another node. Every event increments the node's own
+//! counter. A message carries the sender's counters, and the receiver first takes the element-wise maximum. A
+//! Lamport clock is the special case of a single counter that every node treats as its own.
 //!
 //! # The assumption it breaks
 //! That ordering events needs the time of day.
 //!
 //! # What to look for
-//! After a receive the card shows the new clock, what the message brought, and what the clock had before.
+//! After a receive, the card shows the new clock, the message's timestamp and the previous clock.
 //!
 //! # Sources
-//! Lamport 1978, "Time, Clocks, and the Ordering of Events in a Distributed System"; Mattern 1989, "Virtual Time and Global
-//! States of Distributed Systems".
+//! Lamport 1978, "Time, Clocks, and the Ordering of Events in a Distributed System"; Mattern 1989, "Virtual
+//! Time and Global States of Distributed Systems".
 
 use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::{Actor, Card, Context, Item, Order};
@@ -22,7 +22,7 @@ use serde::Serialize;
 use crate::ProgramEntry;
 use crate::counts::spaced;
 
-/// The line of the catalogue.
+/// This program's entry in the program catalogue.
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "timekeeper",
     title: "Timekeeper",
@@ -30,24 +30,25 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("timekeeper.rs"),
 };
 
-/// The program and its memory.
+/// A scripted node that maintains a Lamport clock or a vector clock.
 #[derive(Clone, Debug, Serialize)]
 pub struct Timekeeper {
     counts: Vec<u32>,
-    /// The index of the count that its own events raise.
+    /// The index of the counter that this node's events increment.
     own: usize,
-    /// The message's counts and its own former ones, if its last event was a receive. Only the card reads it.
+    /// The received timestamp and the clock before the merge, if the last event was a receive. Used only for
+    /// display.
     #[serde(skip)]
     merged: Option<[Vec<u32>; 2]>,
 }
 
 impl Timekeeper {
-    /// A node with a Lamport clock.
+    /// Creates a node with a Lamport clock.
     pub fn lamport() -> Self {
         Self { counts: vec![0], own: 0, merged: None }
     }
 
-    /// One of so many nodes with vector clocks.
+    /// Creates the node `me`, with a vector clock of `nodes` entries.
     pub fn vector(me: NodeId, nodes: usize) -> Self {
         Self { counts: vec![0; nodes], own: me.index(), merged: None }
     }

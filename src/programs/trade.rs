@@ -1,20 +1,21 @@
-//! A customer, a shop and a bank: the smallest system that people rely on.
+//! A customer, a shop and a bank: a minimal system that people rely on.
 //!
 //! # What it does
-//! On an order `buy` the customer sends a number to the shop. The shop has the bank charge it, and sends the goods when
-//! the bank says that it is paid. Shop and bank think for a moment before they do anything. Written like most first
-//! versions, nobody expects trouble. The careful version gives every purchase its number throughout: the customer
-//! asks again for what does not come, and the bank charges a number once.
+//! On the command `buy`, the customer sends a purchase number to the shop. The shop asks the bank to charge
+//! it, and ships the goods when the bank confirms. The shop and the bank each take a moment to process a
+//! request. Like most first drafts, the naive version expects no failures. In the careful version the
+//! customer retries after a timeout, and the bank charges each purchase number only once.
 //!
 //! # The assumption it breaks
-//! None by itself. The first version takes all eight of the fallacies for granted, a line of code each.
+//! None in particular. The naive version relies on all eight fallacies of distributed computing, each in one
+//! line of code.
 //!
 //! # What to look for
-//! Whether each purchase ends with the goods, how long it takes, and how often the bank charges it.
+//! Whether each purchase is delivered, how long it takes, and how often the bank charges it.
 //!
 //! # Sources
-//! L. Peter Deutsch and J. Gosling, *The Eight Fallacies of Distributed Computing*. P. Helland, *Idempotence Is Not a
-//! Medical Condition* (2012), for purchases that are safe to ask for again.
+//! L. Peter Deutsch and J. Gosling, *The Eight Fallacies of Distributed Computing*. P. Helland, *Idempotence
+//! Is Not a Medical Condition* (2012), for purchases that are safe to retry.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -24,7 +25,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::ProgramEntry;
 
-/// The line of the catalogue.
+/// This program's entry in the program catalogue.
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "trade",
     title: "Trade",
@@ -32,84 +33,86 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("trade.rs"),
 };
 
-/// The order to buy something; its number is the purchase's.
+/// The command to make a purchase. Its argument is the purchase number.
 pub const BUY: &str = "buy";
-/// What stands beside a charge at the bank.
+/// The label of the event in which the bank charges a purchase.
 pub const CHARGED: &str = "charged";
-/// What stands beside the arrival of goods that the customer was waiting for.
+/// The label of the event in which the customer receives the goods of a pending purchase.
 pub const HAS: &str = "has";
 
 const PATIENCE: &str = "timeout";
 const THINKS: &str = "thinks";
 
-/// The slots on a card by default, and at most: a corrupted number may be any.
+/// The default number of purchases displayed. `MAX_SLOTS` caps the number, because a corrupted purchase
+/// number can be arbitrarily large.
 const SLOTS: u32 = 4;
 const MAX_SLOTS: u32 = 16;
 
-/// How large goods are, which are sent as a picture.
+/// The size in bytes of the purchased picture.
 const PICTURE: usize = 4_000;
 
-/// What they say to each other.
+/// A message between the customer, the shop and the bank.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Trade {
-    /// The customer to the shop: I want this.
+    /// The customer's purchase request to the shop.
     Buy {
-        /// The purchase.
+        /// The purchase number.
         nth: u32,
     },
-    /// The shop to the bank: take the money.
+    /// The shop's request that the bank charge a purchase.
     Charge {
-        /// The purchase.
+        /// The number of the purchase to charge.
         nth: u32,
     },
-    /// The bank to the shop: here it is.
+    /// The bank's confirmation of a payment to the shop.
     Paid {
-        /// The purchase.
+        /// The number of the paid purchase.
         nth: u32,
     },
-    /// The shop to the customer: here you are.
+    /// The goods that the shop sends to the customer.
     Goods {
-        /// The purchase.
+        /// The number of the purchase being delivered.
         nth: u32,
-        /// What was bought.
+        /// The bytes of the purchased picture.
         picture: Vec<u8>,
     },
 }
 
-/// Who a program is.
+/// A node's role: customer, shop or bank.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Part {
-    /// Buys at this shop. With a patience it asks again for what has not come by then.
+    /// A customer of the given shop. If a timeout is given, the customer retries whenever it expires.
     Customer(NodeId, Option<Duration>),
-    /// Sells, and has this bank charge.
+    /// A shop that charges purchases through the given bank.
     Shop(NodeId),
-    /// Charges; with care each number once.
+    /// A bank that charges purchases.
     Bank {
-        /// Whether it remembers what it has charged.
+        /// Whether the bank charges each purchase number only once.
         is_careful: bool,
     },
 }
 
-/// The program and its memory.
+/// A node that acts as the customer, the shop or the bank.
 #[derive(Clone, Debug, Serialize)]
 pub struct Trader {
     part: Part,
-    /// How long it thinks before it does anything.
+    /// The time taken to process a request.
     thinks: Duration,
-    /// The purchases under way, with who asked for them.
+    /// The purchases in progress, each with the requesting node, or `None` at the customer.
     open: BTreeMap<u32, Option<NodeId>>,
-    /// What was charged.
+    /// The numbers of the purchases that have been charged.
     charged: BTreeSet<u32>,
-    /// The purchases that it has received, shipped or charged, repeats included. Only the card reads it.
+    /// The purchases that this node has received, shipped or charged, including duplicates. Used only for
+    /// display.
     #[serde(skip)]
     handled: Vec<u32>,
-    /// How many purchases have a slot from the start. Only the card reads it.
+    /// The number of purchase slots initially shown. Used only for display.
     #[serde(skip)]
     slots: u32,
 }
 
 impl Trader {
-    /// One that plays this part.
+    /// Creates a node with the role `part` and the processing time `thinks`.
     pub fn new(part: Part, thinks: Duration) -> Self {
         Self {
             part,
@@ -121,7 +124,7 @@ impl Trader {
         }
     }
 
-    /// The same with a slot on its card for each of so many purchases.
+    /// Sets the number of purchase slots initially shown in the node's state panel.
     #[doc(hidden)]
     #[must_use]
     pub fn with_slots(self, slots: u32) -> Self {
@@ -136,7 +139,7 @@ impl Trader {
         }
     }
 
-    /// What follows when it has thought about a purchase.
+    /// Handles the purchase `nth` once its processing time has passed.
     fn act(&mut self, nth: u32, cx: &mut Context<'_>) {
         match self.part {
             Part::Customer(..) => {}
@@ -183,7 +186,7 @@ impl Program for Trader {
 
     fn timer(&mut self, timer: TimerId, cx: &mut Context<'_>) {
         match self.part {
-            // One that ran out while the process was paused may come after the goods.
+            // A timer that expired during a process pause may fire after the goods have arrived.
             Part::Customer(..) if self.open.contains_key(&timer.nth) => self.buy(timer.nth, true, cx),
             Part::Customer(..) => {}
             Part::Shop(_) | Part::Bank { .. } => self.act(timer.nth, cx),
@@ -199,7 +202,7 @@ impl Program for Trader {
     }
 
     fn card(&self, card: &mut Card) {
-        // Each purchase has its slot; a repeat comes after them.
+        // Each purchase has a fixed slot, and duplicates are shown after all of these.
         let last = self
             .handled
             .iter()
@@ -226,7 +229,7 @@ impl Program for Trader {
 
     fn explain(&self, incoming: &Incoming<'_>) -> Option<serde_json::Value> {
         match incoming.read::<Trade>()? {
-            // A picture of zeros tells nobody anything.
+            // The picture is all zeros, so show only its size.
             Trade::Goods { nth, picture } => Some(
                 serde_json::json!({ "Goods": { "nth": nth, "picture": format!("{} bytes", picture.len()) } }),
             ),

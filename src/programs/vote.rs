@@ -1,20 +1,23 @@
-//! Agrees with others on yes or no, in rounds, and never waits for the last of them: that one may have crashed.
+//! Binary consensus in rounds. A node never waits for the last of its peers, which may have crashed.
 //!
 //! # What it does
-//! Each node begins with a value, 0 or 1. In the first half of a round it tells all others the value that it is for, and
-//! listens until all others but one were heard. If more than half of all, itself included, are for one value, it backs that
-//! value. In the second half it tells what it backs, and listens again. Two who back a value: it decides. One: it is for that
-//! value in the next round. None: it takes 0, or tosses a coin. Who has decided takes part in one more round.
+//! Each node starts with the value 0 or 1. In the first phase of a round, it sends its value to all peers and
+//! waits for all but one of theirs. If more than half of all nodes, counting itself, voted for one value, it
+//! *backs* that value. In the second phase, it announces what it backs and waits again. If two nodes back a
+//! value, it decides on that value. If one does, it adopts the value for the next round. If none does, it
+//! takes 0 or tosses a coin. A node that has decided takes part in one more round.
 //!
 //! # The assumption it breaks
-//! *Latency is zero*, and with it: what is on its way for long is not coming.
+//! *Latency is zero*, and so a message that takes long will never arrive.
 //!
 //! # What to look for
-//! No two ever decide differently, whatever comes late. Whether they decide at all is up to who is heard first.
+//! No two nodes ever decide differently, however late messages are. Whether they decide at all depends on the
+//! order of arrival.
 //!
 //! # Sources
-//! M. Ben-Or, *Another Advantage of Free Choice: Completely Asynchronous Agreement Protocols* (1983), its protocol for
-//! crashes with one crash borne; there a coin is tossed where nobody backs a value.
+//! M. Ben-Or, *Another Advantage of Free Choice: Completely Asynchronous Agreement Protocols* (1983): the
+//! protocol for crash faults, tolerating one crash. The original always tosses a coin when no value is
+//! backed.
 
 use lightcone_engine::base::{Draw, Duration, NodeId, Sort};
 use lightcone_engine::sim::{Actor, Card, Context, Item, TimerId};
@@ -22,7 +25,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::ProgramEntry;
 
-/// The line of the catalogue.
+/// This program's entry in the program catalogue.
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "vote",
     title: "Vote in rounds",
@@ -30,101 +33,105 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("vote.rs"),
 };
 
-/// What stands beside the word of the first half; the number is the value.
+/// The label of a vote in the first phase of a round. It is followed by the value.
 pub const FOR: &str = "for";
 
-/// What stands beside the word of the second half; the number is the value that is backed, and there is none where none is.
+/// The label of a second-phase message that backs a value. It is followed by that value.
 pub const BACKS: &str = "backs";
 
-/// The same where no value is backed.
+/// The label of a second-phase message that backs no value.
 pub const BACKS_NONE: &str = "backs none";
 
-/// What stands beside a decision; the number is the value.
+/// The label of a decision. It is followed by the decided value.
 pub const DECIDES: &str = "decides";
 
-/// What stands on the lane of a node whose value comes from a toss; the number is the value.
+/// The name of the span during which a node's value comes from a coin toss. It is followed by the value.
 const TOSSED: &str = "coin toss:";
 
-/// How long each half takes at least, so that those who hear each other in time stay together.
+/// The minimum duration of each of a round's two phases, which keeps nodes in step when messages arrive on
+/// time.
 pub const HALF: Duration = Duration::millis(15);
 
 const TALK: TimerId = TimerId::new("talk", 0);
 
-/// What one tells the others.
+/// A message of Ben-Or's consensus protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Told {
-    /// The round, counted from 1.
+    /// The round number, starting at 1.
     pub round: u32,
-    /// What is told.
+    /// The sender's vote or backed value.
     pub says: Says,
 }
 
-/// What is told in each half of a round.
+/// The content of a consensus message in either phase of a round.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Says {
-    /// In the first half: the value that the node is for.
+    /// A first-phase vote for the sender's current value.
     For(u8),
-    /// In the second half: the value that it backs, if it backs one.
+    /// A second-phase message with the value for which the sender saw a majority, if any.
     Backs(Option<u8>),
 }
 
 impl Told {
-    /// The half of a round that it belongs to; they are ordered as they come.
+    /// Returns the message's round number and whether it belongs to the second phase. These tuples sort
+    /// chronologically.
     pub const fn half(self) -> (u32, bool) {
         (self.round, matches!(self.says, Says::Backs(_)))
     }
 }
 
-/// The program and its memory.
+/// A node that runs Ben-Or's binary consensus protocol.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct Vote {
     others: Vec<NodeId>,
     has_coin: bool,
-    /// The value that it is for.
+    /// The value that this node currently votes for.
     value: u8,
-    /// What it told last.
+    /// The last message that this node broadcast.
     told: Told,
-    /// What it has heard and can still use: of each half the first words, one of each node.
+    /// The messages received for the current and later phases, with their senders. Each phase keeps only the
+    /// first ones needed, at most one per node.
     heard: Vec<(NodeId, Told)>,
-    /// What it decided, and in which round.
+    /// The decided value and the round of the decision, or `None` if undecided.
     decided: Option<(u8, u32)>,
-    /// Whether the present half has lasted long enough.
+    /// Whether the current phase has lasted for its minimum duration.
     is_due: bool,
 }
 
 impl Vote {
-    /// A node that is for a value, 0 or 1, and votes with these others.
+    /// Creates a node with the initial value `value` (0 or 1) and the peers `others`.
     pub fn new(others: Vec<NodeId>, value: u8, has_coin: bool) -> Self {
         let told = Told { round: 1, says: Says::For(value) };
         Self { others, has_coin, value, told, heard: Vec::new(), decided: None, is_due: false }
     }
 
-    /// The round that it is in, counted from 1.
+    /// Returns the current round number, starting at 1.
     pub const fn round(&self) -> u32 {
         self.told.round
     }
 
-    /// The value that it is for.
+    /// Returns the value that this node currently votes for.
     pub const fn value(&self) -> u8 {
         self.value
     }
 
-    /// What it told last.
+    /// Returns the last message that this node broadcast.
     pub const fn told(&self) -> Told {
         self.told
     }
 
-    /// What it has decided.
+    /// Returns the decided value, or `None` if the node is undecided.
     pub fn decided(&self) -> Option<u8> {
         self.decided.map(|(value, _)| value)
     }
 
-    /// The others with whom it votes.
+    /// Returns the other nodes that take part in the vote.
     pub fn others(&self) -> &[NodeId] {
         &self.others
     }
 
-    /// The same node so many rounds earlier. What a vote does does not depend on how its rounds are counted.
+    /// Subtracts `rounds` from all round numbers in the node's state. The protocol's behaviour does not
+    /// depend on where the numbering starts.
     #[must_use]
     pub fn earlier(mut self, rounds: u32) -> Self {
         let heard = self.heard.iter_mut().map(|(_, told)| &mut told.round);
@@ -135,19 +142,20 @@ impl Vote {
         self
     }
 
-    /// Whether it takes part no more: a round after it has decided.
+    /// Returns whether the node has stopped participating, which it does one round after deciding.
     pub fn is_silent(&self) -> bool {
         self.decided.is_some_and(|(_, round)| self.told.round > round + 1)
     }
 
-    /// Whether a word comes too late to be of use, or after as many others of its half as are needed.
+    /// Returns whether a message is no longer needed, because its phase is over or has enough messages, or
+    /// the node has stopped.
     pub fn is_late(&self, told: Told) -> bool {
         self.is_silent()
             || told.half() < self.told.half()
             || self.heard_in(told.half()).count() >= self.enough()
     }
 
-    /// How many others are heard in each half: all but one.
+    /// Returns the number of peers to wait for in each phase: all but one.
     fn enough(&self) -> usize {
         self.others.len() - 1
     }
@@ -156,7 +164,7 @@ impl Vote {
         self.heard.iter().filter(move |(_, told)| told.half() == half).map(|(_, told)| told.says)
     }
 
-    /// Keeps a word for the half that it belongs to.
+    /// Stores a received message for its phase, unless it is a duplicate or no longer needed.
     pub fn hear(&mut self, from: NodeId, told: Told) {
         let is_again = self.heard.iter().any(|(by, other)| *by == from && other.half() == told.half());
         if !is_again && !self.is_late(told) {
@@ -165,8 +173,8 @@ impl Vote {
         }
     }
 
-    /// Goes on to the next half if enough was heard in the present one, and says what to tell. `toss` gives 0 or 1, and is asked
-    /// only where a coin decides.
+    /// Advances to the next phase if enough messages have arrived, and returns the message to broadcast.
+    /// `toss` must return 0 or 1, and is called only if a coin toss is needed.
     pub fn go_on(&mut self, toss: impl FnOnce() -> u8) -> Option<Told> {
         let half = self.told.half();
         if self.is_silent() || self.heard_in(half).count() < self.enough() {
@@ -213,7 +221,7 @@ impl Vote {
         cx.set_timer(TALK, HALF);
     }
 
-    /// Goes on when the half has lasted long enough and enough was heard.
+    /// Advances to the next phase once its minimum duration has passed and enough messages have arrived.
     fn talk(&mut self, cx: &mut Context<'_>) {
         let before = self.clone();
         let mut is_tossed = false;
@@ -249,7 +257,7 @@ impl Actor for Vote {
         card.maybe(BACKS, backs);
         card.maybe("decision", self.decided().map(u32::from));
         card.value("round", self.round().to_string());
-        // Its own message counts too.
+        // The node's own message counts too.
         let heard = 1 + self.heard_in(self.told.half()).count();
         card.tally("heard", heard, self.others.len() + 1, self.enough() + 1);
     }
@@ -281,7 +289,7 @@ impl Actor for Vote {
         self.is_late(*message)
     }
 
-    /// Lies about the value.
+    /// Simulates a Byzantine node by flipping the value, or by backing a value when none is backed.
     fn forge(&self, sent: &mut Told, _: &mut Draw) -> Option<()> {
         match &mut sent.says {
             Says::For(value) | Says::Backs(Some(value)) => *value = u8::from(*value == 0),

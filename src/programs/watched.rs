@@ -1,19 +1,19 @@
-//! A server that says it is alive, by a heart of its own, and that works, by a worker that can get stuck.
+//! A server with one thread for heartbeats and pings, and a separate worker that can get stuck.
 //!
 //! # What it does
-//! Its heart sends a heartbeat to its watchers every period, if it is told to, and answers each ping at once. Its worker
-//! takes one request after the other and answers each when it is done. An order `wedge` lets the worker get stuck, as
-//! in a deadlock: what it is asked for from then on waits. An order `mend` frees it, and all that waited is done.
+//! The heartbeat thread answers each ping immediately, and can send periodic heartbeats to its watchers. The
+//! worker processes and answers requests one at a time. The command `WEDGE` blocks the worker, as in a
+//! deadlock, so that requests queue up. The command `MEND` frees it to process the backlog.
 //!
 //! # The assumption it breaks
-//! That what is alive can serve. Heart and worker are two threads, and only one of them is looked at.
+//! That a live server can serve requests. There are two threads, and only one is monitored.
 //!
 //! # What to look for
-//! Nothing about its heartbeats changes when the worker gets stuck. The heart does not know.
+//! The heartbeats continue unchanged when the worker gets stuck.
 //!
 //! # Sources
-//! Health checks that do not go the way of requests: Beyer and others, *Site Reliability Engineering* (2016), chapter
-//! 22, on processes that are alive and cannot serve.
+//! Health checks that bypass the request path: Beyer and others, *Site Reliability Engineering* (2016),
+//! chapter 22, on processes that are alive but cannot serve.
 
 use std::collections::VecDeque;
 
@@ -23,7 +23,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::ProgramEntry;
 
-/// The line of the catalogue.
+/// This program's entry in the program catalogue.
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "watched",
     title: "Watched server",
@@ -31,74 +31,75 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("watched.rs"),
 };
 
-/// What stands beside a heartbeat.
+/// The label of a heartbeat.
 pub const BEAT: &str = "beat";
 
-/// What stands beside the worker's answer.
+/// The label of the worker's reply to a request.
 pub const DONE: &str = "done";
 
-/// The order to get stuck, and what stands beside it.
+/// The command that blocks the server's worker, and the label of that event.
 pub const WEDGE: &str = "gets stuck";
 
-/// The order to go on, and what stands beside it.
+/// The command that unblocks the server's worker, and the label of that event.
 pub const MEND: &str = "is freed";
 
 const HEART: TimerId = TimerId::new(BEAT, 0);
 const WORK: TimerId = TimerId::new("work", 0);
 
-/// What watchers and the watched say to each other.
+/// A message between a monitor and a monitored server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Word {
-    /// Are you alive?
+    /// A liveness check, which the server answers without involving its worker.
     Ping(Probe),
-    /// I am.
+    /// The reply to a ping.
     Pong(Probe),
-    /// Do what you are there for.
+    /// A request for the server's worker.
     Work(Probe),
-    /// It is done.
+    /// The worker's reply to a completed request.
     Done(Probe),
-    /// I am alive, and nobody has asked.
+    /// An unsolicited heartbeat.
     Beat {
-        /// Which one, counted from 1.
+        /// The heartbeat's sequence number, starting at 1.
         nth: u32,
     },
 }
 
-/// Which question it is. The answer bears the same.
+/// Identifies a ping or request. The reply echoes this value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Probe {
-    /// In which round it was asked, counted from 1.
+    /// The probing round, starting at 1.
     pub round: u32,
-    /// How often it was asked before in this round.
+    /// The number of earlier attempts in this round.
     pub attempt: u32,
-    /// What the clock of the one who asks showed, for him to know how long the answer took.
+    /// The sender's clock reading at the time of sending, used to measure the round-trip time.
     pub sent: MonotonicReading,
 }
 
-/// The program and its memory.
+/// A monitored server whose worker can get stuck while pings and heartbeats continue.
 #[derive(Clone, Debug, Serialize)]
 pub struct Watched {
-    /// How often it sends heartbeats, and to whom.
+    /// The heartbeat interval and recipients, or `None` to send no heartbeats.
     beats: Option<(Duration, Vec<NodeId>)>,
-    /// How many heartbeats there were.
+    /// The number of heartbeats sent.
     nth: u32,
-    /// How long its worker takes for a request.
+    /// The time that the worker takes per request.
     works: Duration,
     is_wedged: bool,
-    /// What waits for the worker, and what it works at, which is in front.
+    /// The request being processed, followed by the queued ones, each with its sender.
     queue: VecDeque<(NodeId, Probe)>,
-    /// How many pings it answered. Only the card reads it.
+    /// The number of pings answered. Used only for display.
     #[serde(skip)]
     pongs: u32,
 }
 
 impl Watched {
-    /// A server whose worker takes so long for a request, and which sends heartbeats so often to so many, or none.
+    /// Creates a server that takes the time `works` per request. `beats` gives the interval and recipients of
+    /// its heartbeats, if any.
     pub fn new(works: Duration, beats: Option<(Duration, Vec<NodeId>)>) -> Self {
         Self { beats, nth: 0, works, is_wedged: false, queue: VecDeque::new(), pongs: 0 }
     }
 
-    /// Begins with the request in front.
+    /// Starts processing the first queued request, unless the worker is stuck.
     fn begin(&self, cx: &mut Context<'_>) {
         if !self.is_wedged && !self.queue.is_empty() {
             cx.set_timer(WORK, self.works);
@@ -111,7 +112,7 @@ impl Actor for Watched {
 
     fn start(&mut self, cx: &mut Context<'_>) {
         if let Some((every, _)) = self.beats {
-            // Drawn, so that many who start together do not beat together.
+            // A random first delay keeps servers that start together from sending heartbeats together.
             let first = cx.chance(BEAT).between(1, every.0.max(1));
             cx.set_timer(HEART, Duration(first));
         }
@@ -166,7 +167,7 @@ impl Actor for Watched {
         }
     }
 
-    /// Lies about which question it answers.
+    /// Simulates a Byzantine server by giving a reply or heartbeat a random number.
     fn forge(&self, sent: &mut Word, lie: &mut Draw) -> Option<()> {
         match sent {
             Word::Pong(probe) | Word::Done(probe) => {

@@ -1,23 +1,23 @@
-//! Watches others, and suspects those of whom it has not heard for as long as its detector says.
+//! Monitors other nodes, and suspects any that stay silent for longer than its failure detector allows.
 //!
 //! # What it does
-//! It sends each of them a probe every period: a ping, or a request as its clients send it (a synthetic transaction).
-//! What is not answered within the patience makes it suspect, and it probes once more in the same round, as often as it
-//! is told to. Or it sends nothing and waits for heartbeats. Each word from a suspect makes it trust again. How long
-//! words took goes to the detector, one for each of the watched; those that came too late as well, unless told
+//! In each period, the watcher sends every peer a probe: a ping, or a request like a client's (a synthetic
+//! transaction). After a timeout it suspects the peer, and repeats the probe up to a set number of times in
+//! that round. Alternatively, it just listens for heartbeats. Any reply or heartbeat ends a suspicion. Each
+//! peer has its own detector, which is given the measured delays, including the late ones unless configured
 //! otherwise.
 //!
 //! # The assumption it breaks
-//! That silence means death. A suspicion is a decision of the watcher, and no news of the watched.
+//! That a silent node is dead. A suspicion is the watcher's decision, not information about the peer.
 //!
 //! # What to look for
-//! A false alarm is a suspicion of somebody alive: it is followed by a word, and by trust. A watcher that leaves late
-//! answers out learns of those only that were quick enough, and so that everybody is quick: its adaptation starves. Each
-//! timeout is one probe more, just when answers are slow.
+//! A false alarm is a suspicion of a live node, which ends when its next message arrives. A watcher that
+//! ignores late replies samples only the fast ones, so it never adapts to higher latency. Each timeout adds a
+//! probe just when replies are already slow.
 //!
 //! # Sources
-//! T. D. Chandra and S. Toueg, *Unreliable Failure Detectors for Reliable Distributed Systems* (1996), section 3. The
-//! sending time in the probe and its answer: the timestamps of RFC 7323, section 3.
+//! T. D. Chandra and S. Toueg, *Unreliable Failure Detectors for Reliable Distributed Systems* (1996),
+//! section 3. Echoing the send time in the reply: the timestamps of RFC 7323, section 3.
 
 use std::collections::VecDeque;
 
@@ -29,7 +29,7 @@ use crate::ProgramEntry;
 use crate::detectors::Detector;
 use crate::watched::{Probe, Word};
 
-/// The line of the catalogue.
+/// This program's entry in the program catalogue.
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "watcher",
     title: "Watcher",
@@ -37,89 +37,91 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("watcher.rs"),
 };
 
-/// What stands beside a suspicion; its number is the suspect's.
+/// The label for starting to suspect a node. `{}` stands for that node.
 pub const SUSPECT: &str = "suspects {}";
 
-/// What stands beside the end of a suspicion; its number is that of the one who is trusted again.
+/// The label for trusting a suspected node again. `{}` stands for that node.
 pub const TRUST: &str = "trusts {}";
 
-/// What stands beside a ping; its number is the round's.
+/// The label of a ping. It is followed by the round number.
 pub const PING: &str = "ping";
 
-/// What stands beside a request; its number is the round's.
+/// The label of a work request sent as a probe. It is followed by the round number.
 pub const WORK: &str = "work";
 
 const ROUND: TimerId = TimerId::new("round", 0);
 const PATIENCE: &str = "timeout";
 
-/// The note from which the instrument `waits` reads a timeout, in microseconds.
+/// The name of the trace note that records a timeout in microseconds, for display in the `waits` view.
 const DECLARED: &str = "timeout-us";
 
-/// Of how many rounds it remembers that they had more than one probe: answers later than that are not met.
+/// The number of recent rounds with a repeated probe that are remembered. Replies to older rounds are not
+/// expected.
 const REMEMBERED: usize = 64;
 
-/// How a watcher goes about it.
+/// The settings for monitoring other nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Watch {
-    /// By what it goes.
+    /// The monitoring method: heartbeats, pings or work requests.
     pub by: By,
-    /// How far apart probes are, or heartbeats are said to be.
+    /// The interval between probes, or the nominal interval between heartbeats.
     pub period: Duration,
-    /// How long after the start it begins at the latest; drawn uniformly, so that nothing keeps step with its rounds.
+    /// The maximum delay before the first probe. The delay is sampled uniformly, so that the rounds are not
+    /// synchronised with anything else.
     pub first: Duration,
-    /// How often it probes again, in a round in which it begins to suspect.
+    /// The maximum number of retries of the probe whose timeout starts a suspicion.
     pub again: u32,
-    /// Whether it learns from answers that came too late.
+    /// Whether the failure detector also learns from replies that arrive after their timeout.
     pub learns_late: bool,
 }
 
-/// By what a watcher goes.
+/// The method used to monitor a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum By {
-    /// Heartbeats that come unasked.
+    /// Listen for the node's unsolicited heartbeats.
     Beats,
-    /// Pings, which the heart answers.
+    /// Send pings, which a server answers even if its worker is stuck.
     Pings,
-    /// Requests, which the worker answers.
+    /// Send real requests, which only the server's worker can answer.
     Work,
 }
 
-/// The program and its memory.
+/// A node that monitors its peers with failure detectors.
 #[derive(Clone, Debug, Serialize)]
 pub struct Watcher {
     watch: Watch,
-    /// What stands beside a suspicion and its end.
+    /// The labels for the start and the end of a suspicion.
     words: [&'static str; 2],
     round: u32,
     peers: Vec<Peer>,
 }
 
-/// One of the watched.
+/// The monitoring state for one peer.
 #[derive(Clone, Debug, Serialize)]
 struct Peer {
     node: NodeId,
     detector: Detector,
     is_suspected: bool,
-    /// The probes that are not answered and not given up, the oldest first.
+    /// The probes that have neither been answered nor timed out, oldest first.
     open: Vec<Open>,
-    /// The newest rounds in which it was probed more than once.
+    /// The most recent rounds in which this peer was probed more than once.
     repeated: VecDeque<u32>,
-    /// When the last heartbeat came.
+    /// When the last heartbeat arrived, or `None` before the first.
     heard: Option<MonotonicReading>,
-    /// How often it was suspected.
+    /// The number of times this peer has come under suspicion.
     suspicions: u32,
 }
 
-/// A probe under way.
+/// A probe that is waiting for its reply.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 struct Open {
     probe: Probe,
-    /// Until when an answer is waited for.
+    /// The deadline for the reply.
     due: MonotonicReading,
 }
 
 impl Watcher {
-    /// A watcher of these, each with a detector of its own.
+    /// Creates a watcher for `peers`, each of which has its own failure detector.
     pub fn new(watch: Watch, peers: Vec<(NodeId, Detector)>) -> Self {
         let peer = |(node, detector)| Peer {
             node,
@@ -133,20 +135,21 @@ impl Watcher {
         Self { watch, words: [SUSPECT, TRUST], round: 0, peers: peers.into_iter().map(peer).collect() }
     }
 
-    /// The same with other words for a suspicion and its end: a client that is not answered does not speak of death.
+    /// Sets the labels for the start and the end of a suspicion, for example to make the watcher appear as an
+    /// ordinary client.
     #[must_use]
     pub fn saying(self, words: [&'static str; 2]) -> Self {
         Self { words, ..self }
     }
 
-    /// Who has a probe open that is due sends it again or gives it up, and is suspected.
+    /// Handles a peer's timeout by suspecting the peer, and retrying or abandoning each overdue probe.
     fn silent(&mut self, place: usize, cx: &mut Context<'_>) {
         let (watch, words, now) = (self.watch, self.words, cx.monotonic());
         let Some(peer) = self.peers.get_mut(place) else { return };
         if watch.by == By::Beats {
             return peer.miss(words[0], cx);
         }
-        // A process that was paused may find several of them due.
+        // After a process pause, several probes may be overdue.
         while let Some(first) = peer.open.iter().position(|open| open.due <= now) {
             let Open { probe, .. } = peer.open.remove(first);
             let is_news = !peer.is_suspected || probe.attempt > 0;
@@ -160,7 +163,7 @@ impl Watcher {
         peer.wait(cx);
     }
 
-    /// An answer to a probe.
+    /// Handles a peer's reply to a probe.
     fn answered(&mut self, place: usize, probe: Probe, cx: &mut Context<'_>) {
         let (watch, words, now) = (self.watch, self.words, cx.monotonic());
         let Some(peer) = self.peers.get_mut(place) else { return };
@@ -173,7 +176,7 @@ impl Watcher {
         peer.wait(cx);
     }
 
-    /// A heartbeat.
+    /// Handles a peer's heartbeat.
     fn beat(&mut self, place: usize, cx: &mut Context<'_>) {
         let now = cx.monotonic();
         let (learns_late, words) = (self.watch.learns_late, self.words);
@@ -190,7 +193,8 @@ impl Watcher {
     }
 }
 
-/// Notes the timeout of the wait that begins at the last event. The note ends at once, so no lane or card shows it.
+/// Records in the trace the timeout that starts at the last event. The note is ended immediately, so that it
+/// does not appear in the diagram or the node's state panel.
 fn declare(timeout: Duration, cx: &mut Context<'_>) {
     cx.believe(DECLARED, u32::try_from(timeout.0 / 1_000).unwrap_or(u32::MAX));
     cx.doubt(DECLARED, None);
@@ -209,7 +213,8 @@ impl Peer {
         declare(patience, cx);
     }
 
-    /// The timer for the next heartbeat ran out; while the process was paused, perhaps before one that it has read since.
+    /// Handles the heartbeat timeout. The silence is measured again, because after a process pause the timer
+    /// may fire even though a heartbeat has just been processed.
     fn miss(&mut self, word: &'static str, cx: &mut Context<'_>) {
         let silence = self.heard.map(|heard| cx.monotonic().since(heard));
         let left = silence.map_or(0, |silence| self.detector.patience().0.saturating_sub(silence.0));

@@ -1,15 +1,15 @@
-//! Does what it is asked for, once for each request that reaches it, and says that it is done.
+//! A server that executes and acknowledges each request that reaches it.
 //!
 //! # What it does
-//! A request is carried out by counting it on the disk, and answered. A request that comes a second time is carried
-//! out a second time, unless the worker deduplicates: then it is only answered.
+//! The worker executes a request by incrementing a counter on disk, and then replies. A duplicate request is
+//! executed again, unless deduplication is enabled, in which case it is only acknowledged.
 //!
 //! # The assumption it breaks
-//! That a request which was not answered was not carried out.
+//! That an unanswered request was not executed.
 //!
 //! # What to look for
-//! The receive, the write, the answer: a crash can fall between any two of them, and after the restart the
-//! count on the disk is all that is left of it.
+//! The worker receives, writes and replies, and can crash between any two of these steps. After the restart,
+//! the counter on disk is the only evidence of the request.
 //!
 //! # Sources
 //! Kleppmann, *Designing Data-Intensive Applications* (2017), chapter 8, "Faults and partial failures".
@@ -21,7 +21,7 @@ use serde::Serialize;
 use crate::ProgramEntry;
 use crate::asker::{ANSWER, Errand, forged};
 
-/// The line of the catalogue.
+/// This program's entry in the program catalogue.
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "worker",
     title: "Worker",
@@ -29,30 +29,30 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("worker.rs"),
 };
 
-/// The key of the count on the disk, and so what stands beside a write to it.
+/// The disk key for the execution counts. It also labels each write to that key.
 pub const DONE: &str = "done";
 
-/// The program and its memory.
+/// A server that executes and acknowledges requests, with optional deduplication.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Worker {
-    /// How often each asker's errand was carried out; also on the disk.
+    /// The number of times each client's request has been executed, which is also persisted.
     done: Vec<(NodeId, u32)>,
-    /// Whether it skips an errand that it has carried out.
+    /// Whether the worker skips a request that it has already executed.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     deduplicates: bool,
-    /// The asker whose work is counted, if not all. Only the card reads it.
+    /// The client whose executions are counted, or `None` for all clients. Used only for display.
     #[serde(skip)]
     shown: Option<NodeId>,
 }
 
 impl Worker {
-    /// The same, but it carries out each asker's errand only once if `deduplicates`.
+    /// Sets whether the worker executes each client's request only once.
     #[must_use]
     pub fn deduplicating(self, deduplicates: bool) -> Self {
         Self { deduplicates, ..self }
     }
 
-    /// The same with a card that counts the work for one asker.
+    /// Makes the worker's state panel count only the work done for `asker`.
     #[must_use]
     pub fn showing(self, asker: NodeId) -> Self {
         Self { shown: Some(asker), ..self }

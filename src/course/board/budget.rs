@@ -1,35 +1,36 @@
-//! How often each kind of move may be made.
+//! Limits on the number of moves of each kind.
 
 use lightcone_engine::base::NodeId;
 use lightcone_words::{say, translated};
 
 use super::Verb;
 
-/// The largest number in a budget's text.
+/// The largest count accepted when parsing a move budget.
 const MAX: u8 = 99;
 
-/// How many moves of each kind are allowed. By default only deliveries and timers are, without a limit.
+/// The number of moves allowed of each kind. The default allows unlimited deliveries and timers, and no
+/// faults.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Budget {
-    /// `None` for no limit.
+    /// The maximum number of message deliveries, or `None` for no limit.
     pub deliveries: Option<u8>,
-    /// `None` for no limit.
+    /// The maximum number of timer firings, or `None` for no limit.
     pub rings: Option<u8>,
-    /// Of messages between two nodes.
+    /// The maximum number of dropped messages. Only messages between different nodes can be dropped.
     pub losses: u8,
-    /// Of messages between two nodes.
+    /// The maximum number of duplications. Only messages between different nodes can be duplicated.
     pub copies: u8,
-    /// Of all nodes together.
+    /// The maximum number of restarts, summed over all nodes.
     pub restarts: u8,
-    /// A bit for each node that may be restarted; none for all.
+    /// A bitmask of the nodes that may be restarted. Zero means all nodes.
     pub restartable: u32,
 }
 
 impl Budget {
-    /// Reads `lose 1, copy 2, ring 3, restart 1 Lyra Orion`.
+    /// Parses a move budget such as `lose 1, copy 2, ring 3, restart 1 Lyra Orion`.
     ///
     /// # Errors
-    /// What is wrong, and how to write it.
+    /// Returns a message that describes the problem and the expected syntax.
     pub fn read(text: &str, nodes: &[String]) -> Result<Self, String> {
         let mut budget = Self::default();
         for item in text.split(',').map(str::trim).filter(|item| !item.is_empty()) {
@@ -61,7 +62,7 @@ impl Budget {
         Ok(budget)
     }
 
-    /// How many moves of a kind it allows; `None` for no limit.
+    /// Returns the number of moves allowed of the given kind, or `None` for no limit.
     pub fn count(self, verb: Verb) -> Option<u8> {
         match verb {
             Verb::Deliver => self.deliveries,
@@ -73,7 +74,8 @@ impl Budget {
         }
     }
 
-    /// The bounds of a search within it, as the end of a sentence. `nodes` are the nodes' names.
+    /// Describes the budget's limits as a phrase that ends a sentence about a search. `nodes` holds the
+    /// nodes' names.
     pub fn in_words(self, nodes: &[String]) -> String {
         match self.limits(nodes) {
             limits if limits.is_empty() => translated!("board.no-faults").to_owned(),
@@ -81,7 +83,7 @@ impl Budget {
         }
     }
 
-    /// `3 timers, 1 copy`.
+    /// Lists the budget's limits, as in `3 timers, 1 copy`.
     pub(crate) fn limits(self, nodes: &[String]) -> String {
         let counted = |count: Option<u8>, one: &str, many: &dyn Fn(u8) -> String| {
             count.map(|count| if count == 1 { one.to_owned() } else { many(count) })
@@ -114,7 +116,7 @@ impl Budget {
         self.restartable == 0 || self.restartable.checked_shr(node.0.into()).is_some_and(|bits| bits & 1 == 1)
     }
 
-    /// What is left after an allowed move.
+    /// Returns the budget that remains after one move of the given kind, which must be allowed.
     pub(crate) fn after(mut self, verb: Verb) -> Self {
         match verb {
             Verb::Deliver => self.deliveries = self.deliveries.map(|count| count - 1),

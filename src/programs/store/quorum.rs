@@ -1,8 +1,10 @@
-//! The half of the store that has no leader: whoever is asked asks others what they hold, and tells them what is new.
+//! The store's leaderless mode, in which the contacted replica queries a quorum and then propagates the
+//! value.
 //!
-//! A write first looks for the newest version that there is and takes the next number, with its own name behind it. A read
-//! takes the newest that it finds. Where as many are asked and told as have a member in common, it finds every write that had
-//! ended. One that is still under way it may find now and miss later, unless a reader tells what it found before it answers.
+//! A write first queries for the newest version. Its own version is the next sequence number, with the
+//! replica's ID as a tie-breaker. A read returns the newest value that it finds. If read and write quorums
+//! overlap, a read sees every completed write. One read may see a write in progress that a later read misses,
+//! unless readers write back their result before replying.
 //!
 //! # Sources
 //! H. Attiya, A. Bar-Noy and D. Dolev, *Sharing Memory Robustly in Message-Passing Systems* (1995).
@@ -15,42 +17,43 @@ use super::{Asked, Held, Member, Message, Op, RECORDS, Reads};
 use crate::fenced_store::Version;
 use crate::round::Round;
 
-/// After how long those who have not answered are asked or told again.
+/// The timer for resending requests to replicas that have not replied.
 pub(super) const AGAIN: TimerId = TimerId::new("retry", 0);
 const PATIENCE: Duration = Duration::millis(500);
 
-/// An operation under way.
+/// A quorum read or write in progress.
 #[derive(Clone, Debug, Serialize)]
 pub(super) struct Task {
     asked: Asked,
     round: Round<Option<Held>>,
-    /// What the others are told; nothing as long as they are asked.
+    /// The version and value being sent to the other replicas, or `None` during the query phase.
     tells: Option<Held>,
-    /// Whether the client has its answer, so that this only goes on until all have the copy.
+    /// Whether the client has been answered. The operation then continues only to bring the remaining
+    /// replicas up to date.
     is_done: bool,
 }
 
 impl Task {
-    /// How many have answered, and how many are needed.
+    /// Returns the number of replies received and the number required.
     pub(super) fn tally(&self) -> (usize, usize) {
         (self.round.answers().len(), self.round.quorum())
     }
 
-    /// Whether it waits for answers with this number.
+    /// Returns whether this operation is collecting replies for the round `number`.
     pub(super) fn is_round(&self, number: u32) -> bool {
         self.round.number == number
     }
 }
 
 impl Member {
-    /// Says whether a write first queries a quorum for the newest version, as it does by default. Without the query a later
-    /// write can get a lower version than an earlier one, and is lost.
+    /// Sets whether a write first queries a quorum for the newest version, which is the default. Without the
+    /// query, a later write can get a lower version than an earlier one and be lost.
     #[must_use]
     pub fn querying(self, queries: bool) -> Self {
         Self { queries, ..self }
     }
 
-    /// How many are asked, and how many hold what was found before it is answered.
+    /// Returns the read quorum, and the number of replicas that must store a value before a read returns it.
     fn quorum(&self) -> (usize, usize) {
         match self.rules.reads {
             Reads::Newest { of, told } => (of, told),
@@ -58,14 +61,14 @@ impl Member {
         }
     }
 
-    /// Begins an operation: finds the newest version.
+    /// Starts an operation by querying for the record's newest version.
     pub(super) fn look(&mut self, asked: Asked, cx: &mut Context<'_>) {
         let enough = if self.queries || asked.op == Op::Read { self.quorum().0 } else { 1 };
         let round = Round::new(self.next_round(), enough);
         self.begin(Task { asked, round, tells: None, is_done: false }, cx);
     }
 
-    /// Asks or tells all others. A question is not asked if one answer is enough, which is its own.
+    /// Starts the query or propagation phase of `task`. No query is sent if this replica alone is a quorum.
     fn begin(&mut self, mut task: Task, cx: &mut Context<'_>) {
         let is_enough = task.round.hear(task.round.number, cx.me(), self.held(task.asked.key));
         if task.tells.is_some() || !is_enough {
@@ -78,7 +81,7 @@ impl Member {
         }
     }
 
-    /// Asks or tells those who have not answered.
+    /// Sends the operation's query or value to the replicas that have not replied.
     fn send(&self, task: &Task, is_again: bool, cx: &mut Context<'_>) {
         let (round, key) = (task.round.number, task.asked.key);
         let about = self.about(key);
@@ -93,7 +96,7 @@ impl Member {
         }
     }
 
-    /// Messages may have been lost: it asks and tells again.
+    /// Resends the unanswered requests of all operations, in case messages were lost.
     pub(super) fn send_again(&mut self, cx: &mut Context<'_>) {
         self.tasks.iter().for_each(|task| self.send(task, true, cx));
         if !self.tasks.is_empty() {
@@ -119,7 +122,7 @@ impl Member {
         self.forget(cx);
     }
 
-    /// Forgets copies that all have, or that a newer one has taken the place of.
+    /// Removes the completed operations whose value has reached all replicas or has been superseded.
     fn forget(&mut self, cx: &mut Context<'_>) {
         let (all, newest) = (self.others.len() + 1, self.keeper.held());
         self.tasks.retain(|task| {
@@ -135,7 +138,8 @@ impl Member {
         self.hear_held(from, number, None, cx);
     }
 
-    /// Enough have answered.
+    /// Advances an operation that has reached its quorum, by replying to the client or starting the
+    /// propagation phase.
     fn go_on_with(&mut self, place: usize, cx: &mut Context<'_>) {
         let task = &mut self.tasks[place];
         let asked = task.asked;
@@ -146,11 +150,12 @@ impl Member {
         let Task { round, .. } = self.tasks.remove(place);
         let found = round.answers().values().copied().flatten().max();
         let (newest, enough) = match asked.op {
-            // Its own last write may be newer than what it found: it has been told of that while it looked.
+            // The local copy may be newer than the query's result, if a write arrived during the query.
             Op::Write(value) => {
                 let own = RECORDS.into_iter().filter(|&key| key == asked.key || self.rules.in_order);
                 let all = own.filter_map(|key| self.held(key)).chain(found);
-                // Where causes count, the number is that of a Lamport clock: above all that the writer has seen.
+                // With causal ordering, the sequence number is a Lamport timestamp: it exceeds all that the
+                // writer has seen.
                 let last = all.map(|(version, _)| version.nth).max().unwrap_or(0);
                 let version = Version { term: 0, nth: last.saturating_add(1), writer: cx.me() };
                 ((version, value), self.rules.holds)
@@ -165,7 +170,7 @@ impl Member {
                 (newest, told)
             }
         };
-        // Nobody promises anything here, so nothing is refused.
+        // A leaderless store promises no terms, so this cannot be rejected.
         let _ = self.keep(asked.key, newest, cx);
         let round = Round::new(self.next_round(), enough);
         self.begin(Task { asked, round, tells: Some(newest), is_done: false }, cx);

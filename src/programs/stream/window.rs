@@ -1,44 +1,46 @@
-//! A congestion window: how much may be under way, learnt from what is lost.
+//! A congestion window, which limits the frames in flight and adapts to losses.
 //!
-//! It grows by one with each frame that is acknowledged, up to the threshold; above it, by one with each window of
-//! them. Three acknowledgements of nothing new halve it; a timeout takes it back to one. Must not know frames.
+//! Below the threshold, the window grows by one for each acknowledged frame (slow start). From there, it
+//! grows by one for each full window. Three duplicate acknowledgements halve it, and a timeout resets it to
+//! one. Must not depend on the frames themselves.
 //!
 //! # Sources
-//! V. Jacobson and M. Karels, *Congestion Avoidance and Control* (1988); RFC 5681, section 3, in whole frames.
+//! V. Jacobson and M. Karels, *Congestion Avoidance and Control* (1988); RFC 5681, section 3, counted in
+//! whole frames.
 
 use serde::Serialize;
 
-/// How much may be under way.
+/// A congestion window, which limits the number of frames in flight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub(super) struct Window {
-    /// How many frames: cwnd.
+    /// The window size in frames (cwnd).
     frames: u32,
-    /// Up to where it grows fast: ssthresh.
+    /// The slow-start threshold in frames (ssthresh).
     threshold: u32,
-    /// How many were acknowledged since it grew last, above the threshold.
+    /// The number of frames acknowledged since the window last grew during congestion avoidance.
     acknowledged: u32,
 }
 
-/// Never less than two frames for the threshold (RFC 5681, equation 4).
+/// The minimum slow-start threshold, in frames (RFC 5681, equation 4).
 const MIN_THRESHOLD: u32 = 2;
 
 impl Window {
-    /// At the start: two frames, and no bound below `threshold` to its fast growth.
+    /// Creates a window of two frames with the given slow-start threshold.
     pub(super) const fn new(threshold: u32) -> Self {
         Self { frames: 2, threshold, acknowledged: 0 }
     }
 
-    /// How many frames may be under way.
+    /// Returns the maximum number of frames in flight.
     pub(super) const fn frames(self) -> u32 {
         self.frames
     }
 
-    /// Whether it grows fast.
+    /// Returns whether the window is in slow start.
     pub(super) const fn is_below_threshold(self) -> bool {
         self.frames < self.threshold
     }
 
-    /// One more frame got through.
+    /// Updates the window for one acknowledged frame.
     pub(super) fn grow(&mut self) {
         if self.is_below_threshold() {
             self.frames += 1;
@@ -51,14 +53,16 @@ impl Window {
         }
     }
 
-    /// One was lost while others behind it got through, with so many under way.
+    /// Sets the window and threshold to half the number of frames in flight, after duplicate acknowledgements
+    /// have signalled a loss.
     pub(super) fn halve(&mut self, under_way: u32) {
         self.threshold = (under_way / 2).max(MIN_THRESHOLD);
         self.frames = self.threshold;
         self.acknowledged = 0;
     }
 
-    /// Nothing gets through any more, with so many under way.
+    /// Resets the window to one frame after a timeout. The threshold becomes half the number of frames in
+    /// flight.
     pub(super) fn collapse(&mut self, under_way: u32) {
         self.halve(under_way);
         self.frames = 1;
@@ -77,7 +81,7 @@ mod tests {
             (0..window.frames()).for_each(|_| window.grow());
             rounds.push(window.frames());
         }
-        // The first round above the threshold is that in which it is reached.
+        // Linear growth starts as soon as the window equals the threshold.
         assert_eq!(rounds, [2, 4, 8, 9, 10, 11, 12]);
     }
 

@@ -1,13 +1,13 @@
-//! A conditional write: a command is carried out only if the satellite is where its sender thought it was.
+//! A conditional write: a command is executed only if the satellite is in the state that its sender expected.
 //!
-//! The condition is the number of burns so far, which is what a compare-and-set calls the version. So a command that comes
-//! again, or too late, finds another number and does nothing. Must not know what carrying out means.
+//! The number of burns so far serves as the version in a compare-and-set. A duplicate or late command finds a
+//! different version, and has no effect. Must not depend on how a command is executed.
 //!
 //! # Sources
-//! Compare and swap: M. Herlihy, *Wait-Free Synchronization* (1991). Preconditions on a version: RFC 9110, section 13.1.1.
+//! Compare and swap: M. Herlihy, *Wait-Free Synchronization* (1991). Preconditions on a version: RFC 9110,
+//! section 13.1.1.
 
-/// Whether the condition of the command with this key holds after so many burns: those before it were carried out, and it
-/// was not.
+/// Returns whether the command numbered `key` is the next to execute after `burns` burns.
 pub(super) const fn holds(burns: u32, key: u32) -> bool {
     burns == key.saturating_sub(1)
 }

@@ -1,10 +1,10 @@
-//! The keys of the commands that were carried out last, as many as there is room for.
+//! A bounded set of the idempotency keys of recently executed commands.
 //!
-//! Must not know what commands do.
+//! Must not depend on what the commands do.
 
 use serde::{Deserialize, Serialize};
 
-/// A window of keys: the one that was inserted first is forgotten first.
+/// A bounded set of idempotency keys that evicts the least recently inserted one first.
 ///
 /// ```
 /// use lightcone_programs::thruster::Keys;
@@ -21,19 +21,19 @@ use serde::{Deserialize, Serialize};
 pub struct Keys(Vec<u32>);
 
 impl Keys {
-    /// Adds a key to a window of so many; those that have no room any more are forgotten.
+    /// Inserts `key`, and evicts the oldest keys until at most `window` remain.
     pub fn insert(&mut self, key: u32, window: usize) {
         self.0.retain(|other| *other != key);
         self.0.push(key);
         self.0.drain(..self.0.len().saturating_sub(window));
     }
 
-    /// The keys, the oldest first.
+    /// Iterates over the keys, oldest first.
     pub(crate) fn iter(&self) -> impl Iterator<Item = &u32> {
         self.0.iter()
     }
 
-    /// Whether the key is among those that are kept.
+    /// Returns whether `key` is still remembered.
     pub fn contains(&self, key: u32) -> bool {
         self.0.contains(&key)
     }
