@@ -74,7 +74,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn it_doubles_each_round_up_to_the_threshold_and_then_adds_one() {
+    fn window_doubles_until_the_threshold_and_then_grows_linearly() {
         let mut window = Window::new(8);
         let mut rounds = vec![window.frames()];
         for _ in 0..6 {
@@ -86,7 +86,7 @@ mod tests {
     }
 
     #[test]
-    fn a_loss_halves_what_was_under_way_and_a_timeout_starts_anew() {
+    fn loss_halves_the_window_and_timeout_restarts_slow_start() {
         let mut window = Window::new(64);
         (0..14).for_each(|_| window.grow());
         assert_eq!(window.frames(), 16);

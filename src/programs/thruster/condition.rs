@@ -17,7 +17,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn each_command_finds_its_number_once() {
+    fn each_command_executes_once_and_in_order() {
         let mut burns = 0;
         let carried_out: Vec<u32> = [1, 1, 3, 2, 1, 2, 3, 3]
             .into_iter()
