@@ -119,7 +119,7 @@ pub enum Remedy {
 #[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum OnRepeat {
-    /// Acknowledge the duplicate as it did the original command.
+    /// Acknowledge the duplicate just like the original command.
     Confirm,
     /// Reply that the command was not executed.
     Refuse,

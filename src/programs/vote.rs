@@ -221,7 +221,7 @@ impl Vote {
         cx.set_timer(TALK, HALF);
     }
 
-    /// Advances to the next phase once its minimum duration has passed and enough messages have arrived.
+    /// Ends the current phase once its minimum duration has passed and enough messages have arrived.
     fn talk(&mut self, cx: &mut Context<'_>) {
         let before = self.clone();
         let mut is_tossed = false;
