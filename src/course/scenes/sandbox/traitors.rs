@@ -1,7 +1,9 @@
-//! Which nodes of a sandbox run are traitors, and who talks with which of their faces.
+//! Tracks which nodes of a sandbox run are traitors (Byzantine), and which of their two faces (program
+//! instances) each honest node talks to.
 //!
-//! The header gives the plain run, and plans on the tape change it. Two faces that each run the text are the method of
-//! S. Bano et al., *Twins: BFT Systems Made Robust* (OPODIS 2021).
+//! The program's header sets the default configuration, and planned faults on the tape change it. Running two
+//! instances per Byzantine node is the method of S. Bano et al., *Twins: BFT Systems Made Robust* (OPODIS
+//! 2021).
 
 use lightcone_engine::base::{Duration, NodeId, TrueTime};
 use lightcone_engine::sim::{Act, Action, Disruption, Face, Planned, Tape};
@@ -12,19 +14,22 @@ use super::header::Line;
 use super::source::{MAX_NODES, Source};
 use crate::scenes::RunSpec;
 
-/// Where a plan about traitors ends: beyond every run, whatever text it is carried over to.
+/// The end time of a planned Byzantine fault. It exceeds the length of any run, even if the plan is
+/// transferred to another program.
 const FOR_EVER: Duration = Duration::secs(3_600);
 
-/// What `// traitors:` says.
+/// The parsed `// traitors:` header line, which selects the Byzantine nodes.
 #[derive(Clone, Debug)]
 pub(crate) struct Traitors {
-    /// Those of the plain run.
+    /// The nodes that are Byzantine by default.
     pub(crate) nodes: Vec<NodeId>,
-    /// Whether it names them, so that a search chooses no others.
+    /// Whether the header lists the nodes by name rather than giving a count. If so, a search may not choose
+    /// others.
     pub(crate) are_named: bool,
 }
 
-/// The traitors at an instant, and with which faces each honest node talks.
+/// The Byzantine nodes at one point in time, and which of their two program instances each honest node talks
+/// to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Sides {
     traitors: [Option<NodeId>; MAX_NODES],
@@ -32,7 +37,7 @@ pub(crate) struct Sides {
 }
 
 impl Traitors {
-    /// Reads a count or names, or says how to write them.
+    /// Parses a count or a list of node names. On error, returns a message that explains the syntax.
     pub(super) fn read(items: &[&str], names: &[String]) -> Result<Self, String> {
         let count = if let [count] = items { count.parse::<usize>().ok() } else { None };
         let nodes: Vec<NodeId> = match count {
@@ -46,7 +51,7 @@ impl Traitors {
     }
 }
 
-/// The mistake of a header with both traitors and a workload.
+/// Returns an error if the header declares both Byzantine nodes and a workload.
 pub(super) fn refusal(source: &Source, lines: &[Line<'_>]) -> Option<Mistake> {
     let has_both = source.traitors.is_some() && source.workload.is_some();
     Some(Mistake {
@@ -58,7 +63,8 @@ pub(super) fn refusal(source: &Source, lines: &[Line<'_>]) -> Option<Mistake> {
 }
 
 impl Source {
-    /// The sides under the plans that are in force; `None` for a text without traitors.
+    /// Returns the Byzantine configuration after applying the active `plans`, or `None` if the program has no
+    /// Byzantine nodes.
     pub(crate) fn sides(&self, plans: &mut dyn Iterator<Item = &Disruption>) -> Option<Sides> {
         let plain = &self.traitors.as_ref()?.nodes;
         let mut sides = Sides {
@@ -87,18 +93,21 @@ impl Sides {
         self.traitors.contains(&Some(node))
     }
 
-    /// Whether an honest node talks with the first face, and with the second.
+    /// Returns whether the honest `node` talks to the Byzantine nodes' first program instance, and to their
+    /// second.
     pub(crate) fn faces(&self, node: NodeId) -> [bool; 2] {
         self.talks.get(node.index()).copied().unwrap_or_default()
     }
 
-    /// Whether a face sends to a node. Among traitors, each face talks with those like it.
+    /// Returns whether the program instance `face` can send to `node`. Between Byzantine nodes, each instance
+    /// talks to its counterpart.
     pub(super) fn reaches(&self, face: Face, node: NodeId) -> bool {
         self.is_traitor(node) || self.faces(node)[face as usize]
     }
 }
 
-/// `the first face`, `both faces` and so on.
+/// Describes a selection of a Byzantine node's two program instances, such as `the first face` or
+/// `both faces`.
 pub fn faces_in_words(faces: [bool; 2]) -> &'static str {
     match faces {
         [true, false] => translated!("sandbox.faces.first"),
@@ -108,7 +117,8 @@ pub fn faces_in_words(faces: [bool; 2]) -> &'static str {
     }
 }
 
-/// A tape with these plans about traitors before its own actions. Each lasts from its instant on.
+/// Returns `tape` with the Byzantine faults in `plans` prepended. Each lasts from its start time to the end
+/// of the run.
 pub(crate) fn with_treason(plans: Vec<(TrueTime, Disruption)>, tape: &Tape) -> Tape {
     let until = TrueTime::ZERO + FOR_EVER;
     let action = |(from, fault)| Action { after_turn: 0, act: Act::Plan(Planned { from, until, fault }) };
@@ -116,7 +126,8 @@ pub(crate) fn with_treason(plans: Vec<(TrueTime, Disruption)>, tape: &Tape) -> T
     Tape::new(actions.collect()).expect("no action comes before turn 0")
 }
 
-/// The plans about traitors on a run's tape, as far as its text has traitors and their nodes.
+/// Returns the planned Byzantine faults on the run's tape that still apply: the program must declare
+/// traitors, and the node must exist.
 pub(crate) fn treason_for(run: &RunSpec) -> Tape {
     let source = super::source(run.dials());
     let nodes = source.traitors.as_ref().map_or(0, |_| source.nodes.len());

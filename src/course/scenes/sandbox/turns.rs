@@ -1,6 +1,7 @@
-//! A run of a learner's program as a list of turns, for the debugger: calls of handlers, crashes, and the failed check.
+//! Presents a sandbox run to the debugger as a list of turns: handler calls, crashes, and the failed check.
 //!
-//! The list holds the calls as they were made. Texts and lines are computed for one turn at a time.
+//! The list stores the raw calls. Display strings and executed lines are computed on demand, for one turn at
+//! a time.
 
 mod details;
 
@@ -17,62 +18,64 @@ use super::interpreter::{Exchange, ask};
 use super::story::replay::{Replay, Step};
 pub use details::{Details, Field, Input, Output, OutputKind};
 
-/// The turns of a run so far. A turn is named by its index.
+/// The handler calls, crashes and failed check of a run so far, as shown in the debugger. Each is called a
+/// turn, and is identified by its index.
 #[derive(Debug, Default)]
 pub struct Turns {
     text: String,
     turns: Vec<Turn>,
-    /// One for each turn but a last [`TurnKind::Check`].
+    /// The replayed step for each turn, except for a final [`TurnKind::Check`].
     steps: Vec<Step>,
-    /// The call of `always` or `at_end` that has failed.
+    /// The failed call to the program's `always` or `at_end` check, if any.
     check: Option<Exchange>,
-    /// Why the run has halted.
+    /// The error that halted the run, if any.
     halt: Option<Mistake>,
     turn_of: BTreeMap<EventId, usize>,
-    /// How many lanes the trace has.
+    /// The number of nodes in the trace.
     lanes: usize,
 }
 
-/// A call of a handler, a crash, or the failed check.
+/// One entry in the debugger's list: a handler call, a crash, or the failed check.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Turn {
-    /// For a check, the node at which the run halts.
+    /// The node on which the turn ran. For a check, this is the node at which the run halted.
     pub node: NodeId,
-    /// `None` unless the node is a traitor, for which one input may give two turns.
+    /// Which program instance of a Byzantine node ran, or `None` for an honest node. One input to a Byzantine
+    /// node may produce two turns.
     pub face: Option<Face>,
-    /// What it is.
+    /// What triggered the turn.
     pub kind: TurnKind,
-    /// Its input, its outputs and its failure. A first start may have none.
+    /// The turn's input, output and failure events. May be empty for a node's initial start.
     pub events: Vec<EventId>,
-    /// `None` if none of the learner's code ran.
+    /// The function that ran, or `None` if none of the learner's code did.
     pub function: Option<Function>,
-    /// Whether it ends in a panic, a limit or a broken rule.
+    /// Whether the turn ended in a panic, an exceeded limit or a violated rule.
     pub has_failed: bool,
 }
 
-/// The kinds of [`Turn`].
+/// The cause of a [`Turn`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TurnKind {
-    /// A node's first start.
+    /// A node starts for the first time.
     Start,
-    /// A start after a crash.
+    /// A node restarts after a crash.
     Restart,
     /// A message or a client's request arrives.
     Message,
-    /// A timer runs out.
+    /// A timer fires.
     Timer,
-    /// A node loses all but its disk.
+    /// A node crashes, losing all state that is not on disk.
     Crash,
-    /// The run halts, though no handler has failed.
+    /// A check halts the run, although no handler has failed.
     Check,
 }
 
-/// A handler or a check in the text.
+/// A handler or check function in the learner's program.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Function {
-    /// Without `Node::`.
+    /// The function's name, without the `Node::` prefix.
     pub name: String,
-    /// Its first and last line.
+    /// The function's first and last source line.
     pub lines: (u32, u32),
 }
 
@@ -103,7 +106,8 @@ impl Turn {
 }
 
 impl Turns {
-    /// Replays a run as far as it has got. A run of another scene has no turns.
+    /// Replays a run up to its current position to collect its turns. The list is empty unless it is a
+    /// sandbox run.
     pub fn of(run: &Engine) -> Self {
         if run.setup().nodes.is_empty() || !(run.setup().spawn)(NodeId(0)).as_any().is::<Guest>() {
             return Self::default();
@@ -119,7 +123,7 @@ impl Turns {
         all
     }
 
-    /// Gives the event of the halt to the handler that has failed, or else to a turn of its own.
+    /// Assigns the halt event to the node's failed handler, or to a new `Check` turn if no handler failed.
     fn add_halt(&mut self, event: EventId, node: NodeId) {
         let latest = self.turns.iter().rposition(|turn| turn.node == node);
         let failed = latest.filter(|&latest| self.turns[latest].has_failed).unwrap_or_else(|| {
@@ -131,17 +135,18 @@ impl Turns {
         self.turn_of.insert(event, failed);
     }
 
-    /// In order, beginning with each node's first start.
+    /// Returns all turns in order, beginning with each node's initial start.
     pub fn all(&self) -> &[Turn] {
         &self.turns
     }
 
-    /// The turn that an event belongs to, or the first of a traitor's two. A client's event has none, nor has a pause.
+    /// Returns the index of the turn that `event` belongs to, or of the first if a Byzantine node ran two.
+    /// Client events and pauses have no turn.
     pub fn of_event(&self, event: EventId) -> Option<usize> {
         self.turn_of.get(&event).copied()
     }
 
-    /// The lines that a turn ran. It makes that one call again.
+    /// Returns the source lines that a turn executed, by repeating its call.
     pub fn lines(&self, turn: usize) -> Lines {
         match self.exchange(turn).map(|exchange| ask(&self.text, &Request::Lines(exchange.call.clone()))) {
             Some(Reply::Lines(lines)) => lines,
@@ -149,19 +154,20 @@ impl Turns {
         }
     }
 
-    /// The latest turn up to `turn` that changed a field, which is given by its place in that turn's [`Details::fields`].
+    /// Returns the latest turn at or before `turn` that changed a field. `field` is an index into the
+    /// [`Details::fields`] of `turn`.
     pub fn last_change(&self, turn: usize, field: usize) -> Option<usize> {
         self.changes(turn, field)?.rfind(|&changed| changed <= turn)
     }
 
-    /// The same before `turn`.
+    /// Returns the latest turn strictly before `turn` that changed the field with index `field`.
     pub fn previous_change(&self, turn: usize, field: usize) -> Option<usize> {
         self.changes(turn, field)?.rfind(|&changed| changed < turn)
     }
 
-    /// All turns that change one of the fields that a turn shows.
+    /// Returns all turns that change a field, given by its index among the fields that `turn` shows.
     fn changes(&self, turn: usize, field: usize) -> Option<impl DoubleEndedIterator<Item = usize>> {
-        // The first part of a state is its head.
+        // The first part of a split state is a header, not a field.
         let count = self.steps.first()?.after.len().checked_sub(1)?;
         let owner = *self.shown_steps(turn).get(field.checked_div(count)?)?;
         let part = field % count + 1;
@@ -172,7 +178,8 @@ impl Turns {
         }))
     }
 
-    /// The steps whose fields a turn shows: its own, or for a check the last of each node.
+    /// Returns the steps whose fields the debugger shows for `turn`: the turn's own step, or each node's last
+    /// step for a check.
     fn shown_steps(&self, turn: usize) -> Vec<&Step> {
         if !self.is_check(turn) {
             return self.steps.get(turn).into_iter().collect();

@@ -1,14 +1,14 @@
-//! Workloads: the clients that call a learner's nodes, and the checks of what those clients see.
+//! Workloads: clients that send requests to a learner's nodes, and checks on the replies that they receive.
 //!
-//! | module | job |
+//! | module | purpose |
 //! |---|---|
-//! | `timetable` | the phases and the calls of one run, from its unlisted dials |
+//! | `timetable` | derives a run's phases and calls from its hidden dials |
 //! | `load` | the dials of a stress run |
-//! | `client` | the program that calls |
-//! | `calls` | reads the calls and their answers from a trace |
-//! | `rules` | what no answer may contradict |
-//! | `owed` | which answers must come |
-//! | `referee` | the monitor, which halts a run at the first breach |
+//! | `client` | the client program |
+//! | `calls` | extracts the calls and their replies from a trace |
+//! | `rules` | safety: which replies are valid |
+//! | `owed` | liveness: which calls must be answered |
+//! | `referee` | the monitor, which halts a run at the first violation |
 
 pub(crate) mod calls;
 mod client;
@@ -34,32 +34,34 @@ use client::Client;
 use referee::Referee;
 use timetable::{Kind, Timetable};
 
-/// How long a message between two nodes takes.
+/// The one-way latency between two server nodes.
 pub(crate) const DELAY: Duration = Duration::millis(20);
 
-/// How long one between a node and a client takes, unless that link meets the faults.
+/// The one-way latency between a client and a node. Client links that are subject to faults use `DELAY`
+/// instead.
 const CLIENT_DELAY: Duration = Duration::millis(5);
 
 const CLIENTS: [&str; 3] = ["Ada", "Bo", "Cy"];
 
-/// The faults that a workload's runs can have.
+/// The faults that may be injected into a run with a workload.
 const FAULTS: [&str; 5] = ["reliable", "latency", "crashes", PARTITIONS, CRASH_STOP];
 
-/// The keys of the header whose settings a workload makes itself.
+/// The header keys that a program with a workload may not set, because the workload determines them.
 const OWN_KEYS: [&str; 5] = ["nodes", "ends", "delay", "skew", "calm"];
 
-/// Clients, and what they demand of the nodes.
+/// A set of test clients, with the safety and liveness properties that they require of the learner's nodes.
 #[derive(Debug)]
 pub struct Workload {
-    /// Its name in the header: `register`.
+    /// The workload's name in a program's header, such as `register`.
     pub name: &'static str,
-    /// The seed of its built-in challenge.
+    /// The random seed of the workload's built-in challenge.
     pub seed: Seed,
-    /// How many runs of a submission come before its stress runs. Links depend on it.
+    /// The number of basic runs in a submission, which precede its stress runs. Released links depend on this
+    /// value.
     pub(crate) basic_runs: u64,
-    /// How many nodes run the learner's text. They have the first ids.
+    /// The number of nodes that run the learner's program. They have the lowest node IDs.
     pub nodes: usize,
-    /// How many clients follow them.
+    /// The number of clients. Their IDs follow those of the learner's nodes.
     pub clients: usize,
     api: &'static Api,
     pub(crate) rule: Rule,
@@ -67,7 +69,7 @@ pub struct Workload {
     says: &'static str,
 }
 
-/// What no answer may contradict.
+/// The safety property that a workload's replies must satisfy.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Rule {
     Once,
@@ -78,14 +80,15 @@ pub(crate) enum Rule {
     Linearizable,
 }
 
-/// Which calls must be answered.
+/// A workload's liveness requirement, which determines the calls that must be answered.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Owed {
-    /// Every call, soon after the storm. The clients repeat their calls, and their links meet the faults.
+    /// Every call must be answered soon after the faults end. Clients retry their calls, and their links are
+    /// subject to faults too.
     All,
-    /// Every call to a node that is up.
+    /// Every call to a running node must be answered.
     Local,
-    /// Some calls of each client whose node can reach a majority.
+    /// Each client whose node can reach a majority must have some of its calls answered.
     Majority,
 }
 
@@ -116,22 +119,22 @@ impl Workload {
         }
     }
 
-    /// The workload of this name.
+    /// Looks up a workload by name, ignoring case.
     pub fn named(name: &str) -> Option<&'static Self> {
         WORKLOADS.iter().find(|it| it.name.eq_ignore_ascii_case(name))
     }
 
-    /// The workload that a text's header names.
+    /// Returns the workload that a program's header selects, if any.
     pub fn of(text: &str) -> Option<&'static Self> {
         Self::named(Api::of(text)?.name)
     }
 
-    /// Its rule, in a sentence.
+    /// Describes the workload's safety property in one sentence.
     pub fn rule(&self) -> &'static str {
         translate(self.says)
     }
 
-    /// Which answers it demands, in a sentence.
+    /// Describes the workload's liveness requirement in one sentence.
     pub fn owed(&self) -> &'static str {
         translate(match self.owed {
             Owed::All => say!("workload.owed.all"),
@@ -141,24 +144,26 @@ impl Workload {
         })
     }
 
-    /// The definitions of `Call`, `Request` and `Answer`, one a line.
+    /// Returns the Rust definitions of the workload's `Call`, `Request` and `Answer` types, one per line.
     pub fn types(&self) -> String {
         let rust = self.api.rust();
         let is_type = |line: &&str| line.starts_with("struct") || line.starts_with("enum");
         rust.lines().filter(is_type).collect::<Vec<_>>().join("\n")
     }
 
-    /// Whether its calls are also notes of the trace, from which a `History` is read.
+    /// Returns whether the clients also record their operations in the trace, so that a `History` can be
+    /// built from it.
     pub fn has_history(&self) -> bool {
         self.rule == Rule::Linearizable
     }
 
-    /// Whether its score is for each change, and not for each call.
+    /// Returns whether the score is calculated per update rather than per call.
     pub fn is_per_change(&self) -> bool {
         self.is_gossip()
     }
 
-    /// Whether changes spread after their answers, so that the clients' last reads must agree.
+    /// Returns whether updates propagate after they are acknowledged. If so, the clients' final reads must
+    /// agree.
     pub(crate) fn is_gossip(&self) -> bool {
         matches!(self.rule, Rule::Broadcast | Rule::Counter | Rule::Chat)
     }
@@ -169,7 +174,7 @@ impl Workload {
 }
 
 impl RunSpec {
-    /// The workload of its text, if it has one.
+    /// Returns the workload selected by the run's program, if any.
     #[doc(hidden)]
     pub fn workload(&self) -> Option<&'static Workload> {
         self.program.as_ref()?.workload
@@ -177,7 +182,8 @@ impl RunSpec {
 }
 
 impl Source {
-    /// The settings of a text with a workload, before its other header lines.
+    /// Applies the defaults of the program's workload, if it has one. Called before the other header lines
+    /// are applied.
     pub(super) fn with_workload(mut self) -> Self {
         self.workload = Workload::of(&self.text);
         if let Some(workload) = self.workload {
@@ -187,7 +193,8 @@ impl Source {
         self
     }
 
-    /// Why a header line does not fit the workload, if it does not.
+    /// Returns an error message if a header line names an unknown workload or conflicts with the selected
+    /// one.
     pub(super) fn workload_refusal(&self, key: &str, items: &[&str]) -> Option<String> {
         let is_fault = |item: &&str| {
             FAULTS.iter().chain(&["none"]).any(|id| id.eq_ignore_ascii_case(fault_names::id_of(item)))
@@ -210,7 +217,7 @@ impl Source {
     }
 }
 
-/// The stage of a text with a workload.
+/// Builds the initial configuration for a program with a workload.
 pub(super) fn stage(source: Arc<Source>, workload: &'static Workload, dials: Dials<'_>) -> Stage {
     let timetable = Arc::new(Timetable::new(&source, workload, dials.settings));
     let servers = source.nodes.iter().map(|name| NodeSpec::new(name, Role::Server));
@@ -240,7 +247,8 @@ pub(super) fn stage(source: Arc<Source>, workload: &'static Workload, dials: Dia
     }
 }
 
-/// Every node is linked with every other and with every client, since any node may answer. No client passes a message on.
+/// Builds a topology that links every node to every other node and every client, since any node may reply.
+/// Clients do not forward messages.
 fn topology(workload: &Workload) -> Topology {
     let mut topology = Topology::mesh(workload.nodes, DELAY);
     let outer = Topology::circle(workload.clients).places;

@@ -1,4 +1,5 @@
-//! A run as the calls of its handlers and its crashes, each with the node's fields before and after it.
+//! Replays a run as a list of *steps* (handler calls and crashes), each with the node's fields before and
+//! after it.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
@@ -12,86 +13,89 @@ use lightcone_words::say;
 
 use super::super::interpreter::{Exchange, ask, quote, recorded};
 
-/// A state in parts, as [`Reply::Split`] gives them. Joined, any mixture of two states is a state.
+/// A node's serialised state, split into fields by [`Reply::Split`]. Fields from two states can be mixed and
+/// joined into a valid state.
 pub type Fields = Arc<[Vec<u8>]>;
 
-/// A call of a handler, or a crash.
+/// One step of a replayed run: a handler call or a crash.
 #[derive(Debug)]
 pub(in crate::scenes::sandbox) struct Step {
     pub node: NodeId,
-    /// `None` unless the node is a traitor.
+    /// Which program instance of a Byzantine node took the step, or `None` for an honest node.
     pub face: Option<Face>,
-    /// The receive, timer, restart or crash; `None` for the first start.
+    /// The receive, timer, restart or crash event that triggered the step. `None` for the node's initial
+    /// start.
     pub input: Option<EventId>,
-    /// The events of its commands.
+    /// The events produced by the handler's commands.
     pub outputs: Vec<EventId>,
-    /// `None` for a crash.
+    /// The handler call and its outcome, or `None` for a crash.
     pub call: Option<Exchange>,
     pub before: Fields,
     pub after: Fields,
 }
 
-/// A fault's change of a node's clock.
+/// A change that a fault made to a node's clock.
 pub(super) struct ClockChange {
     pub(super) node: NodeId,
     pub(super) old: Oscillator,
     pub(super) new: Oscillator,
-    /// The first event and the end of the turn that brought it.
+    /// The first event and the end time of the engine turn in which the clock changed.
     pub(super) seen: (EventId, TrueTime),
-    /// Its event, if it is a jump.
+    /// The event that records the change, if the clock jumped.
     pub(super) jump: Option<EventId>,
 }
 
-/// A node while its calls are matched with its events.
+/// The per-node state used while matching handler calls to trace events.
 #[derive(Default)]
 struct Lane {
-    /// Those that are left, in order.
+    /// The handler calls not yet matched to events, in order.
     calls: VecDeque<Exchange>,
-    /// How many inputs it has had since it started.
+    /// The number of inputs that the node has had since it last started.
     inputs: u32,
-    /// Its latest step, or that of each face.
+    /// The index of the latest step of each of the node's program instances.
     latest: BTreeMap<Option<Face>, usize>,
-    /// The steps of its last input.
+    /// The indices of the steps triggered by the node's most recent input.
     open: Vec<usize>,
 }
 
 pub(in crate::scenes::sandbox) struct Replay<'a> {
     pub trace: &'a Trace,
     pub text: String,
-    /// In order.
+    /// The run's handler calls and crashes, in order.
     pub steps: Vec<Step>,
-    /// The last call of `always` or `at_end`.
+    /// The most recent call to the program's `always` or `at_end` check.
     pub check: Option<Exchange>,
     pub(super) clock_changes: Vec<ClockChange>,
     pub step_of: BTreeMap<EventId, usize>,
 }
 
 impl ClockChange {
-    /// By how many nanoseconds it has put the wall clock forward, at an instant.
+    /// Returns how many nanoseconds this change has added to the wall clock's reading at time `at`.
     pub(super) fn moved(&self, at: TrueTime) -> i64 {
         self.new.ahead_ns(at) - self.old.ahead_ns(at)
     }
 }
 
 impl Step {
-    /// Its first event; for a start that has none, the run's.
+    /// Returns the step's first event, or the run's first event if the step has none.
     pub(super) fn event(&self) -> EventId {
         self.input.or(self.outputs.first().copied()).unwrap_or(EventId(0))
     }
 
-    /// Whether it is of a traitor's second face, whose state no check sees.
+    /// Returns whether the step belongs to a Byzantine node's second program instance, whose state is
+    /// invisible to checks.
     pub fn is_second(&self) -> bool {
         self.face == Some(Face::Second)
     }
 
-    /// The fields after it, or as they were when its handler failed.
+    /// Returns the node's fields after the step, or at the point of failure if the handler failed.
     pub fn left(&self, text: &str) -> Fields {
         let failed = self.call.as_ref().map(|call| &call.outcome).filter(|outcome| outcome.failure.is_some());
         let state = failed.and_then(|outcome| outcome.state.as_ref());
         state.map_or_else(|| Arc::clone(&self.after), |state| split(text, state))
     }
 
-    /// The places of the fields that it changed.
+    /// Returns the indices of the fields that the step changed.
     pub(super) fn written(&self) -> impl Iterator<Item = usize> + '_ {
         (0..self.after.len())
             .filter(|&field| self.before.get(field).is_some_and(|it| *it != self.after[field]))
@@ -99,7 +103,7 @@ impl Step {
 }
 
 impl<'a> Replay<'a> {
-    /// Replays a run up to the turn of `end`.
+    /// Replays a run up to and including the turn that contains the event `end`.
     pub fn of(run: &'a Engine, end: EventId) -> Self {
         let mut clock_changes = Vec::new();
         let transcript = recorded(&mut || clock_changes = replay(run, end));
@@ -131,7 +135,8 @@ impl<'a> Replay<'a> {
         own
     }
 
-    /// Adds the calls that an input has led to, and gives the first. An honest node makes one, and a traitor up to two.
+    /// Adds a step for each handler call that `input` triggered, and returns the index of the first. An
+    /// honest node makes one call, and a Byzantine node up to two.
     fn add_calls(&mut self, node: NodeId, input: Option<EventId>, lane: &mut Lane) -> Option<usize> {
         let is_start = input.is_none_or(|event| self.trace.kind(event) == EventKind::Restart);
         lane.inputs = if is_start { 0 } else { lane.inputs + 1 };
@@ -158,7 +163,7 @@ impl<'a> Replay<'a> {
         lane.open.first().copied()
     }
 
-    /// Gives an event to the step whose command made it.
+    /// Assigns `event` to the step whose command produced it, and returns that step's index.
     fn add_output(&mut self, event: EventId, lane: &Lane) -> Option<usize> {
         let step = match lane.open[..] {
             [first, _] if self.steps[first].outputs.len() < self.commands(&self.steps[first]).len() => first,
@@ -168,7 +173,7 @@ impl<'a> Replay<'a> {
         Some(step)
     }
 
-    /// Adds a crash, for a traitor one of each face, and gives the first.
+    /// Adds a crash step for each of the node's program instances, and returns the index of the first.
     fn add_crash(&mut self, event: EventId, lane: &mut Lane) -> Option<usize> {
         let (node, first) = (self.trace.node(event), self.steps.len());
         for (&face, latest) in &mut lane.latest {
@@ -188,7 +193,7 @@ impl<'a> Replay<'a> {
         (first < self.steps.len()).then_some(first)
     }
 
-    /// What a node has last written to its disk, without a write that a crash has cut off.
+    /// Returns the state that a node last wrote to disk, ignoring any write prevented by a crash.
     fn disk(&self, node: NodeId, face: Option<Face>) -> Bytes {
         let own = self.steps.iter().rev().filter(|step| (step.node, step.face) == (node, face));
         let mut done = own.flat_map(|step| self.commands(step).into_iter().take(step.outputs.len()));
@@ -199,7 +204,8 @@ impl<'a> Replay<'a> {
         written.unwrap_or_default()
     }
 
-    /// Who took a step: its node, or a face of it.
+    /// Returns the display name of the node that took `step`. For a Byzantine node, it includes the program
+    /// instance.
     pub(super) fn actor(&self, step: &Step) -> String {
         let node = self.trace.shown_name(step.node);
         match step.face {
@@ -209,7 +215,7 @@ impl<'a> Replay<'a> {
         }
     }
 
-    /// Who sent a message, as [`Self::actor`] names it.
+    /// Returns the display name of a message's sender, in the format of [`Self::actor`].
     pub(super) fn sender(&self, message: MessageId) -> String {
         let step = self.trace.sent(message).and_then(|sent| self.step_of(sent));
         step.map_or_else(
@@ -218,7 +224,7 @@ impl<'a> Replay<'a> {
         )
     }
 
-    /// The place of the step that an event belongs to.
+    /// Returns the index of the step that `event` belongs to.
     pub(super) fn step_of(&self, event: EventId) -> Option<usize> {
         self.step_of.get(&event).copied()
     }
@@ -227,7 +233,7 @@ impl<'a> Replay<'a> {
         split(&self.text, state)
     }
 
-    /// How two states differ.
+    /// Returns the fields that differ between two states.
     pub(super) fn changes(&self, before: &Fields, after: &Fields) -> Vec<Change> {
         match ask(&self.text, &Request::Compare(joined(before), joined(after))) {
             Reply::Compare(changes) => changes,
@@ -235,19 +241,20 @@ impl<'a> Replay<'a> {
         }
     }
 
-    /// The command that made an event.
+    /// Returns the handler command that produced `event`.
     pub(super) fn command(&self, event: EventId) -> Option<&Effect> {
         let step = &self.steps[self.step_of(event)?];
         self.commands(step).into_iter().nth(step.outputs.iter().position(|it| *it == event)?)
     }
 
-    /// The commands of a step that make events, including those that a crash has cut off.
+    /// Returns the step's commands that produce events, including any that a crash prevented from executing.
     pub(super) fn commands<'s>(&self, step: &'s Step) -> Vec<&'s Effect> {
         let effects = step.call.iter().flat_map(|call| &call.outcome.effects);
         effects.filter(|effect| makes_event(effect, self.trace.nodes())).collect()
     }
 
-    /// The message of a send or a receive with its fields, as it was at that event; its label if it cannot be read.
+    /// Formats the message sent or received at `event` with its fields. Falls back to the event's label if
+    /// the message cannot be decoded.
     pub(super) fn quote(&self, event: EventId) -> String {
         let quote = self.message(event).and_then(|message| quote(&self.text, message, true));
         quote.unwrap_or_else(|| self.trace.spoken_label(event))
@@ -264,7 +271,8 @@ impl<'a> Replay<'a> {
     }
 }
 
-/// A length of time in whole milliseconds, the unit of a learner's clocks; less than one in microseconds.
+/// Rounds a duration to whole milliseconds, the unit that learners' programs use. Durations below 1 ms are
+/// rounded to microseconds.
 pub(super) fn rounded(nanos: u64) -> Duration {
     let unit = if nanos < 1_000_000 { 1_000 } else { 1_000_000 };
     Duration((nanos + unit / 2) / unit * unit)
@@ -277,12 +285,12 @@ fn split(text: &str, state: &Bytes) -> Fields {
     }
 }
 
-/// The state that has these parts.
+/// Joins split fields back into a serialised state.
 pub fn joined(fields: &Fields) -> Bytes {
     Bytes::new(&fields.concat())
 }
 
-/// Whether the engine records an event for it, in a run with so many lanes.
+/// Returns whether the engine records an event for `effect` in a run with `lanes` nodes.
 pub fn makes_event(effect: &Effect, lanes: usize) -> bool {
     match effect.kind {
         EffectKind::Send { to, .. } => usize::from(to) < lanes,
@@ -291,7 +299,8 @@ pub fn makes_event(effect: &Effect, lanes: usize) -> bool {
     }
 }
 
-/// Runs again until `end` has happened, and returns the changes of the clocks: a trace does not say when they were made.
+/// Replays the run up to the event `end`, and returns the clock changes. A trace alone does not record when
+/// they were made.
 fn replay(run: &Engine, end: EventId) -> Vec<ClockChange> {
     let mut engine = Engine::with_tape(Arc::clone(run.setup()), run.tape().clone(), true);
     let (mut changes, mut first) = (Vec::new(), EventId(0));

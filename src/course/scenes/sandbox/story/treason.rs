@@ -1,4 +1,5 @@
-//! Tells who is a traitor and who talks with which face, at the start of a run and wherever that changes.
+//! Describes which nodes are traitors (Byzantine), and which of their two faces (program instances) each
+//! honest node talks to.
 
 use lightcone_engine::base::{EventId, NodeId, Sort, TrueTime};
 use lightcone_engine::sim::{Act, Engine, Planned, Trace};
@@ -9,7 +10,8 @@ use super::super::traitors::{Sides, faces_in_words};
 use super::faults::event_at;
 use super::{Sentence, names};
 
-/// The sentences up to the event `end`; none for a text without traitors.
+/// Describes the Byzantine configuration at the start, and each change to it up to the event `end`. Returns
+/// nothing if the program has no Byzantine nodes.
 pub(super) fn tell(run: &Engine, text: &str, end: EventId) -> Vec<Sentence> {
     let (trace, mut plans) = (run.trace(), Vec::<&Planned>::new());
     for action in run.tape().actions() {
@@ -39,6 +41,7 @@ pub(super) fn tell(run: &Engine, text: &str, end: EventId) -> Vec<Sentence> {
     sentences
 }
 
+/// Describes which Byzantine program instances `nodes` talk to, as in
 /// `N2 talks with the first face; N1 and N3 talk with the second face`.
 fn talks(trace: &Trace, sides: &Sides, nodes: &[NodeId]) -> String {
     let mut clauses = Vec::new();

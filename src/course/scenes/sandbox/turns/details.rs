@@ -1,4 +1,4 @@
-//! The texts of one turn: its input, the node's fields, and its outputs.
+//! The debugger's view of one turn: its input, the node's fields, and its outputs.
 
 use lightcone_engine::base::{EventId, NodeId};
 use lightcone_exercises::Mistake;
@@ -8,92 +8,95 @@ use super::super::interpreter::{Exchange, ask, quote};
 use super::super::story::replay::{Step, joined, makes_event};
 use super::Turns;
 
-/// What a turn got, changed and gave. Values are written much as `{:?}` would.
+/// A turn's input, field changes and outputs, for display in the debugger. Values are formatted much like
+/// `{:?}`.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Details {
-    /// `None` for a start, a crash or a check.
+    /// The message or timer that triggered the handler. `None` for a start, a crash or a check.
     pub input: Option<Input>,
-    /// In their declared order, with structs taken apart. A check has those of all nodes.
+    /// The node's fields in declaration order, with nested structs flattened. For a check, the fields of all
+    /// nodes.
     pub fields: Vec<Field>,
-    /// What was printed, the write to the disk, and then the commands in order.
+    /// The turn's outputs: printed lines, then the disk write, then the commands in order.
     pub outputs: Vec<Output>,
-    /// Why it failed.
+    /// The error, if the turn failed.
     pub failure: Option<Mistake>,
 }
 
-/// What a handler ran for.
+/// The input that triggered a handler.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Input {
     /// A message, or a client's request.
     Message {
-        /// Its sender.
+        /// The message's sender.
         from: NodeId,
-        /// `Prepare { ballot: 3 }`, or its bytes if they are no message.
+        /// The formatted message, such as `Prepare { ballot: 3 }`, or its raw bytes if it cannot be decoded.
         text: String,
     },
-    /// A timer.
+    /// A timer that fired.
     Timer {
-        /// Its name.
+        /// The timer's name.
         name: String,
     },
 }
 
-/// A field of a node.
+/// One field of a node's state, as shown in the debugger.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Field {
-    /// Whose it is.
+    /// The node that the field belongs to.
     pub node: NodeId,
-    /// Its path: `disk.log`.
+    /// The field's path, such as `disk.log`.
     pub name: String,
-    /// After the turn, or where its handler failed.
+    /// The field's value after the turn, or at the point where the handler failed.
     pub value: String,
-    /// Before the turn, if that changed it.
+    /// The field's value before the turn, or `None` if it did not change.
     pub old: Option<String>,
 }
 
-/// Something that a turn did besides changing fields.
+/// A side effect of a turn other than changing fields, such as a send.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Output {
-    /// What it is.
+    /// The kind of output, with its data.
     pub kind: OutputKind,
-    /// That of a command.
+    /// The source line of the command that produced this output, if any.
     pub line: Option<u32>,
-    /// `None` for a timer, for what a check prints, and for what a crash has cut off.
+    /// The trace event for this output. `None` for timer commands, for lines printed by a check, and for
+    /// outputs that a crash prevented.
     pub event: Option<EventId>,
 }
 
 /// The kinds of [`Output`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum OutputKind {
-    /// A message, or an answer to a client.
+    /// A message sent to a node, or a reply sent to a client.
     Send {
-        /// Its receiver, which need not exist.
+        /// The message's receiver, which may be a node that does not exist.
         to: NodeId,
-        /// As in [`Input::Message`].
+        /// The formatted message, as in [`Input::Message`].
         text: String,
     },
-    /// `net.timer`
+    /// A timer set with `net.timer`.
     SetTimer {
         /// The timer's name.
         name: String,
-        /// When it runs out.
+        /// The delay until the timer fires, in milliseconds.
         ms: u32,
     },
-    /// `net.cancel`
+    /// A timer cancelled with `net.cancel`.
     CancelTimer {
         /// The timer's name.
         name: String,
     },
-    /// `net.note`
+    /// A note recorded with `net.note`.
     Note(String),
-    /// A printed line.
+    /// A line that the program printed.
     Print(String),
-    /// The field `disk` is written.
+    /// The node's `disk` field was persisted.
     Disk,
 }
 
 impl Turns {
-    /// The texts of a turn; empty if there is no such turn.
+    /// Returns a turn's input, fields and outputs. The result is empty if there is no such turn.
     pub fn details(&self, turn: usize) -> Details {
         let (exchange, is_check) = (self.exchange(turn), self.is_check(turn));
         let failure = exchange.and_then(|exchange| exchange.outcome.mistake());
@@ -105,7 +108,7 @@ impl Turns {
         }
     }
 
-    /// Only [`Details::outputs`].
+    /// Returns a turn's [`Details::outputs`] without computing its other details.
     pub fn outputs(&self, turn: usize) -> Vec<Output> {
         let mut events = self.steps.get(turn).into_iter().flat_map(|step| &step.outputs).copied();
         let output = |effect: &Effect| Output {

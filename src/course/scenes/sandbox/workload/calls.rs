@@ -1,4 +1,4 @@
-//! Reads the calls of a run and their answers from the clients' lanes. The checks see nothing else.
+//! Extracts a run's calls and replies from the clients' events. The workload's checks see nothing else.
 
 use lightcone_engine::base::{EventId, NodeId, Sort, TrueTime};
 use lightcone_engine::sim::{EventKind, Incoming, Trace};
@@ -8,18 +8,18 @@ use lightcone_words::say;
 use super::client::{TIMEOUT, packet};
 use super::{CLIENTS, Workload};
 
-/// A call of a client, with the first answer that reached it.
+/// A client's request, with the first reply that reached the client.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Call {
-    /// Who called.
+    /// The client that made the call.
     pub client: NodeId,
     /// The node that was called.
     pub node: NodeId,
-    /// The event at which the client first sent it.
+    /// The event at which the client first sent the request.
     pub called: EventId,
-    /// The event at which the client got the answer.
+    /// The event at which the client received the reply, if it has.
     pub answered: Option<EventId>,
-    /// When the client stopped waiting, if it did. An answer may still follow.
+    /// The time at which the client timed out, if it did. A reply may still arrive later.
     pub gave_up: Option<TrueTime>,
     pub(crate) at: TrueTime,
     /// The client's name.
@@ -29,27 +29,27 @@ pub struct Call {
 }
 
 impl Call {
-    /// Its request as in Rust: `Write(7)`.
+    /// Formats the request in Rust syntax, such as `Write(7)`.
     pub fn request(&self) -> String {
         self.asked.to_string()
     }
 
-    /// Its answer as in Rust: `Value(7)`.
+    /// Formats the reply in Rust syntax, such as `Value(7)`. Returns `None` if there is no reply.
     pub fn answer(&self) -> Option<String> {
         self.told.as_ref().map(Packet::to_string)
     }
 
-    /// Whether it is no read.
+    /// Returns whether the call is an update, that is, anything but a read.
     pub fn is_change(&self) -> bool {
         self.asked.variant != Variant::Read
     }
 
-    /// The value that a write or a swap is to store.
+    /// Returns the value that a write or swap request tries to store.
     pub fn written(&self) -> Option<u64> {
         self.asked.values.last().copied()
     }
 
-    /// The call and its answer in few words: `write 7`, `read 7`.
+    /// Returns a short label for the call and its reply, such as `write 7` or `read 7`.
     pub fn words(&self) -> String {
         let (value, new) = (self.asked.value(0), self.asked.value(1));
         let told = self.told.as_ref().filter(|_| self.has_fitting_answer());
@@ -73,7 +73,7 @@ impl Call {
         self.told.as_ref().is_some_and(|told| told.variant == variant)
     }
 
-    /// Whether its answer is of a kind that its request can have.
+    /// Returns whether the call has a reply of a kind that is valid for its request.
     pub(super) fn has_fitting_answer(&self) -> bool {
         let fitting: &[Variant] = match self.asked.variant {
             Variant::Deposit => &[Variant::Balance],
@@ -85,25 +85,26 @@ impl Call {
         fitting.iter().any(|it| self.is_told(*it))
     }
 
-    /// The number in its answer, or 0.
+    /// Returns the number in the call's reply, or 0 if there is none.
     pub(crate) fn found(&self) -> i128 {
         self.told.as_ref().map_or(0, |told| told.value(0))
     }
 
-    /// The posts that its client knows of by its answer: the one that it made, or those that it read.
+    /// Returns the posts that this call confirmed to its client: the post that it made, or those that it
+    /// read. Empty until there is a reply.
     pub(crate) fn posts(&self) -> &[u64] {
         self.told
             .as_ref()
             .map_or(&[], |told| if self.is_change() { &self.asked.values } else { &told.values })
     }
 
-    /// Whether it was answered before the other call was made.
+    /// Returns whether this call was answered before `other` was made.
     pub(super) fn precedes(&self, other: &Self) -> bool {
         self.answered.is_some_and(|answered| answered < other.called)
     }
 }
 
-/// The calls of a trace, in the order in which they were made.
+/// Extracts the clients' calls from a trace, in the order in which they were made.
 pub(crate) fn of(trace: &Trace, workload: &Workload) -> Vec<Call> {
     let mut all: Vec<Call> = Vec::new();
     for (client, who) in workload.client_ids().zip(CLIENTS) {

@@ -1,6 +1,7 @@
-//! The client of a workload: it makes one call at a time, as the timetable says.
+//! A workload's client, which makes one call at a time according to the run's plan.
 //!
-//! It judges nothing. Its calls and answers are messages, which the referee reads from the trace.
+//! The client checks nothing. Its requests and replies are ordinary messages, which the workload's monitor
+//! reads from the trace.
 
 use std::sync::Arc;
 
@@ -18,26 +19,27 @@ const REPEAT: TimerId = TimerId::new("repeat", 0);
 const EARLY_READ: TimerId = TimerId::new("read", 0);
 const DUE: TimerId = TimerId::new("deadline", 0);
 
-/// How often a client that repeats its calls does so.
+/// The interval between retries, in workloads whose clients retry.
 const REPEAT_EVERY: Duration = Duration::millis(100);
 
-/// How long all clients read after one has made changes alone.
+/// The length of the phase in which all clients read, after one client has been the only writer.
 const READING: Duration = Duration::millis(300);
 
-/// The key of a register in the trace's notes.
+/// The key under which register operations are recorded in the trace.
 const KEY: &str = "x";
 
-/// The values of so many slots of each client are shuffled among themselves, which keeps the first ones below 100.
+/// The size of the blocks within which each client's values are shuffled. With three clients, the first block
+/// stays below 100.
 const SHUFFLED: u64 = 33;
 
-/// Where a client is in its run.
+/// The phase of a workload client's life cycle.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Phase {
-    /// It calls at random.
+    /// The client makes random calls.
     Calling,
-    /// It waits for its turn in the siege.
+    /// The client waits for its turn in the final liveness test.
     Waiting,
-    /// It tries to get a read answered, and then a change.
+    /// The client tests liveness by trying to complete a read, and then an update.
     Turn {
         is_change: bool,
         misses: usize,
@@ -49,28 +51,30 @@ pub(super) enum Phase {
 #[derive(Clone)]
 pub(super) struct Client {
     pub(super) timetable: Arc<Timetable>,
-    /// Its place among the clients.
+    /// This client's index among the clients.
     place: usize,
-    /// What its choices are drawn from, each by its slot, so that a call stays the same if others are left out.
+    /// The seed for this client's random choices. Each call derives its own stream from its slot number, so
+    /// removing other calls does not change it.
     salt: u64,
     pub(super) phase: Phase,
-    /// Whether its last input was an answer or a deadline.
+    /// Whether the client's last input was a reply, a timeout or the deadline, so that the monitor must check
+    /// again.
     pub(super) has_news: bool,
-    /// How many calls and changes it has made.
+    /// The number of calls made so far. `changes` counts the updates among them.
     calls: u64,
     changes: u64,
-    /// The slot of its next random call, and whether that is a change.
+    /// The slot number of the next planned call, and whether it is an update.
     planned: (u64, bool),
-    /// Its last call, and where that went.
+    /// The most recent request, and the node that it was sent to.
     last: Option<(Packet, NodeId)>,
     is_waiting: bool,
-    /// Its calls without an answer, each with its note in the trace.
+    /// The unanswered requests, each with the handle of its operation in the trace, if one was recorded.
     open: Vec<(Packet, Option<Call>)>,
-    /// The last answer that it got.
+    /// The most recent reply.
     answer: Option<Packet>,
-    /// The value that it last read or wrote.
+    /// The value that this client last read or wrote.
     seen: u64,
-    /// Whether a swap was refused, and no read has followed.
+    /// Whether the next call must be a read, because a swap was rejected.
     must_read: bool,
 }
 
@@ -94,7 +98,7 @@ impl Client {
         }
     }
 
-    /// The node that it calls, unless calls are scattered.
+    /// Returns the node that this client calls, unless the run sends calls to random nodes.
     pub(super) fn home(&self) -> NodeId {
         NodeId((self.place % self.timetable.workload.nodes) as u16)
     }
@@ -103,7 +107,8 @@ impl Client {
         stream(self.salt, purpose, slot)
     }
 
-    /// The slot of its next call, whether that is a change, and the pause before it; `None` if it has made all.
+    /// Returns the next call's slot number, whether it is an update, and the pause before it. Returns `None`
+    /// if no calls remain.
     fn next(&self, now: TrueTime) -> Option<(u64, bool, Duration)> {
         let timetable = &*self.timetable;
         if let Some(pins) = &timetable.pins {
@@ -125,7 +130,7 @@ impl Client {
         (slot < timetable.most_calls()).then_some((slot, is_change, pause))
     }
 
-    /// Sets the timer for its next random call.
+    /// Schedules the client's next call, if any remain.
     fn plan(&mut self, cx: &mut Context<'_>) {
         let (now, workload) = (TrueTime(cx.monotonic().0), self.timetable.workload);
         match self.next(now).filter(|(_, _, pause)| now + *pause < self.timetable.calls_end()) {
@@ -142,7 +147,8 @@ impl Client {
         }
     }
 
-    /// A number that no other call of the run has, unless the slots name the values.
+    /// Returns the value for the call in `slot`. It is unique within the run, unless the plan encodes literal
+    /// values in the slot numbers.
     fn value(&self, slot: u64) -> u64 {
         if self.timetable.is_literal {
             return slot % LITERALS;
@@ -170,14 +176,14 @@ impl Client {
             Variant::Write if few > 0 => vec![draw.below(few)],
             Variant::Swap if few > 0 => vec![self.seen, draw.below(few)],
             Variant::Swap => vec![self.seen, self.value(slot)],
-            // In a score run a total shows how many additions it holds.
+            // In a scoring run, amounts are positive, so a total reveals how many additions it includes.
             Variant::Add if self.timetable.kind == Kind::Score || draw.below(2) == 0 => {
                 vec![1 + draw.below(9)]
             }
             Variant::Add => vec![(1 + draw.below(9)).wrapping_neg()],
             _ => vec![self.value(slot)],
         };
-        // Large steps keep a call's number from serving as an id.
+        // Large increments prevent a solution from reusing the call number as an ID.
         let (step, node) = match self.timetable.is_scattered() {
             true => (draw.between(500_000, 1_500_000), NodeId(draw.below(workload.nodes as u64) as u16)),
             false => (1, self.home()),
@@ -204,7 +210,7 @@ impl Client {
         }
     }
 
-    /// Goes on after its last call was answered or has timed out.
+    /// Advances the client after its last call was answered or timed out.
     fn proceed(&mut self, is_answered: bool, cx: &mut Context<'_>) {
         self.is_waiting = false;
         self.phase = match self.phase {
@@ -237,7 +243,7 @@ impl Client {
 
 impl Program for Client {
     fn start(&mut self, cx: &mut Context<'_>) {
-        // After a crash by hand it would use its numbers a second time.
+        // Stop after a manual crash and restart, or the client would reuse its call numbers.
         if cx.monotonic().0 > 0 {
             self.phase = Phase::Done;
             return;
@@ -279,7 +285,7 @@ impl Program for Client {
             _ if timer == REPEAT => self.send(true, cx),
             _ if timer == EARLY_READ => self.call(0, false, cx),
             _ if timer == DUE => self.reach_deadline(cx),
-            // These slots follow all of the random calls, however many of those were made.
+            // Use slot numbers beyond those of all random calls, however many were made.
             Phase::Turn { is_change, .. } => {
                 self.call(self.timetable.most_calls() + self.changes, is_change, cx);
             }
@@ -288,7 +294,7 @@ impl Program for Client {
         }
     }
 
-    /// The referee's order to take its turn.
+    /// Handles the monitor's command to start this client's liveness test.
     fn order(&mut self, _order: &Order, cx: &mut Context<'_>) {
         self.has_news = false;
         if self.phase == Phase::Waiting {
@@ -313,7 +319,7 @@ impl Program for Client {
 }
 
 impl Client {
-    /// Its last call, and the answer to that.
+    /// Formats the client's most recent request and its reply, for display.
     fn shown(&self) -> [String; 2] {
         let last = self.last.as_ref().map(|(last, _)| last);
         let answer = self.answer.as_ref().filter(|it| last.is_some_and(|last| last.number == it.number));
@@ -328,7 +334,7 @@ impl Serialize for Client {
     }
 }
 
-/// The request or answer in a payload.
+/// Decodes the request or reply in a payload.
 pub(super) fn packet(incoming: &Incoming<'_>) -> Option<Packet> {
     Packet::read(&incoming.read::<Vec<u8>>()?)
 }

@@ -1,9 +1,9 @@
-//! How long a stress run lasts and how its clients call. Each field is an unlisted dial, so a link keeps its run when the
-//! profiles of the stress runs change.
+//! The duration and client behaviour of a stress run. Each field is stored as a hidden dial, so that a link
+//! still reproduces its run after the stress profiles change.
 
 use lightcone_engine::sim::Settings;
 
-/// The dials in the order of the fields, each with its range.
+/// The dial for each field of `Load`, in order, as `(name, minimum, maximum)`.
 const DIALS: [(&str, u64, u64); 7] = [
     ("workload.storm", 1, 120_000),
     ("workload.calls", 0, 1_000),
@@ -14,27 +14,30 @@ const DIALS: [(&str, u64, u64); 7] = [
     ("workload.turns", 0, 1),
 ];
 
-/// The clients' part of a stress run. Times are in ms.
+/// The client parameters of a stress run. Times are in milliseconds.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Load {
-    /// The length of the storm.
+    /// The length of the fault injection phase, in milliseconds.
     pub(crate) storm: u64,
-    /// The most calls of one client.
+    /// The maximum number of calls per client.
     pub(crate) calls: u64,
-    /// The longest pause between two of them.
+    /// The maximum pause between a client's calls, in milliseconds.
     pub(crate) pause: u64,
-    /// How many calls of a hundred are changes.
+    /// The percentage of calls that are updates.
     pub(crate) changes: u64,
-    /// How many different values or amounts there are; with 0 they are as in a basic run. Posts never repeat.
+    /// The number of distinct values or amounts that clients use, or 0 to choose them as in a basic run.
+    /// Posts are always unique.
     pub(crate) values: u64,
-    /// Unless 0, one client makes changes alone for so long, then all read, and so on. No other write then hides a lost one.
+    /// The length in milliseconds of the phases in which only one client writes, or 0 to disable them. After
+    /// each, all clients read, so no other write can hide a lost one.
     pub(crate) solo: u64,
-    /// Whether a majority owes answers after the storm. After hard faults a correct program may need long to catch up.
+    /// Whether a majority must answer calls once the faults end. This is optional because a correct program
+    /// may take a long time to recover from severe faults.
     pub(crate) has_turns: bool,
 }
 
 impl Load {
-    /// `None` for a basic run.
+    /// Reads the stress parameters from `settings`, or returns `None` if this is not a stress run.
     pub(super) fn read(settings: &Settings) -> Option<Self> {
         settings.dials.get(DIALS[0].0)?;
         let [storm, calls, pause, changes, values, solo, turns] = DIALS.map(|(name, least, most)| {

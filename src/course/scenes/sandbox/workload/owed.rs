@@ -1,4 +1,5 @@
-//! The answers that a run owes its clients. Without them a text that never answers would keep every rule.
+//! The liveness checks of workloads. Without them, a program that never replies would satisfy every safety
+//! rule.
 
 use lightcone_engine::base::{Duration, NodeId, TrueTime};
 use lightcone_engine::sim::{SpanKind, Trace};
@@ -10,7 +11,7 @@ use super::timetable::{Kind, TRIES, Timetable};
 use super::totals::Totals;
 use super::{Owed, Rule};
 
-/// What is overdue at the instant `now`.
+/// Returns a liveness violation that exists at time `now`, such as an overdue reply.
 pub(super) fn check(timetable: &Timetable, calls: &[Call], trace: &Trace, now: TrueTime) -> Option<Finding> {
     let due = timetable.due();
     match timetable.workload.owed {
@@ -29,7 +30,7 @@ pub(super) fn check(timetable: &Timetable, calls: &[Call], trace: &Trace, now: T
             })
         }
         Owed::Majority => {
-            // Clients take turns, so the calls of one turn follow each other.
+            // Clients take turns, so one client's attempts are consecutive.
             let tries = &calls[calls.len().checked_sub(TRIES)?..];
             let (who, is_change) = (tries[0].who, tries[0].is_change());
             let is_miss = |it: &Call| {
@@ -51,7 +52,7 @@ pub(super) fn check(timetable: &Timetable, calls: &[Call], trace: &Trace, now: T
     }
 }
 
-/// A call that timed out while its node was up.
+/// Reports the first call that timed out although its node was running throughout.
 fn local(calls: &[Call], trace: &Trace) -> Option<Finding> {
     let is_owed = |call: &Call| {
         let mut outages =
@@ -66,7 +67,8 @@ fn local(calls: &[Call], trace: &Trace) -> Option<Finding> {
     Some(Finding::new(say!("workload.unanswered.label"), sentence, [place]))
 }
 
-/// Whether the early reads of all living nodes are answered as last reads must be.
+/// Returns whether every surviving node has answered its early read, with results that already meet the
+/// requirements for final reads.
 pub(super) fn agree_early(timetable: &Timetable, calls: &[Call]) -> bool {
     let Some(since) = timetable.early_reads() else { return false };
     let has_read =
@@ -75,7 +77,8 @@ pub(super) fn agree_early(timetable: &Timetable, calls: &[Call]) -> bool {
         && last_reads(timetable, calls, since).is_none()
 }
 
-/// Reads from an instant on that differ, or that lack a confirmed addition of a living node.
+/// Checks the reads made from `since` onwards. Reports reads that disagree, or that miss an addition
+/// acknowledged by a surviving node.
 fn last_reads(timetable: &Timetable, calls: &[Call], since: TrueTime) -> Option<Finding> {
     let reads: Vec<usize> = places(calls, |call| call.at >= since && call.answered.is_some()).collect();
     let is_late = timetable.early_reads().is_some();

@@ -1,5 +1,5 @@
-//! The monitor of a run with a workload. It halts the run at the first breach, gives the clients their turns in the siege,
-//! and ends the run when they are done.
+//! The monitor of a run with a workload. It halts the run at the first violation, gives each client its turn
+//! in the final liveness test, and ends the run when all clients are done.
 
 use std::sync::Arc;
 
@@ -16,39 +16,39 @@ use super::rules::{self, Finding, Undecided};
 use super::timetable::Timetable;
 use crate::scenes::RunSpec;
 
-/// The id of the claim that the answers keep the workload's rule.
+/// The ID of the safety claim: all replies satisfy the workload's rule.
 pub(crate) const RULE: &str = "rule";
-/// The id of the claim that the clients get the answers that they are owed.
+/// The ID of the liveness claim: the clients receive all required replies.
 pub(crate) const OWED: &str = "owed";
 
-/// To how many of the calls concerned a story leads.
+/// The maximum number of calls that the explanation of a violation traces back.
 const MAX_TOLD: usize = 4;
 
-/// How many times the usual events and steps a stress run may have, and the steps that this comes to.
+/// The factor by which a stress run's event and step limits exceed the normal ones.
 const STRESS_SCALE: u8 = 5;
 const STRESS_STEPS: u64 = MAX_STEPS * STRESS_SCALE as u64;
 
-/// What a submission must know of a run's end, besides whether it fails.
+/// Additional information about how a run ended, which a submission needs besides pass or fail.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Detail {
-    /// Nothing.
+    /// There is nothing further to report.
     Plain,
-    /// It fails, since an answer is wrong.
+    /// The run failed because a reply was wrong.
     WrongAnswer,
-    /// It fails, since an answer is missing.
+    /// The run failed because a reply was missing.
     MissingAnswer,
-    /// The checker could not decide its history.
+    /// The linearizability checker could not reach a verdict on the run's history.
     Undecided,
-    /// It is a stress run, and has ended at a limit of the sandbox.
+    /// A stress run stopped early because it reached one of the sandbox's limits.
     CutShort,
 }
 
 impl Detail {
-    /// Each at the place of its number.
+    /// All variants, indexed by their discriminant.
     pub const ALL: [Self; 5] =
         [Self::Plain, Self::WrongAnswer, Self::MissingAnswer, Self::Undecided, Self::CutShort];
 
-    /// That of a run at its end.
+    /// Classifies how a finished run ended.
     pub fn of(run: &Engine) -> Self {
         let Some(timetable) = timetable(run) else { return Self::Plain };
         let is_missing = |place: &usize| {
@@ -70,28 +70,28 @@ impl Detail {
     }
 }
 
-/// How a run fails.
+/// A description of the violation that made a run fail.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Breach {
-    /// What it breaks.
+    /// The kind of requirement that was violated.
     pub kind: BreachKind,
     /// The event at which the run halts.
     pub event: EventId,
-    /// What went wrong, in the clients' words.
+    /// A description of the failure from the clients' point of view.
     pub sentence: String,
-    /// The calls concerned, as places in [`calls()`]; the offending one is last.
+    /// The calls involved, as indices into [`calls()`]. The offending call is last.
     pub calls: Vec<usize>,
 }
 
-/// What a run breaks.
+/// The kind of requirement that a failing run violates.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum BreachKind {
-    /// An answer contradicts the workload's rule.
+    /// A reply violates the workload's safety rule.
     Rule,
-    /// An answer is overdue, or the last reads disagree.
+    /// A liveness violation: a reply is overdue, or the final reads disagree.
     Owed,
-    /// An assertion of the text fails, a handler panics, or a limit is exceeded.
+    /// One of the program's assertions fails, a handler panics, or a limit is exceeded.
     Program,
 }
 
@@ -105,8 +105,10 @@ impl Referee {
         Self { source, timetable }
     }
 
-    /// Checks a node's turn, or the end. A correct program may outgrow a limit in a stress run, which then ends without a
-    /// failure. Such a run may end before the nodes are at rest, so `at_end` is not called.
+    /// Runs the program's own checks after a node's turn or at the end of the run.
+    ///
+    /// A correct program may exceed a limit in a stress run, so that ends the run without a failure. A stress
+    /// run may also end before the nodes have settled, so it never calls `at_end`.
     fn check_program(&self, run: &mut Observed<'_>) -> Option<Halt> {
         if self.timetable.load.is_none() {
             return self.source.check(run);
@@ -114,13 +116,15 @@ impl Referee {
         run.node?;
         let (halt, is_limit) = self.source.check_within(STRESS_SCALE, run)?;
         if is_limit {
-            // Any limit uses up the steps, which marks the run for the rest of this instant and for `Detail`.
+            // Record any limit as an exhausted step budget. This marks the run for the remaining checks at
+            // this instant, and for `Detail`.
             (run.spent, run.is_finished) = (STRESS_STEPS + 1, true);
         }
         (!is_limit).then_some(halt)
     }
 
-    /// Ends the run if all clients are done, or starts the next turn. The victim's client is last, after its cut has healed.
+    /// Starts the next client's liveness test, or ends the run if all clients are done. The client of the
+    /// isolated node goes last, after its partition has healed.
     fn conduct(&self, run: &mut Observed<'_>) {
         let victim = self.timetable.victim.map(|(node, _)| node);
         let mut next: Option<(NodeId, NodeId)> = None;
@@ -159,7 +163,7 @@ impl Monitor for Referee {
                     return Some(Halt { claim, line: 0, label, sentence });
                 }
                 Ok(None) => run.is_finished = owed::agree_early(&self.timetable, &calls),
-                // Each further answer of a long run would use up the checker's budget again.
+                // End a stress run here, or each further reply would exhaust the checker's budget again.
                 Err(Undecided) => run.is_finished = self.timetable.load.is_some(),
             }
         }
@@ -171,7 +175,8 @@ impl Monitor for Referee {
         self.source.culprit(run)
     }
 
-    /// One client's last read may show that another's lacks a post.
+    /// Returns the client that got the offending reply. It may not be the current node, since one client's
+    /// final read can reveal that another's missed a post.
     fn blamed(&self, run: &Observed<'_>) -> Option<NodeId> {
         let node = run.node.filter(|node| node.index() >= self.timetable.workload.nodes)?;
         let calls = calls::of(run.trace, self.timetable.workload);
@@ -181,7 +186,8 @@ impl Monitor for Referee {
     }
 }
 
-/// The claim that is broken at a client's latest event.
+/// Checks safety, and liveness if `owes` is true, at a client's latest `event`. Returns the violated claim's
+/// ID and the details.
 fn finding(
     timetable: &Timetable,
     calls: &[Call],
@@ -200,18 +206,20 @@ fn finding(
     }
 }
 
-/// The timetable of a run with a workload. A new client is asked, since a hand may have crashed those of the run.
+/// Returns the plan of a run with a workload. It is taken from a newly spawned client, because the user may
+/// have crashed the run's own clients.
 fn timetable(run: &Engine) -> Option<Arc<Timetable>> {
     let last = (run.setup().spawn)(NodeId(run.setup().nodes.len().checked_sub(1)? as u16));
     Some(Arc::clone(&last.as_any().downcast_ref::<Client>()?.timetable))
 }
 
-/// The calls of a run so far, in the order in which they were made; none without a workload.
+/// Returns the clients' calls so far, in the order in which they were made. The list is empty without a
+/// workload.
 pub fn calls(run: &Engine) -> Vec<Call> {
     timetable(run).map_or_else(Vec::new, |timetable| calls::of(run.trace(), timetable.workload))
 }
 
-/// How a run has failed; `None` if it has not, so far.
+/// Returns the violation that halted the run, or `None` if it has not failed so far.
 pub fn judge(run: &Engine) -> Option<Breach> {
     let ((event, halt), trace) = (run.halt()?, run.trace());
     let kind = match halt.claim {
@@ -219,7 +227,7 @@ pub fn judge(run: &Engine) -> Option<Breach> {
         OWED => BreachKind::Owed,
         _ => BreachKind::Program,
     };
-    // The halt follows the event that was judged, though perhaps on another client's lane.
+    // The halt immediately follows the event that was checked, though it may be recorded at another client.
     let found =
         || finding(&*timetable(run)?, &calls(run), trace, EventId(event.0.checked_sub(1)?), true).ok()?;
     let calls =
@@ -227,12 +235,14 @@ pub fn judge(run: &Engine) -> Option<Breach> {
     Some(Breach { kind, event, sentence: own_words(&halt.sentence), calls })
 }
 
-/// Whether a run owes its clients answers. One that was changed by hand is held to the workload's rule alone.
+/// Returns whether liveness is checked as well as safety. A run that the user has modified is checked only
+/// for safety.
 pub fn is_judged_in_full(run: &RunSpec) -> bool {
     Timetable::of(run).is_none_or(|timetable| timetable.owes(run.tape.actions()))
 }
 
-/// Where the story of a run leads that the referee has halted: to the handlers that answered the calls concerned.
+/// Returns the events that the explanation of a workload violation should lead to: those at which nodes
+/// handled the calls involved.
 pub(in crate::scenes::sandbox) fn ending(run: &Engine) -> Option<Ending> {
     let breach = judge(run).filter(|it| it.kind != BreachKind::Program)?;
     let (trace, calls) = (run.trace(), calls(run));

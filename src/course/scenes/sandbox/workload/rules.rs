@@ -1,6 +1,7 @@
-//! The rules of the workloads. Each judges one new answer, given that the answers before it keep the rule.
+//! The safety rules of the workloads. Each checks one new reply, assuming that all earlier replies satisfy
+//! the rule.
 //!
-//! A call without an answer may take effect at any later time, or never.
+//! An unanswered call may take effect at any later time, or never.
 
 #[cfg(test)]
 mod tests;
@@ -16,22 +17,22 @@ use super::Rule;
 use super::calls::Call;
 use super::totals::Totals;
 
-/// Every id is below it. The texts `workload.ids…` name it.
+/// The exclusive upper bound on generated IDs. The UI strings `workload.ids…` repeat this number.
 const IDS: i128 = 10_000;
 
-/// The work that the checker may spend on one answer.
+/// The linearizability checker's work budget per reply.
 const CHECKING: u64 = 50_000_000;
 
-/// How many calls a sentence lists.
+/// The maximum number of calls listed in the description of a violation.
 const MAX_TOLD: usize = 4;
 
-/// What is wrong with a run.
+/// A violation of a workload's requirements.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Finding {
-    /// In few words. It stays English, since it is part of the trace.
+    /// A short label for the violation. It is not translated, because it is part of the trace.
     pub(super) label: String,
     pub(super) sentence: String,
-    /// The places of the calls concerned, the offending one last.
+    /// The indices of the calls involved, with the offending call last.
     pub(super) calls: Vec<usize>,
 }
 
@@ -45,11 +46,11 @@ impl Finding {
     }
 }
 
-/// The checker could not decide a history within its budget.
+/// The error returned when the linearizability checker exhausts its budget without a verdict.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Undecided;
 
-/// What is wrong with the answer of the call at the place `new`, which came last.
+/// Checks the most recent reply, which belongs to `calls[new]`, against `rule`.
 pub(super) fn check(rule: Rule, calls: &[Call], new: usize) -> Result<Option<Finding>, Undecided> {
     let call = &calls[new];
     if !call.has_fitting_answer() {
@@ -70,12 +71,12 @@ pub(super) fn check(rule: Rule, calls: &[Call], new: usize) -> Result<Option<Fin
     })
 }
 
-/// Whether the checker finds an order for the calls of a register.
+/// Returns whether the checker finds a linearization of the register calls within its budget.
 pub(super) fn is_linearizable(calls: &[Call]) -> bool {
     witness(calls, CHECKING) == Ok(None)
 }
 
-/// The places of the calls for which this is true.
+/// Returns the indices of the calls that satisfy `is_it`.
 pub(super) fn places<'c>(
     calls: &'c [Call],
     is_it: impl Fn(&Call) -> bool + 'c,
@@ -97,11 +98,12 @@ fn once(calls: &[Call], new: usize) -> Option<Finding> {
     Some(Finding::new(fill_parts!(say!("workload.should-be"), sum), sentence, neighbours.chain([new])))
 }
 
-/// The order in which the deposits were booked, if one explains all answers but that of `ignored`.
+/// Returns an order of the deposits that explains every reported balance, except that of the call `ignored`.
+/// Returns `None` if there is none.
 fn booked(calls: &[Call], ignored: Option<usize>) -> Option<Vec<usize>> {
     let answer = |place: usize| calls[place].answered.filter(|_| Some(place) != ignored);
     let amount = |place: &usize| calls[*place].asked.value(0);
-    // Of the two clients one has just got its answer, so one call is open at most, besides `ignored`.
+    // One of the two clients has just received its reply, so at most one call is pending besides `ignored`.
     let (mut answered, mut open): (Vec<usize>, Vec<usize>) =
         (0..calls.len()).partition(|it| answer(*it).is_some());
     answered.order_by(|one, other| calls[*one].found().cmp(&calls[*other].found()));
@@ -138,12 +140,12 @@ fn ids(calls: &[Call], new: usize) -> Option<Finding> {
     Some(Finding::new(fill_parts!(say!("workload.ids.twice.label"), id), sentence, [first, new]))
 }
 
-/// The place of the call that made a post.
+/// Returns the index of the call that created `post`.
 pub(super) fn posted(calls: &[Call], post: u64) -> Option<usize> {
     calls.iter().position(|it| it.asked.values == [post])
 }
 
-/// Where each post first stands in a list.
+/// Maps each post to the index of its first occurrence in `posts`.
 fn positions(posts: &[u64]) -> BTreeMap<u64, usize> {
     let mut positions = BTreeMap::new();
     for (nth, post) in posts.iter().enumerate() {
@@ -177,11 +179,12 @@ fn posts(calls: &[Call], new: usize) -> Option<Finding> {
 
 fn causal(calls: &[Call], new: usize) -> Option<Finding> {
     let (list, who) = (calls[new].posts(), calls[new].who);
-    // The verdict depends on the list alone.
+    // The result depends only on the list, so skip lists that have already been checked.
     if places(calls, |it| it.is_told(Variant::Posts) && it.posts() == list).any(|it| it != new) {
         return None;
     }
-    // For each call, how much of the list it takes to hold all posts that it knows of.
+    // For each call, the length of the shortest prefix of the list that contains all posts known to that
+    // call.
     let positions = positions(list);
     let end = |post: &u64| positions.get(post).map_or(usize::MAX, |nth| nth + 1);
     let needs: Vec<usize> =
@@ -219,7 +222,7 @@ fn counter(calls: &[Call], new: usize) -> Option<Finding> {
     Some(Finding::new(totals.label(total), sentence, places(calls, Call::is_change).chain([new])))
 }
 
-/// The places of the calls that no register can answer so; `None` if one can.
+/// Returns the indices of a set of calls that is not linearizable, or `None` if the whole history is.
 fn witness(calls: &[Call], budget: u64) -> Result<Option<Vec<usize>>, Undecided> {
     let counted: Vec<usize> = places(calls, |it| it.is_change() || it.answered.is_some()).collect();
     let mut history = History::default();
@@ -244,11 +247,11 @@ fn witness(calls: &[Call], budget: u64) -> Result<Option<Vec<usize>>, Undecided>
     Ok(Some(witness.iter().map(|operation| counted[*operation]).collect()))
 }
 
-/// Tells the calls that no register can answer so.
+/// Describes the non-linearizable set of calls `witness`.
 fn contradiction(calls: &[Call], witness: &[usize], new: usize) -> Finding {
     let needed = |call: &Call| if call.is_change() { call.asked.value(0) } else { call.found() };
     let writers = |value: i128| places(calls, move |call| call.written() == Some(value as u64));
-    // Nobody knows where a value came from that was there twice.
+    // A value that occurred twice cannot be attributed to a single write.
     let is_repeated = |value: i128| writers(value).count() + usize::from(value == 0) > 1;
     let writer = |value: i128| writers(value).next().filter(|_| !is_repeated(value));
     let (call, value) = (&calls[new], needed(&calls[new]));
@@ -256,7 +259,8 @@ fn contradiction(calls: &[Call], witness: &[usize], new: usize) -> Finding {
         let label = fill_parts!(say!("workload.impossible"), value);
         return Finding::new(label, say!("workload.register.unwritten", who = call.who, value), [new]);
     }
-    // A witness lacks a write that may count as unanswered, but a reader asks where the value came from.
+    // The witness omits writes that may count as unanswered. Add them, so that the learner sees where each
+    // value came from.
     let sources =
         witness.iter().filter(|it| !calls[**it].is_change()).filter_map(|it| writer(calls[*it].found()));
     let with_sources: Vec<usize> = sources.chain(witness.iter().copied()).chain([new]).collect();
@@ -291,7 +295,7 @@ fn contradiction(calls: &[Call], witness: &[usize], new: usize) -> Finding {
     Finding::new(fill_parts!(label, value), sentence, told)
 }
 
-/// `Ada writes 7`
+/// Describes a register operation, as in `Ada writes 7`.
 fn deed(call: &Call) -> String {
     let (who, value, new) = (call.who, call.asked.value(0), call.asked.value(1));
     match call.asked.variant {
