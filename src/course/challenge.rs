@@ -1,7 +1,8 @@
-//! Challenges: a sandbox text with `// workload: NAME` gets clients, and is judged by what they see.
+//! Challenges: a sandbox program with the directive `// workload: NAME` is run against clients, and judged by
+//! what they observe.
 //!
-//! The clients and the checks are part of the scene `sandbox`, and the runs of a submission are a search. This module names
-//! what other packages need of both.
+//! The clients and checks are part of the `sandbox` scene, and a submission is run as a search. This module
+//! re-exports the parts of both that other packages need.
 
 pub use crate::explore::searcher::submission::{
     Failure, Outcome, Pass, Score, Submission, nth_run, outcome, passes, schedule, schedule_of, score, submit,

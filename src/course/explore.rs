@@ -1,17 +1,17 @@
 //! Experiments over many runs of a scene.
 //!
-//! | module or item | job |
+//! | Module or item | Purpose |
 //! |---|---|
-//! | [`Sweep`], [`Tally`] | run a range of seeds and count the verdicts of each claim |
-//! | [`matrix`], [`Row`] | the fault matrix: claims against broken assumptions |
-//! | [`odds`] | how often a claim holds if a run continues with other seeds |
-//! | [`shrink()`] | reduce a run that breaks a claim to the faults that it needs |
-//! | `storm` | draws random faults for a stretch of a run |
-//! | [`search`] | exhaustive search of a state space |
-//! | [`orders`], [`every_order`] | that search over every order of a scene's events |
-//! | `solver` | that search over the moves of a board |
-//! | [`searcher`] | one interface for the searches of all scenes |
-//! | [`measured`] | a scene's plots of many runs: [`curves`] (from [`tradeoff`]), [`remedies`] and [`shared_line`] |
+//! | [`Sweep`], [`Tally`] | Runs a range of seeds and counts the verdicts of each claim |
+//! | [`matrix`], [`Row`] | The fault matrix, which tests claims against broken assumptions |
+//! | [`odds`] | Estimates how often a claim is violated in random continuations of a run |
+//! | [`shrink()`] | Reduces a run that violates a claim to the faults that it needs |
+//! | `storm` | Generates random faults for an interval of a run |
+//! | [`search`] | Searches a state space exhaustively |
+//! | [`orders`], [`every_order`] | Searches all interleavings of a scene's events |
+//! | `solver` | Searches the moves of a board |
+//! | [`searcher`] | Provides one interface for the searches of all scenes |
+//! | [`measured`] | Plots over many runs: [`curves`] (from [`tradeoff`]), [`remedies`], [`shared_line`] |
 
 pub mod every_order;
 pub mod matrix;

@@ -1,38 +1,43 @@
-//! A failing run that a game cannot hold: it never ends, or it outlasts the budget or [`MAX_MOVES`](super::MAX_MOVES).
+//! Failing runs that do not fit into a game, because they never end or exceed the move budget or
+//! [`MAX_MOVES`](super::MAX_MOVES).
 
 use lightcone_engine::sim::Act;
 use lightcone_words::{say, translated};
 
 use super::{Board, Move, let_happen};
 
-/// Such a run, from a position of a board.
+/// A failing run that starts at a board position and may go beyond the game's move limits.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Continuation {
-    /// The player's moves.
+    /// The player's moves, which stay within the game's limits.
     pub moves: Vec<Move>,
-    /// The moves that follow by themselves, without the game's limits.
+    /// The moves that follow automatically after the player's, ignoring the game's limits.
     pub rest: Vec<Move>,
-    /// How it fails after those.
+    /// The way in which the run fails after its last move.
     pub close: Close,
 }
 
-/// How a run comes to its failure.
+/// The way in which a failing run ends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Close {
-    /// By its last move.
+    /// The last move itself causes the failure.
     Halt,
-    /// So many of its last moves repeat for ever, and `at_end` fails on them.
+    /// The run ends in a cycle of this many moves that repeats forever, and in which the `at_end` check
+    /// fails.
     Lap(usize),
-    /// It neither ends nor repeats. `at_end` fails when its time is up, and for as long as the search has followed it.
+    /// The run neither ends nor cycles. The `at_end` check fails at its time limit, and from then on for as
+    /// long as the search followed it.
     TimeUp,
-    /// `at_end` is called after its last move, whatever still waits. Only a puzzle's goals ask for that.
+    /// The `at_end` check runs after the last move, even if messages or timers are pending. Only puzzle goals
+    /// use this.
     Check,
 }
 
 impl Close {
-    /// Why a run is over although something still waits; `None` if it has halted by itself.
+    /// Returns a sentence that explains a run ending in a cycle or at its time limit, or `None` for other
+    /// endings.
     pub fn sentence(self) -> Option<String> {
         match self {
             Self::Halt | Self::Check => None,
@@ -44,17 +49,17 @@ impl Close {
 }
 
 impl Continuation {
-    /// How many moves it has in all.
+    /// Returns the total number of moves, both the player's and the automatic ones.
     pub fn length(&self) -> usize {
         self.moves.len() + self.rest.len()
     }
 }
 
 impl Board {
-    /// The game after a continuation from its present position.
+    /// Returns a copy of the board on which `continuation` has been played from the current position.
     ///
     /// # Errors
-    /// When one of its moves is not offered.
+    /// Fails if a move is not legal.
     pub fn continued(&self, continuation: &Continuation) -> Result<Self, String> {
         let mut board = self.clone();
         continuation.moves.iter().try_for_each(|made| board.play(*made))?;
@@ -64,24 +69,27 @@ impl Board {
         Ok(board)
     }
 
-    /// Allows any number of further deliveries and timers, for the rest of a continuation.
+    /// Removes the limits on deliveries, timers and the total number of moves, so that a run can be played to
+    /// its end.
     pub fn lift_limits(&mut self) {
         (self.left.deliveries, self.left.rings, self.max_moves) = (None, None, usize::MAX);
     }
 
-    /// Has the engine call `at_end` after the last move of a continuation, unless that halts by itself.
+    /// Ends the run by calling the program's `at_end` check. Does nothing for `Close::Halt`, where the last
+    /// move has already failed.
     pub fn end(&mut self, close: Close) {
         if close != Close::Halt && let_happen(&Act::End, &mut self.engine).is_ok() {
             self.close = close;
         }
     }
 
-    /// How the run has come to its harm.
+    /// Returns the way in which the run reached its failure.
     pub fn close(&self) -> Close {
         self.close
     }
 
-    /// The index of the first column that repeats for ever.
+    /// Returns the index of the first move of the run's endless cycle, or `None` if the run does not end in
+    /// one.
     pub fn lap_start(&self) -> Option<usize> {
         if let Close::Lap(moves) = self.close { self.columns.len().checked_sub(moves) } else { None }
     }

@@ -1,55 +1,57 @@
-//! The moves of a board, and their text in addresses and hand-ins.
+//! The moves of a board, and their text encoding in URLs and hand-ins.
 
 use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::MessageRef;
 
-/// What a player does.
+/// A move by the player in a run that is played step by step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Move {
-    /// A message arrives.
+    /// Delivers a message.
     Deliver(MessageRef),
-    /// A node's earliest timer runs out.
+    /// Fires a node's earliest timer.
     Ring(NodeId),
-    /// A message is lost.
+    /// Drops a message.
     Lose(MessageRef),
-    /// A message gets a copy, which waits too.
+    /// Duplicates a message, leaving both copies in flight.
     Copy(MessageRef),
-    /// A node crashes and starts again at once.
+    /// Crashes a node and restarts it immediately.
     Restart(NodeId),
-    /// A scene's script takes its next step.
+    /// Executes the next step of the scene's script.
     Script,
 }
 
-/// The kinds of [`Move`].
+/// The kind of a [`Move`], without its target.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Verb {
-    /// [`Move::Deliver`]
+    /// A message delivery: [`Move::Deliver`].
     Deliver,
-    /// [`Move::Ring`]
+    /// The firing of a timer: [`Move::Ring`].
     Ring,
-    /// [`Move::Lose`]
+    /// A dropped message: [`Move::Lose`].
     Lose,
-    /// [`Move::Copy`]
+    /// A duplicated message: [`Move::Copy`].
     Copy,
-    /// [`Move::Restart`]
+    /// A crash and restart: [`Move::Restart`].
     Restart,
-    /// [`Move::Script`]
+    /// A step of the scene's script: [`Move::Script`].
     Script,
 }
 
-/// A move without the message's number on the tape, which a search does not know.
+/// Identifies a move by its message's content rather than by the message's sequence number, which the solver
+/// does not track.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Key {
     pub(crate) verb: Verb,
     pub(crate) node: Option<NodeId>,
-    /// The sender, the payload, and how many equal messages wait before this one.
+    /// The message's sender and payload, and the number of identical messages queued before it. `None` if the
+    /// move has no message.
     pub(crate) message: Option<(NodeId, Box<[u8]>, usize)>,
-    /// The name of the timer that rings.
+    /// The name of the timer that the move fires, if any.
     pub(crate) timer: Option<String>,
 }
 
 impl Move {
-    /// Its kind.
+    /// Returns the kind of this move.
     pub fn verb(self) -> Verb {
         match self {
             Self::Deliver(_) => Verb::Deliver,
@@ -61,7 +63,7 @@ impl Move {
         }
     }
 
-    /// The message that it acts on.
+    /// Returns the message that this move delivers, drops or duplicates, if any.
     pub fn message(self) -> Option<MessageRef> {
         match self {
             Self::Deliver(name) | Self::Lose(name) | Self::Copy(name) => Some(name),
@@ -69,7 +71,8 @@ impl Move {
         }
     }
 
-    /// The node that it acts on, or the receiver of its message.
+    /// Returns the node that this move targets, which for a message is its receiver. Returns `None` for a
+    /// script step.
     pub fn node(self) -> Option<NodeId> {
         match self {
             Self::Deliver(name) | Self::Lose(name) | Self::Copy(name) => Some(name.to),
@@ -78,7 +81,7 @@ impl Move {
         }
     }
 
-    /// The same move on another message.
+    /// Returns this move with its message replaced by `name`. A move without a message is unchanged.
     #[must_use]
     pub fn on(self, name: MessageRef) -> Self {
         match self {
@@ -89,7 +92,8 @@ impl Move {
         }
     }
 
-    /// Moves as one word: `t0-d0.1.2-r1`. A message is sender, receiver, number, and its copy if it is one.
+    /// Encodes moves as a compact string such as `t0-d0.1.2-r1`. A message is written as
+    /// `sender.receiver.number`, with `.copy` appended for a duplicate.
     pub fn write(moves: &[Self]) -> String {
         let message = |letter: char, MessageRef { from, to, nth, copy }: MessageRef| {
             let copy = if copy > 0 { format!(".{copy}") } else { String::new() };
@@ -106,7 +110,7 @@ impl Move {
         moves.iter().map(word).collect::<Vec<_>>().join("-")
     }
 
-    /// Reads what [`Self::write`] wrote.
+    /// Parses moves encoded by [`Self::write`]. Returns `None` if the text is malformed.
     pub fn read(text: &str) -> Option<Vec<Self>> {
         let one = |word: &str| {
             let (letter, numbers) = word.split_at_checked(1)?;

@@ -1,19 +1,20 @@
-//! A scene's script as moves. Steps that show nothing are taken together with the next one.
+//! Plays a scene's script as moves. A step with no visible effect is combined with the next one.
 
 use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::{Act, Engine};
 use lightcone_words::{say, translated};
 
-/// What a move of the script shows.
+/// The visible effect of a move that advances the scene's script.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cue {
-    /// The node that gets the order; `None` if no node has changed.
+    /// The node that the script step affects, or `None` if no node changes.
     pub node: Option<NodeId>,
-    /// The label of its first event, the timer that it sets, or words for orders that are only remembered.
+    /// The label of the step's first event or of the timer that it sets. A generic text is used if the step
+    /// does neither.
     pub label: String,
 }
 
-/// Takes steps until one records an event or sets a timer, or none is left.
+/// Executes script steps until one records an event or sets a timer, or the script ends.
 pub(super) fn go_on(engine: &mut Engine) -> Result<Cue, String> {
     let nodes = engine.setup().nodes.len();
     let memories = Vec::from_iter(NodeId::first(nodes).map(|node| engine.memory(node)));

@@ -1,6 +1,6 @@
-//! Searches a scene's programs for the shortest order that breaks a claim, bit by bit.
+//! An incremental search for the shortest interleaving of a scene's programs that violates a claim.
 //!
-//! Must not know the scenes, nor who waits for the answer.
+//! Must not depend on any particular scene, or on who uses the result.
 
 use std::rc::Rc;
 
@@ -12,22 +12,22 @@ use super::search::{Outcome, Search, System};
 use crate::scenes::RunSpec;
 use crate::scenes::every_order::EveryOrder;
 
-/// How many states are seen at most.
+/// The maximum number of states that a search visits.
 pub(super) const MAX: usize = 200_000;
 
-/// How many orders chance draws, to be held against a search.
+/// The number of random interleavings sampled for comparison with the exhaustive search.
 pub const DRAWN: usize = 200;
 
-/// How many steps such an order has at most.
+/// The maximum number of steps in a randomly sampled interleaving.
 const DRAWN_STEPS: usize = 500;
 
-/// Whether a state breaks the claim.
+/// A predicate that returns whether a search state violates the claim.
 type Breaks = Box<dyn Fn(&Noted) -> bool>;
 
-/// A state, and what was noted of the way to it.
+/// A search state, paired with a claim-specific summary of the path that led to it.
 type Noted = (Moment, u32);
 
-/// The orders in which a claim is searched: timers run out where the claim lets them.
+/// The state space searched for a claim: all interleavings, with timers firing only where the claim allows.
 struct Bounded {
     claim: &'static EveryOrder,
     orders: Orders,
@@ -66,36 +66,39 @@ impl Bounded {
     }
 }
 
-/// A search under way.
+/// An exhaustive search in progress for an interleaving that violates a claim.
 pub struct Searching {
     run: RunSpec,
     bounded: Rc<Bounded>,
     search: Search<Rc<Bounded>, Breaks>,
 }
 
-/// What came of a search.
+/// The result of searching all interleavings for a violation of a claim.
 #[derive(Clone, Debug)]
 pub enum Found {
-    /// All orders were tried, and none breaks the claim.
+    /// All interleavings were explored, and none violates the claim.
     Nothing,
-    /// The claim is broken.
+    /// An interleaving violates the claim.
     Broken {
-        /// After so many steps, and by no shorter order.
+        /// The length of the shortest interleaving that violates the claim.
         steps: usize,
-        /// The run that does it, where times allow it.
+        /// A run that reproduces the violation, or the reason why the interleaving is impossible with real
+        /// timing.
         run: Result<Box<RunSpec>, String>,
-        /// How many of [`DRAWN`] orders break it that chance draws: who only tries runs may miss it.
+        /// How many of [`DRAWN`] random interleavings violate the claim. This shows how easily random testing
+        /// would miss the violation.
         drawn: usize,
     },
-    /// Nothing was found, and that proves nothing: why.
+    /// No violation was found, but the search was incomplete. The string gives the reason, and is empty if
+    /// the state limit was reached.
     Unproven(&'static str),
 }
 
 impl Searching {
-    /// Searches the scene of a run at the run's dials.
+    /// Starts a search for a violation of `claim`, using the scene and settings of the run `dials`.
     ///
     /// # Errors
-    /// When a setting does not fit the scene.
+    /// Fails if a setting is not valid for the scene.
     pub fn new(claim: &'static EveryOrder, dials: &RunSpec) -> Result<Self, BadSetting> {
         let run = claim.run(dials)?;
         let powers = Powers { losses: claim.losses, crashes: claim.crashes };
@@ -106,12 +109,12 @@ impl Searching {
         Ok(Self { run, bounded, search })
     }
 
-    /// How many different states were seen.
+    /// Returns the number of distinct states visited so far.
     pub fn states(&self) -> usize {
         self.search.states()
     }
 
-    /// Goes on from so many states more; `None` if that did not end the search.
+    /// Expands up to `states` more states. Returns the result, or `None` if the search has not finished.
     pub fn advance(&mut self, states: usize) -> Option<Found> {
         Some(match self.search.advance(states)? {
             Outcome::Complete => {
@@ -124,7 +127,7 @@ impl Searching {
         })
     }
 
-    /// How many orders break the claim of those that chance draws.
+    /// Samples random interleavings, and returns how many of them violate the claim.
     fn drawn(&self) -> usize {
         let cause = Cause { from: NodeId(0), to: NodeId(0), nth: 0, copy: 0, hop: 0 };
         let mut draw = Chance::new(Seed(1), "orders").draw("step", cause);
@@ -143,7 +146,7 @@ impl Searching {
         (0..DRAWN).filter(|_| is_broken()).count()
     }
 
-    /// These steps as an ordinary run.
+    /// Converts a sequence of search steps into an ordinary run.
     fn run_of(&self, way: &[Step]) -> Result<Box<RunSpec>, String> {
         let mut run = self.run.clone();
         run.tape = self.bounded.orders.tape(way)?;
@@ -188,7 +191,7 @@ mod tests {
             match search("ghost", &[("ghost.remedy", remedy)]) {
                 (_, Found::Broken { steps: found, drawn, .. }) => {
                     assert_eq!(Some(found), steps, "{remedy}");
-                    // Whoever tries runs needs some hundred of them to find it, or more.
+                    // Random testing needs around a hundred runs, or more, to find the violation.
                     assert!(drawn <= 4, "{remedy}: {drawn}");
                     seen += drawn;
                 }
@@ -208,8 +211,8 @@ mod tests {
         assert!(matches!(search("causes-first"), (11.., Found::Nothing)));
     }
 
-    /// Votes that a crash makes forget let a term have two leaders; a read that tells nobody what it found lets the next one go
-    /// back; and no order lets a vote decide two values.
+    /// Checks three statements of the lessons: unpersisted votes allow two leaders in one term, a read
+    /// without write-back lets a later read return an older value, and consensus never decides two values.
     #[test]
     fn what_lessons_say_of_every_order_is_so() {
         let broken = |scene, dials: &[(&str, &str)]| match search(scene, dials) {
@@ -222,7 +225,7 @@ mod tests {
         assert_eq!(broken("undecided", &[]), None);
         assert_eq!(broken("promises", &[("promises.store", "told")]), None);
         assert_eq!(broken("promises", &[("promises.store", "newest-of-two")]), Some(14));
-        // Who asks nobody goes back nowhere in one write, but reads what is old.
+        // With a single write, local reads never go back in time, but they can be stale.
         assert_eq!(broken("promises", &[("promises.store", "own-member")]), Some(6));
     }
 
@@ -232,7 +235,7 @@ mod tests {
         let search = |doubt| search("in-doubt", &[("in-doubt.doubt", doubt), told[0]]).1;
         assert!(matches!(search("give-up"), Found::Broken { steps: 9, run: Ok(_), .. }));
         assert!(matches!(search("wait"), Found::Nothing));
-        // Who settles it draws how long it waits, and goes on to higher terms without an end.
+        // This strategy uses random timeouts and unbounded terms, so the search cannot be complete.
         assert!(matches!(search("settle"), Found::Unproven(_)));
     }
 }

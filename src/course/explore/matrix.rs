@@ -1,10 +1,11 @@
-//! The fault matrix: rows of clients and protocols against columns of broken assumptions, and in each cell the share
-//! of seeded runs that kept the row's claim.
+//! The fault matrix. Its rows are clients and protocols, its columns are broken assumptions, and each cell
+//! holds the fraction of seeded runs in which the row's claim held.
 //!
-//! The work is cut into chunks, each a cell and a few seeds, that anybody can do in any order: what a chunk gives
-//! follows from the chunk alone, and the sums are the same whoever did them. Chunks are handed out round by round,
-//! each round over all cells, so that every cell has a first figure soon and all grow together.
-//! Must not know who does the work, nor what a row is about.
+//! The work is split into chunks of one cell and a few seeds. A chunk's result depends only on the chunk, so
+//! any worker can process them in any order. Chunks are issued in rounds that cover all cells, so that every
+//! cell gets an early estimate and all are refined together.
+//!
+//! Must not depend on who does the work, or on what a row tests.
 
 use std::ops::Range;
 
@@ -16,62 +17,63 @@ use lightcone_words::say;
 use super::{Row, Sweep, Tally};
 use crate::scenes::board::Board;
 
-/// How many runs a cell has unless something else is asked for.
+/// The default number of runs per cell of the fault matrix.
 pub const RUNS: u64 = 1_000;
 
-/// How many seeds of a cell are done by the end of the first rounds: a few, so that there is a figure within a second.
+/// The cumulative number of seeds per cell after each of the first rounds. These rounds are small, so that a
+/// result appears within a second.
 const FIRST_ROUNDS: [u64; 3] = [2, 20, 84];
 
-/// How many seeds a cell is given in each later round. A chunk then takes a tenth of a second or so: short enough to
-/// be stopped, long enough that handing it out costs nothing.
+/// The number of seeds per cell in each later round. Such a chunk takes about 0.1 s, which allows prompt
+/// cancellation and keeps the scheduling overhead negligible.
 const ROUND: u64 = 128;
 
-/// What is counted: which rows and columns, and with which seeds.
+/// The definition of a fault matrix: the claims to test, the faults to test them under, and the seeds.
 #[derive(Clone, Debug)]
 pub struct Matrix {
-    /// From top to bottom.
+    /// The claims to test, from top to bottom.
     pub rows: Vec<Row>,
-    /// From left to right.
+    /// The fault combinations, from left to right.
     pub columns: Vec<Column>,
-    /// The seeds of each cell.
+    /// The random seeds to run for each cell.
     pub seeds: Range<u64>,
 }
 
-/// The name of the column that breaks nothing.
+/// The ID of the column with no faults.
 const NONE: &str = "none";
 
-/// A column: the faults whose assumptions are broken, by their ids. A single one, a pair, or none.
+/// A column of the fault matrix, which enables one fault, a pair of faults or none.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Column {
-    /// The faults.
+    /// The IDs of the enabled faults.
     pub faults: Vec<&'static str>,
 }
 
-/// A place in the matrix.
+/// The position of a cell in the fault matrix.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Cell {
-    /// Which row, from the top.
+    /// The row index, counted from the top.
     pub row: usize,
-    /// Which column, from the left.
+    /// The column index, counted from the left.
     pub column: usize,
 }
 
-/// A piece of work: some seeds of a cell.
+/// A unit of work: a range of seeds for one matrix cell.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Chunk {
-    /// The cell.
+    /// The matrix cell to which the runs belong.
     pub cell: Cell,
-    /// The seeds.
+    /// The random seeds to run.
     pub seeds: Range<u64>,
 }
 
 impl Column {
-    /// A column for each fallacy and each hazard, in the order of the catalogue.
+    /// Returns one column for each fault, in catalogue order.
     pub fn singles() -> Vec<Self> {
         faults::ALL.iter().map(|entry| Self { faults: vec![entry.id] }).collect()
     }
 
-    /// A column for each two of them.
+    /// Returns one column for each pair of faults.
     pub fn pairs() -> Vec<Self> {
         let ids: Vec<&'static str> = faults::ALL.iter().map(|entry| entry.id).collect();
         let with = |place: usize| ids[place + 1..].iter().map(move |other| (place, *other));
@@ -79,15 +81,15 @@ impl Column {
         (0..ids.len()).flat_map(with).map(pair).collect()
     }
 
-    /// The name in commands: `reliable`, `reliable+crashes`, or `none`.
+    /// Returns the column's name on the command line, such as `reliable`, `reliable+crashes` or `none`.
     pub fn id(&self) -> String {
         if self.faults.is_empty() { NONE.to_owned() } else { self.faults.join("+") }
     }
 
-    /// The column of this name.
+    /// Parses a column name: fault IDs joined by `+`, or `none`.
     ///
     /// # Errors
-    /// When it names what is no fault, or one twice; the message says which there are.
+    /// Fails if a fault is repeated or unknown. For an unknown fault, the message lists the valid IDs.
     ///
     /// # Example
     /// ```
@@ -118,10 +120,11 @@ impl Column {
 }
 
 impl Matrix {
-    /// What a board counts: a row for each claim of each of its cells, and a single column. [`Self::row_of`] finds them.
+    /// Creates the matrix that measures a scene's table of settings. It has a single column, and one row for
+    /// each claim of each table cell. Use [`Self::row_of`] to find a row.
     ///
     /// # Errors
-    /// When a setting of the board does not fit its scene.
+    /// Fails if a setting of the table is not valid for its scene.
     pub fn of_board(board: &Board) -> Result<Self, BadSetting> {
         let mut rows = Vec::new();
         for (row, column) in board.cells() {
@@ -134,24 +137,24 @@ impl Matrix {
         Ok(Self { rows, columns: vec![Column { faults: Vec::new() }], seeds: 0..board.runs })
     }
 
-    /// Where a claim of a board's cell is counted.
+    /// Returns the matrix cell that measures `claim` for the given cell of a scene's settings table.
     pub fn row_of(&self, row: usize, column: usize, claim: &str) -> Option<Cell> {
         let id = format!("{row}-{column}-{claim}");
         self.rows.iter().position(|row| row.id == id).map(|row| Cell { row, column: 0 })
     }
 
-    /// All cells, row by row.
+    /// Iterates over all cells, row by row.
     pub fn cells(&self) -> impl Iterator<Item = Cell> + '_ {
         let columns = self.columns.len();
         (0..self.rows.len()).flat_map(move |row| (0..columns).map(move |column| Cell { row, column }))
     }
 
-    /// How many runs there are in all.
+    /// Returns the total number of runs in the matrix.
     pub fn runs(&self) -> u64 {
         (self.rows.len() * self.columns.len()) as u64 * (self.seeds.end - self.seeds.start)
     }
 
-    /// All the work, in the order in which it is best done: breadth first.
+    /// Splits the work into chunks, ordered breadth first so that all cells progress together.
     pub fn chunks(&self) -> Vec<Chunk> {
         let count = self.seeds.end - self.seeds.start;
         let later = (1..).map(|nth| FIRST_ROUNDS[FIRST_ROUNDS.len() - 1] + nth * ROUND);
@@ -170,10 +173,10 @@ impl Matrix {
         chunks
     }
 
-    /// A sweep of a cell, which has counted nothing yet.
+    /// Creates an empty seed sweep for `cell`.
     ///
     /// # Errors
-    /// When the row's dials do not fit any more.
+    /// Fails if the row's settings are no longer valid.
     pub fn sweep(&self, cell: Cell) -> Result<Sweep, BadSetting> {
         let row = &self.rows[cell.row];
         let spec = row.spec(&self.columns[cell.column].faults)?;
@@ -181,18 +184,17 @@ impl Matrix {
     }
 }
 
-/// Does chunk after chunk. The runs of a cell are made in the memory of the one before, for as long as the chunks are
-/// of one cell.
+/// Processes chunks of a fault matrix. Consecutive chunks of the same cell reuse the simulator's allocations.
 #[derive(Default)]
 pub struct Worker {
     last: Option<(Cell, Sweep)>,
 }
 
 impl Worker {
-    /// Does a chunk: what its runs say of the row's claim.
+    /// Runs the seeds of `chunk`, and returns the verdict counts for its row's claim.
     ///
     /// # Errors
-    /// When the row's dials do not fit any more.
+    /// Fails if the row's settings are no longer valid.
     pub fn work(&mut self, matrix: &Matrix, chunk: &Chunk) -> Result<Tally, BadSetting> {
         let mut sweep = match self.last.take() {
             Some((cell, sweep)) if cell == chunk.cell => sweep,
@@ -204,7 +206,7 @@ impl Worker {
     }
 }
 
-/// What has been counted so far: always valid, whatever is still missing.
+/// The verdict counts for each cell of a fault matrix. They are valid even while the work is incomplete.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Figures {
     columns: usize,
@@ -212,23 +214,23 @@ pub struct Figures {
 }
 
 impl Figures {
-    /// Nothing has been counted.
+    /// Creates zero counts for every cell of `matrix`.
     pub fn new(matrix: &Matrix) -> Self {
         let columns = matrix.columns.len();
         Self { columns, tallies: vec![Tally::default(); matrix.rows.len() * columns] }
     }
 
-    /// Adds what a chunk gave. Each chunk is to be added once.
+    /// Adds a chunk's result to the counts of `cell`. Each chunk must be added only once.
     pub fn add(&mut self, cell: Cell, tally: &Tally) {
         self.tallies[cell.row * self.columns + cell.column].merge(tally);
     }
 
-    /// What has been counted in a cell.
+    /// Returns the verdict counts of `cell` so far.
     pub fn tally(&self, cell: Cell) -> &Tally {
         &self.tallies[cell.row * self.columns + cell.column]
     }
 
-    /// How many runs have been counted.
+    /// Returns the number of runs counted so far.
     pub fn runs(&self) -> u64 {
         self.tallies.iter().map(Tally::runs).sum()
     }
@@ -238,7 +240,7 @@ impl Figures {
 mod tests {
     use super::*;
 
-    /// Two rows whose claims chance decides in some columns.
+    /// Returns a matrix of two rows whose verdicts depend on the seed in some columns.
     fn small(seeds: Range<u64>) -> Matrix {
         let rows = Row::read(
             "letters | Letters: both are answered | crossed-letters both-answered | reliable.loss=300000\n\
@@ -264,12 +266,12 @@ mod tests {
         let chunks = matrix.chunks();
         let figures = count(&matrix, &chunks);
         assert_eq!(figures.runs(), matrix.runs());
-        // By threes, from the back: an order in which no cell's chunks follow one another as they were cut.
+        // Take every third chunk in reverse, so that no cell's chunks keep their original order.
         let mixed: Vec<Chunk> =
             (0..3).flat_map(|of| chunks.iter().rev().skip(of).step_by(3)).cloned().collect();
         assert_ne!(mixed, chunks);
         assert_eq!(count(&matrix, &mixed), figures);
-        // Someone else may have done half of it.
+        // The results of two workers can be merged.
         let (mine, others) = chunks.split_at(chunks.len() / 2);
         let (mut sum, rest) = (count(&matrix, mine), count(&matrix, others));
         matrix.cells().for_each(|cell| sum.add(cell, rest.tally(cell)));

@@ -1,9 +1,9 @@
-//! Plots of many runs that belong to a scene, measured on request.
+//! Scene-specific plots over many runs, computed on demand.
 
 use crate::scenes::entry;
 pub use crate::scenes::extras::measured::Measured;
 
-/// What can be measured in the scene of this id, with nothing measured yet.
+/// Returns a new, empty measurement series for the scene with the given ID, or `None` if it has no plot.
 ///
 /// # Example
 /// ```

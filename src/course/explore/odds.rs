@@ -1,13 +1,16 @@
-//! The odds of a claim along a run: from several of its turns, how many of many futures break it.
+//! Estimates how the probability of violating a claim changes along a run, by sampling random continuations
+//! (*futures*).
 //!
-//! In a future whatever can come next is equally likely: any message under way, each node's next timer, the script's next step.
-//! It goes on from the run as it was after that turn, to its own end. First the turns are spread evenly. Then the turn is looked
-//! for from which on all futures end alike; where there is none, or where it made little of a difference, the one that made the
-//! largest. Must not know who looks.
+//! A future starts from the state after a given turn and runs to its own end. At each step, every message in
+//! flight, each node's next timer and the script's next step are equally likely.
+//!
+//! The first samples are taken at evenly spaced turns. Bisection then finds the turn after which all futures
+//! have the same outcome. If there is none, or it changed the probability only slightly, the turn with the
+//! largest change is used. Must not depend on how the result is shown.
 //!
 //! # Sources
-//! Choosing evenly among what can happen next is a random walk through the orders that [`orders`](super::orders) searches: it
-//! says how likely something is under such a network, and proves nothing about what cannot happen.
+//! Choosing uniformly is a random walk through the interleavings that [`orders`](super::orders) searches. It
+//! estimates probabilities under such a network, but cannot prove that anything is impossible.
 
 use std::collections::BTreeMap;
 
@@ -16,45 +19,45 @@ use lightcone_engine::sim::{Act, Choice, Engine};
 
 use crate::scenes::{Claim, Evidence, RunSpec, Verdict};
 
-/// How many futures are tried from each turn.
+/// The number of random continuations sampled from each examined turn of a run.
 pub const FUTURES: u32 = 64;
-/// From how many turns they are tried first, spread evenly.
+/// The number of evenly spaced turns examined before bisecting.
 const FIRST: u64 = 10;
-/// A smaller difference than this, in futures, is chance.
+/// The smallest change in the number of failing continuations that is not attributed to sampling noise.
 const MIN_JUMP: u32 = FUTURES / 8;
-/// After so many turns a future is left undecided.
+/// The maximum length of a random continuation, in engine turns.
 const MAX_TURNS: u32 = 500;
 
-/// How the futures from one turn went.
+/// The result of sampling random continuations from one turn of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Point {
-    /// When the turn was.
+    /// The simulated time of the turn from which the continuations start.
     pub at: TrueTime,
-    /// How many of [`FUTURES`] broke the claim.
+    /// How many of the [`FUTURES`] random continuations violated the claim.
     pub broken: u32,
 }
 
-/// The turn that made the difference.
+/// The turn of a run that decisively changed the probability of violating a claim.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Jump {
-    /// Its first event.
+    /// The first event of the decisive turn.
     pub event: EventId,
-    /// How many futures broke the claim before it, and after it.
+    /// The numbers of sampled continuations that violate the claim, before and after the decisive turn.
     pub broken: (u32, u32),
 }
 
-/// The odds of a claim along a run, as far as they are known.
+/// An incremental estimate of how the probability of violating a claim changes along a run.
 pub struct Odds {
     spec: RunSpec,
     claim: &'static Claim,
     run: Engine,
     points: BTreeMap<u64, Point>,
-    /// The turns that are still to be looked at.
+    /// The evenly spaced turns that have not been sampled yet.
     open: Vec<u64>,
 }
 
 impl Odds {
-    /// The odds of a claim along the first turns of a run. Nothing is known yet.
+    /// Prepares to estimate the probability of violating `claim` along the first `turns` turns of a run.
     pub fn new(spec: RunSpec, claim: &'static Claim, turns: u64) -> Self {
         let mut run = spec.start();
         while run.turns() < turns && run.step().is_ok() {}
@@ -65,7 +68,7 @@ impl Odds {
         Self { spec, claim, run, points: BTreeMap::new(), open }
     }
 
-    /// Tries the futures of one turn more; false when all is known.
+    /// Samples random continuations from one more turn. Returns `false` if the estimate is already complete.
     pub fn advance(&mut self) -> bool {
         let Some(turn) = self.open.pop().or_else(|| self.between()) else { return false };
         let mut engine = self.spec.start();
@@ -77,17 +80,18 @@ impl Odds {
         true
     }
 
-    /// The claim.
+    /// Returns the claim being examined.
     pub fn claim(&self) -> &'static Claim {
         self.claim
     }
 
-    /// What is known, in the order of the run.
+    /// Returns the results sampled so far, in chronological order.
     pub fn points(&self) -> impl DoubleEndedIterator<Item = Point> + '_ {
         self.points.values().copied()
     }
 
-    /// The turn that made the difference, once it is known and if there is one.
+    /// Returns the turn that decisively changed the probability of a violation, or `None` if there is none or
+    /// it has not been found yet.
     pub fn jump(&self) -> Option<Jump> {
         let (before, after) = self.deciding().filter(|_| self.open.is_empty())?;
         let event = self.run.trace().turn_first(after);
@@ -95,7 +99,8 @@ impl Odds {
         (after == before + 1 && event.index() < self.run.trace().len()).then_some(Jump { event, broken })
     }
 
-    /// The neighbours between which all futures come to end alike, or else those that differ most.
+    /// Returns the adjacent sampled turns between which the outcome becomes certain, or else those whose
+    /// results differ most. Small differences are ignored.
     fn deciding(&self) -> Option<(u64, u64)> {
         let differ =
             |(before, after): &(u64, u64)| self.points[before].broken.abs_diff(self.points[after].broken);
@@ -107,13 +112,13 @@ impl Odds {
         settles.filter(is_large).or_else(|| pairs().max_by_key(differ).filter(is_large))
     }
 
-    /// A turn between them.
+    /// Returns the next turn to sample when bisecting for the decisive turn, or `None` when done.
     fn between(&self) -> Option<u64> {
         let (before, after) = self.deciding()?;
         (after - before > 1).then(|| before.midpoint(after))
     }
 
-    /// Whether one future of a run breaks the claim.
+    /// Plays the random continuation numbered `future` from `run`, and returns whether it violates the claim.
     fn is_broken_in(&self, run: &Engine, chance: Chance, future: u64) -> bool {
         let mut engine = run.clone();
         let mut is_over = false;
@@ -122,7 +127,7 @@ impl Odds {
             acts.extend(Some(Act::ChooseScript).filter(|act| engine.check(act).is_ok()));
             let cause = Cause { from: NodeId(0), to: NodeId(0), nth: future, copy: 0, hop: step as u16 };
             let place = chance.draw("next", cause).below(acts.len().max(1) as u64);
-            // What can't come next by choice comes by itself.
+            // If the choice is rejected, the engine takes its normal next turn.
             if let Some(act) = acts.get(place as usize) {
                 let _ = engine.act(act);
             }
@@ -164,10 +169,11 @@ mod tests {
 
     #[test]
     fn letters_cross_in_one_of_two_futures_as_long_as_one_is_written() {
-        // Once Alice has written, either her letter arrives next or Bob writes: in half of the futures they do not cross.
+        // Once Alice has written, either her letter arrives next or Bob writes, so the letters cross in half
+        // of the continuations.
         let odds = odds("crossed-letters", "concurrent");
         let points: Vec<u32> = odds.points().map(|point| point.broken).collect();
-        // Four standard deviations of 64 tosses are 16.
+        // The tolerance of 16 is four standard deviations for 64 coin tosses.
         assert!(points[0].abs_diff(FUTURES / 2) <= 16, "{points:?}");
         let jump = odds.jump().expect("the second letter decides it");
         assert!(jump.broken.1 == 0 && jump.broken.0 >= MIN_JUMP, "{jump:?}");

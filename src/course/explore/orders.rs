@@ -1,16 +1,17 @@
-//! A scene's own programs in every order in which things can happen to them: a [`System`] to be searched.
+//! The state space of all interleavings of a scene's programs, as a searchable [`System`].
 //!
-//! A state is what each node is like and which messages are under way, without trace and without times. Any message may come
-//! next, any timer, or the script's next step; besides, some messages may be lost and some nodes crash and come back, as
-//! many as the [`Powers`] say.
+//! A state consists of the nodes' states and the messages in flight, with no trace or times. Any message, any
+//! timer or the script's next step may come next. Messages may also be lost, and nodes may crash and restart,
+//! within the limits set by [`Powers`].
 //!
-//! A node that is in the same state and takes the same input does the same. So every such turn is taken once, and most steps
-//! of a search only look it up: a state is a list of numbers, each the place of a node's state or of a message.
+//! A node always reacts in the same way to the same input in the same state. Each such transition is
+//! therefore computed once, and most search steps are table look-ups. A state is a list of indices into
+//! tables of node states and messages.
 //!
-//! # What it does not see
-//! Times. A program that reads a clock or draws by chance is followed through one of the things that it might do, and of
-//! several timers of a node each may come first, whatever they were set to: see [`Orders::doubts`]. Faults are not asked: what
-//! the network may do to messages are the powers.
+//! # Limitations
+//! Time is not modelled. If a program reads a clock or uses randomness, only one of its possible behaviours
+//! is explored. A node's timers may fire in any order, regardless of their durations. See [`Orders::doubts`].
+//! The scene's faults are ignored, and only the fault budget applies.
 
 pub(crate) mod conversations;
 pub(crate) mod games;
@@ -30,79 +31,81 @@ use lightcone_words::{say, translated};
 
 use super::search::System;
 
-/// How much may go wrong.
+/// The fault budget of a search: maximum losses and crashes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Powers {
-    /// How many messages may be lost.
+    /// The maximum number of lost messages.
     pub losses: u8,
-    /// How often a node may crash. Each may start again at any time.
+    /// The maximum number of crashes in total. A crashed node may restart at any time.
     pub crashes: u8,
 }
 
-/// The programs of a scene in every order.
+/// The state space of all interleavings of a scene's programs.
 pub struct Orders {
     setup: Arc<Setup>,
     powers: Powers,
-    /// The script's steps in the order of their times.
+    /// The steps of the scene's script, in chronological order.
     script: Vec<ScriptStep>,
-    /// After each number of its steps, whether a message gets from a node to another, row by row.
+    /// The node-to-node reachability matrix in row-major order, for each number of executed script steps.
     reaches: Vec<Vec<bool>>,
-    /// The orders that a search may give besides the script's.
+    /// The commands that a search may give to nodes in addition to the scripted ones.
     by_hand: Vec<Order>,
     tables: RefCell<Tables>,
 }
 
-/// A state: numbers that mean something to the [`Orders`] that it comes from.
+/// One encoded state of an [`Orders`] search.
 ///
-/// How many steps of the script were taken, and how many losses and crashes are left; the state of each node; and the
-/// messages under way, ascending.
+/// The first number packs the script position and the remaining losses and crashes. It is followed by the
+/// index of each node's state, and then the sorted indices of the messages in flight. The indices are valid
+/// only for the search that produced them.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Moment(Box<[u32]>);
 
-/// What may come next.
+/// A transition in the search over interleavings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Step {
-    /// This message arrives.
+    /// Delivers the message with this index in the search's message table.
     Deliver(u32),
-    /// This message is lost.
+    /// Drops the message with this index in the search's message table.
     Lose(u32),
-    /// A timer of a node runs out: the one at this place among those that are set.
+    /// Fires the timer at this index among the node's pending timers.
     Timer(NodeId, u16),
-    /// The script's next step.
+    /// Executes the next step of the scene's script.
     Script,
-    /// A node crashes.
+    /// Crashes a node.
     Crash(NodeId),
-    /// A node that a power has crashed starts again.
+    /// Restarts a crashed node.
     Restart(NodeId),
 }
 
-/// What a node can be given.
+/// An input to a single node in a search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Input {
     Message(u32),
     Timer(u16),
-    /// A step of the script.
+    /// The script step at this index.
     Script(u16),
-    /// One of the orders by hand.
+    /// The unscripted command at this index in `Orders::by_hand`.
     ByHand(u8),
     Crash,
     Restart,
 }
 
-/// All that was found out about single nodes, whatever the others are like.
+/// Interned node states and messages, and the cached transitions of individual nodes.
 #[derive(Default)]
 struct Tables {
     nodes: Vec<Arc<IsolatedNode>>,
     node_places: BTreeMap<(NodeId, Vec<u8>), u32>,
     messages: Vec<Sent>,
     message_places: BTreeMap<Sent, u32>,
-    /// Of each node's state the turns that were taken from it.
+    /// The cached transitions from each node state, as pairs of an input and an index into `ends`.
     turns: Vec<Vec<(Input, u32)>>,
-    /// Of each node's state the messages of which it is known whether they are past.
+    /// For each node state, the messages checked so far, each with whether it is obsolete in that state.
     past: Vec<Vec<(u32, bool)>>,
-    /// How each turn ended: the node's state, and what it sent.
+    /// The result of each cached transition: the indices of the new node state and of the messages sent.
     ends: Vec<(u32, Box<[u32]>)>,
-    /// The timers that each of those turns has set, in that order: the place of the name, and the length.
+    /// The timers that each cached transition set, in order, each as an index into `timer_names` and a
+    /// duration.
     new_timers: Vec<Box<[(u32, Duration)]>>,
     timer_names: Vec<TimerId>,
     timer_places: BTreeMap<TimerId, u32>,
@@ -111,13 +114,15 @@ struct Tables {
     has_many_timers: bool,
 }
 
-/// Where a state keeps what.
+/// The mask for the script position in an encoded state's first number. The two higher bytes count the
+/// remaining losses and crashes.
 const SCRIPT: u32 = 0xffff;
 const LOSS: u32 = 1 << 16;
 const CRASH: u32 = 1 << 24;
 
 impl Orders {
-    /// The programs of a run in which every assumption is held but for these powers.
+    /// Creates the state space for `setup`. Its faults are disabled, so only the losses and crashes in
+    /// `powers` are injected.
     pub fn new(mut setup: Setup, powers: Powers) -> Self {
         setup.faults.iter_mut().for_each(|fault| fault.is_held = true);
         let script = setup.script_in_order();
@@ -132,26 +137,28 @@ impl Orders {
         }
     }
 
-    /// What all nodes are like in a state.
+    /// Returns the state of every node in the search state `moment`.
     pub fn nodes(&self, moment: &Moment) -> Vec<Arc<IsolatedNode>> {
         let tables = self.tables.borrow();
         let (_, nodes, _) = self.parts(moment);
         nodes.iter().map(|&node| Arc::clone(&tables.nodes[node as usize])).collect()
     }
 
-    /// What a node is like in a state.
+    /// Returns the state of `node` in the search state `moment`.
     pub fn node(&self, moment: &Moment, node: NodeId) -> Arc<IsolatedNode> {
         Arc::clone(&self.tables.borrow().nodes[moment.0[1 + node.index()] as usize])
     }
 
-    /// Why there may be more than a search has seen so far, or less; nothing if it saw exactly what can happen.
+    /// Returns the reasons why the search so far may have missed possible behaviours or included impossible
+    /// ones. The list is empty if the search is exact.
     pub fn doubts(&self) -> Vec<&'static str> {
         let many = translated!("orders.many-timers");
         let has_many = self.tables.borrow().has_many_timers;
         self.gaps().into_iter().chain(has_many.then_some(many)).collect()
     }
 
-    /// Why there may be more than a search has seen so far; nothing if it has missed nothing that can happen.
+    /// Returns the reasons why the search so far may have missed possible behaviours. The list is empty if it
+    /// has missed none.
     pub fn gaps(&self) -> Vec<&'static str> {
         let tables = self.tables.borrow();
         let is_ignored = |step: &ScriptStep| match step {
@@ -177,15 +184,16 @@ impl Orders {
         gaps.into_iter().filter(|(is_so, _)| *is_so).map(|(_, why)| why).collect()
     }
 
-    /// How many different states single nodes have been in.
+    /// Returns the number of distinct single-node states seen so far.
     pub fn node_states(&self) -> usize {
         self.tables.borrow().nodes.len()
     }
 
-    /// These steps as an ordinary run of the same set-up in which every assumption is held: its tape.
+    /// Converts search steps into a tape of interventions that reproduces them in an ordinary run without
+    /// faults.
     ///
     /// # Errors
-    /// When they cannot come in this order in time; the sentence says which and why.
+    /// Fails if the steps are impossible with real timing. The message names the step and the reason.
     pub fn tape(&self, way: &[Step]) -> Result<Tape, String> {
         let mut engine = Engine::new(Arc::clone(&self.setup));
         let mut moment = self.start();
@@ -206,7 +214,7 @@ impl Orders {
         Ok(engine.tape().clone())
     }
 
-    /// What a hand does to let this step come next in a run.
+    /// Returns the intervention that makes `step` happen next in `engine`.
     fn act(&self, engine: &Engine, moment: &Moment, step: &Step) -> Result<Act, String> {
         let tables = self.tables.borrow();
         let find = |place: u32| {
@@ -310,7 +318,7 @@ impl System for Orders {
         let place = 1 + node.index();
         let end = tables.turn(next[place], input, self) as usize;
         next[place] = tables.ends[end].0;
-        // What the node has got past now is under way no longer.
+        // Also remove the messages that the node's new state has made obsolete.
         let is_changed = next[place] != state.0[place];
         next.extend_from_slice(messages);
         remove(&mut next, nodes.len(), taken);
@@ -346,14 +354,14 @@ fn digest(seed: u64, numbers: &[u32]) -> u64 {
     })
 }
 
-/// A packet of a run that carries this message, other than those in `except`.
+/// Finds a packet in flight in `engine` that matches `sent` and is not listed in `except`.
 fn in_flight(engine: &Engine, sent: &Sent, except: &[MessageRef]) -> Option<MessageRef> {
     let packets = engine.in_flight().into_iter().filter(|packet| !except.contains(&packet.name));
     let mut between = packets.filter(|packet| (packet.name.from, packet.name.to) == (sent.from, sent.to));
     between.find(|packet| engine.trace().payload(packet.message) == &*sent.payload).map(|packet| packet.name)
 }
 
-/// Removes a message from those under way, once.
+/// Removes one copy of the message `taken`, if given, from an encoded state.
 fn remove(state: &mut Vec<u32>, nodes: usize, taken: Option<u32>) {
     let place = taken.and_then(|taken| state[1 + nodes..].iter().position(|&message| message == taken));
     if let Some(place) = place {
@@ -367,7 +375,8 @@ impl Orders {
         (state.0[0], nodes, messages)
     }
 
-    /// Puts messages among those that are under way, unless there is no way or their receivers are past them.
+    /// Adds the messages in `sent` to an encoded state, except those that are unroutable or already obsolete
+    /// for their receiver.
     fn post(&self, state: &mut Vec<u32>, sent: &[u32], tables: &mut Tables) {
         let reaches = &self.reaches[(state[0] & SCRIPT) as usize];
         let nodes = self.setup.nodes.len();
@@ -385,7 +394,8 @@ impl Orders {
 }
 
 impl Tables {
-    /// The end of a turn, taken now if it never was.
+    /// Returns the index of the result of giving `input` to a node in the state `node`. The result is
+    /// computed once and cached.
     fn turn(&mut self, node: u32, input: Input, orders: &Orders) -> u32 {
         if let Some((_, end)) = self.turns[node as usize].iter().find(|(known, _)| *known == input) {
             return *end;
@@ -410,7 +420,7 @@ impl Tables {
         end
     }
 
-    /// Keeps how a turn ended.
+    /// Interns the result of a node's transition, and returns its index in `ends`.
     fn end(&mut self, turn: Turn) -> u32 {
         self.has_read_clock |= turn.has_read_clock;
         self.has_drawn |= turn.has_drawn;

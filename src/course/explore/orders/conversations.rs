@@ -1,10 +1,13 @@
-//! A search by conversations: a [`System`] that skips most orders of events, and so reaches much deeper than [`Orders`].
+//! A [`System`] that explores only two-node conversations. It skips most interleavings, and so searches much
+//! deeper than [`Orders`].
 //!
-//! A *move* starts with one input at one node: its earliest timer, an order, a restart or a delayed message. That node and one
-//! partner then exchange messages until they are quiet, or until the conversation is cut after any of them. All other messages are
-//! lost, except that one may be delayed for a later move. Only the states between moves are kept.
+//! A *move* starts with one input to one node: its earliest timer, a command, a restart or a delayed message.
+//! That node and one partner then exchange messages until none is left, or until the conversation is cut off
+//! after any message. All other messages are lost, except that one may be delayed until a later move. Only
+//! the states between moves are stored.
 //!
-//! It knows nothing of the protocol. Since it skips orders, a search that finds nothing proves nothing.
+//! The search is independent of the protocol. Because it skips interleavings, finding no violation proves
+//! nothing.
 
 use std::sync::Arc;
 
@@ -16,28 +19,29 @@ use super::{Input, Orders, Tables, digest, in_flight};
 use crate::explore::search::System;
 use crate::scenes::extras::conversations::{Bounds, Invariants};
 
-/// The most nodes of a search.
+/// The maximum number of nodes that this search supports.
 const MAX_NODES: usize = 7;
 
-/// The most deliveries in one conversation.
+/// The maximum number of messages delivered in one exchange between two nodes.
 const MAX_DELIVERIES: u8 = 12;
 
 /// Marks the absence of a delayed message.
 const NONE: u32 = u32::MAX;
 
-/// A scene's programs, in conversations. Messages that nodes send when they start are lost.
+/// A reduced state space in which each move is an exchange between two nodes. Messages sent at start-up are
+/// dropped.
 pub(crate) struct Conversations {
     orders: Orders,
     bounds: Bounds,
     start: State,
 }
 
-/// The state between two moves. Nodes and messages are places in the tables of [`Orders`].
+/// The search state between two moves. Node states and messages are indices into the tables of [`Orders`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct State {
     nodes: [u32; MAX_NODES],
     delayed: u32,
-    /// How many orders, restarts and delays were used.
+    /// The numbers of commands, restarts and delayed messages used so far.
     used: [u8; 3],
 }
 
@@ -45,7 +49,7 @@ const ORDERS: usize = 0;
 const RESTARTS: usize = 1;
 const DELAYS: usize = 2;
 
-/// A move, and the state that it leads to.
+/// One input to a node, the exchange with a partner that follows, and the resulting state.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Move {
     node: NodeId,
@@ -56,8 +60,10 @@ pub(crate) struct Move {
 }
 
 impl Conversations {
+    /// Creates the state space of two-node exchanges within `bounds`.
+    ///
     /// # Panics
-    /// When the scene has more than seven nodes.
+    /// Panics if the scene has more than seven nodes.
     pub(crate) fn new(mut orders: Orders, bounds: Bounds) -> Self {
         let order = |nth: u8| Order { what: bounds.order.into(), number: nth.into() };
         orders.by_hand = (1..=bounds.orders).map(order).collect();
@@ -72,13 +78,14 @@ impl Conversations {
         self.orders.setup.nodes.len()
     }
 
-    /// The id of a claim that the nodes break in a state.
+    /// Returns the ID of a claim that `state` violates, if any.
     pub(crate) fn broken(&self, state: &State, invariants: Invariants) -> Option<&'static str> {
         let tables = self.orders.tables.borrow();
         invariants(&state.nodes.map(|node| &*tables.nodes[node as usize])[..self.node_count()])
     }
 
-    /// Whether a node is as good as an earlier one that is also unused, other than `except`.
+    /// Returns whether `node` can be skipped by symmetry, because both it and a lower-numbered node other
+    /// than `except` are in their initial states.
     fn is_redundant(&self, state: &State, node: usize, except: usize) -> bool {
         let is_unused = |node: usize| state.nodes[node] == self.start.nodes[node];
         self.bounds.is_symmetric
@@ -87,7 +94,7 @@ impl Conversations {
             && (0..node).any(|other| other != except && is_unused(other))
     }
 
-    /// Gives a node an input, and returns the place of the turn's end.
+    /// Applies `input` to a node in `state`, and returns the index of the transition's cached result.
     fn turn(&self, tables: &mut Tables, state: &mut State, node: NodeId, input: Input) -> usize {
         let place = &mut state.nodes[node.index()];
         if input == Input::Restart {
@@ -99,7 +106,8 @@ impl Conversations {
         end
     }
 
-    /// Adds the moves that start with an input. `state` has the input counted.
+    /// Adds all moves that start by giving `input` to `node`. The input must already be counted in
+    /// `state.used`.
     fn converse(
         &self,
         tables: &mut Tables,
@@ -137,10 +145,10 @@ impl Conversations {
         }
     }
 
-    /// Plays moves on a fresh run of the same programs, and returns its tape.
+    /// Replays `moves` on a fresh engine, and returns the recorded interventions and the number of turns.
     ///
     /// # Errors
-    /// When the run does not follow them, because a program depends on time.
+    /// Fails if the run diverges from the search because a program depends on time.
     pub(crate) fn replay(&self, mut engine: Engine, moves: &[Move]) -> Result<(Tape, usize), String> {
         let tables = &mut *self.orders.tables.borrow_mut();
         let (mut state, mut turns) = (self.start, 0);
@@ -164,7 +172,7 @@ impl Conversations {
                     return Err(say!("refused.step-differs", step = turns, name = engine.trace().name(node)));
                 }
 
-                // Name the new messages that are delivered later, and drop the others at once.
+                // Identify the new messages that will be delivered later, and drop the others immediately.
                 let mut kept: Vec<MessageRef> = queue.iter().map(|(_, name)| *name).chain(delayed).collect();
                 let mut find = |message: u32| {
                     let name = in_flight(&engine, &tables.messages[message as usize], &kept);
@@ -187,7 +195,7 @@ impl Conversations {
         Ok((engine.tape().clone(), turns))
     }
 
-    /// Lets one turn happen in a run.
+    /// Makes `engine` give one input to `node`, or deliver `message` if it is set.
     fn play(
         &self,
         engine: &mut Engine,
@@ -264,7 +272,7 @@ impl System for Conversations {
 }
 
 impl Tables {
-    /// The messages that a turn sent to one of two nodes.
+    /// Returns the messages that the cached transition `turn` sent to either `one` or `other`.
     fn between(&self, turn: usize, one: NodeId, other: NodeId) -> impl Iterator<Item = u32> {
         let sent = self.ends[turn].1.iter().copied();
         sent.filter(move |&message| [one, other].contains(&self.messages[message as usize].to))

@@ -1,6 +1,7 @@
-//! A sandbox program under the moves of a [`Board`], with its own checks.
+//! The state space of a sandbox program under the moves of a [`Board`], checked with the program's own
+//! assertions.
 //!
-//! Unlike in [`Orders`] itself, messages can be copied, a restart is one move, and links may keep their order.
+//! Unlike in [`Orders`], messages can be duplicated, a crash and restart is one move, and links may be FIFO.
 
 mod agenda;
 mod ending;
@@ -26,7 +27,7 @@ use crate::board::{Board, Budget, Close, Key, Verb};
 use crate::scenes::sandbox::isolated::{self, Check};
 use crate::scenes::sandbox::{self, Source};
 
-/// All games of one board.
+/// The state space of all move sequences that can be played on a board.
 pub(crate) struct Games {
     orders: Orders,
     pub(crate) source: Arc<Source>,
@@ -37,65 +38,70 @@ pub(crate) struct Games {
     endings: RefCell<Endings>,
 }
 
-/// In which states `at_end` must hold. All but the first are for a puzzle's goals.
+/// The states in which a program's `at_end` check must hold. All variants except `Ends` are for puzzle goals.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum AtEnd {
-    /// At the end of a run.
+    /// The `at_end` check must hold at the end of a run.
     Ends,
-    /// Wherever no message waits, though timers may.
+    /// The `at_end` check must hold whenever no message is in flight, even if timers are pending.
     Rests,
-    /// In every state from the first in which [`Check::Marker`] fails.
+    /// The `at_end` check must hold in the first state in which [`Check::Marker`] fails, and in all later
+    /// ones.
     AfterMarker,
 }
 
-/// Whether a check fails, by the nodes' states.
+/// A cache of whether a check fails, keyed by the indices of all nodes' states.
 type Failures = BTreeMap<Box<[u32]>, bool>;
 
-/// A position.
+/// A game position in the solver's search: node states, pending messages and timers, and the remaining
+/// budget.
 #[derive(Clone)]
 pub(crate) struct Position {
-    /// The state of each node, and then the waiting messages in a canonical order.
+    /// The table index of each node's state, followed by those of the messages in flight in a canonical
+    /// order.
     places: Vec<u32>,
-    /// By node, and then in the order in which they were set; those of one turn by their length.
+    /// The pending timers, sorted by node and then by when they were set. Timers set in the same turn are
+    /// sorted by duration.
     timers: Vec<Timer>,
-    /// The board's times, where a search needs them.
+    /// The due times of pending messages and timers, or `None` if the search ignores time.
     agenda: Option<Agenda>,
     pub(crate) left: Budget,
-    /// Whether `always` failed between a crash and its restart.
+    /// Whether the program's `always` check failed between a crash and its restart.
     has_halted: bool,
-    /// Whether the marker of [`AtEnd::AfterMarker`] has been passed.
+    /// Whether the marker state of [`AtEnd::AfterMarker`] has been reached.
     is_marked: bool,
-    /// Whether it ends in an [`Overflow`], which is no failure.
+    /// Whether the run stopped at a late arithmetic [`Overflow`], which does not count as a failure.
     pub(crate) has_overflowed: bool,
-    /// How many moves have led here. No digest has it.
+    /// The number of moves that led to this position. Not part of its digest.
     pub(crate) moves: usize,
-    /// Nor these.
+    /// A summary of the timeouts that led to this position. Not part of its digest.
     timeouts: Timeouts,
 }
 
-/// A timer that is set.
+/// A pending timer.
 #[derive(Clone, Copy)]
 struct Timer {
     node: usize,
-    /// Its place in [`Tables::timer_names`].
+    /// The index of the timer's name in [`Tables::timer_names`].
     name: u32,
     length: Duration,
 }
 
-/// Which of a node's timers may ring next.
+/// The rule for which of a node's timers may fire next.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Timing {
-    /// Each that is the earliest under some delays of messages.
+    /// Any timer may fire that would be the earliest under some choice of message delays.
     Any,
-    /// The earliest on the board. Positions that differ in their times are different.
+    /// Only the timer with the earliest due time may fire. Positions with different due times are distinct.
     Exact,
 }
 
-/// A move, with the index of its timer in [`Position::timers`], or of its node or message in [`Position::places`].
+/// A move's kind and target. The target is an index into [`Position::timers`] for a timer, and into
+/// [`Position::places`] for a node or message.
 pub(crate) type Choice = (Verb, usize);
 
 impl Position {
-    /// The same without times, which is quicker to search.
+    /// Returns this position without due times, which makes it faster to search.
     pub(crate) fn untimed(self) -> Self {
         Self { agenda: None, ..self }
     }
@@ -108,7 +114,7 @@ impl Position {
         self.agenda.as_ref().expect("endings and series start from a position with times")
     }
 
-    /// A digest of all that decides the further moves under this timing.
+    /// Returns a hash of everything that determines the further moves under `timing`.
     pub(crate) fn digest(&self, timing: Timing) -> u64 {
         let Self { places, timers, left, .. } = self;
         let flags = u8::from(self.has_halted)
@@ -117,7 +123,7 @@ impl Position {
         let [deliveries, rings] = [left.deliveries, left.rings].map(Option::unwrap_or_default);
         let [high, low] = (places.len() as u16).to_be_bytes();
         let head = [deliveries, rings, left.losses, left.copies, left.restarts, flags, high, low];
-        // The head is mixed on its own, so that it cannot cancel a difference in the first place.
+        // Hash the header separately, so that it cannot cancel out a difference in the first node's state.
         let untimed =
             timers.iter().fold(digest(digest(u64::from_le_bytes(head), &[0]), places), |sum, it| {
                 digest(sum, &[it.node as u32, it.name, it.length.0 as u32, (it.length.0 >> 32) as u32])
@@ -148,27 +154,27 @@ impl Games {
         }
     }
 
-    /// Whether the ends of runs are checked.
+    /// Returns whether the program has an `at_end` check that applies at the ends of runs.
     pub(crate) fn has_at_end(&self) -> bool {
         self.source.has_at_end && self.at_end == AtEnd::Ends
     }
 
-    /// Whether any node has had a timer so far.
+    /// Returns whether any explored state has had a timer.
     pub(crate) fn has_timers(&self) -> bool {
         !self.orders.tables.borrow().timer_names.is_empty()
     }
 
-    /// Whether any node has had two at once.
+    /// Returns whether any explored state has had two timers pending on one node.
     pub(crate) fn has_many_timers(&self) -> bool {
         self.orders.tables.borrow().has_many_timers
     }
 
-    /// How many messages wait.
+    /// Returns the number of messages in flight at `position`.
     pub(crate) fn waiting(&self, position: &Position) -> usize {
         position.places.len() - self.nodes()
     }
 
-    /// Whether an assertion or a handler has failed.
+    /// Returns whether an assertion or a handler has failed at `position`.
     pub(crate) fn is_broken(&self, position: &Position) -> bool {
         let is_end = match self.at_end {
             AtEnd::Ends => self.waiting(position) == 0 && !position.has_timer(),
@@ -181,13 +187,13 @@ impl Games {
                 || is_end && self.fails(position, Check::AtEnd))
     }
 
-    /// How a board comes to the failure of a broken position.
+    /// Returns how a board must end the run to reproduce the failure at `position`.
     pub(crate) fn close(&self, position: &Position) -> Close {
         let halts = self.at_end == AtEnd::Ends || position.has_halted || self.fails(position, Check::Always);
         if halts { Close::Halt } else { Close::Check }
     }
 
-    /// The same as [`Board::key`].
+    /// Returns the key that identifies a move by its effect. It matches the one from [`Board::key`].
     pub(crate) fn key(&self, position: &Position, (verb, place): Choice) -> Key {
         let tables = self.orders.tables.borrow();
         let of_node =
@@ -206,7 +212,7 @@ impl Games {
         }
     }
 
-    /// The start, with its times.
+    /// Returns the initial position, including due times.
     pub(crate) fn start(&self) -> Position {
         let mut position = Position {
             places: vec![0; self.nodes()],
@@ -227,7 +233,8 @@ impl Games {
         self.marked(position)
     }
 
-    /// Adds the moves that can be made. Without exact times, equal messages in a row give one move of each kind.
+    /// Adds the legal moves at `position` to `choices`. Unless timing is exact, adjacent identical messages
+    /// yield only one move of each kind.
     pub(crate) fn choices(&self, position: &Position, timing: Timing, choices: &mut Vec<Choice>) {
         let Position { places, timers, left, .. } = position;
         let (tables, nodes) = (self.orders.tables.borrow(), self.nodes());
@@ -250,7 +257,7 @@ impl Games {
         add(Verb::Restart, &mut (0..nodes).filter(|node| left.may_restart(NodeId(*node as u16))));
     }
 
-    /// The position after one of those moves.
+    /// Returns the position after a legal move.
     pub(crate) fn next(&self, position: &Position, (verb, place): Choice) -> Position {
         let mut next = position.clone();
         (next.left, next.moves) = (position.left.after(verb), position.moves + 1);
@@ -294,7 +301,7 @@ impl Games {
         position
     }
 
-    /// The move that delivers a waiting message, or rings a timer.
+    /// Returns the move that delivers or fires `item`, if that message or timer is pending.
     fn choice_of(&self, position: &Position, item: Item) -> Option<Choice> {
         Some(match item {
             Item::Message(message) => {
@@ -309,7 +316,7 @@ impl Games {
         self.orders.setup.nodes.len()
     }
 
-    /// How many messages that equal the one at this place wait before it.
+    /// Counts the identical messages queued before the message at the given index.
     fn equal_before(&self, Position { places, .. }: &Position, place: usize) -> usize {
         places[self.nodes()..place].iter().filter(|other| **other == places[place]).count()
     }
@@ -325,7 +332,8 @@ impl Games {
         *known.entry(nodes.into()).or_insert(isolated::fails(&all, check))
     }
 
-    /// Ends a node's turn in a position.
+    /// Applies the cached transition `end` of `node` to `position`, updating the node's state, messages and
+    /// timers.
     fn apply(&self, end: u32, node: usize, position: &mut Position, tables: &Tables) {
         let ((state, sent), set) = (&tables.ends[end as usize], &tables.new_timers[end as usize]);
         position.places[node] = *state;
@@ -372,7 +380,7 @@ fn link(message: u32, tables: &Tables) -> (NodeId, NodeId) {
     (sent.from, sent.to)
 }
 
-/// The place of a timer among those of a node's state, if it is set.
+/// Returns the index of the timer `name` among a node state's pending timers, if it is set.
 fn timer_place(state: u32, name: u32, tables: &Tables) -> Option<usize> {
     tables.nodes[state as usize].timers().position(|id| *id == tables.timer_names[name as usize])
 }

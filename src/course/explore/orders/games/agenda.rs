@@ -1,14 +1,15 @@
-//! When each waiting message and timer is due on the board: the engine's queue, without the engine.
+//! A lightweight model of the engine's event queue, which tracks when each pending message and timer is due.
 
 use lightcone_engine::base::Duration;
 
 use super::{Timer, digest};
 use crate::board::Verb;
 
-/// What waits, the earliest first; among equals the one that was added first.
+/// The pending messages and timers, ordered by due time and then by insertion.
 #[derive(Clone, Default)]
 pub(super) struct Agenda {
-    /// In nanoseconds. What was overtaken is overdue, since time never goes back.
+    /// The current time in nanoseconds. It never decreases, so an entry that a later one has overtaken is
+    /// overdue.
     pub(super) now: u64,
     entries: Vec<Entry>,
 }
@@ -17,15 +18,15 @@ pub(super) struct Agenda {
 struct Entry {
     item: Item,
     due: u64,
-    /// The number of the move that sent or set it.
+    /// The number of the move that sent this message or set this timer.
     added: usize,
 }
 
-/// Something that waits.
+/// A pending message or timer.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Item {
     Message(u32),
-    /// Its node and its name.
+    /// A timer, identified by the indices of its node and its name.
     Timer(usize, u32),
 }
 
@@ -41,14 +42,14 @@ impl Agenda {
         self.entries.insert(self.entries.partition_point(|it| it.due <= due), Entry { item, due, added });
     }
 
-    /// Makes a move on the entry of this item that has `nth` equal ones before it.
+    /// Applies a move to the `nth` (zero-based) queued occurrence of `item`.
     pub(super) fn play(&mut self, verb: Verb, (item, nth): (Item, usize), is_fifo: bool) {
         let mut equal = self.entries.iter().enumerate().filter(|(_, it)| it.item == item);
         let (place, &entry) = equal.nth(nth).expect("whatever waits has an entry");
         match verb {
             Verb::Copy if is_fifo => self.entries.insert(place, entry),
             Verb::Copy => {
-                // The engine queues both anew.
+                // The engine re-enqueues both the original and the duplicate.
                 self.entries.remove(place);
                 let behind = self.entries.partition_point(|it| it.due <= entry.due);
                 self.entries.splice(behind..behind, [entry; 2]);
@@ -62,17 +63,18 @@ impl Agenda {
         self.entries.retain(|it| !matches!(it.item, Item::Timer(node, name) if !stays(node, name)));
     }
 
-    /// What happens next if nobody interferes.
+    /// Returns the message or timer that is due first.
     pub(super) fn first(&self) -> Option<Item> {
         self.entries.first().map(|it| it.item)
     }
 
-    /// What was sent or set after so many moves, or else all that waits; the earliest first.
+    /// Returns the pending items added after move number `moves`, or all of them for `None`, in order of due
+    /// time.
     pub(super) fn added_after(&self, moves: Option<usize>) -> impl DoubleEndedIterator<Item = Item> {
         self.entries.iter().filter(move |it| Some(it.added) > moves).map(|it| it.item)
     }
 
-    /// The name of a node's earliest timer.
+    /// Returns the name index of a node's earliest timer, if it has one.
     pub(super) fn earliest_timer(&self, of: usize) -> Option<u32> {
         self.entries.iter().find_map(|it| match it.item {
             Item::Timer(node, name) if node == of => Some(name),
@@ -80,17 +82,18 @@ impl Agenda {
         })
     }
 
-    /// The number of the earliest move of which a message or timer still waits.
+    /// Returns the number of the earliest move that still has a message or timer pending, or `usize::MAX` if
+    /// none does.
     pub(super) fn oldest(&self) -> usize {
         self.entries.iter().map(|it| it.added).min().unwrap_or(usize::MAX)
     }
 
-    /// Mixes in the order of the entries, and how long each still waits.
+    /// Hashes the pending entries in order, together with their remaining times.
     pub(super) fn digest(&self, seed: u64) -> u64 {
         self.digest_of(seed, |_| true)
     }
 
-    /// The same for some items.
+    /// Hashes the pending entries that satisfy `counts` in order, together with their remaining times.
     pub(super) fn digest_of(&self, seed: u64, counts: impl Fn(Item) -> bool) -> u64 {
         self.entries.iter().filter(|it| counts(it.item)).fold(seed, |sum, Entry { item, due, .. }| {
             let (kind, place) = match *item {

@@ -1,7 +1,9 @@
-//! How a game ends if the player stops: without faults and without a budget, everything happens when it is due.
+//! Determines how a game ends once the player stops. From then on there are no faults or move limits, and
+//! everything happens when it is due.
 //!
-//! Such a run comes to rest, repeats a lap for ever, or does neither, as with a growing counter. The time of an endless run may
-//! be up anywhere, so `at_end` has to hold throughout its lap. A lap is *fair* if nothing waits from its beginning to its end.
+//! Such a run terminates, repeats a cycle (a *lap*) forever, or does neither, as with a growing counter. An
+//! endless run may reach its time limit at any point, so `at_end` must hold throughout its cycle. A cycle is
+//! *fair* if no message or timer stays pending for the whole of it.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -12,39 +14,43 @@ use crate::board::{Budget, Close};
 use crate::explore::search::Digests;
 use crate::scenes::sandbox::isolated::Check;
 
-/// A run that neither ends nor repeats is followed for this many moves, and then for twice as many until it settles.
+/// The number of moves after which a run that neither ends nor cycles is first evaluated. The number doubles
+/// until the result is conclusive.
 pub(crate) const MIN_FOLLOWED: usize = 200;
-/// After so many it has settled if `at_end` holds, even before the time of its header is up.
+/// The number of moves after which a run may pass if `at_end` holds, even before the program's time limit.
 const LONG: usize = 8 * MIN_FOLLOWED;
-/// It is given up here. That is more than the events of a plain run.
+/// The number of moves after which the search stops following a run. It exceeds the number of events in an
+/// ordinary run.
 const MAX_FOLLOWED: usize = 8 * LONG;
-/// The same if the program is known to have finitely many states.
+/// The maximum number of moves to follow a run if the program is known to have finitely many states.
 const MAX_FOLLOWED_IF_FINITE: usize = 16 * MAX_FOLLOWED;
 
-/// The first such runs are followed for [`LONG`] and until their time is up, for so many moves in all.
+/// The total number of moves spent on checking the first endless runs thoroughly, which means for at least
+/// [`LONG`] moves and up to their time limit.
 const THOROUGH_MOVES: usize = 16 * LONG;
 
-/// With more waiting messages, a long run is not followed further.
+/// The number of messages in flight above which the search stops following a long run.
 pub(crate) const MAX_WAITING: usize = 100;
 
-/// How many positions are remembered as ending well.
+/// The maximum size of the cache of positions known to end without a failure.
 const MAX_REMEMBERED: usize = 1 << 20;
 
-/// What comes of a position.
+/// The outcome of continuing from a position without further faults.
 pub(crate) enum Ending {
     /// No check fails.
     Good,
-    /// A check fails after these moves.
+    /// A check fails after the moves in `rest`.
     Fails { rest: Vec<Choice>, close: Close },
-    /// The run neither ends nor repeats in so many moves, and `at_end` fails in a part of their last half.
+    /// The run neither ends nor cycles within this number of moves, and `at_end` fails somewhere in their
+    /// second half.
     Unsettled(usize),
-    /// After so many moves a timer is still not due, although time passes.
+    /// A timer is still not due after this number of moves, although time is advancing.
     Slow(usize),
-    /// The run lets so little time pass that a message or timer is never due.
+    /// Time advances so slowly that some message or timer never becomes due.
     Starved,
 }
 
-/// What the endings of all searches have shown.
+/// Cached results and statistics from following positions to their end, shared by all searches of a board.
 #[derive(Default)]
 pub(super) struct Endings {
     good: Digests,
@@ -63,35 +69,38 @@ struct Run {
 }
 
 impl Run {
-    /// Whether all that waited after `from` moves has happened, or was cancelled, after `to` moves.
+    /// Returns whether every message and timer that was pending after move `from` has been handled or
+    /// cancelled by move `to`.
     fn is_fair(&self, from: usize, to: usize) -> bool {
         self.positions[to].times().oldest() > self.positions[from].moves
     }
 
-    /// How many nanoseconds have passed since so many moves.
+    /// Returns the nanoseconds elapsed since move number `moves`.
     fn time_since(&self, moves: usize) -> u64 {
         self.positions[self.choices.len()].times().now - self.positions[moves].times().now
     }
 }
 
 impl Games {
-    /// How many moves all endings have taken so far.
+    /// Returns the total number of moves simulated while following positions to their end.
     pub(crate) fn moves_followed(&self) -> usize {
         self.endings.borrow().moves
     }
 
-    /// Whether an ending that was judged good has a lap, and whether one neither ends nor repeats.
+    /// Returns whether any passing run ended in a cycle, and whether any neither ended nor cycled.
     pub(crate) fn endless_runs(&self) -> (bool, bool) {
         let endings = self.endings.borrow();
         (endings.has_lap, endings.has_unfinished)
     }
 
-    /// Notes that every run ends or repeats, so that it is worth following for longer.
+    /// Records that the state space is finite. Every run then ends or cycles, so it is worth following for
+    /// longer.
     pub(crate) fn note_finite(&self) {
         self.endings.borrow_mut().is_finite = true;
     }
 
-    /// Follows a position with times to its end.
+    /// Continues from a position without faults, and returns the outcome. The position must include due
+    /// times.
     pub(crate) fn ending(&self, from: &Position) -> Ending {
         let endings = &mut *self.endings.borrow_mut();
         let first = Position { left: Budget::default(), ..from.clone() };
@@ -123,7 +132,7 @@ impl Games {
                     endings.has_lap = true;
                     break moves;
                 }
-                // The lap that is shown ends in a failing state, so it may take more moves to close.
+                // The reported cycle must end in a failing state, so closing it may take more moves.
                 if let Some(failure) = self.failing_lap(&run, before) {
                     return failure;
                 }
@@ -141,10 +150,11 @@ impl Games {
                 if is_enough && is_fair && self.holds_from(&run, half.min(repeats_from)) {
                     endings.has_unfinished = true;
                     endings.thorough_moves += moves;
-                    // The later positions were not followed for long.
+                    // Cache only the first half, because the later positions were not followed for long
+                    // enough.
                     break half;
                 }
-                // A message to oneself takes a microsecond.
+                // A node's message to itself takes a microsecond.
                 if is_long && !is_fair && run.time_since(half) <= moves as u64 * Duration::MICROSECOND.0 {
                     return Ending::Starved;
                 }
@@ -170,17 +180,19 @@ impl Games {
         Ending::Good
     }
 
-    /// Whether `at_end` holds after so many moves of a run, and after each later one.
+    /// Returns whether the `at_end` check holds after move number `moves` of `run`, and after every later
+    /// move.
     fn holds_from(&self, run: &Run, moves: usize) -> bool {
         run.positions[moves..].iter().all(|it| self.holds(it))
     }
 
-    /// Whether a run could end well here.
+    /// Returns whether a run that ended at `position` would pass its `at_end` check.
     fn holds(&self, position: &Position) -> bool {
         !self.has_at_end() || !self.fails(position, Check::AtEnd)
     }
 
-    /// The failure of a run that ends in a late overflow, unless that is only a remark.
+    /// Returns the failure of a run that ends in a late arithmetic overflow, or `None` if the overflow
+    /// deserves only a warning.
     fn failure_by_overflow(&self, run: &mut Run) -> Option<Ending> {
         let halt = Ending::Fails { rest: run.choices.clone(), close: Close::Halt };
         let (last, moves) = (run.positions.pop()?, run.choices.len());
@@ -188,7 +200,7 @@ impl Games {
         if first.moves == 0 && last.times().now <= self.source.ends.0 {
             return Some(halt);
         }
-        // If the player has brought the number near its limit, the run has had no time to end.
+        // If the player's moves brought the value close to overflowing, the run had no chance to finish.
         if moves < first.moves {
             return None;
         }
@@ -199,7 +211,8 @@ impl Games {
         is_stuck.then(|| self.overdue(run, moves / 2).unwrap_or(halt))
     }
 
-    /// The run until the time of its header is up, if `at_end` fails from there on, and from `tail` moves on at the latest.
+    /// Reports a failure at the program's time limit if `at_end` fails continuously from move `tail` or
+    /// earlier. The reported run extends to that limit, or to the start of the failure if that is later.
     fn overdue(&self, run: &Run, tail: usize) -> Option<Ending> {
         let held = run.positions.iter().rposition(|it| self.holds(it));
         let fails_from = Some(held.map_or(0, |last| last + 1)).filter(|first| *first <= tail)?;
@@ -208,9 +221,9 @@ impl Games {
         Some(Ending::Fails { rest: run.choices[..moves].to_vec(), close: Close::TimeUp })
     }
 
-    /// The first fair lap from and to a state in which `at_end` fails, and which still occurs after `tail` moves.
+    /// Finds the first fair cycle through a state that fails `at_end` and still occurs after move `tail`.
     ///
-    /// Times are ignored, since timers of different lengths may take thousands of moves to repeat exactly.
+    /// Times are ignored, because timers of different lengths may take thousands of moves to repeat exactly.
     fn failing_lap(&self, run: &Run, tail: usize) -> Option<Ending> {
         let failing = run.positions[tail..].iter().filter(|it| !self.holds(it));
         let failing: BTreeSet<u64> = failing.map(|it| it.digest(Timing::Any)).collect();

@@ -1,4 +1,5 @@
-//! An overflow that only dozens of timeouts reach, as of a wait that doubles. A search stops there, and remarks on it.
+//! Arithmetic overflows that occur only after dozens of timeouts, as with a doubling backoff. A search stops
+//! at such an overflow and reports a warning.
 
 use lightcone_engine::base::Duration;
 
@@ -6,25 +7,27 @@ use super::{Games, Position};
 use crate::board::MAX_MOVES;
 use crate::scenes::sandbox::isolated;
 
-/// An overflow after so many timeouts is a remark.
+/// The number of timeouts from which an arithmetic overflow is a warning rather than a failure.
 const MANY_TIMEOUTS: usize = 24;
-/// So is one after this many, if one of them was [`LONG`]: a wait that grows tenfold overflows sooner.
+/// The number of timeouts from which an overflow is only a warning, if one of them lasted at least [`LONG`].
+/// It is lower because a delay that grows tenfold overflows sooner.
 const SOME_TIMEOUTS: usize = 6;
 const LONG: Duration = Duration::secs(3_600);
 
-/// The timeouts on the way to a position.
+/// A summary of the timers fired on the path to a position.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Timeouts {
     pub(super) count: usize,
     has_long: bool,
 }
 
-/// The first such overflow that a search has seen.
+/// The first arithmetic overflow that a search found too late in a run to count as a failure.
 #[derive(Clone, Copy)]
 pub(crate) struct Overflow {
     pub(crate) line: u32,
     pub(crate) moves: usize,
-    /// `None` if it takes few timeouts, but more moves than a game has.
+    /// The number of timeouts before the overflow, or `None` if it takes few timeouts but more moves than a
+    /// game allows.
     pub(crate) timeouts: Option<usize>,
 }
 
@@ -43,7 +46,8 @@ impl Games {
         self.overflow.get()
     }
 
-    /// Marks a position if the node's last handler has overflowed that late.
+    /// Marks `position` as overflowed if the last handler of `node` overflowed after many timeouts or beyond
+    /// the game's move limit.
     pub(super) fn note_overflow(&self, node: usize, position: &mut Position) {
         let timeouts = position.timeouts.are_many().then_some(position.timeouts.count);
         if timeouts.is_none() && position.moves <= MAX_MOVES {
