@@ -177,7 +177,7 @@ mod tests {
     }
 
     #[test]
-    fn only_tokens_at_reads_and_writes_lose_no_correction_in_any_order() {
+    fn only_fencing_both_reads_and_writes_prevents_lost_updates() {
         let remedies = [
             ("none", Some(19)),
             ("looks-again", Some(19)),
@@ -203,7 +203,7 @@ mod tests {
     }
 
     #[test]
-    fn only_causal_delivery_reads_the_target_first_in_every_order() {
+    fn only_causal_delivery_keeps_cause_before_effect_in_all_interleavings() {
         let search = |reads| search("answer-first", &[("answer-first.reads", reads)]);
         for reads in ["as-it-comes", "each-sender-in-order"] {
             assert!(matches!(search(reads).1, Found::Broken { steps: 3, .. }), "{reads}");
@@ -214,7 +214,7 @@ mod tests {
     /// Checks three statements of the lessons: unpersisted votes allow two leaders in one term, a read
     /// without write-back lets a later read return an older value, and consensus never decides two values.
     #[test]
-    fn what_lessons_say_of_every_order_is_so() {
+    fn search_confirms_the_lessons_statements_about_all_interleavings() {
         let broken = |scene, dials: &[(&str, &str)]| match search(scene, dials) {
             (_, Found::Broken { steps, run: Ok(_), .. }) => Some(steps),
             (states, Found::Nothing) if states > 500 => None,
@@ -230,7 +230,7 @@ mod tests {
     }
 
     #[test]
-    fn of_all_who_hear_nothing_only_who_gives_up_alone_parts_from_the_others() {
+    fn only_unilateral_abort_is_found_to_violate_agreement() {
         let told = [("in-doubt.crash", "told-one")];
         let search = |doubt| search("in-doubt", &[("in-doubt.doubt", doubt), told[0]]).1;
         assert!(matches!(search("give-up"), Found::Broken { steps: 9, run: Ok(_), .. }));

@@ -279,7 +279,7 @@ mod tests {
     }
 
     #[test]
-    fn a_cell_counts_what_a_sweep_with_its_settings_counts() {
+    fn cell_tally_equals_a_sweep_with_the_same_settings() {
         let matrix = small(0..60);
         let figures = count(&matrix, &matrix.chunks());
         let mut has_both = false;
@@ -297,7 +297,7 @@ mod tests {
     }
 
     #[test]
-    fn chunks_cover_each_seed_of_each_cell_once_and_all_cells_soon() {
+    fn chunks_cover_each_seed_once_and_the_first_round_covers_all_cells() {
         for seeds in [0..1, 0..4, 7..1_007, 0..333] {
             let matrix = small(seeds.clone());
             let chunks = matrix.chunks();
