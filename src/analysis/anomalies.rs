@@ -1,31 +1,31 @@
-//! What went wrong in a run, as lists to show: messages that were lost, doubled, late or garbled, and messages
-//! that arrived before they were sent, if one believes the wall clocks.
+//! Lists a run's message anomalies: messages that were lost, duplicated, reordered or corrupted, and messages
+//! that arrived before they were sent according to the wall clocks.
 //!
-//! Must not know which fault did it; a fault signs by name.
+//! Must not depend on any particular fault: the trace identifies faults by name.
 
 use lightcone_engine::base::{Duration, EventId, MessageId, NodeId, Sort, TrueTime, WallReading};
 use lightcone_engine::sim::{EventKind, FateEntry, FateUnit, MessageState, Outcome, Trace};
 
 use crate::Causality;
 
-/// A message whose receive has a smaller wall reading than its send.
+/// A message that appears to travel back in time: its receive has a smaller wall-clock reading than its send.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Backward {
-    /// The message.
+    /// The affected message.
     pub message: MessageId,
-    /// Its send, and what the sender's wall clock showed.
+    /// The send event and the sender's wall-clock reading.
     pub sent: (EventId, WallReading),
-    /// The receive, and what the receiver's wall clock showed.
+    /// The receive event and the receiver's wall-clock reading.
     pub received: (EventId, WallReading),
-    /// How long it really took, in true time.
+    /// The message's actual transit time.
     pub took: Duration,
 }
 
 impl Backward {
-    /// The receive of a message, if by the wall clocks it came before the send.
+    /// Returns the anomaly if `event` is a receive whose wall-clock reading is smaller than that of its send.
     ///
-    /// That is so exactly when the sender's clock, as it stood at the send, is ahead of the receiver's, as it
-    /// stood at the receive, by more than the message took.
+    /// This happens exactly when the sender's clock offset at the send exceeds the receiver's offset at the
+    /// receive by more than the transit time.
     pub fn at(trace: &Trace, event: EventId) -> Option<Self> {
         let sent = trace.cause_elsewhere(event)?;
         let message = trace.message(event)?;
@@ -38,25 +38,26 @@ impl Backward {
         })
     }
 
-    /// By how much the receive seems to come before the send.
+    /// Returns how long before its send the message appears to have arrived.
     pub fn by(&self) -> Duration {
         Duration(self.sent.1.0.abs_diff(self.received.1.0))
     }
 
-    /// By how much the sender's clock was ahead of the receiver's: by how much the message seems to go back,
-    /// and the time that it took.
+    /// Returns how far the sender's clock was ahead of the receiver's: the apparent backward jump plus the
+    /// actual transit time.
     pub fn skew(&self) -> Duration {
         Duration(self.by().0.saturating_add(self.took.0))
     }
 }
 
-/// All messages of a trace that arrived before they were sent by the wall clocks, in order of their receives.
+/// Iterates over the messages that arrived before they were sent according to the wall clocks, in order of
+/// arrival.
 pub fn backward(trace: &Trace) -> impl Iterator<Item = Backward> + '_ {
     trace.events().filter_map(|event| Backward::at(trace, event))
 }
 
-/// For an event, all those that it could have caused and that have a smaller wall reading: what a log sorted
-/// by time puts before it. At most `most` of them, by node and in the order of each node.
+/// Returns up to `most` events that causally follow `event` but have a smaller wall-clock reading, so that a
+/// log sorted by time would list them first. They are grouped by node, in each node's order.
 pub fn sorted_before(trace: &Trace, causality: &Causality, event: EventId, most: usize) -> Vec<EventId> {
     let wall = trace.wall(event);
     let future = causality.future(event);
@@ -65,50 +66,52 @@ pub fn sorted_before(trace: &Trace, causality: &Causality, event: EventId, most:
     effects.filter(|effect| trace.wall(*effect) < wall).take(most).collect()
 }
 
-/// Something that went wrong with a message.
+/// A message anomaly: a loss, duplication, reordering or corruption.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Trouble<'a> {
-    /// The message.
+    /// The affected message.
     pub message: MessageId,
-    /// When, in true time: when its last copy was lost, or when it was received.
+    /// The simulated time at which the message was received, or else at which it was corrupted or its last
+    /// copy was lost.
     pub at: TrueTime,
-    /// What went wrong.
+    /// The kind of anomaly, with its details.
     pub kind: TroubleKind<'a>,
 }
 
-/// What may go wrong with a message.
+/// The kind of a message anomaly.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TroubleKind<'a> {
-    /// Every copy was lost; who signed the loss of the last one, and how.
+    /// Every copy of the message was lost. The fields describe the last loss.
     Lost {
-        /// The fault's id, or `network`, `crash`, `cut`, `partition`, `hand`.
+        /// The cause of the loss: a fault's ID, `network`, `crash`, `cut`, `partition`, `script` or `hand`
+        /// (the user).
         fault: &'a str,
-        /// What it did, as a word.
+        /// The name of the effect that lost the message, such as `dropped`.
         effect: &'a str,
     },
-    /// It was received once more.
+    /// The message was received more than once.
     Doubled {
-        /// The second or later receive.
+        /// The second or later receive event.
         again: EventId,
     },
-    /// It was received after one that the same sender sent to the same receiver later.
+    /// The message was overtaken by a later one with the same sender and receiver.
     Late {
-        /// Its receive.
+        /// The receive event of the overtaken message.
         received: EventId,
-        /// The message that overtook it: the first of those.
+        /// The first message that overtook this one.
         overtaken_by: MessageId,
     },
-    /// Some of its bits were flipped on the way.
+    /// Some of the message's bits were flipped in transit.
     Garbled {
-        /// The receive that brought the garbled bytes to the program; `None` where the checksum told and the
-        /// packet was thrown away, or where it has not arrived.
+        /// The event that delivered the corrupted bytes to the program, or `None` if the packet failed its
+        /// checksum or has not arrived.
         received: Option<EventId>,
-        /// Who flipped the bits.
+        /// The ID of the fault that flipped the bits.
         fault: &'a str,
     },
 }
 
-/// All that went wrong with messages, in order of time.
+/// Returns all message anomalies of a trace, sorted by time.
 pub fn troubles(trace: &Trace) -> Vec<Trouble<'_>> {
     let mut all = lost(trace);
     all.extend(garbled(trace));
@@ -132,7 +135,7 @@ fn lost(trace: &Trace) -> Vec<Trouble<'_>> {
     .collect()
 }
 
-/// One for each copy whose bits were flipped, at the first flip.
+/// Returns one anomaly for each corrupted copy of a message, based on its first bit flip.
 fn garbled(trace: &Trace) -> Vec<Trouble<'_>> {
     let mut flips: Vec<FateEntry<'_>> = trace.fates().filter(|entry| entry.unit == FateUnit::Bit).collect();
     flips.order_by_key(|entry| (entry.message, entry.copy));
@@ -149,8 +152,8 @@ fn garbled(trace: &Trace) -> Vec<Trouble<'_>> {
 fn late_or_doubled(trace: &Trace) -> Vec<Trouble<'_>> {
     let nodes = trace.nodes();
     let mut was_received = vec![false; trace.messages()];
-    // Of each pair of nodes, the received messages that no earlier received one outnumbers: ascending both
-    // ways, so that the first that overtook another can be searched for.
+    // For each pair of nodes, the messages that had the highest sequence number so far when they arrived.
+    // Each list is sorted by both arrival and number, so a binary search finds the first overtaker.
     let mut highest: Vec<Vec<MessageId>> = vec![Vec::new(); nodes * nodes];
     let mut all = Vec::new();
     for event in trace.events().filter(|&event| trace.kind(event) == EventKind::Receive) {
@@ -214,7 +217,8 @@ mod tests {
     #[test]
     fn messages_in_trouble_are_listed_in_order() {
         let trace = puppets::trace(2, &[], "0 a>b 50, 1 a>b, 2 a>b lost, 3 a>b twice");
-        // Events: sends e0 to e3, the copy of message 3 at once, then message 1, 3 and 0.
+        // After the sends e0 to e3, the duplicate of message 3 arrives at once, followed by messages 1, 3 and
+        // 0.
         let received = |nth: usize| {
             trace
                 .events()

@@ -1,41 +1,41 @@
-//! Happens-before: which events could have caused which, by the trace's own arrows.
+//! The happened-before relation, computed from the trace's own edges.
 //!
 //! # The problem
-//! One event happened before another if a chain of steps leads from the one to the other, each step from
-//! an event to the next on its node or from a send to a receive (Lamport 1978). To walk the graph for every
-//! question takes time with the size of the trace, and to keep for every event the set of its causes takes
-//! memory with the square of it.
+//! One event happened before another if a path leads from the first to the second, where each step goes to
+//! the next event on a node or from a send to its receive (Lamport 1978). Walking the graph for every query
+//! takes time linear in the trace's size, and storing each event's set of causes takes quadratic memory.
 //!
 //! # The idea
-//! The causes of an event are, on each node, the first so many of its events: a prefix. So the whole past of
-//! an event is one count a node (Fidge 1988, Mattern 1989), and `e` happened before `f` exactly when `e` is
-//! within the prefix of its node in the past of `f`, which is one comparison. The counts are found by taking
-//! the larger ones wherever an arrow comes in, which is following the arrows, and not by asking a clock.
+//! On each node, the causes of an event form a prefix of that node's events. The whole causal past is
+//! therefore one count per node (Fidge 1988, Mattern 1989). `e` happened before `f` exactly when `e` lies
+//! within its node's prefix in the past of `f`, which takes one comparison. The counts are computed by taking
+//! the maximum along incoming edges, without using any clock implementation.
 //!
-//! A count of every node for every event would be 240 bytes at 60 nodes. But the counts of other nodes
-//! change only where a message brings news; in between, an event has those of the latest such receive and
-//! its own number. So there is one *row* of counts for each receive that brings news, and a row is kept as
-//! small differences from the first of its block: see `rows.rs`.
+//! Storing all counts for every event would take 240 bytes at 60 nodes. However, the counts of other nodes
+//! change only at a receive that brings new information. Any other event has the counts of the latest such
+//! receive, plus its own position. So one *row* of counts is stored for each such receive, encoded as small
+//! differences from the first row of its block: see `rows.rs`.
 //!
 //! # What it costs
-//! Measured natively on 1,000,000 events, on two busy cores of an EPYC on which three random reads of
-//! tables of this size take 27 ns. W1: 4 nodes, 4 messages in flight. W2: 60 nodes that each gossip to 3 others
-//! every 10 ms. The hybrid stamps of [`Stamps`](crate::Stamps) are counted apart.
+//! Measured natively on 1,000,000 events, on two busy cores of an EPYC on which three random reads from
+//! tables of this size take 27 ns. Workload W1 has 4 nodes and 4 messages in flight. W2 has 60 nodes that
+//! each gossip to 3 others every 10 ms. The hybrid timestamps in [`Stamps`](crate::Stamps) are listed
+//! separately.
 //!
 //! | | W1 | W2 |
 //! |---|---|---|
-//! | memory of an event, here and in `Stamps` | 24 + 3 bytes | 51 + 7 bytes |
-//! | preparation, here and in `Stamps` | 0.10 + 0.13 s | 0.43 + 0.09 s |
-//! | `before`, two events anywhere | 17 to 45 ns | 24 to 57 ns |
+//! | Memory per event, here and in `Stamps` | 24 + 3 bytes | 51 + 7 bytes |
+//! | Construction, here and in `Stamps` | 0.10 + 0.13 s | 0.43 + 0.09 s |
+//! | `before`, any two events | 17 to 45 ns | 24 to 57 ns |
 //! | `before`, two events within 1,000 of each other | 45 ns | 90 ns |
-//! | all stamps of an event | 4 µs | 5 µs |
-//! | a future as a cone | 4 µs | 90 µs |
+//! | All timestamps of an event | 4 µs | 5 µs |
+//! | The future cone of an event | 4 µs | 90 µs |
 //!
-//! A question is two reads that wait for each other: where the events are, and the count. The memory grows
-//! with nodes times receives that bring news; at more than some 100 nodes that gossip with all others it
-//! passes 80 bytes an event.
+//! A query makes two dependent reads: the events' positions, and then the count. Memory is proportional to
+//! the number of nodes times the number of rows. It exceeds 80 bytes per event above about 100 nodes that all
+//! gossip with each other.
 //!
-//! Must not know any clock, nor where a trace came from.
+//! Must not depend on any clock, or on where a trace came from.
 
 mod chain;
 mod rows;
@@ -45,15 +45,15 @@ mod tests;
 use std::ops::Range;
 
 use lightcone_engine::base::{EventId, NodeId};
-/// How one event stands to another, in truth.
+/// The true causal relation between two events.
 pub use lightcone_engine::clocks::CausalOrder as Relation;
 use lightcone_engine::sim::{Column, Trace};
 use rows::{Head, Rows};
 
-/// Which events of a trace happened before which.
+/// An index of a trace that answers happened-before queries.
 ///
-/// Made from a trace once and then [extended](Self::extend) as it grows. It speaks of the events up to the
-/// trace's mark at that time. An event that it does not know is neither before nor after any other.
+/// It is built once and then [extended](Self::extend) as the trace grows. It covers the events up to the
+/// trace's position at the last update. An unknown event is neither before nor after any other.
 ///
 /// # Example
 /// ```
@@ -75,37 +75,37 @@ use rows::{Head, Rows};
 pub struct Causality {
     places: Column<Place>,
     lanes: Vec<Lane>,
-    /// The counts of each node's latest event, node by node.
+    /// The vector timestamp of each node's latest event, concatenated in node order.
     latest: Vec<u32>,
-    /// How many events there are up to the mark; more may be known, if the trace was wound back.
+    /// The number of events up to the trace's current position. More may be indexed if the trace was rewound.
     length: usize,
-    /// How often the trace had forgotten a future when it was last read.
+    /// The value of `Trace::branch` at the last update.
     branch: u32,
-    /// Room for one row.
+    /// A reusable buffer for one vector timestamp.
     scratch: Vec<u32>,
 }
 
-/// Where an event is. Field order keeps it at 12 bytes.
+/// The position of an event on its node. The field order keeps the size at 12 bytes.
 #[derive(Clone, Copy, Debug, Default)]
 struct Place {
-    /// Which event of its node it is, counted from 1.
+    /// The one-based position of the event among those of its node.
     own: u32,
-    /// How many rows its node has up to it.
+    /// The number of vector rows stored for the node, up to and including this event.
     rows: u32,
     node: u16,
 }
 
-/// What is known of one node.
+/// The events and stored vector timestamps of one node.
 #[derive(Clone, Debug)]
 struct Lane {
     events: Column<u32>,
     rows: Rows,
-    /// How many of its events lie before the mark.
+    /// The number of the node's events up to the trace's current position.
     length: u32,
 }
 
 impl Causality {
-    /// Reads a trace up to its mark.
+    /// Builds the index for a trace, up to its current position.
     pub fn of(trace: &Trace) -> Self {
         let nodes = trace.nodes();
         let lane = || Lane { events: Column::default(), rows: Rows::new(nodes), length: 0 };
@@ -121,12 +121,11 @@ impl Causality {
         causality
     }
 
-    /// Reads what is new in the same trace since it was last read, and forgets what the trace has forgotten.
+    /// Updates the index from the same trace, adding new events and dropping those of discarded branches.
     ///
-    /// A trace that was wound back and did not take another turn is not read again: what lies behind its
-    /// mark stays known, and does not count.
+    /// If the trace was only rewound, the later events stay indexed but are not counted.
     pub fn extend(&mut self, trace: &Trace) {
-        // A node has come along, or the trace was wound back to before it had.
+        // A node was added, or the trace was rewound to before it was added.
         if self.nodes() != trace.nodes() {
             *self = Self::of(trace);
             return;
@@ -137,7 +136,8 @@ impl Causality {
         self.read_on(trace, usize::MAX);
     }
 
-    /// Reads so many events of a trace at most; says whether it has read them all. Till then it speaks of none of them.
+    /// Indexes at most `events_most` more events, and returns whether the whole trace is now indexed. The new
+    /// events are not counted until then.
     pub fn read_on(&mut self, trace: &Trace, events_most: usize) -> bool {
         let from = self.places.len();
         for event in from..trace.len().min(from.saturating_add(events_most)) {
@@ -151,25 +151,26 @@ impl Causality {
         is_done
     }
 
-    /// How many events it speaks of.
+    /// Returns the number of events that the index covers.
     pub fn len(&self) -> usize {
         self.length
     }
 
-    /// Whether nothing has happened yet.
+    /// Returns whether the index covers no events.
     pub fn is_empty(&self) -> bool {
         self.length == 0
     }
 
-    /// How many nodes there are.
+    /// Returns the number of nodes.
     pub fn nodes(&self) -> usize {
         self.lanes.len()
     }
 
-    /// Whether the first event could have caused the second. No event is before itself.
+    /// Returns whether `first` happened before `second`, and so could have caused it. No event is before
+    /// itself.
     #[inline]
     pub fn before(&self, first: EventId, second: EventId) -> bool {
-        // Every cause has a smaller id, which answers half of all questions at once.
+        // Every cause has a smaller ID, which answers half of all queries immediately.
         if first >= second || second.index() >= self.places.len() {
             return false;
         }
@@ -177,7 +178,7 @@ impl Causality {
         one.node == other.node || self.knows(other, one)
     }
 
-    /// How the first event stands to the second.
+    /// Returns the causal relation of `first` to `second`.
     pub fn relation(&self, first: EventId, second: EventId) -> Relation {
         if first == second {
             Relation::Same
@@ -190,7 +191,7 @@ impl Causality {
         }
     }
 
-    /// All that could have caused the event, without itself.
+    /// Returns the causal past of `event`: all other events that could have caused it.
     pub fn past(&self, event: EventId) -> Cone {
         let counts = self.vector(event);
         let mut lanes: Vec<Range<u32>> = counts.into_iter().map(|count| 1..count + 1).collect();
@@ -200,7 +201,8 @@ impl Causality {
         Cone { lanes }
     }
 
-    /// All that the event could have caused, without itself, up to the trace's mark.
+    /// Returns the causal future of `event`: all other events that it could have caused, up to the trace's
+    /// current position.
     pub fn future(&self, event: EventId) -> Cone {
         let stretch = |(node, lane): (usize, &Lane)| {
             let end = lane.length + 1;
@@ -209,30 +211,32 @@ impl Causality {
         Cone { lanes: self.lanes.iter().enumerate().map(stretch).collect() }
     }
 
-    /// How many events could have caused this one. Takes no walk.
+    /// Returns the number of events in the causal past of `event`, in constant time.
     pub fn past_count(&self, event: EventId) -> usize {
         let Some(place) = self.place(event) else { return 0 };
         let head = self.head(place);
         (head.sum + (place.own - head.own)) as usize - 1
     }
 
-    /// How many events up to the trace's mark neither could have caused this one nor it them.
+    /// Returns the number of events that are concurrent with `event`, up to the trace's current position.
     pub fn concurrent_count(&self, event: EventId) -> usize {
         let with_causes = 1 + self.past_count(event) + self.future(event).count();
         self.length.saturating_sub(with_causes)
     }
 
-    /// How many pairs of events up to the trace's mark one of which could have caused the other.
+    /// Returns the number of causally ordered pairs of events, up to the trace's current position.
     ///
-    /// That is the sum of all past counts, taken over each stretch of a node between two rows at once.
+    /// This is the sum of the sizes of all causal pasts, computed in closed form for each run of events
+    /// between two stored rows.
     pub fn ordered_pairs(&self) -> u64 {
         let of_lane = |lane: &Lane| -> u64 {
             let rows = lane.rows.before(lane.length + 1);
             let starts = (0..=rows).map(|rows| lane.rows.head(rows));
             let ends = (1..=rows).map(|rows| lane.rows.head(rows).own - 1).chain([lane.length]);
-            // The events after `own` up to `end` know of `sum + 1`, `sum + 2`, … events, themselves included.
+            // The events after `own` up to `end` have pasts of `sum + 1`, `sum + 2`, … events, including
+            // themselves.
             let stretch = |(head, end): (Head, u32)| {
-                // The row's own receive belongs to its stretch; before the first row there is none.
+                // A range starts with its row's receive event, except for the range before the first row.
                 let (first, count) = if head.own == 0 {
                     (0, u64::from(end))
                 } else {
@@ -245,28 +249,29 @@ impl Causality {
         self.lanes.iter().map(of_lane).sum()
     }
 
-    /// How many pairs of events up to the trace's mark are concurrent.
+    /// Returns the number of concurrent pairs of events, up to the trace's current position.
     pub fn concurrent_pairs(&self) -> u64 {
         let n = self.length as u64;
         n * n.saturating_sub(1) / 2 - self.ordered_pairs()
     }
 
-    /// A shortest chain of causes from the first event to the second, both included: each is a direct cause
-    /// of the next, and no chain has fewer events. `None` when the first could not have caused the second.
+    /// Returns a shortest causal chain from `first` to `second`, inclusive, or `None` if there is none. Each
+    /// event in it is a direct cause of the next.
     ///
-    /// It shows why. It takes time with the number of events that lie between the two, at most.
+    /// Takes time at most linear in the number of events between the two.
     pub fn chain(&self, trace: &Trace, first: EventId, second: EventId) -> Option<Vec<EventId>> {
         chain::shortest(self, trace, first, second)
     }
 
-    /// How many events of each node could have caused the event, itself included: Mattern's vector.
+    /// Returns the vector timestamp of `event`: for each node, the number of its events in the causal past,
+    /// including `event` itself.
     pub fn vector(&self, event: EventId) -> Vec<u32> {
         let mut counts = vec![0; self.nodes()];
         self.vector_into(event, &mut counts);
         counts
     }
 
-    /// The same without allocating; `counts` has one number for each node.
+    /// Writes the vector timestamp of `event` into `counts`, which must have one entry per node.
     pub fn vector_into(&self, event: EventId, counts: &mut [u32]) {
         match self.place(event) {
             Some(place) => self.fill(place, counts),
@@ -274,34 +279,36 @@ impl Causality {
         }
     }
 
-    /// How many events the longest chain of causes has that ends in the event, itself included. It is what
-    /// Lamport's clock must show, and the place of the event in a drawing by causes.
+    /// Returns the Lamport timestamp of `event`: the number of events in the longest causal chain that ends
+    /// with it. This is also its position in a causal layout.
     pub fn lamport(&self, event: EventId) -> u64 {
         self.place(event).map_or(0, |place| u64::from(self.height(place)))
     }
 
-    /// The event of a node with this number, counted from 1, as in [`Cone::lane`] and [`vector`](Self::vector);
-    /// one behind the mark too, if it was read before the trace was wound back.
+    /// Returns the event at the one-based position `own` on `node`, as used by [`Cone::lane`] and
+    /// [`vector`](Self::vector).
+    ///
+    /// After a rewind, this also finds indexed events beyond the trace's current position.
     pub fn event_at(&self, node: NodeId, own: u32) -> Option<EventId> {
         let events = &self.lanes.get(node.index())?.events;
         let place = (own as usize).checked_sub(1).filter(|&place| place < events.len())?;
         Some(EventId(events.get(place)))
     }
 
-    /// The first event of a node that the event could have caused, itself left out: when the node came to
-    /// know of it. `None` as long as it does not.
+    /// Returns the first event on `node` that causally follows `event`, which is when the node learned of it.
+    /// Returns `None` if there is none yet.
     pub fn first_to_know(&self, node: NodeId, event: EventId) -> Option<EventId> {
         let lane = self.lanes.get(node.index())?;
         let own = self.first_after(event, node.index())?;
         (own <= lane.length).then(|| self.event_at(node, own))?
     }
 
-    /// How many events up to the trace's mark a node has.
+    /// Returns the number of a node's events up to the trace's current position.
     pub fn lane_len(&self, node: NodeId) -> u32 {
         self.lanes[node.index()].length
     }
 
-    /// How many bytes of memory it takes.
+    /// Returns the index's memory use in bytes.
     pub fn memory(&self) -> usize {
         let of_lane = |lane: &Lane| lane.events.memory() + lane.rows.memory();
         let lanes: usize = self.lanes.iter().map(of_lane).sum();
@@ -312,7 +319,8 @@ impl Causality {
         (event.index() < self.places.len()).then(|| self.places.get(event.index()))
     }
 
-    /// The number of the first event of a node that the event could have caused; it may lie behind the mark.
+    /// Returns the one-based position on `node` of the first event that causally follows `event`. It may lie
+    /// beyond the trace's current position.
     fn first_after(&self, event: EventId, node: usize) -> Option<u32> {
         let place = self.place(event)?;
         if node == usize::from(place.node) {
@@ -322,7 +330,7 @@ impl Causality {
         }
     }
 
-    /// The latest row's head up to an event; all 0 before the first.
+    /// Returns the metadata of the latest row at or before an event, or all zeros if there is none.
     fn head(&self, place: Place) -> Head {
         self.lanes[usize::from(place.node)].rows.head(place.rows)
     }
@@ -332,7 +340,7 @@ impl Causality {
         head.height + (place.own - head.own)
     }
 
-    /// Whether an event has in its past an event of another node.
+    /// Returns whether `of`, an event on another node, is in the causal past of `event`.
     #[inline]
     fn knows(&self, event: Place, of: Place) -> bool {
         self.lanes[usize::from(event.node)].rows.reaches(event.rows, of.node.into(), of.own)
@@ -360,10 +368,11 @@ impl Causality {
         self.places.push(Place { own, rows: lane.rows.len(), node: node.0 });
     }
 
-    /// Event `own` of node `n` receives what was sent at `sent`. If that is news, the node gets a row.
+    /// Merges the vector of the send `sent` into event `own` of node `n`, and stores a new row if that adds
+    /// information.
     fn hear_of(&mut self, n: usize, own: u32, sent: Place) {
         let nodes = self.nodes();
-        // Who knows of a send knows of its causes too.
+        // A node that already knows of the send also knows of all its causes.
         if self.latest[n * nodes + usize::from(sent.node)] >= sent.own {
             return;
         }
@@ -382,7 +391,7 @@ impl Causality {
         self.lanes[n].rows.push(latest, Head { own, sum, height });
     }
 
-    /// Forgets all events from `length` on.
+    /// Removes all events from index `length` on.
     fn truncate(&mut self, length: usize) {
         if length >= self.places.len() {
             return;
@@ -406,7 +415,7 @@ impl Causality {
         self.measure_lanes();
     }
 
-    /// Counts each node's events up to the mark.
+    /// Recounts each node's events up to the trace's current position.
     fn measure_lanes(&mut self) {
         let length = self.length;
         for lane in &mut self.lanes {
@@ -415,32 +424,32 @@ impl Causality {
     }
 }
 
-/// The past or the future of an event, as one stretch of events on each node.
+/// The causal past or future of an event, as one range of events per node.
 ///
-/// That is all that a diagram needs to colour it: no walk over the graph.
+/// This lets a diagram colour the cone without walking the graph.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cone {
     lanes: Vec<Range<u32>>,
 }
 
 impl Cone {
-    /// How many events are in it.
+    /// Returns the number of events in the cone.
     pub fn count(&self) -> usize {
         self.lanes.iter().map(Range::len).sum()
     }
 
-    /// Which events of a node are in it, by their numbers counted from 1: a prefix of the node's events in
-    /// a past, a suffix in a future. Empty for a node that there is not.
+    /// Returns the one-based positions of a node's events that are in the cone: a prefix for a past, and a
+    /// suffix for a future. Empty for an unknown node.
     pub fn lane(&self, node: NodeId) -> Range<u32> {
         self.lanes.get(node.index()).cloned().unwrap_or_default()
     }
 
-    /// The stretches of all nodes, in order.
+    /// Returns the cone's range of event positions for each node, indexed by node ID.
     pub fn lanes(&self) -> &[Range<u32>] {
         &self.lanes
     }
 
-    /// Whether an event of the trace is in it.
+    /// Returns whether `event` is in the cone.
     pub fn contains(&self, trace: &Trace, event: EventId) -> bool {
         self.lane(trace.node(event)).contains(&trace.own_count(event))
     }

@@ -1,15 +1,15 @@
-//! Two runs side by side: what happened in both, what is alike, and what happened in one alone.
+//! Compares two runs, classifying each event as identical in both, similar, or unique to one.
 //!
 //! # The idea
-//! Two runs of the same nodes are compared by cause and not by time. An event is the *same* in both if it is the
-//! same act of the same node, and so are all of its causes: such events form a consistent cut of either run, the
-//! part before they went apart. Behind it an event may still be *alike*, the same act with another past, as a
-//! message that is sent again a little later; what has nothing alike in the other run is *unique*.
+//! Runs are compared by causality, not by time. An event is the *same* in both if it is the same action of
+//! the same node, and all its causes are the same too. These events form a consistent cut of either run: the
+//! part before the runs diverge. A later event may still be *alike*: the same action with a different past,
+//! such as a message that is sent slightly later. An event with no counterpart is *unique*.
 //!
-//! What makes two acts the same is their kind, their label, and of a message its sender, its receiver and which of
-//! that pair's messages it is. Times and readings of clocks don't count. Nodes are matched by name.
+//! Two actions match if they have the same kind and label and, for messages, the same sender, receiver and
+//! sequence number. Times and clock readings are ignored. Nodes are matched by name.
 //!
-//! Must not know how the runs came about, nor how they are shown.
+//! Must not depend on how the runs were produced or how they are shown.
 
 mod acts;
 mod task;
@@ -21,42 +21,41 @@ use lightcone_engine::sim::Trace;
 
 use crate::Frontier;
 
-/// How an event stands to the other run.
+/// Whether an event has an identical, a similar or no counterpart in another run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Standing {
-    /// It happened there too, with the same past: which event it is there.
+    /// The given event of the other run is the same action with the same causal past.
     Same(EventId),
-    /// The same act happened there with another past: which event that is.
+    /// The given event of the other run is the same action with a different causal past.
     Alike(EventId),
-    /// Nothing like it happened there.
+    /// The event has no counterpart in the other run.
     #[default]
     Unique,
 }
 
-/// What two runs have in common, event by event.
+/// An event-by-event comparison of two runs, called left and right.
 #[derive(Clone, Debug)]
 pub struct Comparison {
     left: Vec<Standing>,
     right: Vec<Standing>,
-    /// How many of each node's first events are the same, by the left run's nodes.
+    /// For each node of the left run, the number of its leading events that are identical in both runs.
     common: Vec<u32>,
     same: usize,
     alike: usize,
     first: Divergence,
 }
 
-/// Where two runs go apart: the first event of each that is not the same in the other; `None` of a run that has
-/// no further event.
+/// The point at which two runs diverge: each run's first event without an identical counterpart.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Divergence {
-    /// In the left run.
+    /// The first differing event of the left run, or `None` if it has none.
     pub left: Option<EventId>,
-    /// In the right run.
+    /// The first differing event of the right run, or `None` if it has none.
     pub right: Option<EventId>,
 }
 
 impl Comparison {
-    /// Compares two traces, each up to its mark: all at once, as a [`ComparisonTask`] does it piece by piece.
+    /// Compares two traces up to their current positions. [`ComparisonTask`] does this incrementally.
     pub fn of(left: &Trace, right: &Trace) -> Self {
         let mut task = ComparisonTask::new(left, right);
         loop {
@@ -77,50 +76,51 @@ impl Comparison {
         }
     }
 
-    /// How an event of the left run stands to the right one.
+    /// Returns how an event of the left run is matched in the right run.
     pub fn left(&self, event: EventId) -> Standing {
         self.left.get(event.index()).copied().unwrap_or_default()
     }
 
-    /// How an event of the right run stands to the left one.
+    /// Returns how an event of the right run is matched in the left run.
     pub fn right(&self, event: EventId) -> Standing {
         self.right.get(event.index()).copied().unwrap_or_default()
     }
 
-    /// What is the same in both, as a cut of the left run.
+    /// Returns the events that are identical in both runs, as a cut of the left run.
     pub fn common(&self, causality: &crate::Causality) -> Frontier {
         Frontier::new(causality, &self.common)
     }
 
-    /// Where they go apart; `None` if all is the same.
+    /// Returns where the runs diverge, or `None` if they are identical.
     pub fn divergence(&self) -> Option<Divergence> {
         let Divergence { left, right } = self.first;
         (left.is_some() || right.is_some()).then_some(self.first)
     }
 
-    /// How many events happened in the left run alone, in the right one alone, and in both with another past.
+    /// Returns the numbers of events that are
+    /// `[only in the left run, only in the right run, in both but with different pasts]`.
     pub fn counts(&self) -> [usize; 3] {
         let in_both = self.same + self.alike;
         [self.left.len() - in_both, self.right.len() - in_both, self.alike]
     }
 
-    /// The events of the left run that the right one has nothing like.
+    /// Iterates over the events of the left run that have no counterpart in the right.
     pub fn only_left(&self) -> impl Iterator<Item = EventId> + '_ {
         unique(&self.left)
     }
 
-    /// The events of the right run that the left one has nothing like.
+    /// Iterates over the events of the right run that have no counterpart in the left.
     pub fn only_right(&self) -> impl Iterator<Item = EventId> + '_ {
         unique(&self.right)
     }
 
-    /// Whether each direct cause of the one is the same as one of the other, and no cause is left over.
+    /// Returns whether the direct causes of `one` and `other` pair up as identical events.
     fn have_same_causes(&self, (left, one): (&Trace, EventId), (right, other): (&Trace, EventId)) -> bool {
         let is_there = |cause: EventId| match self.left(cause) {
             Standing::Same(there) => right.causes(other).any(|expected| expected == there),
             Standing::Alike(_) | Standing::Unique => false,
         };
-        // No two events have the same twin, so that as many causes are the same ones.
+        // The matching is one-to-one, so inclusion and equal counts imply equal sets.
         left.causes(one).count() == right.causes(other).count() && left.causes(one).all(is_there)
     }
 }
@@ -153,7 +153,8 @@ mod tests {
 
     #[test]
     fn what_follows_from_a_difference_is_alike_and_what_does_not_stays_the_same() {
-        // The letter to b is lost on the right: b sends all the same, but knows less; c's own events don't care.
+        // In the right run, the message to b is lost. b still sends, but with a smaller past. c's local event
+        // is unaffected.
         let (left, right, comparison) = compared("0 a>b, 5 c, 20 b>c", "0 a>b lost, 5 c, 20 b>c");
         let [sent, own, received, told, heard] = [0, 1, 2, 3, 4].map(EventId);
         assert_eq!(left.kind(received), EventKind::Receive);

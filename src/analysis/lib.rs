@@ -1,20 +1,23 @@
-//! Analyses of a [`Trace`](lightcone_engine::sim::Trace). They need nothing else, so they apply to imported logs too.
+//! Analyses of a [`Trace`](lightcone_engine::sim::Trace). They need no other input, so they also work on
+//! imported logs.
 //!
-//! [`Causality`] is the reference for happens-before: it follows the trace's own edges and uses no clock. The clocks are
-//! judged against it.
+//! [`Causality`] is the reference for the happened-before relation: it follows the trace's own edges and uses
+//! no clock. [`Stamps`] holds each clock's timestamps, which are evaluated against it. [`History`] holds
+//! client operations for consistency checks, and [`Comparison`] compares two runs.
 //!
-//! | modules | job |
+//! | Modules | Purpose |
 //! |---|---|
-//! | [`causality`], [`cuts`] | happens-before, light cones and consistent cuts |
-//! | [`stamps`], [`fold`], [`derivation`], [`judgement`] | each clock's stamps, where they come from, and how often their order is wrong |
-//! | [`anomalies`], [`detection`] | lost, duplicated and late messages; the quality of a failure detector |
-//! | [`history`] | consistency levels of client operations, up to linearizability |
-//! | [`search`], [`shapes`], [`pattern`] | events by text, by message shape, or by a drawn pattern |
-//! | [`statistics`], [`measures`], [`meters`], [`series`], [`trips`] | counts, costs, rates and round trips |
-//! | [`plots`] | plots as plain data |
-//! | [`compare`] | the differences between two runs |
-//! | [`quiz`] | generated questions about a run |
-//! | [`ddmin()`] | delta debugging |
+//! | [`causality`], [`cuts`] | Happened-before, light cones and consistent cuts |
+//! | [`stamps`], [`fold`], [`derivation`] | Each clock's timestamps, and how they are derived |
+//! | [`judgement`] | How often each clock orders events wrongly |
+//! | [`anomalies`], [`detection`] | Lost, duplicated and late messages; failure detector quality |
+//! | [`history`] | Consistency levels of client operations, up to linearizability |
+//! | [`search`], [`shapes`], [`pattern`] | Finding events by text, message shape or drawn pattern |
+//! | [`statistics`], [`measures`], [`meters`], [`series`], [`trips`] | Counts, costs, rates and round trips |
+//! | [`plots`] | Plots as plain data |
+//! | [`compare`] | The differences between two runs |
+//! | [`quiz`] | Generated questions about a run |
+//! | [`ddmin()`] | Delta debugging |
 
 // The tests of this package are native. Those for WebAssembly are in `tests/web`.
 #![cfg(not(all(any(test, doctest), target_arch = "wasm32")))]
@@ -63,7 +66,7 @@ pub use shapes::{Shape, Shapes};
 pub use stamps::{EventStamps, Stamps};
 pub use statistics::Statistics;
 
-/// The texts of this package, for `say!`.
+/// The UI strings of this package, which `say!` looks up.
 #[doc(hidden)]
 pub const WORDS: lightcone_words::Catalogue = lightcone_words::catalogue!(include_str!("words.txt"));
 use lightcone_words::english as plain_text;

@@ -1,18 +1,18 @@
-//! A shortest chain of causes: why one event could have caused another. Must not know any clock.
+//! Finds a shortest causal chain, which shows why one event happened before another. Must not depend on any
+//! clock.
 
 use lightcone_engine::base::EventId;
 use lightcone_engine::sim::Trace;
 
 use super::Causality;
 
-/// Not reached yet.
+/// The marker for an event that the search has not reached.
 const NONE: u32 = u32::MAX;
 
-/// A chain of causes from `first` to `second` with the fewest events.
+/// Returns a causal chain from `first` to `second` with the fewest events, if there is one.
 ///
-/// Breadth first, backward from the second event, and only through what the first could have caused, so that
-/// what lies elsewhere costs nothing. Of chains of equal length the one that stays longer on the last node
-/// is taken, which reads best.
+/// Searches breadth-first backward from `second`, visiting only the causal future of `first`. Among equally
+/// short chains, it prefers the one that stays longest on the last node, which is easiest to read.
 pub(super) fn shortest(
     causality: &Causality,
     trace: &Trace,
@@ -25,7 +25,7 @@ pub(super) fn shortest(
     if !causality.before(first, second) {
         return None;
     }
-    // All that lies between has an id in between. For each: what it leads to.
+    // Every event of the chain has an ID between those of its ends. `leads_to` holds each one's successor.
     let place = |event: EventId| event.index() - first.index();
     let mut leads_to = vec![NONE; place(second) + 1];
     let mut reached = vec![second];

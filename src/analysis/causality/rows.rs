@@ -1,46 +1,46 @@
-//! The counts that a node's receives brought, packed.
+//! Compressed storage for the vector timestamps (*rows*) of one node's receive events.
 //!
-//! Rows come in blocks. A block keeps the counts of its first row as they are, 4 bytes each, and for each
-//! row the differences from that, in 1 byte each as long as they fit and in 2 or 4 otherwise. One count of
-//! one row is then two loads that don't wait for each other, whatever came before: no walk along the rows.
+//! Rows are grouped into blocks. A block stores its first row in full, with 4 bytes per count, and every row
+//! as differences from that one, with 1, 2 or 4 bytes each. Reading one count thus takes two independent
+//! loads and no scan.
 //!
-//! All rows of a node have one width, so that nothing needs to be looked up to find one. A difference that
-//! does not fit ends its block early, with copies of the last row up to the end; where that happens often,
-//! all rows are written anew with twice the width, which happens to a node twice at most. So a long
-//! partition costs a block, and a node whose neighbour is a hundred times as busy gets wider rows.
+//! All rows of a node use the same width, so a row's address needs no look-up. If a difference does not fit,
+//! the block is ended early by padding it with copies of its last row. If that happens often, all rows are
+//! rewritten with a larger width, which happens at most twice per node. So a long partition costs one block,
+//! and a node whose neighbour is a hundred times busier gets wider rows.
 //!
-//! Must not know what is counted.
+//! Must not depend on what is counted.
 
 use lightcone_engine::sim::Column;
 
-/// How many rows a block has. The 4-byte counts of the first are shared by so many; more would make
-/// differences larger than a byte.
+/// The number of rows that share one full-width base row. With more, the differences would outgrow a byte.
 const BLOCK: usize = 32;
 
-/// How many rows are allocated together: enough that the table of allocations stays in the nearest cache.
+/// The number of rows per allocation, large enough that the table of allocations fits in the L1 cache.
 const CHUNK: usize = 1_024;
 
-/// One row in so many may be a copy that ends a block early; beyond that the rows are widened.
+/// The padding limit: at most one in this many rows may be padding. Beyond that, the rows are widened.
 const COPIES: usize = 8;
 
-/// What is known of a row besides its counts. Rows are numbered from 1; number 0 is before the first.
+/// The metadata of one stored vector timestamp. Rows are numbered from 1, and row 0 stands for the state
+/// before the first.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Head {
-    /// Which event of its node brought it, counted from 1.
+    /// The one-based position of the row's receive event on its node.
     pub(super) own: u32,
-    /// The sum of its counts.
+    /// The sum of the row's counts.
     pub(super) sum: u32,
-    /// The number of events on the longest chain of causes that ends in that event.
+    /// The number of events in the longest causal chain that ends at the row's event.
     pub(super) height: u32,
 }
 
-/// The rows of one node.
+/// The compressed vector timestamps of one node's receive events.
 #[derive(Clone, Debug)]
 pub(super) struct Rows {
     nodes: usize,
-    /// Bytes of a difference.
+    /// The number of bytes per stored difference: 1, 2 or 4.
     width: usize,
-    /// How many rows are copies that end a block.
+    /// The number of padding rows that were added to end blocks early.
     copies: usize,
     heads: Column<Head>,
     chunks: Vec<Chunk>,
@@ -55,17 +55,17 @@ struct Chunk {
 }
 
 impl Rows {
-    /// No rows, of so many counts each.
+    /// Creates an empty store for rows of `nodes` counts each.
     pub(super) fn new(nodes: usize) -> Self {
         Self { nodes, width: 1, copies: 0, heads: Column::default(), chunks: Vec::new() }
     }
 
-    /// How many there are, copies included.
+    /// Returns the number of rows, including padding.
     pub(super) fn len(&self) -> u32 {
         self.heads.len() as u32
     }
 
-    /// What is known of row `number`.
+    /// Returns the metadata of the one-based row `number`, or all zeros for row 0.
     #[inline]
     pub(super) fn head(&self, number: u32) -> Head {
         match number.checked_sub(1) {
@@ -74,7 +74,7 @@ impl Rows {
         }
     }
 
-    /// The count of `node` in row `number`.
+    /// Returns the count of `node` in row `number`.
     #[inline]
     pub(super) fn count(&self, number: u32, node: usize) -> u32 {
         let Some(place) = number.checked_sub(1) else { return 0 };
@@ -82,7 +82,7 @@ impl Rows {
         chunk.bases[row / BLOCK * self.nodes + node] + self.difference(chunk, row, node)
     }
 
-    /// By how much the count of `node` in a row is above that of the first row of its block.
+    /// Returns the count of `node` in `row` minus its count in the block's first row.
     #[inline]
     fn difference(&self, chunk: &Chunk, row: usize, node: usize) -> u32 {
         let at = row * self.nodes + node;
@@ -92,12 +92,12 @@ impl Rows {
         }
     }
 
-    /// Whether `node` counts at least `least` in row `number`.
+    /// Returns whether the count of `node` in row `number` is at least `least`.
     #[inline]
     pub(super) fn reaches(&self, number: u32, node: usize, least: u32) -> bool {
         let Some(place) = number.checked_sub(1) else { return false };
         let (chunk, row) = (&self.chunks[place as usize / CHUNK], place as usize % CHUNK);
-        // Of two events far apart, the first is mostly known of since before the block began.
+        // For two distant events, the block's base row usually decides the query.
         let base = chunk.bases[row / BLOCK * self.nodes + node];
         base >= least || self.difference(chunk, row, node) >= least - base
     }
@@ -121,18 +121,19 @@ impl Rows {
         }
     }
 
-    /// How many rows were brought by events before number `own`.
+    /// Returns the number of rows whose events precede position `own` on the node.
     pub(super) fn before(&self, own: u32) -> u32 {
         self.search(|number| self.head(number).own < own)
     }
 
-    /// The number of the event that brought the first row in which `node` counts at least `least`.
+    /// Returns the position of the first event in whose row the count of `node` is at least `least`, if any.
     pub(super) fn first_with(&self, node: usize, least: u32) -> Option<u32> {
         let before = self.search(|number| self.count(number, node) < least);
         (before < self.len()).then(|| self.head(before + 1).own)
     }
 
-    /// How many rows come before the first that fails the test, which none behind it meets.
+    /// Returns the number of leading rows that satisfy `is_before`, by binary search. The rows must be
+    /// partitioned by it.
     fn search(&self, is_before: impl Fn(u32) -> bool) -> u32 {
         let (mut low, mut high) = (0, self.len());
         while low < high {
@@ -142,7 +143,7 @@ impl Rows {
         low
     }
 
-    /// Adds a row, none of whose counts is below that of the row before.
+    /// Appends a row. No count may be smaller than in the previous row.
     pub(super) fn push(&mut self, counts: &[u32], head: Head) {
         let begun = self.heads.len() % BLOCK;
         if begun > 0 {
@@ -159,7 +160,7 @@ impl Rows {
         self.append(counts, head);
     }
 
-    /// How many bytes the differences of a row from the first of the present block take.
+    /// Returns the bytes per difference needed to store `counts` in the current block.
     fn width_for(&self, counts: &[u32]) -> usize {
         let Some(chunk) = self.chunks.last() else { return 1 };
         let bases = &chunk.bases[chunk.bases.len() - self.nodes..];
@@ -193,7 +194,7 @@ impl Rows {
         self.heads.push(head);
     }
 
-    /// Fills the present block with `missing` copies of its last row.
+    /// Pads the current block with `missing` copies of its last row.
     fn end_block(&mut self, missing: usize) {
         let mut counts = vec![0; self.nodes];
         let (last, head) = (self.len(), self.head(self.len()));
@@ -204,7 +205,7 @@ impl Rows {
         self.copies += missing;
     }
 
-    /// Writes all differences anew, in `width` bytes each.
+    /// Re-encodes all differences with `width` bytes each.
     fn widen(&mut self, width: usize) {
         for chunk in &mut self.chunks {
             let rows = chunk.differences.chunks_exact(self.width).map(read);
@@ -214,7 +215,7 @@ impl Rows {
         self.width = width;
     }
 
-    /// Forgets all but the first `length` rows.
+    /// Keeps only the first `length` rows.
     pub(super) fn truncate(&mut self, length: u32) {
         let length = length as usize;
         self.heads.truncate(length);
@@ -227,7 +228,7 @@ impl Rows {
         }
     }
 
-    /// How many bytes of memory they take.
+    /// Returns the memory used by the rows, in bytes.
     pub(super) fn memory(&self) -> usize {
         let of_chunk = |chunk: &Chunk| chunk.bases.capacity() * 4 + chunk.differences.capacity();
         let chunks: usize = self.chunks.iter().map(of_chunk).sum();
@@ -242,7 +243,7 @@ impl Chunk {
     }
 }
 
-/// A number of 1, 2 or 4 little-endian bytes.
+/// Decodes a little-endian integer of 1, 2 or 4 bytes.
 #[inline]
 fn read(bytes: &[u8]) -> u32 {
     match *bytes {
@@ -257,7 +258,8 @@ fn read(bytes: &[u8]) -> u32 {
 mod tests {
     use super::*;
 
-    /// Rows whose first count grows by `step`, and by `jump` more after every 90, and whose second stays.
+    /// Checks storage and queries on rows whose first count grows by `step`, plus `jump` every 90 rows, and
+    /// whose second count is constant.
     fn check(step: u32, jump: u32) {
         let mut rows = Rows::new(2);
         let count = |n: u32| 7 + n * step + n / 90 * jump;

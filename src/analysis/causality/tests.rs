@@ -1,12 +1,14 @@
-//! Small pictures whose causes can be read off, and a trace that is wound back and branches.
+//! Tests of happened-before on small traces with known answers, and on a trace that is rewound and branched.
 
 use lightcone_engine::sim::{Act, MessageRef, Position, Recording};
 
 use super::*;
 use crate::puppets;
 
-/// a speaks to b, b to c, c to a; d keeps to itself. The trace has these events:
-/// e0 a1 send, e1 d1, e2 b1 receive, e3 b2 send, e4 c1, e5 c2 receive, e6 c3 send, e7 a2, e8 a3 receive.
+/// A script in which a sends to b, b to c and c to a, while d only has a local event.
+///
+/// Its events are: e0 a1 send, e1 d1, e2 b1 receive, e3 b2 send, e4 c1, e5 c2 receive, e6 c3 send, e7 a2, e8
+/// a3 receive.
 const ROUND: &str = "1 a>b, 5 d, 12 b>c, 20 c, 23 c>a, 25 a";
 
 fn e(id: u32) -> EventId {
@@ -39,7 +41,7 @@ fn a_round_of_letters_by_hand() {
     assert_eq!(causality.relation(e(6), e(2)), Relation::After);
     assert_eq!(causality.relation(e(4), e(3)), Relation::Concurrent);
     assert_eq!(causality.relation(e(4), e(4)), Relation::Same);
-    // The counts of past and future by hand; what is left is concurrent.
+    // Events in neither the past nor the future are concurrent.
     assert_eq!((causality.past(e(5)).count(), causality.past_count(e(5))), (4, 4));
     assert_eq!(causality.past(e(5)).lanes(), [1..2, 1..3, 1..2, 1..1]);
     assert_eq!(causality.future(e(2)).lanes(), [3..4, 2..3, 2..4, 2..2]);
@@ -79,7 +81,7 @@ fn no_node_and_no_event_are_no_trouble() {
     assert_eq!((causality.concurrent_pairs(), causality.future(e(0)).count()), (0, 0));
 }
 
-/// Whether two say the same of everything up to the trace's mark.
+/// Asserts that two indices agree on all events up to the trace's current position.
 fn assert_same(one: &Causality, other: &Causality, trace: &Trace) {
     assert_eq!(one.len(), other.len());
     assert_eq!(one.ordered_pairs(), other.ordered_pairs());
@@ -100,13 +102,13 @@ fn winding_back_hides_the_future_and_a_branch_replaces_it() {
     while run.step().is_ok() {}
     let mut causality = Causality::of(run.engine().trace());
     for turn in [3, 0, 9, 5] {
-        // Past the end it stops at the end.
+        // Seeking past the end stops at the end.
         let _ = run.seek(Position { turn, actions: 0 });
         let trace = run.engine().trace();
         causality.extend(trace);
         assert_same(&causality, &Causality::of(trace), trace);
     }
-    // The letter from b to c is lost, and the run goes on past its former length before anyone looks.
+    // Drop the message from b to c, and finish the new branch before updating the index.
     let letter = MessageRef { from: NodeId(1), to: NodeId(2), nth: 0, copy: 0 };
     run.act(&Act::Drop(letter)).expect("it is under way");
     while run.step().is_ok() {}

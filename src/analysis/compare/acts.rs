@@ -1,22 +1,22 @@
-//! What an act is, as far as two runs can agree on it, and which acts of two lanes are the same.
+//! Keys that identify an event's action across two runs, and the matching of events by these keys.
 //!
-//! Must not know what follows from two acts being the same.
+//! Must not depend on what a match implies.
 
 use std::collections::BTreeMap;
 
 use lightcone_engine::base::{EventId, NodeId, Sort};
 use lightcone_engine::sim::{EventKind, Trace};
 
-/// What an act of a node is: its kind, its label as a word by its place in [`Words`] and a number, and of a message its
-/// sender, its receiver and which of theirs it is.
+/// The key by which events are matched across runs: the event's kind, its label's index in [`Words`], its
+/// label's number, and its message's `(sender, receiver, sequence number)`.
 pub(super) type Act = (EventKind, u32, Option<u32>, Option<(NodeId, NodeId, u32)>);
 
-/// Acts of a lane, each with its event.
+/// Events of one node, each with its matching key.
 pub(super) type Acts = Vec<(Act, EventId)>;
 
-/// A number that equal acts have in common and others mostly not.
+/// Hashes an event's matching key.
 pub(super) fn mixed((kind, word, number, message): &Act) -> usize {
-    // The golden ratio of 2^64 spreads numbers that lie close together, as Knuth has it (1973, 6.4).
+    // Multiplying by 2^64 divided by the golden ratio spreads nearby values (Knuth 1973, section 6.4).
     let mix = |hash: u64, part: u64| (hash ^ part).wrapping_mul(0x9E37_79B9_7F4A_7C15).rotate_left(29);
     let ends = message.map_or(0, |(from, to, _)| u64::from(from.0) << 32 | u64::from(to.0) << 16);
     let head = ends | *kind as u64;
@@ -25,8 +25,8 @@ pub(super) fn mixed((kind, word, number, message): &Act) -> usize {
     mix(mix(mix(0, head), nth), label) as usize
 }
 
-/// Calls `of` with each of our acts and the same one of theirs, as often as both have it: the first with the first.
-/// Within each list events are in order.
+/// Calls `of` for each pair of events with equal keys, one from each list. The nth occurrence of a key in
+/// `ours` is paired with its nth occurrence in `theirs`.
 pub(super) fn pair(ours: &mut Acts, theirs: &mut Acts, mut of: impl FnMut(EventId, EventId)) {
     ours.order();
     theirs.order();
@@ -40,13 +40,13 @@ pub(super) fn pair(ours: &mut Acts, theirs: &mut Acts, mut of: impl FnMut(EventI
     }
 }
 
-/// The words of two runs' labels, each with a number of its own.
+/// An interner that numbers the label texts of two runs.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Words {
     numbers: BTreeMap<String, u32>,
-    /// The word that was looked up last: neighbours often have the same.
+    /// The most recently interned text and its number, cached because consecutive events often share a label.
     last: Option<(String, u32)>,
-    /// Whether labels are taken as they are read: a log has no words beside numbers.
+    /// Whether labels are compared as whole strings, because imported logs do not separate text and number.
     is_whole: bool,
 }
 
@@ -55,7 +55,7 @@ impl Words {
         Self { is_whole: left.is_of_log() || right.is_of_log(), ..Self::default() }
     }
 
-    /// The act of an event. `place` says where the nodes stand in the left run.
+    /// Returns the matching key of `event`. `place` maps the trace's node IDs to those of the left run.
     pub(super) fn act(&mut self, trace: &Trace, event: EventId, place: &[NodeId]) -> Act {
         let message = trace.message(event).map(|message| {
             let at = |node: NodeId| place[node.index()];

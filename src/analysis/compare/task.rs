@@ -1,8 +1,8 @@
-//! Comparing two runs piece by piece, so that whoever waits for it can do something else in between.
+//! Compares two runs incrementally, so that the caller can do other work in between.
 //!
-//! Node by node, what the two did alike from the start is paired at once. What comes behind is put into heaps, equal acts
-//! into the same one; the acts of a heap are sorted, and equal ones are taken for one another in their order. When all
-//! nodes are through, the pairs are looked at along causes. Must not know how much time there is.
+//! For each node, the common prefix of events is paired directly. The remaining events are hashed into
+//! buckets by their keys. Each bucket is sorted, and equal keys are paired in order. Finally, the causes of
+//! each pair are compared. Must not depend on how much time is available.
 
 use lightcone_engine::base::{EventId, NodeId};
 use lightcone_engine::sim::Trace;
@@ -10,13 +10,13 @@ use lightcone_engine::sim::Trace;
 use super::acts::{Acts, Words, mixed, pair};
 use super::{Comparison, Divergence, Standing};
 
-/// About how many acts are sorted at once.
+/// The approximate number of events per bucket, which are sorted in one step.
 const HEAP: usize = 4_096;
 
-/// A comparison of two traces, each up to its mark, that is being made.
+/// An incremental comparison of two traces, up to their current positions.
 ///
-/// It takes time with the events, and memory for a moment with those of the busiest node. The traces are given again at
-/// each step, and must be those of the start.
+/// Its time is proportional to the number of events, and its buckets temporarily hold the events of one node
+/// at a time. The same traces must be passed to every step.
 ///
 /// # Example
 /// ```
@@ -36,7 +36,8 @@ const HEAP: usize = 4_096;
 /// ```
 #[derive(Clone, Debug)]
 pub struct ComparisonTask {
-    /// The nodes of both by their places in the left run; those that it lacks have places behind its last.
+    /// Maps each run's node IDs to those of the left run: `own` for the left, and `there` for the right.
+    /// Nodes that only the right run has get IDs after the left's last.
     own: Vec<NodeId>,
     there: Vec<NodeId>,
     words: Words,
@@ -46,23 +47,23 @@ pub struct ComparisonTask {
     comparison: Comparison,
 }
 
-/// What is done next.
+/// The current phase of an incremental comparison.
 #[derive(Clone, Debug)]
 enum Stage {
-    /// This event of both is put on its lane.
+    /// Grouping the events of both runs by node, starting at this event index.
     Lanes(usize),
-    /// These of a node of the right run are held against one another, as long as they are the same.
+    /// Pairing the common prefix of a node's events, from position `at`. `node` is an index in the right run.
     Prefix { node: usize, at: usize },
-    /// These are put into heaps.
+    /// Hashing a node's remaining events into buckets, from position `at`.
     Heaps { node: usize, at: usize, heaps: Vec<[Acts; 2]> },
-    /// The last of the heaps is paired.
+    /// Pairing the events in a node's buckets, last bucket first.
     Pairs { node: usize, heaps: Vec<[Acts; 2]> },
-    /// This event of the left run is held against its twin.
+    /// Comparing the causes of paired events, starting at this event of the left run.
     Causes(usize),
 }
 
 impl ComparisonTask {
-    /// What is to be done for two traces.
+    /// Starts a comparison of two traces.
     pub fn new(left: &Trace, right: &Trace) -> Self {
         let place = |node: NodeId| {
             let name = right.name(node);
@@ -80,7 +81,7 @@ impl ComparisonTask {
         }
     }
 
-    /// Looks at about so many events, at least one, and gives the comparison when it is done.
+    /// Processes about `events_most` events (at least one), and returns the comparison once it is complete.
     pub fn step(&mut self, left: &Trace, right: &Trace, events_most: usize) -> Option<Comparison> {
         let mut room = events_most.max(1);
         while room > 0 {
@@ -110,7 +111,7 @@ impl ComparisonTask {
         (to - at, if to < most { Stage::Lanes(to) } else { Stage::Prefix { node: 0, at: 0 } })
     }
 
-    /// Both lanes of a node of the right run.
+    /// Returns the `[left, right]` event lists of the node that has the index `node` in the right run.
     fn lanes(&self, node: usize) -> Option<[&[EventId]; 2]> {
         let place = self.there.get(node)?.index();
         Some([self.lanes[0].get(place).map_or(&[][..], Vec::as_slice), self.lanes[1][node].as_slice()])
@@ -134,7 +135,7 @@ impl ComparisonTask {
             }
             self.twins[event.index()] = Some(twin);
         }
-        // Where one of the lanes ends, what is left of the other has nothing like it.
+        // Once one list ends, the remaining events of the other have no counterparts.
         let is_over = to == ours_len.min(theirs_len);
         (
             to - at + 1,
@@ -210,7 +211,7 @@ mod tests {
     use super::*;
     use crate::puppets;
 
-    /// Two runs that share a beginning, go apart, and repeat themselves.
+    /// Returns two repetitive runs that share a prefix and then diverge.
     fn traces() -> [Trace; 2] {
         let common: String =
             (0..40_u32).map(|nth| format!("{} a>b, {} b>c, ", 20 * nth, 20 * nth + 5)).collect();
@@ -261,7 +262,7 @@ mod tests {
 
     #[test]
     fn many_equal_acts_in_several_heaps_are_paired_in_their_order() {
-        // More than two heaps' worth of one act and another in turn, and then one more at the front of the right run.
+        // Use enough events for several buckets, and give the right run one extra event at the front.
         let acts: Vec<String> = (0..3 * HEAP).map(|nth| format!("{} a", nth + 1)).collect();
         let left = puppets::trace(2, &[], &acts.join(", "));
         let right = puppets::trace(2, &[], &format!("0 a>b, {}", acts.join(", ")));

@@ -1,4 +1,4 @@
-//! Words: what programs, scripts and logs call things, whether they stand in the source or are made while the run goes on.
+//! A cheaply cloned string type for the names that programs, scripts and logs use.
 
 use std::borrow::Borrow;
 use std::fmt;
@@ -7,10 +7,10 @@ use std::sync::Arc;
 
 use serde::{Serialize, Serializer};
 
-/// What something is called: a label, a timer, a key on a disk, an order.
+/// A static or dynamic string that names a label, timer, disk key or command.
 ///
-/// Whatever takes one takes a `"word"` from the source as it is, which costs nothing, and a `String` that was made at run
-/// time as well. It reads like a `&str`.
+/// It can be created from a string literal at no cost, or from a `String` built at run time. It dereferences
+/// to `str`.
 ///
 /// # Example
 /// ```
@@ -26,17 +26,18 @@ pub struct Word(Text);
 #[derive(Clone)]
 enum Text {
     Static(&'static str),
-    /// Behind a pointer of its own, so that a word is no larger than a `&str`: each message that is sent has one.
+    /// A run-time string, behind a thin pointer so that `Word` is no larger than `&str`. Every sent message
+    /// contains one.
     Made(Arc<String>),
 }
 
 impl Word {
-    /// A word of the source.
+    /// Creates a word from a static string.
     pub const fn new(word: &'static str) -> Self {
         Self(Text::Static(word))
     }
 
-    /// The word as text, to be matched.
+    /// Returns the word as a string slice, for example for pattern matching.
     #[inline]
     pub fn as_str(&self) -> &str {
         match &self.0 {
@@ -45,7 +46,7 @@ impl Word {
         }
     }
 
-    /// The word if it is one of the source, which is always found at the same address.
+    /// Returns the string if it is static, and therefore has a stable address.
     #[inline]
     pub(super) fn in_source(&self) -> Option<&'static str> {
         match self.0 {
@@ -140,7 +141,7 @@ impl Serialize for Word {
     }
 }
 
-/// A word and perhaps a number: what stands beside an event.
+/// The label of an event: a text and an optional number.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Label {
     pub(crate) word: Word,

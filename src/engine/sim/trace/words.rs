@@ -1,6 +1,6 @@
-//! The words of a trace, each kept once: what stands beside events and notes, who signed a fate, and the texts of a log.
+//! The trace's string interner, for event and note labels, fault and effect names, and the texts of a log.
 //!
-//! Must not know which words there are.
+//! Must not depend on which strings occur.
 
 use std::collections::BTreeMap;
 
@@ -9,29 +9,29 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use crate::sim::column::{Bytes, BytesAt};
 use crate::sim::word::Word;
 
-/// A table of words; columns of other tables hold their places.
+/// A table of interned strings, to which other tables refer by index.
 #[derive(Clone, Debug)]
 pub(super) struct Words {
     words: Vec<Text>,
-    /// The words that were made at run time.
+    /// The bytes of the strings that were created at run time.
     texts: Bytes,
-    /// Where the words are that are looked for again.
+    /// The index of each string that is deduplicated.
     places: BTreeMap<Word, u32>,
-    /// Words of the source that were asked for before, by address: programs and faults ask for the same few over and over,
-    /// and an address is compared in no time. It is a cache alone; the place comes from the table.
+    /// A cache of the indices of static strings, keyed by address. Programs and faults use the same few
+    /// strings repeatedly, and addresses are cheap to compare. It never affects which index a string gets.
     recent: [Recent; RECENT],
-    /// The places of texts that were asked for before, by a hash. A cache as well.
+    /// A cache of the indices of run-time strings, keyed by hash.
     recent_texts: [u32; RECENT],
 }
 
 #[derive(Clone, Copy, Debug)]
 enum Text {
     Static(&'static str),
-    /// Where it lies, and its length in bytes.
+    /// A run-time string, given by its position in `texts` and its length in bytes.
     Made(BytesAt, u32),
 }
 
-/// A word at an address, and its place in the table.
+/// A cache entry that maps a static string's address and length to its index.
 #[derive(Clone, Copy, Debug, Default)]
 struct Recent {
     address: usize,
@@ -39,15 +39,18 @@ struct Recent {
     place: u32,
 }
 
-/// How many words are remembered by address: a power of two, several times what a run uses.
+/// The number of slots in each string cache: a power of two, several times the number of strings that a run
+/// uses.
 const RECENT: usize = 1 << RECENT_BITS;
 const RECENT_BITS: u32 = 8;
 
-/// How many different words that were made at run time are looked for again: logs repeat a few over and over, and a log in
-/// which every text is new should not pay for a search tree of all. Others are kept as often as they come.
+/// The table size beyond which new run-time strings are no longer deduplicated.
+///
+/// Most logs repeat a few strings, and a log of all-distinct strings should not pay for a search tree of all
+/// of them.
 const MAX_REPEATED: usize = 1 << 12;
 
-/// The longest text that is looked for again, in bytes.
+/// The maximum length in bytes of a run-time string that is deduplicated.
 const REPEATED_LONGEST: usize = 64;
 
 impl Default for Words {
@@ -79,7 +82,7 @@ impl<'de> Deserialize<'de> for Words {
 }
 
 impl Words {
-    /// The place of a word.
+    /// Interns `word` and returns its index.
     #[inline]
     pub(super) fn place(&mut self, word: &Word) -> u32 {
         match word.in_source() {
@@ -88,11 +91,11 @@ impl Words {
         }
     }
 
-    /// The place of a word of the source.
+    /// Interns a static string and returns its index.
     #[inline]
     pub(super) fn place_of_static(&mut self, word: &'static str) -> u32 {
         let (address, length) = (word.as_ptr().addr(), word.len() as u32);
-        // Words lie one behind the other in the program. Knuth's multiplier spreads them over the table.
+        // Static strings have adjacent addresses, so spread them with Knuth's multiplicative hash.
         let slot = ((address as u32).wrapping_mul(0x9e37_79b1) >> (32 - RECENT_BITS)) as usize;
         let recent = self.recent[slot];
         if (recent.address, recent.length) == (address, length) {
@@ -113,7 +116,7 @@ impl Words {
         place
     }
 
-    /// The place of a text that was made at run time.
+    /// Interns a string created at run time and returns its index.
     pub(super) fn place_of_text(&mut self, text: &str) -> u32 {
         if text.len() > REPEATED_LONGEST {
             return self.look_up(text);
@@ -151,19 +154,19 @@ impl Words {
         self.words.len() as u32 - 1
     }
 
-    /// The word at a place.
+    /// Returns the string with the given index.
     #[inline]
     pub(super) fn get(&self, place: u32) -> &str {
         match self.words[place as usize] {
             Text::Static(word) => word,
-            // Only whole texts are pushed.
+            // Only whole strings are stored, so the bytes are valid UTF-8.
             Text::Made(at, length) => {
                 std::str::from_utf8(self.texts.get(at, length as usize)).expect("texts are kept whole")
             }
         }
     }
 
-    /// The word at a place, to be kept.
+    /// Returns the string with the given index as an owned `Word`.
     pub(super) fn word(&self, place: u32) -> Word {
         match self.words[place as usize] {
             Text::Static(word) => word.into(),

@@ -1,5 +1,5 @@
-//! Writing a trace, which is the simulator's and the importers'. A replay writes what is there already.
-//! Must not know why anything happened.
+//! Methods with which the simulator and the importers write a trace. During a replay the data is already
+//! stored, so they only advance the mark. Must not depend on why anything happened.
 
 use super::table::{EventRow, EventTable, FateRow, FateTable, MessageRow, MessageTable, TurnRow, TurnTable};
 use super::{
@@ -13,7 +13,7 @@ use crate::sim::column::Bytes;
 use crate::sim::packet::FateEntry;
 
 impl Trace {
-    /// An empty trace of these nodes, whose clocks are these.
+    /// Creates an empty trace from the name and initial clock of each node.
     pub fn new(names: Vec<String>, clocks: Vec<Oscillator>) -> Self {
         let last_of = vec![LastEvent::NONE; names.len()];
         Self {
@@ -42,12 +42,12 @@ impl Trace {
         }
     }
 
-    /// The same with the names under which its nodes are shown.
+    /// Sets the nodes' display names, and whether labels are shown verbatim.
     pub(crate) fn with_cast(self, cast: &'static [crate::sim::cast::Member], is_verbatim: bool) -> Self {
         Self { cast, is_verbatim, ..self }
     }
 
-    /// One more node, from here on.
+    /// Adds a node at the trace's current position.
     pub(crate) fn bring(&mut self, name: String, clock: Oscillator) {
         let id = NodeId(self.last_of.len() as u16);
         self.last_of.push(LastEvent::NONE);
@@ -57,7 +57,7 @@ impl Trace {
         self.clock_changes(id, clock);
     }
 
-    /// Begins a turn.
+    /// Records the start of a turn.
     #[inline]
     pub(crate) fn begin_turn(&mut self, at: TrueTime) {
         if self.mark.turns as usize == self.turns.len() {
@@ -67,7 +67,7 @@ impl Trace {
         self.advance(at);
     }
 
-    /// Moves the true time on.
+    /// Advances the trace's current time to `now`, if that is later.
     #[inline]
     pub fn advance(&mut self, now: TrueTime) {
         self.mark.now = self.mark.now.max(now);
@@ -80,8 +80,8 @@ impl Trace {
         self.append(new.kind, new.node, new.at, message, (word, new.number.unwrap_or(NONE)))
     }
 
-    /// Appends the receive of a message: of which copy, and with which bytes if not those sent. It bears the
-    /// label of the send.
+    /// Appends a receive event, with the same label as the message's send. `payload` is `None` unless the
+    /// bytes were altered in transit.
     pub(crate) fn receive(
         &mut self,
         node: NodeId,
@@ -96,7 +96,8 @@ impl Trace {
         event
     }
 
-    /// Appends the receive of a message by someone whom it was not sent to. It is no arrival.
+    /// Appends a receive event at a node that intercepted the message. This does not count as the message's
+    /// arrival.
     pub(crate) fn overhear(
         &mut self,
         node: NodeId,
@@ -112,7 +113,8 @@ impl Trace {
         event
     }
 
-    /// The label of a message's receive: that of its send.
+    /// Returns the `(string index, number)` label for a message's receive event, which is the label of its
+    /// send.
     #[inline]
     fn word_on(&mut self, message: MessageId) -> (u32, u32) {
         match some(self.messages.sent(message.index())) {
@@ -149,7 +151,8 @@ impl Trace {
         EventId(id)
     }
 
-    /// Appends a message whose send is the next event to be appended, or which has none.
+    /// Appends a message. If `is_sent` is true, the next event appended must be its send; otherwise it has no
+    /// send event.
     #[inline]
     pub(crate) fn new_message(
         &mut self,
@@ -183,19 +186,20 @@ impl Trace {
         id
     }
 
-    /// Notes that who sent a message said so before.
+    /// Marks a message as a retry.
     #[inline]
     pub(crate) fn set_retry(&mut self, message: MessageId) {
         self.messages.set_retry(message.index());
     }
 
-    /// Marks a message as an answer.
+    /// Marks a message as a reply.
     #[inline]
     pub(crate) fn set_reply(&mut self, message: MessageId) {
         self.messages.set_reply(message.index());
     }
 
-    /// Notes that `event` is a receive of `message`: of which copy, and with which bytes if not those sent.
+    /// Records that `event` received the given copy of `message`. `payload` is `None` unless the bytes were
+    /// altered in transit.
     #[inline]
     pub(super) fn arrived(&mut self, event: EventId, message: MessageId, copy: u16, payload: Option<&[u8]>) {
         let first = self.messages.received(message.index());
@@ -216,13 +220,13 @@ impl Trace {
         self.mark.copies += 1;
     }
 
-    /// Appends a line of fate, signed in words of the source.
+    /// Appends a fate entry whose fault and effect names are static strings.
     pub(crate) fn sign(&mut self, entry: FateEntry<'static>) {
         let words = [entry.fault, entry.effect].map(|word| self.words.place_of_static(word));
         self.sign_in(entry, words);
     }
 
-    /// Appends a line of fate whose words are at these places.
+    /// Appends a fate entry, given the string table indices of its fault and effect names.
     #[inline]
     pub(super) fn sign_in(&mut self, entry: FateEntry<'_>, [fault, effect]: [u32; 2]) {
         let place = self.mark.fates;
@@ -247,7 +251,7 @@ impl Trace {
         self.mark.fates += 1;
     }
 
-    /// Begins a span.
+    /// Records the start of a span and returns its ID.
     pub(crate) fn begin_span(&mut self, span: Span) -> SpanId {
         let id = SpanId(self.mark.spans);
         if id.index() == self.spans.len() {
@@ -258,7 +262,7 @@ impl Trace {
         id
     }
 
-    /// Ends a span.
+    /// Records the end of a span.
     pub(crate) fn end_span(&mut self, id: SpanId, at: TrueTime) {
         if self.mark.span_ends as usize == self.span_ends.len() {
             self.ended_as[id.index()] = self.mark.span_ends;
@@ -276,7 +280,7 @@ impl Trace {
         self.mark.logs += 1;
     }
 
-    /// Notes that from the next event on a node's clock is this.
+    /// Records that `node` has the given clock from the next event on.
     pub(crate) fn clock_changes(&mut self, node: NodeId, clock: Oscillator) {
         if self.mark.clocks as usize == self.readings.changes() {
             self.readings.change(EventId(self.mark.events), node, clock);
@@ -284,12 +288,12 @@ impl Trace {
         self.mark.clocks += 1;
     }
 
-    /// Where the trace is, to be kept.
+    /// Returns the trace's current position, so that it can be restored later.
     pub(crate) fn place(&self) -> Place {
         Place { mark: self.mark, last_of: self.last_of.clone(), open_notes: self.open_notes.clone() }
     }
 
-    /// Winds the trace to a place that was kept, back or forth, as long as what lies between was not forgotten.
+    /// Seeks backward or forward to a saved position, whose data must not have been discarded.
     pub(crate) fn wind(&mut self, place: &Place) {
         assert!(place.mark.events as usize <= self.events.len(), "a place is kept only while its events are");
         self.mark = place.mark;
@@ -297,7 +301,7 @@ impl Trace {
         self.open_notes.clone_from(&place.open_notes);
     }
 
-    /// Forgets everything, because a new run of the same nodes begins.
+    /// Clears the trace for a new run with the same initial nodes.
     pub(crate) fn start_anew(&mut self) {
         self.mark = Mark::default();
         self.last_of.truncate(self.readings.at_first());
@@ -306,7 +310,7 @@ impl Trace {
         self.forget_future();
     }
 
-    /// Forgets everything behind the mark, because what comes now is a different future.
+    /// Discards everything after the current position, to start a new branch.
     pub(crate) fn forget_future(&mut self) {
         let mark = self.mark;
         self.branches.push(mark.events);
