@@ -183,7 +183,7 @@ mod tests {
     const MS: u64 = 1_000_000;
 
     #[test]
-    fn a_sender_ahead_by_more_than_the_delay_is_shown_with_the_pair() {
+    fn skew_larger_than_the_delay_is_reported_as_backward() {
         let trace = puppets::trace(2, &[25], "0 a>b, 30 b>a, 60 a>b 30");
         let all: Vec<Backward> = backward(&trace).collect();
         assert_eq!(all.len(), 1, "an answer goes the other way, and 30 ms are longer than 25");
@@ -196,7 +196,7 @@ mod tests {
     }
 
     #[test]
-    fn exactly_as_far_ahead_as_the_delay_is_not_backward() {
+    fn skew_equal_to_the_delay_is_not_backward() {
         assert_eq!(backward(&puppets::trace(2, &[10], "0 a>b")).count(), 0);
         assert_eq!(backward(&puppets::trace(2, &[11], "0 a>b")).count(), 1);
     }
@@ -215,7 +215,7 @@ mod tests {
     }
 
     #[test]
-    fn messages_in_trouble_are_listed_in_order() {
+    fn message_anomalies_are_sorted_by_time() {
         let trace = puppets::trace(2, &[], "0 a>b 50, 1 a>b, 2 a>b lost, 3 a>b twice");
         // After the sends e0 to e3, the duplicate of message 3 arrives at once, followed by messages 1, 3 and
         // 0.
@@ -238,7 +238,7 @@ mod tests {
     }
 
     #[test]
-    fn what_has_not_arrived_is_no_trouble() {
+    fn fault_free_run_has_no_anomalies() {
         assert!(troubles(&puppets::trace(2, &[], "0 a>b, 1 b>a, 30 a>b")).is_empty());
     }
 }

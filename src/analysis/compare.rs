@@ -143,7 +143,7 @@ mod tests {
     }
 
     #[test]
-    fn a_run_is_the_same_as_itself_whatever_the_delays() {
+    fn runs_that_differ_only_in_delays_are_identical() {
         let (left, _, comparison) = compared("0 a>b, 20 b>c", "0 a>b 17, 20 b>c 25");
         assert_eq!(comparison.divergence(), None);
         assert!(left.events().all(|event| comparison.left(event) == Standing::Same(event)));
@@ -152,7 +152,7 @@ mod tests {
     }
 
     #[test]
-    fn what_follows_from_a_difference_is_alike_and_what_does_not_stays_the_same() {
+    fn only_events_caused_by_a_difference_become_alike() {
         // In the right run, the message to b is lost. b still sends, but with a smaller past. c's local event
         // is unaffected.
         let (left, right, comparison) = compared("0 a>b, 5 c, 20 b>c", "0 a>b lost, 5 c, 20 b>c");
@@ -173,7 +173,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_common_is_a_consistent_cut() {
+    fn identical_events_form_a_consistent_cut() {
         let (left, _, comparison) =
             compared("0 a>b, 1 b>c, 12 b>a, 30 c>a", "0 a>b, 1 b>c lost, 12 b>a, 30 c>a");
         let causality = Causality::of(&left);

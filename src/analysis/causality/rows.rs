@@ -292,7 +292,7 @@ mod tests {
     }
 
     #[test]
-    fn rows_come_back_as_they_went_in_whatever_their_width() {
+    fn rows_round_trip_at_every_width() {
         for step in [1, 50, 3_000, 1_000_000] {
             check(step, 0);
             check(step, 20_000);
@@ -300,7 +300,7 @@ mod tests {
     }
 
     #[test]
-    fn a_rare_jump_costs_a_block_and_many_cost_wider_rows() {
+    fn rare_jumps_pad_a_block_and_frequent_jumps_widen_the_rows() {
         let width_after = |jumps_every: u32| {
             let mut rows = Rows::new(1);
             (0..5_000).for_each(|n: u32| rows.push(&[n + n / jumps_every * 1_000], Head::default()));

@@ -16,7 +16,7 @@ fn e(id: u32) -> EventId {
 }
 
 #[test]
-fn a_round_of_letters_by_hand() {
+fn ring_of_messages_has_the_expected_vectors_and_cones() {
     let trace = puppets::trace(4, &[], ROUND);
     let causality = Causality::of(&trace);
     assert_eq!(causality.len(), 9);
@@ -51,7 +51,7 @@ fn a_round_of_letters_by_hand() {
 }
 
 #[test]
-fn a_chain_shows_why_and_takes_the_shortest_way() {
+fn chain_returns_a_shortest_causal_path() {
     let trace = puppets::trace(4, &[], ROUND);
     let causality = Causality::of(&trace);
     let chain = |a, b| causality.chain(&trace, e(a), e(b));
@@ -62,7 +62,7 @@ fn a_chain_shows_why_and_takes_the_shortest_way() {
 }
 
 #[test]
-fn what_it_does_not_know_is_related_to_nothing() {
+fn unknown_event_is_unrelated_to_all_others() {
     let trace = puppets::trace(2, &[], "1 a>b");
     let causality = Causality::of(&trace);
     let unknown = e(99);
@@ -75,7 +75,7 @@ fn what_it_does_not_know_is_related_to_nothing() {
 }
 
 #[test]
-fn no_node_and_no_event_are_no_trouble() {
+fn empty_trace_has_no_causal_relations() {
     let causality = Causality::of(&Trace::new(Vec::new(), Vec::new()));
     assert!(causality.is_empty());
     assert_eq!((causality.concurrent_pairs(), causality.future(e(0)).count()), (0, 0));
@@ -96,7 +96,7 @@ fn assert_same(one: &Causality, other: &Causality, trace: &Trace) {
 }
 
 #[test]
-fn winding_back_hides_the_future_and_a_branch_replaces_it() {
+fn extended_index_matches_a_fresh_one_after_rewinds_and_branches() {
     let setup = puppets::engine(4, &[], ROUND).setup().clone();
     let mut run = Recording::new(setup);
     while run.step().is_ok() {}

@@ -224,7 +224,7 @@ mod tests {
     }
 
     #[test]
-    fn pieces_of_any_size_give_the_same() {
+    fn result_is_independent_of_the_step_size() {
         let [left, right] = traces();
         let whole = Comparison::of(&left, &right);
         assert!(whole.counts().iter().all(|count| *count > 0), "{:?}", whole.counts());
@@ -249,7 +249,7 @@ mod tests {
     }
 
     #[test]
-    fn counts_and_divergence_are_those_of_the_standings() {
+    fn counts_and_divergence_agree_with_per_event_results() {
         let [left, right] = traces();
         let done = Comparison::of(&left, &right);
         let alike = left.events().filter(|event| matches!(done.left(*event), Standing::Alike(_))).count();
@@ -261,7 +261,7 @@ mod tests {
     }
 
     #[test]
-    fn many_equal_acts_in_several_heaps_are_paired_in_their_order() {
+    fn equal_events_are_paired_in_order_with_several_buckets() {
         // Use enough events for several buckets, and give the right run one extra event at the front.
         let acts: Vec<String> = (0..3 * HEAP).map(|nth| format!("{} a", nth + 1)).collect();
         let left = puppets::trace(2, &[], &acts.join(", "));

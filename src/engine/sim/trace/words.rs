@@ -184,7 +184,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_word_has_one_place_however_it_comes() {
+    fn equal_static_and_dynamic_strings_share_an_index() {
         let mut all = Words::default();
         let words = ["pull", "reply", "ack", "gossip", "a", "b", "c", "d", "e", "f"];
         let places: Vec<u32> = words.iter().map(|word| all.place_of_static(word)).collect();
@@ -197,7 +197,7 @@ mod tests {
     }
 
     #[test]
-    fn nothing_is_forgotten_however_much_there_is() {
+    fn strings_beyond_the_deduplication_limit_are_still_stored() {
         let mut all = Words::default();
         let word = |nth: u32| "long ".repeat(nth as usize % 20) + &nth.to_string();
         let places: Vec<u32> =
