@@ -1,4 +1,4 @@
-//! The definition of a scene: its data, the stage that it builds, and the question that groups it.
+//! The definition of a scene, its initial configuration, and the topics by which scenes are grouped.
 
 use lightcone_engine::base::{Duration, NodeId, Seed, TrueTime};
 use lightcone_engine::sim::{Dial, Limits, NodeSpec, Script, Spawn, Topology};
@@ -6,32 +6,33 @@ use lightcone_words::say;
 
 use super::{Claim, Dials, RunSpec};
 
-/// Fault dials that give every link a constant latency: no jitter and no tail.
+/// Fault settings that give every link a constant latency, without jitter or a long tail.
 pub(super) const STEADY: &[(&str, i64)] = &[("latency.jitter", 0), ("latency.tail", 0)];
 
-/// What a group of lessons is about, as a learner would ask it.
+/// The topic under which a scene's lessons are grouped. It is displayed as a question that a learner might
+/// ask.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Question {
-    /// What to see first.
+    /// The introductory scenes.
     StartHere,
-    /// Messages that get lost, late or doubled.
+    /// Scenes about lost, late or duplicated messages.
     Arrived,
-    /// Silence, and what can be told from it.
+    /// Scenes about failure detection: what can be inferred from a node's silence.
     Dead,
-    /// Ways, addresses and versions that do not stay.
+    /// Scenes about changing routes, addresses and versions.
     Changes,
-    /// Failures that spread.
+    /// Scenes about failures that spread through a system.
     Down,
-    /// Clocks and causes.
+    /// Scenes about clocks and causality.
     First,
-    /// Leaders, locks and majorities.
+    /// Scenes about leaders, locks and majorities.
     Decides,
-    /// What a store promises to who reads and writes.
+    /// Scenes about the consistency guarantees of data stores.
     Promised,
 }
 
 impl Question {
-    /// All of them, in the order of the map.
+    /// All topics, in the order of the course map.
     pub const ALL: [Self; 8] = [
         Self::StartHere,
         Self::Arrived,
@@ -43,7 +44,7 @@ impl Question {
         Self::Promised,
     ];
 
-    /// The question in words.
+    /// Returns the topic's title, phrased as a question.
     pub const fn says(self) -> &'static str {
         match self {
             Self::StartHere => say!("question.start"),
@@ -58,87 +59,87 @@ impl Question {
     }
 }
 
-/// A set-up that can be run, with what is claimed about its runs.
+/// A simulated system that can be run, with its adjustable parameters and the claims to check on its runs.
 #[derive(Debug)]
 pub struct Scene {
-    /// The name in commands and links: `telemetry`.
+    /// The scene's ID in commands and links, such as `telemetry`.
     pub id: &'static str,
-    /// The lesson that it belongs to and its number there: `1.1`.
+    /// The scene's section number, such as `1.1`: the part of the course, then the position within it.
     pub number: &'static str,
-    /// The question that it helps to answer, under which it stands on the map of the course.
+    /// The topic under which the scene is grouped.
     pub question: Question,
-    /// The title in the page.
+    /// The scene's display title.
     pub title: &'static str,
-    /// What it shows, in one line.
+    /// A one-line summary of what the scene demonstrates.
     pub effect: &'static str,
-    /// The opening comment of its file: see [`lightcone_engine::module_doc!`].
+    /// The module documentation of the scene's source file. See [`lightcone_engine::module_doc!`].
     pub doc: &'static str,
-    /// The time of day at which the scene begins, in seconds after midnight; `None` where only lengths of
-    /// time matter.
+    /// The time of day at which the scene starts, in seconds after midnight. `None` if only durations matter.
     pub epoch: Option<u64>,
-    /// The seed that its prose speaks of.
+    /// The default random seed, which produces the run that the scene's texts describe.
     pub seed: Seed,
-    /// The assumptions that are broken at the start, by the ids of their faults.
+    /// The IDs of the faults that are enabled at the start.
     pub breaks: &'static [&'static str],
-    /// Where it turns dials of faults: `("latency.tail", value)`.
+    /// The scene's overrides of fault parameters, such as `("latency.tail", value)`.
     pub turns: &'static [(&'static str, i64)],
-    /// What can be turned in the scene itself. A value is fixed for a run.
+    /// The scene's own adjustable parameters. Their values are fixed for the duration of a run.
     pub dials: &'static [Dial],
-    /// Makes the stage, with the dials where they stand.
+    /// Builds the scene's initial configuration from its dial values.
     pub stage: fn(Dials<'_>) -> Stage,
-    /// What is claimed about its runs, in the order of the prose.
+    /// The claims to check on the scene's runs, in the order in which its texts discuss them.
     pub claims: &'static [Claim],
-    /// The clock whose stamps stand beside the events at first, by its id in the catalogue of clocks.
+    /// The ID of the clock whose timestamps label the events by default.
     pub clock: &'static str,
-    /// The lanes that are shown at first, by the names of their nodes; all if there are none.
+    /// The names of the nodes shown in the diagram by default. If empty, all nodes are shown.
     pub lanes: &'static [&'static str],
 }
 
-/// What a scene puts on: everything that a run starts from but seed, settings and tape.
+/// A scene's initial configuration: nodes, topology, programs and script. Together with the seed, settings
+/// and tape, it determines a run.
 pub struct Stage {
-    /// The nodes, by id.
+    /// The nodes, indexed by ID.
     pub nodes: Vec<NodeSpec>,
-    /// Who is where and linked with whom.
+    /// The nodes' positions and the links between them.
     pub topology: Topology,
-    /// Makes the program of a node.
+    /// Creates the program for a node.
     pub spawn: Spawn,
-    /// What happens from outside.
+    /// The scheduled external commands and faults.
     pub script: Script,
-    /// When the scene ends.
+    /// The simulated time at which the run ends.
     pub horizon: TrueTime,
-    /// How long a partition, a cut or an outage lasts at least.
+    /// The minimum duration of a partition, link cut or outage.
     pub stay_least: Duration,
-    /// How large a run may grow.
+    /// The limits on the size of a run.
     pub limits: Limits,
 }
 
 impl Scene {
-    /// Whether it belongs to the lesson on clocks, the second.
+    /// Returns whether the scene belongs to part 2 of the course, which covers clocks.
     pub fn is_about_clocks(&self) -> bool {
         self.number.starts_with("2.")
     }
 
-    /// The position of a scene's dial.
+    /// Looks up one of the scene's dials by ID.
     pub fn dial(&self, id: &str) -> Option<&'static Dial> {
         self.dials.iter().find(|dial| dial.id == id)
     }
 
-    /// The claim of this id.
+    /// Looks up one of the scene's claims by ID.
     pub fn claim(&self, id: &str) -> Option<&'static Claim> {
         self.claims.iter().find(|claim| claim.id == id)
     }
 
-    /// The ids of the claims, in their order.
+    /// Returns the IDs of the scene's claims, in order.
     pub fn claim_ids(&self) -> Vec<&'static str> {
         self.claims.iter().map(|claim| claim.id).collect()
     }
 
-    /// The stage when the dials stand where they do at first.
+    /// Builds the scene's initial configuration with the default dial values.
     pub fn first_stage(&'static self) -> Stage {
         (self.stage)(RunSpec::of(self).dials())
     }
 
-    /// A node by its name when the dials stand where they do at first.
+    /// Looks up a node by name in the scene's default configuration.
     pub fn node_named(&'static self, name: &str) -> Option<NodeId> {
         let stage = self.first_stage();
         stage.nodes.iter().position(|node| node.name == name).map(|place| NodeId(place as u16))

@@ -4,7 +4,7 @@ use lightcone_engine::sim::Engine;
 
 use super::entry;
 
-/// The score of a run so far; `None` where the scene keeps none.
+/// Returns the current score of a run as a status line, or `None` if the scene has no score.
 pub fn of(scene: &str, engine: &Engine) -> Option<String> {
     entry(scene)?.score.map(|score| score(engine))
 }

@@ -1,16 +1,17 @@
-//! A shop that keeps running, eight fallacies to break it, and eight defences to save it.
+//! A continuously running shop, with eight faults that break it and eight defences against them.
 //!
 //! # What it does
-//! Ann orders a download every 1.6 s, `orders` times. The shop has the bank check her card, then charge it, and sends the goods.
-//! That takes 1.1 s, and she calls 2.5 s punctual. Each fault is set so that it strikes within a few orders. Each defence is
-//! a dial: `retry`, `key`, `backoff`, `batch`, `compress`, `sign`, `lookup` and `negotiate`.
+//! Ann orders a download every 1.6 s, `orders` times. The shop asks the bank to check her card and then to
+//! charge it, and sends the goods. This takes 1.1 s, and anything up to 2.5 s counts as on time. Each fault
+//! is tuned to have an effect within a few orders. Each defence is a dial: `retry`, `key`, `backoff`,
+//! `batch`, `compress`, `sign`, `lookup` and `negotiate`.
 //!
 //! # The assumption it breaks
-//! None at first. Any of the eight at the flip of a switch.
+//! None by default. Each of the eight fallacies can be broken with a switch.
 //!
 //! # What to look for
-//! The tempting defence does harm of its own. Retries make Ann pay twice, even if nothing is lost, and they jam a narrow link.
-//! With all eight defences nobody pays twice, yet some orders still fail.
+//! The obvious defence causes problems of its own. Retries make Ann pay twice even if nothing is lost, and
+//! they congest a low-bandwidth link. With all eight defences nobody pays twice, yet some orders still fail.
 //!
 //! # Sources
 //! L. Peter Deutsch and J. Gosling, *The Eight Fallacies of Distributed Computing* (1994–1997).
@@ -41,10 +42,10 @@ pub use order::{Attack, Kind, Loss, Mark, MarkKind, Order, Outcome, PUNCTUAL, Pa
 pub use state::{Address, Wait, bank_address, waits};
 pub use switches::{FALLACIES, Flip, Switches};
 
-/// The time between two orders.
+/// The interval between the customer's orders.
 pub const GAP: Duration = Duration::millis(1_600);
 const FIRST_ORDER: Duration = Duration::millis(300);
-/// How many orders a [`round`] has.
+/// The number of orders in a long run created by [`round`].
 const ROUND: i64 = 200;
 
 const LOSS: Ratio = Ratio::percent(12);
@@ -53,7 +54,7 @@ const JITTER: Duration = Duration::millis(60);
 const MOVES_EVERY: Duration = Duration::secs(12);
 const CLOSED_FOR: Duration = Duration::secs(11);
 
-/// The scene.
+/// The shop scene, which the playground runs.
 pub static SCENE: Scene = Scene {
     id: "shop",
     number: "1.5",
@@ -62,10 +63,11 @@ pub static SCENE: Scene = Scene {
     effect: say!("scene.shop.effect"),
     doc: lightcone_engine::module_doc!("shop.rs"),
     epoch: None,
-    // Whenever loss is let in, it harms one of the next three orders, and retries soon charge twice.
+    // With this seed, enabling loss at any time affects one of the next three orders, and retries soon cause
+    // a double charge.
     seed: Seed(395_744),
     breaks: &[],
-    // Each fault does one thing, so that its harm has one cause.
+    // Each fault is limited to one effect, so that each failure has a single cause.
     turns: &[
         ("reliable.loss", LOSS.millionths() as i64),
         ("reliable.duplicate", 0),
@@ -74,7 +76,8 @@ pub static SCENE: Scene = Scene {
         ("latency.extra", HOP.0 as i64),
         ("latency.jitter", JITTER.0 as i64),
         ("latency.tail", 0),
-        // The goods take a little less than the time between two orders, and six of them can wait.
+        // Transmitting the goods takes slightly less than the interval between orders, and the queue holds
+        // six downloads.
         ("bandwidth.capacity", 13_000),
         ("bandwidth.queue", 15_000),
         ("secure.at", 3),
@@ -135,7 +138,7 @@ const fn switch(defence: Defence, title: &'static str, effect: &'static str) -> 
     Dial::choice(defence.id(), title, effect, CHOICES, "off")
 }
 
-/// The dials of [`Defence::ALL`].
+/// The on/off dial for each defence in [`Defence::ALL`].
 const DEFENCES: [Dial; 8] = [
     switch(Defence::Retry, say!("dial.shop.retry"), say!("dial.shop.retry.effect")),
     switch(Defence::Key, say!("dial.shop.key"), say!("dial.shop.key.effect")),
@@ -173,7 +176,7 @@ const ORDERS: DialOf<u64> = DialOf::count(Dial::number(
     6,
 ));
 
-/// A long run that starts with these switches, and ends by itself.
+/// Returns a long but finite run of the shop that starts with the given faults and defences.
 pub fn round(seed: u64, switches: Switches) -> RunSpec {
     let mut settings = Settings::default();
     for (fault, _) in FALLACIES.into_iter().zip(switches.broken).filter(|(_, is_broken)| *is_broken) {
@@ -192,7 +195,7 @@ pub fn round(seed: u64, switches: Switches) -> RunSpec {
     spec
 }
 
-/// What the fault at this index of [`FALLACIES`] does to the shop, in a few words.
+/// Briefly describes how a fault affects the shop. `fault` is an index into [`FALLACIES`].
 pub fn effect(fault: usize) -> String {
     match fault {
         0 => say!("shop.effect.reliable", share = LOSS),
@@ -226,7 +229,7 @@ fn stage(dials: Dials<'_>) -> Stage {
     for earlier in 0..orders {
         script.order(FIRST_ORDER + Duration(GAP.0 * earlier), ANN, label::BUY, earlier + 1);
     }
-    // The last order must come to its end. A long run also leaves time for retries that are switched on later.
+    // Leave time for the last order to finish. A long run also allows for retries that are enabled later.
     let ordering = Duration(GAP.0 * orders);
     let tail = Buyer::new(policy, tries).longest_wait().max(Duration(ordering.0 / 4));
     Stage {
@@ -258,7 +261,7 @@ static CLAIMS: [Claim; 3] = [
         check: |run| {
             verdict(run, |order| match order.mark(MarkKind::GaveUp) {
                 Some(mark) => Some(mark.event),
-                // After a crash she has forgotten the order.
+                // A crash makes Ann forget the order, so she never gives up on it.
                 None => order.events.first().copied().filter(|_| run.is_over && order.took.is_none()),
             })
         },
@@ -271,7 +274,7 @@ static CLAIMS: [Claim; 3] = [
     },
 ];
 
-/// Broken at the earliest breach of any order.
+/// Applies `breach` to every order, and returns a verdict with the earliest violating event, if any.
 fn verdict(run: &Evidence<'_>, breach: impl Fn(&Order) -> Option<EventId>) -> Verdict {
     Verdict::in_the_end(run.is_over, Ledger::of(run.engine).orders().iter().filter_map(breach).min())
 }

@@ -1,4 +1,4 @@
-//! The dares: goals without points, judged on the ledger.
+//! Dares: optional, unscored goals in the playground, evaluated from the ledger of orders.
 
 use lightcone_words::translated;
 
@@ -6,33 +6,34 @@ use super::ledger::Ledger;
 use super::order::{Attack, Kind, Loss, MarkKind, Order, Outcome};
 use super::switches::{FALLACIES, Flip};
 
-/// What an order costs without defences, in cents.
+/// The transport cost of one order without defences, in cents.
 const FULL_BILL: u64 = 48;
-/// So many downloads for one order are a storm, and so many calm orders in a row its end.
+/// The number of downloads sent for one order that counts as a retry storm. `CALM_ORDERS` consecutive normal
+/// orders end the storm.
 const STORM_COPIES: usize = 3;
 const CALM_ORDERS: usize = 3;
 
-/// Something to try.
+/// An optional, unscored goal for the learner in the shop playground.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Dare {
-    /// An order is paid and not delivered.
+    /// Make the customer pay for an order that is never delivered.
     PayForNothing,
-    /// An order is paid twice, with no attack and no loss.
+    /// Make the customer pay twice for an order, without any attack or message loss.
     PayTwice,
-    /// Ten orders in a row are served despite loss, with a repeated charge stopped.
+    /// Serve ten consecutive orders despite message loss, and block at least one duplicate charge.
     SurviveLoss,
-    /// Retries jam the narrow link, and then orders get through at their first try.
+    /// Congest the low-bandwidth link with retries, and then get orders through at the first attempt again.
     EndStorm,
-    /// Five orders in a row are served, with a replay and a forgery stopped.
+    /// Serve five consecutive orders while blocking both a replay and a forgery.
     BeatAttacker,
-    /// Three orders in a row are served at half the cost.
+    /// Serve three consecutive orders at no more than half the transport cost.
     HalveBill,
-    /// Ten orders in a row are served under all eight faults.
+    /// Serve ten consecutive orders with all eight faults enabled.
     SurviveAll,
 }
 
 impl Dare {
-    /// All of them, the easiest first.
+    /// All dares, easiest first.
     pub const ALL: [Self; 7] = [
         Self::PayForNothing,
         Self::PayTwice,
@@ -43,7 +44,7 @@ impl Dare {
         Self::SurviveAll,
     ];
 
-    /// Its name in storage.
+    /// Returns the ID under which the dare is stored.
     pub const fn id(self) -> &'static str {
         match self {
             Self::PayForNothing => "pay-for-nothing",
@@ -56,7 +57,7 @@ impl Dare {
         }
     }
 
-    /// What it asks.
+    /// Returns the dare's description for the learner.
     pub fn text(self) -> String {
         let text = match self {
             Self::PayForNothing => translated!("shop.dare.pay-for-nothing"),
@@ -70,7 +71,7 @@ impl Dare {
         text.to_owned()
     }
 
-    /// A nudge towards its solution.
+    /// Returns a hint on how to complete the dare.
     pub fn hint(self) -> String {
         let hint = match self {
             Self::PayForNothing => translated!("shop.dare.pay-for-nothing.hint"),
@@ -84,7 +85,8 @@ impl Dare {
         hint.to_owned()
     }
 
-    /// How many steps are done, and how many there are. They are equal once it is met, and stay so.
+    /// Returns the progress towards the dare as `(completed steps, total steps)`. Once the two are equal,
+    /// they stay equal.
     pub fn progress(self, ledger: &Ledger) -> (u32, u32) {
         let orders = ledger.orders();
         let under = |order: &Order, fault: &str| ran_under(ledger, order, fault);
@@ -117,7 +119,7 @@ impl Dare {
         (done as u32, all as u32)
     }
 
-    /// Whether this one order meets it.
+    /// Returns whether `order` completes the dare on its own.
     #[doc(hidden)]
     pub fn is_met_by(self, ledger: &Ledger, order: &Order) -> bool {
         let is_undisturbed =
@@ -130,7 +132,7 @@ impl Dare {
             }
     }
 
-    /// Whether the run has met it.
+    /// Returns whether the dare has been completed in this run.
     pub fn is_met(self, ledger: &Ledger) -> bool {
         let (done, all) = self.progress(ledger);
         done == all
@@ -141,13 +143,14 @@ fn heals(flip: Flip, fault: &str) -> bool {
     matches!(flip, Flip::Fault(index, false) if FALLACIES[index] == fault)
 }
 
-/// Whether a fault was in force from an order's beginning to its outcome.
+/// Returns whether `fault` was enabled from the start of `order` until its outcome.
 fn ran_under(ledger: &Ledger, order: &Order, fault: &str) -> bool {
     let mut meanwhile = ledger.flips()[order.flips_before..].iter().take_while(|(at, _)| *at < order.changed);
     order.switches.is_broken(fault) && !meanwhile.any(|(_, flip)| heals(*flip, fault))
 }
 
-/// Progress towards `goal` orders in a row that count, are served and paid once, and together are proof against luck.
+/// Returns `(done, goal)` for a streak of consecutive orders that satisfy `counts`, are served, and are paid
+/// once. The streak must also satisfy `is_proof`, which rules out success by luck.
 fn streak(
     orders: &[Order],
     goal: usize,
@@ -167,10 +170,11 @@ fn streak(
     (done.min(goal - 1), goal)
 }
 
-/// One step for a storm, and one for each calm order after it. Widening the link in between starts it anew.
+/// Returns the progress towards ending a retry storm: one step for causing it, and one per normal order
+/// afterwards. Disabling the bandwidth fault in between resets the progress.
 fn storm(ledger: &Ledger) -> (usize, usize) {
     let is_stormy = |order: &Order| {
-        // A copy in place of one that the network lost is not surplus.
+        // Do not count downloads that the network lost, since resending those is not redundant.
         let downloads = ledger.parcels(order).filter(|(_, parcel)| {
             parcel.kind == Kind::Goods && matches!(parcel.loss, None | Some(Loss::QueueFull))
         });

@@ -1,4 +1,4 @@
-//! One sentence on why an order went as it did, from the fates of its messages.
+//! Explains an order's outcome in one sentence, based on what happened to its messages.
 
 use lightcone_engine::base::{Duration, MessageId};
 use lightcone_engine::sim::{FateUnit, Trace};
@@ -8,26 +8,27 @@ use lightcone_words::{say, translated};
 use super::ledger::Ledger;
 use super::order::{Attack, Kind, Loss, MarkKind, Order, Outcome, Parcel, tenths};
 
-/// How many orders back a copy may still be ahead in the queue.
+/// The number of recent orders searched for downloads that are still ahead in the link's queue.
 const QUEUE_MEMORY: usize = 24;
 
-/// Why an order went as it did.
+/// An explanation of a shop order's outcome.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Explanation {
-    /// The outcome and its cause.
+    /// A sentence that states the order's outcome and its cause.
     pub sentence: String,
-    /// A defence that was off for this order, and addresses the cause.
+    /// A defence that addresses the cause and was disabled for this order, if any.
     pub remedy: Option<Defence>,
-    /// The id of the lesson on the cause.
+    /// The ID of the lesson that covers the cause, if any.
     pub lesson: Option<&'static str>,
 }
 
-/// Explains an order as it stands.
+/// Explains the current outcome of `order`.
 pub fn explain(ledger: &Ledger, trace: &Trace, order: &Order) -> Explanation {
     explain_crediting(ledger, trace, order, &|_| true)
 }
 
-/// The same, but a punctual order is credited only to a defence that `has_helped` confirms.
+/// Explains the current outcome of `order`. An on-time order is attributed to a defence only if `has_helped`
+/// confirms it.
 pub fn explain_crediting(
     ledger: &Ledger,
     trace: &Trace,
@@ -72,7 +73,8 @@ fn seconds(tenths: u64) -> String {
     format!("{}.{}", tenths / 10, tenths % 10)
 }
 
-/// A clause, the defences against what it tells with the best first, and the lesson on it.
+/// The cause of an order's outcome: a descriptive clause, the defences against it (best first), and the
+/// relevant lesson.
 #[derive(PartialEq)]
 struct Cause {
     text: String,
@@ -95,7 +97,8 @@ impl Case<'_> {
         self.ledger.parcels(self.order).any(|(_, parcel)| test(parcel))
     }
 
-    /// The messages that follow from one of Ann's tries, without the attacker's doing.
+    /// Returns the messages that resulted from one of the customer's attempts, excluding those caused by the
+    /// attacker.
     fn chain(&self, attempt: u8) -> impl DoubleEndedIterator<Item = (MessageId, &Parcel)> {
         let parcels = self.ledger.parcels(self.order);
         parcels.filter(move |(_, parcel)| {
@@ -107,19 +110,19 @@ impl Case<'_> {
         self.ledger.parcels(self.order).map(|(_, parcel)| parcel.attempt).max().unwrap_or(0)
     }
 
-    /// The messages that marks of a kind are about.
+    /// Returns the messages that the order's marks of this `kind` refer to.
     fn marked(&self, kind: MarkKind) -> impl Iterator<Item = &Parcel> {
         let marks = self.order.marks.iter().filter(move |mark| mark.kind == kind);
         marks.filter_map(|mark| self.ledger.parcel(mark.about?))
     }
 
-    /// How long a fault has delayed the messages of a try.
+    /// Returns the total delay that `fault` added to the messages of an attempt, in nanoseconds.
     fn delay(&self, attempt: u8, fault: &str) -> u64 {
         let fates = self.chain(attempt).flat_map(|(message, _)| self.trace.fate(message));
         fates.filter(|fate| fate.fault == fault && fate.unit == FateUnit::Nanos).map(|fate| fate.size).sum()
     }
 
-    /// What ended a try, if anything did.
+    /// Returns the reason why an attempt failed, if its last message was lost or rejected.
     fn setback(&self, attempt: u8) -> Option<Cause> {
         use Defence::{Backoff, Compress, Lookup, Negotiate, Retry};
         let (id, parcel) = self.chain(attempt).next_back()?;
@@ -145,7 +148,7 @@ impl Case<'_> {
         })
     }
 
-    /// The queue that the goods of a try met, if they did.
+    /// Describes the congestion that an attempt's download met, if it was queued.
     fn jam(&self, attempt: u8) -> Option<Cause> {
         let (goods, download) = self.chain(attempt).find(|(_, parcel)| parcel.kind == Kind::Goods)?;
         let queued = self
@@ -173,7 +176,7 @@ impl Case<'_> {
         Some(cause(text, &[Defence::Compress], "cascade"))
     }
 
-    /// What took most of the time of a try that nothing ended.
+    /// Returns the main cause of delay in an attempt that was slow but did not fail.
     fn slowness(&self, attempt: u8) -> Cause {
         let (narrow, far) = (self.delay(attempt, "bandwidth"), self.delay(attempt, "latency"));
         if narrow > far {
@@ -193,7 +196,7 @@ impl Case<'_> {
         }
     }
 
-    /// The latest trouble of an open order.
+    /// Returns the most recent problem of an order that is still pending.
     fn wait(&self) -> Option<Cause> {
         let last = self.last_attempt();
         (0..=last).rev().find_map(|attempt| match self.setback(attempt) {
@@ -218,7 +221,7 @@ impl Case<'_> {
             true => (say!("shop.cause.retried-safely", cause = text), "thruster"),
             false => (text, lesson),
         };
-        // Waiting longer makes nothing punctual.
+        // Do not suggest backoff: waiting longer cannot make an order arrive on time.
         cause(text, if remedies.contains(&Defence::Backoff) { &[] } else { remedies }, lesson)
     }
 
@@ -232,7 +235,7 @@ impl Case<'_> {
         }
         let Some(setback) = self.setback(last) else { return self.slowness(last) };
         let tries = u32::from(last) + 1;
-        // The last try's setback may not say why she has paid.
+        // The last attempt's failure may not explain why Ann was charged.
         let charge = self.marked(MarkKind::Charged).next();
         let text = match last {
             0 if self.order.mark(MarkKind::NewAddress).is_some() => {
@@ -294,7 +297,7 @@ impl Case<'_> {
         cause(text, &[Defence::Compress, Defence::Batch], "batch")
     }
 
-    /// The defence to which a punctual order is owed.
+    /// Describes the defence that allowed an order to arrive on time, if any.
     fn rescue(&self, has_helped: &dyn Fn(Defence) -> bool) -> Option<Cause> {
         use Defence::{Batch, Compress, Key, Negotiate, Retry, Sign};
         let stopped = |kind, attack| self.marked(kind).any(|parcel| parcel.attack == attack);

@@ -1,4 +1,5 @@
-//! The ledger: orders, parcels and flips, read from a run's trace and tape as they grow.
+//! The shop's ledger: a record of orders, messages and switch changes, built incrementally from a run's trace
+//! and tape.
 
 use lightcone_engine::base::{Duration, EventId, MessageId, NodeId, TrueTime};
 use lightcone_engine::sim::{self, Act, Codec, Engine, EventKind, FateEntry, FateUnit, MessageState, Trace};
@@ -9,28 +10,29 @@ use super::switches::{Flip, Switches};
 
 const MICRO_EUROS_A_CENT: u64 = 10_000;
 
-/// What has become of each order so far.
+/// A record of the status and messages of each shop order so far.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Ledger {
     switches: Switches,
     flips: Vec<(TrueTime, Flip)>,
     orders: Vec<Order>,
-    /// By message; `None` for one that belongs to no order.
+    /// The details of each message, indexed by message ID. `None` for a message that belongs to no order.
     parcels: Vec<Option<Parcel>>,
-    /// The indices of the orders that are not settled.
+    /// The indices of the orders whose outcome may still change.
     unsettled: Vec<usize>,
-    /// How many events, lines of fate and actions have been read.
+    /// The number of trace events processed so far. `fates` and `actions` count fate entries and tape actions
+    /// likewise.
     events: usize,
     fates: usize,
     actions: usize,
-    /// Until when the tape has last let time pass between two turns.
+    /// The time reached by the most recent `Act::Wait`, which lets time pass between two turns.
     waited: TrueTime,
-    /// When the shop last looked the bank's address up.
+    /// The time at which the shop last looked up the bank's address.
     pub(super) looked_up: TrueTime,
 }
 
 impl Ledger {
-    /// The empty ledger of a run that starts with these switches.
+    /// Creates an empty ledger for a run that starts with the given switches.
     pub const fn new(start: Switches) -> Self {
         Self {
             switches: start,
@@ -46,14 +48,15 @@ impl Ledger {
         }
     }
 
-    /// The ledger of a run up to where it stands.
+    /// Builds the ledger of a run up to its current position.
     pub fn of(engine: &Engine) -> Self {
         let mut ledger = Self::new(Switches::of(engine.setup()));
         ledger.sync(engine);
         ledger
     }
 
-    /// Reads what is new. After the run has gone back, make a new ledger.
+    /// Updates the ledger with everything that has happened since the last call. After a rewind, create a new
+    /// ledger instead.
     pub fn sync(&mut self, engine: &Engine) {
         let trace = engine.trace();
         self.parcels.resize(trace.messages(), None);
@@ -77,17 +80,17 @@ impl Ledger {
         }
     }
 
-    /// The orders, oldest first.
+    /// Returns the orders, oldest first.
     pub fn orders(&self) -> &[Order] {
         &self.orders
     }
 
-    /// What a message is.
+    /// Returns the details of `message`, or `None` if it belongs to no order.
     pub fn parcel(&self, message: MessageId) -> Option<&Parcel> {
         self.parcels.get(message.index())?.as_ref()
     }
 
-    /// The messages of an order, oldest first.
+    /// Returns the messages of `order`, oldest first.
     pub fn parcels<'a>(
         &'a self,
         order: &'a Order,
@@ -95,12 +98,12 @@ impl Ledger {
         order.messages.iter().filter_map(|&message| Some((message, self.parcel(message)?)))
     }
 
-    /// Where the switches stand now.
+    /// Returns the current state of the fault and defence switches.
     pub const fn switches(&self) -> Switches {
         self.switches
     }
 
-    /// The flips that changed a switch, oldest first.
+    /// Returns each switch change with its time, oldest first. Changes without effect are omitted.
     pub fn flips(&self) -> &[(TrueTime, Flip)] {
         &self.flips
     }
@@ -109,7 +112,7 @@ impl Ledger {
         self.orders.iter().rposition(|order| order.number == number)
     }
 
-    /// Reads the actions that were carried out before a turn.
+    /// Processes the tape actions that were applied before `turn`.
     fn read_tape(&mut self, engine: &Engine, turn: u64) {
         let trace = engine.trace();
         let new = engine.tape().actions().get(self.actions..engine.actions_done()).unwrap_or_default();
@@ -178,7 +181,7 @@ impl Ledger {
         let (node, at, about) = (trace.node(event), trace.at(event), trace.message(event));
         let number = match about {
             Some(message) => self.parcel(message)?.order,
-            // The attacker numbers its timers by itself.
+            // The attacker's timer numbers are not order numbers.
             None => trace.label_number(event).filter(|&number| node <= BANK && number > 0)?,
         };
         let index = self.index_of(number)?;
@@ -229,12 +232,12 @@ impl Ledger {
         Some(())
     }
 
-    /// Whether anything may still happen to an order.
+    /// Returns whether anything may still happen to `order`.
     fn is_pending(&self, engine: &Engine, order: &Order) -> bool {
         let is_at_work = |node| {
             engine.waiting(node) > 0 || engine.timers(node).any(|(_, number, _)| number == order.number)
         };
-        // The bank's timer for an unreadable call bears no number.
+        // The bank's timer for an unreadable call has no order number, so check for such calls separately.
         let is_unread = |(message, parcel): (MessageId, &Parcel)| {
             parcel.is_unreadable && order.marks.iter().all(|mark| mark.about != Some(message))
         };
@@ -246,14 +249,15 @@ impl Ledger {
     }
 }
 
-/// Where a dial of a fault stands, if the fault is in force.
+/// Returns the current value of a fault's dial, or `None` if the fault is disabled.
 pub(super) fn fault_dial(engine: &Engine, fault: &str, id: &str) -> Option<u64> {
     let (is_held, values) = engine.fault(fault)?;
     let place = lightcone_faults::find(fault)?.dials.iter().position(|dial| dial.id == id)?;
     (!is_held).then(|| values[place].unsigned_abs())
 }
 
-/// Whether the attacker is about to hear a message of the order, or has set a timer for one.
+/// Returns whether the attacker is about to overhear one of the order's messages, or has scheduled a replay
+/// of one.
 fn awaits_replay(engine: &Engine, order: &Order) -> bool {
     let Some(again) = fault_dial(engine, "secure", "again") else { return false };
     let (trace, now) = (engine.trace(), engine.now());
@@ -264,12 +268,12 @@ fn awaits_replay(engine: &Engine, order: &Order) -> bool {
             .filter(|&node| engine.is_agent(node))
             .flat_map(|node| engine.timers(node));
         let due = heard + Duration(again);
-        // A timer is as coarse as its node's clock.
+        // Allow for the limited resolution of the node's clock.
         now <= heard || timers.any(|(_, _, left)| (now + left).0.abs_diff(due.0) <= Duration::millis(1).0)
     })
 }
 
-/// What a payload tells of its message.
+/// Decodes a payload into the message details that the ledger records.
 fn parcel_of(payload: &[u8]) -> Option<Parcel> {
     let (Message { signature, body }, codec) = Message::decode(payload)?;
     let attempt = body.attempt()?;

@@ -1,82 +1,85 @@
-//! What the ledger records of an order and of its messages.
+//! The ledger's records of a shop order and its messages.
 
 use lightcone_engine::base::{Duration, EventId, MessageId, NodeId, TrueTime};
 use lightcone_words::translated;
 
 use super::switches::Switches;
 
-/// An order that takes longer is late.
+/// The longest that an order may take and still count as on time.
 pub const PUNCTUAL: Duration = Duration::millis(2_500);
 
-/// A time to the nearest tenth of a second.
+/// Converts a duration to tenths of a second, rounding to the nearest.
 pub(super) const fn tenths(time: Duration) -> u64 {
     (time.0 + Duration::millis(50).0) / Duration::millis(100).0
 }
 
-/// How an order stands.
+/// The status of a shop order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Outcome {
-    /// Ann waits.
+    /// The customer is still waiting for the goods.
     Open,
-    /// She got the goods within [`PUNCTUAL`].
+    /// The customer received the goods within [`PUNCTUAL`].
     OnTime,
-    /// She got them later.
+    /// The customer received the goods, but late.
     Late,
-    /// She gave up, and has not paid.
+    /// The customer gave up and was not charged.
     Unserved,
-    /// She gave up, and has paid.
+    /// The customer gave up but was charged.
     NoGoods,
-    /// She has paid more than once, with goods or without.
+    /// The customer was charged more than once, whether or not the goods arrived.
     PaidTwice,
 }
 
-/// One of Ann's orders.
+/// The record of one order that the customer placed with the shop.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Order {
-    /// Its number, from 1.
+    /// The order's number, starting at 1.
     pub number: u32,
-    /// When she first asked.
+    /// The time of the customer's first request.
     pub begun: TrueTime,
-    /// The switches at that moment.
+    /// The fault and defence switches at the time when the order was placed.
     pub switches: Switches,
-    /// How many flips came before it. Times cannot tell, since a flip may share its instant.
+    /// The number of switch changes before the order was placed. This cannot be derived from times, because a
+    /// change may be simultaneous with the order.
     pub flips_before: usize,
-    /// How it stands.
+    /// The order's current status.
     pub outcome: Outcome,
-    /// When the outcome last changed.
+    /// The time at which the order's outcome last changed.
     pub changed: TrueTime,
-    /// Whether nothing of it is pending, so that the outcome is final.
+    /// Whether the outcome is final, because none of the order's messages or timers is pending.
     pub is_settled: bool,
-    /// How long the goods took, if they came while she waited.
+    /// The time from placing the order to receiving the goods. `None` unless they arrived while the customer
+    /// was waiting.
     pub took: Option<Duration>,
-    /// The event at which she took them.
+    /// The event at which the customer received the goods, if any.
     pub served: Option<EventId>,
-    /// How often the bank charged it.
+    /// The number of times that the bank charged this order.
     pub charges: u32,
-    /// The sum of its parcels' costs.
+    /// The total transport cost of the order's messages, in cents.
     pub cents: u64,
-    /// Its messages, the attacker's included.
+    /// The order's messages, including those sent by the attacker.
     pub messages: Vec<MessageId>,
-    /// Its events; the first is Ann's send.
+    /// The order's events, starting with the customer's request.
     pub events: Vec<EventId>,
-    /// The events that deserve a caption.
+    /// The order's notable events, which are shown with a caption.
     pub marks: Vec<Mark>,
 }
 
 impl Order {
-    /// Its first mark of a kind.
+    /// Returns the order's first notable event of the given `kind`.
     pub fn mark(&self, kind: MarkKind) -> Option<&Mark> {
         self.marks.iter().find(|mark| mark.kind == kind)
     }
 
-    /// How long the goods took, to the nearest tenth of a second. A late order never rounds down to a punctual time.
+    /// Returns the delivery time in tenths of a second, rounded to the nearest. A late order never rounds
+    /// down to an on-time value.
     pub fn tenths(&self) -> Option<u64> {
         let took = self.took?;
         let least = if took > PUNCTUAL { tenths(PUNCTUAL) + 1 } else { 0 };
         Some(tenths(took).max(least))
     }
 
-    /// Updates the outcome after an event.
+    /// Updates the order's outcome after an event at time `at`.
     pub(super) fn judge(&mut self, at: TrueTime) {
         let outcome = match (self.charges, self.took) {
             (2.., _) => Outcome::PaidTwice,
@@ -92,46 +95,46 @@ impl Order {
     }
 }
 
-/// An event that deserves a caption.
+/// A notable event in a shop order, shown with a caption.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Mark {
-    /// The event.
+    /// The event's ID in the trace.
     pub event: EventId,
-    /// Its node.
+    /// The node at which the event occurred.
     pub node: NodeId,
-    /// Its time.
+    /// The time of the event.
     pub at: TrueTime,
-    /// What happened.
+    /// The kind of event.
     pub kind: MarkKind,
-    /// The message that was charged, refused or unreadable.
+    /// The message that triggered the event by being charged, rejected or unreadable, if any.
     pub about: Option<MessageId>,
 }
 
-/// What happened at a mark.
+/// The kind of a notable event in a shop order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MarkKind {
-    /// The first charge.
+    /// The bank charged the order for the first time.
     Charged,
-    /// A further charge.
+    /// The bank charged the same order again.
     ChargedAgain,
-    /// The key stopped a charge.
+    /// The idempotency key prevented a duplicate charge.
     SeenBefore,
-    /// The bank refused a call.
+    /// The bank rejected a call because its signature was missing or invalid.
     BadSignature,
-    /// A message was in another format.
+    /// A message was in a format that its receiver could not read.
     Unreadable,
-    /// The shop looked the bank up after a call to its old address.
+    /// The shop looked up the bank's address after a call went to the old one.
     NewAddress,
-    /// The shop took on the bank's format.
+    /// The shop switched to the bank's message format.
     NewFormat,
-    /// Ann's timeout ran out.
+    /// The customer's timeout expired.
     TimedOut,
-    /// Ann waits no longer.
+    /// The customer stopped waiting for the goods.
     GaveUp,
 }
 
 impl MarkKind {
-    /// Its caption.
+    /// Returns the translated caption for this kind of event.
     pub fn text(self) -> String {
         let text = match self {
             Self::Charged => translated!("shop.mark.charged"),
@@ -147,71 +150,71 @@ impl MarkKind {
         text.to_owned()
     }
 
-    /// Whether it is harm.
+    /// Returns whether this kind of event is a failure.
     pub const fn is_harm(self) -> bool {
         matches!(self, Self::ChargedAgain | Self::Unreadable | Self::GaveUp)
     }
 
-    /// Whether it is a defence at work.
+    /// Returns whether this kind of event shows a defence taking effect.
     pub const fn is_defence(self) -> bool {
         matches!(self, Self::SeenBefore | Self::BadSignature | Self::NewAddress | Self::NewFormat)
     }
 }
 
-/// A message of an order.
+/// The details of one message that belongs to a shop order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Parcel {
-    /// The order's number.
+    /// The number of the order that the message belongs to.
     pub order: u32,
-    /// What it says.
+    /// The message's type.
     pub kind: Kind,
-    /// Which of Ann's tries it follows from, counted from 0.
+    /// The 0-based number of the customer's attempt that led to this message.
     pub attempt: u8,
-    /// Whether that is a retry.
+    /// Whether the message results from a retry rather than from the first attempt.
     pub is_retry: bool,
-    /// Whether it is a check and a charge in one.
+    /// Whether the message combines the card check and the charge.
     pub is_batched: bool,
-    /// Whether it bears an idempotency key.
+    /// Whether the message carries an idempotency key.
     pub is_keyed: bool,
-    /// Whether it bears a signature that fits it.
+    /// Whether the message carries a valid signature.
     pub is_signed: bool,
-    /// Whether it is compressed.
+    /// Whether the message is compressed.
     pub is_compressed: bool,
-    /// Whether it is written in the bank's new format.
+    /// Whether the message is encoded in the bank's new format.
     pub is_new_format: bool,
-    /// Whether its receiver could not read it.
+    /// Whether the receiver failed to decode the message.
     pub is_unreadable: bool,
-    /// What it is, if the attacker sent it.
+    /// The kind of attack, if the attacker sent this message.
     pub attack: Option<Attack>,
-    /// Whether it is the bank's answer to the attacker's message.
+    /// Whether this is the bank's reply to a message from the attacker.
     pub answers_attack: bool,
-    /// What its transport cost, to the nearest cent. The attacker's messages are not on the bill.
+    /// The message's transport cost, rounded to the nearest cent. The attacker's messages are not billed.
     pub cents: u64,
-    /// Why it never arrives.
+    /// Why the message was lost, if it was.
     pub loss: Option<Loss>,
 }
 
-/// What a message says.
+/// The type of a message in the shop's protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
-    /// Ann orders.
+    /// The customer places an order.
     Buy,
-    /// The shop asks whether the card is good.
+    /// The shop asks the bank whether the card is valid.
     Check,
-    /// It is.
+    /// The bank confirms that the card is valid.
     Ok,
-    /// The shop asks for the money.
+    /// The shop asks the bank to charge the card.
     Charge,
-    /// The bank has it.
+    /// The bank confirms the payment.
     Paid,
-    /// The download.
+    /// The shop sends the purchased download.
     Goods,
-    /// The bank asks for its own format.
+    /// The bank asks the shop to use the bank's message format.
     Format,
 }
 
 impl Kind {
-    /// Its caption.
+    /// Returns the translated name of this message type.
     pub fn text(self) -> String {
         let text = match self {
             Self::Buy => translated!("shop.kind.buy"),
@@ -226,17 +229,17 @@ impl Kind {
     }
 }
 
-/// What the attacker sent.
+/// The kind of message that the attacker sent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Attack {
-    /// An exact copy.
+    /// An exact copy of an overheard message.
     Replay,
-    /// An altered copy.
+    /// An altered copy of an overheard message.
     Forgery,
 }
 
 impl Attack {
-    /// Its caption.
+    /// Returns the translated name of this attack.
     pub fn text(self) -> String {
         let text = match self {
             Self::Replay => translated!("shop.attack.replay"),
@@ -246,23 +249,23 @@ impl Attack {
     }
 }
 
-/// Why a message never arrives.
+/// The reason why a message was lost.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Loss {
-    /// The network lost it.
+    /// The unreliable network dropped the message.
     Lost,
-    /// The learner dropped it.
+    /// The learner dropped the message.
     ByHand,
-    /// The narrow link had no room.
+    /// The queue of the low-bandwidth link was full.
     QueueFull,
-    /// Its receiver had moved.
+    /// The receiver had moved to a new address.
     OldAddress,
-    /// The bank's border was closed.
+    /// The bank's firewall blocked the message.
     Firewall,
 }
 
 impl Loss {
-    /// Its caption.
+    /// Returns the translated caption for this kind of loss.
     pub fn text(self) -> String {
         let text = match self {
             Self::Lost => translated!("shop.loss.lost"),

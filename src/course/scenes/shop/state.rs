@@ -1,4 +1,4 @@
-//! What a picture of the shop shows beside messages: the bank's address, and Ann's timeouts.
+//! State that the shop's picture shows besides messages: the bank's address and the customer's timeouts.
 
 use lightcone_engine::base::{Duration, TrueTime};
 use lightcone_engine::sim::Engine;
@@ -8,20 +8,22 @@ use super::ledger::{Ledger, fault_dial};
 use super::order::Kind;
 use super::switches::{FALLACIES, Flip};
 
-/// The bank's moves since the topology began to change.
+/// The bank's address changes since the topology fault was enabled.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Address {
-    /// How many there were: at least one.
+    /// The number of times that the bank has moved. Always at least one.
     pub moves: u32,
-    /// When the last one was.
+    /// The time of the bank's most recent move.
     pub moved: TrueTime,
-    /// Whether the shop has the new address.
+    /// Whether the shop knows the bank's current address.
     pub is_known: bool,
 }
 
-/// The bank's address at an instant before the next turn; `None` unless it moves regularly.
+/// Returns the state of the bank's address at `now`, which must be before the next turn. Returns `None`
+/// unless the topology fault is moving the bank periodically.
 ///
-/// A move is no event, so this follows the fault's schedule. Turning its dials in mid-run shifts that schedule unnoticed.
+/// Moves are not recorded as events, so they are computed from the fault's schedule. Changing the fault's
+/// dials during a run shifts that schedule, which this function does not detect.
 pub fn bank_address(engine: &Engine, ledger: &Ledger, now: TrueTime) -> Option<Address> {
     let dial = |id| fault_dial(engine, "topology", id);
     if dial("mover")? != u64::from(BANK.0) + 1 {
@@ -39,20 +41,20 @@ pub fn bank_address(engine: &Engine, ledger: &Ledger, now: TrueTime) -> Option<A
     Some(Address { moves: earlier as u32 + 1, moved, is_known })
 }
 
-/// A running timer of Ann's.
+/// The customer's running timeout for one order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Wait {
     /// The order's number.
     pub order: u32,
-    /// When she last asked for it.
+    /// The time of the customer's most recent request for this order.
     pub since: TrueTime,
-    /// When the timer runs out.
+    /// The time at which the timeout expires.
     pub due: TrueTime,
-    /// Whether she then retries; otherwise she gives up.
+    /// Whether the customer retries when the timeout expires, rather than giving up.
     pub is_retry: bool,
 }
 
-/// One for each order that Ann waits for.
+/// Returns the running timeout of each order that the customer is waiting for.
 pub fn waits(engine: &Engine, ledger: &Ledger) -> Vec<Wait> {
     let trace = engine.trace();
     let wait = |(timer, number, left): (&str, u32, Duration)| {

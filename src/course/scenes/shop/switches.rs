@@ -1,10 +1,10 @@
-//! The playground's switches, and their flips as acts on the tape.
+//! The playground's fault and defence switches, and how changes to them are recorded as acts on the tape.
 
 use lightcone_engine::base::Duration;
 use lightcone_engine::sim::{Act, Setup};
 use lightcone_programs::shop::{ANN, Buyer, Defence, Policy, label};
 
-/// The ids of the eight faults, in the usual order.
+/// The fault IDs of the eight fallacies, in their conventional order.
 pub const FALLACIES: [&str; 8] = [
     "reliable",
     "latency",
@@ -18,14 +18,14 @@ pub const FALLACIES: [&str; 8] = [
 
 pub(super) const TIMEOUT: Duration = Duration::secs(2);
 
-/// Where all switches stand.
+/// The playground's settings: which faults and defences are enabled, and the retry timeout.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Switches {
-    /// Which assumptions of [`FALLACIES`] are broken.
+    /// Whether each fault in [`FALLACIES`] is enabled.
     pub broken: [bool; 8],
-    /// Which of [`Defence::ALL`] are on.
+    /// Whether each defence in [`Defence::ALL`] is enabled.
     pub defences: [bool; 8],
-    /// How long Ann waits before her first retry: from 0.5 s to 6 s.
+    /// How long the customer waits before the first retry, between 0.5 s and 6 s.
     pub timeout: Duration,
 }
 
@@ -36,7 +36,7 @@ impl Default for Switches {
 }
 
 impl Switches {
-    /// Where they stand at the start of a run.
+    /// Returns the switch settings at the start of a run.
     pub(super) fn of(setup: &Setup) -> Self {
         let broken =
             FALLACIES.map(|id| setup.faults.iter().any(|fault| fault.entry.id == id && !fault.is_held));
@@ -46,17 +46,17 @@ impl Switches {
         }
     }
 
-    /// Whether a defence is on.
+    /// Returns whether `defence` is enabled.
     pub const fn has(&self, defence: Defence) -> bool {
         self.defences[defence as usize]
     }
 
-    /// Whether the assumption of this fault is broken.
+    /// Returns whether `fault` is enabled, that is, whether its assumption is broken.
     pub fn is_broken(&self, fault: &str) -> bool {
         FALLACIES.into_iter().zip(self.broken).any(|switch| switch == (fault, true))
     }
 
-    /// Flips one.
+    /// Applies a change to one switch.
     pub fn apply(&mut self, flip: Flip) {
         match flip {
             Flip::Fault(fault, is_broken) => self.broken[fault] = is_broken,
@@ -66,19 +66,19 @@ impl Switches {
     }
 }
 
-/// A change of one switch.
+/// A change to one of the playground's switches.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Flip {
-    /// The assumption at this index of [`FALLACIES`] is broken, or held again.
+    /// Enables (`true`) or disables the fault at this index of [`FALLACIES`].
     Fault(usize, bool),
-    /// A defence is switched on or off.
+    /// Enables (`true`) or disables a defence.
     Defence(Defence, bool),
-    /// The timeout is set.
+    /// Sets the customer's retry timeout.
     Timeout(Duration),
 }
 
 impl Flip {
-    /// The acts that carry it out, to be given with no step between them.
+    /// Returns the acts that apply this change. The engine must not step between them.
     pub fn acts(self) -> Vec<Act> {
         let order = |node, what: &str, number| Act::Order { node, what: what.to_owned(), number };
         match self {
@@ -92,7 +92,7 @@ impl Flip {
         }
     }
 
-    /// The flip whose first act this is.
+    /// Recovers a switch change from the first of its acts. Returns `None` for any other act.
     pub(super) fn of(act: &Act) -> Option<Self> {
         match act {
             Act::Assume { fault, held } => {

@@ -1,14 +1,18 @@
-//! The phases of one run of a workload, and the rules by which its clients call. They follow from the run's unlisted dials.
+//! The plan of one workload run: its phases and its clients' behaviour, derived from the run's hidden dials.
+//!
+//! A run with faults has two phases. The *storm* injects random faults. The *siege* then tests liveness,
+//! possibly with one node isolated or crashed.
 //!
 //! | dial | meaning |
 //! |---|---|
-//! | `workload.run` | which run of a submission it is; 1 without it |
-//! | `workload.pinned` | 1 if the clients make only the listed calls, apart from those that the siege demands |
-//! | `workload.read-C-S`, `workload.change-C-S` | a listed call: when client `C` makes it, with the values of its slot `S` |
-//! | `workload.literal` | 1 if the value of a call is the last two digits of its slot |
+//! | `workload.run` | the run's number within a submission; 1 by default |
+//! | `workload.pinned` | 1 if the clients make only the listed calls, plus those required by the siege |
+//! | `workload.read-C-S`, `workload.change-C-S` | the time of client `C`'s listed call in slot `S` |
+//! | `workload.literal` | 1 if a call's value is the last two digits of its slot |
 //! | `workload.storm` and others | the [`Load`] of a stress run |
 //!
-//! Links hold them, so a change of what they mean changes the runs of those links.
+//! A call's slot determines its values. Links contain these dials, so changing their meaning changes the runs
+//! of existing links.
 
 use lightcone_engine::base::{Cause, Chance, Draw, Duration, NodeId, Seed, Sort, TrueTime};
 use lightcone_engine::sim::{Act, Action, Dial, Disruption, Planned, Settings, Unit};
@@ -19,94 +23,97 @@ use super::load::Load;
 use super::{Owed, Rule, Workload};
 use crate::scenes::RunSpec;
 
-/// What the names of the dials begin with.
+/// The common prefix of the workload dials' names.
 pub(crate) const OWNER: &str = "workload.";
 pub(crate) const RUN: &str = "workload.run";
 const PINNED: &str = "workload.pinned";
 const LITERAL: &str = "workload.literal";
 
-/// How many values a slot can name under that dial.
+/// The number of distinct values that a slot number can encode when `workload.literal` is set.
 pub(crate) const LITERALS: u64 = 100;
 
-/// Stands for each of them.
+/// The dial definition shared by all hidden workload dials.
 pub(crate) static DIAL: Dial = Dial::number("run", say!("workload.dial"), "", Unit::Count, (0, 1 << 40), 1);
 
-/// How many of the last basic runs give the score.
+/// The number of runs, at the end of a submission's basic runs, that determine its score.
 pub(crate) const SCORE_RUNS: u64 = 5;
 
-/// How long a client waits for an answer. The texts `workload.…` name this and the next three.
+/// How long a client waits for a reply. The UI strings `workload.…` repeat this value and the next three.
 pub(super) const PATIENCE: Duration = Duration::millis(500);
 
-/// How often a client may call in the siege for each answer that it is owed.
+/// The maximum number of attempts that a client makes for each required reply in the final liveness test.
 pub(super) const TRIES: usize = 10;
 
-/// How long the siege lasts where answers are local, and how long after a storm all calls must be answered.
+/// The length of the liveness test in workloads where each node must answer on its own. In workloads where
+/// every call must be answered, it is the deadline after the faults end.
 const SIEGE: Duration = Duration::secs(1);
 
-/// How long changes may spread before the last reads.
+/// The time allowed for updates to propagate before the final reads.
 const SPREADING: Duration = Duration::millis(1_500);
 
-/// The same in a stress run with more calls a client than `FEW_CALLS`, whose backlog may be ten times as large. The texts
-/// `workload.late.…` name it.
+/// The time allowed for updates to propagate in a stress run with more than `FEW_CALLS` calls per client,
+/// whose backlog may be ten times as large. The UI strings `workload.late.…` repeat this value.
 const LONG_SPREADING: Duration = Duration::secs(15);
 const FEW_CALLS: u64 = 2;
 
-/// The pause before each call that the siege demands.
+/// The pause before each call in the final liveness test.
 pub(super) const BEAT: Duration = Duration::millis(10);
 
-/// The longest that a storm holds a message back.
+/// The maximum delay that injected faults add to a message.
 pub(crate) const MOST_LAG: Duration = Duration::millis(600);
 
-/// The same for a stress run that ends with last reads.
+/// The maximum injected message delay in a stress run that ends with final reads.
 const MOST_STRESS_LAG: Duration = Duration::millis(1_200);
 
-/// What a run is for.
+/// The purpose of a run within a submission.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Kind {
-    /// Run 1: few calls and no fault.
+    /// The first run, which has few calls and no faults.
     First,
-    /// Random faults, and then the siege.
+    /// A run with random faults, followed by a liveness test.
     Storm,
-    /// Many calls and no fault.
+    /// A scoring run, which has many calls and no faults.
     Score,
 }
 
-/// A listed call.
+/// A client call that is listed explicitly in the settings instead of being generated at random.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Pin {
-    /// The client's place among the clients.
+    /// The index of the client that makes the call.
     pub(crate) client: usize,
-    /// Which of the client's calls it was in the run without a list. Its value and its node follow from that.
+    /// The call's position among its client's calls in the original random run. This determines its value and
+    /// target node.
     pub(crate) slot: u64,
     pub(crate) is_change: bool,
     pub(crate) at: TrueTime,
 }
 
-/// One run of a workload, apart from its random faults.
+/// The plan of one workload run, excluding its random faults.
 #[derive(Debug)]
 pub(crate) struct Timetable {
     pub(crate) workload: &'static Workload,
     pub(crate) number: u64,
     pub(crate) kind: Kind,
-    /// `None` unless it is a stress run.
+    /// The stress parameters, or `None` if this is not a stress run.
     pub(crate) load: Option<Load>,
-    /// When the storm ends and the siege begins.
+    /// The time at which random faults end and the liveness test begins.
     pub(crate) storm: TrueTime,
-    /// The node that the siege strikes, and whether it is down for good rather than cut off.
+    /// The node that fails during the liveness test, and whether it crashes permanently (`true`) or is
+    /// isolated (`false`).
     pub(super) victim: Option<(NodeId, bool)>,
-    /// How many calls of a hundred are changes.
+    /// The percentage of calls that are updates.
     pub(super) changes: u64,
     pub(super) longest_pause: Duration,
-    /// The listed calls, in the order of time.
+    /// The explicitly listed calls in time order, or `None` if calls are generated at random.
     pub(crate) pins: Option<Vec<Pin>>,
-    /// Whether a slot names its call's value.
+    /// Whether each call's value is encoded in its slot number.
     pub(super) is_literal: bool,
-    /// Whether the settings are such as a submission makes.
+    /// Whether the run has only settings that a submission could have generated.
     has_own_settings: bool,
 }
 
 impl Timetable {
-    /// That of a run whose text has a workload.
+    /// Returns the plan of `run`, or `None` if its program has no workload.
     pub(crate) fn of(run: &RunSpec) -> Option<Self> {
         let source = run.program.as_ref()?;
         Some(Self::new(source, source.workload?, run.settings()))
@@ -121,7 +128,7 @@ impl Timetable {
             _ if number <= workload.basic_runs && number + SCORE_RUNS > workload.basic_runs => Kind::Score,
             _ => Kind::Storm,
         };
-        // Short storms come first, so that the first failure is a short one.
+        // Earlier runs have shorter fault phases, so that the first failing run is a short one.
         let storm =
             Duration::millis([500, 1_500, 3_000][((number - 1) * 5 / workload.basic_runs).min(2) as usize]);
         let mut draw = stream(number, "calls", 0);
@@ -165,7 +172,7 @@ impl Timetable {
         }
     }
 
-    /// How many calls a client makes at most, apart from those that the siege demands.
+    /// Returns the maximum number of calls per client, excluding those of the liveness test.
     pub(super) fn most_calls(&self) -> u64 {
         if let Some(load) = self.load {
             return load.calls;
@@ -178,7 +185,8 @@ impl Timetable {
         }
     }
 
-    /// How many of them may be changes. Few posts and additions keep the states small and the totals telling.
+    /// Returns the maximum number of updates per client. Limiting posts and additions keeps states small and
+    /// makes wrong totals detectable.
     pub(super) fn most_changes(&self) -> u64 {
         if self.kind == Kind::Storm && self.workload.is_gossip() && self.load.is_none() {
             5
@@ -187,12 +195,13 @@ impl Timetable {
         }
     }
 
-    /// When the clients stop calling at random.
+    /// Returns the time at which clients stop making random calls.
     pub(crate) fn calls_end(&self) -> TrueTime {
         if self.has_local_siege() { self.storm + Duration(SIEGE.0 / 2) } else { self.storm }
     }
 
-    /// When all answers are due, the last reads are made, or the clients begin to take turns.
+    /// Returns the workload's deadline. Depending on the workload, this is when all replies are due, the
+    /// final reads are made, or the clients' liveness tests begin.
     pub(crate) fn due(&self) -> TrueTime {
         let siege = if self.has_local_siege() { SIEGE } else { Duration::ZERO };
         match self.workload.owed {
@@ -203,30 +212,33 @@ impl Timetable {
         }
     }
 
-    /// When the clients read ahead of last reads that are due late. If these reads agree, the run ends.
+    /// Returns the time of the early reads, in runs whose final reads are postponed by a large backlog. If
+    /// the early reads agree, the run ends.
     pub(super) fn early_reads(&self) -> Option<TrueTime> {
         let has_backlog = self.workload.is_gossip() && self.load.is_some_and(|load| load.calls > FEW_CALLS);
         has_backlog.then(|| self.storm + SIEGE + SPREADING)
     }
 
-    /// Whether the clients take turns after the storm.
+    /// Returns whether the clients take turns testing liveness after the faults end.
     pub(super) fn has_turns(&self) -> bool {
         self.workload.owed == Owed::Majority
             && self.load.map_or(self.kind != Kind::Score, |load| load.has_turns)
     }
 
-    /// The node at which a stress run aims its faults, and whose client may call alone. It shifts against the victim.
+    /// Returns the node that a stress run targets with its faults, and whose client may be the sole writer.
+    /// It rotates relative to `victim` from run to run.
     pub(crate) fn target(&self) -> NodeId {
         NodeId(((self.number + self.number / 9) % 3) as u16)
     }
 
-    /// When the slowest clients are done. The referee ends a run as soon as they are.
+    /// Returns the latest time at which the clients can finish. The monitor ends the run as soon as they do.
     pub(super) fn horizon(&self) -> TrueTime {
         let calls = if self.workload.owed == Owed::Majority { 2 * TRIES * self.workload.clients } else { 1 };
         self.due() + Duration((PATIENCE + BEAT).0 * calls as u64)
     }
 
-    /// The fault of the siege. Where a majority is owed, the referee heals a cut before its end.
+    /// Returns the crash or isolation that is active during the liveness test. In majority workloads, the
+    /// monitor heals the isolation before its planned end.
     pub(crate) fn siege(&self) -> Option<Planned> {
         let (node, is_down) = self.victim?;
         let until = if self.has_local_siege() && !is_down { self.storm + SIEGE } else { self.horizon() };
@@ -237,12 +249,13 @@ impl Timetable {
         Some(Planned { from: self.storm, until, fault })
     }
 
-    /// Whether this node is down for good after the storm.
+    /// Returns whether `node` crashes permanently when the random faults end.
     pub(super) fn is_dead(&self, node: NodeId) -> bool {
         self.victim == Some((node, true))
     }
 
-    /// Whether a run with these actions owes answers: it has no fault but those of a storm, and of the siege.
+    /// Returns whether liveness is required of a run with these `actions`. It is only if all faults are ones
+    /// that the workload itself could have planned.
     pub(crate) fn owes(&self, actions: &[Action]) -> bool {
         let is_own = |action: &Action| match &action.act {
             _ if action.after_turn > 0 => false,
@@ -256,7 +269,7 @@ impl Timetable {
         self.has_own_settings && actions.iter().all(is_own)
     }
 
-    /// Whether each call goes to a random node.
+    /// Returns whether each call goes to a random node.
     pub(super) fn is_scattered(&self) -> bool {
         self.workload.rule == Rule::Ids
     }
@@ -266,13 +279,13 @@ impl Timetable {
     }
 }
 
-/// The random numbers for one purpose.
+/// Returns a deterministic random stream for the given seed, purpose and index.
 pub(super) fn stream(seed: u64, purpose: &str, nth: u64) -> Draw {
     Chance::new(Seed(seed), "workload")
         .draw(purpose, Cause { from: NodeId(0), to: NodeId(0), nth, copy: 0, hop: 0 })
 }
 
-/// Whether the effects of a fault end with its stretch, or with the longest lag after it.
+/// Returns whether a fault's effects end with its time window, or within the maximum message delay after it.
 fn ends_soon(fault: &Disruption, is_stress: bool) -> bool {
     match *fault {
         Disruption::Isolate { .. } | Disruption::Cut { .. } | Disruption::Ambush { .. } => true,
@@ -299,7 +312,7 @@ fn are_own(settings: &Settings, kind: Kind, most_lag: Duration) -> bool {
     settings.assume.iter().all(is_own) && settings.dials.iter().all(is_own_dial)
 }
 
-/// Whether a name is that of one of the dials.
+/// Returns whether `name` is one of the hidden workload dials.
 pub(crate) fn is_dial(name: &str) -> bool {
     [RUN, PINNED, LITERAL].contains(&name) || Load::has_dial(name) || pin(name, 0).is_some()
 }
@@ -318,7 +331,7 @@ fn pins(settings: &Settings) -> Vec<Pin> {
     all
 }
 
-/// The same run with only these calls.
+/// Returns a copy of `run` in which the clients make the calls in `pins` instead of random ones.
 pub(crate) fn with_pins(run: &RunSpec, pins: &[Pin]) -> RunSpec {
     let (mut pinned, mut settings) = (run.clone(), run.settings().clone());
     settings.dials.retain(|name, _| pin(name, 0).is_none());
@@ -331,7 +344,7 @@ pub(crate) fn with_pins(run: &RunSpec, pins: &[Pin]) -> RunSpec {
     pinned
 }
 
-/// The same, with the values that their slots name.
+/// Returns a copy of `run` with the calls in `pins`, each of which takes its value from its slot number.
 pub(crate) fn with_literal_pins(run: &RunSpec, pins: &[Pin]) -> RunSpec {
     with_pins(run, pins).with_dials(&[(LITERAL, "1")]).expect("the dial takes a count")
 }

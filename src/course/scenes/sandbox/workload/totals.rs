@@ -1,23 +1,23 @@
-//! The totals that a read of the workload `counter` may give.
+//! The totals that a read may validly return in the `counter` workload.
 
 use lightcone_words::{fill_parts, say};
 
 use super::calls::Call;
 
-/// How many totals a sentence lists.
+/// The maximum number of valid totals listed in an error message.
 const MAX_LISTED: usize = 8;
 
-/// The sums of the certain additions and any choice of the others.
+/// The valid results of reading a counter: the additions that must be visible, plus any subset of the others.
 pub(super) struct Totals {
-    /// The sum of the certain additions.
+    /// The sum of the additions that the read must include.
     pub(super) certain: i128,
     least: i128,
-    /// At `n`, whether `least + n` is a sum.
+    /// Element `n` is true if `least + n` is a valid total.
     is_sum: Vec<bool>,
 }
 
 impl Totals {
-    /// The possible totals, if `total` is not among them.
+    /// Returns the set of valid totals if it does not contain `total`, or `None` if `total` is valid.
     pub(super) fn without(total: i128, calls: &[Call], is_certain: &dyn Fn(&Call) -> bool) -> Option<Self> {
         let (mut certain, mut least, mut is_sum) = (0, 0, vec![true]);
         for call in calls.iter().filter(|call| call.is_change()) {
@@ -40,7 +40,8 @@ impl Totals {
         self.is_sum.len() > 1
     }
 
-    /// The label of the impossible `total`. It is part of the trace, and so of the run's hash.
+    /// Returns the event label for the invalid `total`. The label is part of the trace, so it affects the
+    /// run's hash.
     pub(super) fn label(&self, total: i128) -> String {
         match self.are_several() {
             true => fill_parts!(say!("workload.impossible"), value = total),
@@ -48,7 +49,8 @@ impl Totals {
         }
     }
 
-    /// Appends the totals to a sentence about the impossible `total`; of many, those around it.
+    /// Appends the valid totals to `sentence`. If there are many, only those nearest to the invalid `total`
+    /// are listed.
     pub(super) fn appended_to(&self, sentence: &str, total: i128) -> String {
         let all: Vec<i128> =
             (self.least..).zip(&self.is_sum).filter_map(|(sum, is_sum)| is_sum.then_some(sum)).collect();

@@ -1,4 +1,5 @@
-//! Holds each rule against an oracle that tries every order or subset, on small random histories.
+//! Compares each safety rule with a brute-force oracle that tries every order or subset, on small random
+//! histories.
 
 use lightcone_engine::base::{Draw, EventId, NodeId, TrueTime};
 use lightcone_exercises::workload::{Packet, Variant};
@@ -10,7 +11,7 @@ use super::{CHECKING, Call, Undecided, check, witness};
 const HISTORIES: u64 = 1_500;
 const MAX_CALLS: usize = 7;
 
-/// The answer of one store in which these changes have taken effect.
+/// Returns the reply that a single correct store gives to `asked` after applying the updates in `done`.
 fn answer(workload: &Workload, done: &[Packet], asked: &Packet) -> Packet {
     let values = || done.iter().map(|it| it.values.last().copied().unwrap_or(0));
     let (sum, last) = (values().fold(0, u64::wrapping_add), values().next_back().unwrap_or(0));
@@ -26,7 +27,8 @@ fn answer(workload: &Workload, done: &[Packet], asked: &Packet) -> Packet {
     Packet { number: asked.number, variant, values }
 }
 
-/// A history of a store that now and then answers from changes of which one is missing, doubled or out of order.
+/// Generates a random history from a faulty store, which occasionally omits, duplicates or reorders updates
+/// when it replies.
 fn history(workload: &Workload, draw: &mut Draw) -> Vec<Call> {
     let (mut calls, mut done, mut ready): (Vec<Call>, Vec<Packet>, Vec<Option<Packet>>) = Default::default();
     let index = |draw: &mut Draw, length: usize| draw.below(length.max(1) as u64) as usize;
@@ -72,7 +74,7 @@ fn history(workload: &Workload, draw: &mut Draw) -> Vec<Call> {
                 _ => {}
             }
             let mut told = answer(workload, &seen, &call.asked);
-            // Ids are drawn from a small range across the bound.
+            // IDs come from a small range that straddles the upper limit.
             told.values.extend((told.variant == Variant::Id).then(|| 9_961 + draw.below(41)));
             done.extend((call.is_change() && told.variant != Variant::Refused).then(|| call.asked.clone()));
             ready[place] = Some(told);
@@ -81,7 +83,8 @@ fn history(workload: &Workload, draw: &mut Draw) -> Vec<Call> {
     calls
 }
 
-/// Whether one store gives all answers in some order that keeps real time. A call without an answer may be left out.
+/// Returns whether the calls in `left` are linearizable after the updates in `done`, by trying every order.
+/// Unanswered calls may be omitted.
 fn has_order(workload: &Workload, left: &[&Call], done: &[Packet]) -> bool {
     left.iter().all(|it| it.answered.is_none())
         || left.iter().any(|next| {
@@ -139,7 +142,7 @@ fn oracle(workload: &Workload, calls: &[Call]) -> bool {
     }
 }
 
-/// The calls as they were just after an event.
+/// Returns the history as it was just after `event`, without later calls and replies.
 fn until(calls: &[Call], event: EventId) -> Vec<Call> {
     let then = |call: &Call| match call.answered {
         Some(answered) if answered > event => Call { answered: None, told: None, ..call.clone() },
