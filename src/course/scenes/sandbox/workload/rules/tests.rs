@@ -152,7 +152,7 @@ fn until(calls: &[Call], event: EventId) -> Vec<Call> {
 }
 
 #[test]
-fn a_history_beyond_the_budget_is_undecided_and_never_misjudged() {
+fn exhausted_budget_never_gives_a_wrong_verdict() {
     let mut undecided = 0;
     for seed in 0..100 {
         let calls = history(&WORKLOADS[6], &mut stream(seed, "budget", 0));
@@ -166,7 +166,7 @@ fn a_history_beyond_the_budget_is_undecided_and_never_misjudged() {
 }
 
 #[test]
-fn each_rule_objects_at_the_first_answer_that_its_oracle_rejects() {
+fn each_rule_agrees_with_the_brute_force_oracle() {
     for workload in &WORKLOADS {
         let mut broken = 0;
         for seed in 0..HISTORIES {
@@ -196,7 +196,7 @@ fn each_rule_objects_at_the_first_answer_that_its_oracle_rejects() {
 }
 
 #[test]
-fn an_impossible_total_names_the_sums_of_all_subsets_or_its_neighbours_among_them() {
+fn impossible_total_lists_all_valid_totals_or_the_nearest_ones() {
     let call = |client: u16, nth: u32, (variant, values), (answer, found)| Call {
         client: NodeId(client),
         node: NodeId(0),
