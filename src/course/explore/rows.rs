@@ -1,7 +1,7 @@
-//! The rows of the fault matrix: clients and protocols, each with the claim that is counted.
+//! The rows of the fault matrix: clients and protocols, each with a claim to test.
 //!
-//! They are lines of a text, `www/matrix.txt`, which the page asks for when it shows the matrix: a scene's new claim
-//! becomes a row by one line. Must not know what is broken in a column, nor what a run says.
+//! Each row is one line of `www/matrix.txt`, which the page loads when it shows the matrix. Must not depend
+//! on a column's faults or on the results of runs.
 
 use std::collections::BTreeMap;
 
@@ -11,34 +11,36 @@ use lightcone_faults as faults;
 
 use crate::scenes::{self, Claim, RunSpec, Scene};
 
-/// A client or a protocol, by the scene that it is tried in.
+/// A row of the fault matrix: a client or protocol, given as a scene and a claim to test.
 #[derive(Clone, Debug)]
 pub struct Row {
-    /// Its name in commands: `calls-naive`.
+    /// The row's name on the command line, such as `calls-naive`.
     pub id: String,
-    /// What stands in front of the row.
+    /// The heading displayed for the row.
     pub title: String,
-    /// The scene that it is tried in.
+    /// The scene that this row simulates.
     pub scene: &'static Scene,
-    /// The claim that is counted.
+    /// The claim whose verdicts this row counts.
     pub claim: &'static Claim,
-    /// Assumptions that are broken in every column, by their faults.
+    /// The IDs of the faults that are enabled in every column of this row.
     pub breaks: Vec<&'static str>,
-    /// Where dials stand, those of faults among them: they hold where the fault is let in.
+    /// Parameter (dial) values by name. A fault's parameters apply in the columns where that fault is
+    /// enabled.
     pub dials: BTreeMap<String, i64>,
-    /// Where a run is cut off, if it would take long to its scene's own end.
+    /// The time at which to stop each run early, or `None` to run to the scene's end.
     pub until: Option<Duration>,
 }
 
-/// A line of the catalogue that is none, by its number.
+/// An error from parsing the rows of a fault matrix. The message includes the line number.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BadRow(pub String);
 
 impl Row {
-    /// Reads a catalogue: a row a line, its parts between `|`. Lines that are empty or begin with `#` say nothing.
+    /// Parses matrix rows, one per line, with fields separated by `|`. Empty lines and lines that start with
+    /// `#` are ignored.
     ///
     /// # Errors
-    /// When a line is no row; the message names the line, what is wrong there, and what may stand there.
+    /// Fails on the first invalid line. The message gives its number, the problem and what was expected.
     ///
     /// # Example
     /// ```
@@ -100,7 +102,7 @@ impl Row {
         row.spec(&[]).map(|_| row).map_err(|bad| bad.0)
     }
 
-    /// The line of a catalogue that says all this.
+    /// Formats the row as a line that `Row::read` can parse.
     pub fn write(&self) -> String {
         let Self { id, title, scene, claim, breaks, dials, until } = self;
         let own = RunSpec::of(scene);
@@ -115,7 +117,8 @@ impl Row {
         format!("{id} | {title} | {} {} | {} | {until}", scene.id, claim.id, sets.join(" "))
     }
 
-    /// The row that makes this run and counts this claim of it, in a column that breaks nothing more.
+    /// Creates a row that tests `claim` with the settings of `spec`. It reproduces those settings in a column
+    /// that adds no faults.
     pub fn of_run(id: String, title: String, spec: &RunSpec, claim: &'static Claim) -> Self {
         let all = spec.all_settings();
         let is_broken = |id: &str| !all.assume[id];
@@ -128,12 +131,14 @@ impl Row {
         Self { id, title, scene: spec.scene, claim, breaks, dials, until: None }
     }
 
-    /// A run of the row at the scene's own seed in which the assumptions of these faults are broken, and its own, and no other. A
-    /// broken one's dials stand where the row says or where they stand at first, wherever the scene turns them: what
-    /// is tried is the fault, and not what the scene needs of it.
+    /// Returns the row's run at the scene's default seed, with exactly the faults in `broken` and the row's
+    /// own faults enabled.
+    ///
+    /// An enabled fault uses the row's dial values or its own defaults. The scene's overrides are ignored,
+    /// because the matrix tests the fault itself rather than the scene's use of it.
     ///
     /// # Errors
-    /// When there is no such fault, or a dial of the row does not fit.
+    /// Fails if one of the row's dials is not valid.
     pub fn spec(&self, broken: &[&'static str]) -> Result<RunSpec, BadSetting> {
         let mut settings = Settings { assume: BTreeMap::new(), dials: self.dials.clone() };
         for entry in faults::ALL {
@@ -153,7 +158,7 @@ impl Row {
     }
 }
 
-/// A length of time in whole seconds, such as `15 s`.
+/// Parses a positive duration in whole seconds, such as `15 s`.
 fn seconds(text: &str) -> Option<Duration> {
     let count: u64 = text.strip_suffix('s')?.trim().parse().ok()?;
     Duration::secs(1).times(count).filter(|length| *length > Duration::ZERO)

@@ -1,12 +1,13 @@
-//! Breadth-first search: every state that a system can reach, and the shortest way to one that must not be.
+//! Breadth-first search of a system's reachable states, which finds the shortest path to a bad state.
 //!
-//! Of a state that was seen its digest is kept, and of how it was reached two numbers; only states whose successors are
-//! still to be found are kept whole. Two states with one digest would be taken for the same: with digests of 64 good bits
-//! that happens once in a million searches of five million states, and never where the digest is the state itself.
+//! For each visited state, the search stores only a digest, the parent's index and the choice taken. Only
+//! states on the frontier are stored in full. States with equal digests are treated as equal. With good
+//! 64-bit digests, a collision occurs about once in a million searches of five million states. It never
+//! occurs if the digest encodes the whole state.
 //!
 //! # Sources
-//! A way kept as steps to be taken again, and digests in place of states: Holzmann, *An Analysis of Bitstate Hashing*
-//! (1998); Stern and Dill, *Improved Probabilistic Verification by Hash Compaction* (1995).
+//! Storing paths as replayable steps, and digests instead of states: Holzmann, *An Analysis of Bitstate
+//! Hashing* (1998); Stern and Dill, *Improved Probabilistic Verification by Hash Compaction* (1995).
 
 #![expect(clippy::disallowed_types, reason = "digests are looked up, and never gone through in order")]
 
@@ -19,23 +20,24 @@ use std::collections::{HashSet, VecDeque};
 use std::hash::{BuildHasherDefault, Hasher};
 use std::ops::Deref;
 
-/// Something that can go on in several ways from each of its states.
+/// A nondeterministic transition system whose states can be searched.
 pub trait System {
-    /// All that decides how it can go on.
+    /// A state, which holds everything that determines the system's future behaviour.
     type State;
-    /// One way to go on.
+    /// A transition from one state to another.
     type Choice;
 
-    /// Where it begins.
+    /// Returns the initial state.
     fn start(&self) -> Self::State;
 
-    /// Adds the ways to go on from a state, always in the same order. There are none where it has ended.
+    /// Appends the transitions available in `state` to `choices`, in a deterministic order. A final state has
+    /// none.
     fn choices(&self, state: &Self::State, choices: &mut Vec<Self::Choice>);
 
-    /// The state after one of these choices.
+    /// Returns the state reached by taking `choice` in `state`.
     fn next(&self, state: &Self::State, choice: &Self::Choice) -> Self::State;
 
-    /// A number that is the same for equal states, and as good as never for different ones.
+    /// Returns a hash of `state`. Equal states must have equal hashes, and collisions must be extremely rare.
     fn digest(&self, state: &Self::State) -> u64;
 }
 
@@ -60,37 +62,37 @@ impl<S: System + ?Sized, P: Deref<Target = S>> System for P {
     }
 }
 
-/// What a search has found.
+/// The result of a state-space search.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Outcome<C> {
-    /// Every state that can be reached was seen, and none is bad.
+    /// Every reachable state was visited, and none is bad.
     Complete,
-    /// These choices lead to a bad state, and no shorter list of them does.
+    /// A shortest sequence of transitions that leads to a bad state.
     Bad(Vec<C>),
-    /// The search came to its limit. Nothing bad was found so far, which proves nothing.
+    /// The search reached its state limit without finding a bad state, so it is inconclusive.
     Stopped,
 }
 
-/// A search under way.
+/// A breadth-first search in progress.
 pub struct Search<S: System, B> {
     system: S,
     is_bad: B,
-    /// How many states are seen at most.
+    /// The maximum number of states to visit.
     most: usize,
     seen: Digests,
-    /// How each state was reached: the place of the state before it, and which of its choices was taken.
+    /// For each visited state, the index of its parent and the index of the transition taken from there.
     ways: Vec<(u32, u32)>,
-    /// The states whose successors are still to be found: the last ones of `ways`.
+    /// The frontier of states that have not been expanded yet. They correspond to the last entries of `ways`.
     open: VecDeque<S::State>,
     choices: Vec<S::Choice>,
-    /// Whether a state was found for which there was no room.
+    /// Whether a new state was found after the state limit had been reached.
     is_full: bool,
-    /// The place of the bad state.
+    /// The index of the bad state, if one has been found.
     bad: Option<usize>,
 }
 
 impl<S: System, B: Fn(&S::State) -> bool> Search<S, B> {
-    /// A search for a state that `is_bad`, which gives up when it has seen `most` states.
+    /// Starts a search for a state that satisfies `is_bad`, visiting at most the given number of states.
     pub fn new(system: S, is_bad: B, most: usize) -> Self {
         let start = system.start();
         let mut search = Self {
@@ -108,12 +110,12 @@ impl<S: System, B: Fn(&S::State) -> bool> Search<S, B> {
         search
     }
 
-    /// How many different states were seen.
+    /// Returns the number of distinct states visited so far.
     pub fn states(&self) -> usize {
         self.ways.len()
     }
 
-    /// Searches to its end.
+    /// Runs the search to completion.
     pub fn run(&mut self) -> Outcome<S::Choice> {
         loop {
             if let Some(outcome) = self.advance(usize::MAX) {
@@ -122,7 +124,7 @@ impl<S: System, B: Fn(&S::State) -> bool> Search<S, B> {
         }
     }
 
-    /// Finds the successors of so many states more; `None` if that did not end the search.
+    /// Expands up to `states` more states. Returns the outcome, or `None` if the search has not finished.
     pub fn advance(&mut self, states: usize) -> Option<Outcome<S::Choice>> {
         for _ in 0..states {
             if let Some(bad) = self.bad {
@@ -161,7 +163,7 @@ impl<S: System, B: Fn(&S::State) -> bool> Search<S, B> {
         self.open.push_back(state);
     }
 
-    /// The choices that lead to a state, found by taking them again from the start.
+    /// Reconstructs the transitions that lead to a visited state, by replaying them from the initial state.
     fn way_to(&self, mut place: usize) -> Vec<S::Choice> {
         let mut taken = Vec::new();
         while place > 0 {
@@ -182,10 +184,10 @@ impl<S: System, B: Fn(&S::State) -> bool> Search<S, B> {
     }
 }
 
-/// A set of digests.
+/// A set of state hashes.
 pub(super) type Digests = HashSet<u64, BuildHasherDefault<Spread>>;
 
-/// Spreads digests over a table, whichever of their bits differ.
+/// A fast hasher that distributes 64-bit digests evenly, whichever of their bits differ.
 #[derive(Default)]
 pub(super) struct Spread(u64);
 
@@ -199,7 +201,8 @@ impl Hasher for Spread {
     }
 
     fn write_u64(&mut self, digest: u64) {
-        // The fraction of the golden ratio; both halves of the product depend on all bits.
+        // The multiplier is the fractional part of the golden ratio. Both halves of the product depend on all
+        // input bits.
         let product = u128::from(digest) * 0x9E37_79B9_7F4A_7C15;
         self.0 = (product >> 64) as u64 ^ product as u64;
     }

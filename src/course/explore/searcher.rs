@@ -1,7 +1,7 @@
-//! One interface for every search for a counterexample, which the page's button and `lightcone search` share.
+//! A common interface to all counterexample searches, used by the page and by `lightcone search`.
 //!
-//! A scene is searched in every order if its entry has an `every_order` claim, or by conversations if it has a plan for that.
-//! The sandbox is searched by runs under random faults.
+//! A scene is searched exhaustively if its catalogue entry has an `every_order` claim, or by two-node
+//! conversations if it has a plan for that. Sandbox programs are run under random faults.
 
 mod conversations;
 mod cuts;
@@ -28,52 +28,54 @@ use crate::scenes::{self, Claim, RunSpec, Scene};
 use conversations::ByConversations;
 use random_faults::{RandomFaults, TURNS};
 
-/// A search that advances in slices, so that its caller can report progress and stop it.
+/// A search that runs incrementally, so that its caller can report progress or cancel it.
 pub trait Searcher {
-    /// How many different states it has seen.
+    /// Returns the number of states visited so far.
     fn states(&self) -> usize;
 
-    /// The number of states at which it gives up.
+    /// Returns the number of states at which the search gives up.
     fn cap(&self) -> usize;
 
-    /// What else bounds it, as words to follow "no counterexample": `with 3 servers and 4 terms`. May be empty.
+    /// Describes the search's other limits as a phrase to follow "no counterexample", such as
+    /// `with 3 servers and 4 terms`. May be empty.
     fn bounds(&self) -> String;
 
-    /// Expands this many more states; `None` if that did not end the search.
+    /// Expands `states` more states. Returns the result, or `None` if the search has not finished.
     fn advance(&mut self, states: usize) -> Option<Searched>;
 }
 
-/// The result of a search.
+/// The result of a counterexample search.
 #[derive(Clone, Debug)]
 pub enum Searched {
-    /// A run that breaks a claim.
+    /// The search found a run that violates a claim.
     Counterexample {
-        /// The run.
+        /// The run that violates the claim.
         run: Box<RunSpec>,
-        /// The claim that it breaks.
+        /// The violated claim.
         claim: &'static Claim,
-        /// After how many turns.
+        /// The number of engine steps (turns) until the violation.
         turns: usize,
-        /// After a search of every order, which finds the shortest run: how many of
-        /// [`DRAWN`](every_order::DRAWN) random orders break the claim. `None` after a search that skips
-        /// orders, whose run is only the shortest found.
+        /// How many of [`DRAWN`](every_order::DRAWN) random interleavings violate the claim. `None` if the
+        /// search was not exhaustive, in which case a shorter counterexample may exist.
         drawn: Option<usize>,
     },
-    /// Every order within the bounds was tried, and none breaks a claim.
+    /// Every interleaving within the search's limits was explored, and none violates a claim.
     Proven,
-    /// No counterexample was found, which proves nothing. The sentence says why; it is empty if the cap was reached.
+    /// No counterexample was found, but the search was incomplete. The string gives the reason, and is empty
+    /// if the state limit was reached.
     NoneFound(String),
 }
 
-/// Whether [`start`] can search the scene.
+/// Returns whether [`start`] can search the scene for a counterexample.
 pub fn is_searchable(scene: &Scene) -> bool {
     scene.is_searchable()
 }
 
-/// Starts a search of a run's scene at the run's dials; `None` if the scene cannot be searched.
+/// Starts a counterexample search with the scene and settings of `run`. Returns `None` if the scene cannot be
+/// searched.
 ///
 /// # Errors
-/// When a setting does not fit the scene.
+/// Fails if a setting is not valid for the scene.
 pub fn start(run: &RunSpec) -> Result<Option<Box<dyn Searcher>>, BadSetting> {
     let Some(entry) = scenes::entry(run.scene.id) else { return Ok(None) };
     match (entry.every_order, entry.conversations) {
@@ -84,7 +86,7 @@ pub fn start(run: &RunSpec) -> Result<Option<Box<dyn Searcher>>, BadSetting> {
     }
 }
 
-/// The search of every order.
+/// The exhaustive search over all interleavings, adapted to the `Searcher` interface.
 struct Exhaustive {
     claim: &'static EveryOrder,
     searching: Searching,

@@ -1,4 +1,5 @@
-//! Searches of scenes' own programs, against a search through ordinary runs and against the runs that their ways make.
+//! Tests the interleaving search against a search that uses the full engine, and by replaying its
+//! counterexamples.
 
 use std::collections::{BTreeSet, VecDeque};
 
@@ -17,8 +18,8 @@ fn spec(scene: &str, dials: &[(&str, i64)]) -> RunSpec {
     RunSpec::new(scene, None, settings, Tape::default()).expect("settings that fit")
 }
 
-/// How many states ordinary runs reach, in which every message, timer and step of the script is let come next. What can be
-/// seen of a state is what the search counts as one.
+/// Counts the states that the full engine reaches when any message, timer or script step may come next.
+/// States are compared by the same data that the interleaving search uses.
 fn reached_by_runs(spec: &RunSpec) -> usize {
     let state = |engine: &Engine, steps: usize| {
         let nodes = NodeId::first(engine.setup().nodes.len());
@@ -76,7 +77,7 @@ fn the_shortest_order_that_burns_twice_is_a_run_that_breaks_the_claim() {
         let orders = Orders::new(spec.setup(), powers);
         let outcome = Search::new(&orders, |moment| burns_twice(&orders, moment), 1_000_000).run();
         let Outcome::Bad(way) = outcome else { panic!("{outcome:?}") };
-        // The command, its arrival, the patience, the pause, and the arrival of the second attempt.
+        // The steps are the command, its arrival, the timeout, the backoff and the arrival of the retry.
         assert_eq!(way.len(), 5, "{way:?}");
         spec.tape = orders.tape(&way).expect("it can come so in time");
         let mut engine = spec.start();
@@ -85,7 +86,8 @@ fn the_shortest_order_that_burns_twice_is_a_run_that_breaks_the_claim() {
         let finding = found.iter().find(|finding| finding.claim.id == "burns-once").expect("a claim");
         assert!(matches!(finding.verdict, Verdict::Broken(_)), "{:?}", finding.verdict);
     }
-    // With its keys on the disk it burns once, whatever is lost and whoever crashes between two turns.
+    // With persisted idempotency keys, the thruster burns at most once despite losses and crashes between
+    // turns.
     let keys = self::spec("thruster", &[one[0], one[1], ("thruster.remedy", 1)]);
     let orders = Orders::new(keys.setup(), Powers { losses: 2, crashes: 2 });
     let mut search = Search::new(&orders, |moment| burns_twice(&orders, moment), 1_000_000);
@@ -94,7 +96,8 @@ fn the_shortest_order_that_burns_twice_is_a_run_that_breaks_the_claim() {
     assert_eq!(orders.doubts().len(), 1, "its pauses are drawn: {:?}", orders.doubts());
 }
 
-/// What a program calls past changes nothing and sends nothing, and is past in every state that comes after.
+/// Checks that a message that a program declares obsolete has no effect, and stays obsolete in all later
+/// states.
 #[test]
 fn what_is_past_stays_past_and_changes_nothing() {
     let dials = [("thruster.commands", 2), ("thruster.lost", 1), ("thruster.remedy", 4)];
@@ -110,11 +113,13 @@ fn what_is_past_stays_past_and_changes_nothing() {
     assert!(searched.sum::<usize>() > 100);
 }
 
-/// Gives how many messages were tried.
+/// Delivers obsolete messages to explored node states, and asserts that they have no effect. Returns the
+/// number of deliveries checked.
 fn deliver_what_is_past(orders: &Orders, scene: &str) -> usize {
     let _ = Search::new(orders, |_| false, 20_000).run();
     let tables = &mut *orders.tables.borrow_mut();
-    // Where answers bear numbers of rounds, only the pairs that the search met can occur: no answer comes before its question.
+    // If replies carry round numbers, check only the pairs that the search encountered, because a reply
+    // cannot precede its request.
     let met = tables.past.clone();
     let mut checked = 0;
     for (place, met) in met.iter().enumerate() {
@@ -141,19 +146,20 @@ fn deliver_what_is_past(orders: &Orders, scene: &str) -> usize {
     checked
 }
 
-/// Whether one participant goes, and another stays.
+/// Returns whether one participant has committed while another has aborted.
 fn is_torn(orders: &Orders, moment: &Moment) -> bool {
     let participant = |node| orders.node(moment, NodeId(node));
     let decided = [1, 2, 3].map(|node| participant(node).program().and_then(Participant::decided));
     decided.contains(&Some(true)) && decided.contains(&Some(false))
 }
 
-/// Participants who settle it, from when all have said yes. Each loses patience once at most: otherwise terms would grow for ever.
+/// The state space of commit participants that decide by consensus after all have voted yes. Each times out
+/// at most once, or the terms would grow without bound.
 struct Settling<'o> {
     orders: &'o Orders,
-    /// The last participant who does.
+    /// The highest ID of a participant that may time out.
     last: u16,
-    /// Whether C is gone with the votes, and hears nothing.
+    /// Whether the coordinator is treated as crashed once all participants have voted.
     is_gone: bool,
 }
 
@@ -179,7 +185,7 @@ impl System for Settling<'_> {
         let (is_gone, tables) = (self.is_gone || !node(0).is_up(), self.orders.tables.borrow());
         choices.retain(|choice| match choice {
             Step::Timer(id, _) => id.0 <= self.last && tried(id.0) == 0,
-            // C never comes back, and whatever is said to it is lost.
+            // The coordinator never restarts, so messages to it are lost.
             Step::Deliver(message) => !is_gone || tables.messages[*message as usize].to != NodeId(0),
             _ => true,
         });
@@ -194,9 +200,9 @@ impl System for Settling<'_> {
     }
 }
 
-/// Either C is gone with the votes, and two settle it at the same time; or C is at work and may crash at any time, while one of
-/// them loses patience. Both at once have 13,324,493 states, which take two minutes: they are searched if `LIGHTCONE_ALL_ORDERS`
-/// is set.
+/// Checks agreement in two cases: the coordinator is gone and two participants propose concurrently, or it
+/// may crash at any time while one proposes. The combined case has 13,324,493 states and takes two minutes,
+/// so it runs only if `LIGHTCONE_ALL_ORDERS` is set.
 #[test]
 fn in_doubt_a_majority_settles_the_same_in_every_order() {
     let long = std::env::var_os("LIGHTCONE_ALL_ORDERS").map(|_| (4, 2, false));
@@ -209,8 +215,8 @@ fn in_doubt_a_majority_settles_the_same_in_every_order() {
     }
 }
 
-/// C may crash for good at any time after its question, with nothing or half of its decision told: nobody parts from the others,
-/// unless one gives up alone.
+/// Checks that participants disagree only if one aborts unilaterally. The coordinator may crash permanently
+/// at any time after requesting votes, having sent its decision to none or only some of them.
 #[test]
 fn in_doubt_only_who_gives_up_alone_parts_in_some_order() {
     for (doubt, crash, parts) in [(0, 2, false), (0, 4, false), (1, 2, false), (1, 4, false), (2, 4, true)] {

@@ -1,50 +1,50 @@
-//! Two-phase commit as a plain model: a coordinator, participants, and messages that stay where they are once sent.
+//! An abstract model of two-phase commit, in which a message stays available forever once it is sent.
 //!
 //! # Sources
 //! J. Gray and L. Lamport, *Consensus on Transaction Commit* (2006).
 
 use super::System;
 
-/// So many participants.
+/// A model of two-phase commit with a given number of participants.
 #[derive(Clone, Copy, Debug)]
 pub struct Commit {
     pub participants: u8,
 }
 
-/// A participant, by its number; sets of them are bits.
+/// A set of participants, with one bit for each.
 type Set = u16;
 
-/// Who is where, and what was sent.
+/// The state of the coordinator and the participants, including the messages sent.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct State {
-    /// Who has voted for it: the vote was sent, and stays.
+    /// The participants that have sent a yes vote.
     pub voted: Set,
-    /// Whose votes the coordinator has counted.
+    /// The participants whose votes the coordinator has counted.
     pub counted: Set,
-    /// Who has committed, and who has aborted.
+    /// The participants that have committed.
     pub committed: Set,
     pub aborted: Set,
-    /// What the coordinator has decided and sent to all.
+    /// The decision that the coordinator has broadcast (`true` to commit), if any.
     pub decided: Option<bool>,
 }
 
-/// What can happen next.
+/// A transition in the two-phase commit model.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Step {
-    /// A participant that works prepares, and sends its vote.
+    /// An undecided participant prepares and votes yes.
     Vote(u8),
-    /// A participant that works gives up by itself.
+    /// A participant that has not voted aborts unilaterally.
     GiveUp(u8),
     /// The coordinator counts a vote.
     Count(u8),
-    /// The coordinator decides to commit, or not to.
+    /// The coordinator decides to commit (`true`) or abort (`false`).
     Decide(bool),
-    /// A participant follows the coordinator.
+    /// A participant applies the coordinator's decision.
     Follow(u8),
 }
 
 impl State {
-    /// One has committed, and another has aborted.
+    /// Returns whether one participant has committed while another has aborted.
     pub fn is_torn(&self) -> bool {
         self.committed != 0 && self.aborted != 0
     }
@@ -88,7 +88,8 @@ impl System for Commit {
             Step::GiveUp(nth) => next.aborted |= 1 << nth,
             Step::Count(nth) => next.counted |= 1 << nth,
             Step::Decide(commits) => next.decided = Some(commits),
-            // Whoever had done the opposite would do as it is told: that nobody has to is what is searched for.
+            // A participant obeys even if it had done the opposite. The search checks that this never
+            // happens.
             Step::Follow(nth) if state.decided == Some(true) => {
                 next.committed |= 1 << nth;
                 next.aborted &= !(1 << nth);
@@ -101,7 +102,7 @@ impl System for Commit {
         next
     }
 
-    /// The state itself, as long as there are no more than 15 participants.
+    /// Packs the state into 64 bits, without collisions for up to 15 participants.
     fn digest(&self, state: &State) -> u64 {
         let State { voted, counted, committed, aborted, decided } = *state;
         let sets =

@@ -1,4 +1,4 @@
-//! The search against counts that are known, and against a puzzle whose shortest solution is.
+//! Tests the search against known state counts, and on a puzzle whose shortest solution is known.
 
 use super::commit::{Commit, State, Step};
 use super::*;
@@ -11,7 +11,7 @@ fn commit(participants: u8, is_bad: fn(&State) -> bool, most: usize) -> (usize, 
 
 #[test]
 fn two_phase_commit_has_so_many_states_and_is_torn_in_none() {
-    // Stateright counts 288 and 8,832 of the same model.
+    // The model checker Stateright also counts 288 and 8,832 states for this model.
     for (participants, states) in [(2, 56), (3, 288), (4, 1_568), (5, 8_832)] {
         assert_eq!(commit(participants, State::is_torn, 1_000_000), (states, Outcome::Complete));
     }
@@ -27,7 +27,7 @@ fn a_search_that_came_to_its_limit_is_never_complete() {
 
 #[test]
 fn the_way_to_a_state_is_the_shortest() {
-    // Each votes and is counted, the coordinator decides, and each follows.
+    // Three votes are sent and counted, the coordinator decides, and three participants commit.
     let all_committed = |state: &State| state.committed == 0b111;
     let (_, Outcome::Bad(way)) = commit(3, all_committed, 1_000_000) else { panic!("it can be reached") };
     assert_eq!(way.len(), 3 + 3 + 1 + 3);
@@ -37,7 +37,7 @@ fn the_way_to_a_state_is_the_shortest() {
     assert_eq!(commit(3, |_| true, 10).1, Outcome::Bad(Vec::new()), "the start itself");
 }
 
-/// Two jugs for 3 and 5 gallons, a tap and a drain.
+/// The water jug puzzle, with jugs of 3 and 5 gallons.
 struct Jugs;
 
 impl System for Jugs {
@@ -76,7 +76,7 @@ fn four_gallons_take_six_steps_and_a_search_in_slices_finds_the_same() {
     let mut slices = Search::new(Jugs, has_four, 100);
     let outcome = std::iter::repeat_with(|| slices.advance(1)).take(100).find_map(|outcome| outcome);
     assert_eq!(outcome, Some(Outcome::Bad(way.to_vec())));
-    // One of the two is always empty or full.
+    // One of the two jugs is always empty or full.
     let mut all = Search::new(Jugs, |_| false, 100);
     assert_eq!((all.run(), all.states()), (Outcome::Complete, 16));
 }

@@ -1,4 +1,5 @@
-//! The search by conversations as a [`Searcher`]: each stage of a scene's plan in turn, breadth first.
+//! Implements [`Searcher`] for the search over two-node conversations. Each stage of a scene's plan is
+//! searched breadth first, in order.
 
 use std::rc::Rc;
 
@@ -12,11 +13,11 @@ use crate::explore::search::{Outcome, Search, System};
 use crate::scenes::RunSpec;
 use crate::scenes::extras::conversations::ConversationPlan;
 
-/// A search by conversations in progress.
+/// A search in progress that explores only exchanges between two nodes at a time.
 pub(super) struct ByConversations {
     plan: &'static ConversationPlan,
     run: RunSpec,
-    /// The place of the current stage, and the states of those before it.
+    /// The index of the current stage in the search plan.
     stage: usize,
     earlier_states: usize,
     system: Rc<Conversations>,

@@ -1,21 +1,25 @@
-//! Replaces several cuts of a failing run by fewer and longer ones, which leaving out single faults cannot do.
+//! Shrinks a failing run by merging its network partitions (cuts) into fewer, longer ones. Removing single
+//! faults cannot achieve this.
 //!
-//! A storm cuts in short stretches, so a node that has to be away for long is cut off several times in a row.
+//! Random partitions are short, so a failure that needs a node to be isolated for long contains several in a
+//! row.
 
 use lightcone_engine::base::Sort;
 use lightcone_engine::sim::{Act, Action, Disruption, Engine, Planned, Span, SpanKind, Tape};
 
 use crate::scenes::RunSpec;
 
-/// A run with more cuts than this is left as it is, since each merger lists all candidates anew.
+/// The maximum number of partitions in a run for merging to be attempted. Each merge enumerates all candidate
+/// pairs again.
 const MAX_CUTS: usize = 60;
 
-/// Whether a run has cuts to merge.
+/// Returns whether `run` has enough partitions to merge, but not too many.
 pub(super) fn can_merge(run: &RunSpec) -> bool {
     (2..=MAX_CUTS).contains(&cuts(run.tape.actions()).len())
 }
 
-/// The run with its cuts merged as far as it still `fails`; `None` if it is unchanged. `ended` is the run at its end.
+/// Merges the partitions of `run` for as long as `fails` still holds. Returns `None` if nothing changed.
+/// `ended` is the engine at the end of `run`.
 pub(super) fn merged(
     run: &RunSpec,
     ended: &Engine,
@@ -28,7 +32,8 @@ pub(super) fn merged(
     };
     let mut fails = |actions: &[Action]| fails(&with(actions));
     let given = run.tape.actions();
-    // Ambushes first stay what they are, so that the later ones follow the leader if a merger changes it.
+    // First leave ambushes unpinned, so that later ones still hit the leader if a merge changes which node
+    // leads.
     let mut actions = fewest(given.to_vec(), &mut fails);
     if actions == given {
         let pinned: Vec<Action> = given.iter().map(|action| pinned(action, ended)).collect();
@@ -39,9 +44,9 @@ pub(super) fn merged(
     (actions != given).then(|| with(&actions))
 }
 
-/// Merges pair after pair.
+/// Repeatedly merges two partitions into one, for as long as `fails` still holds.
 fn fewest(mut actions: Vec<Action>, fails: &mut dyn FnMut(&[Action]) -> bool) -> Vec<Action> {
-    // A merger that was refused is not tried again: the cuts would be the same, and only their surroundings differ.
+    // Do not retry a rejected merge: the two partitions would be the same, and only the other faults differ.
     let mut refused: Vec<(Planned, Planned)> = Vec::new();
     while let Some(fewer) = pairs(&actions).into_iter().find_map(|[(kept, longer), (dropped, gone)]| {
         let pair = (longer.clone(), gone.clone());
@@ -60,7 +65,8 @@ fn fewest(mut actions: Vec<Action>, fails: &mut dyn FnMut(&[Action]) -> bool) ->
     actions
 }
 
-/// An ambush as the cut that it has made, which strikes the same node whatever is done to the other faults.
+/// Replaces an ambush, which picks its victim at run time, with a fixed isolation of the node that it hit in
+/// `ended`. Changing other faults then cannot redirect it.
 fn pinned(action: &Action, ended: &Engine) -> Action {
     let Act::Plan(Planned { from, until, fault: Disruption::Ambush { .. } }) = action.act else {
         return action.clone();
@@ -75,7 +81,7 @@ fn pinned(action: &Action, ended: &Engine) -> Action {
     Action { after_turn: action.after_turn, act: Act::Plan(Planned { from: span.from, until, fault }) }
 }
 
-/// The cuts with their places on the tape, in the order of time.
+/// Returns the planned partitions with their indices in `actions`, sorted by start time.
 fn cuts(actions: &[Action]) -> Vec<(usize, &Planned)> {
     let mut all = Vec::new();
     for (place, action) in actions.iter().enumerate() {
@@ -92,7 +98,8 @@ fn cuts(actions: &[Action]) -> Vec<(usize, &Planned)> {
     all
 }
 
-/// Pairs of cuts of which the first may take over the time of the second: each with the next like it, and then any neighbours.
+/// Returns the candidate merges, in each of which the first partition would be extended to cover the second.
+/// Consecutive partitions of identical shape come first, then all other neighbours.
 fn pairs(actions: &[Action]) -> Vec<[(usize, &Planned); 2]> {
     let cuts = cuts(actions);
     let alike = cuts.iter().enumerate().filter_map(|(nth, one)| {

@@ -1,6 +1,7 @@
-//! The units of work of a search under random faults: trying attempts, and shrinking one that fails.
+//! The units of work of a random-fault search: running attempts, and shrinking a failing one.
 //!
-//! A job's result depends on the job and on the search's attempts alone, so any thread or web worker can do it.
+//! A job's result depends only on the job and on the search's attempts, so any thread or web worker can
+//! execute it.
 
 use std::ops::Range;
 
@@ -12,62 +13,64 @@ use crate::explore::shrink::{Shrunk, shrink_within};
 use crate::scenes::sandbox::workload::referee::{Detail, is_judged_in_full};
 use crate::scenes::{Claim, RunSpec};
 
-/// What shrinking a run may cost, in events and in steps of the interpreter: for a first comparison, and for the run that is shown.
+/// The budget in (events, interpreter steps) for the quick shrinking used to compare failing runs. The run
+/// that is shown gets the `THOROUGH` budget.
 const QUICK: (u64, u64) = (60_000, 30_000_000);
 const THOROUGH: (u64, u64) = (2_000_000, 1_000_000_000);
 
-/// With more stragglers than this, they stay one fault, since a run plans only so many.
+/// The maximum number of delayed messages to convert into individual faults. Beyond this they stay one fault,
+/// because the number of planned faults in a run is limited.
 const MAX_STRAGGLERS: usize = 400;
 
-/// A unit of work.
+/// A unit of work in a random-fault search.
 #[derive(Clone, Debug)]
 pub enum Job {
-    /// Run these attempts.
+    /// Run the attempts with these numbers.
     Try(Range<u64>),
-    /// Shrink this failing attempt, within a small budget.
+    /// Shrink the failing attempt with this number, within a small budget.
     Shrink(u64),
-    /// Go on shrinking this attempt's run, until no fault can be left out.
+    /// Continue shrinking this attempt's run with a large budget, until no fault can be removed.
     Finish(u64, Box<RunSpec>),
 }
 
 /// The result of a [`Job`].
 #[derive(Clone, Debug)]
 pub enum Done {
-    /// The attempts from this one on.
+    /// The results of consecutive attempts, starting at the given attempt number.
     Tried(u64, Vec<Tried>),
-    /// What is left of this attempt; `None` if it does not fail.
+    /// An attempt's number and its shrunk run, which is `None` if the attempt does not fail.
     Shrunk(u64, Option<Small>),
 }
 
-/// What an attempt cost, and how it ended.
+/// The cost and outcome of one run under random faults.
 #[derive(Clone, Copy, Debug)]
 pub struct Tried {
-    /// Its turns.
+    /// The number of engine turns that the run took.
     pub turns: u64,
-    /// Its steps of the interpreter.
+    /// The number of interpreter steps that the run took.
     pub steps: u64,
-    /// Whether the monitor halted it.
+    /// Whether a failed check halted the run.
     pub fails: bool,
-    /// What else matters under a workload.
+    /// Further classification of the outcome, for runs with a client workload.
     pub detail: Detail,
 }
 
 /// A failing run after shrinking.
 #[derive(Clone, Debug)]
 pub struct Small {
-    /// The run.
+    /// The shrunk run.
     pub run: Box<RunSpec>,
-    /// The claim that it breaks.
+    /// The claim that the run violates.
     pub claim: &'static Claim,
-    /// How many faults are left.
+    /// The number of faults left after shrinking.
     pub faults: usize,
-    /// After how many turns it fails.
+    /// The number of engine turns until the failure.
     pub turns: u64,
-    /// Whether the budget sufficed to try leaving out each of them.
+    /// Whether the run is known to be minimal, because the budget sufficed to try removing each fault.
     pub is_least: bool,
 }
 
-/// Does a job. `attempt` gives the run of an attempt's number.
+/// Executes a job. `attempt` maps an attempt number to its run.
 pub(crate) fn work(job: Job, attempt: &dyn Fn(u64) -> RunSpec) -> Done {
     match job {
         Job::Try(attempts) => {
@@ -87,7 +90,7 @@ pub(crate) fn work(job: Job, attempt: &dyn Fn(u64) -> RunSpec) -> Done {
     }
 }
 
-/// Removes the faults that a run's failure does not need; `None` if it does not fail.
+/// Removes the faults that a run's failure does not need. Returns `None` if the run does not fail.
 pub(crate) fn shrunk(run: &RunSpec) -> Option<Small> {
     shrunk_within(THOROUGH, run)
 }
@@ -97,21 +100,23 @@ pub(super) fn shrunk_within((events, steps): (u64, u64), run: &RunSpec) -> Optio
     let claim = run.scene.claim(ended.halt()?.1.claim)?;
     let steps_an_event = ended.monitored() / (ended.trace().len() as u64).max(1);
     let budget = events.min(steps / steps_an_event.max(1));
-    // Without latency the links would lose the delays that the text gives them.
+    // Keep the latency fault, or the links would lose the delays that the program's header specifies.
     let shrink = |run: &RunSpec| {
         shrink_within(budget, run, claim, None, &["latency"]).filter(|it| it.violation.is_some())
     };
     let mut least = shrink(&itemised(run, &ended)).or_else(|| shrink(run))?;
-    // The shrinker keeps all that happens to a message, which may be both doubled and held back.
+    // The shrinker treats all effects on one message as a unit, so try disabling duplication and reordering
+    // separately.
     for dial in ["reliable.duplicate", "reliable.reorder"] {
         if let Some(smaller) = without_rate(&least.spec, dial).as_ref().and_then(shrink) {
             least = smaller;
         }
     }
-    // Mergers have a budget of their own. Whatever they change is shrunk again, since another fault may now be needless.
+    // Merging partitions has its own budget. Shrink again after a merge, because another fault may have
+    // become unnecessary.
     let mut spent = 0;
     let mut fails = |run: &RunSpec| {
-        // A cut that outlasts a workload's storm would make the run one that owes no answers.
+        // A partition that outlasts the workload's fault period would exempt the run from the liveness check.
         spent < budget && is_judged_in_full(run) && {
             let ended = finish(run);
             spent += ended.trace().len() as u64;
@@ -128,14 +133,15 @@ pub(super) fn shrunk_within((events, steps): (u64, u64), run: &RunSpec) -> Optio
     Some(Small { run: Box::new(spec), claim, faults: left, turns: position.turn, is_least })
 }
 
-/// The run at its end.
+/// Executes `run` to its end, and returns the engine.
 pub(super) fn finish(run: &RunSpec) -> Engine {
     let mut engine = run.start();
     while engine.step().is_ok() {}
     engine
 }
 
-/// The same run with a fault for each straggler, and without the faults that were planned for after its end.
+/// Rewrites `run` with a separate fault for each randomly delayed message, and without the faults planned for
+/// after its end.
 fn itemised(run: &RunSpec, ended: &Engine) -> RunSpec {
     let trace = ended.trace();
     let stragglers: Vec<Disruption> = (trace
@@ -163,7 +169,8 @@ fn itemised(run: &RunSpec, ended: &Engine) -> RunSpec {
     itemised
 }
 
-/// The run with a dial of `reliable` at zero, if that fault both doubles and holds back messages in it.
+/// Returns `run` with the rate `dial` set to zero, or `None` unless the run has both duplication and
+/// reordering enabled.
 fn without_rate(run: &RunSpec, dial: &str) -> Option<RunSpec> {
     let all = run.all_settings();
     let has_both =

@@ -1,7 +1,8 @@
-//! The search that judges a learner's mend once the step's facts hold: runs under random faults, with a fixed seed and budget.
+//! Tests a learner's fix under random faults, with a fixed seed and budget, once it has passed the lesson
+//! step's own checks.
 //!
-//! Points depend on its seed, its budget and its mixture of faults, so none of them ever changes. The verdict is that of the
-//! first failing run, and does not depend on shrinking.
+//! Grades depend on the seed, the budget and the mixture of faults, so these must never change. The first
+//! failing run determines the verdict, which does not depend on shrinking.
 
 use std::cell::OnceCell;
 
@@ -15,41 +16,44 @@ use crate::scenes::{Claim, RunSpec, sandbox};
 
 const SEED: Seed = Seed(1);
 
-/// The budget in turns of all runs, and what beginning a run counts for.
+/// The search's budget in engine turns over all runs. Starting a run costs an extra `BEGINNING` turns.
 const MAX_TURNS: u64 = 30_000;
 const BEGINNING: u64 = 10;
 
-/// The budget in steps of the interpreter, which bounds the search of a slow program.
+/// The search's budget in interpreter steps, which limits the time spent on a slow program.
 const MAX_STEPS: u64 = 50_000_000;
 
-/// The search for the mends of one goal.
+/// A random-fault search that tests learners' fixes for one lesson goal.
 pub struct MendSearch {
     solution: RunSpec,
-    /// Whether the lesson's own mend passes; searched at first need.
+    /// Whether the lesson's reference fix passes the search. Computed on first use.
     applies: OnceCell<bool>,
 }
 
 /// A run in which an assertion fails, a handler panics or a limit is exceeded.
 pub struct Failure {
-    /// The run.
+    /// The failing run.
     pub run: RunSpec,
-    /// The claim that it breaks.
+    /// The claim that the run violates.
     pub claim: &'static Claim,
     ended: Engine,
 }
 
 impl MendSearch {
-    /// `solution` is the step's run of the lesson's own mend. Its settings hold in the search, and its seed and acts do not.
+    /// Creates a search from `solution`, the run of the lesson's reference fix. The search uses that run's
+    /// settings, but not its seed or interventions.
     pub fn new(solution: &RunSpec) -> Self {
         Self { solution: solution.clone(), applies: OnceCell::new() }
     }
 
-    /// Whether this text must be searched. The lesson's own mend passes either way.
+    /// Returns whether the program `text` needs to be searched. The lesson's reference fix is accepted
+    /// without a search.
     pub fn is_needed(&self, text: &str) -> bool {
         self.solution.program() != Some(text)
     }
 
-    /// The run that refutes a text. `None` also if the lesson's own mend fails the search, since the facts alone judge then.
+    /// Returns a run in which the program `text` fails, if one is found. Returns `None` if the reference fix
+    /// also fails the search, because then only the step's own checks count.
     pub fn refute(&self, text: &str) -> Option<Failure> {
         let run = self.solution.clone().with_program(text).ok().filter(|_| self.is_needed(text))?;
         first_failure(&run).filter(|_| *self.applies.get_or_init(|| first_failure(&self.solution).is_none()))
@@ -57,18 +61,18 @@ impl MendSearch {
 }
 
 impl Failure {
-    /// The label of the event at which it fails, with the program's line.
+    /// Returns the label of the failing event, which includes the program's line number.
     pub fn label(&self) -> String {
         self.ended.halt().map(|(_, halt)| halt.label.clone()).unwrap_or_default()
     }
 
-    /// The run without the faults that the failure does not need.
+    /// Returns the run without the faults that the failure does not need.
     pub fn shrunk(&self) -> RunSpec {
         jobs::shrunk(&self.run).map_or_else(|| self.run.clone(), |it| *it.run)
     }
 }
 
-/// The first run of the search that fails.
+/// Runs a program under random faults, and returns the first run that fails, if any.
 pub fn first_failure(run: &RunSpec) -> Option<Failure> {
     runs(run).find_map(|(run, ended)| {
         let claim = run.scene.claim(ended.halt()?.1.claim)?;
@@ -76,7 +80,8 @@ pub fn first_failure(run: &RunSpec) -> Option<Failure> {
     })
 }
 
-/// A sentence that counts the search's runs and their faults. `None` if one of them fails, or none has a fault.
+/// Returns a sentence that reports how many runs and faults the program survived. Returns `None` if a run
+/// fails or no fault occurred.
 #[doc(hidden)]
 pub fn survived(run: &RunSpec) -> Option<String> {
     let (mut count, mut faults) = (0_usize, [0_usize; 5]);
@@ -110,12 +115,13 @@ pub fn survived(run: &RunSpec) -> Option<String> {
     (!met.is_empty()).then(|| say!("survived.all", count, faults = met.join(", ")))
 }
 
-/// All runs of the search, each at its end.
+/// Iterates over the search's runs, each with the engine in its final state.
 pub fn runs(run: &RunSpec) -> impl Iterator<Item = (RunSpec, Engine)> + use<> {
     let mut base = run.clone();
     (base.seed, base.tape) = (SEED, Tape::default());
     let source = sandbox::source(base.dials());
-    // The mixture has no `partitions`, `crash-stop` or traitors, and would pass every text that names them.
+    // The basic mixture has no `partitions`, `crash-stop` or traitors, so it would not test a program that
+    // declares them.
     let is_beyond =
         source.traitors.is_some() || source.faults.iter().any(|id| lightcone_faults::find(id).is_none());
     let storms = is_beyond.then(|| Attempts::new(&base));

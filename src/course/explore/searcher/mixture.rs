@@ -1,6 +1,7 @@
-//! The mixture of faults that the sandbox's searches draw for each attempt.
+//! The random mixture of faults that the sandbox's searches sample for each attempt.
 //!
-//! Points depend on it through [`super::mend`], so it never changes. A search that needs other faults gets a mixture of its own.
+//! Grades depend on it through [`super::mend`], so it must never change. A search that needs other faults
+//! must define its own mixture.
 
 use lightcone_engine::base::{Cause, Chance, NodeId, Seed};
 use lightcone_engine::sim::Settings;
@@ -8,7 +9,8 @@ use lightcone_engine::sim::Settings;
 use crate::scenes::RunSpec;
 use crate::scenes::sandbox::Source;
 
-/// The faults that can be drawn, in the order of their draws. A fault that the catalogue gains is not added.
+/// The faults that can be sampled, in sampling order. Do not add new catalogue faults here, because grades
+/// depend on this list.
 const FAULTS: [&str; 12] = [
     "reliable",
     "latency",
@@ -24,10 +26,11 @@ const FAULTS: [&str; 12] = [
     "liars",
 ];
 
-/// One percent as the value of a dial.
+/// One percent in millionths, the unit of probability settings.
 const PERCENT: i64 = 10_000;
 
-/// The run of an attempt, counted from 0. The first is `run` itself.
+/// Returns the run for attempt `nth`, with its own seed and random fault settings. Attempt 0 is `run`
+/// unchanged.
 pub(super) fn attempt(run: &RunSpec, source: &Source, nth: u64) -> RunSpec {
     let mut varied = run.clone();
     if nth > 0 {
@@ -38,7 +41,8 @@ pub(super) fn attempt(run: &RunSpec, source: &Source, nth: u64) -> RunSpec {
     varied
 }
 
-/// Whether the attempts differ from each other.
+/// Returns whether attempts can differ from each other, through randomness in the program, faults or changed
+/// settings.
 pub(super) fn varies(run: &RunSpec, source: &Source) -> bool {
     source.draws
         || source.traitors.is_some()
@@ -46,7 +50,7 @@ pub(super) fn varies(run: &RunSpec, source: &Source) -> bool {
         || *run.settings() != Settings::default()
 }
 
-/// The run's own dials and broken assumptions stay as they are.
+/// Samples the fault settings for attempt `nth`. Dials and faults that `run` sets explicitly are preserved.
 fn settings(run: &RunSpec, source: &Source, nth: u64) -> Settings {
     let cause = Cause { from: NodeId(0), to: NodeId(0), nth, copy: 0, hop: 0 };
     let mut draw = Chance::new(run.seed, "search").draw("faults", cause);
@@ -54,13 +58,14 @@ fn settings(run: &RunSpec, source: &Source, nth: u64) -> Settings {
     let is_broken = |id: &str| run.settings().assume.get(id) == Some(&false);
     let may_break = |id: &str| is_broken(id) || source.faults.contains(&id);
     let (delay, ends) = (source.delay.0 as i64, source.ends.0 as i64);
-    // A message that is held back until the end would make `at_end` fail for no fault of the program.
+    // A message delayed until the end of the run would make `at_end` fail even for a correct program.
     let most_lag = source.calm.map_or(ends, |calm| (ends - calm.0 as i64) / 2).max(delay);
     let (unreliable, late) = (i64::from(may_break("reliable")), i64::from(may_break("latency")));
     let dials = [
         ("reliable.loss", unreliable * PERCENT * pick(&[0, 5, 15, 30, 50])),
         ("reliable.duplicate", unreliable * PERCENT * pick(&[0, 0, 10, 30])),
-        // Single messages are held back, and not all by jitter, so that shrinking can tell which must be late.
+        // Delay individual messages instead of adding jitter to all, so that shrinking can tell which ones
+        // must be late.
         ("reliable.reorder", late * PERCENT * pick(&[0, 10, 25, 50])),
         ("reliable.lag", (delay * pick(&[2, 5, 12])).min(most_lag)),
         ("reliable.corrupt", 0),

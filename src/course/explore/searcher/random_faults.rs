@@ -1,7 +1,8 @@
-//! The sandbox's search: runs under random faults, of which the failing ones are shrunk.
+//! The sandbox's search, which runs a program under random faults and shrinks the failing runs.
 //!
-//! Each attempt draws which faults act and how strongly, since a bug that needs a calm network hides in a stormy one. Unlike a
-//! search of orders it follows timers, clocks and `at_end` exactly, and it proves nothing.
+//! Each attempt samples which faults are active and how strong they are, because heavy faults can hide a bug
+//! that needs a calm network. Unlike the interleaving search, this one models timers, clocks and `at_end`
+//! exactly, but it cannot prove correctness.
 
 use std::sync::Arc;
 
@@ -18,21 +19,24 @@ use crate::explore::storm::{self, Hazard, Storm};
 use crate::scenes::RunSpec;
 use crate::scenes::sandbox::{self, CRASH_STOP, PARTITIONS, Source};
 
-/// After how many turns of all attempts a search gives up, unless it is told otherwise. The state after each turn counts as one.
+/// The default budget of a random-fault search, in engine turns over all attempts. Progress reports count
+/// each turn as one state.
 pub const TURNS: u64 = 300_000;
 
-/// How many steps of the interpreter a search of [`TURNS`] may take, so that a slow program ends as soon as a quick one.
+/// The budget in interpreter steps for a search of [`TURNS`] turns, which keeps a slow program's search from
+/// taking much longer.
 const STEPS: u64 = 500_000_000;
 
-/// The faults of the header that storms have hazards for.
+/// The faults in a program's header that the random fault generator (`Storm`) can produce.
 const STORMY: [&str; 5] = ["reliable", "latency", "crashes", PARTITIONS, CRASH_STOP];
 
-/// The words for what bounds the search.
+/// Returns the translated description of the search's limits.
 pub fn bounds() -> &'static str {
     translated!("sandbox.search.bounds")
 }
 
-/// The schedule of a search that gives up after so many turns. It needs no interpreter.
+/// Creates the job schedule for a search with a budget of `turns` engine turns. This does not need the
+/// interpreter.
 pub fn schedule(run: &RunSpec, turns: u64) -> Schedule {
     let varies = run.workload().is_some() || mixture::varies(run, &sandbox::source(run.dials()));
     let attempts = if varies { u64::MAX } else { 1 };
@@ -40,23 +44,26 @@ pub fn schedule(run: &RunSpec, turns: u64) -> Schedule {
     Schedule::new(Budget { attempts, turns, steps: steps.unwrap_or(u64::MAX) })
 }
 
-/// The attempts of a search. Each is a function of the run, its seed and the attempt's number.
+/// Generates the runs of a random-fault search. Each depends only on the base run, its seed and the attempt
+/// number.
 pub struct Attempts {
-    /// The run that is varied, without its tape.
+    /// The base run that each attempt varies, without its recorded interventions.
     run: RunSpec,
     source: Arc<Source>,
-    /// The same without `crashes` if they can be planned. The mixture's are numbered, so one that is left out moves the others.
+    /// The program's settings without `crashes`, if crashes can be planned at fixed times instead. Unplanned
+    /// crashes shrink poorly: they are numbered, so removing one shifts the others.
     mixed: Source,
-    /// The same with only the faults that storms leave to the mixture, such as `pauses`.
+    /// The program's settings with only the faults that `Storm` cannot generate, such as `pauses`.
     others: Source,
     allowed: Vec<Hazard>,
     kinds: Vec<String>,
-    /// Those of a text with a workload: the runs of its submission, and then further ones.
+    /// For a program with a workload, the runs to use instead: those of its submission, followed by further
+    /// ones.
     submitted: Option<Runs>,
 }
 
 impl Attempts {
-    /// Those for a run of the sandbox.
+    /// Creates the attempt generator for a sandbox run.
     pub fn new(run: &RunSpec) -> Self {
         let mut run = run.clone();
         run.tape = Tape::default();
@@ -69,7 +76,7 @@ impl Attempts {
         Self { allowed, kinds: source.kinds(), run, source, mixed, others, submitted }
     }
 
-    /// Does a job of the search's schedule.
+    /// Executes one job of the search.
     pub fn work(&self, job: Job) -> Done {
         match &self.submitted {
             Some(runs) => runs.work(job),
@@ -77,9 +84,11 @@ impl Attempts {
         }
     }
 
-    /// The run of an attempt. The first is the run as it was given. Of four, one has the mixture of single faults, one a storm of
-    /// several hazards, and two a storm of one: Raft's Figure 8 is ten times as frequent under an ambush alone. With faults
-    /// that no storm has, two have the mixture.
+    /// Returns the run for attempt `nth`. Attempt 0 is the base run.
+    ///
+    /// Of every four attempts, one uses the basic fault mixture, one a `Storm` of several fault kinds, and
+    /// two a `Storm` of a single kind. Single kinds matter: Raft's Figure 8 bug is ten times as frequent with
+    /// ambushes alone. If the program declares faults that `Storm` lacks, two of the four use the mixture.
     pub fn run(&self, nth: u64) -> RunSpec {
         if let Some(runs) = &self.submitted {
             return runs.run(nth + 1);
@@ -115,7 +124,7 @@ impl Attempts {
         if nth % 4 == 2 && !several.is_empty() {
             return storm.draw(&base, seed, &several);
         }
-        // The mixture has the single faults already.
+        // The mixture already covers faults on single messages, so give those a low weight.
         let weight = |hazard: &Hazard| match hazard {
             Hazard::Loss | Hazard::Copies | Hazard::Delay => 1,
             Hazard::Ambush | Hazard::Stragglers => 12,
@@ -126,11 +135,12 @@ impl Attempts {
         storm.draw(&base, seed, &[storm::pick(&mut draw, &weighted)])
     }
 
-    /// A protocol's timers may be in proportion to its links or to the length of its run, so storms are scaled by either.
+    /// Configures the random fault generator. Its time unit follows either the link delay or the run's
+    /// length, because a protocol's timers may scale with either.
     fn storm(&self, is_scaled_by_length: bool) -> Storm<'_> {
         let Source { delay, ends, calm, .. } = *self.source;
         let length = calm.unwrap_or(ends).min(ends);
-        // A message that is held back until the end would make `at_end` fail for no fault of the program.
+        // A message delayed until the end of the run would make `at_end` fail even for a correct program.
         let room = calm.map_or(ends.0, |_| (ends.0 - length.0) / 2).max(delay.0);
         Storm {
             nodes: self.source.nodes.len(),
@@ -143,14 +153,15 @@ impl Attempts {
     }
 }
 
-/// The hazards that the header and the run's broken assumptions allow, and that the run's dials do not rule out.
+/// Returns the kinds of random fault that the program's header or the run enables, except those ruled out by
+/// the run's parameter values.
 pub(super) fn allowed(run: &RunSpec, source: &Source) -> Vec<Hazard> {
     let settings = run.settings();
     let may = |id: &str| source.faults.contains(&id) || settings.assume.get(id) == Some(&false);
     let is_off = |dial: &str| settings.dials.get(dial) == Some(&0);
     let cuts = may(PARTITIONS) || may("reliable") && !is_off("reliable.loss");
     let delays = may("latency") && !is_off("reliable.reorder");
-    // Planned crashes know no dials, so turned ones leave all crashes to the mixture.
+    // Planned crashes ignore the crash dials, so leave all crashes to the mixture if any such dial is set.
     let crashes = may("crashes") && !settings.dials.keys().any(|dial| dial.starts_with("crashes."));
     let all = [
         (Hazard::Loss, may("reliable")),
@@ -166,14 +177,15 @@ pub(super) fn allowed(run: &RunSpec, source: &Source) -> Vec<Hazard> {
     all.into_iter().filter_map(|(hazard, is_allowed)| is_allowed.then_some(hazard)).collect()
 }
 
-/// A search in progress, in this process.
+/// A random-fault search running in the current process.
 pub struct RandomFaults {
     schedule: Schedule,
     threads: Threads<Job, Done>,
 }
 
 impl RandomFaults {
-    /// A search that gives up after so many turns. Its result is the same on any number of threads; `None` uses all cores.
+    /// Starts a search with a budget of `turns` engine turns. If `threads` is `None`, it uses all cores. The
+    /// result does not depend on the thread count.
     pub fn new(run: &RunSpec, turns: u64, threads: Option<usize>) -> Self {
         let attempts = Attempts::new(run);
         Self { schedule: schedule(run, turns), threads: Threads::new(threads, move |job| attempts.work(job)) }

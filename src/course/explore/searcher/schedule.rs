@@ -1,7 +1,9 @@
-//! Hands out the jobs of a search under random faults, and decides from their results when it ends and what it has found.
+//! Issues the jobs of a random-fault search, and decides from their results when it ends and what it has
+//! found.
 //!
-//! Attempts are counted in the order of their numbers, whichever ends first. So the result does not depend on how many threads or
-//! web workers do the jobs, and a search whose budget is raised ends like one that had it from the start.
+//! Attempts are counted in numerical order, regardless of which finishes first. The result therefore does not
+//! depend on the number of threads or web workers. Raising the budget later gives the same result as starting
+//! with it.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, VecDeque};
@@ -13,63 +15,69 @@ use super::Searched;
 use super::jobs::{Done, Job, Small, Tried};
 use crate::scenes::sandbox::workload::referee::Detail;
 
-/// What beginning a run counts for, in turns.
+/// The cost of starting a run, expressed in engine turns.
 const BEGINNING: u64 = 10;
 
-/// How many failing runs are shrunk, and within how many turns after the first one the others must be found.
+/// The number of failing runs to collect and shrink. They must be found within `FURTHER_TURNS` turns of the
+/// first.
 const SHRUNK: usize = 6;
 const FURTHER_TURNS: u64 = 6_000;
 
-/// While the best run has more faults than `FEW`, the search goes on for as many turns again or one more failure, so often at most.
+/// The number of faults above which the search is extended to find a smaller counterexample. Each of at most
+/// `MAX_EXTENSIONS` extensions allows one more failure and `FURTHER_TURNS` more turns.
 const FEW: usize = 4;
 const MAX_EXTENSIONS: usize = 6;
 
-/// For how long after a missing answer it looks for a wrong one, which says more about the mistake: about a second.
+/// The extra budget, about a second's worth, for finding a wrong reply after a missing one was found. A wrong
+/// reply says more about the bug.
 const FOR_WRONG_ANSWER: Budget = Budget { attempts: 150, turns: 40_000, steps: 50_000_000 };
 
-/// The size of a job of attempts, in turns and in steps: some tens of milliseconds.
+/// The target size of a job in engine turns. Together with `JOB_STEPS`, it keeps a job to tens of
+/// milliseconds.
 const JOB_TURNS: u64 = 1_000;
 const JOB_STEPS: u64 = 2_000_000;
 
-/// When a search gives up: as soon as it reaches one of these.
+/// The limits of a search, which stops as soon as it reaches any of them.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Budget {
     pub(crate) attempts: u64,
     pub(crate) turns: u64,
-    /// Steps of the interpreter.
+    /// The number of interpreter steps.
     pub(crate) steps: u64,
 }
 
-/// A search, apart from the work itself.
+/// The scheduler of a random-fault search. It issues jobs and collects their results, but does not execute
+/// them.
 #[derive(Clone, Debug)]
 pub struct Schedule {
     budget: Budget,
-    /// The budget used by the counted attempts.
+    /// The budget used by the attempts counted so far.
     spent: Budget,
-    /// How many attempts an earlier schedule has done.
+    /// The number of initial attempts skipped because an earlier search ran them.
     skipped: u64,
-    /// How many attempts had a history that the checker could not decide, and how many were cut short.
+    /// The number of attempts whose operation history the consistency checker could not decide.
     pub(super) undecided: u64,
     pub(super) cut_short: u64,
-    /// If the first failure is a missing answer, what was spent up to its end. It is shrunk only if no wrong answer follows.
+    /// The budget spent up to the first failure, if that failure is a missing reply. That run is shrunk only
+    /// if no wrong reply is found later.
     missing: Option<Budget>,
-    /// How many attempts were handed out.
+    /// The number of attempts issued as jobs so far.
     handed_out: u64,
-    /// The results that wait for those of earlier attempts.
+    /// Results that arrived out of order and are waiting for those of earlier attempts, by attempt number.
     early: BTreeMap<u64, Tried>,
-    /// For each failing attempt that is counted, the turns spent up to its end.
+    /// For each failing attempt counted, the total number of engine turns spent when it ended.
     failures: Vec<u64>,
-    /// The shrinking jobs that are not handed out yet, and how many have no result yet.
+    /// The shrinking jobs that have not been issued yet.
     shrinks: VecDeque<Job>,
     open_shrinks: usize,
     best: Option<(u64, Small)>,
-    /// How many failing runs it shrinks before it looks at their sizes.
+    /// The number of failing runs to shrink before comparing their sizes.
     wanted: usize,
-    /// How often it has gone on for a smaller run.
+    /// The number of times the search has been extended to look for a smaller counterexample.
     extensions: usize,
-    /// Whether the best run has got its thorough shrinking.
+    /// Whether the final, thorough shrinking of the best counterexample has been scheduled.
     is_finishing: bool,
-    /// Whether it has settled for the missing answer, and counts no more attempts.
+    /// Whether the search has accepted a missing reply as its result, and counts no more attempts.
     is_closed: bool,
 }
 
@@ -95,38 +103,40 @@ impl Schedule {
         }
     }
 
-    /// The same, content with so many failing runs if one of them shrinks well.
+    /// Sets the number of failing runs to collect. More are collected if none shrinks to a few faults.
     pub(super) fn with_failures(self, wanted: usize) -> Self {
         Self { wanted, ..self }
     }
 
-    /// The same without its first attempts, which have held.
+    /// Skips the first `attempts` attempts, which have already passed.
     pub(super) fn after(self, attempts: u64) -> Self {
         Self { skipped: attempts, handed_out: attempts, spent: Budget { attempts, ..self.spent }, ..self }
     }
 
-    /// The attempts that are counted, and the number at which it gives up.
+    /// Returns the number of attempts counted so far, and their limit.
     pub fn runs(&self) -> (u64, u64) {
         (self.spent.attempts, self.budget.attempts)
     }
 
-    /// The turns that are counted, and the number at which it gives up.
+    /// Returns the number of engine turns spent so far, and their limit.
     pub fn progress(&self) -> (usize, usize) {
         let size = |turns: u64| usize::try_from(turns).unwrap_or(usize::MAX);
         (size(self.spent.turns.min(self.budget.turns)), size(self.budget.turns))
     }
 
-    /// Whether an attempt has failed, so that a counterexample will come.
+    /// Returns whether an attempt has failed, in which case the search will produce a counterexample.
     pub fn has_failure(&self) -> bool {
         !self.failures.is_empty() || self.missing.is_some()
     }
 
-    /// Whether it has ended for lack of turns or steps, and could go on.
+    /// Returns whether the search ran out of turns or interpreter steps without a failure, and could continue
+    /// with a larger budget.
     pub fn can_go_on(&self) -> bool {
         !self.has_failure() && self.has_tried_enough() && self.spent.attempts < self.budget.attempts
     }
 
-    /// Goes on with twice the budget. The jobs that are still out count as lost.
+    /// Continues the search with twice the budget. Outstanding jobs are treated as lost, and are issued
+    /// again.
     pub fn go_on(&mut self) {
         self.budget.turns = self.budget.turns.saturating_mul(2);
         self.budget.steps = self.budget.steps.saturating_mul(2);
@@ -134,7 +144,7 @@ impl Schedule {
         self.handed_out = self.spent.attempts;
     }
 
-    /// The next job; `None` while it waits for results, and once it has ended.
+    /// Returns the next job, or `None` if the search is waiting for results or has ended.
     pub fn next_job(&mut self) -> Option<Job> {
         if let Some(job) = self.shrinks.pop_front() {
             return Some(job);
@@ -150,7 +160,7 @@ impl Schedule {
         Some(Job::Try(first..self.handed_out))
     }
 
-    /// Takes the result of a job.
+    /// Records the result of a job.
     pub fn record(&mut self, done: Done) {
         match done {
             Done::Tried(first, tried) => self.early.extend((first..).zip(tried)),
@@ -169,7 +179,7 @@ impl Schedule {
             self.is_closed = true;
             self.shrink(Job::Shrink(missing.attempts - 1));
         }
-        // It is decided only when no result is missing that counts, so the order of their arrival has no say.
+        // Decide only when all relevant results are in, so that their order of arrival does not matter.
         while self.is_settled() && self.wants_smaller() {
             self.extensions += 1;
             self.count();
@@ -183,7 +193,7 @@ impl Schedule {
         }
     }
 
-    /// How it has ended, if it has.
+    /// Returns the search's result, or `None` if it has not finished.
     pub fn result(&self) -> Option<Searched> {
         self.is_settled().then(|| match &self.best {
             Some((_, Small { run, claim, turns, .. })) => {
@@ -199,7 +209,7 @@ impl Schedule {
         })
     }
 
-    /// Counts the attempts whose turn has come.
+    /// Processes buffered results in attempt order, until one is missing or the search has tried enough.
     fn count(&mut self) {
         while !self.has_tried_enough()
             && let Some(tried) = self.early.remove(&self.spent.attempts)
@@ -221,7 +231,8 @@ impl Schedule {
         }
     }
 
-    /// A slow program, which has used a quarter of its steps, is not kept waiting for it.
+    /// Returns whether to keep searching for a smaller counterexample. This is skipped for a slow program
+    /// that has used a quarter of its step budget.
     fn wants_smaller(&self) -> bool {
         !self.is_finishing
             && self.extensions < MAX_EXTENSIONS
@@ -240,7 +251,7 @@ impl Schedule {
 
     fn has_tried_enough(&self) -> bool {
         let Self { spent, budget, failures, extensions, .. } = self;
-        // If the run fails as it was given, that is the one to show.
+        // If the unmodified run fails, show that one.
         let has_enough = |first: &u64| {
             spent.attempts == 1
                 || failures.len() >= self.wanted + extensions
@@ -260,7 +271,8 @@ impl Schedule {
     }
 }
 
-/// The order of counterexamples: by their faults, of which those that strike once are easier to follow, and then by their turns.
+/// Returns the key for ranking counterexamples, best first. It prefers fewer faults, then fewer long-lasting
+/// faults (which are harder to follow), then fewer turns.
 fn size(attempt: u64, small: &Small) -> impl Ord + use<> {
     let is_lasting = |act: &Act| match act {
         Act::Plan(Planned { fault, .. }) => {

@@ -1,6 +1,8 @@
-//! Long series of timeouts, which a limit on timers would hide: "ask twenty times, then give up".
+//! Probes long series of consecutive timeouts, as in "retry twenty times, then give up", which a limit on
+//! timers would hide.
 //!
-//! During a series the messages that already waited are held back. It proves nothing, and only looks for a failure.
+//! Messages that were already in flight are delayed for the whole series. The probe can find a failure, but
+//! cannot prove that there is none.
 
 use std::collections::BTreeSet;
 
@@ -8,40 +10,42 @@ use super::{Choice, Ending, Games, Item, Position, Timing, digest, link};
 use crate::board::Verb;
 use crate::explore::search::Digests;
 
-/// Through how many different states of the nodes a series leads at most.
+/// The maximum number of distinct combined node states that a series of timeouts passes through.
 const MAX_CHANGES: usize = 110;
-/// With fewer, a series is no longer than the games that were searched completely, and is not followed to its end.
+/// The minimum number of distinct states for a series of timeouts to be followed to the end of the run. The
+/// exhaustive search already covers shorter series.
 const MIN_CHANGES: usize = 3;
-/// How many moves it may have.
+/// The maximum number of moves in one series of timeouts.
 const MAX_LENGTH: usize = 600;
-/// How many messages may wait during it.
+/// The maximum number of messages in flight during a series of timeouts.
 const MAX_WAITING: usize = 350;
 
-/// How many moves all series of a search may take.
+/// The maximum total number of moves in all timeout series of one search.
 const MAX_MOVES: usize = 200_000;
-/// How many moves may follow them.
+/// The maximum total number of moves spent on continuing runs after their series of timeouts.
 const MAX_FOLLOWED: usize = 100_000;
 
-/// Which of the messages that are sent during a series arrive at once.
+/// Selects which messages sent during a series of timeouts are delivered immediately.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Arriving {
     Nothing,
-    /// All but those to this node.
+    /// All messages are delivered, except those addressed to this node.
     Except(usize),
     All,
 }
 
-/// The series of one search.
+/// The state of a search for failures that need a long series of timeouts.
 #[derive(Default)]
 pub(crate) struct Series {
     tried: Digests,
     moves: usize,
     followed: usize,
-    /// The moves from the last position that was tried to a failure, or to a position whose ending fails.
+    /// The moves from the last probed position to a failure, or to a position whose continuation fails.
+    /// `None` if no failure was found.
     pub(crate) found: Option<Vec<Choice>>,
 }
 
-/// Some moves, and the position after them.
+/// A sequence of moves and the resulting position.
 #[derive(Clone)]
 struct Way {
     choices: Vec<Choice>,
@@ -53,7 +57,8 @@ impl Way {
         Self { choices: Vec::new(), end: position.clone() }
     }
 
-    /// Makes a move, unless it leads to an overflow that is only a remark.
+    /// Plays a move and returns `true`, unless it leads to a late arithmetic overflow that counts only as a
+    /// warning.
     fn play(&mut self, games: &Games, choice: Choice) -> bool {
         let next = games.next(&self.end, choice);
         let is_played = !next.has_overflowed;
@@ -66,7 +71,7 @@ impl Way {
 }
 
 impl Series {
-    /// How many moves have been made so far.
+    /// Returns the total number of moves simulated so far.
     pub(crate) fn work(&self) -> usize {
         self.moves + self.followed
     }
@@ -75,11 +80,12 @@ impl Series {
         self.moves > MAX_MOVES
     }
 
-    /// Tries the series of each node, and of all together, from a position with times. Returns whether one fails.
+    /// Tries a series of timeouts on each node and on all nodes together, and returns whether any leads to a
+    /// failure. `position` must include due times.
     pub(crate) fn fails_from(&mut self, games: &Games, position: &Position) -> bool {
         let mut from = position.clone();
         from.left.rings = None;
-        // The messages that are held back matter only to what follows a series.
+        // The delayed messages matter only if the run is continued after the series.
         let key = if self.follows() { from.digest(Timing::Any) } else { games.nodes_digest(&from) };
         if !self.tried.insert(key) {
             return false;
@@ -96,7 +102,8 @@ impl Series {
         self.followed < MAX_FOLLOWED
     }
 
-    /// The timers of `node` ring, or else those of all nodes, until nothing new comes of it.
+    /// Fires the timers of `node`, or of all nodes for `None`, until the state repeats or a limit is reached.
+    /// Returns the moves that lead to a failure, if any.
     fn failure(
         &mut self,
         games: &Games,
@@ -130,7 +137,7 @@ impl Series {
             return None;
         }
         let longest = self.failure_after(games, from, &way)?;
-        // The story should have no more timeouts than the failure needs.
+        // The counterexample should have no more timeouts than the failure needs.
         let mut shorter = Way::at(from);
         let shortest = way.choices.iter().find_map(|choice| {
             shorter.play(games, *choice);
@@ -139,7 +146,9 @@ impl Series {
         shortest.or(Some(longest))
     }
 
-    /// After a series, all messages arrive when they are due. Or else its own come first, the latest before the others.
+    /// Continues the run after a series of timeouts, and returns the moves that lead to a failure, if any.
+    /// First tries delivering all messages when due, and then delivering the series' own messages first,
+    /// newest to oldest.
     fn failure_after(&mut self, games: &Games, from: &Position, series: &Way) -> Option<Vec<Choice>> {
         let (before, mut way) = (games.moves_followed(), series.clone());
         let fails = |way: &Way| matches!(games.ending(&way.end), Ending::Fails { .. });
@@ -164,7 +173,7 @@ impl Games {
         digest(0, &position.places[..self.nodes()])
     }
 
-    /// The move that delivers an item, if it is a message that may arrive now.
+    /// Returns the move that delivers `item`, if it is a message that may be delivered now.
     fn delivery(&self, position: &Position, item: Item, arriving: Arriving) -> Option<Choice> {
         let Item::Message(message) = item else { return None };
         let tables = self.orders.tables.borrow();

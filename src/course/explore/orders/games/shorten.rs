@@ -1,22 +1,23 @@
-//! Leaves the needless moves out of a failing run that no breadth-first search has found.
+//! Removes unnecessary moves from a failing run that was not found by breadth-first search.
 
 use super::{Choice, Games, Item, Position, Timing, link};
 use crate::board::Verb;
 
-/// How many moves the attempts may take in all.
+/// The maximum total number of moves replayed while shortening a failing run.
 const MAX_MOVES: usize = 50_000;
 
-/// A move that keeps its meaning when earlier ones are left out.
+/// A description of a move that stays valid when earlier moves are removed.
 #[derive(Clone, Copy)]
 struct Step {
     verb: Verb,
     node: usize,
-    /// `None` for a restart.
+    /// The message or timer that the move acts on, or `None` for a restart.
     item: Option<Item>,
 }
 
 impl Games {
-    /// A part of a way from a position with times to a broken one, which leads to a broken one too.
+    /// Returns a subsequence of the failing moves in `way` that still leads to a failure. `start` must
+    /// include due times.
     pub(crate) fn shortened(&self, start: &Position, way: &[Choice]) -> Vec<Choice> {
         let (mut best, mut position) = (Vec::new(), start.clone());
         for &choice in way {
@@ -34,7 +35,8 @@ impl Games {
                 }
             }
         };
-        // First all but the first and last few moves of one kind at one node, since a series repeats those.
+        // A series of timeouts repeats the same kind of move at one node, so first try keeping only the first
+        // and last few of those.
         for kind in (0..self.nodes()).flat_map(|node| [(Verb::Deliver, node), (Verb::Ring, node)]) {
             for kept in 0..3 {
                 let is_such = |step: Step| (step.verb, step.node) == kind;
@@ -62,7 +64,8 @@ impl Games {
         Step { verb, node, item }
     }
 
-    /// Those of the steps that can be made, up to a broken position; `None` if they reach none.
+    /// Replays `steps`, skipping illegal ones, and returns those played up to the first failure. Returns
+    /// `None` if nothing fails.
     fn breaking(&self, start: &Position, steps: impl Iterator<Item = Step>) -> Option<Vec<(Step, Choice)>> {
         let (mut position, mut made, mut offered) = (start.clone(), Vec::new(), Vec::new());
         for step in steps {
