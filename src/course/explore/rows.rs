@@ -171,7 +171,7 @@ mod tests {
     const LINE: &str = "cut | A call: it ends | calls careful-ends | calls.trouble=2 latency.extra=5 | 15 s";
 
     #[test]
-    fn a_line_is_a_row() {
+    fn parses_all_fields_of_a_row() {
         let rows = Row::read(&format!("# A remark.\n\n{LINE}\n")).expect("a row");
         let [row] = rows.as_slice() else { panic!("{rows:?}") };
         assert_eq!(
@@ -183,7 +183,7 @@ mod tests {
     }
 
     #[test]
-    fn a_row_that_is_written_is_read_as_the_same() {
+    fn row_round_trips_through_its_text_form() {
         let broken = "lost | Letters: lost | crossed-letters both-answered | reliable=broken reliable.loss=9";
         for line in [LINE, broken, "answered | Letters: answered | crossed-letters both-answered"] {
             let row = Row::read(line).expect("a row").remove(0);
@@ -193,7 +193,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_row_is_refused_by_line_with_a_way_out() {
+    fn invalid_row_reports_its_line_number_and_a_hint() {
         for (line, part) in [
             ("cut", "three parts"),
             ("cut | A call", "three parts"),
@@ -215,7 +215,7 @@ mod tests {
     }
 
     #[test]
-    fn a_column_breaks_what_it_says_at_its_own_dials_and_nothing_else() {
+    fn column_enables_only_its_faults_and_ignores_scene_overrides() {
         let row = &Row::read(LINE).expect("a row")[0];
         let broken = |faults: &[&'static str]| -> Vec<String> {
             let all = row.spec(faults).expect("a run").all_settings();

@@ -53,7 +53,7 @@ fn reached_by_runs(spec: &RunSpec) -> usize {
 }
 
 #[test]
-fn a_search_sees_as_many_states_as_all_orders_of_ordinary_runs() {
+fn search_visits_as_many_states_as_the_full_engine_reaches() {
     for (scene, dials) in
         [("crossed-letters", &[][..]), ("thruster", &[("thruster.commands", 1), ("thruster.lost", 1)])]
     {
@@ -67,7 +67,7 @@ fn a_search_sees_as_many_states_as_all_orders_of_ordinary_runs() {
 }
 
 #[test]
-fn the_shortest_order_that_burns_twice_is_a_run_that_breaks_the_claim() {
+fn shortest_double_burn_replays_as_a_run_that_violates_the_claim() {
     let one = [("thruster.commands", 1), ("thruster.lost", 1)];
     let burns_twice = |orders: &Orders, moment: &Moment| {
         orders.node(moment, NodeId(1)).program::<Thruster>().is_some_and(|satellite| satellite.burns() > 1)
@@ -99,7 +99,7 @@ fn the_shortest_order_that_burns_twice_is_a_run_that_breaks_the_claim() {
 /// Checks that a message that a program declares obsolete has no effect, and stays obsolete in all later
 /// states.
 #[test]
-fn what_is_past_stays_past_and_changes_nothing() {
+fn obsolete_messages_stay_obsolete_and_have_no_effect() {
     let dials = [("thruster.commands", 2), ("thruster.lost", 1), ("thruster.remedy", 4)];
     let orders = Orders::new(spec("thruster", &dials).setup(), Powers { losses: 1, crashes: 1 });
     assert!(deliver_what_is_past(&orders, "thruster") > 100);
@@ -204,7 +204,7 @@ impl System for Settling<'_> {
 /// may crash at any time while one proposes. The combined case has 13,324,493 states and takes two minutes,
 /// so it runs only if `LIGHTCONE_ALL_ORDERS` is set.
 #[test]
-fn in_doubt_a_majority_settles_the_same_in_every_order() {
+fn consensus_commit_agrees_in_every_interleaving() {
     let long = std::env::var_os("LIGHTCONE_ALL_ORDERS").map(|_| (4, 2, false));
     for (crash, last, is_gone) in [(2, 2, true), (4, 1, false)].into_iter().chain(long) {
         let spec = spec("in-doubt", &[("in-doubt.doubt", 3), ("in-doubt.crash", crash)]);
@@ -218,7 +218,7 @@ fn in_doubt_a_majority_settles_the_same_in_every_order() {
 /// Checks that participants disagree only if one aborts unilaterally. The coordinator may crash permanently
 /// at any time after requesting votes, having sent its decision to none or only some of them.
 #[test]
-fn in_doubt_only_who_gives_up_alone_parts_in_some_order() {
+fn only_unilateral_abort_makes_participants_disagree() {
     for (doubt, crash, parts) in [(0, 2, false), (0, 4, false), (1, 2, false), (1, 4, false), (2, 4, true)] {
         let spec = spec("in-doubt", &[("in-doubt.doubt", doubt), ("in-doubt.crash", crash)]);
         let orders = Orders::new(spec.setup(), Powers::default());

@@ -10,7 +10,7 @@ fn commit(participants: u8, is_bad: fn(&State) -> bool, most: usize) -> (usize, 
 }
 
 #[test]
-fn two_phase_commit_has_so_many_states_and_is_torn_in_none() {
+fn two_phase_commit_has_known_state_counts_and_stays_consistent() {
     // The model checker Stateright also counts 288 and 8,832 states for this model.
     for (participants, states) in [(2, 56), (3, 288), (4, 1_568), (5, 8_832)] {
         assert_eq!(commit(participants, State::is_torn, 1_000_000), (states, Outcome::Complete));
@@ -18,7 +18,7 @@ fn two_phase_commit_has_so_many_states_and_is_torn_in_none() {
 }
 
 #[test]
-fn a_search_that_came_to_its_limit_is_never_complete() {
+fn search_stopped_by_its_limit_is_not_reported_as_complete() {
     for most in [1, 55, 56, 57] {
         let expected = if most < 56 { (most, Outcome::Stopped) } else { (56, Outcome::Complete) };
         assert_eq!(commit(2, State::is_torn, most), expected);
@@ -26,7 +26,7 @@ fn a_search_that_came_to_its_limit_is_never_complete() {
 }
 
 #[test]
-fn the_way_to_a_state_is_the_shortest() {
+fn search_returns_a_shortest_path() {
     // Three votes are sent and counted, the coordinator decides, and three participants commit.
     let all_committed = |state: &State| state.committed == 0b111;
     let (_, Outcome::Bad(way)) = commit(3, all_committed, 1_000_000) else { panic!("it can be reached") };
@@ -69,7 +69,7 @@ impl System for Jugs {
 }
 
 #[test]
-fn four_gallons_take_six_steps_and_a_search_in_slices_finds_the_same() {
+fn full_and_incremental_search_solve_the_jug_puzzle_in_six_steps() {
     let has_four = |jugs: &[u8; 2]| jugs[1] == 4;
     let way = ["fill 5", "5 into 3", "empty 3", "5 into 3", "fill 5", "5 into 3"];
     assert_eq!(Search::new(Jugs, has_four, 100).run(), Outcome::Bad(way.to_vec()));
