@@ -1,22 +1,25 @@
-//! Seven worlds side by side: in each an asker gets no answer in time, and in each for another reason.
+//! Seven independent systems (*worlds*) side by side. In each, a client's request times out for a different
+//! reason.
 //!
 //! # What it does
-//! In every world an asker A asks a target T for something, gives up after two seconds, and asks again a second later.
-//! A witness P asks the same target in between. In world 1 the request is lost, in 2 the answer; in 3 the target
-//! crashes before it does anything, in 4 after it has done it; in 5 it is paused; in 6 it is parted from A and not
-//! from P. World 7 is like 5, but the pause outlasts the second request. What is at fault is put right
-//! before the end, so that every A is answered. The dial `policy` lets the askers give up instead, or the targets skip repeats.
+//! In every world, a client A sends a request to a server T, times out after two seconds, and retries a
+//! second later. A second client, the witness P, calls the same server in between. In world 1 the request is
+//! lost, and in world 2 the reply. In world 3 the server crashes before executing the request, and in world 4
+//! afterwards. In world 5 it is paused. In world 6 it is partitioned from A but not from P. World 7 is like
+//! world 5, but the pause outlasts the retry. Every fault ends before the run does, so every A gets a reply.
+//! The dial `policy` makes the clients give up instead, or the servers skip duplicates.
 //!
 //! # The assumption it breaks
-//! The network is reliable, and with it: who does not answer has failed, and has done nothing.
+//! The network is reliable, and hence that a node which does not reply has failed without doing anything.
 //!
 //! # What to look for
-//! The lanes of the seven A are one and the same picture. Show the lane of a T beside them to see which world it is.
-//! What A cannot know at its timeout, no program on A can decide by.
+//! The lanes of the seven clients are identical. Show a server's lane beside them to see which world it is.
+//! No program on A can base a decision on what A cannot know at its timeout.
 //!
 //! # Sources
-//! Kleppmann, *Designing Data-Intensive Applications* (2017), chapter 8, "Unreliable networks". Chandy and Misra 1986,
-//! "How Processes Learn": what two worlds have in common in a node's history, the node cannot tell apart.
+//! Kleppmann, *Designing Data-Intensive Applications* (2017), chapter 8, "Unreliable networks". Chandy and
+//! Misra 1986, "How Processes Learn": a node cannot distinguish two worlds in which its local history is the
+//! same.
 
 mod truth;
 mod worlds;
@@ -39,7 +42,7 @@ use super::{Claim, DialOf, Dials, Evidence, Question, STEADY, Scene, Scope, Stag
 use truth::{Truth, truth};
 pub use worlds::{World, worlds};
 
-/// The scene.
+/// The scene about indistinguishable causes of a timeout.
 pub static SCENE: Scene = Scene {
     id: "six-worlds",
     number: "1.2",
@@ -117,23 +120,24 @@ const POLICY: DialOf<Policy> = choices!(
 
 const WORLDS: u16 = 7;
 
-/// The three nodes of each world.
+/// The name prefix and role of each world's three nodes: the client, the server and the witness.
 const ROLES: [(&str, Role); 3] = [("A", Role::Client), ("T", Role::Server), ("P", Role::Client)];
 
 const WAY: Duration = Duration::millis(50);
 const OBSERVER: Patience =
     Patience { first: Duration::secs(1), waits: Duration::secs(2), rests: Duration::secs(1), times: 3 };
-/// Asks between the observer's request and its timeout.
+/// The timing of the second client (the witness), which calls between the first client's request and its
+/// timeout.
 const WITNESS: Patience = Patience { first: Duration::secs(2), ..OBSERVER };
 
-/// Before the first request.
+/// The time at which the faults start, before the first request.
 const BEGINS: Duration = Duration::millis(500);
-/// After the observer's timeout, and before it asks again.
+/// The time at which the faults end: after the client's timeout and before its retry.
 const ENDS: Duration = Duration::millis(3_500);
-/// After it has asked again.
+/// The time at which the last world's fault ends, after the client's retry.
 const ENDS_LATE: Duration = Duration::millis(4_500);
 
-/// The observer, the target and the witness of a world, counted from 0.
+/// Returns the client, server and witness of the world with this 0-based index.
 fn nodes(world: u16) -> [NodeId; 3] {
     [0, 1, 2].map(|role| NodeId(world * 3 + role))
 }
@@ -173,7 +177,7 @@ fn stage(dials: Dials<'_>) -> Stage {
     }
 }
 
-/// What goes wrong in each world, and how it is put right.
+/// Builds the script that starts and ends each world's fault.
 fn script() -> Script {
     let mut script = Script::default();
     for world in 0..WORLDS {
@@ -194,12 +198,12 @@ fn script() -> Script {
     script
 }
 
-/// How often the request of a world, counted from 0, has been carried out.
+/// Returns how often the server executed the client's request in the world with this 0-based index.
 fn times_done(run: &Evidence<'_>, world: u16) -> Option<u32> {
     truth::carried_out(run.trace(), nodes(world)).count().try_into().ok()
 }
 
-/// In how many worlds the request has been carried out so many times.
+/// Counts the worlds in which the request was executed exactly `times` times.
 fn worlds_done(run: &Evidence<'_>, times: u32) -> Option<u32> {
     (0..WORLDS).filter(|&world| times_done(run, world) == Some(times)).count().try_into().ok()
 }
@@ -275,13 +279,14 @@ static CLAIMS: [Claim; 5] = [
     },
 ];
 
-/// Judges the run once every observer has given up for the first time.
+/// Calls `judge` with each client's first timeout event. Returns `Undecided` until all clients have timed
+/// out.
 fn with_timeouts(run: &Evidence<'_>, judge: impl Fn(&Trace, &[EventId]) -> Verdict) -> Verdict {
     let trace = run.trace();
     timeouts(trace).map_or(Verdict::Undecided, |timeouts| judge(trace, &timeouts))
 }
 
-/// Where each observer gave up for the first time, once all of them have.
+/// Returns the first timeout event of each world's client, or `None` until all have timed out.
 fn timeouts(trace: &Trace) -> Option<Vec<EventId>> {
     let timeout = |world: u16| {
         own(trace, nodes(world)[0], EventKind::Local).find(|&event| trace.label_word(event) == GAVE_UP)
@@ -289,13 +294,14 @@ fn timeouts(trace: &Trace) -> Option<Vec<EventId>> {
     (0..WORLDS).map(timeout).collect()
 }
 
-/// An observer's history up to and with an event, with its neighbours by what they are and not by who.
+/// Serialises a client's local history up to and including `end`. Peers are identified by role, so that
+/// worlds can be compared.
 fn history(trace: &Trace, world: u16, end: EventId) -> Vec<u8> {
     let behind = EventId(end.0 + 1);
     history_with(trace, nodes(world)[0], Some(behind), |other| other.0 % 3)
 }
 
-/// The events of a kind at a node.
+/// Returns the events of `kind` at `node`.
 fn own(trace: &Trace, node: NodeId, kind: EventKind) -> impl Iterator<Item = EventId> + '_ {
     trace.events().filter(move |&event| trace.node(event) == node && trace.kind(event) == kind)
 }

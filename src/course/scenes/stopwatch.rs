@@ -1,23 +1,23 @@
-//! A leap second while a question is under way: its answer takes minus 970 milliseconds.
+//! A leap second occurs while a ping is in flight, so its round trip appears to take minus 970 milliseconds.
 //!
 //! # What it does
-//! It is 23:59:50, and the year ends with a leap second. Station G1 pings relays R1 and R2 once a second each, and pulls
-//! through the one that answers faster, which is R1. At midnight all wall clocks are set back by a second, while a ping to
-//! R2 is under way; the dial `jump` sets them by another amount, and `midnight` knows three other midnights. Pull 10, right
-//! before, is lost. At 23:59:55 G1 and R1 each write a record.
-//! Three dials say which of its two clocks a machine reads: to measure, to give up and to
-//! date. `resolution` says in what steps the clocks count.
+//! It is 23:59:50, and the year ends with a leap second. Station G1 pings relays R1 and R2 once a second, and
+//! pulls data through the one that replies faster, which is R1. At midnight all wall clocks are set back by a
+//! second, while a ping to R2 is in flight. The dial `jump` changes that amount, and `midnight` offers three
+//! other clock behaviours. Pull 10, just before midnight, is lost. At 23:59:55, G1 and R1 each write a
+//! record. Three dials select which of its two clocks a machine uses for measurements, timeouts and dates.
+//! `resolution` sets the clocks' resolution.
 //!
 //! # The assumption it breaks
-//! Clocks are accurate, and so the difference of two readings is the time that passed.
+//! Clocks are accurate, so the difference between two readings is the elapsed time.
 //!
 //! # What to look for
-//! The stamps at the two ends of the ping to R2. One wrong number in a smoothed time goes on for 19 pulls. By the monotonic
-//! clock all lengths of time are right, and all dates are useless.
+//! The timestamps at the two ends of the ping to R2. One wrong sample distorts the smoothed round-trip time
+//! for 19 pulls. With the monotonic clock, all durations are correct and all dates are useless.
 //!
 //! # Sources
-//! J. Graham-Cumming, *How and why the leap second affected Cloudflare DNS* (2017): at midnight on 1 January 2017 a measured
-//! time went below zero, and name servers panicked; at the peak 0.2 % of the queries failed.
+//! J. Graham-Cumming, *How and why the leap second affected Cloudflare DNS* (2017): at midnight on 1 January
+//! 2017, a measured duration became negative and name servers panicked. At the peak, 0.2 % of queries failed.
 
 mod plots;
 
@@ -37,7 +37,7 @@ use super::dials::choices;
 use super::extras::{Entry, Plots, breach};
 use super::{Claim, DialOf, Dials, Evidence, Question, Scene, Scope, Stage, Verdict};
 
-/// The scene.
+/// The scene about measuring durations across a leap second.
 pub static SCENE: Scene = Scene {
     id: "stopwatch",
     number: "2.1",
@@ -48,7 +48,7 @@ pub static SCENE: Scene = Scene {
     epoch: Some(EPOCH as u64),
     seed: Seed(2_017),
     breaks: &["latency", "clocks"],
-    // The clocks are set at midnight by the script, and by nobody else.
+    // Only the script adjusts the clocks, at midnight.
     turns: &[
         ("latency.jitter", 0),
         ("latency.tail", 0),
@@ -80,7 +80,7 @@ pub(super) static ENTRY: Entry = Entry {
     ..Entry::of(&SCENE)
 };
 
-/// 23:59:50, in seconds after midnight.
+/// The scene's start time, 23:59:50, in seconds after midnight.
 const EPOCH: i64 = 86_390;
 
 const MEASURES: DialOf<Clock> = choices!(
@@ -119,11 +119,11 @@ const DATES: DialOf<Clock> = choices!(
 /// What happens to the clocks at midnight.
 #[derive(Clone, Copy)]
 enum Midnight {
-    /// They are set by the dial `jump`.
+    /// The wall clocks jump by the amount of the dial `jump`.
     Leap,
-    /// They are set forward by five seconds.
+    /// The wall clocks jump forward by five seconds.
     Forward,
-    /// They run slow, from long before to long after.
+    /// The clocks run slow throughout the run instead of jumping (a leap smear).
     Slowed,
     Nothing,
 }
@@ -167,10 +167,10 @@ const R2: NodeId = NodeId(2);
 const MIDNIGHT_AT: Duration = Duration::secs(10);
 const LAST_SECOND: u64 = 31;
 
-/// How many milliseconds after each full second G1 pulls.
+/// The offset within each second at which the station pulls data, in milliseconds.
 const PULLS_AT: u64 = 600;
 
-/// The pull that is lost, right before midnight.
+/// The number of the pull request that is lost, just before midnight.
 const LOST_PULL: u64 = 10;
 
 fn stage(dials: Dials<'_>) -> Stage {
@@ -184,7 +184,7 @@ fn stage(dials: Dials<'_>) -> Stage {
     let node = |name: &str, role, days_up: u64| {
         let mut node = NodeSpec::new(name, role);
         node.clock = ClockSpec {
-            // So many days and, with them, hours.
+            // Each day counts as about 25 hours, so that the uptimes differ in their hours too.
             uptime_ns: Duration::secs(days_up * 90_007).0,
             drift_ppb: if matches!(midnight, Midnight::Slowed) { -500_000 } else { 0 },
             resolution_ns: dials.get(RESOLUTION) as u32,
@@ -231,8 +231,8 @@ fn script(midnight: Midnight, jump: i64) -> Script {
         script.order(at(PULLS_AT), G1, PULL, second + 1);
         script.order(at(990), G1, PING, R2.0.into());
     }
-    // Each second brought a ping and a pull before it. It is lost under way: no line is cut, which would be a reason of its own
-    // to go the other way.
+    // G1 sends R1 a ping and a pull each second. Drop the message in flight rather than cutting the link,
+    // which would itself make G1 switch relays.
     let lost = MessageRef { from: G1, to: R1, nth: 2 * LOST_PULL as u32 - 1, copy: 0 };
     script.act(Duration::millis((LOST_PULL - 1) * 1_000 + PULLS_AT + 5), Act::Drop(lost));
     script
@@ -315,14 +315,14 @@ static CLAIMS: [Claim; 6] = [
     },
 ];
 
-/// A length of time that G1 noted, and where.
+/// A round-trip time that station G1 measured, with the ping's number and the recording event.
 struct Noted {
     ping: u32,
     took: i64,
     at: EventId,
 }
 
-/// What G1 has noted since it was last started, latest first.
+/// Returns the round-trip times that station G1 has measured since it last started, latest first.
 fn noted<'a>(run: &'a Evidence<'_>) -> impl Iterator<Item = Noted> + 'a {
     let trace = run.trace();
     let is_it = |event: &EventId| trace.node(*event) == G1 && trace.label(*event).starts_with(TOOK);
@@ -331,7 +331,7 @@ fn noted<'a>(run: &'a Evidence<'_>) -> impl Iterator<Item = Noted> + 'a {
     all.iter().rev().zip(events).map(|(noted, at)| Noted { ping: noted.ping, took: noted.took, at })
 }
 
-/// Whether a length of time is as long as it truly was, but for what a clock may be off.
+/// Returns whether a measured duration matches the true one, within the clock's drift and resolution.
 fn is_right(run: &Evidence<'_>, noted: &Noted) -> bool {
     let Some((off, truly)) = off(run, noted) else { return false };
     let clocks = || run.trace().clocks(G1);
@@ -340,7 +340,7 @@ fn is_right(run: &Evidence<'_>, noted: &Noted) -> bool {
     u128::from(off) <= u128::from(truly) * u128::from(drift) / 1_000_000_000 + u128::from(step) + 1
 }
 
-/// By how many nanoseconds a length of time is off, and how long it truly was.
+/// Returns the absolute error of a measured duration, and its true length, both in nanoseconds.
 fn off(run: &Evidence<'_>, noted: &Noted) -> Option<(u64, u64)> {
     let trace = run.trace();
     let is_ping = |&event: &EventId| event < noted.at && trace.label_number(event) == Some(noted.ping);
@@ -349,7 +349,7 @@ fn off(run: &Evidence<'_>, noted: &Noted) -> Option<(u64, u64)> {
     Some((noted.took.abs_diff(truly as i64), truly))
 }
 
-/// The events of G1 of this kind and under this word.
+/// Returns station G1's events of `kind` labelled `word`.
 fn of_g1<'a>(trace: &'a Trace, kind: EventKind, word: &'a str) -> impl Iterator<Item = EventId> + 'a {
     let is_it = move |event: &EventId| {
         trace.node(*event) == G1 && trace.kind(*event) == kind && trace.label_word(*event) == word

@@ -1,14 +1,16 @@
-//! Ann's shop with each of the eight fallacies set so that it does its own visible harm.
+//! Ann's shop, with each of the eight faults tuned to cause a distinct, visible failure.
 //!
 //! # What it does
-//! The programs and the purchases are those of the scene `fallacies`; only the faults' dials differ. The narrow link is so
-//! narrow that the goods queue. The bank's administrators filter messages, and the bank reads only another codec.
+//! The programs and purchases are those of the scene `fallacies`; only the fault settings differ. The
+//! bandwidth is low enough that the goods queue. The bank's administrators filter messages, and the bank
+//! accepts only a different codec.
 //!
 //! # The assumption it breaks
-//! None at first. Any of the eight at the flip of a switch.
+//! None by default. Each of the eight fallacies can be broken with a switch.
 //!
 //! # What to look for
-//! A lost message, a slow one, a queue, a replay, an old address, a rule at a border, a bill, and a message that is misread.
+//! A lost message, a slow one, a queue, a replay, a stale address, a firewall rule, a bill, and a message
+//! that cannot be decoded.
 //!
 //! # Sources
 //! L. Peter Deutsch and J. Gosling, *The Eight Fallacies of Distributed Computing* (1994–1997).
@@ -19,7 +21,7 @@ use lightcone_words::say;
 use super::extras::{Entry, breach};
 use super::{Evidence, Scene, fallacies};
 
-/// The scene.
+/// The shop scene in which each of the eight fallacies causes a distinct failure.
 pub static SCENE: Scene = Scene {
     id: "switches",
     title: say!("scene.switches"),
@@ -50,7 +52,7 @@ pub(super) static ENTRY: Entry = Entry {
     ..Entry::of(&SCENE)
 };
 
-/// The bill for transport so far, to the nearest cent.
+/// Returns the total transport cost so far, rounded to the nearest cent.
 fn cents(run: &Evidence<'_>) -> Option<u32> {
     let bills = run.trace().fates().filter(|fate| fate.unit == FateUnit::MicroEuros);
     u32::try_from((bills.map(|fate| fate.size).sum::<u64>() + 5_000) / 10_000).ok()

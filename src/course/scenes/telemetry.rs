@@ -1,24 +1,25 @@
-//! Forty-eight satellites, twelve ground stations, and one that stops answering for forty-eight seconds.
+//! Forty-eight satellites and twelve ground stations, with one satellite that stops replying for forty-eight
+//! seconds.
 //!
 //! # What it does
-//! Every station pulls telemetry from some eight satellites, each once in six seconds, over relays: requests
-//! and frames hop from satellite to satellite. Soon after 03:47:00 the pulls of station G2 from satellite S23 go
-//! unanswered; at 03:47:15 an engineer tries to open a command session by hand; 48 s after the first pull
-//! that failed S23 answers as if nothing had happened. The dial `cause` says what happened, one of six. G10 pulls from S23 as well,
-//! and hears from it by another way. A seventh cause, the answers that come after G2 gave up, is told from
-//! the six as soon as they arrive.
+//! Every station pulls telemetry from about eight satellites, each once every six seconds. Requests and
+//! frames are relayed from satellite to satellite. Soon after 03:47:00, station G2's pulls from satellite S23
+//! go unanswered. At 03:47:15 an engineer tries to open a command session manually. 48 s after the first
+//! failed pull, S23 replies as if nothing had happened. The dial `cause` selects one of six causes. G10 also
+//! pulls from S23, over a different route. With a seventh cause, the replies come after G2 has timed out,
+//! which distinguishes it from the other six as soon as they arrive.
 //!
 //! # The assumption it breaks
-//! The network is reliable, and with it: who does not answer is down.
+//! The network is reliable, and hence that a node which does not reply is down.
 //!
 //! # What to look for
-//! View the run as G2 and change the cause: its record stays the same, event by event and reading by reading.
-//! View it as the outside observer: what S23 goes through, and whether it carried the pulls out, differs.
+//! View the run as G2 and change the cause: all its events and clock readings stay the same. Then view it as
+//! the outside observer: the causes differ in what happens to S23, and in whether it executed the pulls.
 //!
 //! # Sources
-//! Incident MSS-23. The six causes after Kleppmann, *Designing Data-Intensive Applications* (2017), chapter 8,
-//! "Unreliable networks". What a node can't tell apart it can't know: Chandy and Misra 1986, "How Processes
-//! Learn".
+//! Incident MSS-23. The six causes follow Kleppmann, *Designing Data-Intensive Applications* (2017), chapter
+//! 8, "Unreliable networks". A node cannot know what it cannot distinguish: Chandy and Misra 1986, "How
+//! Processes Learn".
 
 mod pulls;
 
@@ -39,7 +40,7 @@ use super::harms::harm;
 use super::{Claim, DialOf, Dials, Evidence, Question, STEADY, Scene, Scope, Stage, Verdict};
 use pulls::{Pull, is_carried_out, late_answer, pulls};
 
-/// The scene.
+/// The scene about a satellite that stops replying.
 pub static SCENE: Scene = Scene {
     id: "telemetry",
     number: "1.1",
@@ -84,7 +85,8 @@ pub(super) static ENTRY: Entry = Entry {
     ..Entry::of(&SCENE)
 };
 
-/// What may lie behind the silence: six that look alike, and a seventh that shows in the end.
+/// The cause of the satellite's silence. The first six look identical to the station; the seventh is revealed
+/// when the late replies arrive.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Cause {
     RequestLost,
@@ -112,21 +114,23 @@ const CAUSE: DialOf<Cause> = choices!(
     "request-lost",
 );
 
-/// The station that is told about: on Hawaii, three relays away from the satellite.
+/// The ground station that the scene focuses on. It is on Hawaii, three relays away from the silent
+/// satellite.
 pub const GROUND: NodeId = NodeId(49);
-/// The satellite that falls silent, over the south of the Indian Ocean.
+/// The satellite that stops replying. It is over the southern Indian Ocean.
 pub const SILENT: NodeId = NodeId(22);
-/// The other station that pulls from it: near Perth, one relay away and by another way.
+/// The second station that pulls from the silent satellite. It is near Perth, one relay away on a different
+/// route.
 pub const WITNESS: NodeId = NodeId(57);
-/// The last relay on the way from the ground to the satellite.
+/// The last relay on the route from the ground station to the silent satellite.
 const LAST_RELAY: NodeId = NodeId(30);
 
-/// The station, G5, that pulled from the satellite before the witness took over.
+/// The index of station G5, which pulled from the silent satellite before `WITNESS` took over.
 const HANDS_OVER: usize = 4;
 
 const SATELLITES: usize = 48;
 
-/// Where the stations are, in degrees north and east. Each sees one or two satellites at the epoch.
+/// The stations' positions, in degrees north and east. Each has one or two satellites in view at the start.
 const STATIONS: [(f64, f64); 12] = [
     (64.9, -147.7), // G1, Fairbanks
     (19.0, -155.7), // G2, South Point, Hawaii
@@ -145,13 +149,13 @@ const STATIONS: [(f64, f64); 12] = [
 const PERIOD: Duration = Duration::secs(6);
 const PATIENCE: Duration = Duration::secs(2);
 
-/// After the last pull that is answered, and before the first that is not.
+/// The time at which the fault starts, between the last answered pull and the first unanswered one.
 const FALLS_SILENT: Duration = Duration::secs(30);
-/// Later than what was asked last and is not to be answered is valid, and before the first pull that is.
+/// The time at which the fault ends: after the last unanswered request has expired, and before the next pull.
 const ANSWERS_AGAIN: Duration = Duration::millis(77_500);
-/// When the engineer tries by hand: at 03:47:15.
+/// The time at which the engineer tries to open a session manually (03:47:15).
 const BY_HAND: Duration = Duration::secs(45);
-/// From the first pull that goes unanswered to the first that is answered again.
+/// The time from the first unanswered pull to the next answered one.
 const SILENCE: Duration = Duration::secs(48);
 
 fn stage(dials: Dials<'_>) -> Stage {
@@ -183,7 +187,7 @@ fn stage(dials: Dials<'_>) -> Stage {
     }
 }
 
-/// Who owns a node: the first or the second agency.
+/// Returns the index (0 or 1) of the agency that owns `node`.
 fn agency(node: NodeId) -> usize {
     match node.index().checked_sub(SATELLITES) {
         None => node.index() / (SATELLITES / 2),
@@ -191,9 +195,11 @@ fn agency(node: NodeId) -> usize {
     }
 }
 
-/// Who pulls from whom. Two agencies share the work, each with half of the satellites and of the stations,
-/// and every satellite has two stations of its own agency. S23 is being handed over and has one of
-/// either, so that nothing which one of them hears of it comes round to the other by another satellite.
+/// Returns a station's polling schedule.
+///
+/// Two agencies each own half of the satellites and stations, and each satellite is polled by two stations of
+/// its own agency. S23 is being handed over, and has one station from each agency. This way, what one station
+/// learns about S23 cannot reach the other through a shared satellite.
 fn plan(station: usize) -> Plan {
     let (satellites, stations) = (SATELLITES / 2, STATIONS.len() / 2);
     let (agency, own) = (station / stations, station % stations);
@@ -215,7 +221,8 @@ fn plan(station: usize) -> Plan {
     }
 }
 
-/// What happens to the satellite or on the way to it. The engineer tries by hand in any case.
+/// Builds the script that injects the fault for `cause`. The engineer's manual attempt is part of every
+/// script.
 fn script(cause: Cause) -> Script {
     let mut script = Script::default();
     let cut = |from, to| (Act::Cut { from, to, one_way: true }, Act::Heal { from, to });
@@ -301,7 +308,8 @@ static CLAIMS: [Claim; 7] = [
     },
 ];
 
-/// Whether all that the ground has in memory about a satellite was said by it before, by the trace's edges.
+/// Checks that everything the ground station has stored about a satellite was sent by that satellite, in the
+/// station's causal past.
 fn knows_only_its_past(run: &Evidence<'_>) -> Verdict {
     let trace = run.trace();
     let Some(last) = trace.last_of(GROUND) else { return Verdict::Undecided };
@@ -314,7 +322,7 @@ fn knows_only_its_past(run: &Evidence<'_>) -> Verdict {
     Verdict::Holds
 }
 
-/// The first time that a station gives up on a pull from a satellite of this kind.
+/// Returns the first event at which `station` timed out on a pull from a satellite selected by `is_one`.
 fn given_up(run: &Evidence<'_>, station: NodeId, is_one: fn(NodeId) -> bool) -> Option<EventId> {
     let trace = run.trace();
     let mut events = trace.events().filter(|&event| trace.node(event) == station);

@@ -1,22 +1,23 @@
-//! The ground commands three burns, hears nothing of the first, and commands it again.
+//! A ground station commands three burns, gets no acknowledgement for the first, and sends it again.
 //!
 //! # What it does
-//! Ground station G commands satellite S to burn three times, a second apart, and sends again whatever is not
-//! answered. For a while the way from S to G is cut, so that the answer to the first command is lost. The dial `remedy`
-//! says what keeps S from burning twice; `window` says how many keys it keeps, and `crash` lets it crash with the
-//! second command in hand, after the first step of its work.
+//! Ground station G commands satellite S to burn three times, a second apart, and resends any unacknowledged
+//! command. The link from S to G is briefly cut, so the first acknowledgement is lost. The dial `remedy`
+//! selects what prevents S from burning twice, and `window` how many idempotency keys it stores. With
+//! `crash`, S crashes after the first step of handling the second command.
 //!
 //! # The assumption it breaks
-//! The network is reliable, and with it: what was not answered was not done.
+//! The network is reliable, and hence that an unacknowledged command was not executed.
 //!
 //! # What to look for
-//! The satellite's burns, not the ground's list, are the truth. To G the first command looks like one that never
-//! arrived. With keys the repetition is answered and not done. Then break the remedy: let the satellite crash between
-//! two steps, or make the window so small that the repetition comes too late for it.
+//! What counts is the satellite's burns, not the station's records. To G, the first command looks as if it
+//! never arrived. With idempotency keys, the retry is acknowledged but not executed. Then defeat that
+//! mechanism: crash the satellite between two steps, or make the window so small that the key is evicted
+//! before the retry arrives.
 //!
 //! # Sources
-//! `enqueue_command`, three attempts with a pause between: a bug if the command is "fire thruster for 3 s". P.
-//! Helland, *Idempotence Is Not a Medical Condition* (2012).
+//! `enqueue_command`, which makes three attempts with pauses in between: a bug if the command is "fire
+//! thruster for 3 s". P. Helland, *Idempotence Is Not a Medical Condition* (2012).
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -35,7 +36,7 @@ use super::extras::{Entry, breach};
 use super::said::said_by;
 use super::{Claim, DialOf, Dials, Evidence, Question, STEADY, Scene, Scope, Stage, Verdict};
 
-/// The scene.
+/// The scene about retries and idempotence.
 pub static SCENE: Scene = Scene {
     id: "thruster",
     number: "1.7",
@@ -107,7 +108,7 @@ const CRASHES: DialOf<bool> = choices!(
     "none",
 );
 
-/// The direction that is cut at first.
+/// The dial that selects the link direction to cut during the first command, as `(from, to)`.
 const LOSES: DialOf<Option<(NodeId, NodeId)>> = choices!(
     "lost",
     say!("dial.thruster.lost"),
@@ -168,7 +169,7 @@ const REPEAT: DialOf<OnRepeat> = choices!(
 const G: NodeId = NodeId(0);
 const S: NodeId = NodeId(1);
 
-/// One way between them, over relays in a low orbit.
+/// The one-way latency between the station and the satellite, via relays in low orbit.
 const WAY: Duration = Duration::millis(100);
 
 const RETRY: Retry = Retry {
@@ -211,7 +212,7 @@ fn stage(dials: Dials<'_>) -> Stage {
 fn script(crashes: bool, cut: Option<(NodeId, NodeId)>, commands: u64, gap: Duration) -> Script {
     let mut script = Script::default();
     if let Some((from, to)) = cut {
-        // The answer to the first command would set out at 1.1 s.
+        // The reply to the first command is sent at 1.1 s.
         script.act(Duration::millis(500), Act::Cut { from, to, one_way: true });
         script.act(Duration::millis(1_800), Act::Heal { from, to });
     }
@@ -293,12 +294,12 @@ static CLAIMS: [Claim; 6] = [
     },
 ];
 
-/// How many burns are commanded.
+/// Returns the number of burns that the station commands.
 fn commands(run: &Evidence<'_>) -> u32 {
     run.dial(COMMANDS) as u32
 }
 
-/// The sends of a node that bear a command's key.
+/// Returns the send events at `node` that are labelled with the command key `key`.
 fn sends(trace: &Trace, node: NodeId, key: u32) -> impl Iterator<Item = EventId> {
     let is_it = move |event: &EventId| {
         trace.node(*event) == node
@@ -308,17 +309,17 @@ fn sends(trace: &Trace, node: NodeId, key: u32) -> impl Iterator<Item = EventId>
     trace.events().filter(is_it)
 }
 
-/// What the satellite did.
+/// A command that the satellite executed: a burn or a change of thrust level.
 struct Effect {
     key: u32,
     is_burn: bool,
-    /// Whether the command said under which condition; a forged one may have left it out.
+    /// Whether the command was conditional. A forged command may have omitted its condition.
     has_condition: bool,
     at: EventId,
 }
 
-/// What the satellite did, in order. A write that is a burn bears no number; the command is the one that was received
-/// right before it, by what its bytes said.
+/// Returns the commands that the satellite executed, in order. A burn recorded as a disk write has no key in
+/// its label, so the key is decoded from the message received just before it.
 fn effects(trace: &Trace) -> impl Iterator<Item = Effect> {
     trace.events().filter(|&event| trace.node(event) == S).filter_map(|at| {
         let is_burn = trace.label_word(at) == BURNED;
@@ -336,8 +337,8 @@ fn effects(trace: &Trace) -> impl Iterator<Item = Effect> {
     })
 }
 
-/// The first burn of a command that had burned before, among those that `concerns` picks, with so many burns between that it
-/// `counts`.
+/// Returns the first repeated burn of a command. `concerns` selects the burns to consider, and `counts` must
+/// accept the number of burns since the previous one with that key.
 fn second_burn(
     trace: &Trace,
     concerns: impl Fn(&Effect) -> bool,
@@ -355,7 +356,8 @@ fn second_burn(
     None
 }
 
-/// Whether the satellite has burned as often as the ground counts commands done, or holds the level of the last one.
+/// Checks that the satellite's final state matches the station's view: one burn per completed command, or the
+/// thrust level of the last command.
 fn agrees(run: &Evidence<'_>) -> Verdict {
     let trace = run.trace();
     let is_same = match run.dial(REMEDY) {

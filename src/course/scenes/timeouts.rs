@@ -1,22 +1,23 @@
-//! A ground station probes three satellites, the ways between them grow, and no number is right for all.
+//! A ground station probes three satellites while latency increases, and no single timeout suits them all.
 //!
 //! # What it does
-//! Ground station G probes a near, a middle and a far satellite every second, and suspects who does not answer within
-//! the patience of its detector. After six seconds traffic is routed over other relays: every way takes three times
-//! as long and varies more. From 15 s on the satellites die, one after another. The dial `detector` says by what G goes.
+//! Ground station G probes a near, a middle and a far satellite every second, and suspects any that does not
+//! reply within its failure detector's timeout. After six seconds, traffic is rerouted over other relays,
+//! which triples every latency and increases the jitter. From 15 s on, the satellites crash one after
+//! another. The dial `detector` selects G's failure detector.
 //!
 //! # The assumption it breaks
-//! Latency is zero, or at least known: whoever has not answered by now is dead.
+//! Latency is zero, or at least known: a node that has not replied by now is dead.
 //!
 //! # What to look for
-//! Suspicions of satellites that are alive, and how long the dead stay unnoticed. The fixed timeout suspects the far
-//! one at every probe after 6 s, and each time asks once more. The adaptive ones are wrong about each satellite twice at
-//! most, and learn: 2 to 6 false alarms in the mean of twelve seeds, where the fixed timeout raises 22. With late answers
-//! left out they cannot learn.
+//! Suspicions of live satellites, and how long crashes go undetected. After 6 s, the fixed timeout suspects
+//! the far satellite at every probe, and retries each time. The adaptive detectors wrongly suspect each
+//! satellite at most twice before adapting: averaged over twelve seeds they raise 2 to 6 false alarms,
+//! against 22 for the fixed timeout. They cannot adapt if late replies are ignored.
 //!
 //! # Sources
 //! False alarms and detection time: W. Chen, S. Toueg and M. Aguilera, *On the Quality of Service of Failure
-//! Detectors* (2002). The detectors name theirs.
+//! Detectors* (2002). Each detector's module cites its own sources.
 
 pub mod curves;
 pub mod tradeoff;
@@ -40,7 +41,7 @@ use super::extras::{Entry, breach};
 use super::harms::harm;
 use super::{Claim, DialOf, Dials, Evidence, Question, Scene, Scope, Stage, Verdict};
 
-/// The scene.
+/// The scene that compares failure detectors.
 pub static SCENE: Scene = Scene {
     id: "timeouts",
     number: "1.3",
@@ -84,7 +85,7 @@ static DIALS: [Dial; 8] = [
     LEARNS_LATE.dial,
 ];
 
-/// By what G goes: one of the catalogue of detectors.
+/// The dial that selects the ground station's failure detector.
 pub const DETECTOR: DialOf<&DetectorEntry> = choices!(
     "detector",
     say!("dial.timeouts.detector"),
@@ -124,18 +125,18 @@ pub const G: NodeId = NodeId(0);
 /// The near, the middle and the far satellite.
 pub const SATELLITES: [NodeId; 3] = [NodeId(1), NodeId(2), NodeId(3)];
 
-/// One way to each of them at first.
+/// The initial one-way latency from the ground station to each satellite.
 const WAYS: [Duration; 3] = [Duration::millis(30), Duration::millis(80), Duration::millis(160)];
 
-/// When the ways grow.
+/// The time at which latency increases.
 pub const SHIFT: Duration = Duration::secs(6);
-/// By when whoever learns has learned.
+/// The time by which adaptive detectors should have adjusted to the higher latency.
 pub const WARM: Duration = Duration::secs(10);
-/// When each of them dies.
+/// The time at which each satellite crashes.
 pub const DEATHS: [Duration; 3] =
     [Duration::millis(15_300), Duration::millis(16_600), Duration::millis(17_900)];
 
-/// How long the scene lasts.
+/// The length of the run.
 pub const LENGTH: Duration = Duration::secs(25);
 
 const PERIOD: Duration = Duration::secs(1);
@@ -190,7 +191,7 @@ fn script() -> Script {
     script
 }
 
-/// Who suspects in this scene, and by which words.
+/// The node that runs the failure detector, and the labels of its suspect and trust events.
 pub const WATCHMAN: Watchman = Watchman { node: G, suspects: SUSPECT, trusts: TRUST };
 
 static CLAIMS: [Claim; 5] = [
@@ -252,7 +253,7 @@ static CLAIMS: [Claim; 5] = [
                     let is_from = |message| trace.sender(message) == of;
                     let is_word =
                         trace.kind(event) == EventKind::Receive && trace.message(event).is_some_and(is_from);
-                    // A watcher that starts again has forgotten whom it suspected.
+                    // A restarted monitor has forgotten which nodes it suspected.
                     trace.node(event) == G && (is_word || trace.kind(event) == EventKind::Restart)
                 })
             };
@@ -267,7 +268,7 @@ static CLAIMS: [Claim; 5] = [
 
 const NOTICED_WITHIN: Duration = Duration::secs(3);
 
-/// That no false alarm is raised from one instant to another.
+/// Checks that no false alarm is raised in `from..to`.
 fn none_false(run: &Evidence<'_>, from: TrueTime, to: TrueTime) -> Verdict {
     let trace = run.trace();
     let is_it = |alarm: &&Alarm| {

@@ -1,22 +1,24 @@
-//! A coordinator gives an order to two satellites, which ask each other what they were told, and one of the three lies.
+//! A commander gives an order to two satellites, which compare what they were told, and one of the three
+//! lies.
 //!
 //! # What it does
-//! C says *burn* or *stay* to each lieutenant, each tells the others what it was told, and when the time is up each does what
-//! most have said. The dials say how many lieutenants there are, who lies, what the liar says to each of the others, and
-//! whether orders are signed.
+//! C sends *burn* or *stay* to each lieutenant. Each lieutenant relays the order to the others, and follows
+//! the majority at the deadline. The dials set the number of lieutenants, who lies, what the liar tells each
+//! of the others, and whether orders are signed.
 //!
 //! # The assumption it breaks
-//! *Nodes don't lie.* And with it: whoever asks around finds out the truth.
+//! *Nodes don't lie*, and hence that asking the other nodes reveals the truth.
 //!
 //! # What to look for
-//! L1 hears *burn* from C and *stay* from L2. Look at the run through its eyes when C lies, and when L2 does: event for event
-//! they are alike. With a fourth the lie is outvoted.
+//! L1 hears *burn* from C and *stay* from L2. View the run as L1 when C lies, and when L2 does: the events
+//! are identical. With a fourth satellite, the liar is outvoted.
 //!
 //! # Sources
-//! L. Lamport, R. Shostak and M. Pease, *The Byzantine Generals Problem* (1982): by word of mouth more than two thirds must be
-//! honest, with signatures any number of liars is borne. M. Castro and B. Liskov, *Practical Byzantine Fault Tolerance*
-//! (1999), which needs as many where time has no bound. What a checksum finds is damage, and not a lie: K. Driscoll and others,
-//! *Byzantine Fault Tolerance, from Theory to Reality* (2003).
+//! L. Lamport, R. Shostak and M. Pease, *The Byzantine Generals Problem* (1982): with oral messages more than
+//! two thirds must be honest, while signatures tolerate any number of liars. M. Castro and B. Liskov,
+//! *Practical Byzantine Fault Tolerance* (1999), which also needs more than two thirds when delays are
+//! unbounded. A checksum detects corruption but not lies: K. Driscoll and others, *Byzantine Fault Tolerance,
+//! from Theory to Reality* (2003).
 
 mod cases;
 
@@ -34,7 +36,7 @@ use super::extras::{Entry, breach};
 use super::{Claim, DialOf, Dials, Evidence, Question, STEADY, Scene, Scope, Stage, Verdict};
 use cases::{Case, wrong};
 
-/// The scene.
+/// The scene about the Byzantine generals problem.
 pub static SCENE: Scene = Scene {
     id: "traitor",
     number: "3.7",
@@ -123,7 +125,7 @@ const ORDER: DialOf<bool> = choices!(
     "burn"
 );
 
-/// What the liar says to one of the others.
+/// Defines a dial for what the liar tells one of the other nodes.
 macro_rules! lie {
     ($id:literal, $title:expr, $effect:expr) => {
         choices!(
@@ -159,30 +161,32 @@ const C: NodeId = NodeId(0);
 const L1: NodeId = NodeId(1);
 const L2: NodeId = NodeId(2);
 
-/// One way between any two of them.
+/// The one-way latency between any two satellites.
 const WAY: Duration = Duration::millis(40);
-/// When C speaks, and when the time for asking around is up.
+/// The time at which the commander sends its order. The lieutenants decide at `UNTIL`.
 const BEGINS: Duration = Duration::millis(20);
 const UNTIL: Duration = Duration::millis(130);
 
-/// A coordinator and its lieutenants, who hear of nobody else.
+/// An isolated group consisting of a commander and its lieutenants.
 struct World {
-    /// Its coordinator; the lieutenants come after it.
+    /// The commander's node ID. The lieutenants have the following IDs.
     first: NodeId,
     liar: Option<NodeId>,
     burns: bool,
-    /// What the liar says to each of the others.
+    /// The order that the liar sends to each other lieutenant: `true` for burn, `false` for stay, or `None`
+    /// for silence.
     lie: Vec<Option<bool>>,
 }
 
-/// The world of the dials; or three, of which no satellite in the middle one can tell whether it is in its neighbour.
+/// Returns the single group configured by the dials, or the three groups of the impossibility proof. Each
+/// lieutenant in the middle group cannot distinguish it from a neighbouring one.
 fn worlds(dials: Dials<'_>) -> Vec<World> {
     if dials.get(WORLDS) == 1 {
         let lie = vec![dials.get(FIRST), dials.get(SECOND), dials.get(THIRD)];
         return vec![World { first: C, liar: dials.get(LIAR), burns: dials.get(ORDER), lie }];
     }
     let count = dials.get(SATELLITES);
-    // What it tells the first of the others, and what all that come after.
+    // The liar sends `first` to the first of its listeners, and `others` to the rest.
     let world = |nth: u16, liar: NodeId, burns, [first, others]: [bool; 2]| World {
         first: NodeId(count * nth),
         liar: Some(NodeId(count * nth + liar.0)),
@@ -195,7 +199,7 @@ fn worlds(dials: Dials<'_>) -> Vec<World> {
 fn stage(dials: Dials<'_>) -> Stage {
     let (count, of) = (dials.get(SATELLITES), dials.get(WORLDS));
     let (is_signed, worlds) = (dials.get(WORDS), worlds(dials));
-    // C above its lieutenants, and one world beside the other.
+    // Place each commander above its lieutenants, with the worlds side by side.
     let across = |nth: u16| 0.15 + 0.7 * f64::from(nth - 1) / f64::from(count - 2);
     let place = |world: usize, nth: u16| Place::Fixed {
         x: (world as f64 + if nth == 0 { 0.5 } else { across(nth) }) / f64::from(of),
@@ -219,7 +223,7 @@ fn stage(dials: Dials<'_>) -> Stage {
     let nodes = all().map(name).collect();
     let spawn = move |node: NodeId| -> Box<dyn Program> {
         let world = &worlds[usize::from(node.0 / count)];
-        // In three worlds side by side a tie would hide what no rule can do.
+        // With three worlds, the default for ties would obscure that no decision rule can work.
         let trusts = of > 1;
         let pact = Pact { commander: world.first, lieutenants: count - 1, is_signed, trusts, until: UNTIL };
         let lie = Some(world.lie.clone()).filter(|_| world.liar == Some(node));
@@ -305,7 +309,7 @@ fn harmless(count: u16, is_signed: bool) -> Verdict {
     if wrong.is_empty() { Verdict::Holds } else { Verdict::Broken(None) }
 }
 
-/// What the honest lieutenants of each world have done.
+/// Returns each group with its honest lieutenants' decisions, as `(event, whether to burn)`.
 fn done(run: &Evidence<'_>) -> Vec<(World, Vec<(EventId, bool)>)> {
     let (trace, count) = (run.trace(), run.dial(SATELLITES));
     let of = |world: World| {
@@ -322,7 +326,8 @@ fn done(run: &Evidence<'_>) -> Vec<(World, Vec<(EventId, bool)>)> {
     worlds(run.dials()).into_iter().map(of).collect()
 }
 
-/// What a node has seen and done: when, what it was, and from whom within its world.
+/// Returns a node's events as `(time, kind, label, sender)`, with senders numbered within the node's own
+/// group.
 fn seen(trace: &Trace, node: NodeId, count: u16) -> Vec<(TrueTime, EventKind, String, Option<u16>)> {
     let of = |event: EventId| {
         let sender = trace.message(event).and_then(|message| trace.sent(message));
@@ -337,7 +342,7 @@ mod tests {
     use super::*;
     use crate::scenes::RunSpec;
 
-    /// What the honest do in a run: a letter each.
+    /// Runs the scene and returns one letter per honest lieutenant: `b` for burn or `s` for stay.
     fn run(satellites: &str, liar: &str, order: &str, lie: &[&str]) -> String {
         let lies = ["traitor.to-first", "traitor.to-second", "traitor.to-third"]
             .into_iter()

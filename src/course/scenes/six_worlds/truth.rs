@@ -1,26 +1,29 @@
-//! What is true of a world at its observer's timeout, and no observer can know. Must not judge it.
+//! The actual state of a world when its client times out, which the client cannot know. Must not evaluate any
+//! claim.
 
 use lightcone_engine::base::{EventId, NodeId};
 use lightcone_engine::sim::{EventKind, MessageState, SpanKind, Trace};
 use lightcone_programs::asker::{ANSWERED, REQUEST};
 use lightcone_programs::worker::DONE;
 
-/// What the observer outside sees.
+/// What actually happened to a request, as seen from outside the system.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Truth {
-    /// Whether the observer's request reached the target.
+    /// Whether the client's request reached the server.
     pub(super) came: bool,
-    /// Whether it was lost on the way.
+    /// Whether the request was lost in transit.
     pub(super) lost: bool,
-    /// Whether it was carried out.
+    /// Whether the server executed the request.
     pub(super) done: bool,
-    /// What the target is going through: down, paused, parted with the witness from the others, or nothing.
+    /// The fault that currently affects the server, if any: an outage, a pause, or a partition together with
+    /// the witness.
     pub(super) trouble: Option<SpanKind>,
-    /// Whether the witness was answered.
+    /// Whether the second client (the witness) received a reply.
     pub(super) witness: bool,
 }
 
-/// The truth of a world (its observer, target and witness) just before an event.
+/// Returns the actual state of a world, given by its client, server and witness, just before the event
+/// `timeout`.
 pub(super) fn truth(trace: &Trace, [observer, target, witness]: [NodeId; 3], timeout: EventId) -> Truth {
     let before = || trace.events().take(timeout.index());
     let request = before().find(|&event| {
@@ -34,7 +37,7 @@ pub(super) fn truth(trace: &Trace, [observer, target, witness]: [NodeId; 3], tim
         |&event: &EventId| trace.previous(event) == receive && trace.kind(event) == EventKind::Write;
     let at = trace.at(timeout);
     let lasts = |span: &lightcone_engine::sim::Span| {
-        // Who cuts a line troubles neither of its ends.
+        // A cut link is not a fault of either endpoint.
         span.kind != SpanKind::Cut
             && span.nodes.contains(&target)
             && span.from <= at
@@ -53,7 +56,7 @@ pub(super) fn truth(trace: &Trace, [observer, target, witness]: [NodeId; 3], tim
     }
 }
 
-/// Where a target carries its observer's request out, each time.
+/// Returns each event at which a world's server executed its client's request.
 pub(super) fn carried_out(
     trace: &Trace,
     [observer, target, _]: [NodeId; 3],

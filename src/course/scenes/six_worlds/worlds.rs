@@ -1,6 +1,7 @@
-//! The seven worlds one by one: what each observer had on record at its timeout, and what was true behind it.
+//! Summarises each of the seven worlds: the client's local history at its timeout, and what had actually
+//! happened.
 //!
-//! The records are what the claim compares; here they can be looked at. Must not know how they are shown.
+//! This exposes the histories that the scene's claim compares. Must not depend on how they are displayed.
 
 use std::fmt::Write as _;
 
@@ -12,24 +13,24 @@ use sha2::{Digest, Sha256};
 use super::truth::{Truth, truth};
 use super::{WORLDS, history, nodes, timeouts};
 
-/// A world at its observer's first timeout.
+/// A summary of one of the scene's seven independent systems, at the time of its client's first timeout.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct World {
-    /// The observer, the target and the witness.
+    /// The world's client, server and witness nodes.
     pub nodes: [NodeId; 3],
-    /// How many events the observer had on record.
+    /// The number of events that the client had recorded by its timeout.
     pub events: usize,
-    /// How many bytes its history is long.
+    /// The length of the client's serialised history, in bytes.
     pub bytes: usize,
-    /// The beginning of its SHA-256, in hexadecimal digits, for people to look at.
+    /// A hexadecimal prefix of the SHA-256 hash of the client's history, for display.
     pub digest: String,
-    /// Whether it is that of the first observer, byte for byte.
+    /// Whether the client's history is byte-for-byte identical to that in the first world.
     pub is_like_first: bool,
-    /// What nobody but the observer outside knows.
+    /// A description of what actually happened, which the client cannot know.
     pub truth: String,
 }
 
-/// All worlds; none before every observer has given up for the first time.
+/// Returns a summary of each world. The list is empty until every client has timed out.
 pub fn worlds(trace: &Trace) -> Vec<World> {
     let Some(timeouts) = timeouts(trace) else { return Vec::new() };
     let first = history(trace, 0, timeouts[0]);
@@ -52,13 +53,13 @@ pub fn worlds(trace: &Trace) -> Vec<World> {
 fn digest(bytes: &[u8]) -> String {
     let mut text = String::new();
     for byte in &Sha256::digest(bytes)[..4] {
-        // A string takes everything.
+        // Writing to a `String` cannot fail.
         let _ = write!(text, "{byte:02x}");
     }
     text
 }
 
-/// The truth in a sentence or two.
+/// Describes what actually happened in a world, in one or two sentences.
 fn words(trace: &Trace, [observer, target, witness]: [NodeId; 3], truth: &Truth) -> String {
     let [o, t, p] = [observer, target, witness].map(|node| trace.shown_name(node));
     let request = match (truth.came, truth.done, truth.lost) {

@@ -8,7 +8,7 @@ use lightcone_engine::sim::{EventKind, Trace};
 use lightcone_programs::stopwatch;
 use lightcone_words::say;
 
-/// How many pulls have gone to each relay so far, and how far off each wall clock is.
+/// Plots the cumulative number of pulls through each relay, and the error of each wall clock.
 pub(super) fn plots(trace: &Trace) -> Vec<Plot> {
     let pulls = trace
         .events()
@@ -44,7 +44,8 @@ pub(super) fn plots(trace: &Trace) -> Vec<Plot> {
     vec![pulls, clocks]
 }
 
-/// How far off a node's wall clock was at each instant at which something happened there.
+/// Returns the absolute error of a node's wall clock at each of its event times, as `(time, error)` in
+/// nanoseconds.
 fn off(trace: &Trace, node: NodeId) -> Vec<(u64, u64)> {
     let mut points: Vec<(u64, u64)> = Vec::new();
     for event in trace.events().filter(|&event| trace.node(event) == node) {

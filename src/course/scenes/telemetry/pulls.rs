@@ -1,22 +1,23 @@
-//! What became of a station's pulls, read from the trace. Must not know why.
+//! Extracts the outcomes of a station's telemetry requests (pulls) from the trace. Must not depend on their
+//! causes.
 
 use lightcone_engine::base::{EventId, NodeId, WallReading};
 use lightcone_engine::sim::{EventKind, Trace};
 use lightcone_programs::satellite::FRAME;
 use lightcone_programs::station::{NO_ANSWER, PULL};
 
-/// A pull and what became of it, as far as the station knows.
+/// A telemetry request and its outcome, as seen by the station.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Pull {
-    /// Its send.
+    /// The event at which the station sent the request.
     pub(super) sent: EventId,
-    /// The frame's receive, while the station still waited.
+    /// The event at which the reply arrived, if it did so before the timeout.
     pub(super) answered: Option<EventId>,
-    /// The station's giving up.
+    /// The event at which the station timed out, if it did.
     pub(super) given_up: Option<EventId>,
 }
 
-/// The pulls of a station from a satellite, in order.
+/// Returns the telemetry requests from `station` to `satellite`, in order.
 pub(super) fn pulls(trace: &Trace, station: NodeId, satellite: NodeId) -> Vec<Pull> {
     let mut pulls: Vec<Pull> = Vec::new();
     for event in trace.events().filter(|&event| trace.node(event) == station) {
@@ -45,7 +46,7 @@ pub(super) fn pulls(trace: &Trace, station: NodeId, satellite: NodeId) -> Vec<Pu
     pulls
 }
 
-/// The first answer of a satellite that reached a station after it had given up on the pull.
+/// Returns the first reply from `satellite` that reached `station` after its request had timed out.
 pub(super) fn late_answer(trace: &Trace, station: NodeId, satellite: NodeId) -> Option<EventId> {
     let in_time: Vec<EventId> =
         pulls(trace, station, satellite).into_iter().filter_map(|pull| pull.answered).collect();
@@ -56,7 +57,7 @@ pub(super) fn late_answer(trace: &Trace, station: NodeId, satellite: NodeId) -> 
     answers.find(|event| is_with(trace, *event, satellite) && in_time.binary_search(event).is_err())
 }
 
-/// The write with which the satellite carried a pull out, if it did.
+/// Returns the write event at which the satellite executed `pull`, if it did.
 pub(super) fn is_carried_out(trace: &Trace, pull: &Pull) -> Option<EventId> {
     let message = trace.message(pull.sent)?;
     let receive = trace.first_arrival(message)?;
@@ -65,8 +66,8 @@ pub(super) fn is_carried_out(trace: &Trace, pull: &Pull) -> Option<EventId> {
     (trace.kind(next) == EventKind::Write).then_some(next)
 }
 
-/// The sends of frames that answered this pull with what was measured then, the last first. There can be two:
-/// of a pull that came twice while the satellite was paused.
+/// Returns the send events of the frames that answered request `nth` with a reading from time `taken`, latest
+/// first. There can be two, if the request arrived twice while the satellite was paused.
 pub(super) fn frames(
     trace: &Trace,
     satellite: NodeId,
@@ -83,7 +84,7 @@ pub(super) fn frames(
     })
 }
 
-/// Whether the event sends to this node or receives from it.
+/// Returns whether `event` sends a message to `other` or receives one from it.
 fn is_with(trace: &Trace, event: EventId, other: NodeId) -> bool {
     trace.message(event).is_some_and(|message| match trace.kind(event) {
         EventKind::Send => trace.receiver(message) == other,

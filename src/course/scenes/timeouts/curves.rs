@@ -1,6 +1,7 @@
-//! The price of patience as a plot: false alarms against detection delay, a curve for each detector, point by point.
+//! An incrementally measured plot of false alarms against detection delay, with one curve per failure
+//! detector.
 //!
-//! Whoever draws it asks for one point after the other and may stop in between. Must not know how detectors work.
+//! The caller requests one point at a time, and may stop at any time. Must not depend on how detectors work.
 
 use lightcone_analysis::detection::Point;
 use lightcone_analysis::plots::{Axis, Form, Line, Plot, Quantity};
@@ -11,24 +12,25 @@ use super::tradeoff::{LADDERS, curve};
 use crate::scenes::extras::measured::Measured;
 use crate::scenes::timeouts;
 
-/// The id of the scene that the points are runs of.
+/// The ID of the scene that is measured.
 pub const SCENE: &str = timeouts::SCENE.id;
 
-/// Curves that are being measured.
+/// An incremental measurement of each failure detector's false alarms against its detection delay.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Curves {
     runs: u64,
-    /// The points of each detector, by the values of its dial.
+    /// The points measured so far for each detector, in the order of its parameter values.
     points: Vec<Vec<Point>>,
 }
 
 impl Curves {
-    /// Curves without any point yet; each will be so many runs.
+    /// Creates an empty measurement that will use `runs` runs per data point.
     pub fn new(runs: u64) -> Self {
         Self { runs, points: vec![Vec::new(); detectors::ALL.len()] }
     }
 
-    /// The next detector and value: all curves grow together, so that they can be compared early.
+    /// Returns the index of the next detector to measure, and its parameter value. The detectors take turns,
+    /// so that they can be compared early.
     fn next(&self) -> Option<(usize, i64)> {
         let open = self.points.iter().zip(LADDERS).enumerate();
         let open = open.filter(|(_, (points, ladder))| points.len() < ladder.len());
@@ -44,7 +46,7 @@ impl Measured for Curves {
 
     fn measure_next(&mut self) {
         let Some((place, value)) = self.next() else { return };
-        // The ladders stand on their dials, as a test of theirs says.
+        // This cannot fail: a test checks that the values in `LADDERS` are within their dials' ranges.
         let measured = curve(detectors::ALL[place].id, &[value], 0..self.runs).unwrap_or_default();
         self.points[place].push(measured.first().copied().unwrap_or(Point::new(value)));
     }

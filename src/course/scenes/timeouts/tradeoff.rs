@@ -1,7 +1,9 @@
-//! The price of patience: false alarms against detection delay, for each detector over its dial.
+//! Measures the trade-off between false alarms and detection delay as each failure detector's parameter
+//! varies.
 //!
-//! Every point is many runs of the scene `timeouts` with the detector's dial at one value, from equal seeds. What
-//! counts begins after the ways have grown and whoever learns has learned. Must not know how detectors work.
+//! Every point aggregates many runs of the scene `timeouts` with one parameter value, and all points use the
+//! same seeds. Counting starts once latency has increased and adaptive detectors have adjusted. Must not
+//! depend on how detectors work.
 
 use std::ops::Range;
 
@@ -13,8 +15,8 @@ use lightcone_words::say;
 
 use crate::scenes::{RunSpec, timeouts};
 
-/// Values of each detector's dial, from little patience to much, in the order of the catalogue of detectors. With them
-/// the curves overlap in what the deaths go unnoticed.
+/// The parameter values to measure for each detector in the catalogue, from the shortest timeout to the
+/// longest. They are chosen so that the curves cover overlapping detection delays.
 pub static LADDERS: [&[i64]; 6] = [
     &[
         200_000_000,
@@ -35,12 +37,12 @@ pub static LADDERS: [&[i64]; 6] = [
     &[250, 350, 500, 650, 800, 1_000, 1_250, 1_500, 2_000, 3_000],
 ];
 
-/// The curve of one detector: a point for each of these values of its dial, from these seeds.
+/// Measures one detector's curve, with a point for each parameter in `values` over the given `seeds`.
 ///
-/// A page draws it point by point: a range of seeds can be split, and its parts be added.
+/// The range of seeds can be split and the partial results added, so a page can draw the curve incrementally.
 ///
 /// # Errors
-/// When there is no such detector, or a value is out of its dial's range.
+/// Fails if there is no such detector, or a value is outside its dial's range.
 pub fn curve(detector: &str, values: &[i64], seeds: Range<u64>) -> Result<Vec<Point>, BadSetting> {
     let Some(place) = detectors::ALL.iter().position(|entry| entry.id == detector) else {
         let ids: Vec<&str> = detectors::ALL.iter().map(|entry| entry.id).collect();

@@ -1,12 +1,13 @@
-//! The complete search: every liar, every order, and all that the liar can say, each case played out with the program's own
-//! rules. Must not know how long a way takes: all words come in time.
+//! An exhaustive check of every liar, order and lie, using the program's own decision rules. Must not depend
+//! on latency: all messages arrive in time.
 
 use lightcone_engine::base::NodeId;
 use lightcone_programs::oral::{Oral, Pact, Told};
 
 use super::{C, UNTIL};
 
-/// Who lies, what an honest commander orders, and what the liar says to each of the other lieutenants.
+/// One combination of a liar, the order of an honest commander, and what the liar tells each other
+/// lieutenant.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Case {
     pub(super) liar: NodeId,
@@ -14,10 +15,12 @@ pub(super) struct Case {
     pub(super) lie: Vec<Option<bool>>,
 }
 
-/// How many cases there are, and those in which the honest do not do the same, or not what an honest commander says.
+/// Returns the total number of cases for `count` nodes, and the cases in which honest lieutenants disagree or
+/// disobey an honest commander.
 ///
-/// With oral orders silence is as good as *stay*, so that a liar has two things to say to each. Where orders are signed, a lying
-/// lieutenant can pass the order on or say nothing, and a lying commander has all three.
+/// With oral messages, silence is equivalent to *stay*, so a liar has two options per listener. With signed
+/// orders, a lying lieutenant can forward the order or stay silent, and a lying commander has all three
+/// options.
 pub(super) fn wrong(count: u16, is_signed: bool) -> (usize, Vec<Case>) {
     let mut cases = Vec::new();
     for liar in (0..count).map(NodeId) {
@@ -68,7 +71,7 @@ mod tests {
 
     #[test]
     fn as_many_cases_go_wrong_as_in_another_model() {
-        // Counted by a model that was written apart from this one.
+        // The expected counts come from an independently written model.
         assert_eq!((wrong(4, false).0, wrong(4, false).1.len()), (32, 0));
         assert_eq!((wrong(5, false).0, wrong(5, false).1.len()), (80, 0));
         assert_eq!((wrong(3, true).0, wrong(3, true).1.len()), (17, 0));
