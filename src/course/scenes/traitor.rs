@@ -357,7 +357,7 @@ mod tests {
     }
 
     #[test]
-    fn runs_end_as_worked_out_by_another_model() {
+    fn decisions_match_an_independent_model() {
         let cases = [
             ("three", "c", "burn", &["stay", "burn"][..], "ss"),
             ("three", "c", "burn", &["burn", "stay"], "ss"),

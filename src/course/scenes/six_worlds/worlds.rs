@@ -89,7 +89,7 @@ mod tests {
     use crate::scenes::RunSpec;
 
     #[test]
-    fn seven_equal_records_and_behind_six_of_them_six_truths() {
+    fn client_histories_are_identical_although_the_causes_differ() {
         let mut engine = RunSpec::of(&SCENE).start();
         assert_eq!(worlds(engine.trace()), [], "nobody has given up yet");
         while engine.step().is_ok() {}

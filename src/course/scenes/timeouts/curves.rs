@@ -80,7 +80,7 @@ mod tests {
     use crate::scenes::extras::measured::measure_all;
 
     #[test]
-    fn points_come_one_by_one_and_are_those_of_the_whole_curve() {
+    fn incremental_points_match_the_complete_curve() {
         let mut curves = Curves::new(1);
         measure_all(&mut curves);
         let fixed = curve("fixed", LADDERS[0], 0..1).expect("its ladder");

@@ -77,7 +77,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn every_ladder_stands_on_its_dial() {
+    fn detector_parameter_values_are_sorted_and_in_range() {
         assert_eq!(LADDERS.len(), detectors::ALL.len());
         for (entry, ladder) in detectors::ALL.iter().zip(LADDERS) {
             let range = entry.dial.least..=entry.dial.most;
@@ -87,7 +87,7 @@ mod tests {
     }
 
     #[test]
-    fn what_cannot_be_drawn_is_said_in_a_sentence() {
+    fn unknown_detector_or_invalid_value_gives_a_helpful_error() {
         let unknown = curve("crystal ball", &[1], 0..1).unwrap_err().0;
         assert!(unknown.contains("crystal ball") && unknown.contains("rfc-6298"), "{unknown}");
         let much = curve("phi", &[1_000_000], 0..1).unwrap_err().0;

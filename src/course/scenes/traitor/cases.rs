@@ -70,7 +70,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn as_many_cases_go_wrong_as_in_another_model() {
+    fn failing_case_counts_match_an_independent_model() {
         // The expected counts come from an independently written model.
         assert_eq!((wrong(4, false).0, wrong(4, false).1.len()), (32, 0));
         assert_eq!((wrong(5, false).0, wrong(5, false).1.len()), (80, 0));
