@@ -1,28 +1,28 @@
-//! Cuts: where a line through all lanes divides a run into what is inside and what is not.
+//! Cuts, which divide a run into the events inside and outside a global snapshot.
 //!
 //! # The problem
-//! Nobody can look at all nodes at once. What one gathers from them is, of each, the state after so many of its
-//! events: a *cut*. Some cuts could have been what was there at one instant, others could not: a message that was
-//! received inside and sent outside would have come from nowhere (Chandy and Lamport 1985).
+//! No observer can inspect all nodes at once. A snapshot holds each node's state after some prefix of its
+//! events, and these prefixes form a *cut*. Some cuts could have been the global state at one instant. Others
+//! could not, because they contain a message's receive but not its send (Chandy and Lamport 1985).
 //!
 //! # The idea
-//! A cut is a [`Frontier`]: one count a lane. It is consistent exactly when it holds with each event all that
-//! could have caused it (Mattern 1989), and the causes of an event are one count a lane too. So the whole test is
-//! a comparison of counts, and the least consistent cut around a frontier is the larger count of each lane: no
-//! walk over the graph, at any size of trace.
+//! A cut is a [`Frontier`]: one event count per node. It is consistent exactly when it contains the causal
+//! past of each of its events (Mattern 1989), and a causal past is also one count per node. So the test is a
+//! comparison of counts, and the smallest consistent cut that contains a frontier is their entrywise maximum.
+//! Neither needs a walk over the graph, however large the trace is.
 //!
 //! # Sources
-//! Chandy and Lamport 1985, "Distributed snapshots: determining global states of distributed systems"; Mattern
-//! 1989, "Virtual time and global states of distributed systems", section 5.
+//! Chandy and Lamport 1985, "Distributed snapshots: determining global states of distributed systems";
+//! Mattern 1989, "Virtual time and global states of distributed systems", section 5.
 //!
-//! Must not know how a cut is drawn or moved.
+//! Must not depend on how a cut is drawn or moved.
 
 use lightcone_engine::base::{EventId, MessageId, NodeId, TrueTime};
 use lightcone_engine::sim::{MessageState, Trace};
 
 use crate::Causality;
 
-/// A cut through a run: of each node, how many of its first events are inside.
+/// A cut through a run, given by the number of each node's leading events that are inside it.
 ///
 /// # Example
 /// ```
@@ -43,46 +43,48 @@ pub struct Frontier {
     counts: Vec<u32>,
 }
 
-/// A message that breaks a cut: received inside, sent outside.
+/// A message that makes a cut inconsistent, because it is received inside the cut but sent outside.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Breach {
-    /// The message.
+    /// The offending message.
     pub message: MessageId,
-    /// Its send, which is outside.
+    /// The send event, which is outside the cut.
     pub sent: EventId,
-    /// The receive, which is inside.
+    /// The receive event, which is inside the cut.
     pub received: EventId,
 }
 
-/// A message that a cut finds under way: sent inside, and received outside or never.
+/// A message in flight across a cut: it is sent inside the cut, and received outside or never.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Transit {
-    /// The message.
+    /// The message in flight.
     pub message: MessageId,
-    /// Its send, which is inside.
+    /// The send event, which is inside the cut.
     pub sent: EventId,
-    /// Its first receive, which is outside; `None` where it has none.
+    /// The first receive event, which is outside the cut, or `None` if the message has not arrived.
     pub received: Option<EventId>,
-    /// Whether every copy of it is lost in the end, so that the snapshot waits for it in vain.
+    /// Whether every copy of the message is eventually lost, so that it will never arrive.
     pub is_lost: bool,
 }
 
 impl Frontier {
-    /// A cut with these counts, node by node. Nodes without a count have nothing inside, and no lane has more
-    /// inside than it has events: a link may hold anything.
+    /// Creates a cut from per-node event counts. Missing counts are 0, and each count is clamped to the
+    /// node's number of events, because a shared link can contain any values.
     pub fn new(causality: &Causality, counts: &[u32]) -> Self {
         let count =
             |node: NodeId| counts.get(node.index()).copied().unwrap_or(0).min(causality.lane_len(node));
         Self { counts: NodeId::first(causality.nodes()).map(count).collect() }
     }
 
-    /// A cut with these counts, which no run has been asked for; [`new`](Self::new) fits it to one.
+    /// Creates a cut without checking its counts against a run. [`new`](Self::new) clamps them to one.
     pub fn of_counts(counts: Vec<u32>) -> Self {
         Self { counts }
     }
 
-    /// What had happened up to an instant of true time, inclusive. It is consistent, because no message arrives
-    /// before it is sent; an observer outside can see it, and no node can.
+    /// Returns the cut of all events up to and including `instant` in true time.
+    ///
+    /// It is consistent, because no message arrives before it is sent. Only an outside observer could see
+    /// this cut.
     pub fn at(trace: &Trace, causality: &Causality, instant: TrueTime) -> Self {
         let count = |node: NodeId| {
             let event = |own: u32| causality.event_at(node, own);
@@ -91,13 +93,13 @@ impl Frontier {
         Self { counts: NodeId::first(causality.nodes()).map(count).collect() }
     }
 
-    /// The first consistent cut with an event inside: its causal past and itself. Every consistent cut that holds
-    /// the event holds all of this.
+    /// Returns the smallest consistent cut that contains `event`: the event and its causal past.
     pub fn of_past(causality: &Causality, event: EventId) -> Self {
         Self { counts: causality.vector(event) }
     }
 
-    /// The cut right before the turn in which each node first has an event like this. Of a node without one all is inside.
+    /// Returns the cut just before each node's first turn with an event that satisfies `is_like`. A node
+    /// without such an event is entirely inside.
     pub fn before(trace: &Trace, causality: &Causality, is_like: impl Fn(EventId) -> bool) -> Self {
         let mut counts: Vec<u32> =
             NodeId::first(causality.nodes()).map(|node| causality.lane_len(node)).collect();
@@ -114,22 +116,23 @@ impl Frontier {
         Self { counts }
     }
 
-    /// How many of each node's first events are inside.
+    /// Returns the number of events inside the cut for each node.
     pub fn counts(&self) -> &[u32] {
         &self.counts
     }
 
-    /// How many of a node's first events are inside.
+    /// Returns the number of a node's events that are inside the cut.
     pub fn count(&self, node: NodeId) -> u32 {
         self.counts.get(node.index()).copied().unwrap_or(0)
     }
 
-    /// How many events are inside.
+    /// Returns the total number of events inside the cut.
     pub fn events(&self) -> usize {
         self.counts.iter().map(|&count| count as usize).sum()
     }
 
-    /// The same cut with so many of a node's events inside, or all if it has fewer.
+    /// Returns a copy of the cut that contains the first `count` events of `node`, or all of them if there
+    /// are fewer.
     #[must_use]
     pub fn with(&self, causality: &Causality, node: NodeId, count: u32) -> Self {
         let mut counts = self.counts.clone();
@@ -139,29 +142,30 @@ impl Frontier {
         Self::new(causality, &counts)
     }
 
-    /// The same cut moved along a lane by so many events, as far as there are any.
+    /// Returns a copy of the cut whose boundary on `node` is moved by `by` events, stopping at either end.
     #[must_use]
     pub fn moved(&self, causality: &Causality, node: NodeId, by: i32) -> Self {
         self.with(causality, node, self.count(node).saturating_add_signed(by))
     }
 
-    /// Whether an event is inside.
+    /// Returns whether `event` is inside the cut.
     pub fn contains(&self, trace: &Trace, event: EventId) -> bool {
         trace.own_count(event) <= self.count(trace.node(event))
     }
 
-    /// A node's last event inside, which has the state that the cut shows of it; `None` before its first.
+    /// Returns a node's last event inside the cut, which determines its state in the snapshot, or `None` if
+    /// it has no event inside.
     pub fn last(&self, causality: &Causality, node: NodeId) -> Option<EventId> {
         causality.event_at(node, self.count(node))
     }
 
-    /// Whether it could have been what was there at one instant: whether all that could have caused an event
-    /// inside is inside.
+    /// Returns whether the cut contains the causal past of each of its events, and so could have been the
+    /// global state at one instant.
     pub fn is_consistent(&self, causality: &Causality) -> bool {
         self.extended(causality) == *self
     }
 
-    /// The first consistent cut from here on: the least that holds all of this one.
+    /// Returns the smallest consistent cut that contains this one.
     #[must_use]
     pub fn extended(&self, causality: &Causality) -> Self {
         let mut counts = self.counts.clone();
@@ -176,23 +180,25 @@ impl Frontier {
         Self { counts }
     }
 
-    /// The last consistent cut up to here: the greatest that this one holds all of.
+    /// Returns the largest consistent cut that is contained in this one.
     #[must_use]
     pub fn reduced(&self, causality: &Causality) -> Self {
         let count = |node| self.sound(causality, node);
         Self { counts: NodeId::first(causality.nodes()).map(count).collect() }
     }
 
-    /// The message that breaks it first, in the order in which things happened; `None` if it is consistent.
+    /// Returns the earliest received message that makes the cut inconsistent, or `None` if the cut is
+    /// consistent.
     pub fn breach(&self, trace: &Trace, causality: &Causality) -> Option<Breach> {
-        // Whatever comes first among events with a cause outside has that cause directly: a message's send.
+        // The earliest event with a cause outside the cut must have a direct one: the send of its message.
         let first = |node| causality.event_at(node, self.sound(causality, node) + 1);
         let is_inside = |event: &EventId| self.contains(trace, *event);
         let event = NodeId::first(causality.nodes()).filter_map(first).filter(is_inside).min()?;
         self.breaches_at(trace, event).next()
     }
 
-    /// All messages that break it, lane by lane in the order of their receives.
+    /// Iterates over all messages that make the cut inconsistent, by receiving node and then in order of
+    /// arrival.
     pub fn breaches<'a>(
         &'a self,
         trace: &'a Trace,
@@ -206,10 +212,10 @@ impl Frontier {
         suspects.flat_map(move |event| self.breaches_at(trace, event))
     }
 
-    /// The messages under way: sent inside and not received inside, in the order in which they were sent.
+    /// Iterates over the messages that are sent but not received inside the cut, in sending order.
     ///
-    /// Together with the state of each node they are the global state of a consistent cut. Copies of a message
-    /// that was received inside don't count, since a receiver that has one needs no other.
+    /// Together with the nodes' states, they form the global state of a consistent cut. Duplicates of a
+    /// message that was received inside are omitted, because the receiver needs only one copy.
     pub fn in_flight<'a>(&'a self, trace: &'a Trace) -> impl Iterator<Item = Transit> + 'a {
         trace.message_ids().filter_map(|message| {
             let sent = trace.sent(message).filter(|&sent| sent.index() < trace.len())?;
@@ -225,8 +231,8 @@ impl Frontier {
         })
     }
 
-    /// How many of a node's first events inside have all their causes inside. What a node knows only grows, so
-    /// that they are a first stretch.
+    /// Returns how many of a node's events inside the cut have all their causes inside. They form a prefix,
+    /// because a node's causal past only grows.
     fn sound(&self, causality: &Causality, node: NodeId) -> u32 {
         let mut known = vec![0; causality.nodes()];
         last_that(self.count(node), |own| {
@@ -246,8 +252,8 @@ impl Frontier {
     }
 }
 
-/// The last of the numbers from 1 to `most` for which a test holds that fails for all behind the first failure;
-/// 0 if there is none.
+/// Returns the largest number in `1..=most` that passes `test`, or 0 if none does. Once `test` fails, it must
+/// fail for all larger numbers.
 fn last_that(most: u32, mut test: impl FnMut(u32) -> bool) -> u32 {
     let (mut low, mut high) = (0, most);
     while low < high {
@@ -266,7 +272,7 @@ mod tests {
     use super::*;
     use crate::puppets;
 
-    /// The letters of Mattern's figure: `a` sends to `b`, which tells `c`.
+    /// Builds a trace based on Mattern's figure, in which `a` sends to `b`, which then sends to `c`.
     fn letters() -> (Trace, Causality) {
         let trace = puppets::trace(3, &[], "0 a>b, 20 b>c, 40 c>a lost, 41 a");
         let causality = Causality::of(&trace);

@@ -1,16 +1,18 @@
-//! Delta debugging: of many circumstances of a failure, few without any of which it does not occur.
+//! Delta debugging, which reduces a failing input to a subset from which no single item can be removed.
 //!
-//! Sources: A. Zeller and R. Hildebrandt, "Simplifying and Isolating Failure-Inducing Input", IEEE Transactions on
-//! Software Engineering 28 (2002), for what is sought and how; R. Hodován and Á. Kiss, "Practical Improvements to the
-//! Minimizing Delta Debugging Algorithm", ICSOFT-EA (2016), for leaving out the step that tries subsets: what is left is as
-//! small, after fewer attempts. Must not know what the circumstances are.
+//! The algorithm is from A. Zeller and R. Hildebrandt, "Simplifying and Isolating Failure-Inducing Input",
+//! IEEE Transactions on Software Engineering 28 (2002). It omits the step that tests subsets, which gives
+//! equally small results in fewer attempts: see R. Hodován and Á. Kiss, "Practical Improvements to the
+//! Minimizing Delta Debugging Algorithm", ICSOFT-EA (2016).
+//!
+//! Must not depend on what the items are.
 
-/// The least of `all` that `fails` was found to say of, which must say it of all of them: without any single one of
-/// what is left it does not. What is left stands in the order of `all`.
+/// Shrinks `all` to a subsequence for which `fails` is true, and from which no single item can be removed.
+/// `fails(all)` must be true.
 ///
-/// Ever smaller pieces are left out from front to back. It is not the smallest there is, which would take as many
-/// attempts as there are subsets. With `n` circumstances it takes some `n²` attempts at the worst, and as a rule some
-/// `2 log₂ n` for each that matters.
+/// Removes ever smaller chunks, from front to back. The result need not be the smallest possible, which would
+/// require testing every subset. For `n` items, this takes about `n²` attempts at worst, and typically about
+/// `2 log₂ n` per item that matters.
 ///
 /// # Example
 /// ```
@@ -29,7 +31,7 @@ pub fn ddmin<T: Clone>(all: &[T], mut fails: impl FnMut(&[T]) -> bool) -> Vec<T>
     ddmin_while(all, |some| Some(fails(some)))
 }
 
-/// As [`ddmin`], but stops with what is left once `fails` gives `None`.
+/// Shrinks `all` like [`ddmin`], but returns the best result so far once `fails` returns `None`.
 pub(crate) fn ddmin_while<T: Clone>(all: &[T], mut fails: impl FnMut(&[T]) -> Option<bool>) -> Vec<T> {
     if fails(&[]) == Some(true) {
         return Vec::new();
@@ -42,14 +44,14 @@ pub(crate) fn ddmin_while<T: Clone>(all: &[T], mut fails: impl FnMut(&[T]) -> Op
         while place < left.len() {
             let end = left.len().min(place + size);
             let without = [&left[..place], &left[end..]].concat();
-            // Of nothing it was found that it does not fail.
+            // The empty list was already tested above.
             match if without.is_empty() { Some(false) } else { fails(&without) } {
                 Some(true) => left = without,
                 Some(false) => place = end,
                 None => return left,
             }
         }
-        // What was needed beside one that is gone may be needed no more.
+        // Removing one item may make another unnecessary, so repeat until nothing changes.
         if size == 1 && left.len() == before {
             break;
         }
@@ -62,7 +64,7 @@ pub(crate) fn ddmin_while<T: Clone>(all: &[T], mut fails: impl FnMut(&[T]) -> Op
 mod tests {
     use super::*;
 
-    /// Whether nothing can be left out of what fails.
+    /// Returns whether `left` fails, and stops failing when any single item is removed.
     fn is_minimal(left: &[u32], fails: impl Fn(&[u32]) -> bool) -> bool {
         let without = |place: usize| [&left[..place], &left[place + 1..]].concat();
         fails(left) && (0..left.len()).all(|place| !fails(&without(place)))
@@ -71,7 +73,7 @@ mod tests {
     #[test]
     fn what_is_left_fails_and_nothing_can_be_left_out() {
         let all: Vec<u32> = (0..60).collect();
-        // Failures that want everything of a set, two of three, or a certain sum, which no set decides alone.
+        // Failures that need a whole set, two items out of three, or a minimum sum that many sets reach.
         let conditions: [fn(&[u32]) -> bool; 5] = [
             |some| [3, 17, 18, 59].iter().all(|wanted| some.contains(wanted)),
             |some| [3, 30, 55].iter().filter(|wanted| some.contains(wanted)).count() >= 2,
@@ -87,7 +89,7 @@ mod tests {
         assert_eq!(ddmin(&all, |some| some.contains(&31)), [31]);
         assert_eq!(ddmin(&[5], |some| some == [5]), [5]);
         assert_eq!(ddmin(&all, |some| some.len() == 60), all);
-        // One is needed until another, which stands behind it, is gone.
+        // Item 1 is needed until the later item 2 has been removed.
         let is_bound = |some: &[u32]| !some.contains(&2) || some.contains(&1);
         let fails = |some: &[u32]| some.contains(&3) && some.contains(&4) && is_bound(some);
         assert_eq!(ddmin(&[1, 3, 2, 4], fails), [3, 4]);
@@ -102,7 +104,7 @@ mod tests {
             some.contains(&1_234)
         });
         assert_eq!(left, [1_234]);
-        // Two a level of the twelve, and one of nothing.
+        // Two attempts for each of the twelve levels, plus one for the empty list.
         assert!(attempts <= 2 * 12 + 1, "{attempts}");
     }
 

@@ -1,6 +1,6 @@
-//! Why a stamp is what it is: each part of it, back to the events that it comes from.
+//! Explains an event's timestamps by tracing each part to the event that it comes from.
 //!
-//! Plain data for the inspector, which puts it into words. Must not know how it is shown.
+//! The result is plain data, which the inspector turns into text. Must not depend on how it is shown.
 
 use lightcone_engine::base::{EventId, NodeId, WallReading};
 use lightcone_engine::clocks::{HybridStamp, LamportStamp};
@@ -8,7 +8,7 @@ use lightcone_engine::sim::Trace;
 
 use crate::{Causality, EventStamps, Stamps};
 
-/// How the stamps of an event follow from those of its direct causes.
+/// An explanation of how an event's timestamps follow from those of its direct causes.
 ///
 /// # Example
 /// ```
@@ -28,89 +28,92 @@ use crate::{Causality, EventStamps, Stamps};
 /// ```
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Derivation {
-    /// The event.
+    /// The event being explained.
     pub event: EventId,
-    /// Its stamps.
+    /// The event's timestamps.
     pub stamps: EventStamps,
-    /// The event before it on its node, if it is not the first.
+    /// The previous event on the same node, or `None` for the node's first event.
     pub before: Option<Cause>,
-    /// The send of the message that it receives, if it receives one that was sent.
+    /// The send of the message that the event receives, or `None` if there is no such send.
     pub received: Option<Cause>,
-    /// Which of the two decided the Lamport stamp.
+    /// Whether the previous event or the received message determined the Lamport timestamp.
     pub lamport: Decided,
-    /// Each entry of the vector stamp that is not 0.
+    /// The origin of each non-zero entry of the vector timestamp.
     pub vector: Vec<Entry>,
-    /// Which rule gave the hybrid stamp, and whose reading is in it.
+    /// The rule that produced the hybrid timestamp, and the origin of its wall-clock part.
     pub hybrid: HybridWhy,
 }
 
-/// A direct cause and what was stamped there.
+/// A direct cause of an event, with its timestamps.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cause {
-    /// The event.
+    /// The causing event.
     pub event: EventId,
-    /// Its stamps.
+    /// The timestamps of the causing event.
     pub stamps: EventStamps,
 }
 
-/// Which cause had the larger stamp, so that this one follows from it.
+/// Which direct cause had the larger timestamp, and so determined the event's timestamp.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Decided {
-    /// The event has no cause: its stamp is a first one.
+    /// The event has no causes, so it gets the clock's first timestamp.
     First,
-    /// The event before it on the same node, or both alike.
+    /// The previous event on the same node had the larger timestamp, or there was a tie.
     Before,
-    /// The message.
+    /// The received message had the larger timestamp.
     Message,
 }
 
-/// An entry of a vector stamp: how many events of a node are known, and since when.
+/// One entry of an event's vector timestamp, with its origin.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Entry {
-    /// Whose events are counted.
+    /// The node whose events this entry counts.
     pub node: NodeId,
-    /// How many of them are in the past of the event; at its own node the event itself included.
+    /// The number of that node's events in the causal past. For the event's own node, it includes the event
+    /// itself.
     pub count: u32,
-    /// The last of them.
+    /// The latest event that this entry counts.
     pub last: EventId,
-    /// The event of the stamped node at which its entry rose so far: the event itself for its own node, and
-    /// otherwise a receive.
+    /// The event at which the entry reached its current value: a receive or, for the node's own entry, the
+    /// explained event itself.
     pub since: EventId,
-    /// The send that brought it, for the entry of another node.
+    /// The send event of the message that carried this value, or `None` for the node's own entry.
     pub told_by: Option<EventId>,
 }
 
-/// Where a hybrid stamp comes from.
+/// The origin of an event's hybrid timestamp.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct HybridWhy {
-    /// The rule that applied.
+    /// The case of the hybrid clock's update rule that applied.
     pub rule: HybridRule,
-    /// The event whose wall reading is the stamp's first part: the latest that this event has heard of.
+    /// The event whose wall-clock reading is the timestamp's wall part. It has the highest reading in the
+    /// causal past, including the event itself.
     pub source: EventId,
-    /// The stamp of the event before on the same node, if any.
+    /// The hybrid timestamp of the previous event on the same node, if any.
     pub before: Option<HybridStamp>,
-    /// The stamp that came with the message, if any.
+    /// The hybrid timestamp of the received message, if any.
     pub seen: Option<HybridStamp>,
-    /// What the node's own wall clock showed.
+    /// The node's own wall-clock reading.
     pub wall: WallReading,
 }
 
-/// The cases of the hybrid clock's rule.
+/// The cases of the hybrid logical clock's update rule.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum HybridRule {
-    /// The own wall clock is ahead of all that was heard of: its reading, and the counter starts at 0.
+    /// The node's wall clock is ahead of every timestamp seen, so its reading is used and the counter
+    /// restarts at 0.
     OwnClock,
-    /// The stamp before on the node is the latest, or as late as the message's: its counter goes up by one.
+    /// The node's previous timestamp is at least as high as the message's, so its counter is incremented.
     Before,
-    /// The message's stamp is the latest: its counter goes up by one.
+    /// The message's timestamp is the highest, so its counter is incremented.
     Message,
 }
 
 impl Derivation {
-    /// How the stamps of an event of the trace came about.
+    /// Computes the explanation of the timestamps of `event`.
     pub fn of(trace: &Trace, causality: &Causality, stamps: &Stamps, event: EventId) -> Self {
         let cause = |event| Cause { event, stamps: stamps.at(trace, causality, event) };
-        // Of several messages at once the one with the longest chain behind it decides.
+        // If the event receives several messages, use the one with the highest Lamport timestamp.
         let sent = trace.causes_elsewhere(event).max_by_key(|sent| causality.lamport(*sent));
         let (before, received) = (trace.previous(event).map(cause), sent.map(cause));
         let own = stamps.at(trace, causality, event);
@@ -125,7 +128,8 @@ impl Derivation {
         }
     }
 
-    /// The number that the Lamport stamp is one more than: the larger of the causes', or 0.
+    /// Returns the highest Lamport timestamp among the event's direct causes, or 0 if it has none. The
+    /// event's own timestamp is one more.
     pub fn lamport_before(&self) -> LamportStamp {
         let of = |cause: &Option<Cause>| cause.as_ref().map(|cause| cause.stamps.lamport);
         of(&self.before).max(of(&self.received)).unwrap_or_default()
@@ -194,8 +198,10 @@ mod tests {
     const B: NodeId = NodeId(1);
     const C: NodeId = NodeId(2);
 
-    /// a, whose clock is 100 ms ahead, speaks to b, and b to c. The events: e0 a1 send, e1 c1, e2 c2,
-    /// e3 b1 receive, e4 b2 send, e5 c3 receive, e6 c4 long after.
+    /// A script in which a, whose clock is 100 ms ahead, sends to b, and b sends to c.
+    ///
+    /// Its events are: e0 a1 send, e1 c1, e2 c2, e3 b1 receive, e4 b2 send, e5 c3 receive, and much later e6
+    /// c4.
     const TEXT: &str = "0 a>b, 1 c, 2 c, 12 b>c, 400 c";
 
     fn why(event: u32) -> Derivation {
@@ -219,7 +225,7 @@ mod tests {
     #[test]
     fn a_receive_takes_what_the_message_knows_better() {
         let why = why(5);
-        // c had counted to 2, and the message says 3.
+        // c's counter is 2, and the message carries 3.
         assert_eq!((why.lamport, why.lamport_before().0, why.stamps.lamport.0), (Decided::Message, 3, 4));
         let told = |node, count, last| {
             let (since, told_by) = (EventId(5), Some(EventId(4)));
@@ -227,7 +233,7 @@ mod tests {
         };
         let own = Entry { node: C, count: 3, last: EventId(5), since: EventId(5), told_by: None };
         assert_eq!(why.vector, [told(A, 1, 0), told(B, 2, 4), own]);
-        // Neither c's clock (22 ms) nor b's (12 ms) is where the stamp's time comes from.
+        // The wall part comes from a's clock, not from c's (22 ms) or b's (12 ms).
         assert_eq!((why.hybrid.rule, why.hybrid.source), (HybridRule::Message, EventId(0)));
         let heard = why.hybrid.seen.expect("a stamp came with the message");
         assert_eq!((heard.wall, heard.logical), (WallReading(100_000_000), 2));

@@ -1,50 +1,53 @@
-//! How well somebody detects failures: whom they suspected though it was alive, and how long the dead went unnoticed.
+//! Measures a failure detector's quality: how often it suspects a live node, and how long it takes to detect
+//! a crash.
 //!
-//! Suspicions are events with a word and the suspect's number; who was down and when, the trace's outages tell. A pause
-//! is no death: whoever is paused is alive, and suspected wrongly. The measures are the mistakes and the detection time of
-//! Chen, Toueg and Aguilera, *On the Quality of Service of Failure Detectors* (2002), section 2. Must not know by
-//! what anyone was suspected.
+//! A suspicion is an event whose label has a given text and the suspect's node number. The trace's outages
+//! show which nodes were really down. A paused node is alive, so suspecting it is a false alarm. The metrics
+//! are the mistakes and the detection time of Chen, Toueg and Aguilera, *On the Quality of Service of Failure
+//! Detectors* (2002), section 2.
+//!
+//! Must not depend on the detector's algorithm.
 
 use lightcone_engine::base::{Duration, EventId, NodeId, Sort, TrueTime};
 use lightcone_engine::sim::{SpanKind, Trace};
 
-/// Who suspects, and the words for it.
+/// The node that runs a failure detector, and the labels of the detector's events.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Watchman {
-    /// The node that suspects.
+    /// The node that runs the failure detector.
     pub node: NodeId,
-    /// What stands beside a suspicion.
+    /// The label of the events that start a suspicion.
     pub suspects: &'static str,
-    /// What stands beside its end.
+    /// The label of the events that end a suspicion.
     pub trusts: &'static str,
 }
 
-/// A suspicion.
+/// A period during which a failure detector suspected a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Alarm {
-    /// Where it begins.
+    /// The event that starts the suspicion.
     pub event: EventId,
-    /// The suspect.
+    /// The suspected node.
     pub of: NodeId,
-    /// Where it ends; `None` while it lasts.
+    /// The event that ends the suspicion, or `None` if it has not ended.
     pub end: Option<EventId>,
-    /// Whether the suspect was alive when it began.
+    /// Whether the suspected node was alive when the suspicion began.
     pub is_false: bool,
 }
 
-/// A node that has crashed for good, and when somebody noticed.
+/// A permanent crash, with the time that the failure detector took to notice it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Death {
-    /// The node.
+    /// The crashed node.
     pub of: NodeId,
-    /// When it crashed.
+    /// The time of the crash.
     pub at: TrueTime,
-    /// How long after that the suspicion began that never ended; none if it had begun before. `None` where nobody has
-    /// noticed.
+    /// The time from the crash to the start of the final suspicion, or zero if that began earlier. `None` if
+    /// the crash has not been detected.
     pub noticed_after: Option<Duration>,
 }
 
-/// All suspicions of a watchman, in their order.
+/// Returns all suspicions that a failure detector raised, in order.
 pub fn alarms(trace: &Trace, watchman: Watchman) -> Vec<Alarm> {
     let outages: Vec<_> = trace.spans().filter(|span| span.kind == SpanKind::Outage).collect();
     let is_alive = |node: NodeId, at: TrueTime| {
@@ -69,7 +72,8 @@ pub fn alarms(trace: &Trace, watchman: Watchman) -> Vec<Alarm> {
     alarms
 }
 
-/// The nodes that are down at the end of the trace, other than the watchman, by when they crashed.
+/// Returns the nodes that are down at the end of the trace, other than the detector's own, sorted by crash
+/// time.
 pub fn deaths(trace: &Trace, watchman: Watchman) -> Vec<Death> {
     let alarms = alarms(trace, watchman);
     let lasts = trace.spans().filter(|span| span.kind == SpanKind::Outage && span.to.is_none());
@@ -85,31 +89,31 @@ pub fn deaths(trace: &Trace, watchman: Watchman) -> Vec<Death> {
     deaths
 }
 
-/// What many runs say of a detector with its dial at one value.
+/// A failure detector's results, accumulated over many runs with one setting of its parameter.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Point {
-    /// Where its dial stands.
+    /// The value of the detector's parameter.
     pub dial: i64,
-    /// How many runs were added.
+    /// The number of runs accumulated.
     pub runs: u32,
-    /// How many suspicions were of somebody alive.
+    /// The number of suspicions of live nodes.
     pub false_alarms: u64,
-    /// How many deaths there were.
+    /// The number of permanent crashes.
     pub deaths: u64,
-    /// How many of them nobody had noticed by the end of their run.
+    /// The number of crashes that were still undetected at the end of their run.
     pub unnoticed: u64,
-    /// How long the dead went unnoticed, added up; those that nobody noticed count up to the end of their run.
+    /// The total detection time. An undetected crash counts until the end of its run.
     pub delay: Duration,
 }
 
 impl Point {
-    /// A point without any run.
+    /// Creates an empty result for the parameter value `dial`.
     pub fn new(dial: i64) -> Self {
         Self { dial, ..Self::default() }
     }
 
-    /// Adds a run that lasted until `end`. False alarms count from `since` on: what a detector does while it knows
-    /// nothing yet is another matter.
+    /// Adds the results of a run that lasted until `end`. False alarms before `since` are ignored, to exclude
+    /// the detector's warm-up.
     pub fn add(&mut self, trace: &Trace, watchman: Watchman, since: TrueTime, end: TrueTime) {
         self.runs += 1;
         let counts = |alarm: &&Alarm| alarm.is_false && trace.at(alarm.event) >= since;
@@ -122,19 +126,21 @@ impl Point {
         }
     }
 
-    /// How many false alarms there are in a run, in the mean.
+    /// Returns the mean number of false alarms per run.
     pub fn alarms_mean(&self) -> f64 {
         self.false_alarms as f64 / f64::from(self.runs.max(1))
     }
 
-    /// How long a death goes unnoticed, in the mean.
+    /// Returns the mean time to detect a crash.
     pub fn delay_mean(&self) -> Duration {
         Duration(self.delay.0 / self.deaths.max(1))
     }
 }
 
-/// The false alarms in a run at this mean delay, by a straight line between the two points of a curve around it; `None`
-/// where the curve does not reach. Patience costs delay, so that a curve over a dial is one of delay against alarms.
+/// Returns the false alarms per run at the given mean detection time, by linear interpolation, or `None`
+/// outside the curve's range.
+///
+/// A longer timeout delays detection, so varying it traces a curve of detection time against false alarms.
 pub fn alarms_at(curve: &[Point], delay: Duration) -> Option<f64> {
     let mut sorted: Vec<&Point> = curve.iter().collect();
     sorted.order_by_key(|point| point.delay_mean());

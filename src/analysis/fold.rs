@@ -1,9 +1,9 @@
-//! The clocks run for real: one pass over a trace in which every node has the clocks of the catalogue, ticks
-//! them at each event, and sends their stamps with each message.
+//! Runs the actual clock implementations over a trace. Each node ticks its clocks at every event and attaches
+//! their timestamps to its messages.
 //!
-//! It is slower than [`Stamps`](crate::Stamps) and needs no oracle, so this is what is held against
-//! the oracle. A stamp that a message carries is kept from its send to its last receive and no longer. Any
-//! set of clocks can be run, a broken one as well. Must not know happens-before.
+//! This is slower than [`Stamps`](crate::Stamps), but independent of the happened-before oracle, so it can be
+//! checked against that. A message's timestamp is stored only from its send to its last receive. Any clock
+//! can be run, including a broken one. Must not depend on the happened-before relation.
 
 use std::collections::BTreeMap;
 
@@ -14,7 +14,7 @@ use lightcone_engine::sim::{EventKind, Trace};
 use crate::EventStamps;
 use crate::stamps::OwnClocks;
 
-/// One clock on every node of a trace.
+/// One instance of the clock `C` per node, and the timestamps of the messages in flight.
 struct Ensemble<C: LogicalClock> {
     clocks: Vec<C>,
     carried: BTreeMap<MessageId, C::Stamp>,
@@ -27,7 +27,7 @@ impl<C: LogicalClock> Ensemble<C> {
         Self { clocks: clocks.collect(), carried: BTreeMap::new() }
     }
 
-    /// The stamp of an event with these passages.
+    /// Advances the clock of the event's node, and returns the event's timestamp.
     fn stamp(&mut self, trace: &Trace, event: EventId, passages: &Passages) -> C::Stamp {
         let wall = trace.wall(event);
         let carried = &mut self.carried;
@@ -51,15 +51,15 @@ impl<C: LogicalClock> Ensemble<C> {
     }
 }
 
-/// Which messages an event takes in and hands on; of one event at a time, in order.
+/// A cursor over a trace that lists the messages which the current event receives and sends.
 struct Passages {
-    /// The last receive of each message that was received, by message.
+    /// The last receive event of each message, or `None` if it was never received.
     last_receive: Vec<Option<EventId>>,
-    /// The first message that was not looked at.
+    /// The index of the first message that has not been visited.
     next: usize,
-    /// What the event receives that was sent, and whether it is the last to receive it.
+    /// The messages that the current event receives, each with whether this is its last receive.
     received: Vec<(MessageId, bool)>,
-    /// What the event sends that will be received.
+    /// The messages that the current event sends and that are later received.
     sent: Vec<MessageId>,
 }
 
@@ -74,7 +74,7 @@ impl Passages {
         Self { last_receive, next: 0, received: Vec::new(), sent: Vec::new() }
     }
 
-    /// Goes on to an event.
+    /// Advances the cursor to `event`. Events must be visited in order.
     fn turn_to(&mut self, trace: &Trace, event: EventId) {
         self.received.clear();
         let first = trace.cause_elsewhere(event).and_then(|_| trace.message(event));
@@ -82,7 +82,7 @@ impl Passages {
         let last_receive = &self.last_receive;
         self.received.extend(messages.map(|message| (message, last_receive[message.index()] == Some(event))));
         self.sent.clear();
-        // Messages are numbered in the order of their sends; those that nobody sent lie between.
+        // Messages are numbered in sending order, interspersed with those that have no send event.
         while self.next < trace.messages() {
             let message = MessageId(self.next as u32);
             match trace.sent(message) {
@@ -97,7 +97,7 @@ impl Passages {
     }
 }
 
-/// The stamps of one clock for all events of a trace, in order.
+/// Runs the clock `C` over a trace, and yields each event's timestamp in order.
 ///
 /// ```
 /// use lightcone_analysis::fold;
@@ -116,7 +116,7 @@ pub fn run<C: LogicalClock>(trace: &Trace) -> impl Iterator<Item = C::Stamp> {
     })
 }
 
-/// All stamps of all events of a trace, in order.
+/// Runs every clock over a trace, and yields each event's timestamps in order.
 pub fn run_all(trace: &Trace) -> impl Iterator<Item = EventStamps> + '_ {
     let logical = run::<Lamport>(trace).zip(run::<Vector>(trace)).zip(run::<Hybrid>(trace));
     let mut own = OwnClocks::default();
@@ -135,8 +135,8 @@ pub fn run_all(trace: &Trace) -> impl Iterator<Item = EventStamps> + '_ {
     })
 }
 
-/// Calls `see` for every arrow of a trace, an event and one of its direct causes, with all stamps of both:
-/// first the cause, then the effect; in the order of the effects.
+/// Calls `see(cause, effect)` for every direct causal edge of a trace, in order of the effects. Each argument
+/// is an event with all its timestamps.
 pub fn each_arrow(trace: &Trace, mut see: impl FnMut((EventId, &EventStamps), (EventId, &EventStamps))) {
     let mut passages = Passages::of(trace);
     let mut latest: Vec<Option<(EventId, EventStamps)>> = vec![None; trace.nodes()];

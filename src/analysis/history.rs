@@ -1,9 +1,10 @@
-//! Histories of operations on a store, and the consistency levels that they keep.
+//! Histories of operations on a key-value store, and the consistency levels that they satisfy.
 //!
-//! An operation takes effect at some moment between its call and its answer. One without an answer may take effect at any
-//! later time, or never. A [`Level`] asks for an order in which every read finds what the last write before it left; levels
-//! differ in which operations stand in that order and which pairs must not be swapped. A [`Checker`] judges them within a
-//! [`Budget`]. A register whose writes all have different values can also be drawn: see [`bands`].
+//! An operation takes effect at some instant between its call and its reply. One without a reply may take
+//! effect at any later time, or never. A [`Level`] requires an ordering in which every read returns the value
+//! of the preceding write. Levels differ in which operations the ordering includes, and which pairs must stay
+//! in order. A [`Checker`] decides the levels within a [`Budget`]. If all writes to a register have distinct
+//! values, its history can also be drawn: see [`bands`].
 //!
 //! # Example
 //! ```
@@ -52,81 +53,81 @@ pub use checker::Checker;
 pub use levels::{Doubt, Level, Line, Verdict};
 pub use witness::Witness;
 
-/// A value of a history: its place among all that occur. [`History::text`] gives it as it was written.
+/// An interned value of a history. [`History::text`] returns its text.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Value(pub u32);
 
 impl Value {
-    /// What a key holds that nobody has written.
+    /// The value of a key that has never been written.
     pub const NOTHING: Self = Self(0);
 }
 
-/// What an operation does with its key.
+/// What an operation does to its key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Action {
-    /// It found this value.
+    /// A read that returned this value.
     Read(Value),
-    /// It leaves this value.
+    /// A write of this value.
     Write(Value),
-    /// It found the first value, and leaves the second (*compare and swap*).
+    /// A successful compare-and-swap that replaced the first value with the second.
     Swap(Value, Value),
-    /// It wanted to swap this value, and was told that the key holds another one.
+    /// A compare-and-swap that failed because the key did not hold this expected value.
     Refused(Value),
-    /// It puts this text behind what the key holds.
+    /// An append of this text to the key's value.
     Append(Value),
 }
 
 impl Action {
-    /// Whether it finds something out.
+    /// Returns whether the operation observes the key's value, as a read or compare-and-swap does.
     pub const fn looks(self) -> bool {
         matches!(self, Self::Read(_) | Self::Swap(..) | Self::Refused(_))
     }
 
-    /// Whether it may change what the key holds.
+    /// Returns whether the operation may change the key's value.
     pub const fn writes(self) -> bool {
         matches!(self, Self::Write(_) | Self::Swap(..) | Self::Append(_))
     }
 
-    /// The value that it found.
+    /// Returns the value that a read or successful compare-and-swap observed.
     pub const fn found(self) -> Option<Value> {
         if let Self::Read(value) | Self::Swap(value, _) = self { Some(value) } else { None }
     }
 
-    /// The value with which it replaces what the key holds.
+    /// Returns the value that a write or successful compare-and-swap stored.
     pub const fn stored(self) -> Option<Value> {
         if let Self::Write(value) | Self::Swap(_, value) = self { Some(value) } else { None }
     }
 }
 
-/// An operation of a client.
+/// One client operation in a history.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Operation {
-    /// Who called it: the node, if the history is of a trace.
+    /// The calling client. For a history taken from a trace, this is a node ID.
     pub client: u16,
-    /// The place of the key in [`History::keys`].
+    /// The index of the operation's key in [`History::keys`].
     pub key: u32,
-    /// What it does.
+    /// The kind of operation, with its values.
     pub action: Action,
-    /// When it was called. What counts is the order of calls and answers alone.
+    /// The logical time of the call. Only the relative order of calls and replies matters.
     pub call: u32,
-    /// When it was answered, if it was.
+    /// The logical time of the reply, or `None` if there was none.
     pub answer: Option<u32>,
-    /// The transaction that it belongs to, if there are several operations in one.
+    /// The ID of the multi-operation transaction that contains this operation, if any.
     pub transaction: Option<u32>,
-    /// Which of the trace's notes it is, if the history is of a trace.
+    /// The index of the operation among the trace's notes, for a history taken from a trace.
     pub note: usize,
 }
 
-/// A call or an answer in the trace.
+/// The position of an operation's call or reply in the trace.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Moment {
-    /// When it was, in true time.
+    /// The simulated time of the call or reply.
     pub at: TrueTime,
-    /// The event at which it was.
+    /// The event at which the call or reply occurred, if any.
     pub event: Option<EventId>,
 }
 
-/// What clients called and were answered, in the order of the calls.
+/// A list of client operations and their results, sorted by call time.
 #[derive(Clone, Debug, Default)]
 pub struct History {
     keys: Vec<String>,
@@ -139,7 +140,7 @@ pub struct History {
 }
 
 impl History {
-    /// Adds an operation; calls must be added in their order.
+    /// Appends an operation. Operations must be added in order of their call times.
     pub fn add(&mut self, client: u16, key: &str, action: Action, call: u32, answer: Option<u32>) {
         debug_assert!(self.operations.last().is_none_or(|last| last.call <= call), "calls in their order");
         let key = self.key_places.get(key).copied().unwrap_or_else(|| {
@@ -151,20 +152,22 @@ impl History {
         self.operations.push(Operation { client, key, action, call, answer, transaction: None, note: 0 });
     }
 
-    /// Says of the last operation that it belongs to a transaction.
+    /// Assigns the most recently added operation to a transaction.
     pub fn in_transaction(&mut self, transaction: u32) {
         if let Some(last) = self.operations.last_mut() {
             last.transaction = Some(transaction);
         }
     }
 
-    /// Sets what each key holds at first. The default is nothing, or 0 if 0 was read before it was written and no read
-    /// found nothing.
+    /// Sets the initial value of every key.
+    ///
+    /// By default keys start empty. They start at 0 instead if 0 was read before it was written, no read
+    /// returned an empty value, and there are no appends.
     pub fn begin_with(&mut self, value: &str) {
         self.initial = Some(self.value(value));
     }
 
-    /// The value that is written so.
+    /// Interns `text` and returns its `Value`.
     pub fn value(&mut self, text: &str) -> Value {
         if self.values.is_empty() {
             self.values.push(String::new());
@@ -179,43 +182,45 @@ impl History {
         value
     }
 
-    /// All operations, in the order of their calls.
+    /// Returns all operations, sorted by call time.
     pub fn operations(&self) -> &[Operation] {
         &self.operations
     }
 
-    /// The names of the keys.
+    /// Returns the names of the keys.
     pub fn keys(&self) -> &[String] {
         &self.keys
     }
 
-    /// A value as it was written; nothing is empty.
+    /// Returns the text of a value, which is empty for `Value::NOTHING`.
     pub fn text(&self, value: Value) -> &str {
         self.values.get(value.0 as usize).map_or("", String::as_str)
     }
 
-    /// The same for a sentence: without what ends the last element of a list.
+    /// Returns the text of a value for display, without a list's trailing separator.
     pub fn shown(&self, value: Value) -> &str {
         self.text(value).trim_end_matches(ELEMENT)
     }
 
-    /// Where in the trace a call or an answer was.
+    /// Returns the trace position of the call or reply with the logical time `instant`.
     pub fn moment(&self, instant: u32) -> Option<Moment> {
         self.moments.get(instant as usize).copied()
     }
 
-    /// What a client of a trace is called in a sentence. Jepsen's processes are numbers.
+    /// Returns a client's display name. A numeric name, as Jepsen uses for processes, is labelled as a
+    /// client.
     pub fn client_name(trace: &Trace, client: NodeId) -> String {
         let name = trace.shown_name(client);
         if name.parse::<u32>().is_ok() { say!("bands.client", name) } else { name.to_owned() }
     }
 
-    /// The client of an operation, if the history is of a trace.
+    /// Returns the node that called an operation, for a history taken from a trace.
     pub fn node(&self, operation: usize) -> NodeId {
         NodeId(self.operations[operation].client)
     }
 
-    /// An operation in words: `write 3`, `read nothing`, and with the key where there are several.
+    /// Describes an operation, as in `write 3` or `read nothing`. Includes the key if the history has
+    /// several.
     pub fn says(&self, operation: usize) -> String {
         let Operation { key, action, .. } = self.operations[operation];
         let key = match &*self.keys {
@@ -238,7 +243,7 @@ impl History {
         }
     }
 
-    /// What each key holds at first, and whether that was stated.
+    /// Returns the initial value of every key, and whether it was set explicitly rather than inferred.
     pub fn initial(&self) -> (Value, bool) {
         match self.initial {
             Some(initial) => (initial, true),
@@ -263,5 +268,5 @@ impl History {
     }
 }
 
-/// What stands behind each element of a list.
+/// The character that terminates each element of a list value.
 const ELEMENT: char = ',';

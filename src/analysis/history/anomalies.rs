@@ -1,6 +1,7 @@
-//! Anomalies of transactions: their kinds, and those that a single pass over the reads finds.
+//! The kinds of transaction anomaly, and detectors for those that a single pass over the reads can find.
 //!
-//! Source: H. Berenson and others, "A Critique of ANSI SQL Isolation Levels" (1995); A. Adya, "Weak Consistency" (1999).
+//! Sources: H. Berenson and others, "A Critique of ANSI SQL Isolation Levels" (1995); A. Adya, "Weak
+//! Consistency" (1999).
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,24 +10,24 @@ use lightcone_words::say;
 use super::transactions::Transaction;
 use super::{Action, Value};
 
-/// The usual name of what breaks an isolation level.
+/// A well-known kind of violation of an isolation level.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Anomaly {
-    /// A transaction read what another had not committed.
+    /// A transaction read a value that another had not committed.
     DirtyRead,
-    /// A transaction read a key and wrote it, and missed a write in between; or a list lost an append.
+    /// A transaction read and then wrote a key, missing another write in between, or a list lost an append.
     LostUpdate,
-    /// A transaction read a key twice and found two values.
+    /// A transaction read a key twice and got different values.
     NonRepeatableRead,
-    /// A transaction missed a write of another, and yet read or overwrote something that came after that write.
+    /// A transaction missed another's write, yet read or overwrote something that came after that write.
     ReadSkew,
     /// Transactions read from snapshots and wrote different keys, and no serial order gives that result.
     WriteSkew,
 }
 
 impl Anomaly {
-    /// The name in exported verdicts.
+    /// Returns the anomaly's name in exported verdicts.
     pub const fn id(self) -> &'static str {
         match self {
             Self::DirtyRead => "dirty-read",
@@ -37,7 +38,7 @@ impl Anomaly {
         }
     }
 
-    /// The name in a sentence.
+    /// Returns the anomaly's display name.
     pub const fn title(self) -> &'static str {
         match self {
             Self::DirtyRead => say!("isolation.dirty-read"),
@@ -54,14 +55,16 @@ fn appended_keys(all: &[Transaction]) -> BTreeSet<u32> {
     steps.filter(|(_, step)| matches!(step.action, Action::Append(_))).map(|(_, step)| step.key).collect()
 }
 
-/// Reads of registers that no order of commits can serve: the value is no transaction's final write, or transactions read
-/// from each other. They break every isolation level.
+/// Returns register reads that no commit order can explain, or `None` if there are none.
+///
+/// Either the value is not any transaction's final write, or transactions read from each other in a cycle.
+/// Such reads violate every isolation level.
 pub(super) fn uncommitted_reads(all: &[Transaction], initial: Value) -> Option<Vec<usize>> {
     let lists = appended_keys(all);
     let finals = |it: &Transaction| -> BTreeMap<u32, Value> {
         it.steps.iter().filter_map(|(_, step)| Some((step.key, step.action.stored()?))).collect()
     };
-    // The reads that wait for each value, as transaction and operation.
+    // The reads that are waiting for each value to be committed, as `(transaction, operation)` indices.
     let mut waiting: BTreeMap<(u32, Value), Vec<(usize, usize)>> = BTreeMap::new();
     let mut missing = vec![0_usize; all.len()];
     for (nth, transaction) in all.iter().enumerate().filter(|(_, it)| it.answer.is_some()) {
@@ -92,11 +95,12 @@ pub(super) fn uncommitted_reads(all: &[Transaction], initial: Value) -> Option<V
     })
 }
 
-/// The reads of two transactions that found the same version of a key and both wrote that key. They break snapshot isolation.
+/// Finds two transactions that read the same version of a key and both wrote that key, and returns their
+/// reads. This violates snapshot isolation.
 pub(super) fn lost_update(all: &[Transaction], initial: Value) -> Option<Vec<usize>> {
     let lists = appended_keys(all);
     let mut writes: BTreeMap<(u32, Value), u32> = BTreeMap::new();
-    // Lists that can return to an earlier value.
+    // The keys whose lists can return to an earlier value.
     let mut overwritten = BTreeSet::new();
     for (_, step) in all.iter().flat_map(|it| &it.steps) {
         if let Some(value) = step.action.stored() {

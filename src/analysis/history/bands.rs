@@ -1,9 +1,10 @@
-//! For one record whose writes all have values of their own, linearizability can be seen: as bands.
+//! A linearizability test that can be drawn, for a register whose writes all have distinct values.
 //!
-//! Take a value, its write and all reads that found it. Let *f* be the earliest answer among them and *s* the latest call.
-//! If *f* comes before *s*, the record had this value all the time from *f* to *s*: a whole band. Otherwise it had it at
-//! some moment between *s* and *f*. The history is linearizable exactly when no read was answered before its write was
-//! called, no two whole bands overlap, and no other band lies within a whole one.
+//! For each value, take its write and all reads that returned it. Let *f* be their earliest reply and *s*
+//! their latest call. If *f* precedes *s*, the register must have held the value throughout the interval from
+//! *f* to *s*: a *whole* band. Otherwise, it held the value at some instant between *s* and *f*. The history
+//! is linearizable exactly when no read completed before its write was called, no two whole bands overlap,
+//! and no other band lies within a whole one.
 //!
 //! Source: P. Gibbons and E. Korach, "Testing Shared Memories", SIAM Journal on Computing 26 (1997).
 
@@ -14,20 +15,21 @@ use lightcone_words::{say, translated};
 
 use super::{Action, History, Operation, Value};
 
-/// A value, and when the record had it.
+/// A value, and the time interval in which the register must have held it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Band {
-    /// The value.
+    /// The value that the register held.
     pub value: Value,
-    /// The operation that wrote it; `None` for what the record held at first.
+    /// The operation that wrote the value, or `None` for the initial value.
     pub write: Option<usize>,
-    /// The operations that read it.
+    /// The operations that read the value.
     pub reads: Vec<usize>,
-    /// Whether the record had it all the time, or only at some moment.
+    /// Whether the register held the value throughout the interval, rather than just at some instant in it.
     pub is_whole: bool,
-    /// From when on: a call or an answer, and whose. `None` is the start.
+    /// The call or reply that starts the interval, as `(logical time, operation)`. `None` means the start of
+    /// the history.
     pub from: Option<(u32, usize)>,
-    /// Until when, and whose call or answer that is.
+    /// The call or reply that ends the interval, as `(logical time, operation)`.
     pub to: (u32, usize),
 }
 
@@ -36,34 +38,37 @@ impl Band {
         self.from.map(|(instant, _)| instant)
     }
 
-    /// The two operations that fix the band, which may be one.
+    /// Returns the operations that determine the interval's ends. Both may be the same operation.
     pub fn ends(&self) -> impl Iterator<Item = usize> {
         self.from.map(|(_, operation)| operation).into_iter().chain([self.to.1])
     }
 }
 
-/// What cannot be.
+/// A reason why a register's history is not linearizable.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Contradiction {
-    /// This read found a value that nobody had begun to write.
+    /// The read with this index returned a value whose write had not yet been called.
     Early(usize),
-    /// The record had both values at once: the places of two bands, of which the second is whole.
+    /// The register would have held two values at once. The fields are the indices of their bands, the second
+    /// of which is whole.
     Both(usize, usize),
 }
 
-/// The bands of a record.
+/// The intervals in which a register held each of its values, and any contradictions between them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Bands {
-    /// The place of the key whose record it is.
+    /// The index of the register's key.
     pub key: u32,
-    /// All bands, in the order in which they begin.
+    /// All bands, sorted by start time.
     pub all: Vec<Band>,
-    /// What shows that the record is not linearizable, in the order of time; nothing if it is.
+    /// The evidence that the register is not linearizable: the first premature read, then overlaps in time
+    /// order. Empty if it is linearizable.
     pub contradictions: Vec<Contradiction>,
 }
 
 impl Bands {
-    /// From which call or answer to which the record would have had both values.
+    /// Returns the logical time interval in which the register would have held two values, or `None` for
+    /// another kind of contradiction.
     pub fn span(&self, contradiction: Contradiction) -> Option<(u32, u32)> {
         let Contradiction::Both(one, other) = contradiction else { return None };
         let (one, other) = (&self.all[one], &self.all[other]);
@@ -72,7 +77,8 @@ impl Bands {
 }
 
 impl History {
-    /// The bands of a key, if each of its values was written once and it was only read and written.
+    /// Computes the interval in which `key` held each of its values. Returns `None` unless the key has only
+    /// reads and writes, and no value is written twice.
     pub fn bands(&self, key: u32) -> Option<Bands> {
         let mut bands: BTreeMap<Value, (Option<usize>, Vec<usize>)> = BTreeMap::new();
         let initial = self.initial().0;
@@ -106,7 +112,7 @@ impl History {
         Some(Bands { key, all, contradictions })
     }
 
-    /// The band of a value; none if nobody can have noticed it.
+    /// Computes the band of one value, or returns `None` if no client can have observed the value.
     fn band(&self, value: Value, write: Option<usize>, reads: Vec<usize>) -> Option<Band> {
         let operations = || write.iter().chain(&reads).copied();
         let answers = operations().filter_map(|it| Some((self.operations[it].answer?, it)));
@@ -117,7 +123,8 @@ impl History {
         Some(Band { value, write, reads, is_whole, from, to })
     }
 
-    /// Why a record is not linearizable, in a sentence or two. `when` says when a call or an answer was, and `who` a client.
+    /// Explains in a sentence or two why a register is not linearizable. `when` formats a logical time, and
+    /// `who` names a client.
     pub fn explain(
         &self,
         bands: &Bands,
@@ -144,7 +151,8 @@ impl History {
             }
             Contradiction::Both(part, whole) => (&bands.all[part], &bands.all[whole]),
         };
-        // What is said of it is true of no store but one that keeps a single record, and this one does not.
+        // These statements would hold for a store with a single copy of the record, which this one evidently
+        // is not.
         let held = |band: &Band| {
             let value = if band.value == Value::NOTHING {
                 translated!("bands.nothing")
@@ -152,7 +160,7 @@ impl History {
                 self.text(band.value)
             };
             let (to, last) = band.to;
-            // What must have lasted up to a read had to do so until the read began.
+            // A value that a read returned must have lasted at least until that read began.
             let began = |operation: usize| match self.operations[operation].action {
                 Action::Write(_) => say!("bands.did-it", did = did(operation)),
                 _ => say!("bands.began", client = who(self.operations[operation].client)),
@@ -172,7 +180,7 @@ impl History {
             [_] => translated!("bands.record").to_owned(),
             keys => say!("bands.record-of", key = keys[bands.key as usize]),
         };
-        // Where the two overlap by less than is said, the sentence has to say where.
+        // If the overlap is too short to show in the formatted times, name its instant explicitly.
         let moment = bands.span(contradiction).map(|(from, to)| (when(from), when(to)));
         let at = moment.filter(|(from, to)| from == to).map_or(String::new(), |(at, _)| say!("bands.at", at));
         say!("bands.both", record, whole = held(whole), part = held(part), at)
@@ -180,7 +188,7 @@ impl History {
 }
 
 impl History {
-    /// The same in a line, as the read that is out of date.
+    /// Describes a contradiction in one line, as a stale read. Returns `None` unless two bands conflict.
     pub fn explain_briefly(
         &self,
         bands: &Bands,
@@ -195,7 +203,8 @@ impl History {
             [_] => String::new(),
             keys => format!("{} = ", keys[bands.key as usize]),
         };
-        // The whole band began first and ends at a read, which was called after the first answer with the other value.
+        // The whole band starts first, and ends at a read that was called after the first reply with the
+        // other value.
         let ((_, read), (_, first)) = (whole.to, if part.is_whole { part.from? } else { part.to });
         let Operation { action, client, .. } = self.operations[first];
         let did = if matches!(action, Action::Write(_)) {
@@ -209,7 +218,8 @@ impl History {
     }
 }
 
-/// Of each band the last whole one that began before it and cannot be beside it: a whole one that overlaps, or one around it.
+/// Pairs each band with the latest earlier whole band that contradicts it, if any. A whole band conflicts by
+/// overlapping, and any other by being enclosed.
 fn overlaps(all: &[Band]) -> impl Iterator<Item = Contradiction> + '_ {
     all.iter().enumerate().filter_map(|(place, band)| {
         let end = Some(band.to.0);

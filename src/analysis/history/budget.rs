@@ -1,11 +1,12 @@
-//! A limit on the work of judging a history. Work is counted, not timed, so a verdict is the same on every machine.
+//! A limit on the work spent checking a history. Work is counted rather than timed, so verdicts are the same
+//! on every machine.
 
 use std::fmt;
 
-/// Work between two reports of progress.
+/// The number of work units between progress reports.
 const REPORT_EVERY: u64 = 1 << 22;
 
-/// Units of work that may be spent. A unit is about one pass of an inner loop.
+/// A work limit for consistency checks. One unit is about one iteration of an inner loop.
 pub struct Budget<'p> {
     spent: u64,
     limit: u64,
@@ -14,28 +15,28 @@ pub struct Budget<'p> {
 }
 
 impl<'p> Budget<'p> {
-    /// The limit for one verdict: some seconds.
+    /// The work limit for one verdict, which corresponds to a few seconds.
     pub const MAX_VERDICT: u64 = 2_000_000_000;
 
-    /// The limit for all that follows the first verdict: the other levels and the witnesses.
+    /// The work limit for everything after the first verdict: the other levels and the witnesses.
     pub const MAX_DETAILS: u64 = 600_000_000;
 
-    /// A budget of `limit` units.
+    /// Creates a budget of `limit` work units.
     pub const fn new(limit: u64) -> Self {
         Self { spent: 0, limit, next_report: REPORT_EVERY, progress: None }
     }
 
-    /// The same, and `progress` is called now and then with the units spent.
+    /// Creates a budget that periodically calls `progress` with the number of units spent.
     pub fn with_progress(limit: u64, progress: &'p mut dyn FnMut(u64)) -> Self {
         Self { progress: Some(progress), ..Self::new(limit) }
     }
 
-    /// The units spent so far. The last piece of work may exceed the limit.
+    /// Returns the number of units spent so far. The last piece of work may take this over the limit.
     pub const fn spent(&self) -> u64 {
         self.spent
     }
 
-    /// Runs `work` with one of `parts` equal shares of what is left. What it does not spend stays in the budget.
+    /// Runs `work` with `1 / parts` of the remaining budget. Whatever it does not spend stays available.
     pub fn share<T>(&mut self, parts: usize, work: impl FnOnce(&mut Self) -> T) -> T {
         let whole = self.limit;
         self.limit = whole.min(self.spent + whole.saturating_sub(self.spent) / parts.max(1) as u64);
@@ -48,7 +49,7 @@ impl<'p> Budget<'p> {
         self.spent >= self.limit
     }
 
-    /// Counts work, and returns whether more may follow.
+    /// Charges `units` of work, and returns whether any budget remains.
     pub(super) fn spend(&mut self, units: usize) -> bool {
         self.spent += units as u64;
         if self.spent >= self.next_report {

@@ -1,4 +1,5 @@
-//! Judges the levels of one history within a budget, and uses each verdict for the levels that follow from it.
+//! Checks one history against consistency levels within a budget, reusing each verdict for the levels that it
+//! implies.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
@@ -10,7 +11,8 @@ use super::solver::{MAX_SMALL, Outcome, Solver};
 use super::texts::Texts;
 use super::{Action, Anomaly, Budget, Doubt, History, Level, Line, Value, Verdict, Witness};
 
-/// The verdicts and witnesses of a history, each worked out when it is first asked for.
+/// A consistency checker for one history, which computes verdicts and counterexamples on demand and caches
+/// them.
 ///
 /// # Example
 /// ```
@@ -29,12 +31,13 @@ pub struct Checker<'h> {
     texts: Texts,
     initial: Value,
     by_key: Vec<Vec<usize>>,
-    /// Shared, since a level that follows from another has the same orders, which may be long.
+    /// The cached verdicts. They are shared because an implied level reuses the same orderings, which may be
+    /// long.
     verdicts: BTreeMap<Level, Arc<Verdict>>,
-    /// For each broken level a subset that breaks it, if one is known.
+    /// For each violated level, a subset of the operations that violates it, if one is known.
     suspects: BTreeMap<Level, Vec<usize>>,
     witnesses: BTreeMap<Level, Witness>,
-    /// The levels that were searched as a short cut to another.
+    /// The levels that have been searched, and so are not tried again as a short cut to another level.
     tried: BTreeSet<Level>,
 }
 
@@ -45,7 +48,7 @@ impl fmt::Debug for Checker<'_> {
 }
 
 impl<'h> Checker<'h> {
-    /// A checker that has judged nothing yet.
+    /// Creates a checker for `history`, without checking anything yet.
     pub fn new(history: &'h History) -> Self {
         let mut by_key = vec![Vec::new(); history.keys.len()];
         history.operations.iter().enumerate().for_each(|(place, it)| by_key[it.key as usize].push(place));
@@ -67,7 +70,7 @@ impl<'h> Checker<'h> {
         Solver { history, operations: &history.operations, by_key: &self.by_key, texts: &self.texts, initial }
     }
 
-    /// Whether the history keeps a level. A level that was not decided before is searched again.
+    /// Checks whether the history satisfies `level`. A level that was previously undecided is searched again.
     pub fn verdict(&mut self, level: Level, budget: &mut Budget<'_>) -> Arc<Verdict> {
         let verdict = self.decide(level, budget);
         match verdict.is_broken() && self.is_only_by_reads(level, budget) {
@@ -77,7 +80,8 @@ impl<'h> Checker<'h> {
     }
 
     fn decide(&mut self, level: Level, budget: &mut Budget<'_>) -> Arc<Verdict> {
-        // Real time narrows the search most, and most histories keep it.
+        // Try the strongest level first: real-time order prunes the search most, and most histories respect
+        // it.
         let is_isolation = Level::ISOLATION.contains(&level);
         let strongest = if is_isolation { Level::StrictlySerializable } else { Level::Linearizable };
         if level != strongest && self.known(level).is_none() && self.tried.insert(strongest) {
@@ -88,13 +92,14 @@ impl<'h> Checker<'h> {
             return known;
         }
         self.tried.insert(level);
-        // The search for a strictly serializable order was that in real time.
+        // For serializability, skip the real-time order, which the search for strict serializability covered.
         let orders = &narrower_orders(level)[usize::from(level == Level::Serializable)..];
         let narrower = |&order| budget.share(4, |budget| self.solver().narrower(level, order, budget));
         if let Some(lines) = orders.iter().find_map(narrower) {
             return self.record(level, Outcome::Kept(lines));
         }
-        // Without real time the search of a long history is wide, and a witness against real time may settle it at once.
+        // Without real-time order, a long history has a huge search space. A witness against the strongest
+        // level may refute this one immediately.
         if !orders.is_empty() && self.history.operations.len() > MAX_SMALL {
             let hint = budget.share(8, |budget| self.witness(strongest, budget)).operations;
             if !hint.is_empty()
@@ -106,7 +111,7 @@ impl<'h> Checker<'h> {
         self.search(level, budget)
     }
 
-    /// Searches a level itself, whatever is known of the others.
+    /// Searches `level` directly, ignoring the verdicts on other levels.
     fn search(&mut self, level: Level, budget: &mut Budget<'_>) -> Arc<Verdict> {
         let all = vec![true; self.history.operations.len()];
         let outcome = self.solver().judge(level, &all, MAX_STEPS, budget);
@@ -126,7 +131,8 @@ impl<'h> Checker<'h> {
         verdict
     }
 
-    /// The verdict that follows from those so far: a stronger level is kept, or a weaker one is broken.
+    /// Returns the verdict on `level` if earlier results imply it: a level at least as strong is satisfied,
+    /// or one at most as strong is violated.
     pub fn known(&self, level: Level) -> Option<Arc<Verdict>> {
         let decides = |(other, verdict): &(&Level, &Arc<Verdict>)| {
             verdict.is_kept() && other.implies(level) || verdict.is_broken() && level.implies(**other)
@@ -135,7 +141,8 @@ impl<'h> Checker<'h> {
         own.into_iter().chain(&self.verdicts).find(decides).map(|(_, verdict)| Arc::clone(verdict))
     }
 
-    /// Few operations that break a level, or none if it is not known to be broken.
+    /// Returns a small set of operations that violates `level`. It is empty if the level is not known to be
+    /// violated.
     pub fn witness(&mut self, level: Level, budget: &mut Budget<'_>) -> Witness {
         if let Some(known) = self.witnesses.get(&level) {
             return known.clone();
@@ -143,7 +150,7 @@ impl<'h> Checker<'h> {
         if !self.known(level).is_some_and(|it| it.is_broken()) {
             return Witness { operations: Vec::new(), is_minimal: true };
         }
-        // The witness of linearizability is found soonest, and often breaks a weaker level too.
+        // A witness against linearizability is the quickest to find, and often violates a weaker level too.
         let hint = match Level::OPERATIONS[1..].contains(&level) {
             true => budget.share(2, |budget| self.witness(Level::Linearizable, budget)).operations,
             false => Vec::new(),
@@ -155,17 +162,17 @@ impl<'h> Checker<'h> {
         witness
     }
 
-    /// The anomaly that a witness of an isolation level shows, if it has a usual name.
+    /// Classifies a counterexample to an isolation level as a well-known anomaly, if it is one.
     pub fn anomaly(&self, level: Level, witness: &Witness) -> Option<Anomaly> {
         self.solver().anomaly(level, &witness.operations, |it| self.known(it).is_some_and(|it| it.is_kept()))
     }
 
-    /// Whether a witness breaks its level whatever its key held at first.
+    /// Returns whether the operations in `witness` violate `level` regardless of their key's initial value.
     pub fn is_broken_from_anywhere(&self, level: Level, witness: &[usize], budget: &mut Budget<'_>) -> bool {
         let operations = &self.history.operations;
         let Some(key) = witness.first().map(|&first| operations[first].key) else { return true };
         let kept: Vec<bool> = operations.iter().map(|it| it.key == key).collect();
-        // A list may have been longer than any that was read.
+        // The initial list may have been longer than any that was read.
         let is_list =
             self.by_key[key as usize].iter().any(|&it| matches!(operations[it].action, Action::Append(_)));
         if is_list || !witness.iter().all(|&it| kept[it]) {
@@ -181,7 +188,8 @@ impl<'h> Checker<'h> {
         values.into_iter().all(is_broken)
     }
 
-    /// Whether a broken level about the order of writes is broken by reads that go back, which says nothing of the writes.
+    /// Returns whether a level about write order is violated only through non-monotonic reads, which say
+    /// nothing about the writes.
     fn is_only_by_reads(&mut self, level: Level, budget: &mut Budget<'_>) -> bool {
         if !matches!(level, Level::WritesFollowReads | Level::MonotonicWrites)
             || !budget.share(2, |budget| self.decide(Level::MonotonicReads, budget)).is_broken()
@@ -202,19 +210,22 @@ fn one_verdict() -> Budget<'static> {
 }
 
 impl History {
-    /// Whether the history keeps a level. For several levels or a long history, a [`Checker`] does less work.
+    /// Checks whether the history satisfies `level`. For several levels or a long history, a [`Checker`] is
+    /// faster.
     pub fn judge(&self, level: Level) -> Verdict {
         let verdict = Checker::new(self).search(level, &mut one_verdict());
         Arc::unwrap_or_clone(verdict)
     }
 
-    /// The levels that can be asked of the history, the strongest first: [`Level::ISOLATION`] if it has transactions.
+    /// Returns the levels that apply to this history, strongest first. These are [`Level::ISOLATION`] if it
+    /// has transactions.
     pub fn levels(&self) -> &'static [Level] {
         let has_transactions = self.operations.iter().any(|operation| operation.transaction.is_some());
         if has_transactions { &Level::ISOLATION } else { &Level::OPERATIONS }
     }
 
-    /// The verdicts on [`Level::OPERATIONS`], or on [`Level::TRANSACTIONS`] if the history has transactions.
+    /// Returns the verdicts on [`Level::OPERATIONS`], or on [`Level::TRANSACTIONS`] if the history has
+    /// transactions.
     pub fn judge_all(&self) -> Vec<(Level, Verdict)> {
         let levels =
             if self.levels() == Level::ISOLATION { &Level::TRANSACTIONS[..] } else { &Level::OPERATIONS };
@@ -223,7 +234,8 @@ impl History {
         levels.iter().map(judged).collect()
     }
 
-    /// Whether a broken level about the order of writes is broken by reads that go back, which says nothing of the writes.
+    /// Returns whether a level about write order is violated only through non-monotonic reads, which say
+    /// nothing about the writes.
     pub fn is_only_by_reads(&self, level: Level) -> bool {
         let mut checker = Checker::new(self);
         if !matches!(level, Level::WritesFollowReads | Level::MonotonicWrites) {
@@ -233,19 +245,21 @@ impl History {
         checker.is_only_by_reads(level, &mut one_verdict())
     }
 
-    /// The operations of a level's [`Witness`]. Empty if the level is not broken.
+    /// Returns the indices of a small set of operations that violates `level` (its [`Witness`]), or an empty
+    /// list if the level is not violated.
     pub fn least(&self, level: Level) -> Vec<usize> {
         let mut checker = Checker::new(self);
         checker.decide(level, &mut one_verdict());
         checker.witness(level, &mut one_verdict()).operations
     }
 
-    /// Whether a witness breaks its level whatever its key held at first.
+    /// Returns whether the given operations violate `level` regardless of their key's initial value.
     pub fn is_broken_from_anywhere(&self, level: Level, least: &[usize]) -> bool {
         Checker::new(self).is_broken_from_anywhere(level, least, &mut one_verdict())
     }
 
-    /// Two operations of one client that an order turns round: the first ended before the second began, and stands behind it.
+    /// Finds two operations of one client that the ordering `line` reverses: the first completed before the
+    /// second began, but is ordered after it.
     pub fn turned_round(&self, line: &Line) -> Option<(usize, usize)> {
         let mut latest: BTreeMap<u16, usize> = BTreeMap::new();
         line.order.iter().find_map(|&place| {

@@ -1,44 +1,46 @@
-//! What a level asks for, as items and the pairs of them that keep their order: see the table in [`super::levels`].
+//! Translates a consistency level into items to be ordered and precedence edges between them: see the table
+//! in [`super::levels`].
 //!
-//! Pairs that follow from others are left out. Where only what a client did before something counts, but not that itself,
-//! an item without steps stands for "all this was before".
+//! Edges implied by transitivity are omitted. An item without steps acts as a join point, standing for
+//! everything that precedes it.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::{Action, Level, Operation, Value};
 
-/// More items than this that precede the same later ones are joined by one item, so that the edges stay linear in number.
+/// The maximum number of items that get direct edges to the same successors. More are merged into a join
+/// item, to keep the number of edges linear.
 const MAX_PREDECESSORS: usize = 64;
 
-/// What an operation asks of a key, and does to it.
+/// One access to a key, such as a read or a write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Step {
     pub(super) key: u32,
     pub(super) action: Action,
 }
 
-/// Something that takes its place in the order as one.
+/// A unit that the search places atomically in an ordering, such as an operation or a transaction.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Item {
-    /// The operations that it stands for, for the answer.
+    /// The indices of the operations that this item represents, for reporting the result.
     pub(super) operations: Vec<usize>,
-    /// What they do. Nothing at all, if others only come before or after it.
+    /// The item's reads and writes. Empty if the item only carries ordering constraints.
     pub(super) steps: Vec<Step>,
-    /// Whether it may be left out: a write that was never answered.
+    /// Whether the item may be omitted from the ordering, like a write that got no reply.
     pub(super) is_free: bool,
-    /// Which is tried first: the smaller.
+    /// The search priority. Lower ranks are tried first.
     pub(super) rank: u32,
-    /// The items that come after it.
+    /// The indices of the items that must come after this one.
     pub(super) then: Vec<u32>,
 }
 
 impl Item {
-    /// Whether it finds something out, so that an order can be wrong about it.
+    /// Returns whether the item observes a value, so that an ordering can contradict it.
     pub(super) fn looks(&self) -> bool {
         self.steps.iter().any(|step| step.action.looks())
     }
 
-    /// The key to which it writes, if that is all that it does.
+    /// Returns the item's key if the item is a single plain write.
     pub(super) fn writes_to(&self) -> Option<usize> {
         match self.steps[..] {
             [Step { key, action: Action::Write(_) }] => Some(key as usize),
@@ -46,7 +48,7 @@ impl Item {
         }
     }
 
-    /// Whether it changes nothing once it finds what it asks for.
+    /// Returns whether the item leaves all values unchanged.
     pub(super) fn is_quiet(&self) -> bool {
         self.steps.iter().all(|step| match step.action {
             Action::Read(_) | Action::Refused(_) => true,
@@ -56,7 +58,7 @@ impl Item {
     }
 }
 
-/// When an operation or a transaction was under way, and its first and last item.
+/// The call and reply times of an operation or transaction, and the indices of its first and last items.
 #[derive(Clone, Copy)]
 pub(super) struct Extent {
     pub(super) first: u32,
@@ -65,11 +67,12 @@ pub(super) struct Extent {
     pub(super) answer: Option<u32>,
 }
 
-/// Puts what ended before something began before it. The extents come in the order of their calls.
+/// Adds real-time edges, so that whatever completed before another's call precedes it. `extents` must be
+/// sorted by call time.
 pub(super) fn keep_real_time(items: &mut Vec<Item>, extents: impl Iterator<Item = Extent>) {
-    // What is under way, as answer, last item and call.
+    // The extents in progress, as `(reply time, last item, call time)`.
     let mut open: BTreeSet<(u32, u32, u32)> = BTreeSet::new();
-    // What has ended and precedes nothing else that has, as answer and last item.
+    // The completed extents that precede no other completed one, as `(reply time, last item)`.
     let mut ended: Vec<(u32, u32)> = Vec::new();
     let mut latest_call = 0;
     for extent in extents {
@@ -90,18 +93,19 @@ pub(super) fn keep_real_time(items: &mut Vec<Item>, extents: impl Iterator<Item 
     }
 }
 
-/// Puts together what a level asks for.
+/// A builder of the items and precedence edges for a consistency level.
 pub(super) struct Builder<'a> {
     operations: &'a [Operation],
-    /// Which operations count; a write that does not is taken as one without an answer.
+    /// Whether each operation is in the subset being checked. An excluded write is treated as unanswered.
     kept: &'a [bool],
-    /// Of each operation that found a value the write that left it, and whether somebody found a write.
+    /// For each operation, the write whose value it observed, if known. `is_found` marks the writes that were
+    /// observed.
     sources: Vec<Option<usize>>,
     is_found: Vec<bool>,
-    /// Of each key whether an operation that counts looks at it; of others no write is needed that does not count.
+    /// For each key, whether an included operation observes it. Excluded writes to other keys can be omitted.
     is_looked_at: Vec<bool>,
     items: Vec<Item>,
-    /// The items of the operations.
+    /// The item index of each included operation.
     places: Vec<Option<u32>>,
 }
 
@@ -123,10 +127,10 @@ impl<'a> Builder<'a> {
         }
     }
 
-    /// Finds out which write each read found.
+    /// Determines which write each read observed.
     ///
     /// # Errors
-    /// A value that was found and could come from several writes.
+    /// Returns an observed value whose source is ambiguous.
     pub(super) fn find_sources(&mut self, initial: &[Value]) -> Result<(), Value> {
         let operations = self.operations;
         let mut makers: BTreeMap<(u32, Value), Vec<usize>> = BTreeMap::new();
@@ -171,7 +175,8 @@ impl<'a> Builder<'a> {
         self.items
     }
 
-    /// The clients that need an order of their own at the weaker levels.
+    /// Returns the clients with a completed read or compare-and-swap. At the weaker levels, each needs its
+    /// own ordering.
     pub(super) fn readers(&self) -> BTreeSet<u16> {
         let kept = self.operations.iter().zip(self.kept).filter_map(|(it, kept)| kept.then_some(it));
         kept.filter(|it| it.action.looks() && it.answer.is_some()).map(|it| it.client).collect()
@@ -182,7 +187,8 @@ impl<'a> Builder<'a> {
         self.items.len() as u32 - 1
     }
 
-    /// Adds an operation as an item of its own. One that does not count keeps no order.
+    /// Adds an item for one operation and returns its index. An excluded operation is optional, and is not
+    /// entered in `places`.
     fn add_operation(&mut self, place: usize, action: Option<Action>) -> u32 {
         let operation = &self.operations[place];
         let is_free = !self.kept[place] || (operation.answer.is_none() && !self.is_found[place]);
@@ -203,7 +209,8 @@ impl<'a> Builder<'a> {
         }
     }
 
-    /// Whether an operation has a place in an order.
+    /// Returns whether an operation needs an item: it is included, or writes a key that an included operation
+    /// observes.
     fn counts(&self, place: usize) -> bool {
         let operation = &self.operations[place];
         self.kept[place] || (operation.action.writes() && self.is_looked_at[operation.key as usize])
@@ -221,7 +228,7 @@ impl<'a> Builder<'a> {
         extents
     }
 
-    /// What a client did stays in its order, as far as it `counts`.
+    /// Adds program-order edges between each client's operations that satisfy `counts`.
     fn keep_program(&mut self, counts: impl Fn(&Operation) -> bool) {
         let mut last = BTreeMap::new();
         for (place, operation) in self.operations.iter().enumerate() {
@@ -233,7 +240,7 @@ impl<'a> Builder<'a> {
         }
     }
 
-    /// What one client read, and what all wrote.
+    /// Builds the constraints for one client's view, which consists of its own reads and all clients' writes.
     pub(super) fn for_one(&mut self, level: Level, client: u16) -> Vec<Item> {
         self.places.fill(None);
         for (place, operation) in self.operations.iter().enumerate() {
@@ -272,7 +279,7 @@ impl<'a> Builder<'a> {
         std::mem::take(&mut self.items)
     }
 
-    /// What a client wrote comes before what it read later.
+    /// Adds the read-your-writes edges, from a client's writes to its later reads.
     fn keep_own_writes(&mut self, client: u16) {
         let mut written = None;
         for (place, operation) in self.operations.iter().enumerate() {
@@ -289,7 +296,8 @@ impl<'a> Builder<'a> {
         }
     }
 
-    /// What somebody had read comes before what it wrote next.
+    /// Adds the writes-follow-reads edges, from the writes that a client has observed to its own later
+    /// writes.
     fn keep_what_was_read(&mut self) {
         let (kept, mut read) = (self.kept, BTreeMap::new());
         for (place, operation) in self.operations.iter().enumerate().filter(|it| kept[it.0]) {

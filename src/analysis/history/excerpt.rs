@@ -1,14 +1,16 @@
-//! The transactions that bear on a few operations, as a short history of its own.
+//! Extracts the transactions that are relevant to a few operations, as a short history of their own.
 //!
-//! A transaction without a kept operation is optional, and is of use only if a kept operation can see one of its writes.
-//! Without the others every subset of the few operations has the same verdict, at a cost that does not grow with the history.
+//! A transaction with no selected operation is optional, and matters only if a selected operation can observe
+//! one of its writes. Dropping the rest preserves the verdict for every subset of the selected operations,
+//! and makes the cost of a check independent of the history's length.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::solver::{BUILD_COST, Solver};
 use super::{Action, Budget, ELEMENT, Operation, Value};
 
-/// The writes of a key that reads of these values may have seen. `None` is a failed cas, which any other value satisfies.
+/// Returns the writes to `key` that reads of the values in `found` may have observed. A `None` in `found` is
+/// a failed compare-and-swap, which any other value explains.
 fn visible_writes(
     whole: &Solver<'_>,
     key: u32,
@@ -37,7 +39,7 @@ fn visible_writes(
 }
 
 pub(super) struct Excerpt {
-    /// Where its operations stand in the history, ascending.
+    /// The indices of the excerpt's operations in the full history, in ascending order.
     places: Vec<usize>,
     operations: Vec<Operation>,
     by_key: Vec<Vec<usize>>,
@@ -75,7 +77,7 @@ impl Excerpt {
         Solver { operations: &self.operations, by_key: &self.by_key, ..*whole }
     }
 
-    /// The places in the excerpt of operations of the history.
+    /// Converts operation indices from the full history to the excerpt.
     pub(super) fn own(&self, some: &[usize]) -> Vec<usize> {
         some.iter().filter_map(|place| self.places.binary_search(place).ok()).collect()
     }
