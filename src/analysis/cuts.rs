@@ -280,7 +280,7 @@ mod tests {
     }
 
     #[test]
-    fn a_receive_without_its_send_breaks_a_cut_and_is_named() {
+    fn receive_without_its_send_makes_a_cut_inconsistent() {
         let (trace, causality) = letters();
         let cut = Frontier::new(&causality, &[0, 0, 1]);
         assert!(!cut.is_consistent(&causality));
@@ -292,7 +292,7 @@ mod tests {
     }
 
     #[test]
-    fn a_send_without_its_receive_is_a_message_under_way() {
+    fn send_without_its_receive_is_in_flight() {
         let (trace, causality) = letters();
         let cut = Frontier::new(&causality, &[1, 0, 0]);
         assert!(cut.is_consistent(&causality) && cut.breach(&trace, &causality).is_none());
@@ -304,7 +304,7 @@ mod tests {
     }
 
     #[test]
-    fn moving_stops_at_both_ends() {
+    fn moving_a_cut_is_clamped_at_both_ends() {
         let (_, causality) = letters();
         let cut = Frontier::new(&causality, &[]);
         assert_eq!(cut.moved(&causality, NodeId(0), -3).counts(), [0, 0, 0]);

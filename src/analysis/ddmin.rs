@@ -71,7 +71,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_left_fails_and_nothing_can_be_left_out() {
+    fn result_fails_and_no_single_item_can_be_removed() {
         let all: Vec<u32> = (0..60).collect();
         // Failures that need a whole set, two items out of three, or a minimum sum that many sets reach.
         let conditions: [fn(&[u32]) -> bool; 5] = [
@@ -96,7 +96,7 @@ mod tests {
     }
 
     #[test]
-    fn few_attempts_find_one_among_many() {
+    fn single_culprit_is_found_in_logarithmically_many_attempts() {
         let all: Vec<u32> = (0..4_096).collect();
         let mut attempts = 0;
         let left = ddmin(&all, |some| {
@@ -109,7 +109,7 @@ mod tests {
     }
 
     #[test]
-    fn attempts_grow_with_what_matters_and_hardly_with_what_does_not() {
+    fn attempts_scale_with_the_number_of_relevant_items() {
         let all: Vec<u32> = (0..4_096).collect();
         for matters in [2, 10, 100] {
             let needed: Vec<u32> = (0..matters).map(|nth| nth * 4_096 / matters + 7).collect();

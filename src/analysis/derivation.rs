@@ -223,7 +223,7 @@ mod tests {
     }
 
     #[test]
-    fn a_receive_takes_what_the_message_knows_better() {
+    fn receive_derives_its_timestamps_from_a_newer_message() {
         let why = why(5);
         // c's counter is 2, and the message carries 3.
         assert_eq!((why.lamport, why.lamport_before().0, why.stamps.lamport.0), (Decided::Message, 3, 4));
@@ -242,7 +242,7 @@ mod tests {
     }
 
     #[test]
-    fn later_events_owe_their_entries_to_the_receive() {
+    fn later_vector_entries_are_attributed_to_the_earlier_receive() {
         let last = why(6);
         assert_eq!((last.lamport, last.stamps.lamport.0), (Decided::Before, 5));
         assert_eq!(

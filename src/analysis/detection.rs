@@ -159,7 +159,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn between_two_points_of_a_curve_there_is_a_straight_line() {
+    fn false_alarms_are_interpolated_linearly_between_points() {
         let point = |alarms: u64, millis: u64| Point {
             runs: 10,
             false_alarms: alarms,
