@@ -1,12 +1,15 @@
-//! The smallest failing run found: what of all that was done and went wrong is enough to break a claim.
+//! Shrinks a failing run to a small set of fault effects and interventions that still violates a claim.
 //!
-//! First whole assumptions are held again, one by one. What the faults that are left do is taken apart into single
-//! effects: the packets that they touch and the deeds that they do to the world. Of these, those are tried first that
-//! the violation can have heard of: its causal past. Then delta debugging takes out effects and actions of the tape
-//! until none can be missed, all of it again until nothing changes. The result is a run like any other, with a link:
-//! its tape begins by holding the faults back to what is left (see [`Act::Only`]).
+//! First, whole faults are disabled one by one. The remaining faults are split into individual effects: the
+//! packets that they alter, and their actions on nodes and links. The shrinker tries keeping only the effects
+//! in the violation's causal past. Delta debugging then removes effects and tape actions, repeating until
+//! nothing changes.
 //!
-//! Chance is drawn per cause, so that what is left behaves as it did in the whole run. Must not know what is claimed.
+//! The result is an ordinary run that can be shared as a link. Its tape starts by restricting each fault to
+//! its remaining effects (see [`Act::Only`]). Random numbers are derived from their cause, so those effects
+//! behave as they did in the original run.
+//!
+//! Must not depend on what the claim says.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -19,50 +22,52 @@ use lightcone_faults as faults;
 use super::Sweep;
 use crate::scenes::{Claim, Evidence, RunSpec, Verdict};
 
-/// How many events the runs that are tried may have together; then the smallest so far is good enough. It is counted
-/// rather than timed, so that the same run comes of it everywhere. A browser takes some seconds for so many.
+/// The shrinking budget, as the total number of events in all candidate runs. Counting events rather than
+/// time gives the same result on every machine. A browser needs a few seconds for this many.
 const MAX_EVENTS: u64 = 2_000_000;
 
-/// How many parts a run may have that is noted so as not to be tried again.
+/// The maximum number of parts in a passing candidate that is cached to avoid running it again.
 const MAX_NOTED: usize = 100;
 
-/// What beginning a run takes, in events that take as long.
+/// The cost of starting a run, expressed in events.
 const BEGINNING: u64 = 100;
 
-/// A failing run that was made smaller.
+/// The result of shrinking a failing run.
 #[derive(Clone, Debug)]
 pub struct Shrunk {
-    /// The run.
+    /// The shrunk run.
     pub spec: RunSpec,
-    /// Where it stands when the claim is broken, or its end where only that breaks the claim.
+    /// The position in the run at which the claim is violated, or the end of the run if the failure shows
+    /// only there.
     pub position: Position,
-    /// The event that breaks the claim, if one can be named.
+    /// The event that violates the claim, if there is a specific one.
     pub violation: Option<EventId>,
-    /// How many effects of faults and actions of the tape are left.
+    /// The number of fault effects and interventions left after shrinking.
     pub left: usize,
-    /// How many there were.
+    /// The number of fault effects and interventions before shrinking.
     pub of: usize,
-    /// How many runs were tried.
+    /// The number of candidate runs executed.
     pub tries: u32,
-    /// Whether nothing of what is left can be left out. Claims on rates may need so many effects of long runs that it was
-    /// not tried with each.
+    /// Whether the run is known to be minimal. This is `false` if the budget ran out, as it can for claims
+    /// about rates, which need many effects in long runs.
     pub is_least: bool,
-    /// How many events may still be spent on other runs.
+    /// The unused part of the shrinking budget, in events.
     budget: u64,
 }
 
-/// Something without which a run may still fail.
+/// An element of a run that the shrinker can try to remove.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Part {
-    /// An action of the tape, by its place.
+    /// A recorded intervention, identified by its index.
     Action(usize),
-    /// What a fault does to a packet.
+    /// The named fault's effects on one packet.
     Touch(&'static str, MessageRef),
-    /// What a fault does to the world.
+    /// The named fault's n-th action on nodes or links, such as a crash.
     Deed(&'static str, u32),
 }
 
-/// Makes a failing run smaller; `None` if it keeps the claim. It is cut off at `until`, if that is given.
+/// Shrinks a run that fails `claim`. Returns `None` if the claim holds. If `until` is given, each run stops
+/// at that time.
 ///
 /// # Example
 /// ```
@@ -84,7 +89,7 @@ pub fn shrink(spec: &RunSpec, claim: &'static Claim, until: Option<Duration>) ->
     shrink_within(MAX_EVENTS, spec, claim, until, &[])
 }
 
-/// [`shrink`] within a budget of events. The faults of `kept` stay as they are.
+/// Like [`shrink`], but with a budget of `budget` events. The faults listed in `kept` are left unchanged.
 pub(super) fn shrink_within(
     budget: u64,
     spec: &RunSpec,
@@ -96,23 +101,24 @@ pub(super) fn shrink_within(
     Shrinking::new(spec, trial)?.finish()
 }
 
-/// Tries runs, and says which fail as the first one did.
+/// Executes candidate runs, and checks whether they fail in the same way as the original.
 struct Trial {
     claim: &'static Claim,
     until: Option<Duration>,
-    /// The faults that are neither held nor taken apart.
+    /// The IDs of the faults that the shrinker must leave unchanged.
     kept: &'static [&'static str],
-    /// Whether the claim is broken, or only never decided; `None` before the first run.
+    /// Whether the original run violates the claim (`true`) or only leaves it undecided (`false`). `None`
+    /// until that run has been executed.
     kind: Option<bool>,
     tries: u32,
-    /// How many events may still be spent.
+    /// The remaining shrinking budget, in events.
     budget: u64,
-    /// Whether a run was not tried because nothing was left to be spent.
+    /// Whether a candidate was skipped because the budget was exhausted.
     is_out: bool,
 }
 
 impl Trial {
-    /// A run at its start. What the tape can't do in it, it leaves.
+    /// Creates an engine for `spec` that skips any recorded intervention that is no longer possible.
     fn start(&self, spec: &RunSpec) -> Engine {
         let mut setup = spec.setup();
         if let Some(until) = self.until {
@@ -121,7 +127,8 @@ impl Trial {
         Engine::with_tape(Arc::new(setup), spec.tape.clone(), true)
     }
 
-    /// The run at its end and the violation, if it fails as the first one did.
+    /// Executes `spec`. If it fails in the same way as the original, returns the final engine and the
+    /// violating event.
     fn failing(&mut self, spec: &RunSpec) -> Option<(Engine, Option<EventId>)> {
         self.tries += 1;
         let mut engine = self.start(spec);
@@ -144,7 +151,8 @@ impl Trial {
         (kind == is_broken).then_some((engine, violation))
     }
 
-    /// Whether it fails so, as far as there is something left to be spent on it.
+    /// Returns whether `spec` fails in the same way as the original. Returns `false` without running it if
+    /// the budget is exhausted.
     fn fails(&mut self, spec: &RunSpec) -> bool {
         if self.budget == 0 {
             self.is_out = true;
@@ -158,17 +166,18 @@ impl Trial {
     }
 }
 
-/// A run on its way to a smaller one.
+/// The state of a run that is being shrunk.
 struct Shrinking {
-    /// The run without its tape.
+    /// The run without its recorded interventions.
     spec: RunSpec,
-    /// The tape without what holds faults back from the start.
+    /// The recorded interventions, without the leading `Act::Only` entries that restrict faults.
     actions: Vec<Action>,
-    /// What is left.
+    /// The fault effects and interventions that have not been removed.
     parts: Vec<Part>,
-    /// The faults that are taken apart: they do what is left and nothing else.
+    /// The IDs of the faults that have been split into individual effects. They are restricted to the effects
+    /// in `parts`.
     apart: Vec<&'static str>,
-    /// How many parts there were.
+    /// The number of fault effects and interventions before shrinking.
     of: usize,
     trial: Trial,
 }
@@ -197,24 +206,24 @@ impl Shrinking {
         Some(shrinking)
     }
 
-    /// Holds assumptions again that need not be broken.
+    /// Disables each fault that the failure does not need.
     fn hold_assumptions(&mut self) {
         let (all, kept) = (self.spec.all_settings(), self.trial.kept);
         for entry in faults::ALL.iter().filter(|entry| !all.assume[entry.id] && !kept.contains(&entry.id)) {
             let mut settings = self.spec.settings().clone();
             settings.assume.insert(entry.id.to_owned(), true);
             let before = self.spec.clone();
-            // A fault of the catalogue can be held.
+            // Disabling a fault from the catalogue is always a valid setting.
             if self.spec.set(settings).is_err() || !self.still_fails() {
                 self.spec = before;
             }
         }
     }
 
-    /// Takes what the faults do apart, as far as the run still fails when they do all of it and nothing else. It is
-    /// done whatever is left to be spent: what is not apart could neither be counted nor left out.
+    /// Splits each fault into its individual effects, provided that the run still fails with exactly those
+    /// effects. This ignores the budget, because an unsplit fault's effects cannot be counted or removed.
     fn take_apart(&mut self, held_back: &[Action]) {
-        // A run that was shrunk before names what is left of a fault.
+        // A run that has been shrunk before already lists each fault's remaining effects.
         for action in held_back {
             let Act::Only { fault, packets, deeds } = &action.act else { continue };
             let Some(id) = faults::find(fault).map(|entry| entry.id) else { continue };
@@ -225,14 +234,15 @@ impl Shrinking {
                 self.apart.push(id);
             }
         }
-        // What they do may have changed with the assumptions that are held now.
+        // Run again, because disabling some faults may have changed the effects of the others.
         let Some((engine, _)) = self.trial.failing(&self.run(&self.parts)) else { return };
         let trace = engine.trace();
         for entry in faults::ALL {
             if self.apart.contains(&entry.id) {
                 continue;
             }
-            // Of a copy the fate is signed on the copy, and what was touched is what it is a copy of.
+            // A duplication is recorded on the duplicate, but the packet that the fault acted on is the
+            // original.
             let touches: BTreeSet<MessageRef> = (trace.fates().filter(|fate| fate.fault == entry.id))
                 .flat_map(|fate| [0, fate.copy].map(|copy| trace.message_ref(fate.message, copy)))
                 .collect();
@@ -255,7 +265,7 @@ impl Shrinking {
 
     fn finish(mut self) -> Option<Shrunk> {
         self.keep_the_past();
-        // What was found not to fail, by its parts, as long as the settings are the same.
+        // The sets of parts known not to fail, valid until the settings change.
         let mut holding = BTreeSet::new();
         loop {
             let (before, held) = (self.parts.len(), self.spec.settings().clone());
@@ -281,7 +291,8 @@ impl Shrinking {
         }
     }
 
-    /// Leaves out what the violation cannot have heard of, if it needs nothing of it.
+    /// Removes the effects on messages outside the violation's causal past, if the run still fails without
+    /// them.
     fn keep_the_past(&mut self) {
         let run = self.run(&self.parts);
         let Some((engine, Some(violation))) = self.trial.failing(&run) else { return };
@@ -303,7 +314,7 @@ impl Shrinking {
         }
     }
 
-    /// Finds where the run stands when the claim is broken. It is replayed as a link is, which leaves nothing out.
+    /// Replays the shrunk run to locate the violation, and builds the result.
     fn told(self) -> Option<Shrunk> {
         let Self { parts, of, trial, .. } = &self;
         let spec = self.run(parts);
@@ -336,11 +347,11 @@ impl Shrinking {
     }
 }
 
-/// The run in which only these parts are left.
+/// Builds the run that contains only the fault effects and interventions in `parts`.
 fn run_of(spec: &RunSpec, actions: &[Action], apart: &[&'static str], parts: &[Part]) -> RunSpec {
     let all = spec.all_settings();
     let is_needed = |fault: &&&str| {
-        // One that is held has nothing to hold back, unless a hand lets it in.
+        // A disabled fault needs no restriction, unless an intervention enables it.
         !all.assume[**fault] || actions.iter().any(|action| matches!(action.act, Act::Assume { .. }))
     };
     let only = |fault: &&str| {
@@ -366,13 +377,14 @@ fn run_of(spec: &RunSpec, actions: &[Action], apart: &[&'static str], parts: &[P
     run
 }
 
-/// How many failing runs of a cell are made smaller, to take the smallest.
+/// The maximum number of failing seeds to shrink when looking for the smallest run.
 const TRIED: usize = 3;
 
-/// How far behind the first failing one others are looked for.
+/// The number of seeds after the first failing one that are checked for further failures.
 const NEAR: usize = 50;
 
-/// The smallest of what a few failing runs with these seeds come to; `None` if none of them fails.
+/// Shrinks the first few failing runs among `seeds`, and returns the smallest result. Returns `None` if no
+/// run fails.
 pub fn smallest(
     spec: &RunSpec,
     claim: &'static Claim,
@@ -416,7 +428,7 @@ mod tests {
             let Some(whole) = shrink(&spec, row.claim, None) else { continue };
             assert!(whole.is_least, "{seed:?}: two million events are enough for it");
             let spent = MAX_EVENTS - whole.budget;
-            // With exactly as much as was spent nothing is left untried; with less something is.
+            // The exact budget of the full shrink suffices to try everything, and a smaller one does not.
             for budget in [1, spent / 3, spent * 2 / 3, spent] {
                 let shrunk = shrink_within(budget, &spec, row.claim, None, &[])
                     .expect("the first run is always tried");

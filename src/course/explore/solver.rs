@@ -1,7 +1,7 @@
-//! Searches all games from a position of a [`Board`] for the shortest that breaks its program.
+//! Searches all games from a position of a [`Board`] for the shortest one that makes its program fail.
 //!
-//! It gives a puzzle's par and hints, and the verdict on a cure. A search is a series of passes, and a failure counts
-//! only after it was played on the engine.
+//! The solver provides a puzzle's par (its shortest solution), its hints and the verdict on a fix. A search
+//! consists of several passes, and a failure counts only once it has been reproduced on the engine.
 
 mod pass;
 mod wins;
@@ -22,63 +22,69 @@ use super::search::Outcome;
 use crate::board::{Board, Budget, Close, Continuation, MAX_MOVES, Move, Verb};
 use crate::scenes::sandbox;
 
-/// How many states a pass sees at most.
+/// The maximum number of states that one pass of the solver visits.
 pub const MAX_STATES: usize = 200_000;
 
-/// How many moves are played on the engine at most, whose runs have a limit of events.
+/// The maximum length of a counterexample to replay on the engine, which limits the number of events in a
+/// run.
 const MAX_PLAYED: usize = 6_000;
-/// With more moves than this, that limit may be why a run cannot be played.
+/// The number of moves above which a failed replay is attributed to the engine's event limit.
 const SURELY_PLAYED: usize = 1_000;
 
-/// What a search has found. [`Solving::sentence`] says it in words.
+/// The solver's result. [`Solving::sentence`] describes it for the learner.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Verdict {
-    /// These further moves break the program. They were played on the engine, and as a rule are [the fewest](Solving::is_shortest).
+    /// These further moves make the program fail. They have been verified on the engine, and are usually [the
+    /// fewest possible](Solving::is_shortest).
     Breakable(Vec<Move>),
-    /// Every game within [`Solving::budget`] was tried and followed to its end, and none breaks it.
+    /// Every game within [`Solving::budget`] was explored to its end, and none makes the program fail.
     Safe,
-    /// Nothing was found, which proves nothing. The sentence says why, and what to try.
+    /// No failure was found, but the search was incomplete. The string explains why, and what to try.
     Unproven(String),
-    /// A run breaks it that never ends, or that outlasts the game. It was played on the engine.
+    /// The program fails in a run that never ends or that exceeds the game's move limits. The run has been
+    /// verified on the engine.
     BreakableLater(Continuation),
 }
 
-/// The searches of one program and budget. They share the results of handlers and checks.
+/// A solver for one program and move budget. Its searches share cached results of handlers and checks.
 #[derive(Clone)]
 pub struct Solver(Rc<Games>);
 
-/// A search under way.
+/// A search in progress for moves that make a program fail.
 pub struct Solving {
     games: Rc<Games>,
     board: Board,
-    /// The board's position; `None` if the search could not follow its moves.
+    /// The position from which the search starts, or `None` if the solver could not reproduce the board's
+    /// moves.
     start: Option<Position>,
     pass: Pass,
     passing: Option<Passing>,
-    /// The last pass that has tried all its games, with its number of states.
+    /// The last pass that explored its whole state space, with the number of states that it visited.
     proof: Option<(Pass, usize)>,
-    /// The part of that pass's limit which has kept a move from being made.
+    /// The move limits that actually prevented a move in the last complete pass.
     reached: Limit,
     series: Rc<RefCell<Series>>,
     is_shortest: bool,
     is_game_safe: bool,
-    /// Whether a failure was found that needs timers in an order which the board does not offer.
+    /// Whether a failure was found that needs timers to fire in an order that the player cannot produce.
     has_unplayable: bool,
-    /// Whether each state was followed to its end with all its times.
+    /// Whether the pass with exact times completed, following every timing of every state to its end.
     has_all_times: bool,
     states: usize,
 }
 
 impl Solver {
-    /// For the program and budget of a board.
+    /// Creates a solver for the program and move budget of `board`.
     ///
     /// # Errors
-    /// When its run has more than a program on plain nodes; the sentence says what to leave out.
+    /// Fails unless the run is a sandbox program without a workload, traitors or a `calm` setting. The
+    /// message says what to remove.
     pub fn new(board: &Board) -> Result<Self, &'static str> {
         Self::checking(board, AtEnd::Ends)
     }
 
-    /// The same with a choice of the states in which `at_end` must hold.
+    /// Creates a solver that requires the program's `at_end` check to hold in the states selected by the
+    /// `at_end` argument.
     pub(crate) fn checking(board: &Board, at_end: AtEnd) -> Result<Self, &'static str> {
         let run = board.run();
         let source = run.program().map(|_| sandbox::source(run.dials()));
@@ -88,7 +94,8 @@ impl Solver {
         }
     }
 
-    /// Begins a search from the present position of a board of this program and budget.
+    /// Starts a search from the current position of `board`, which must have this solver's program and
+    /// budget.
     pub fn search(&self, board: &Board) -> Solving {
         let mut solving = Solving {
             games: Rc::clone(&self.0),
@@ -109,7 +116,8 @@ impl Solver {
         solving
     }
 
-    /// How the program fails if the player makes no further move, and everything happens when it is due.
+    /// Returns the failing run that results if the player stops and everything happens when it is due, if
+    /// there is one.
     pub fn continuation(&self, board: &Board) -> Option<Continuation> {
         let position = self.position(board).filter(|_| self.0.has_at_end())?;
         let Ending::Fails { rest, close } = self.0.ending(&position) else { return None };
@@ -117,7 +125,8 @@ impl Solver {
         played(&self.0, (board, &position), &[], &rest, close).filter(|_| is_sure)
     }
 
-    /// What the search takes a board's position to be: whether it is broken, and else the offered moves. For tests against the engine.
+    /// Returns whether the solver considers the board's position failed and, if not, its legal moves. Tests
+    /// use this to compare the solver with the engine.
     pub fn view(&self, board: &Board) -> Option<(bool, Vec<Move>)> {
         let position = self.position(board)?;
         if self.0.is_broken(&position) {
@@ -128,7 +137,7 @@ impl Solver {
         Some((false, moves.collect::<Option<_>>()?))
     }
 
-    /// How many of so many games a player wins who draws every move evenly from those offered.
+    /// Plays `games` games of uniformly random legal moves, and returns how many make the program fail.
     pub fn blind_wins(&self, games: usize) -> usize {
         let cause = Cause { from: NodeId(0), to: NodeId(0), nth: 0, copy: 0, hop: 0 };
         let mut draw = Chance::new(Seed(1), "puzzle").draw("move", cause);
@@ -150,14 +159,15 @@ impl Solver {
         (0..games).filter(|_| wins()).count()
     }
 
-    /// Whether a search has seen a node with two timers at once.
+    /// Returns whether any search has seen a node with two pending timers.
     pub(crate) fn has_many_timers(&self) -> bool {
         self.0.has_many_timers()
     }
 
     fn position(&self, board: &Board) -> Option<Position> {
         board.columns().iter().try_fold(self.0.start(), |position, column| {
-            // With other delays than its header's, a board may have rung another timer than the search expects.
+            // If the link delays differ from the program's header, the board may have fired a different timer
+            // than the solver expects.
             let mut choices =
                 [Timing::Exact, Timing::Any].into_iter().flat_map(|it| choices(&self.0, &position, it));
             let choice = choices.find(|it| self.0.key(&position, *it) == column.key)?;
@@ -167,12 +177,14 @@ impl Solver {
 }
 
 impl Solving {
-    /// How many different states the present pass has seen, or the one on which the verdict rests.
+    /// Returns the number of distinct states visited by the current pass, or by the pass on which the verdict
+    /// is based.
     pub fn states(&self) -> usize {
         self.passing.as_ref().map_or(self.states, Passing::states)
     }
 
-    /// The bounds of the verdict: the board's budget, with a limit on timers or deliveries if the search needed one.
+    /// Returns the move budget that the verdict covers: the board's budget, plus any limit on timers or
+    /// deliveries that the search had to add.
     pub fn budget(&self) -> Budget {
         let (budget, own) = (self.board.budget(), self.own_limit());
         Budget {
@@ -182,7 +194,7 @@ impl Solving {
         }
     }
 
-    /// The limit of the search's own, counted from the board's start.
+    /// Returns the move limits that the search added, including the moves already played on the board.
     fn own_limit(&self) -> Limit {
         let (moves, Limit { rings, deliveries }) = (self.board.moves(), self.pass.limit);
         let with_made = |limit: Option<u8>, verb: Verb| {
@@ -191,22 +203,24 @@ impl Solving {
         Limit { rings: with_made(rings, Verb::Ring), deliveries: with_made(deliveries, Verb::Deliver) }
     }
 
-    /// Whether no game within [`Self::budget`] breaks the program in fewer moves than [`Verdict::Breakable`] has.
+    /// Returns whether the moves in [`Verdict::Breakable`] are known to be a shortest failure within
+    /// [`Self::budget`].
     pub fn is_shortest(&self) -> bool {
         self.is_shortest
     }
 
-    /// Whether any node has set a timer so far.
+    /// Returns whether any node has set a timer in the states explored so far.
     pub(crate) fn has_timers(&self) -> bool {
         self.games.has_timers()
     }
 
-    /// Whether no game within the board's own budget fails, whatever would happen after its last move.
+    /// Returns whether no game within the board's budget fails, ignoring what would happen after its last
+    /// move.
     pub fn is_game_safe(&self) -> bool {
         self.is_game_safe
     }
 
-    /// Goes on from so many states more; `None` if that did not end the search.
+    /// Expands up to `states` more states. Returns the verdict, or `None` if the search has not finished.
     pub fn advance(&mut self, states: usize) -> Option<Verdict> {
         let Some(passing) = &mut self.passing else { return Some(self.undecided(Doubt::Differs)) };
         let (outcome, seen) = (passing.advance(states)?, passing.states());
@@ -222,7 +236,7 @@ impl Solving {
         })
     }
 
-    /// Searches to the end.
+    /// Runs the search to completion.
     pub fn run(&mut self) -> Verdict {
         loop {
             if let Some(verdict) = self.advance(usize::MAX) {
@@ -254,7 +268,8 @@ impl Solving {
                 Ending::Starved => return Some(self.undecided(Doubt::Starved)),
             },
         };
-        // What follows a series may be beyond a budget of deliveries, and then cannot be part of the way.
+        // The moves after a series of timeouts may exceed the delivery budget, and then cannot count as the
+        // player's moves.
         let is_one_way = close == Close::Halt && (rest.is_empty() || start.left.deliveries.is_none());
         let (way, rest) = match self.pass.is_series() && is_one_way {
             true => (self.games.shortened(start, &[way, &rest].concat()), Vec::new()),
@@ -267,12 +282,12 @@ impl Solving {
         self.is_shortest = rest.is_empty() && !self.pass.is_series();
         match played(&self.games, (&self.board, start), &way, &rest, close) {
             Some(found) if close == Close::Halt => {
-                // What follows a limit of the search's own may still be within the game.
+                // Moves beyond the search's own limit may still be within the game's budget.
                 let (moves, mut game) = ([&found.moves[..], &found.rest].concat(), self.board.clone());
                 let is_within = found.rest.is_empty() || moves.iter().all(|made| game.play(*made).is_ok());
                 Some(if is_within { Verdict::Breakable(moves) } else { Verdict::BreakableLater(found) })
             }
-            // With a clock or chance, the run may go on differently.
+            // A program that uses a clock or randomness might continue differently.
             Some(found) if Doubt::of_inputs(&self.games).is_none() => Some(Verdict::BreakableLater(found)),
             None if self.pass.timing == Timing::Any && self.games.has_many_timers() => {
                 self.has_unplayable = true;
@@ -336,7 +351,8 @@ impl Solving {
         self.has_timers() && self.board.budget().rings.is_none()
     }
 
-    /// The verdict when no pass has found a failure, unless long series of timeouts are still to be tried.
+    /// Returns the verdict when no pass has found a failure. If long series of timeouts remain to be tried,
+    /// starts that pass and returns `None`.
     fn conclude(&mut self) -> Option<Verdict> {
         let is_complete = self.proof.is_some() && self.reached == Limit::NONE;
         if !is_complete && self.has_free_timers() && !self.pass.is_series() {
@@ -350,12 +366,13 @@ impl Solving {
     }
 
     fn undecided(&self, doubt: Doubt) -> Verdict {
-        // A clock or chance explains the other doubts too.
+        // Report the use of a clock or randomness first, because it also explains the other reasons.
         Verdict::Unproven(Doubt::of_inputs(&self.games).unwrap_or(doubt).sentence())
     }
 }
 
-/// A way and its ending as moves, if the engine halts after them too.
+/// Replays the moves in `way` and `rest` on the engine, and returns them as board moves if the failure is
+/// reproduced.
 fn played(
     games: &Games,
     (board, start): (&Board, &Position),
@@ -384,7 +401,7 @@ fn choices(games: &Games, position: &Position, timing: Timing) -> Vec<Choice> {
     choices
 }
 
-/// The move of a board that a choice stands for.
+/// Returns the board move that corresponds to a solver move, if it is legal.
 fn offer(games: &Games, position: &Position, choice: Choice, board: &Board) -> Option<Move> {
     let key = games.key(position, choice);
     board.offers().into_iter().find(|offer| offer.verb() == key.verb && board.key(*offer) == key)

@@ -1,6 +1,7 @@
-//! A submission: the fixed runs by which a text with a workload is judged, and its outcome.
+//! Submissions: a learner's program for a workload is judged on a fixed set of runs.
 //!
-//! It is a search under random faults whose attempts are those runs, so it has the search's jobs, schedule and threads.
+//! A submission is a random-fault search whose attempts are those runs, so it reuses the search's jobs,
+//! scheduler and threads.
 
 mod profiles;
 mod score;
@@ -29,28 +30,28 @@ use crate::scenes::sandbox::workload::timetable::{
 use crate::scenes::sandbox::workload::{DELAY, Owed, Workload};
 use crate::scenes::sandbox::{self, CRASH_STOP};
 
-/// How a submission ends.
+/// The result of judging a submitted program.
 #[derive(Clone, Debug)]
 pub enum Outcome {
-    /// No run fails.
+    /// The program passed every run.
     Passed(Pass),
-    /// One does.
+    /// The program failed at least one run.
     Failed(Box<Failure>),
 }
 
-/// A submission without a failing run.
+/// The details of a submission that passed every run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Pass {
-    /// What the text costs without faults.
+    /// The program's message cost and latency in the runs without faults.
     pub score: Score,
-    /// How many runs it has passed.
+    /// The number of runs passed.
     pub runs: u64,
-    /// In how many of them the checker could not decide the history.
+    /// The number of runs whose operation history the consistency checker could not decide.
     pub undecided: u64,
-    /// How many stress runs ended early, at a limit of the sandbox.
+    /// The number of stress runs that ended early because they reached a sandbox limit.
     pub cut_short: u64,
-    /// What was tried, and that it proves nothing.
+    /// A message for the learner that lists the tested faults, and notes that passing is not a proof.
     pub tried: String,
 }
 
@@ -58,17 +59,17 @@ pub struct Pass {
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Failure {
-    /// The run, without the faults and calls that it does not need.
+    /// The failing run, shrunk to the faults and client calls that the failure needs.
     pub run: RunSpec,
-    /// Which run it was made from, counted from 1.
+    /// The 1-based number of the submission run that failed.
     pub number: u64,
-    /// How it fails.
+    /// The violation found in the run.
     pub breach: Breach,
-    /// Its calls.
+    /// The client calls made in the shrunk run.
     pub calls: Vec<Call>,
 }
 
-/// The runs of a submission. Each is a function of the text, the seed and its number.
+/// Generates the runs of a submission. Each depends only on the program, the seed and the run's number.
 pub(super) struct Runs {
     first: RunSpec,
     hazards: Vec<Hazard>,
@@ -84,7 +85,7 @@ impl Runs {
         Self { first, hazards, kinds: source.kinds() }
     }
 
-    /// Does a job of a schedule, whose attempts are counted from 0.
+    /// Executes a scheduled job. Attempts are numbered from 0, whereas runs are numbered from 1.
     pub(super) fn work(&self, job: Job) -> Done {
         match job {
             Job::Try(_) => jobs::work(job, &|attempt| self.run(attempt + 1)),
@@ -95,7 +96,8 @@ impl Runs {
         }
     }
 
-    /// The run of this number. Beyond a submission's, storms and stress runs alternate.
+    /// Returns the run with the given 1-based number. Past the end of a normal submission, blocks of
+    /// random-fault runs and stress runs alternate.
     pub(super) fn run(&self, number: u64) -> RunSpec {
         if number <= 1 {
             return self.first.clone();
@@ -142,12 +144,13 @@ impl Runs {
         run
     }
 
-    /// If the run of this number is a stress run, sets its dials and gives those of its faults that the header allows.
+    /// Configures `run` if `number` is a stress run, and returns those of its faults that the program's
+    /// header allows. Returns `None` for other runs.
     fn stress(&self, run: &mut RunSpec, number: u64) -> Option<Vec<stress::Fault>> {
         let (load, faults) = run.workload()?.stress(number)?;
         let (mut faults, mut settings) = (faults.to_vec(), run.settings().clone());
         faults.retain(|fault| fault.hazard().is_none_or(|hazard| self.hazards.contains(&hazard)));
-        // On a link that keeps the order, a very late message would hold up the answers that are owed.
+        // On a FIFO link, a very late message would block the replies that liveness requires.
         let may_lag = self.hazards.contains(&Hazard::Delay) && !sandbox::source(run.dials()).is_fifo;
         load.write(&mut settings);
         stress::set_rates(&faults, if may_lag { Duration(u64::MAX) } else { MOST_LAG }, &mut settings);
@@ -155,7 +158,7 @@ impl Runs {
         Some(faults)
     }
 
-    /// Whether the header allows a script's fault.
+    /// Returns whether the program's header allows a scripted fault.
     fn allows(&self, planned: &Planned) -> bool {
         self.hazards.contains(match planned.fault {
             Disruption::Crash { .. } => &Hazard::Crashes,
@@ -195,7 +198,8 @@ impl Runs {
     }
 }
 
-/// Aims a crash at the only node, and says whether a fault can act among it and its clients.
+/// Adapts a fault to a single-server workload by redirecting any crash to that server. Returns whether the
+/// fault is applicable there.
 fn fit_to_one_node(action: &mut Action) -> bool {
     let Act::Plan(Planned { fault, .. }) = &mut action.act else { return true };
     if let Disruption::Crash { node, sends, .. } = fault {
@@ -204,23 +208,24 @@ fn fit_to_one_node(action: &mut Action) -> bool {
     !matches!(fault, Disruption::Ambush { .. } | Disruption::Cut { from: NodeId(1..), .. })
 }
 
-/// The run of this number, counted from 1, in the submission of a run's text with its seed.
+/// Returns the submission run with the given 1-based number, for the program and seed of `base`.
 pub fn nth_run(base: &RunSpec, number: u64) -> RunSpec {
     Runs::new(base).run(number)
 }
 
-/// The schedule of a submission, whose jobs `Attempts::work` does. It needs no interpreter.
+/// Creates the job schedule for a submission. `Attempts::work` executes the jobs, so the schedule itself
+/// needs no interpreter.
 pub fn schedule(base: &RunSpec) -> Schedule {
     schedule_of(base.workload().map_or(1, Workload::runs))
 }
 
-/// The schedule of the first so many runs.
+/// Creates a job schedule for the first `attempts` runs of a submission.
 pub fn schedule_of(attempts: u64) -> Schedule {
     Schedule::new(Budget { attempts, turns: u64::MAX, steps: u64::MAX }).with_failures(1)
 }
 
 impl Pass {
-    /// The schedule that goes on for as many runs again.
+    /// Returns a schedule that continues the submission until twice as many runs have been tried.
     pub fn longer(&self) -> Schedule {
         let mut schedule = schedule_of(self.runs.saturating_mul(2)).after(self.runs);
         (schedule.undecided, schedule.cut_short) = (self.undecided, self.cut_short);
@@ -228,12 +233,13 @@ impl Pass {
     }
 }
 
-/// The score that a program has if it passes.
+/// Computes the score that the program would get, without checking that it passes.
 pub fn score(base: &RunSpec) -> Score {
     Runs::new(base).score()
 }
 
-/// The outcome of a schedule, if that has ended. It replays the failing run, or the score runs.
+/// Returns the submission's outcome, or `None` if `schedule` has not finished. This replays the failing run,
+/// or the runs used for scoring.
 pub fn outcome(base: &RunSpec, schedule: &Schedule) -> Option<Outcome> {
     let Searched::Counterexample { run, .. } = schedule.result()? else {
         return Some(Outcome::Passed(Runs::new(base).pass(schedule)));
@@ -244,7 +250,7 @@ pub fn outcome(base: &RunSpec, schedule: &Schedule) -> Option<Outcome> {
     Some(Outcome::Failed(Box::new(Failure { run: *run, number, breach, calls: referee::calls(&ended) })))
 }
 
-/// A submission in progress, in this process.
+/// A submission that is being judged in the current process.
 pub struct Submission {
     base: RunSpec,
     schedule: Schedule,
@@ -252,23 +258,24 @@ pub struct Submission {
 }
 
 impl Submission {
-    /// Submits a run's text with its seed. The outcome is the same on any number of threads; `None` uses all cores.
+    /// Starts judging the program of `base` with its seed. If `threads` is `None`, all cores are used. The
+    /// outcome does not depend on the thread count.
     pub fn new(base: &RunSpec, threads: Option<usize>) -> Self {
         Self::with_schedule(base, schedule(base), threads)
     }
 
-    /// The same with other runs.
+    /// Starts judging the program of `base` on the runs selected by `schedule`.
     pub fn with_schedule(base: &RunSpec, schedule: Schedule, threads: Option<usize>) -> Self {
         let runs = Runs::new(base);
         Self { base: base.clone(), schedule, threads: Threads::new(threads, move |job| runs.work(job)) }
     }
 
-    /// How many runs are done, and how many there are.
+    /// Returns the number of completed runs and the total number.
     pub fn runs(&self) -> (u64, u64) {
         self.schedule.runs()
     }
 
-    /// Waits for one more job; `None` if that did not end the submission.
+    /// Waits for one more job. Returns the outcome, or `None` if the submission has not finished.
     pub fn advance(&mut self) -> Option<Outcome> {
         while self.threads.has_room()
             && let Some(job) = self.schedule.next_job()
@@ -281,7 +288,7 @@ impl Submission {
         outcome(&self.base, &self.schedule)
     }
 
-    /// Does all the jobs that are left.
+    /// Runs all remaining jobs, and returns the outcome.
     pub fn finish(mut self) -> Outcome {
         loop {
             if let Some(outcome) = self.advance() {
@@ -291,12 +298,12 @@ impl Submission {
     }
 }
 
-/// Does a whole [`Submission`].
+/// Runs a [`Submission`] to completion, and returns its outcome.
 pub fn submit(base: &RunSpec, threads: Option<usize>) -> Outcome {
     Submission::new(base, threads).finish()
 }
 
-/// The verdict of [`submit`], without the work of shrinking a failure.
+/// Judges a program like [`submit`], but returns `None` on failure instead of shrinking the failing run.
 pub fn passes(base: &RunSpec, threads: Option<usize>) -> Option<Pass> {
     let mut submission = Submission::new(base, threads);
     while !submission.schedule.has_failure() {

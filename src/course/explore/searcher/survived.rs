@@ -1,4 +1,4 @@
-//! Picks a run with many kinds of faults among those that a search or a submission has tried without a failure.
+//! Picks an example run with many kinds of fault from those that a program passed in a search or submission.
 
 use lightcone_engine::sim::{EventKind, FateUnit, MessageState, SpanKind, Trace};
 
@@ -7,35 +7,36 @@ use super::random_faults::Attempts;
 use crate::scenes::RunSpec;
 use crate::scenes::sandbox::workload::referee::Detail;
 
-/// The page repeats the attempts on its own thread, so it stops after so many of them, turns, or steps of the interpreter.
+/// The maximum number of attempts to replay when picking an example run. The work is limited because it runs
+/// on the page's main thread.
 const MAX_ATTEMPTS: u64 = 32;
 const MAX_TURNS: u64 = 8_000;
 const MAX_STEPS: u64 = 3_000_000;
 
-/// More faults than this make a run no better an example.
+/// The number of faults beyond which more do not make a run a better example.
 const ENOUGH_FAULTS: usize = 8;
 
-/// How often each kind of fault has struck in a run.
+/// The number of times each kind of fault occurred in a run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct FaultCounts {
-    /// Messages that were lost, also to a cut or a crash.
+    /// The number of lost messages, including those lost to a partition or crash.
     pub lost: usize,
-    /// Messages that were doubled.
+    /// The number of duplicated messages.
     pub doubled: usize,
-    /// Messages that were held back.
+    /// The number of delayed messages.
     pub delayed: usize,
-    /// Partitions and cut links.
+    /// The number of partitions and cut links.
     pub cuts: usize,
-    /// Crashes.
+    /// The number of crashes.
     pub crashes: usize,
-    /// Pauses.
+    /// The number of process pauses.
     pub pauses: usize,
-    /// Jumps of wall clocks.
+    /// The number of wall-clock jumps.
     pub jumps: usize,
 }
 
 impl FaultCounts {
-    /// Counts them in a trace.
+    /// Counts the faults in `trace`.
     pub fn of(trace: &Trace) -> Self {
         let jumps = trace.events().filter(|&event| trace.kind(event) == EventKind::ClockStep).count();
         let mut counts = Self { jumps, ..Self::default() };
@@ -57,14 +58,16 @@ impl FaultCounts {
         counts
     }
 
-    /// The number of kinds, and then of faults.
+    /// Returns the key for ranking example runs: the number of different kinds of fault, and then the capped
+    /// number of faults.
     fn rank(self) -> (usize, usize) {
         let all = [self.lost, self.doubled, self.delayed, self.cuts, self.crashes, self.pauses, self.jumps];
         (all.iter().filter(|count| **count > 0).count(), all.iter().sum::<usize>().min(ENOUGH_FAULTS))
     }
 }
 
-/// Of the first of `tried` attempts on a run, the earliest with the most kinds of faults. `None` if none has a fault.
+/// Replays the first few of a search's `tried` attempts, and returns the earliest passing run with the
+/// greatest variety of faults. Returns `None` if none has a fault.
 pub fn stormy_run(searched: &RunSpec, tried: u64) -> Option<RunSpec> {
     let attempts = Attempts::new(searched);
     let (mut best, mut best_rank, mut turns, mut steps) = (None, (0, 0), 0, 0);
@@ -77,7 +80,8 @@ pub fn stormy_run(searched: &RunSpec, tried: u64) -> Option<RunSpec> {
         }
         turns += ended.turns();
         steps += ended.monitored();
-        // One slow run without a fault should not end the choice.
+        // Allow more work until a candidate is found, so that one slow run without faults does not end the
+        // selection.
         let patience = if best.is_some() { 1 } else { 4 };
         if turns >= patience * MAX_TURNS || steps >= patience * MAX_STEPS {
             break;

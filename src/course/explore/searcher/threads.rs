@@ -1,29 +1,31 @@
-//! Does jobs on several threads, or on the caller's own where there is one core or no threads at all, as in a browser.
+//! A small thread pool. It runs jobs on the caller's thread if there is only one core or no thread support,
+//! as in a browser.
 //!
-//! The threads live as long as the search, since each keeps the program that it has parsed.
+//! The threads live as long as the search, because each caches the program that it has parsed.
 
 use std::num::NonZero;
 use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
 use std::sync::{Arc, Mutex, mpsc};
 use std::thread;
 
-/// The stack of a thread, as large as that of a main thread.
+/// The stack size of a worker thread in bytes, equal to that of a typical main thread.
 const STACK: usize = 8 << 20;
 
-/// Threads that turn jobs `J` into results `D`. When it is dropped, each ends after its present job.
+/// A thread pool that turns jobs of type `J` into results of type `D`. When the pool is dropped, each thread
+/// exits after its current job.
 pub(crate) struct Threads<J, D> {
     work: Arc<dyn Fn(J) -> D + Send + Sync>,
-    /// The ways to the threads and back; `None` without threads.
+    /// The channels for sending jobs and receiving results, or `None` if there are no worker threads.
     channels: Option<(mpsc::Sender<J>, mpsc::Receiver<thread::Result<D>>)>,
-    /// The job that the caller's thread is to do.
+    /// The pending job to run on the caller's thread when there are no worker threads.
     own: Option<J>,
-    /// How many jobs may be under way, and how many are.
+    /// The maximum number of jobs in progress.
     room: usize,
     busy: usize,
 }
 
 impl<J: Send + 'static, D: Send + 'static> Threads<J, D> {
-    /// So many threads, or one for each core.
+    /// Creates a pool of `count` threads, or of one per core if `count` is `None`.
     pub(crate) fn new(count: Option<usize>, work: impl Fn(J) -> D + Send + Sync + 'static) -> Self {
         let mut threads = Self { work: Arc::new(work), channels: None, own: None, room: 1, busy: 0 };
         if cfg!(not(target_arch = "wasm32")) {
@@ -54,12 +56,12 @@ impl<J: Send + 'static, D: Send + 'static> Threads<J, D> {
         }
     }
 
-    /// Whether another job can be started.
+    /// Returns whether another job can be started.
     pub(crate) fn has_room(&self) -> bool {
         self.busy < self.room
     }
 
-    /// Starts a job, for which there must be room.
+    /// Starts a job. The caller must check `has_room` first.
     pub(crate) fn start(&mut self, job: J) {
         self.busy += 1;
         match &self.channels {
@@ -68,7 +70,7 @@ impl<J: Send + 'static, D: Send + 'static> Threads<J, D> {
         }
     }
 
-    /// Waits for the result of any job; `None` if none is under way.
+    /// Waits for any job to finish and returns its result, or `None` if no job is in progress.
     pub(crate) fn finish_one(&mut self) -> Option<D> {
         self.busy = self.busy.checked_sub(1)?;
         match &self.channels {

@@ -1,7 +1,8 @@
-//! Draws the traitors of a search's attempt, and who talks with which of their faces.
+//! Samples the Byzantine nodes (traitors) of a search attempt. A traitor runs two program instances
+//! (*faces*), and each honest node is assigned the ones that it talks to.
 //!
-//! Only what differs from the plain run is planned, a node at a time, so the shrinker leads back to that run. Points depend on
-//! these draws through [`super::mend`], so they never change.
+//! Only the differences from the default run are planned, one node at a time, so that shrinking leads back to
+//! that run. Grades depend on this sampling through [`super::mend`], so it must never change.
 
 use lightcone_engine::base::{Duration, NodeId, TrueTime};
 use lightcone_engine::sim::Disruption;
@@ -10,14 +11,16 @@ use crate::explore::storm::{pick, stream};
 use crate::scenes::RunSpec;
 use crate::scenes::sandbox::{self, Sides, Source};
 
-/// The first face, the second, both and neither, with weights 2, 2, 1 and 1.
+/// The choices for which of a traitor's two program instances a node talks to: the first, the second, both or
+/// neither, weighted 2:2:1:1.
 const FACES: [[bool; 2]; 6] =
     [[true, false], [true, false], [false, true], [false, true], [true, true], [false, false]];
 
-/// How often the faces are drawn again, at most.
+/// The maximum number of times per run that nodes are reassigned between a traitor's two program instances.
 const MAX_CHANGES: u64 = 2;
 
-/// Adds them to a run by its seed. One without traitors stays as it is.
+/// Adds random Byzantine behaviour to `run`, determined by its seed. Does nothing if the program declares no
+/// traitors.
 pub(super) fn draw(run: &mut RunSpec, source: &Source) {
     let Some(traitors) = &source.traitors else { return };
     let (mut draw, mut plans) = (stream(run.seed, "treason", 0), Vec::new());
@@ -40,7 +43,7 @@ pub(super) fn draw(run: &mut RunSpec, source: &Source) {
                 plans.push((from, Disruption::Faces { node, first, second }));
             }
         }
-        // Most of a protocol's decisions fall early.
+        // Favour early changes, because a protocol makes most of its decisions early.
         let room = calm.since(from).0 / pick(&mut draw, &[1, 4]) / Duration::millis(1).0;
         from = from + Duration::millis(draw.between(1, room.max(1)));
     }

@@ -1,8 +1,8 @@
-//! The breadth-first passes of one search, and which follows which.
+//! The solver's breadth-first passes and their order.
 //!
-//! [`Stage::Games`] comes first, so that a failure within the game is found as a shortest one. A pass lets each timer ring that
-//! could be a node's earliest, so a proof holds for any delays. If the board cannot play its failure, it is repeated with the
-//! board's times.
+//! [`Stage::Games`] comes first, so that a failure within the game is found with the fewest moves. A pass
+//! fires every timer that could be a node's earliest, so its proof holds for any message delays. If the board
+//! cannot reproduce a failure, the pass is repeated with the board's exact times.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -12,34 +12,35 @@ use crate::board::MAX_MOVES;
 use crate::explore::orders::games::{Choice, Ending, Games, MAX_WAITING, Position, Series, Timing};
 use crate::explore::search::{Outcome, Search, System};
 
-/// The limits on timers and on deliveries that are tried in turn, where free ones give too many states.
+/// The increasing limits on (timer firings, deliveries) to try when an unlimited search has too many states.
 const LIMITS: [(u8, u8); 5] = [(1, 20), (2, 30), (3, 40), (5, 60), (8, 80)];
 
-/// How many other timers may ring before a series of timeouts.
+/// The maximum number of timers that may fire before a probed series of timeouts begins.
 const MAX_BEFORE_SERIES: u8 = 2;
 
-/// How many moves a pass may spend on endings, for each state that it may see.
+/// The number of moves that a pass may spend on following runs to their end, per state in its state limit.
 const FOLLOWED_PER_STATE: usize = 40;
 
-/// How many moves of series take about as long as a state of another pass.
+/// The number of moves in a series of timeouts that take about as long as expanding one state.
 const SERIES_MOVES_PER_STATE: usize = 4;
 
-/// What a pass is for.
+/// The purpose of a solver pass.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Stage {
-    /// The failures within the board's budget.
+    /// Searches for failures within the board's move budget.
     Games,
-    /// The same games, each state followed to its end.
+    /// Searches within the board's move budget, and also continues from each state to the end of the run.
     Endings,
-    /// Both under a [`Limit`], after one of those has had too many states.
+    /// Searches games and their endings under an extra [`Limit`], after an earlier pass had too many states.
     Limited,
-    /// The first states of a proof again, each with all its times, since an endless failure may depend on them.
+    /// Searches the first states again with exact times, because a failure in an endless run may depend on
+    /// timing.
     Times,
-    /// Long series of timeouts, from the states in which at most so many timers have rung.
+    /// Tries long series of timeouts, starting from the states in which at most this many timers have fired.
     Series(u8),
 }
 
-/// What a search allows where the board's budget has no limit.
+/// Limits on timer firings and deliveries that the solver adds where the board's budget has none.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 pub(super) struct Limit {
     pub(super) rings: Option<u8>,
@@ -56,7 +57,7 @@ pub(super) struct Pass {
 impl Limit {
     pub(super) const NONE: Self = Self { rings: None, deliveries: None };
 
-    /// The smallest on these kinds of moves.
+    /// Returns the smallest limit for the selected kinds of move.
     pub(super) fn smallest(on_rings: bool, on_deliveries: bool) -> Self {
         Self { rings: on_rings.then_some(LIMITS[0].0), deliveries: on_deliveries.then_some(LIMITS[0].1) }
     }
@@ -75,13 +76,13 @@ impl Pass {
     pub(super) const SERIES: Self =
         Self { stage: Stage::Series(0), timing: Timing::Exact, limit: Limit::NONE };
 
-    /// The pass after this one has found nothing in all its states.
+    /// Returns the pass to run after this one has completed without finding a failure, if there is one.
     pub(super) fn after_completion(self, games: &Games, is_small: bool) -> Option<Self> {
         match self.stage {
             Stage::Limited if let Some(limit) = self.limit.larger().filter(|_| is_small) => {
                 Some(Self { limit, ..self })
             }
-            // An overflow is a failure after all if the plain run has it.
+            // A late overflow does count as a failure if it occurs in the run without any player moves.
             Stage::Games if games.has_at_end() || games.overflow().is_some() => {
                 Some(Self { stage: Stage::Endings, ..self })
             }
@@ -105,7 +106,7 @@ impl Pass {
         matches!(self.stage, Stage::Series(_))
     }
 
-    /// The first state, from the board's position.
+    /// Returns this pass's initial state: `position` with the pass's move limits applied.
     fn start(self, position: &Position) -> Position {
         let mut start = position.clone();
         let rings = if let Stage::Series(rings) = self.stage { Some(rings) } else { self.limit.rings };
@@ -124,12 +125,13 @@ impl Pass {
     }
 }
 
-/// Whether messages pile up, as behind a retry timer. Each further state would cost more than the last.
+/// Returns whether messages are piling up, for example because of a retry timer. Each further state would
+/// then cost more than the last.
 pub(super) fn is_flooded(games: &Games, position: &Position) -> bool {
     position.moves > MAX_MOVES && games.waiting(position) > MAX_WAITING
 }
 
-/// The games that go on from one position.
+/// The state space that one solver pass explores from a given position.
 struct Onward(Rc<Games>, Position, Pass);
 
 impl System for Onward {
@@ -149,23 +151,24 @@ impl System for Onward {
     }
 
     fn digest(&self, position: &Position) -> u64 {
-        // A series needs moves that the board can play, but not each of their timings.
+        // A series of timeouts needs moves that the board can play, but need not be tried for every timing of
+        // a state.
         position.digest(if self.2.is_series() { Timing::Any } else { self.2.timing })
     }
 }
 
 type Stops = Box<dyn Fn(&Position) -> bool>;
 
-/// A pass under way.
+/// A solver pass in progress.
 pub(super) struct Passing {
     games: Rc<Games>,
     search: Search<Onward, Stops>,
     max_states: usize,
-    /// [`Games::moves_followed`] at its beginning.
+    /// The value of [`Games::moves_followed`] when the pass started.
     followed: usize,
-    /// Those parts of its limit that have kept a move from being made.
+    /// The move limits of this pass that have actually prevented a move.
     reached: Rc<Cell<Limit>>,
-    /// If it is a pass of series, those of the whole search.
+    /// The search's shared state for probing series of timeouts, or `None` if this pass does not probe them.
     series: Option<Rc<RefCell<Series>>>,
 }
 
@@ -194,7 +197,8 @@ impl Passing {
                     limit.deliveries = pass.limit.deliveries;
                 }
                 noted.set(limit);
-                // The first ending is the plain run, so no limit of the search's own hides its failure.
+                // The first ending checked is the run without further player moves, so the search's own
+                // limits cannot hide its failure.
                 own.is_broken(it)
                     || is_flooded(&own, it)
                     || pass.stage != Stage::Games && !matches!(own.ending(it), Ending::Good)
@@ -213,13 +217,15 @@ impl Passing {
         self.reached.get()
     }
 
-    /// Whether it has used so little of its limits that a larger pass may end too.
+    /// Returns whether this pass used so little of its budget that one with larger move limits may also
+    /// complete.
     pub(super) fn is_small(&self) -> bool {
         let followed = self.games.moves_followed() - self.followed;
         self.states().max(followed / FOLLOWED_PER_STATE) < self.max_states / 5
     }
 
-    /// A bad way leads to a failure, to a position without a good ending, or to one at which a limit was reached.
+    /// Expands up to `states` more states. A path in `Outcome::Bad` leads to a failure, to a position not
+    /// known to end well, or to one where a resource limit was reached.
     pub(super) fn advance(&mut self, states: usize) -> Option<Outcome<Choice>> {
         let Some(series) = &self.series else { return self.search.advance(states) };
         // One state may take thousands of moves, and the page must stay responsive.

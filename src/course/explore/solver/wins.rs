@@ -1,4 +1,4 @@
-//! Lists the games of one length that break a program.
+//! Enumerates the games up to a given length that make a program fail.
 
 use std::collections::BTreeMap;
 
@@ -6,11 +6,11 @@ use super::{Solver, choices, offer};
 use crate::board::Board;
 use crate::explore::orders::games::{Position, Timing};
 
-/// Whether a position can be broken, by its digest and the number of moves.
+/// A cache of whether a failure is reachable, keyed by a position's hash and the number of moves allowed.
 type Known = BTreeMap<(u64, usize), bool>;
 
 impl Solver {
-    /// The first `max` games that break the program within so many further moves.
+    /// Returns up to `max` games that make the program fail within `moves` further moves.
     pub fn wins(&self, board: &Board, moves: usize, max: usize) -> Vec<Board> {
         let (mut wins, mut known) = (Vec::new(), Known::new());
         let mut open = Vec::from_iter(self.position(board).map(|position| (board.clone(), position, moves)));

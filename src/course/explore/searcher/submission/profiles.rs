@@ -1,9 +1,9 @@
-//! The stress runs of each workload. A basic run mixes mild faults; a stress run has few kinds of fault, each strong, since
-//! other faults hide a mistake that needs several events in a row.
+//! The stress runs of each workload. A basic run mixes mild faults. A stress run has a few strong ones,
+//! because unrelated faults hide a bug that needs a particular sequence of events.
 //!
-//! Short runs mostly come first, so that the first failure is a short one. A run's seed follows from its number, so a new
-//! profile takes the place of old runs and moves no others. Times are in ms. `tests/sweeps/challenges.rs` holds the profiles against correct and wrong
-//! programs.
+//! Short runs mostly come first, so that the first failure is short. A run's seed is derived from its number,
+//! so a new profile should replace existing runs rather than shift the others. Times are in milliseconds.
+//! `tests/sweeps/challenges.rs` tests the profiles against correct and incorrect programs.
 
 use super::script::Script::{LateReply, LostAnswers, ReturningValue};
 use super::script::{PAIRS, QUADRUPLES, ROUND, TRIPLES};
@@ -15,7 +15,7 @@ use super::stress::Links::{Blackout, Through, Without};
 use crate::scenes::sandbox::workload::load::Load;
 use crate::scenes::sandbox::workload::{Rule, Workload};
 
-/// So many runs with this load and these faults.
+/// A group of stress runs: their number, their client load and their faults.
 type Profile = (u64, Load, &'static [Fault]);
 
 const SHORT: Load =
@@ -24,16 +24,18 @@ const MEDIUM: Load = Load { storm: 3_000, ..SHORT };
 const SLOW: Load = Load { storm: 6_000, pause: 300, changes: 85, ..SHORT };
 const LONG: Load = Load { storm: 30_000, calls: 300, pause: 150, ..SHORT };
 
-/// A few changes at the start, and then silence.
+/// A client load with a few updates at the start, followed by a long idle period.
 const IDLE: Load = Load { calls: 2, pause: 200, changes: 85, ..LONG };
 
-/// The least that `LostAnswers` takes.
+/// A client load with the minimum duration that the `LostAnswers` script needs.
 const MINUTE: Load = Load { storm: 63_000, ..SHORT };
 
-/// Time for slow gossip to spread the shared posts of `EqualDigests`. All amounts are 1, so totals are equal too.
+/// A client load long enough for slow gossip to spread the shared posts of the `EqualDigests` script. All
+/// amounts are 1, so the nodes' totals are equal too.
 const DIGESTS: Load = Load { storm: 2_000, values: 1, ..SHORT };
 
-/// So many rounds of `ReturningValue` that the last write has the time of two round trips.
+/// A client load with enough rounds of the `ReturningValue` script for the last interrupted write to get two
+/// round trips.
 const ROUNDS: Load = Load { storm: 8 * ROUND, ..SHORT };
 
 const ONCE: &[Profile] = &[
@@ -49,7 +51,8 @@ const ONCE: &[Profile] = &[
     (1, Load { values: 3, ..LONG }, &[Loss(10), Copies(30), Lag(30_000), Restarts(3_000)]),
 ];
 
-/// No more restarts than in a basic run, since a correct program may skip a block of ids at each.
+/// The stress runs of the unique-ID workload. They have no more restarts than a basic run, because a correct
+/// program may skip a block of IDs at each restart.
 const IDS: &[Profile] = &[
     (16, Load { storm: 600, pause: 10, ..SHORT }, &[Restarts(70)]),
     (1, Load { calls: 130, ..MEDIUM }, &[]),
@@ -130,7 +133,8 @@ const CAS: &[Profile] = &[
     BUSY,
     LONG_CUT,
     LONG_STORM,
-    // Two candidates ask one voter, whose restarts keep it from standing itself. Their messages come in any order.
+    // Two candidates compete for one voter, which restarts too often to become a candidate itself. Their
+    // messages arrive in any order.
     (
         100,
         Load { pause: 100, changes: 85, ..SHORT },
@@ -138,7 +142,8 @@ const CAS: &[Profile] = &[
     ),
 ];
 
-/// A leader is left with unconfirmed calls. It rejoins under a new leader, which is cut off just after its first answers.
+/// A sequence of partitions that isolates a leader with uncommitted calls. It rejoins under a new leader,
+/// which is in turn isolated just after its first replies.
 const SHORT_REIGN: Fault = Phases(&[
     (Through(0), 400, 600),
     (Blackout, 600, 800),
@@ -146,8 +151,9 @@ const SHORT_REIGN: Fault = Phases(&[
     (Without(1), 2_000, 2_000),
 ]);
 
-/// A leader is left with many unconfirmed calls, and the other two go on. It then forms a majority with each of them in turn,
-/// while their logs are still shorter than its own.
+/// A sequence of partitions that isolates a leader with many uncommitted calls while the other two nodes
+/// continue. It then forms a majority with each of them in turn, while their logs are still shorter than its
+/// own.
 const LONG_BACKLOG: Fault = Phases(&[
     (Without(2), 900, 1_200),
     (Blackout, 5_000, 5_500),
@@ -156,7 +162,8 @@ const LONG_BACKLOG: Fault = Phases(&[
     (Without(1), 2_000, 2_000),
 ]);
 
-/// A call that is dropped for the value of an earlier one breaks no rule, so this run owes answers.
+/// A run with repeated values in which calls must be answered. It catches programs that drop a call because
+/// an earlier one had the same value, which violates no safety rule.
 const REPEATS_OWED: Profile = (1, Load { values: 2, changes: 85, has_turns: true, ..SHORT }, &[]);
 
 const LATE_REPLY: Profile = (1, ROUNDS, &[Scripted(LateReply)]);
@@ -171,12 +178,13 @@ const LONG_STORM: Profile =
     (1, Load { pause: 400, values: 9, ..LONG }, &[Restarts(2_000), Copies(20), Lag(20_000)]);
 
 impl Workload {
-    /// How many runs a submission has: the basic ones, and then the stress runs.
+    /// Returns the number of runs in a submission: the basic runs plus the stress runs.
     pub fn runs(&self) -> u64 {
         self.basic_runs + self.profiles().iter().map(|(runs, ..)| runs).sum::<u64>()
     }
 
-    /// The load and the faults of the run of this number, if it is a stress run. A longer search repeats the order.
+    /// Returns the load and faults of the run `number`, or `None` if it is not a stress run. The sequence
+    /// repeats in a longer search.
     pub(super) fn stress(&self, number: u64) -> Option<(Load, &'static [Fault])> {
         let nth = (number.checked_sub(1)? % self.runs()).checked_sub(self.basic_runs)?;
         let repeated = |&(runs, load, faults): &Profile| std::iter::repeat_n((load, faults), runs as usize);

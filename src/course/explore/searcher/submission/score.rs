@@ -1,4 +1,4 @@
-//! The score of a text that has passed: its messages, their bytes and its latency in the runs without faults.
+//! The score of a passing program: its message count, message size and latency in the runs without faults.
 
 use std::fmt;
 
@@ -12,16 +12,18 @@ use crate::scenes::sandbox::workload::calls::{self, Call};
 use crate::scenes::sandbox::workload::timetable::Timetable;
 use crate::scenes::sandbox::workload::{Rule, Workload};
 
-/// What a text costs. Less is better in every figure.
+/// A program's cost in messages, bytes and latency. Lower is better for every metric.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Score {
-    /// The messages between nodes for each call, in tenths.
+    /// The mean number of messages between nodes per client call, multiplied by 10.
     pub tenths: u32,
-    /// The median time to an answer, in ms.
+    /// The median response time in milliseconds.
     pub ms: u32,
-    /// The bytes of those messages for each call. A par or a stored score may lack them.
+    /// The mean number of bytes sent between nodes per client call. May be `None` in a target score or a
+    /// stored one.
     pub bytes: Option<u32>,
-    /// Whether all are for each change instead, whose time ends when every client has read it.
+    /// Whether the metrics are per update rather than per call. An update's latency lasts until every client
+    /// has read it.
     pub is_per_change: bool,
 }
 
@@ -32,7 +34,7 @@ impl Score {
             let (ended, workload) = (finish(run), timetable.workload);
             let (trace, calls) = (ended.trace(), calls::of(ended.trace(), workload));
             is_per_change = workload.is_gossip();
-            // What nodes send after the last random call is answered is not counted.
+            // Messages sent after the reply to the last random call are not counted.
             let answers = calls.iter().filter(|it| it.at < timetable.storm).filter_map(|it| it.answered);
             let end = answers.max().map_or(timetable.storm, |last| trace.at(last));
             let counted = (trace.message_ids())
@@ -63,14 +65,14 @@ impl Score {
         }
     }
 
-    /// `8.0 messages per call, 91 ms, 52 bytes`
+    /// Formats the score including its byte count, as in `8.0 messages per call, 91 ms, 52 bytes`.
     pub fn with_bytes(self) -> String {
         self.bytes.map_or_else(|| self.to_string(), |bytes| say!("workload.score.bytes", score = self, bytes))
     }
 }
 
-/// When the last client first read the change at this place. Additions are positive, so a total holds one once it reaches
-/// the sum up to it.
+/// Returns the time by which every client had read the update at the given index, or `None` if one never did.
+/// A counter only grows, so a read includes an addition once it reaches the sum up to that addition.
 fn read_by_all(trace: &Trace, workload: &Workload, calls: &[Call], place: usize) -> Option<TrueTime> {
     let sum: i128 = calls[..=place].iter().map(|it| it.asked.value(0)).sum();
     let shows = |read: &&Call| match workload.rule {
@@ -84,7 +86,7 @@ fn read_by_all(trace: &Trace, workload: &Workload, calls: &[Call], place: usize)
     })
 }
 
-/// `8.0 messages per call, 91 ms`
+/// Formats the score, as in `8.0 messages per call, 91 ms`.
 impl fmt::Display for Score {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (messages, ms) = (format!("{}.{}", self.tenths / 10, self.tenths % 10), self.ms);

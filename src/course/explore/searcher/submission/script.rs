@@ -1,6 +1,9 @@
-//! The scripted stress runs: calls, values and cuts that are timed against each other, for kinds of mistake that random
-//! runs almost never meet. A script knows no protocol. It becomes listed calls and plans on the tape, so a link does not
-//! depend on it. Times are in ms, and nodes are counted from the target.
+//! Scripted stress runs, whose calls, values and partitions are coordinated to expose bugs that random runs
+//! almost never hit.
+//!
+//! A script is independent of the protocol. It expands into explicit calls and planned faults, so a shared
+//! link does not depend on it. Times are in milliseconds, and nodes are numbered relative to the run's target
+//! node.
 
 use lightcone_engine::base::{Duration, NodeId, TrueTime};
 use lightcone_engine::sim::{Disruption, Planned};
@@ -9,45 +12,52 @@ use super::stress::Links::{self, Blackout, Without};
 use super::stress::{DOWN, after};
 use crate::scenes::sandbox::workload::timetable::{LITERALS, MOST_LAG, Pin, Timetable};
 
-/// A script. It fills the storm of its run.
+/// A scripted pattern of calls and faults that fills a stress run's fault period.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Script {
-    /// For a memory that expires. A node takes changes while it cannot send, so that their senders must repeat them. The
-    /// target is then cut off for 60 s, until 1 s before the storm ends.
+    /// Exposes deduplication state that expires too early. A node receives updates while it cannot send, so
+    /// the senders must retry. The target node is then isolated for 60 s, until 1 s before the faults end.
     LostAnswers,
-    /// For a digest that stands for a set. All nodes share the least and the greatest post. Each then gets one of these
-    /// lists while no link works.
+    /// Exposes programs that compare sets by a weak digest. All nodes share the smallest and largest post.
+    /// While all links are down, each node then receives one of these lists.
     EqualDigests([&'static [u64]; 3]),
-    /// For values that are compared in place of versions. The target writes `a` everywhere, `b` without node 2, and `a` again,
-    /// which is interrupted. The `holder` may alone have the second `a`. The `reader`, which is that node or node 2, reads
-    /// while only these two are linked. Node 2 then reads without the holder.
+    /// Exposes programs that compare values instead of versions (the ABA problem).
+    ///
+    /// The target node writes `a` everywhere, `b` without node 2, and then `a` again. That write is
+    /// interrupted, and may reach only `holder`. Next `reader`, which is the holder or node 2, reads while
+    /// only those two are connected. Finally node 2 reads without the holder.
     ReturningValue { holder: u16, reader: u16 },
-    /// For replies that are matched by value. The target writes `a`, `b` and `a`. A reply to the first write may come during
-    /// the last, in which the target soon cannot send. The others then read without it.
+    /// Exposes programs that match replies to requests by value.
+    ///
+    /// The target node writes `a`, `b` and `a`. A reply to the first write may arrive during the last, in
+    /// which the target soon loses the ability to send. The other nodes then read without it.
     LateReply,
 }
 
-/// Lists that are equal in length, sum and the bitwise xor, and, and or.
+/// Three sets of posts with equal length, sum, and bitwise XOR, AND and OR, which defeat digests built on
+/// those.
 pub(super) const PAIRS: Script = Script::EqualDigests([&[8, 15], &[9, 14], &[10, 13]]);
 
-/// Equal in length, sum and product.
+/// Three sets of posts with equal length, sum and product.
 pub(super) const TRIPLES: Script = Script::EqualDigests([&[14, 50, 54], &[15, 40, 63], &[18, 30, 70]]);
 
-/// As `PAIRS`, and also in the sums of squares and cubes.
+/// Three sets of posts that agree in everything that `PAIRS` does, and also in their sums of squares and of
+/// cubes.
 pub(super) const QUADRUPLES: Script =
     Script::EqualDigests([&[3, 13, 18, 28], &[4, 10, 21, 27], &[6, 7, 24, 25]]);
 
-/// The posts that all nodes share before those lists, one from each client.
+/// The posts, one per client, that all nodes receive before the `EqualDigests` script partitions them.
 const SHARED: [u64; 3] = [1, 2, LITERALS - 1];
 
-/// The length of one round of `ReturningValue` and `LateReply`. Each round has values of its own, since an unanswered
-/// write of an earlier one could explain a stale read.
+/// The length in milliseconds of one round of the `ReturningValue` and `LateReply` scripts. Each round uses
+/// fresh values, because an unanswered write from an earlier round could justify a stale read.
 pub(super) const ROUND: u64 = 2_000;
 
-/// By how much longer each round lets the interrupted write go on. It is less than a message takes, so no step is passed over.
+/// The extra time in milliseconds that each successive round gives a write before interrupting it. It is less
+/// than a message's delay, so no protocol step is skipped.
 const STRIDE: u64 = 12;
 
-/// The calls and the faults of a scripted run.
+/// The client calls and planned faults of a scripted stress run.
 pub(super) struct Scripted<'a> {
     timetable: &'a Timetable,
     pub(super) pins: Vec<Pin>,
@@ -71,7 +81,7 @@ impl<'a> Scripted<'a> {
 
     fn lost_answers(&mut self, end: u64) {
         let (workload, start) = (self.timetable.workload, end - 63_000);
-        // In `once` the target may be a client.
+        // In the `once` workload, the target may be a client.
         let node = NodeId(self.timetable.target().0 % workload.nodes as u16);
         self.plan(start + 1_000, start + 2_000, Disruption::Isolate { node, one_way: true });
         self.cut(start + 2_000, start + 62_000, Without(0));
@@ -95,7 +105,7 @@ impl<'a> Scripted<'a> {
 
     fn returning_value(&mut self, holder: u16, reader: u16, round: u64) {
         let (start, a, b) = (round * ROUND, 2 * round + 1, 2 * round + 2);
-        // A swap needs the current value.
+        // A compare-and-swap needs the current value.
         self.read(0, start + 10);
         self.change(0, start + 300, a);
         self.cut(start + 500, start + 700, Without(2));

@@ -1,6 +1,7 @@
-//! Shrinks a failing run of a workload. The search's shrinker removes single faults; this removes calls besides.
+//! Shrinks a failing workload run by removing client calls, in addition to the faults that the general
+//! shrinker removes.
 //!
-//! The calls are first pinned to their instants, so that leaving one out does not move the others.
+//! The calls are first pinned to their times, so that removing one does not shift the others.
 
 use std::mem::discriminant;
 
@@ -14,34 +15,38 @@ use crate::scenes::sandbox::HANDLERS;
 use crate::scenes::sandbox::workload::referee;
 use crate::scenes::sandbox::workload::timetable::{Pin, Timetable, with_pins};
 
-/// What shrinking calls may cost, and each shrinking of faults, in events and in steps of the interpreter: for a first
-/// comparison, and for the run that is shown.
+/// The quick budget in (events, interpreter steps), used to compare failing runs. It applies separately to
+/// removing calls and to each pass over the faults. The run that is shown gets the `THOROUGH` budget.
 pub(super) const QUICK: (u64, u64) = (60_000, 30_000_000);
 pub(super) const THOROUGH: (u64, u64) = (300_000, 150_000_000);
 
-/// When runs are compared, so many calls weigh as much as a fault.
+/// The number of client calls that count as one fault when comparing the sizes of runs.
 const CALLS_A_FAULT: usize = 4;
 
-/// The referee reads all calls at each answer, so a stress run divides its budget once more for each so many.
+/// A stress run's shrinking budget is divided by `1 + calls / CALLS_A_BUDGET`, because the checker rereads
+/// all calls at each reply.
 const CALLS_A_BUDGET: u64 = 25;
 
-/// What a panic or an exceeded limit weighs. It says less than a broken rule, which may be its cause.
+/// The size penalty, in faults, for a run that panics or exceeds a limit. That is less informative than a
+/// rule violation, which may be its cause.
 const LIMIT: usize = 5;
 
-/// When the first call of a run is made, if it can be moved there.
+/// The time to which shrinking tries to move a run's first call.
 const FIRST_CALL: Duration = Duration::millis(10);
 
-/// The smallest run so far that breaks a claim.
+/// The state of shrinking: the smallest failing run so far and the remaining budget.
 struct Shrinking {
     run: RunSpec,
     claim: &'static str,
-    /// When it must have failed. A failure among the random calls is not traded for one among those of the siege, which stay.
+    /// The time before which a candidate run must fail. This keeps a failure in the random calls from being
+    /// replaced by one in the later liveness phase, whose calls cannot be removed.
     before: TrueTime,
-    /// The events and the steps that may still be spent.
+    /// The remaining budget in (events, interpreter steps).
     left: (u64, u64),
 }
 
-/// The run without the faults and calls that its failure does not need; `None` if it does not fail.
+/// Removes the faults and client calls that a run's failure does not need. Returns `None` if the run does not
+/// fail.
 pub(super) fn shrunk(budget: (u64, u64), run: &RunSpec) -> Option<Small> {
     let ended = finish(run);
     let timetable = Timetable::of(run)?;
@@ -69,13 +74,13 @@ pub(super) fn shrunk(budget: (u64, u64), run: &RunSpec) -> Option<Small> {
     let ended = finish(&best.run);
     let is_limit = best.claim == HANDLERS;
     let calls = best.pins().map_or_else(|| referee::calls(&ended).len(), |pins| pins.len());
-    // A mistake that only a stress run finds may need its many calls, and no later run would be smaller.
+    // Ignore a stress run's calls: a bug that only it finds may need many, and no later run would be smaller.
     let calls = if is_stress { 0 } else { calls };
     let faults = small.faults + calls / CALLS_A_FAULT + LIMIT * usize::from(is_limit);
     Some(Small { run: Box::new(best.run), faults, turns: ended.turns(), ..small })
 }
 
-/// The random calls that a run without a list has made.
+/// Returns the random client calls of a finished run as an explicit list with fixed times.
 fn pins(run: &RunSpec, ended: &Engine) -> Option<Vec<Pin>> {
     let (timetable, mut all) = (Timetable::of(run)?, Vec::<Pin>::new());
     for call in referee::calls(ended).iter().filter(|it| it.at < timetable.calls_end()) {
@@ -95,7 +100,8 @@ impl Shrinking {
         self.left.0 == 0 || self.left.1 == 0
     }
 
-    /// Takes another run as the smallest if it breaks the same claim, and says whether it does.
+    /// Adopts `other` as the smallest run if it violates the same claim early enough. Returns whether it was
+    /// adopted.
     fn take(&mut self, other: RunSpec) -> bool {
         if self.is_spent() {
             return false;
@@ -113,7 +119,8 @@ impl Shrinking {
         fails
     }
 
-    /// Leaves out whole kinds of fault. Those that are drawn for each message would strike anew with each call that is left out.
+    /// Tries removing each kind of fault entirely. This comes first, because removing a call would make
+    /// per-message faults hit different messages.
     fn drop_kinds_of_fault(&mut self) {
         for dial in ["reliable.loss", "reliable.reorder", "reliable.duplicate"] {
             if self.run.settings().dials.get(dial).is_some_and(|rate| *rate > 0)
@@ -134,13 +141,13 @@ impl Shrinking {
         }
     }
 
-    /// Leaves out the calls that it can, and says whether there was one.
+    /// Removes as many client calls as possible, and returns whether any was removed.
     fn drop_calls(&mut self) -> bool {
         let Some(pins) = self.pins() else { return false };
         ddmin(&pins, |some| !self.is_spent() && self.take(with_pins(&self.run, some))).len() < pins.len()
     }
 
-    /// Moves calls and faults to the start of the run, so that it does not begin with a long wait.
+    /// Tries shifting all calls and faults earlier, so that the run does not begin with a long wait.
     fn start_early(&mut self) {
         let Some(Timetable { pins: Some(mut pins), storm, .. }) = Timetable::of(&self.run) else { return };
         let wait = pins.first().map_or(Duration::ZERO, |first| first.at.since(TrueTime::ZERO + FIRST_CALL));
@@ -158,7 +165,7 @@ impl Shrinking {
         self.take(with_pins(&with_actions(&self.run, actions), &pins));
     }
 
-    /// Leaves out the dials of `reliable` if that assumption is held, which keeps a link short.
+    /// Removes the parameters of the `reliable` fault if it is disabled, which keeps the run's URL short.
     fn drop_idle_dials(&mut self) {
         let mut settings = self.run.settings().clone();
         if settings.assume.get("reliable") == Some(&true) {

@@ -1,4 +1,5 @@
-//! Draws the faults of a stress run. Like a storm's they know no protocol, and are dials of `reliable` and plans on the tape.
+//! Generates the faults of a stress run. Like a storm's, they are independent of the protocol, and consist of
+//! `reliable` dials and planned faults.
 
 use lightcone_engine::base::{Draw, Duration, NodeId, Seed, TrueTime};
 use lightcone_engine::sim::{Disruption, Planned, Settings};
@@ -6,61 +7,70 @@ use lightcone_engine::sim::{Disruption, Planned, Settings};
 use super::script::Script;
 use crate::explore::storm::{self, Hazard, PERCENT, Storm};
 
-/// How many nodes the faults strike. The one node of `once` meets them together with its two clients.
+/// The number of nodes that stress faults affect. In the `once` workload, these are the single server and its
+/// two clients.
 pub(super) const NODES: u16 = 3;
 
-/// A fault of a stress run. Shares are in percent and times in ms. Each run has one *target* node.
+/// A fault in a stress run. Probabilities are in percent, and times in milliseconds. Each run has one
+/// *target* node, on which some faults focus.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Fault {
-    /// This share of the messages is lost.
+    /// Drops this percentage of messages.
     Loss(i64),
-    /// This share is doubled.
+    /// Duplicates this percentage of messages.
     Copies(i64),
-    /// This share is held back.
+    /// Delays this percentage of messages.
     Delay(i64),
-    /// The longest that a copy or a held message takes.
+    /// Sets the maximum delay of a duplicated or delayed message, in milliseconds.
     Lag(u64),
-    /// One message of every broadcast is late by up to so long.
+    /// Delays one message of every broadcast by up to this many milliseconds.
     Stragglers(u64),
-    /// A storm's partitions, in stretches of up to so long.
+    /// Creates random partitions, each lasting up to this many milliseconds.
     Partitions(u64),
-    /// The target is cut off from about the start to the end of the storm.
+    /// Isolates the target node from shortly after the start until the end of the fault period.
     LongCut,
-    /// The other two nodes reach only the target, so that every majority depends on its memory.
+    /// Leaves the other two nodes connected only to the target node, so that every majority depends on its
+    /// state.
     Bridge,
-    /// These cuts in turn, each for a time between two bounds. The last one ends with the storm at the latest.
+    /// Applies a sequence of partitions, each given as the working links and a minimum and maximum duration
+    /// in milliseconds. None outlasts the fault period.
     Phases(&'static [(Links, u64, u64)]),
-    /// In each stretch, the first node that broadcasts is cut off so much later.
+    /// In each interval of about `every` milliseconds, isolates the first node that broadcasts, `after`
+    /// milliseconds later.
     Ambush { every: u64, after: u64 },
-    /// So often in the mean, some node crashes and is back before a message could arrive.
+    /// Crashes a random node at this mean interval in milliseconds. The node restarts faster than a message
+    /// can travel.
     Restarts(u64),
-    /// The same for the target alone.
+    /// Crashes and quickly restarts the target node at this mean interval in milliseconds.
     RestartsOfOne(u64),
-    /// The same, between two of its sends.
+    /// Crashes the target node in the middle of a broadcast, at this mean interval in milliseconds.
     TornBroadcasts(u64),
-    /// The faults of a script, whose calls replace the random ones.
+    /// Applies a script's faults, and replaces the random client calls with the script's.
     Scripted(Script),
 }
 
-/// Which links work. Nodes are counted from the target, which is 0.
+/// The links that work during a partition of three nodes. Nodes are numbered relative to the run's target
+/// node, which is 0.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Links {
-    /// Only those of this node.
+    /// Only the links to and from this node work.
     Through(u16),
-    /// Only the one between the other two nodes.
+    /// This node is isolated, and the other two stay connected.
     Without(u16),
-    /// None. A leader still takes its own client's calls, which pile up unconfirmed.
+    /// No link between nodes works. A leader still accepts its own client's calls, which accumulate
+    /// uncommitted.
     Blackout,
 }
 
-/// The longest outage of a quick restart.
+/// The maximum downtime of a quick restart.
 pub(super) const DOWN: Duration = Duration::millis(4);
 
-/// By when a long cut begins.
+/// The latest start time of a `LongCut` partition.
 const CUT_BY: Duration = Duration::millis(100);
 
 impl Fault {
-    /// What the header must allow for it to act.
+    /// Returns the kind of fault that the program's header must allow for this one to apply, or `None` if
+    /// there is no requirement.
     pub(super) fn hazard(self) -> Option<Hazard> {
         Some(match self {
             Self::Lag(_) | Self::Scripted(_) => return None,
@@ -76,7 +86,7 @@ impl Fault {
 }
 
 impl Links {
-    /// The cuts that leave only these links.
+    /// Returns the partitions that leave only these links working.
     pub(super) fn cuts(self, target: NodeId) -> Vec<Disruption> {
         let isolate = |node| Disruption::Isolate { node, one_way: false };
         match self {
@@ -87,7 +97,7 @@ impl Links {
     }
 }
 
-/// Sets the dials of the faults that strike single messages.
+/// Writes the message loss, duplication and delay rates from `faults` into `settings`.
 pub(super) fn set_rates(faults: &[Fault], most_lag: Duration, settings: &mut Settings) {
     let (mut rates, mut lag) = ([0; 3], Duration::millis(1));
     for fault in faults {
@@ -102,7 +112,8 @@ pub(super) fn set_rates(faults: &[Fault], most_lag: Duration, settings: &mut Set
     storm::break_reliable(settings, rates, lag);
 }
 
-/// The plans of the other faults, but for those of a script.
+/// Generates the timed faults, such as partitions and crashes, for `faults`. Per-message rates and scripts
+/// are handled elsewhere.
 pub(super) fn plans(faults: &[Fault], storm: &Storm<'_>, target: NodeId, seed: Seed) -> Vec<Planned> {
     let drawn = |(nth, fault): (u64, &Fault)| {
         plans_of(*fault, storm, target, &mut storm::stream(seed, "stress", nth))
@@ -137,12 +148,12 @@ fn plans_of(fault: Fault, storm: &Storm<'_>, target: NodeId, draw: &mut Draw) ->
     }
 }
 
-/// The node so many places after another.
+/// Returns the node at the given offset from `node`, wrapping around.
 pub(super) fn after(node: NodeId, places: u16) -> NodeId {
     NodeId((node.0 + places) % NODES)
 }
 
-/// Cuts the link between the other two nodes.
+/// Returns the fault that cuts the link between the two nodes other than `node`.
 fn bridge(node: NodeId) -> Disruption {
     let [one, other] = [1, 2].map(|places| after(node, places));
     Disruption::Cut { from: one.min(other), to: one.max(other) }
