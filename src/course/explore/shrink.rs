@@ -416,7 +416,7 @@ mod tests {
     use crate::explore::Row;
 
     #[test]
-    fn a_budget_that_runs_out_is_said_and_what_is_left_fails_all_the_same() {
+    fn exhausted_budget_is_reported_and_the_result_still_fails() {
         let row =
             Row::read("letters | Both are answered | crossed-letters both-answered | reliable.loss=400000")
                 .expect("a row")
