@@ -1,4 +1,5 @@
-//! Shows the run behind a cell of a step's board. Must not know how a board is measured.
+//! Shows the run for a cell of a step's board, a table that compares settings. Must not depend on how the
+//! cells are measured.
 
 use lightcone_analysis::history::Level;
 use lightcone_course::lesson::Until;
@@ -11,25 +12,26 @@ use super::Stop;
 use crate::view::{Selection, ViewAs};
 use crate::{Model, Pace, screen};
 
-/// A run of a cell of a board.
+/// Identifies one run of a cell in a table of settings.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct CellRun {
     /// The cell's row.
     pub row: usize,
     /// The cell's column.
     pub column: usize,
-    /// The seed; the scene's own if there is none.
+    /// The random seed, or `None` for the scene's default.
     pub seed: Option<Seed>,
 }
 
-/// The board of the present step, or that of its summary.
+/// Returns the settings table of the current step or of its summary, if any.
 pub(crate) fn present_board(model: &Model) -> Option<&'static Board> {
     let of_summary = || board::find(model.scene().id, model.guide().staging()?.board?);
     of_summary().or_else(|| model.present_moment()?.board)
 }
 
 impl Model {
-    /// Shows a run of a cell of the step's board, up to the event that breaks what the cell counts, or to its end.
+    /// Shows the run for a table cell, up to the event that violates one of the cell's claims, or else to the
+    /// end.
     pub(super) fn show_cell(&mut self, cell: CellRun) {
         let CellRun { row, column, seed } = cell;
         let Some(board) = present_board(self) else { return };
@@ -38,7 +40,7 @@ impl Model {
         let claims = || board.asks(column).iter().filter_map(|ask| ask.claim(board));
         self.lesson.set_level(claims().find_map(|claim| Level::named(claim.id)));
         if let Some(end) = self.show_broken(&run, claims()) {
-            // What breaks there need not lie where the step's own run is looked at, and may be over soon.
+            // The violation may come after the step's time window, or very early in it.
             let is_beside =
                 |(from, to): (TrueTime, TrueTime)| end > to || end.since(from).0 < to.since(from).0 / 3;
             if self.guide().frame.is_none_or(is_beside) {
@@ -49,7 +51,8 @@ impl Model {
         }
     }
 
-    /// Shows a run up to the event that breaks one of these claims, or to its end, and says when that is.
+    /// Shows `run` up to the event that violates one of `claims`, or else to its end. Returns the time at
+    /// which it stops.
     pub(super) fn show_broken(
         &mut self,
         run: &RunSpec,

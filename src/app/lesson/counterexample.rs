@@ -1,4 +1,4 @@
-//! Shows the result of a search in place of a step's own run, goes through its sentences, and returns to the step.
+//! Temporarily replaces a step's run with a counterexample from a search, and navigates its narration.
 
 use lightcone_course::lesson::{Look, Moment, Until};
 use lightcone_course::scenes::{Claim, RunSpec, every_order};
@@ -14,9 +14,10 @@ use crate::view::{Axis, Selection};
 use crate::{Counterexample, Model, Msg, Pace, screen, titles};
 
 impl Model {
-    /// The counterexample that the run on screen is, if it is one. The failure of a workload is drawn, and not narrated.
+    /// Returns the counterexample on screen, if any. Returns `None` for a workload failure, which is drawn
+    /// but not narrated.
     pub fn counterexample(&self) -> Option<&Counterexample> {
-        // A step may choose the faces of a traitor, as a search does.
+        // A step may script a traitor's behaviour with the same acts that a search uses.
         let is_staged = || {
             let last = self.engine().tape().actions().last();
             last.is_some_and(|it| it.act.is_treason())
@@ -27,7 +28,8 @@ impl Model {
         self.workload().is_none().then(|| self.session.counterexample()).flatten().filter(|_| !is_staged())
     }
 
-    /// The stretch of time that the picture shows: the step's, or else that of a narration until the run goes beyond it.
+    /// Returns the time window of the picture. The step's window takes precedence over a counterexample's,
+    /// which applies only until the run passes the counterexample's end.
     pub(crate) fn frame(&self) -> Option<(TrueTime, TrueTime)> {
         let narrated = || self.counterexample().filter(|it| self.position().turn <= it.end.turn)?.frame();
         self.guide()
@@ -37,17 +39,18 @@ impl Model {
             .or_else(|| crate::lab::continued::frame(self))
     }
 
-    /// Whether the result of a search is shown in place of the step's own run.
+    /// Returns whether a search result is shown in place of the step's run.
     pub fn shows_search_result(&self) -> bool {
         self.lesson.interrupted().is_some()
     }
 
-    /// Whether the run on screen is the counterexample that the step's search task asks for.
+    /// Returns whether the run on screen is a counterexample that solves the step's search task.
     pub fn has_solved_search(&self) -> bool {
         self.lesson.interrupted().is_some_and(|it| it.solves_task)
     }
 
-    /// Shows a run that a search has found to break `claim`: at its first sentence, or else at its end, as a program's.
+    /// Shows a run that violates `claim`. A scene's narration opens at its first sentence. A sandbox
+    /// program's run, or one without narration, opens at its end.
     pub fn show_counterexample(&mut self, run: &RunSpec, claim: &'static Claim) {
         if Subject::of(self).scene().is_none_or(|scene| scene.id != run.scene.id) {
             return;
@@ -80,7 +83,7 @@ impl Model {
         self.caveat.clear();
         self.status = screen::last_turn(self);
         if let Some(moment) = moment {
-            // The step's filters and marks were chosen for its own run.
+            // The step's filters and highlights apply only to its own run.
             let look =
                 Look { clock: moment.look.clock, hides_proof: moment.look.hides_proof, ..Look::default() };
             let until = Until::Claim { claim: claim.id, holds: false };
@@ -94,7 +97,8 @@ impl Model {
         self.set_beside();
     }
 
-    /// Replaces the step's text, which is about its own run. A search task that is solved tells its answer.
+    /// Replaces the step's text with a description of the counterexample, or with the step's answer if the
+    /// counterexample solves its search task.
     fn tell_counterexample(&mut self, claim: &Claim, is_narrated: bool) {
         if self.step_kind().accept_counterexample(self) {
             return;
@@ -113,7 +117,7 @@ impl Model {
         self.lesson.tell_instead(Told { result, answer, ..Told::default() });
     }
 
-    /// Shows the order that a search of every order has found.
+    /// Shows the failing interleaving found by an exhaustive search.
     pub(crate) fn show_order(&mut self, settings: Settings, tape: Tape) {
         let Some(claim) = screen::search(self).and_then(|searched| searched.claim.claim()) else { return };
         let mut run = self.spec();
@@ -123,7 +127,7 @@ impl Model {
         }
     }
 
-    /// Goes to a sentence of the counterexample's narration, counted from 0.
+    /// Seeks to sentence `nth` (zero-based) of the counterexample's narration.
     pub(crate) fn go_to_sentence(&mut self, nth: usize) {
         let Some(found) = self.counterexample() else { return };
         let main = found.story.iter().enumerate().filter(|(_, it)| it.1.is_main).nth(nth);
@@ -134,7 +138,7 @@ impl Model {
         }
     }
 
-    /// Goes to a sentence of a program's whole story, counted from 0, and selects its event.
+    /// Seeks to the sentence with this index in a program's full narration, and selects its event.
     pub(crate) fn go_to_story(&mut self, place: usize) {
         if let Some((at, sentence)) = self.counterexample().and_then(|it| it.story.get(place)).cloned() {
             self.stand_at_sentence(at, sentence.text, Selection::Event(sentence.event));
@@ -150,12 +154,14 @@ impl Model {
         self.status = text;
     }
 
-    /// The run whose settings a search takes. A counterexample has settings of its own, so it is the run before that.
+    /// Returns the run whose settings a new search should use. While a counterexample with its own settings
+    /// is shown, this is the run that it replaced.
     pub(crate) fn searched_run(&self) -> RunSpec {
         self.interrupted().map_or_else(|| self.spec(), |it| it.run.clone())
     }
 
-    /// What the counterexample on screen has replaced, as long as only its tape has changed.
+    /// Returns the state that the counterexample on screen replaced. Returns `None` once the run differs from
+    /// the counterexample in more than its tape.
     fn interrupted(&self) -> Option<&Interrupted> {
         self.lesson.interrupted().filter(|it| {
             let mut shown = it.by.clone();
@@ -164,7 +170,8 @@ impl Model {
         })
     }
 
-    /// A step's controls and buttons act on its own run, so they end a counterexample.
+    /// Closes the counterexample if `msg` comes from one of the step's controls, which act on the step's own
+    /// run.
     pub(crate) fn leave_counterexample_for(&mut self, msg: &Msg) {
         let is_button = matches!(msg, Msg::Guide(LessonMsg::Commit | LessonMsg::Again | LessonMsg::Cell(_)));
         if is_button || matches!(msg, Msg::Assume(..) | Msg::Dial(..) | Msg::Preset(..)) {
@@ -172,7 +179,8 @@ impl Model {
         }
     }
 
-    /// Returns from a counterexample to the step's run, view and text. In the Lab the run stays.
+    /// Closes the counterexample and restores the step's run, view and text. In the Lab, the counterexample
+    /// stays on screen.
     pub fn leave_counterexample(&mut self) {
         let is_shown = self.guide().is_shown && self.interrupted().is_some();
         if !is_shown && self.interrupted().is_some() {

@@ -1,4 +1,4 @@
-//! Records the evidence of the present step, and merges progress from a hand-in.
+//! Records grading evidence for the current step, and merges progress from a hand-in.
 
 use lightcone_course::challenge::Score;
 use lightcone_course::lesson::{StagedLesson, StepKind};
@@ -11,7 +11,7 @@ use crate::Model;
 use crate::hand_in::Best;
 use crate::hand_in::evidence::{self, ANSWER, OTHER, RUN, SHOWN, SOLVED};
 
-/// Whether the evidence of a run that has reached a goal takes the place of the recorded one.
+/// Returns whether the `new` evidence of a solved goal should overwrite the `recorded` evidence.
 pub(super) fn replaces(new: &str, recorded: &str) -> bool {
     match evidence::kind(recorded) {
         SHOWN => false,
@@ -21,7 +21,7 @@ pub(super) fn replaces(new: &str, recorded: &str) -> bool {
 }
 
 impl Model {
-    /// Adds progress from elsewhere. `lessons` are those whose steps the two may name differently.
+    /// Merges `other` into the learner's progress. Step IDs in both are first migrated to those of `lessons`.
     pub fn merge_progress(&mut self, mut other: Progress, lessons: &[StagedLesson]) {
         let (open, ids) = (self.has_lesson().then(|| self.lesson_id()), self.guide().ids().clone());
         let own = self.lesson.progress_mut();
@@ -35,7 +35,7 @@ impl Model {
         }
     }
 
-    /// Why the present goal gives no point although it is reached, if that is so.
+    /// Returns the reason if the current goal has been reached but earns no point.
     pub fn why_uncounted(&self) -> Option<&'static str> {
         match self.present_evidence() {
             _ if self.guide().phase != Phase::Answered || self.guide().asks() => None,
@@ -46,7 +46,7 @@ impl Model {
         }
     }
 
-    /// Records the chosen answer as the first one, unless the question was answered before.
+    /// Records the chosen answer as the first attempt, unless the question was answered before.
     fn record_first_answer(&mut self) {
         let (guide, lesson) = (self.guide(), self.lesson_id());
         if let (Some(choice), place) = (guide.chosen.filter(|_| guide.asks()), guide.step) {
@@ -54,7 +54,8 @@ impl Model {
         }
     }
 
-    /// Records the answer to the present question. Without a choice, as in a lecture, the answer was only shown.
+    /// Records the answer to the current question. If none was chosen, as in lecture mode, records that the
+    /// answer was revealed.
     pub(super) fn record_answer(&mut self) {
         self.record_first_answer();
         let (guide, lesson) = (self.guide(), self.lesson_id());
@@ -66,7 +67,7 @@ impl Model {
         }
     }
 
-    /// Records the run that has reached the present goal, unless the solution was shown before.
+    /// Records the run that reached the current goal, unless the solution was revealed earlier.
     pub(super) fn record_run(&mut self) {
         let guide = self.guide();
         let is_due = guide.kind().is_goal() && !guide.asks() && guide.drag == Drag::None;
@@ -77,7 +78,8 @@ impl Model {
         }
     }
 
-    /// Records a text that has passed the present challenge, unless a better one has, or the solution was shown before.
+    /// Records a program that passed the current challenge, unless a better one is recorded or the solution
+    /// was revealed earlier.
     pub(super) fn record_submission(&mut self, text: &str, score: Score, par: Option<Score>) {
         let (own, new) = (self.present_evidence(), Best::write(text, score, par));
         if own != SHOWN && !Best::beats(own, &new) {
@@ -85,7 +87,7 @@ impl Model {
         }
     }
 
-    /// The best text that has passed the present challenge, and its score.
+    /// Returns the score and source code of the best program that has passed the current challenge.
     #[doc(hidden)]
     pub fn best_submission(&self) -> Option<(Score, String)> {
         let challenge = self.present_challenge()?;
@@ -94,14 +96,16 @@ impl Model {
         challenge.run_of(&text).map(|_| (score, text))
     }
 
-    /// Takes away the present goal's point, unless the learner has solved it before.
+    /// Records that the solution was revealed, which forfeits the goal's point unless the learner has already
+    /// solved it.
     pub(super) fn note_solution_shown(&mut self) {
         if !matches!(evidence::kind(self.present_evidence()), RUN | SOLVED | ANSWER) {
             self.set_present_evidence(SHOWN);
         }
     }
 
-    /// Shows the solution of the present goal. Only a run that the learner found before keeps its credit.
+    /// Reveals the solution of the current goal. The learner keeps the point only if they had already solved
+    /// it.
     pub(super) fn show_solution(&mut self, solution: &RunSpec) {
         self.note_solution_shown();
         let evidence = self.present_evidence().to_owned();

@@ -1,37 +1,39 @@
-//! A drag earns a goal's point only where it ends. A solution that it passes on its way is shown, and not recorded.
+//! Defers grading of a goal until a drag ends. A solution that the drag merely passes over is shown but not
+//! recorded.
 
 use lightcone_course::lesson::StepKind;
 
 use crate::Model;
 
-/// Whether the pointer is dragging in a goal.
+/// The state of a pointer drag in a goal step.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) enum Drag {
     #[default]
     None,
     Missing,
-    /// The run reaches the goal, which is recorded if the drag ends here.
+    /// The current drag position solves the goal. The solution is recorded if the drag ends here.
     Solving,
 }
 
-/// Whether a tap on a message rewinds the run, to play what follows from it.
+/// Returns whether tapping a message rewinds the run to play back the consequences.
 pub fn tap_rewinds(model: &Model) -> bool {
     model.is_network() && super::replay::is_on(model)
 }
 
-/// Whether [`set`] would change anything.
+/// Returns whether calling [`set`] with `is_dragging` would change the drag state.
 pub fn differs(model: &Model, is_dragging: bool) -> bool {
     (model.guide().drag != Drag::None) != (is_dragging && model.guide().kind() == StepKind::Goal)
 }
 
-/// Begins or ends a drag. It is no message, since a message ends the playback of a change.
+/// Starts or ends a drag. This is a function instead of a `Msg`, because a `Msg` would stop the playback of a
+/// change.
 pub fn set(model: &mut Model, is_dragging: bool) {
     if !differs(model, is_dragging) {
         return;
     }
     let before =
         std::mem::replace(model.lesson.drag_mut(), if is_dragging { Drag::Missing } else { Drag::None });
-    // A run that is still being made is judged when it is there.
+    // A rerun that is still in progress is graded when it finishes.
     if before == Drag::Solving && !model.session.is_rerunning() {
         model.record_run();
         model.lesson.note_done(model.lesson_id());

@@ -1,6 +1,8 @@
-//! Reads and lints a lesson's file, with the notation for figures and the picture, which `lightcone-course` does not know.
+//! Parses and lints lesson files. Adds the figure notation and the picture checks, which are not available to
+//! `lightcone-course`.
 //!
-//! The page reads figures in a worker, to keep the notation out of its main module, and so calls [`lint_with`].
+//! The page calls [`lint_with`], because it parses figures in a worker to keep the notation out of its main
+//! module.
 
 use lightcone_course::explore::searcher::{self, Searched};
 use lightcone_course::lesson::practice::Origin;
@@ -16,23 +18,23 @@ use crate::picture::PictureCache;
 use crate::practice::authored;
 use crate::{LessonMsg, Model, Msg, NetworkMsg, figure};
 
-/// The picture on a page of 1,440 pixels, in its own pixels.
+/// The size of the picture, in its own pixels, on a page that is 1,440 pixels wide.
 const PICTURE: (f64, f64) = (860.0, 590.0);
 
-/// Reads a lesson's file of any name.
+/// Parses a lesson file, which may have any name.
 ///
 /// # Errors
-/// Its first mistake, with the line and the way out.
+/// Returns the first error, with its line and a suggested fix.
 pub fn read(name: &str, text: &str) -> Result<StagedLesson, BadLesson> {
     StagedLesson::read(name, text, &|text| trace_of(notation::read(text)))
 }
 
-/// Runs each step of a lesson's file, and reports what is wrong.
+/// Runs each step of a lesson file and reports the problems found.
 pub fn lint(name: &str, text: &str) -> Report {
     lint_with(name, text, &|text| trace_of(notation::read(text))).0
 }
 
-/// The same with another reader of figures. The lesson is returned if it can be shown.
+/// Lints a lesson file with a custom figure parser. Also returns the lesson if it can be shown.
 pub fn lint_with(name: &str, text: &str, figures: ReadFigure<'_>) -> (Report, Option<StagedLesson>) {
     let (mut report, staged, is_whole) =
         lesson::lint_readable(name, text, figures, &is_drawn, &counterexample);
@@ -69,7 +71,8 @@ pub fn lint_with(name: &str, text: &str, figures: ReadFigure<'_>) -> (Report, Op
     (report, staged)
 }
 
-/// Searches a run's scene to the end, on this thread: a counterexample, and the claim that it breaks.
+/// Runs the scene's search to completion on this thread. Returns a counterexample and the claim that it
+/// violates, if one is found.
 pub(crate) fn counterexample(run: &RunSpec) -> Option<(Box<RunSpec>, &'static Claim)> {
     match searcher::start(run).ok()??.advance(usize::MAX)? {
         Searched::Counterexample { run, claim, .. } => Some((run, claim)),
@@ -77,10 +80,10 @@ pub(crate) fn counterexample(run: &RunSpec) -> Option<(Box<RunSpec>, &'static Cl
     }
 }
 
-/// What the notation made of a text, as a lesson takes it.
+/// Converts the figure parser's result to the form that the lesson parser expects.
 ///
 /// # Errors
-/// The line of the first mistake, and all mistakes.
+/// Returns the line of the first error, and one message that lists all errors.
 pub fn trace_of(read: Result<Figure, Vec<Mistake>>) -> Result<Trace, (usize, String)> {
     let joined = |all: Vec<Mistake>| {
         let (first, others) = all.split_first()?;
@@ -98,7 +101,8 @@ fn at_step(staged: &StagedLesson, place: usize, moment: &Moment) -> Model {
     model
 }
 
-/// Why a step's instrument cannot be drawn, as it is asked or as it is answered.
+/// Returns an error message if a step's instrument cannot be drawn, either before or after the step is
+/// answered.
 fn instrument_refusal(staged: &StagedLesson, place: usize) -> Option<String> {
     staged.staging[place].instrument.as_ref()?;
     let mut model = at_step(staged, place, staged.lesson.steps[place].moment.as_ref()?);
@@ -109,7 +113,7 @@ fn instrument_refusal(staged: &StagedLesson, place: usize) -> Option<String> {
     })
 }
 
-/// The first beat of a step whose instrument cannot be drawn.
+/// Returns a lint error for the step's first beat whose instrument cannot be drawn.
 fn beat_refusal(staged: &StagedLesson, place: usize) -> Option<Problem> {
     let beats = &staged.staging[place].beats;
     let mut model = at_step(staged, place, beats.first()?.moment()?);
@@ -120,7 +124,8 @@ fn beat_refusal(staged: &StagedLesson, place: usize) -> Option<Problem> {
     })
 }
 
-/// Solves a goal as a learner would, and says whether each message was in the picture when it was needed.
+/// Solves a goal as a learner would, and returns whether every message to drop or delay was visible when it
+/// was needed.
 fn is_drawn(staged: &StagedLesson, place: usize) -> bool {
     let Some(moment) = &staged.lesson.steps[place].moment else { return true };
     let Some(solution) = &moment.solution else { return true };

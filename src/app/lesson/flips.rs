@@ -1,7 +1,8 @@
-//! Where a broken assumption shows in the picture of the Lab, or of a step that has its switch in sight.
+//! Chooses the messages that are labelled with a fault, in the Lab or in a step that shows the fault's
+//! switch.
 //!
-//! A lost message says by itself why it was lost; one that was delayed or replayed looks like any other. Must not know how
-//! it is drawn.
+//! A lost message already shows why it was lost, but a delayed or replayed one looks like any other. Must not
+//! depend on how labels are drawn.
 
 use std::cmp::Reverse;
 
@@ -14,12 +15,12 @@ use lightcone_words::english;
 
 use crate::{Model, Phase, ViewAs};
 
-/// In a longer run of the Lab no message is singled out.
+/// Maximum number of messages in a Lab run for which fault labels are shown.
 const MAX_MESSAGES: usize = 400;
-/// A shorter delay is not worth a label, in nanoseconds.
+/// Minimum delay that gets a label, in nanoseconds.
 const MIN_DELAY: u64 = 1_000_000;
 
-/// The faults that lose nothing, what their entries in a message's fate count, and their word in the picture.
+/// Labels for faults that do not drop messages, as (fault ID, unit of the fault's effect, label).
 const WORDS: [(&str, FateUnit, &str); 5] = [
     ("latency", FateUnit::Nanos, english!("flip.latency")),
     ("bandwidth", FateUnit::Nanos, english!("flip.bandwidth")),
@@ -28,7 +29,7 @@ const WORDS: [(&str, FateUnit, &str); 5] = [
     ("homogeneous", FateUnit::Nanos, english!("flip.homogeneous")),
 ];
 
-/// Whether the step on screen has switches to try out on its whole run.
+/// Returns whether the current step lets the learner try out fault switches on its whole run.
 pub(super) fn are_free(model: &Model) -> bool {
     let guide = model.guide();
     guide.is_shown
@@ -39,12 +40,14 @@ pub(super) fn are_free(model: &Model) -> bool {
 }
 
 impl Model {
-    /// Whether the switches stand beside the picture, so that it names what they let in.
+    /// Returns whether the picture labels the effects of faults, which it does when fault switches are shown
+    /// next to it.
     pub(crate) fn names_faults(&self) -> bool {
         !self.is_guided() || self.present_moment().is_some_and(|moment| !moment.flips.is_empty())
     }
 
-    /// Whether a fault's switch is in sight. In the Lab, what the scene itself breaks is not news.
+    /// Returns whether the effects of `fault` should be labelled. A step labels the faults whose switches it
+    /// shows, and the Lab those that the scene does not enable by default.
     fn is_flipped(&self, fault: &str) -> bool {
         match self.is_guided() {
             true => {
@@ -58,7 +61,8 @@ impl Model {
         }
     }
 
-    /// For each switch in sight that is off, the arrival of the message that it affected most.
+    /// Returns a label for each enabled fault with a visible switch, placed at the arrival of the message
+    /// that the fault affected most.
     pub(crate) fn let_in(&self) -> Vec<Broken> {
         let trace = self.trace();
         let mut named: Vec<Broken> = Vec::new();

@@ -1,4 +1,5 @@
-//! The messages of the guided form, and what all kinds of step share: setting the stage, playing, and answering.
+//! Handles lesson messages, and implements what all step kinds share: loading the run, playing it and showing
+//! the answer.
 
 mod visits;
 
@@ -18,60 +19,62 @@ use crate::lab::continued;
 use crate::view::{Axis, Selection, Sight, ViewAs};
 use crate::{Dialog, Link, Model, Pace, Panel};
 
-/// What a learner does in the guided form.
+/// A learner's action in a lesson.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LessonMsg {
-    /// Show the guided form, or the Lab.
+    /// Shows the lesson if `true`, or the Lab if `false`.
     Show(bool),
-    /// Reduced motion: skip animations.
+    /// Enables or disables reduced motion, which skips animations.
     Calm(bool),
-    /// Go to a step, counted from 0.
+    /// Goes to the step with this zero-based index.
     Step(usize),
-    /// Pick an answer.
+    /// Selects the answer with this index.
     Choose(usize),
-    /// Stand by it, or run the step's task.
+    /// Submits the selected answer, or runs the step's task.
     Commit,
-    /// Give the answer for which this event stands.
+    /// Answers the question by picking this event in the diagram.
     Pick(EventId),
-    /// Show the step's moment once more.
+    /// Replays the current step.
     Again,
-    /// Show a run of a cell of the step's board.
+    /// Shows the run for a cell of the step's settings table.
     Cell(CellRun),
-    /// Go to a sentence of a counterexample's narration, counted from 0.
+    /// Goes to the sentence with this zero-based index in a counterexample's narration.
     Sentence(usize),
-    /// Shows the run as it was at this instant: somebody pointed at it in the chart.
+    /// Seeks to this time, which the user has pointed at in the chart.
     Look(TrueTime),
-    /// In a lecture: play the step to its answer without choosing one, or go to the next step if it is answered.
+    /// In lecture mode, reveals the step's answer without choosing one, or goes to the next step if it is
+    /// already answered.
     Advance,
-    /// Go to a sentence of a program's whole story, counted from 0.
+    /// Goes to the sentence with this zero-based index in the full narration of a program's run.
     #[doc(hidden)]
     Story(usize),
-    /// Go to another step, counted from 0, and show it as it was left.
+    /// Goes to the step with this zero-based index, and restores the state in which the learner left it.
     #[doc(hidden)]
     Visit(usize),
-    /// Something about the beats with which a step opens.
+    /// Navigates the beats, the animations that introduce a step.
     #[doc(hidden)]
     Beat(BeatMsg),
-    /// Record the right answer in place of a refuted one, and play its run if that is another.
+    /// Replaces a wrong answer with the correct one, and plays the correct answer's run if it differs.
     #[doc(hidden)]
     Correct,
-    /// Show the result of a wrong answer's run at once, and record the right answer in its place.
+    /// Skips to the result of a wrong answer's run, and records the correct answer in its place.
     #[doc(hidden)]
     SkipWrong,
 }
 
 impl Model {
-    /// Where the learner is in the lesson.
+    /// Returns the learner's state in the current lesson.
     pub fn guide(&self) -> &Guide {
         self.lesson.guide()
     }
 
-    /// Takes up the progress that was kept of former visits.
+    /// Restores the progress saved during earlier visits.
     pub fn remember(&mut self, progress: Progress) {
         self.lesson.remember(progress);
     }
 
-    /// The text of a lesson has come. It is shown from this step on, or from where the learner was.
+    /// Starts a lesson that has been loaded. Opens `step`, or resumes where the learner left off if `step` is
+    /// `None`.
     pub fn begin_lesson(&mut self, lesson: impl Into<StagedLesson>, step: Option<usize>) {
         let is_named = step.is_some();
         let mut lesson = lesson.into();
@@ -104,7 +107,7 @@ impl Model {
                     beats::open_step(self, self.guide().step);
                 }
                 if is_left && continued::pictures_step(self) {
-                    // The step's own status speaks of its buttons.
+                    // The step's status message refers to buttons that the Lab does not show.
                     self.status = crate::screen::last_turn(self);
                 }
             }
@@ -149,12 +152,14 @@ impl Model {
         }
     }
 
-    /// Whether the lesson has no question left that was not answered, so that nothing gives an answer away.
+    /// Returns whether all of the lesson's questions are answered, so that there are no answers left to
+    /// spoil.
     pub fn is_answered(&self) -> bool {
         self.lesson.is_answered(self.lesson_id())
     }
 
-    /// The events by which the first answers can be given, as far as they have happened. After a wrong pick, only the right one.
+    /// Returns the event to tap for each answer that can be picked in the diagram, or `None` for an event
+    /// that has not happened yet. After a wrong pick, only the correct answer has an event.
     pub fn picks(&self) -> Vec<Option<EventId>> {
         let guide = self.guide();
         let is_marked = guide.phase == Phase::Answered && guide.wrong_choice().is_some() && guide.is_picked();
@@ -165,23 +170,24 @@ impl Model {
         moment.map(|moment| moment.picks.iter().enumerate().map(find).collect()).unwrap_or_default()
     }
 
-    /// The event that can be dragged along its lane, and the dial that it turns.
+    /// Returns the event that can be dragged along its lane, and the name of the dial that the drag adjusts.
     pub fn draggable(&self) -> Option<(EventId, String)> {
         let (pick, dial) = self.present_moment()?.drag.as_ref()?;
         Some((pick.find(self.trace())?, dial.clone()))
     }
 
-    /// The moment of the present step, if it has one of its own.
+    /// Returns the current step's run and view settings, if the step defines its own.
     pub fn present_moment(&self) -> Option<&Moment> {
         self.lesson.present_moment()
     }
 
-    /// The moment whose picture is shown: a step without one of its own goes on with that of the step before.
+    /// Returns the run and view settings being displayed. A step that defines none inherits those of the
+    /// previous step.
     pub fn pictured_moment(&self) -> Option<&Moment> {
         self.lesson.pictured_moment()
     }
 
-    /// The step that is entered next goes on from the run and position of this link.
+    /// Makes the next step that is entered resume from the run and position in `link`.
     pub fn play_from(&mut self, link: &str) {
         match Link::parse(link) {
             Ok(link) => self.lesson.play_from(link.spec, link.position),
@@ -189,12 +195,12 @@ impl Model {
         }
     }
 
-    /// Whether the next step goes on from a link.
+    /// Returns whether the next step that is entered will resume from a link.
     pub fn is_to_play_from(&self) -> bool {
         self.lesson.has_played()
     }
 
-    /// Shows a step as it asks.
+    /// Enters a step in its initial, unanswered state.
     pub(super) fn enter(&mut self, step: usize) {
         let Some(lesson) = self.guide().lesson(self.lesson_id()) else { return };
         let step = step.min(lesson.steps.len().saturating_sub(1));
@@ -209,10 +215,11 @@ impl Model {
         Arc::clone(self.lesson.kind()).enter(self, Entry::new(played, is_next));
     }
 
-    /// Lecture mode: shows what answers the step; once that is shown, goes to the next step.
+    /// Advances lecture mode by revealing the step's answer, or by going to the next step if it is already
+    /// revealed.
     fn advance_lecture(&mut self) {
         if self.guide().is_refuted() && self.guide().is_right_run_due() {
-            // Page Down gives no answer, so it shows that run without recording it.
+            // Page Down does not count as an answer, so show the correct answer's run without recording it.
             ask_at_once(self);
         }
         let (phase, next) = (self.guide().phase, self.guide().step + 1);
@@ -226,22 +233,23 @@ impl Model {
         }
     }
 
-    /// Whether the step has no answers, or one is picked.
+    /// Returns whether an answer is selected, or the step has no answers to choose from.
     pub(super) fn is_chosen(&self) -> bool {
         !self.guide().asks() || self.guide().chosen.is_some()
     }
 
-    /// [`Model::set_stage`] for the present step's moment, which is returned.
+    /// Calls [`Model::set_stage`] with the current step's `Moment`, and returns that moment.
     pub(super) fn stage_own_moment(&mut self) -> Option<Moment> {
         let moment = self.present_moment()?.clone();
         self.set_stage(&moment, true);
         Some(moment)
     }
 
-    /// Loads a moment's run, finds where it is decided, and sets frame and view. `asks` is as for [`Model::look_at`].
+    /// Loads the run of `moment`, finds its stopping point, and sets the time window and view. `asks` is
+    /// passed to [`Model::look_at`].
     pub(super) fn set_stage(&mut self, moment: &Moment, asks: bool) {
         self.pace = Pace::Still;
-        // A rerun may have left the instant of the run before.
+        // A rerun may have left the displayed time of the previous run in place.
         self.session.rest_at(TrueTime::ZERO);
         self.stage(&moment.run);
         if self.guide().is_shown {
@@ -256,7 +264,7 @@ impl Model {
         self.lesson.set_camera(self.camera(moment));
     }
 
-    /// Loads a run, unless it is there already.
+    /// Loads a run, unless it is already loaded.
     pub(super) fn stage(&mut self, run: &RunSpec) {
         self.session.cancel_rerun();
         // A run may have halted because the interpreter was not loaded yet.
@@ -265,14 +273,15 @@ impl Model {
         }
     }
 
-    /// Looks at the run as the moment says. While it `asks`, that may be through the eyes of a node.
+    /// Applies the view settings of `moment`. Its restriction to one node's view applies only while the
+    /// question is open (`asks`).
     fn look_at(&mut self, moment: &Moment, asks: bool) {
         let look = &moment.look;
         let node = |name: &String| self.trace().names().iter().position(|known| known == name);
         let node = |name: &String| node(name).map(|place| NodeId(place as u16));
         let lanes: Vec<NodeId> = look.lanes.iter().filter_map(node).collect();
         let eyes = look.view_as.as_ref().filter(|_| asks).and_then(node);
-        // A step that names no lanes shows the scene's, and not those of the step before.
+        // A step that lists no lanes shows the scene's default lanes, not the previous step's.
         self.view.lanes = if lanes.is_empty() { crate::model::view_of(self.scene()).lanes } else { lanes };
         self.view.view_as = eyes.map_or(ViewAs::Outside, |node| ViewAs::Node(node, Sight::Saw));
         self.view.axis = match look.along {
@@ -289,13 +298,13 @@ impl Model {
         self.view.cut = None;
         let staging = self.guide().staging().cloned().unwrap_or_default();
         self.page.set(Panel::World, staging.is_world);
-        // A node's view is never stretched, and the outside view that answers it keeps its scale.
+        // A node's view is always drawn to scale, and the outside view in the answer keeps that scale.
         self.page.set(Panel::TrueScale, staging.is_true_scale || eyes.is_some());
         self.show_instrument(staging.instrument);
     }
 
     pub(super) fn select(&mut self, moment: &Moment) {
-        // An event that was picked as the answer is selected.
+        // Select the event that was picked as the answer.
         let picked = self.guide().prediction().or(self.guide().chosen).and_then(|nth| moment.picks.get(nth));
         let event = picked.or(moment.look.select.as_ref()).and_then(|pick| pick.find(self.trace()));
         self.view.selection = event.map_or(Selection::Nothing, Selection::Event);
@@ -306,7 +315,8 @@ impl Model {
         self.view.cut = cut;
     }
 
-    /// Goes to a place of the run. At its end the next turn is tried, or what the end decides would stay open.
+    /// Seeks to `stop`. At the end of the run, also attempts one more turn, so that claims that wait for the
+    /// end are decided.
     pub(super) fn stand_at(&mut self, stop: Stop) {
         self.wind(|run| {
             let _ = run.seek(stop.at);
@@ -316,18 +326,18 @@ impl Model {
         });
     }
 
-    /// Plays from an instant to the deciding event.
+    /// Plays from the time `from` to the event that decides the step's answer.
     pub(super) fn play_on(&mut self, from: TrueTime) {
         self.lesson.play();
-        // A board of searches covers the run, so there is nothing to watch.
+        // A table of search results hides the run, so there is nothing to watch.
         match self.lesson.target().filter(|_| crate::screen::search_board(self).is_empty()) {
             Some(target) => frame::play_whole(self, from, target, REVEAL),
-            // A lesson of the page always comes to its moment; one by a stranger may not.
+            // Built-in lessons always reach their stopping point, but a third-party lesson may not.
             None => self.arrive_at_answer(),
         }
     }
 
-    /// The run has come to what decides the step.
+    /// Seeks to the event that decides the step, and shows the answer.
     pub(super) fn arrive_at_answer(&mut self) {
         let Some(step) = self.guide().present().cloned() else { return };
         if let Some(target) = self.lesson.target() {
@@ -343,7 +353,7 @@ impl Model {
             self.select(moment);
         }
         if self.instrument().is_some_and(|spec| spec.option("answer").is_some()) {
-            // The answer takes the place of what the learner has tried.
+            // The answer replaces the positions that the learner has tried.
             self.page.instrument.positions.clear();
         }
         self.step_kind().tell(self);
@@ -358,7 +368,7 @@ impl Model {
     }
 }
 
-/// Shows the present step as it asks, without playing up to there.
+/// Resets the current step to its unanswered state, skipping the opening animation.
 pub(super) fn ask_at_once(model: &mut Model) {
     let was_calm = model.lesson.is_calm();
     model.lesson.set_calm(true);
@@ -366,7 +376,7 @@ pub(super) fn ask_at_once(model: &mut Model) {
     model.lesson.set_calm(was_calm);
 }
 
-/// Picks an answer, also in place of a refuted one.
+/// Selects an answer, first reopening the question if it was answered wrongly.
 fn choose(model: &mut Model, nth: usize) {
     if model.guide().is_refuted() {
         ask_at_once(model);

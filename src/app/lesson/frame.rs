@@ -1,4 +1,4 @@
-//! What stretch of a run a step frames, and how it is played there.
+//! Chooses a step's frame (the visible time window of its run) and controls playback within it.
 
 mod camera;
 
@@ -15,32 +15,34 @@ use super::{Phase, Stop, replay};
 use crate::session::after_turn;
 use crate::{Model, Pace, Panel};
 
-/// How long the playback before an answer takes at least and at most.
+/// Minimum and maximum duration of the playback that leads to an answer.
 pub(super) const REVEAL: (Duration, Duration) = (Duration::ZERO, Duration::secs(8));
 
-/// A frame without a window, and a move of a game, hold the events that can be played one by one in this time.
+/// Playback time budget for a game move or a step without an explicit window. The frame covers as many events
+/// as can be played one by one in this time.
 pub(super) const ANSWER: Duration = Duration::secs(12);
 
-/// The playback of a stretch whose rates a chart shows. Time runs evenly there.
+/// Playback duration of a run that is shown as a chart. Such a run plays at constant speed.
 const CHARTED: Duration = Duration::secs(5);
 
-/// How many events the lanes below a chart show.
+/// Number of recent events shown on the lanes below a chart.
 const LATEST: usize = 16;
 
 impl Model {
-    /// The stretch of time that the picture shows. A phone has room for less.
+    /// Returns the visible time window, which may be shorter on a narrow screen.
     pub(crate) fn frame_in_sight(&self, is_narrow: bool) -> Option<(TrueTime, TrueTime)> {
         let narrow = self.active_kind().hand().filter(|_| is_narrow).and_then(ByHand::narrow_frame);
         narrow.or(self.guide().frame)
     }
 
-    /// The words of the events that the picture hides.
+    /// Returns the labels of the events that are hidden from the picture.
     pub(crate) fn left_out(&self) -> &[String] {
         let shows_all = self.guide().is_cluster() && self.page.is_open(Panel::Heartbeats);
         self.pictured_moment().filter(|_| !shows_all).map_or(&[], |moment| &moment.look.without)
     }
 
-    /// Goes behind the timed acts of a lesson's run, since a rerun repeats only the acts that were done.
+    /// Seeks past the scripted, timed acts of a lesson's run, because a rerun repeats only acts that have
+    /// already been applied.
     pub(crate) fn pass_timed_acts(&mut self) {
         let actions = self.engine().tape().actions();
         let is_scripted = self.guide().is_shown
@@ -52,12 +54,13 @@ impl Model {
         }
     }
 
-    /// The most of the run that the picture shows. The camera shows the part of it that has happened.
+    /// Returns the largest time window that the step's picture shows. The camera displays the part that has
+    /// already happened.
     pub(super) fn framing(&self, moment: &Moment) -> Option<(TrueTime, TrueTime)> {
         if moment.look.window.is_some() {
             return moment.look.window;
         }
-        // Where there is something to find out, what is found must have room as well.
+        // The window must also be large enough for the goal's solution.
         let solution = moment.solution.as_ref();
         let found = solution.and_then(|run| moment.until.reach(run));
         let asked_then = solution.zip(moment.asked_at.as_ref()).and_then(|(run, until)| until.reach(run));
@@ -70,7 +73,7 @@ impl Model {
         Some((TrueTime(from.0.saturating_sub(room.0)), end + room))
     }
 
-    /// How a stretch of the moment's run is played: by what happens on the lanes that are shown.
+    /// Plans the playback between `from` and `to`, paced by the events on the visible lanes.
     pub(super) fn plan(&self, moment: &Moment, from: TrueTime, to: TrueTime, most: Duration) -> Plan {
         Plan::new(
             instants(self, moment, &moment.run, moment.look.window.unwrap_or((from, to)), to),
@@ -80,7 +83,7 @@ impl Model {
         )
     }
 
-    /// How far the chart of a moment rises in a run.
+    /// Returns the maximum value of the step's chart in `trace`, or 0 if it has no chart.
     pub(super) fn rises_to(&self, moment: &Moment, trace: &Trace) -> u64 {
         let Some(id) = &moment.look.chart else { return 0 };
         let plots = plots::of(self.scene().id, trace);
@@ -88,7 +91,7 @@ impl Model {
         lines.flat_map(|line| &line.points).map(|point| point.1).max().unwrap_or(0)
     }
 
-    /// Where a chart is the picture, the lanes below it show what happened last, once the run stands.
+    /// Scrolls the lanes below a chart to the most recent events once playback has stopped.
     pub(crate) fn follow_chart(&mut self) {
         let Some(moment) = self.pictured_moment().filter(|moment| moment.look.chart.is_some()) else {
             return;
@@ -110,7 +113,8 @@ impl Model {
         self.lesson.set_frame(Some((TrueTime(from.0.saturating_sub(room.0)), now + room)));
     }
 
-    /// Plays as much of the run before a place as fits into `most`, from an instant at the earliest.
+    /// Plays as much of the run leading up to `to` as fits in the given duration, starting no earlier than
+    /// `from`.
     pub(super) fn play(&mut self, from: TrueTime, to: Stop, most: Duration) {
         let plan = match self.present_moment().cloned() {
             Some(moment) if !self.lesson.is_calm() && moment.look.chart.is_some() => {
@@ -122,14 +126,14 @@ impl Model {
         start(self, plan, to.at);
     }
 
-    /// Stands behind all turns up to an instant.
+    /// Seeks to just after the last turn at or before `instant`.
     pub(crate) fn run_up_to(&mut self, instant: TrueTime) {
         let reached = self.wind(|run| {
             while is_due(run, instant) && run.step().is_ok() {}
             if run.engine().now() <= instant {
                 return Ok(());
             }
-            // The last turn led beyond: what was due before it was a hop, or a cancelled timer.
+            // The last turn overshot, because only a hop or a cancelled timer was due before `instant`.
             let turn =
                 (0..=run.position().turn).rev().find(|turn| run.engine().trace().turn_at(*turn) <= instant);
             run.seek(after_turn(run.engine(), turn.unwrap_or(0))).map(|()| _ = is_due(run, instant))
@@ -139,7 +143,7 @@ impl Model {
         }
     }
 
-    /// Goes on playing by so much of the learner's time.
+    /// Advances planned playback by `passed`, the time that has elapsed for the viewer.
     pub(crate) fn tick_planned(&mut self, mut playing: Playing, passed: Duration) {
         playing.passed = playing.passed + passed;
         if playing.passed >= playing.plan.length() {
@@ -151,7 +155,8 @@ impl Model {
         self.pace = Pace::Planned(playing);
     }
 
-    /// Plays on in event time: to what decides the step, or to the end where that is behind.
+    /// Resumes event-paced playback up to the step's deciding event, or to the end of the run if that event
+    /// has passed.
     pub(crate) fn play_guided(&mut self) {
         let from = self.shown_now();
         if self.guide().phase == Phase::Playing {
@@ -167,7 +172,7 @@ impl Model {
             let is_shown = |event: &EventId| lanes.is_empty() || lanes.contains(&trace.node(*event));
             let events: Vec<TrueTime> =
                 trace.events().filter(is_shown).map(|event| trace.at(event)).collect();
-            // The run has been there.
+            // Cannot fail, because the run has been at this position.
             let _ = run.seek(here);
             (end, events)
         });
@@ -184,7 +189,7 @@ impl Model {
     }
 }
 
-/// Plays the run on screen from an instant up to a place, and skips nothing that the picture shows.
+/// Plays the current run from `from` to `to` without skipping any visible event.
 pub(super) fn play_whole(model: &mut Model, from: TrueTime, to: Stop, length: (Duration, Duration)) {
     let Some(moment) = model.present_moment().filter(|_| !model.lesson.is_calm()) else {
         return arrive(model, to.at);
@@ -192,7 +197,7 @@ pub(super) fn play_whole(model: &mut Model, from: TrueTime, to: Stop, length: (D
     let plan = if moment.look.chart.is_some() {
         Plan::even(from, to.now, length.1.min(CHARTED))
     } else {
-        // Nobody waits for what happens beside the lanes.
+        // Spend no playback time outside the visible window.
         let has_lanes = model.instrument().is_none() && !model.page.is_open(Panel::World);
         let frame = model.guide().frame.filter(|_| has_lanes && moment.look.along == Along::Time);
         let (from, end) = frame.map_or((from, to.now), |(first, last)| (from.max(first), to.now.min(last)));
@@ -220,7 +225,7 @@ fn start(model: &mut Model, plan: Plan, to: Position) {
     model.pace = Pace::Planned(Playing { plan, passed: Duration::ZERO, to });
 }
 
-/// Ends a playback.
+/// Finishes playback at position `to`.
 fn arrive(model: &mut Model, to: Position) {
     if !replay::finish(model) {
         model.pace = Pace::Still;
@@ -229,7 +234,7 @@ fn arrive(model: &mut Model, to: Position) {
     }
 }
 
-/// The instants within a window at which something happens on the lanes that are shown, at least up to `end`.
+/// Returns the times of the visible events within a window, simulating at least up to `end`.
 fn instants(
     model: &Model,
     moment: &Moment,
@@ -249,7 +254,7 @@ fn instants(
     trace.events().filter(is_shown).map(|event| trace.at(event)).collect()
 }
 
-/// A run that plays by a plan.
+/// The state of a playback that follows a precomputed plan.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Playing {
     pub(super) plan: Plan,
@@ -258,25 +263,26 @@ pub struct Playing {
 }
 
 impl Playing {
-    /// The instant that is shown.
+    /// Returns the simulation time being displayed.
     pub fn shown(&self) -> TrueTime {
         self.plan.instant(self.passed)
     }
 
-    /// Where it leads.
+    /// Returns the position at which playback ends.
     pub const fn to(&self) -> Position {
         self.to
     }
 }
 
-/// The moment's run up to an instant.
+/// Simulates `run` up to the time `to`.
 fn run_to(run: &RunSpec, to: TrueTime) -> Recording {
     let mut recording = crate::session::record(run);
     while is_due(&mut recording, to) && recording.step().is_ok() {}
     recording
 }
 
-/// Loses and delays the last turn's messages at once. Left to the next turn, they would first fly to their receivers.
+/// Applies the recorded drops and delays of the last turn's messages immediately. Otherwise those messages
+/// would be animated towards their receivers until the next turn.
 fn follow_network_acts(run: &mut Recording, end: Position) {
     let is_next = |run: &Recording| {
         let here = run.position();
@@ -286,7 +292,7 @@ fn follow_network_acts(run: &mut Recording, end: Position) {
     while is_next(run) && matches!(run.follow_tape(), Ok(true)) {}
 }
 
-/// Carries out the timed acts that are due, and says whether anything else is by an instant.
+/// Applies any timed acts that are due, and returns whether anything else is scheduled at or before `by`.
 fn is_due(run: &mut Recording, by: TrueTime) -> bool {
     while by_hand::has_act_due(run.engine()) && run.follow_tape().is_ok() {}
     run.engine().next_at().is_some_and(|next| next <= by)

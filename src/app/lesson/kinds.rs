@@ -1,6 +1,7 @@
-//! The behaviour of each [`StepKind`]. `Model` calls the hooks of [`Kind`], and knows none of the structs.
+//! The behaviour of each [`StepKind`]. `Model` calls the hooks of [`Kind`] and does not depend on the structs
+//! that implement it.
 //!
-//! A new kind is a variant of `StepKind`, a file here, and an arm of [`of`].
+//! To add a kind, add a `StepKind` variant, a submodule here, and a match arm in [`of`].
 
 mod by_hand;
 mod challenge;
@@ -30,11 +31,11 @@ pub use self::by_hand::HandMsg;
 pub(super) use self::game::is_played_out;
 use crate::{Model, Msg, Phase};
 
-/// How a step is entered.
+/// The context in which a step is entered.
 pub(crate) struct Entry {
-    /// The run and position to go on from, if a link gives them.
+    /// The run and position to resume from, if the step was opened through a link.
     played: Option<(RunSpec, Position)>,
-    /// Whether the step before was on screen, and answered.
+    /// Whether the learner comes directly from the previous step, having answered it.
     is_next: bool,
 }
 
@@ -44,29 +45,31 @@ impl Entry {
     }
 }
 
-/// The state and logic of the present step. The defaults are those of a question.
+/// The state and behaviour of a lesson step. The default methods implement a question step.
 ///
-/// The model holds it in an `Arc`, so that a hook can change the model, which may call other hooks.
+/// The model holds it in an `Arc`, so that a hook can mutate the model, which may call other hooks.
 pub(crate) trait Kind: Send + Sync {
-    /// The kind that takes this one's place for now, as where the Lab lacks its controls. [`Kind::enter`] is not passed on.
+    /// Returns a step kind that temporarily handles this one's hooks, for example in the Lab, which lacks the
+    /// step's controls. [`Kind::enter`] is not delegated.
     fn stand_in(&self, _model: &Model) -> Option<&Arc<dyn Kind>> {
         None
     }
 
-    /// Shows the step as it asks.
+    /// Shows the step in its initial, unanswered state.
     fn enter(&self, model: &mut Model, entry: Entry);
 
-    /// The learner goes to another step, perhaps while the run is on its way to a goal that it will reach.
+    /// Called when the learner leaves the step, possibly while the run is still playing towards a solved
+    /// goal.
     fn leave(&self, _model: &mut Model) {}
 
-    /// The learner has picked an answer, or pressed the step's button.
+    /// Called when the learner submits an answer or presses the step's button.
     fn commit(&self, model: &mut Model) {
         if model.is_chosen() {
             question::run(model);
         }
     }
 
-    /// The learner wants to see the step again.
+    /// Called when the learner asks to replay the step.
     fn replay(&self, model: &mut Model) {
         match model.guide().phase {
             Phase::Asked => model.enter(model.guide().step),
@@ -74,87 +77,91 @@ pub(crate) trait Kind: Send + Sync {
         }
     }
 
-    /// Lecture mode: shows the answer of an open step. Returns false if there is nothing more to show.
+    /// Reveals the answer of an unanswered step in lecture mode. Returns `false` if there is nothing more to
+    /// show.
     fn reveal(&self, model: &mut Model) -> bool {
         question::run(model);
         true
     }
 
-    /// Advances free playback from the instant `shown`. Returns false to leave that to the model.
+    /// Advances unplanned playback from the time `shown`. Returns `false` to use the model's default
+    /// playback.
     fn tick(&self, _model: &mut Model, _shown: TrueTime, _passed: Duration) -> bool {
         false
     }
 
-    /// A planned playback has ended.
+    /// Called when a planned playback has ended.
     fn played(&self, model: &mut Model) {
         model.status = crate::screen::last_turn(model);
         if model.guide().phase == Phase::Playing {
             model.arrive_at_answer();
         } else if super::flips::are_free(model) {
-            // Some claims are decided only once the turn after the last was tried.
+            // Some claims are decided only after a turn past the end has been attempted.
             self.run_changed(model);
         }
     }
 
-    /// Handles a message that means something else in this kind of step. Returns any other.
+    /// Handles messages that have a special meaning in this kind of step. Returns `msg` if it was not
+    /// handled.
     fn intercept(&self, _model: &mut Model, msg: Msg) -> Option<Msg> {
         Some(msg)
     }
 
-    /// The run's settings, acts or program have changed.
+    /// Called when the run's settings, acts or program have changed.
     fn run_changed(&self, _model: &mut Model) {}
 
-    /// A message has moved the run.
+    /// Called when a message has changed the position in the run.
     fn moved(&self, _model: &mut Model) {}
 
-    /// A message was handled.
+    /// Called after the model has handled a message.
     fn updated(&self, _model: &mut Model) {}
 
-    /// The step's own run has reached its moment: fills in the step's texts.
+    /// Fills in the step's result texts once its run has reached the stopping point.
     fn tell(&self, model: &mut Model) {
         model.tell();
     }
 
-    /// A counterexample is on screen. Returns whether it solves the step, whose texts are then filled in.
+    /// Returns whether the counterexample on screen solves the step, and if so fills in the step's result
+    /// texts.
     fn accept_counterexample(&self, _model: &mut Model) -> bool {
         false
     }
 
-    /// The hand controls.
+    /// Returns the step's manual controls, if it has any.
     fn hand(&self) -> Option<&ByHand> {
         None
     }
 
-    /// The event at which the run stops each time.
+    /// Returns the selector for the events at which a game pauses for the learner's move.
     fn beat(&self) -> Option<&Pick> {
         None
     }
 
-    /// The run whose program is to be mended.
+    /// Returns the run whose program the learner has to fix, if any.
     fn run_to_mend(&self) -> Option<&RunSpec> {
         None
     }
 
-    /// Whether a text may be submitted.
+    /// Returns whether this source code may be submitted.
     fn accepts(&self, _text: &str) -> bool {
         true
     }
 
-    /// The score that a submission is compared with.
+    /// Returns the target score with which submissions are compared.
     fn par(&self) -> Option<Score> {
         None
     }
 
-    /// A submitted text has passed.
+    /// Called when a submitted program has passed.
     fn passed(&self, _model: &mut Model, _text: &str, _score: Score) {}
 
-    /// The goal that is solved in the editor.
+    /// Returns this step's code-fixing goal, if it has one.
     fn mend(&self) -> Option<&mend::Mend> {
         None
     }
 }
 
-/// The behaviour of a step, in its initial state.
+/// Creates the `Kind` implementation for a step, in its initial state.
 pub(super) fn of(staged: Option<&StagedStep>) -> Arc<dyn Kind> {
     let behaviour = |staged: &StagedStep| -> Option<Arc<dyn Kind>> {
         let moment = staged.step.moment.as_ref();
@@ -186,7 +193,7 @@ pub(super) fn of(staged: Option<&StagedStep>) -> Arc<dyn Kind> {
 }
 
 impl Model {
-    /// The behaviour of the present step.
+    /// Returns the implementation of the current step's behaviour.
     pub(crate) fn step_kind(&self) -> Arc<dyn Kind> {
         Arc::clone(self.active_kind())
     }

@@ -1,4 +1,4 @@
-//! Ties a beat's sentence to its picture: a node's name and a quoted message have the colours that they have there.
+//! Colours the node names and quoted messages in a beat's caption to match the picture.
 
 use lightcone_diagram::aids::names;
 use lightcone_diagram::{Tone, words};
@@ -8,33 +8,33 @@ use crate::Model;
 use crate::lesson::plain;
 use crate::picture::PictureCache;
 
-/// A size at which an instrument has room for all names. Their colours are the same at any size.
+/// A canvas size at which an instrument can draw all node names. Their colours do not depend on the size.
 const SIZE: (f64, f64) = (1_200.0, 700.0);
 
-/// How many of the latest messages are compared with a quotation.
+/// Maximum number of recent messages to search for a quoted label.
 const MAX_COMPARED: usize = 200;
 
-/// The quotation marks of several languages.
+/// Opening and closing quotation marks of several languages.
 const QUOTES: [(char, char); 4] = [('“', '”'), ('„', '“'), ('«', '»'), ('"', '"')];
 
-/// A beat's sentence.
+/// A caption whose node names and quoted messages are coloured to match the picture.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Sentence {
-    /// Safe HTML, with each coloured thing in a `mark`.
+    /// The caption as safe HTML, with each coloured phrase in a `mark` element.
     pub html: String,
-    /// The colours of those marks, in order.
+    /// The colours of the caption's `mark` elements, in order.
     pub tones: Vec<Tone>,
 }
 
 impl Sentence {
-    /// Marks the names in safe HTML, by the run as it stands.
+    /// Highlights the current run's node names and quoted messages in `html`, which must be safe HTML.
     pub(super) fn of(model: &Model, html: &str) -> Self {
         let (mut sentence, mut rest) = (Self::default(), html);
         let instrument = PictureCache::default().instrument(model, SIZE).and_then(Result::ok);
         while let Some(first) = rest.chars().next() {
             let length = if let Some((label, length, tone)) = quoted_message(model, rest) {
                 sentence.html.extend(["<mark>", label, "</mark>"]);
-                // An instrument may colour messages in its own way.
+                // An instrument may use its own message colours.
                 let drawn =
                     instrument.as_ref().and_then(|drawn| names::tone_of_chip(&drawn.drawing, &plain(label)));
                 sentence.tones.push(drawn.unwrap_or(tone));
@@ -62,7 +62,8 @@ impl Sentence {
     }
 }
 
-/// The quoted label with which HTML begins, its length with the quotes, and the colour of the latest such message.
+/// Matches a quoted message label at the start of `html`. Returns the label, its length including the quotes,
+/// and the colour of the latest message with that label.
 fn quoted_message<'t>(model: &Model, html: &'t str) -> Option<(&'t str, usize, Tone)> {
     let (label, rest) =
         QUOTES.iter().find_map(|(open, close)| html.strip_prefix(*open)?.split_once(*close))?;
@@ -76,7 +77,7 @@ fn quoted_message<'t>(model: &Model, html: &'t str) -> Option<(&'t str, usize, T
     Some((label, html.len() - rest.len(), Tone::of_message(model.engine(), message)))
 }
 
-/// The name of a node with which HTML begins.
+/// Returns the longest node name with which `html` starts, if any.
 fn node_name<'m>(model: &'m Model, html: &str) -> Option<&'m str> {
     let is_there = |name: &&str| {
         name.starts_with(char::is_alphanumeric)

@@ -1,4 +1,4 @@
-//! Going back and forth in a lesson: a step that is visited again is shown as it was left.
+//! Saves a step's state when the learner leaves it, and restores that state on the next visit.
 
 use lightcone_course::lesson::StepKind;
 use lightcone_course::scenes::RunSpec;
@@ -7,17 +7,17 @@ use lightcone_engine::sim::Position;
 use crate::lesson::{beats, plain};
 use crate::{Model, Phase};
 
-/// What the learner did in the steps that are not on screen, and how the present one was reached.
+/// The saved state of previously visited steps, and how the current step was reached.
 #[derive(Default)]
 pub(crate) struct Visits {
     left: Vec<Left>,
-    /// Whether the present step was restored.
+    /// Whether the current step was restored from an earlier visit.
     pub(super) is_resumed: bool,
-    /// Where the run stood when the present step was answered.
+    /// The run's position when the current step was answered.
     pub(super) answered_at: Option<Position>,
 }
 
-/// A step in which the learner has answered, or changed the run.
+/// The saved state of a step in which the learner answered or changed the run.
 struct Left {
     lesson: &'static str,
     step: usize,
@@ -31,7 +31,7 @@ struct Left {
 }
 
 impl Visits {
-    /// Forgets the steps of a lesson whose text is replaced.
+    /// Discards the saved steps of a lesson whose source has been replaced.
     pub(crate) fn forget(&mut self, lesson: &str) {
         self.left.retain(|left| left.lesson != lesson);
     }
@@ -43,13 +43,14 @@ impl Visits {
 }
 
 impl Model {
-    /// Whether the step on screen shows what the learner did at an earlier visit.
+    /// Returns whether the current step was restored from an earlier visit.
     #[doc(hidden)]
     pub fn is_step_resumed(&self) -> bool {
         self.guide().visits.is_resumed
     }
 
-    /// Whether the learner has made moves in a game or a goal by hand that have not won it. No tap takes those back.
+    /// Returns whether the learner has made moves in a game or manually played goal without winning yet.
+    /// Tapping cannot undo such moves.
     #[doc(hidden)]
     pub fn has_unfinished_moves(&self) -> bool {
         let has_moved = self.present_moment().is_some_and(|it| it.run.tape != *self.engine().tape());
@@ -58,20 +59,20 @@ impl Model {
             && (self.beat().is_some() || self.is_by_hand() && self.guide().kind().is_goal())
     }
 
-    /// The headings of the lesson's steps, as plain text.
+    /// Returns the headings of the lesson's steps as plain text.
     #[doc(hidden)]
     pub fn step_headings(&self) -> Vec<String> {
         let steps = self.guide().lesson(self.lesson_id()).map_or(&[][..], |lesson| &lesson.steps);
         steps.iter().map(|step| plain(&step.heading)).collect()
     }
 
-    /// Where the run stood when the step was answered; `None` while it is open.
+    /// Returns the run's position when the step was answered, or `None` if it is unanswered.
     pub(crate) fn answered_at(&self) -> Option<Position> {
         let guide = self.guide();
         guide.visits.answered_at.filter(|_| guide.is_shown && guide.phase == Phase::Answered)
     }
 
-    /// Goes to another step, and keeps what was done in this one.
+    /// Saves the current step's state and goes to `step`.
     pub(in crate::lesson) fn visit(&mut self, step: usize) {
         let (lesson, here) = (self.lesson_id(), self.guide().step);
         if step == here {
@@ -84,13 +85,14 @@ impl Model {
         visits.left.extend(left);
         match visits.take(lesson, step) {
             Some(left) if left.run.scene.id == self.scene_of_step(step).id => self.restore_step(left),
-            // Back leads to the end of the step before.
+            // Going back skips the previous step's beats.
             _ if step + 1 == here => self.enter(step),
             _ => beats::open_step(self, step),
         }
     }
 
-    /// What there is to keep of the present step. The editor keeps the text of a mend or a challenge itself.
+    /// Returns the current step's state if it needs saving. Code for a fix or challenge is saved by the
+    /// editor instead.
     fn left_step(&self) -> Option<Left> {
         let (guide, moment) = (self.guide(), self.present_moment());
         let has_button = moment.is_some_and(|moment| moment.button.is_some());
@@ -126,7 +128,7 @@ impl Model {
         })
     }
 
-    /// Enters a step, and repeats without animation what was done in it.
+    /// Enters a saved step and repeats the learner's actions without animation.
     fn restore_step(&mut self, left: Left) {
         let was_calm = self.lesson.is_calm();
         self.lesson.set_calm(true);
@@ -150,7 +152,7 @@ impl Model {
                 self.step_kind().run_changed(self);
             }
         }
-        // Some claims are decided only once the next turn was tried.
+        // Some claims are decided only after a turn past the end has been attempted.
         if left.is_over && self.position() == left.at {
             self.wind(|run| _ = run.step());
         }

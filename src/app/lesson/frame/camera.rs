@@ -1,4 +1,5 @@
-//! The camera: the width holds all up to the answer, and lanes and rows that a step does not need are left out.
+//! The camera fits the run up to a step's answer into the picture's width, and hides lanes and card rows that
+//! the step does not need.
 
 use std::sync::OnceLock;
 
@@ -14,47 +15,49 @@ use crate::Model;
 use crate::lesson::Stop;
 use crate::picture::staging::MAX_PREVIEWED;
 
-/// With more nodes than this, cards are not previewed and keep their empty rows.
+/// Maximum number of nodes for which empty card rows are detected and hidden.
 const MAX_NODES: usize = 12;
 
 type Frame = (TrueTime, TrueTime);
 
-/// What the camera knows of a step in advance, from the step's own runs.
+/// Layout information for a step, precomputed by simulating its runs.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Camera {
-    /// The instant of the question.
+    /// The simulation time at which the question is asked.
     asked: Option<TrueTime>,
-    /// Whether the goal is to drag something, which needs room and a scale that stays.
+    /// Whether the time scale is fixed, as needed by goals that are solved by dragging.
     is_fixed: bool,
-    /// The lanes that have nothing in the frame and are not named.
+    /// Nodes that have no activity in the time window and are not mentioned by the step.
     idle: Vec<NodeId>,
-    /// The rows that are empty all through the frame, by node and place.
+    /// Card rows that stay empty throughout the time window, as (node, row index).
     empty: Vec<(NodeId, usize)>,
-    /// The same up to the question. Which rows fill later would tell the answer.
+    /// Card rows that stay empty until the question is asked. Showing which rows fill later would reveal the
+    /// answer.
     empty_when_asked: Vec<(NodeId, usize)>,
-    /// Whether a link is cut or may be.
+    /// Whether a network link is cut during the step, or the learner can cut one.
     pub(crate) has_cut: bool,
-    /// The chart of the step's `before` run, with which its answer is compared.
+    /// The chart of the step's `before` run, shown for comparison with the answer.
     pub(crate) chart_before: Option<Plot>,
-    /// The place of the caption over a goal's solution, once it was needed.
+    /// The lazily computed index of the caption shown when the goal is solved.
     pub(crate) success: OnceLock<Option<usize>>,
 }
 
 impl Camera {
-    /// The camera of beats that end at this instant. They say themselves what is left out.
+    /// Creates the camera for a sequence of beats that ends at `end`. It hides nothing, because beats specify
+    /// what to hide.
     pub(in crate::lesson) fn of_beats(end: TrueTime, has_cut: bool) -> Self {
         Self { asked: Some(end), has_cut, ..Self::default() }
     }
 }
 
-/// Whether time runs along an instrument.
+/// Returns whether the instrument has a time axis.
 pub(crate) fn has_time_axis(spec: &InstrumentSpec) -> bool {
     use InstrumentKind::{Clocks, Cut, History, Roles, Waits};
     matches!(spec.kind, Clocks | Cut | History | Roles | Waits)
 }
 
 impl Model {
-    /// Previews a step whose frame and lanes are set.
+    /// Simulates a step's runs to compute its camera. The time window and lanes must already be set.
     pub(in crate::lesson) fn camera(&self, moment: &Moment) -> Camera {
         let is_delay = moment.solving_actions().iter().any(|action| matches!(action.act, Act::Delay(..)));
         let by_hand = self.guide().staging().map_or(&[][..], |it| &it.by_hand);
@@ -65,7 +68,7 @@ impl Model {
             chart_before: chart_before(moment),
             ..Camera::default()
         };
-        // Elsewhere the frame moves on, or the learner writes the program.
+        // In other steps the frame moves or the learner writes the program, so a preview is impossible.
         let is_known = by_hand.is_empty() && moment.beat.is_none() && moment.look.chart.is_none();
         let Some(frame) = self.guide().frame.filter(|_| is_known) else { return camera };
         let (mut idle, mut empty) = (self.all_lanes(), None);
@@ -98,7 +101,7 @@ impl Model {
         }
     }
 
-    /// All that the step says, in lower case.
+    /// Returns all of the step's text, in lower case.
     fn prose(&self, evidence: &Evidence<'_>) -> String {
         let Some(step) = self.guide().present() else { return String::new() };
         let mut prose = format!("{} {}", step.heading, step.text);
@@ -108,7 +111,8 @@ impl Model {
         prose.to_ascii_lowercase()
     }
 
-    /// Whether a step names a node. "The replicas" names "Replica 2".
+    /// Returns whether the step mentions `node`. Trailing numbers are ignored, so "the replicas" mentions
+    /// "Replica 2".
     fn is_named(&self, moment: &Moment, prose: &str, node: NodeId) -> bool {
         let (id, name) = (self.name(node), self.shown_name(node).to_ascii_lowercase());
         prose.contains(name.trim_end_matches(|it: char| it.is_ascii_digit() || it == ' '))
@@ -121,17 +125,18 @@ impl Model {
         if lanes.is_empty() { NodeId::first(self.trace().nodes()).collect() } else { lanes }
     }
 
-    /// Whether the instrument on screen has an axis of time, which the strip below it shares.
+    /// Returns whether the current instrument has a time axis, which it shares with the lanes below it.
     pub(crate) fn has_timed_instrument(&self) -> bool {
         self.instrument().is_some_and(has_time_axis)
     }
 
-    /// Whether the step's own picture is shown, and no counterexample.
+    /// Returns whether the picture shows the step's own run and not a counterexample.
     fn is_step_pictured(&self) -> bool {
         crate::lab::continued::pictures_step(self) && !self.shows_search_result()
     }
 
-    /// The part of a frame that fills the width: up to the present, and at least up to where a playback will end.
+    /// Returns the part of a time window that is scaled to the picture's width. It extends to the current
+    /// time, and at least to where playback will end.
     pub(crate) fn filmed(&self, (from, to): Frame) -> Frame {
         let (guide, moment) = (self.guide(), self.present_moment().filter(|_| self.is_step_pictured()));
         let is_to_scale = moment.is_some_and(|moment| moment.look.window.is_some())
@@ -154,7 +159,8 @@ impl Model {
         (from, if from < end { end.min(to) } else { to })
     }
 
-    /// The lanes beside a step, in order; all if there are none. An idle lane is back once the learner gives it something.
+    /// Returns the lanes to show for the current step, in order. An empty list means all lanes. An idle lane
+    /// reappears once the learner causes activity on it.
     pub(crate) fn needed_lanes(&self) -> Vec<NodeId> {
         let (idle, mut lanes) = (&self.guide().camera.idle, self.all_lanes());
         let is_own =
@@ -172,7 +178,7 @@ impl Model {
         if (1..count).contains(&lanes.len()) { lanes } else { self.view.drawn_lanes() }
     }
 
-    /// How many lanes the picture beside a step has.
+    /// Returns the number of lanes in the current step's picture.
     #[doc(hidden)]
     pub fn lane_count(&self) -> usize {
         match self.needed_lanes().len().max(seats(self).len()) {
@@ -181,7 +187,8 @@ impl Model {
         }
     }
 
-    /// Leaves out the rows that are empty all through the step, or up to its question while it `is_asked`, unless it picks them.
+    /// Removes card rows that stay empty throughout the step, or up to its question if `is_asked`. Rows that
+    /// the step explicitly lists are kept.
     pub(crate) fn drop_empty_rows(&self, cards: &mut [CardView], is_asked: bool) {
         let camera = &self.guide().camera;
         let empty = if is_asked { &camera.empty_when_asked } else { &camera.empty };
@@ -202,7 +209,8 @@ fn chart_before(moment: &Moment) -> Option<Plot> {
     plots::of(run.scene.id, moment.reach_question()?.engine.trace()).into_iter().find(|plot| plot.id == id)
 }
 
-/// In beats, the lanes together with those that have yet to appear. Empty where no place is kept free.
+/// Returns the lanes for which beats reserve space, including those that have yet to appear. Empty if no beat
+/// is shown.
 pub(crate) fn seats(model: &Model) -> Vec<NodeId> {
     let guide = model.guide();
     let Some(last) = guide.beats().last().filter(|_| guide.is_in_beats()) else { return Vec::new() };
@@ -214,7 +222,8 @@ pub(crate) fn seats(model: &Model) -> Vec<NodeId> {
     seats
 }
 
-/// Runs to the end of a frame, and keeps of `empty` the rows that stay empty in it. `None` if the run is too long.
+/// Simulates `run` to the end of a time window, retaining in `empty` only the card rows that stay empty
+/// within it. Returns `None` if the run is too long.
 fn preview(run: &RunSpec, (from, to): Frame, empty: &mut Option<Vec<(NodeId, usize)>>) -> Option<Engine> {
     let mut engine = run.start();
     loop {
@@ -237,7 +246,8 @@ fn preview(run: &RunSpec, (from, to): Frame, empty: &mut Option<Vec<(NodeId, usi
     }
 }
 
-/// Whether a lane has something in a frame: an event, a message on its way to it, a fault or a state.
+/// Returns whether `node` has any activity in a time window: an event, an incoming message, a fault or a
+/// recorded state.
 fn is_busy(trace: &Trace, node: NodeId, (from, to): Frame, without: &[String]) -> bool {
     let events = trace.events().rev().take_while(|&event| from <= trace.at(event));
     let mut own = events.filter(|&event| {

@@ -1,7 +1,8 @@
-//! A step that is played by hand: the run plays on request, and the learner acts at the instant that is shown.
+//! A manually played step, in which the learner controls playback and intervenes at the displayed time.
 //!
-//! An act does not stop a run that plays. In a run that stands, an order or a timeout plays until its messages have arrived.
-//! A goal is played to its moment as soon as it needs no further act. Where one tap solves it, a wrong tap plays out.
+//! An act does not pause playback. In a paused run, a command or timeout plays until its messages have
+//! arrived. As soon as a goal needs no further act, the run plays on to it. In a goal that takes a single
+//! tap, a wrong tap is played out too.
 
 mod attempt;
 mod timeline;
@@ -24,39 +25,40 @@ use crate::picture::world::has_landed;
 use crate::subject::Subject;
 use crate::{Model, Msg, Pace, Phase, Speed, screen};
 
-/// How many flights pass in a second while a message in sight is on its way, and otherwise.
+/// Playback speeds in message latencies per second: `SLOW` while a visible message is in flight, and `FAST`
+/// otherwise.
 const SLOW: u64 = 2;
 const FAST: u64 = 25;
-/// The silences on the way to a goal's moment take so many seconds at most.
+/// Maximum playback time, in seconds, spent on idle periods before a goal is reached.
 const MAX_SECONDS: u64 = 3;
-/// After a tap the run plays on for so many flights, to show what came of it.
+/// How long the run plays after a tap to show its effect, in message latencies.
 const AFTER_TAP: u64 = 6;
-/// The sandbox's controls.
+/// The manual controls available in the sandbox.
 const IN_SANDBOX: [&str; 3] = ["timeout", "crash", "cut"];
 
-/// What the hand controls ask for, besides a single [`Msg::Act`].
+/// A command from the manual controls that is not a single [`Msg::Act`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum HandMsg {
-    /// The controls are for this node from now on.
+    /// Selects the node on which the controls act.
     Choose(NodeId),
-    /// Cut or heal links.
+    /// Cuts or heals links.
     Links(LinkChange),
-    /// Stand at this instant.
+    /// Seeks to this time and pauses.
     GoTo(TrueTime),
-    /// Begin a run with the same settings and without acts.
+    /// Restarts the run with the same settings and no interventions.
     Again,
-    /// A tap on a node, which chooses it and works the step's control for taps.
-    /// In the free cluster, while no node is chosen, it crashes or restarts the node.
+    /// Selects a tapped node and applies the step's tap action to it. In the free-play cluster with no node
+    /// selected, crashes or restarts the node instead.
     #[doc(hidden)]
     Tap(NodeId),
-    /// No node is chosen any more.
+    /// Clears the node selection.
     #[doc(hidden)]
     Deselect,
-    /// Heal all links, and restart or resume all nodes.
+    /// Heals all links, and restarts or resumes all nodes.
     #[doc(hidden)]
     MendAll,
-    /// Let the election timers of all servers run out at once.
+    /// Fires the election timers of all servers at once.
     #[doc(hidden)]
     TimeOutAll,
 }
@@ -64,20 +66,22 @@ pub enum HandMsg {
 pub(crate) struct ByHand {
     controls: Vec<String>,
     is_goal: bool,
-    /// The step without its controls, for the Lab and while a counterexample is shown.
+    /// The step's behaviour without manual controls, used in the Lab and while a counterexample is shown.
     plain: Arc<dyn Kind>,
-    /// A mutex, since a `Cell` would make `Model` lose `Send`. It is never held across a call.
+    /// The mutable state. A `Cell` would stop `Model` from being `Send`. The lock is never held across a
+    /// call.
     state: Mutex<State>,
 }
 
 #[derive(Clone, Copy, Default)]
 struct State {
     node: Option<NodeId>,
-    /// Where the playback stops by itself, and its speed while nothing is in flight.
+    /// The time at which playback stops, and its speed while no message is in flight.
     playing: Option<(TrueTime, Speed)>,
-    /// Where the run reaches the goal without a further act.
+    /// The point at which the run will reach the goal without further intervention, if it will.
     goal: Option<Stop>,
-    /// The part of the step's frame that a phone shows; `None` once the run has changed, so that both are found anew.
+    /// The time window shown on narrow screens. Reset to `None` when the run changes, so that both the wide
+    /// and narrow windows are recomputed.
     narrow: Option<(TrueTime, TrueTime)>,
 }
 
@@ -135,7 +139,7 @@ impl Kind for ByHand {
             .filter_map(|it| trace.sent(it.message))
             .any(|sent| !is_left_out(trace, model.left_out(), sent));
         let is_busy = has_news || shows_all && flying().next().is_some();
-        // On the long pipes of a large picture a message has to be read in flight.
+        // In a large picture with long links, the learner needs time to read a message in flight.
         let slow =
             if screen::has_node_buttons(model) || has_news && crate::instrument::shows_free_cluster(model) {
                 SLOW / 2
@@ -144,7 +148,8 @@ impl Kind for ByHand {
             };
         let mut instant =
             Pace::after(shown, passed, if is_busy { Speed(flights(model, slow)) } else { speed });
-        // The next turn may send a message, whose flight is not to be skipped. Only the way to a goal hurries.
+        // Stop at the next turn, so that a message sent there is seen in flight, unless fast-forwarding to a
+        // goal.
         if !is_busy && speed.0 <= flights(model, FAST) && next <= trace.kept_turns() {
             instant = instant.min(trace.turn_at(next).max(shown));
         }
@@ -218,7 +223,7 @@ impl Kind for ByHand {
         }
     }
 
-    /// Answers a goal that the run has passed, and keeps the present in the picture.
+    /// Completes the goal if the run has reached it, and keeps the current time visible.
     fn updated(&self, model: &mut Model) {
         self.answer_if_reached(model);
         if let Some((frame, narrow)) = timeline::frames(model, self.state().narrow) {
@@ -237,7 +242,8 @@ impl ByHand {
         Self { controls, is_goal, plain, state: Mutex::default() }
     }
 
-    /// Shows the sandbox's controls at the start of its run, or hides them and shows the whole run.
+    /// Toggles the sandbox's manual controls. Showing them rewinds the run, and hiding them shows the whole
+    /// run.
     pub(crate) fn toggle_in_sandbox(model: &mut Model) {
         let Subject::Sandbox { .. } = Subject::of(model) else { return };
         model.leave_counterexample();
@@ -255,12 +261,12 @@ impl ByHand {
         model.step_kind().updated(model);
     }
 
-    /// The words of the controls.
+    /// Returns the names of the available controls.
     pub(in crate::lesson) fn controls(&self) -> &[String] {
         &self.controls
     }
 
-    /// The node that the controls act on.
+    /// Returns the node on which the controls act.
     pub(in crate::lesson) fn node(&self, model: &Model) -> NodeId {
         self.state()
             .node
@@ -269,12 +275,12 @@ impl ByHand {
             .unwrap_or(NodeId(0))
     }
 
-    /// Whether the learner has chosen that node.
+    /// Returns whether the learner has explicitly selected a node.
     fn has_chosen(&self) -> bool {
         self.state().node.is_some()
     }
 
-    /// The part of the frame that a phone shows.
+    /// Returns the time window shown on narrow screens.
     pub(in crate::lesson) fn narrow_frame(&self) -> Option<(TrueTime, TrueTime)> {
         self.state().narrow
     }
@@ -309,7 +315,7 @@ impl ByHand {
         }
     }
 
-    /// Begins a run without acts. The run before stays in the history.
+    /// Restarts the run with `settings` and no interventions. The previous run stays in the history.
     fn start_over(&self, model: &mut Model, settings: Settings) {
         model.session.cancel_rerun();
         self.set(|state| state.narrow = None);
@@ -318,7 +324,7 @@ impl ByHand {
         self.start_cluster(model);
     }
 
-    /// The free cluster runs from the start, except with reduced motion.
+    /// Starts playback if this is the free-play cluster, unless reduced motion is enabled.
     fn start_cluster(&self, model: &mut Model) {
         if model.guide().is_cluster() && !model.lesson.is_calm() {
             self.play_until(model, model.engine().setup().horizon, Speed(flights(model, FAST)));
@@ -330,7 +336,7 @@ impl ByHand {
         model.pace = Pace::Playing(model.shown_now());
     }
 
-    /// Plays to an instant, or with reduced motion goes there.
+    /// Plays up to `stop`, or jumps there if reduced motion is enabled.
     fn play_on_to(&self, model: &mut Model, stop: TrueTime) {
         if model.lesson.is_calm() {
             return self.stop_at(model, stop);
@@ -344,7 +350,7 @@ impl ByHand {
         stand_at_instant(model, instant);
         model.status = screen::last_turn(model);
         if instant >= model.engine().setup().horizon {
-            // The attempt finds the end, which decides the claims that wait for it.
+            // Attempting another turn detects the end of the run, which decides the claims that wait for it.
             if let Err(ended) = model.advance() {
                 model.status = ended.to_string();
                 model.caveat = say!("hand.over").to_owned();
@@ -353,7 +359,7 @@ impl ByHand {
         self.answer_if_reached(model);
     }
 
-    /// Does these acts at an instant that may lie between two turns.
+    /// Applies `acts` at `instant`, which may lie between two turns.
     fn act_at(&self, model: &mut Model, instant: TrueTime, acts: &[Act]) {
         let Some(last) = acts.last() else { return };
         if let Err(why) = model.engine().check(&acts[0]) {
@@ -384,7 +390,7 @@ impl ByHand {
         }
     }
 
-    /// Answers the goal once the run has come to its moment.
+    /// Marks the goal as solved once playback has reached it.
     fn answer_if_reached(&self, model: &mut Model) {
         let is_reached = |goal: &Stop| model.is_asking() && goal.now <= model.shown_now();
         let Some(goal) = self.state().goal.filter(is_reached) else { return };
@@ -396,14 +402,15 @@ impl ByHand {
 }
 
 impl Model {
-    /// The node that the learner has chosen for the hand controls, if any.
+    /// Returns the node that the learner has selected for the manual controls, if any.
     #[doc(hidden)]
     pub fn chosen_node(&self) -> Option<NodeId> {
         self.lesson.kind().hand().filter(|hand| hand.has_chosen()).map(|hand| hand.node(self))
     }
 }
 
-/// The settings with a dial of the scene turned, if the nodes then start in another state. Earlier acts would not fit it.
+/// Returns the settings with the scene's dial `name` set to `value`, but only if that changes the nodes'
+/// initial state. Earlier acts would not apply to such a run.
 fn other_start(model: &Model, name: &str, value: i64) -> Option<Settings> {
     let (before, mut settings) = (model.session.spec(), model.session.wanted_settings().clone());
     before.find_dial(name).ok().filter(|(owner, _)| *owner == before.scene.id)?;
