@@ -1,4 +1,5 @@
-//! Single acts by hand, in the Lab and in steps that have no hand controls.
+//! Applies individual user interventions (acts), in the Lab and in lesson steps that have no dedicated manual
+//! controls.
 
 use lightcone_course::lesson::{StepKind, Until};
 use lightcone_engine::base::TrueTime;
@@ -11,7 +12,7 @@ use crate::session::Session;
 use crate::{Model, Pace, screen};
 
 impl Model {
-    /// Does something at the instant that the learner sees, which may lie between two turns.
+    /// Applies a user's intervention at the displayed time `shown`, which may lie between two engine turns.
     pub(crate) fn by_hand(&mut self, act: &Act, shown: TrueTime) {
         let earlier = Earlier::of(self);
         self.pace = Pace::Still;
@@ -23,7 +24,7 @@ impl Model {
             Ok(()) => {
                 self.status = screen::done(self, act);
                 self.note_stop();
-                // Where the learner plays the network, nothing is found out before the run goes on.
+                // When the learner acts as the network, the result is not evaluated until the run continues.
                 if self.beat().is_none() {
                     self.step_kind().run_changed(self);
                     self.show_what_follows(true);
@@ -50,7 +51,7 @@ impl Model {
         let done = self.act(act);
         undo::keep(self, earlier);
         match done {
-            // Where this was done before, the tape may have more to do here.
+            // If this act was applied before, the tape may have further actions at this position.
             Ok(()) if self.session.has_action_here() => self.status = screen::done(self, act),
             Ok(()) => self.step(),
             Err(why) => self.status = say!("update.that-cannot-be-done", why),
@@ -58,8 +59,9 @@ impl Model {
     }
 }
 
-/// At the end of a goal's picture, an act on a node or link could change nothing. Goes back to the first instant of the
-/// picture at which it can be done, behind all other acts, and returns that instant.
+/// Rewinds the run if the learner acts on a node or link at the end of a goal step's diagram, where it could
+/// have no effect. Returns the new time: the earliest visible one at which `act` is valid, after all previous
+/// acts.
 fn rewind_for(model: &mut Model, act: &Act, shown: TrueTime) -> Option<TrueTime> {
     let is_fault = matches!(act, Act::Crash(_) | Act::Pause(_) | Act::Partition { .. } | Act::Cut { .. });
     let is_repair = matches!(act, Act::Restart(_) | Act::Resume(_) | Act::Join { .. } | Act::Heal { .. });
@@ -82,7 +84,7 @@ fn rewind_for(model: &mut Model, act: &Act, shown: TrueTime) -> Option<TrueTime>
     Some(from.max(model.engine().now()))
 }
 
-/// Whether an act only picks what the next turn is.
+/// Returns whether `act` only selects what happens in the next turn.
 pub(crate) const fn lets_happen(act: &Act) -> bool {
     matches!(
         act,
@@ -97,7 +99,7 @@ pub(crate) const fn lets_happen(act: &Act) -> bool {
 }
 
 impl Session {
-    /// The tape's next action, if its place is here.
+    /// Returns the next recorded act, if it is due at the current position.
     pub(crate) fn next_action_here(&self) -> Option<&Act> {
         let next = self.engine().tape().actions().get(self.position().actions)?;
         (next.after_turn == self.position().turn).then_some(&next.act)

@@ -1,4 +1,5 @@
-//! Reads a step's fuses, marks and outcomes from the run on screen, or from its twin.
+//! Computes a lesson step's visual aids from the displayed run or its comparison run (twin): timeout
+//! indicators (fuses), event marks and outcome summaries.
 
 use std::sync::Arc;
 
@@ -14,28 +15,29 @@ use lightcone_engine::sim::{Engine, EventKind, MessageState, Setup, Tape, Trace}
 use crate::subject::Subject;
 use crate::{Model, Panel, ViewAs};
 
-/// The height of the outcomes above a picture on paper, in pixels.
+/// The height of the outcome summary above a printed diagram, in pixels.
 const BAND: f64 = 84.0;
 
-/// The aids of the step whose own picture is on screen.
+/// Returns the visual aids of the current lesson step, if that step's own diagram is being shown.
 pub(crate) fn of(model: &Model) -> Option<&Aids> {
     let is_own = model.guide().is_shown && Subject::of(model).can_run() && !model.shows_search_result();
     model.pictured_moment().filter(|moment| is_own && moment.run.scene.id == model.scene().id)?;
     Some(&model.guide().staging()?.aids)
 }
 
-/// The twins on screen. A node's view has none, since the node cannot know which run it is in.
+/// Returns the step's side-by-side comparison runs, if they are visible. They are hidden in a node's view,
+/// since a node cannot know which run it is in.
 pub fn twins(model: &Model) -> Option<&Twins> {
     let is_covered = [Panel::World, Panel::Table].iter().any(|panel| model.page().is_open(*panel));
     of(model)?.twins.as_deref().filter(|_| model.view.view_as == ViewAs::Outside && !is_covered)
 }
 
-/// Whether the step needs its whole window to scale.
+/// Returns whether the current step's aids require its whole time window to be drawn to scale.
 pub fn fixes_scale(model: &Model) -> bool {
     of(model).is_some_and(|aids| !aids.fuses.is_empty() || aids.has_ribbons || aids.twins.is_some())
 }
 
-/// A picture below the step's outcomes, for paper and files.
+/// Adds the step's outcome summary above `picture`, for printing and export.
 pub(crate) fn below_outcomes(model: &Model, picture: Drawing) -> Drawing {
     let Some(outcomes) = RestCache::default().band(model) else { return picture };
     let mut band = outcome::band(&outcomes, (picture.width, BAND));
@@ -44,15 +46,17 @@ pub(crate) fn below_outcomes(model: &Model, picture: Drawing) -> Drawing {
     instruments::stacked(band, picture)
 }
 
-/// Where the run on screen comes to rest in its step. Only there is too little of something a verdict.
+/// Caches the turn at which the displayed run stops in the current lesson step. A count that is too low is
+/// judged a failure only from that turn on.
 #[derive(Default)]
 pub struct RestCache {
-    /// The run, the moments at which it may rest, and the turn of the first that it reaches.
+    /// The cached run, its stop conditions, and the turn at which it first meets one.
     known: Option<(RunSpec, Vec<Until>, u64)>,
 }
 
 impl RestCache {
-    /// The outcomes that stand above the picture; `None` if the step has none, or shows them beside its twins.
+    /// Returns the outcomes to show above the diagram. Returns `None` if the step has none, or shows them
+    /// beside its comparison runs.
     pub fn band(&mut self, model: &Model) -> Option<Vec<Outcome>> {
         of(model).filter(|aids| !aids.outcomes.is_empty() && twins(model).is_none())?;
         let run = model.spec();
@@ -65,7 +69,7 @@ impl RestCache {
 
     pub(crate) fn is_at_rest(&mut self, model: &Model) -> bool {
         let moment = model.pictured_moment().filter(|_| !model.is_advancing() && !model.has_open_question());
-        // A beat that the next one continues has not come to rest.
+        // The run has not reached its end if the next beat continues it.
         let next = crate::beats::view(model).and_then(|beat| model.guide().beats().get(beat.place + 1));
         let Some(moment) = moment.filter(|_| next.is_none_or(|next| !next.is_continued)) else {
             return false;
@@ -73,7 +77,7 @@ impl RestCache {
         if model.session.is_over() {
             return true;
         }
-        // A beat that claims nothing is on its way to the result.
+        // A beat that asserts nothing shows only an intermediate state.
         if model.guide().is_in_beats() && moment.shows.is_empty() {
             return false;
         }
@@ -92,7 +96,8 @@ impl RestCache {
     }
 }
 
-/// The step's outcomes in a run. What a node cannot know is a question mark in its view.
+/// Evaluates the step's outcomes on `run`. In a node's view, values that the node cannot know are shown as a
+/// question mark.
 pub(crate) fn outcomes(model: &Model, run: &Evidence<'_>, is_final: bool) -> Vec<Outcome> {
     let now = model.shown_now().max(run.trace().now());
     let readings = of(model).map(|aids| aids.readings(run, now, is_final)).unwrap_or_default();
@@ -108,19 +113,20 @@ pub(crate) fn outcomes(model: &Model, run: &Evidence<'_>, is_final: bool) -> Vec
     shown.collect()
 }
 
-/// What the fuses of a run depend on: its setup, its tape, the lines, and the last instant.
+/// The cache key for a run's timeout indicators: its setup, its tape, the indicator definitions and the end
+/// time.
 type FuseKey = (Arc<Setup>, Tape, Vec<aids::FuseSpec>, TrueTime);
 
-/// The fuses and ribbons of one run.
+/// Caches a run's timeout indicators (fuses) and transmission intervals (ribbons).
 #[derive(Default)]
 pub(crate) struct FuseCache {
     known: Option<(FuseKey, Vec<Vec<aids::Fuse>>)>,
-    /// Found at first use, under the same key.
+    /// The transmission intervals, computed on first use and invalidated together with `known`.
     ribbons: Option<Vec<Ribbon>>,
 }
 
 impl FuseCache {
-    /// The fuses and marks of a run at an instant.
+    /// Returns the timeout indicators, marks and other aids to draw for `run` at time `now`.
     pub(crate) fn lane_aids(
         &mut self,
         model: &Model,
@@ -134,7 +140,7 @@ impl FuseCache {
             !Arc::ptr_eq(setup, engine.setup()) || *tape != run.tape || *specs != aids.fuses || *known < end
         });
         self.ribbons.take_if(|_| self.known.is_none());
-        // The engine tells of a transmission only at its next turn, so the run is played ahead.
+        // The engine records a transmission only in a later turn, so simulate ahead.
         let ahead = || {
             let mut ahead = run.start();
             while ahead.now() <= end && ahead.step().is_ok() {}
@@ -167,7 +173,8 @@ impl FuseCache {
     }
 }
 
-/// Every such event, and for a receive also the messages that were lost on their way to it.
+/// Returns the events that match `pick`. If it selects receives, matching messages that were lost are
+/// included too.
 fn marked<'a>(trace: &'a Trace, pick: &'a Pick) -> impl Iterator<Item = Marked> + 'a {
     let send = Pick { kind: None, node: None, ..pick.clone() };
     let is_lost = move |&message: &MessageId| {

@@ -1,20 +1,20 @@
-//! The sign that a message wears for what a tap on it does.
+//! The icon on a message that shows what tapping it does.
 
 use lightcone_course::board::Move;
 
-/// What a tap on a message does, where that is more than to select it.
+/// The effect of tapping a message, when the tap does more than select it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Badge {
-    /// It delivers the message.
+    /// A tap delivers the message.
     Deliver,
-    /// It loses the message.
+    /// A tap drops the message.
     Lose,
-    /// It brings back a message that the learner has lost.
+    /// A tap restores a message that the learner dropped.
     BringBack,
 }
 
 impl Badge {
-    /// The badge of a tap that makes this move.
+    /// Returns the badge for a tap that plays the move `made`, if that kind of move has one.
     pub fn of_move(made: Move) -> Option<Self> {
         match made {
             Move::Deliver(_) => Some(Self::Deliver),
@@ -23,7 +23,7 @@ impl Badge {
         }
     }
 
-    /// Its sign.
+    /// Returns the badge's symbol.
     pub fn sign(self) -> &'static str {
         match self {
             Self::Deliver => "▶",

@@ -1,18 +1,21 @@
-//! Picks the fields that the cards of a program show: those that its check reads, and those that its story changes.
+//! Selects the fields shown on the node cards of a sandbox program: those that its checks read, and those
+//! that change in the story of its failure.
 
 use lightcone_course::scenes::RunSpec;
 use lightcone_course::scenes::sandbox::{self, Sentence};
 use lightcone_engine::base::Sort;
 use lightcone_engine::sim::{Engine, NodeCard, Position};
 
-/// How many rows a card shows at least, and at most if the check reads more.
+/// The default number of rows on a node's card. It grows to at most `MAX_ROWS` if the program's checks read
+/// more fields.
 const USUAL_ROWS: usize = 3;
 const MAX_ROWS: usize = 6;
 
-/// For each node's name, the labels of its rows.
+/// Each node's name, with the labels of the rows to show on its card.
 pub(crate) type CardRows = Vec<(String, Vec<String>)>;
 
-/// The rows for a run, the most telling first, since a small card drops its last ones. `engine` may stand anywhere in it.
+/// Selects the rows of each node's card, most relevant first, because a small card omits its last rows.
+/// `engine` may be at any position in the run.
 pub(crate) fn of(run: &RunSpec, engine: &Engine, story: &[(Position, Sentence)]) -> CardRows {
     let read = sandbox::checked_rows(run);
     let tags = story.iter().rev().filter(|(_, sentence)| sentence.is_main).map(|(_, sentence)| &sentence.tag);

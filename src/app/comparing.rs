@@ -1,6 +1,8 @@
-//! Routes the comparison with up to five other runs: branches, other seeds, settings or links, or executions of a log.
+//! Handles the messages for comparing the current run with up to five others: branches, runs with other seeds
+//! or settings, linked runs, or executions in a log.
 //!
-//! The view names them, so that they are in the link and can be undone. [`ComparedRuns`] runs them.
+//! The compared runs are listed in the view, so that they are part of links and can be undone.
+//! [`ComparedRuns`] executes them.
 
 mod run;
 mod runs;
@@ -20,20 +22,21 @@ use lightcone_diagram::Look;
 use lightcone_engine::base::{EventId, NodeId};
 use lightcone_words::say;
 
-/// What the learner does with other runs.
+/// A message that changes the comparison with other runs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Comparing {
-    /// Show this run, or these, beside the present one and those that stand there.
+    /// Adds one or more runs to the side-by-side comparison.
     With(CompareTarget),
-    /// Select an event of the run at this place, and what it is in the present one.
+    /// Selects an event in the compared run with this index, and its counterpart in the current run.
     Select(usize, EventId),
-    /// Put the run at this place away.
+    /// Removes the compared run with this index.
     Drop(usize),
-    /// Show the present run alone again.
+    /// Ends the comparison, and shows only the current run.
     Stop,
 }
 
-/// Along causes, what is the same in all runs stands at the same place; but a node has nothing but its clock.
+/// Returns the time axis to use for a comparison. The causal axis aligns equal events across runs, but a
+/// node's view can use only that node's clock.
 const fn axis_beside(view_as: ViewAs) -> Axis {
     match view_as {
         ViewAs::Outside => Axis::Causal,
@@ -42,7 +45,8 @@ const fn axis_beside(view_as: ViewAs) -> Axis {
 }
 
 impl Model {
-    /// Looks with other eyes. Where runs stand side by side, these have an axis of their own.
+    /// Switches to a different observer. During a comparison, the default axis changes to suit the new
+    /// observer.
     pub(crate) fn view_as(&mut self, view_as: ViewAs) {
         let before = std::mem::replace(&mut self.view.view_as, view_as);
         if !self.others().is_empty() && self.view.axis == axis_beside(before) {
@@ -51,28 +55,28 @@ impl Model {
         self.status = screen::whose_view(self);
     }
 
-    /// The runs beside the present one, in order.
+    /// Returns the runs being compared with the current one, in order.
     pub fn others(&self) -> &[ComparedRun] {
         self.compared.all()
     }
 
-    /// How the present run (the left one) and the one at this place stand to one another. Long runs are compared while
-    /// the model takes ticks, and till then there is nothing to say.
+    /// Returns the comparison between the current run (on the left) and the compared run with this index.
+    /// Long runs are compared incrementally on each tick, so this is `None` until that has finished.
     pub fn comparison(&self, place: usize) -> Option<&Comparison> {
         self.compared.comparison(place, self.trace())
     }
 
-    /// Whether the runs are so short that they are compared at once, and even while they play.
+    /// Returns whether the runs are short enough to be compared immediately, even during playback.
     pub fn are_short(&self) -> bool {
         self.compared.are_short(self.trace())
     }
 
-    /// Whether long runs stand still and are not compared yet.
+    /// Returns whether playback is paused and an incremental comparison of long runs is unfinished.
     pub fn is_comparing(&self) -> bool {
         self.pace == Pace::Still && self.compared.is_pending(self.trace())
     }
 
-    /// Compares long runs for a while.
+    /// Performs one slice of the incremental comparison of long runs.
     fn go_on_comparing(&mut self) {
         let is_done = self.compared.compare_slice(self.session.trace());
         if is_done && !self.is_comparing() && self.status == self.compares() {
@@ -80,18 +84,19 @@ impl Model {
         }
     }
 
-    /// What is said while long runs are compared.
+    /// Returns the status message shown while long runs are being compared.
     fn compares(&self) -> String {
         let names: Vec<&str> = self.others().iter().map(ComparedRun::name).collect();
         say!("comparing.comparing-this-run-with", names = names.join(", "))
     }
 
-    /// What is said of the runs that are compared: how they stand to one another, or that it is being found out.
+    /// Returns the status message for the comparison: its result, or that it is still in progress.
     fn says_compared(&self) -> String {
         if self.is_comparing() { self.compares() } else { screen::compared(self) }
     }
 
-    /// The present view, said of the run at this place: its nodes by their names, its events by what they are there.
+    /// Translates the current view to the compared run with this index. Nodes are matched by name, and events
+    /// by their counterparts.
     pub fn other_view(&self, place: usize) -> Option<View> {
         let (other, comparison) = (self.others().get(place)?, self.comparison(place)?);
         let names = other.trace().names();
@@ -181,14 +186,14 @@ impl Model {
         self.status = self.says_compared();
     }
 
-    /// Makes the compared runs those that the view names.
+    /// Updates the set of compared runs to match the list in the view.
     pub(crate) fn set_beside(&mut self) {
         if self.compared.set(&mut self.view.beside.rivals, &self.session, self.log.as_mut()) {
             self.keep_up();
         }
     }
 
-    /// Selects an event of another run: in both, if it happened in both.
+    /// Selects an event in a compared run, and also in the current run if it has a counterpart there.
     fn select_there(&mut self, place: usize, there: EventId) {
         let standing = self.comparison(place).map(|comparison| comparison.right(there));
         match standing {
@@ -206,14 +211,14 @@ impl Model {
         }
     }
 
-    /// Has the compared runs follow the present one. Executions of a log stand still.
+    /// Moves the compared runs towards the current run's time. Executions from an imported log do not move.
     pub(crate) fn keep_up(&mut self) {
         if Subject::of(self).can_run() {
             self.compared.keep_up(&self.session);
         }
     }
 
-    /// Has them follow while they are behind, and compares them when they have come.
+    /// Continues advancing any compared runs that lag behind, and compares them once they have caught up.
     pub(crate) fn catch_up(&mut self) {
         if self.compared.is_behind() {
             self.keep_up();

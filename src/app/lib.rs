@@ -1,7 +1,9 @@
-//! The state of the page, without a browser: a [`Model`], the messages that change it, and a view-model.
+//! The state of Lightcone's web page, independent of any browser: a [`Model`], the messages that change it,
+//! and a view-model.
 //!
-//! The page sends a [`Msg`] to [`Model::update`] and paints the plain data that the functions of [`screen`] return. Tests do
-//! the same natively. Nothing here reads a clock: [`Msg::Tick`] says how much time has passed.
+//! The page sends a [`Msg`] to [`Model::update`], and renders the plain data that the functions in [`screen`]
+//! return. Native tests drive the model in the same way. Nothing here reads a clock: [`Msg::Tick`] reports
+//! how much time has passed.
 //!
 //! # Parts
 //!
@@ -9,39 +11,42 @@
 //!
 //! | part | state | routed in |
 //! |---|---|---|
-//! | `session` | the run, its [`History`], causality, stamps, findings, ghost and rerun | `update`, `drive`, `rerun`, `presets` |
-//! | `lesson` | the [`Guide`], its step's kind, and the [`Quiz`] | the same module |
+//! | `session` | the run, its [`History`] and its analyses | `update`, `drive`, `rerun`, `presets` |
+//! | `lesson` | the [`Guide`], the kind of its current step, and the [`Quiz`] | the same module |
 //! | `comparing::runs` | each [`ComparedRun`] | `comparing` |
-//! | `imported_log::state` | the executions of a [`LogFile`] | `imported_log` |
+//! | `imported_log::state` | the executions in a [`LogFile`] | `imported_log` |
 //! | `page_state` | the open panels and tabs: [`PageState`] | `update` |
-//! | `sandbox::submission` | the submission of a text with a workload, and the run that refuted it | the same module |
-//! | `sandbox::debugger` | the turns of a program's run, and the one that was stepped to | the same module |
-//! | `looks`, `finder` | undo for the view, and the search | the same modules |
+//! | `sandbox::submission` | a program's submission to a workload, and its failing run | the same module |
+//! | `sandbox::debugger` | the turns of a program's run, and the selected turn | the same module |
+//! | `looks`, `finder` | undo for view changes, and the search | the same modules |
+//!
+//! The session's analyses are causality, timestamps and claim verdicts. It also holds the ghost (an
+//! alternative future of the run) and the state of a rerun.
 //!
 //! # Other modules
 //!
-//! | module | job |
+//! | module | purpose |
 //! |---|---|
-//! | [`link`], `saved` | a run as a link, and a session as stored text |
-//! | `route`, `shell` | the page's addresses, and its screens |
-//! | `next` | the path, and the next thing to do on it |
-//! | `play` | the playground, which has a run of its own |
-//! | `badge` | the sign for what a tap on a message does |
+//! | [`link`], `saved` | encode a run as a link, and a session as stored text |
+//! | `route`, `shell` | the page's URLs and screens |
+//! | `next` | the learning path, and the learner's next item on it |
+//! | `play` | the playground, which has its own run |
+//! | `badge` | the icon that shows what tapping a message does |
 //! | `subject` | what a session shows: a scene, the sandbox or a log |
-//! | `lab` | the Lab's menu, claims and pace |
-//! | `picture` | the way from a model to its picture; it holds [`figure`], [`log_figure`] and, for exercises, [`judged`] |
-//! | [`export`] | the files of a run |
-//! | `sandbox` | a program's text, a counterexample with its narration, and a run with faults that the program has passed |
-//! | [`lesson_file`] | reading and linting a lesson's file |
-//! | [`paper`], [`planning`] | a lesson as a worksheet and its key, and the table from topics to lessons |
-//! | `editor` | Draw: gestures as edits of a figure's source |
-//! | `practice` | a problem, a learner's attempt at it, and its pictures |
-//! | `puzzle` | Step: a game on a board, with hints and cures |
+//! | `lab` | the Lab's menu, claims and playback speed |
+//! | `picture` | builds a model's picture; has [`figure`], [`log_figure`] and, for exercises, [`judged`] |
+//! | [`export`] | exports a run to files |
+//! | `sandbox` | a program's source, a narrated counterexample, and a faulty run that the program survived |
+//! | [`lesson_file`] | parses and lints a lesson file |
+//! | [`paper`], [`planning`] | a lesson as a worksheet with an answer key; a map from topics to lessons |
+//! | `editor` | the Draw screen, which turns gestures into edits of a figure's source |
+//! | `practice` | a practice problem, a learner's attempt at it, and its pictures |
+//! | `puzzle` | the Step screen: a move-by-move game with hints and fixes |
 //! | [`sketch`] | links to figures |
 //! | `legacy` | deprecated items |
-//! | [`matrix`] | the work of the fault matrix, split into tasks |
+//! | [`matrix`] | computes the fault matrix in separate tasks |
 //! | [`hand_in`] | a learner's work as a file, and its grading |
-//! | [`titles`] | titles of catalogue entries, or their translations |
+//! | [`titles`] | the titles of catalogue entries, or their translations |
 
 // The tests of this package are native. Those for WebAssembly are in `tests/web`.
 #![cfg(not(all(any(test, doctest), target_arch = "wasm32")))]
@@ -140,17 +145,18 @@ pub use until::{Compare, Until};
 pub use update::Msg;
 pub use view::{Axis, Selection, Sight, View, ViewAs};
 
-/// The texts of this package, for `say!`.
+/// The UI strings of this package, which `say!` looks up.
 #[doc(hidden)]
 pub const WORDS: lightcone_words::Catalogue = lightcone_words::catalogue!(include_str!("words.txt"));
 use lightcone_words::translated as plain_text;
 
-/// The version of the engine's rules and of the trace encoding, written into links and exported runs. A link of an
-/// older format opens with a warning, and one of a newer format is refused.
+/// The version of the engine's rules and of the trace encoding, written into links and exported runs. A link
+/// with an older version opens with a warning, and one with a newer version is rejected.
 ///
-/// It does not rise when a single scene changes: the trace hash in a link reveals that.
+/// The version is not incremented when a single scene changes, because the trace hash in a link detects that.
 pub const FORMAT: u16 = 1;
 
-/// The compiled-in texts of `lightcone-web`. They are here because the native library has them too, and that package is empty there.
+/// The compiled-in UI strings of `lightcone-web`. They are defined here because the native library needs them
+/// too, and that package is empty in native builds.
 #[doc(hidden)]
 pub const WEB_WORDS: lightcone_words::Catalogue = lightcone_words::catalogue!(include_str!("web_words.txt"));

@@ -1,7 +1,7 @@
-//! A run beside the present one as far as it has been run: it stands at the same instant wherever that goes.
+//! A run that is shown beside the current one, and kept at the same simulated time.
 //!
-//! So what one of them has and the other has not is a difference of the runs, and not of where they were stopped. The
-//! execution of a log has happened, and stands still. Must not know how the two are drawn.
+//! This ensures that any difference comes from the runs themselves, and not from where they were stopped. An
+//! execution from a log is complete and does not move. Must not depend on how the runs are drawn.
 
 use std::cell::OnceCell;
 use std::sync::Arc;
@@ -14,23 +14,24 @@ use super::runs::AT_ONCE;
 use super::spec::ComparedRunSpec;
 use crate::session::after_turn;
 
-/// The run beside the present one.
+/// A run that is shown beside the current one for comparison.
 pub struct ComparedRun {
     pub(super) spec: Arc<ComparedRunSpec>,
     run: Recording,
     causality: Causality,
     stamps: Stamps,
     pub(super) comparison: OnceCell<Comparison>,
-    /// The comparison as far as it has come, where the runs are long.
+    /// The incremental comparison in progress, used for long runs.
     task: Option<ComparisonTask>,
-    /// An event that happened in this run alone, and was chosen.
+    /// The selected event, if it has no counterpart in the current run.
     pub(super) chosen: Option<EventId>,
-    /// Whether it has not come to the instant of the present run yet.
+    /// Whether this run has yet to catch up with the current run's time.
     pub(super) is_behind: bool,
 }
 
 impl ComparedRun {
-    /// A run that has been run so far. One that is long, as the execution of a log, is read while it is compared.
+    /// Wraps `run` at its current position. The analysis of a long trace, such as an imported log, is
+    /// deferred to the incremental comparison.
     pub(super) fn new(spec: Arc<ComparedRunSpec>, run: Recording) -> Self {
         let trace = run.engine().trace();
         let nothing = Trace::of_log(trace.names().to_vec());
@@ -40,49 +41,49 @@ impl ComparedRun {
         Self { spec, run, causality, stamps, comparison, task: None, chosen: None, is_behind: false }
     }
 
-    /// What was recorded of it, when it is compared no more.
+    /// Consumes the compared run and returns its trace.
     pub(super) fn into_trace(self) -> Trace {
         self.run.into_trace()
     }
 
-    /// What it is called: `branch 2`.
+    /// Returns the run's display name, such as `branch 2`.
     pub fn name(&self) -> &str {
         &self.spec.name
     }
 
-    /// The run.
+    /// Returns the engine that executes this run.
     pub fn engine(&self) -> &Engine {
         self.run.engine()
     }
 
-    /// What was recorded of it, up to the instant of the present run.
+    /// Returns this run's trace, up to the time of the current run.
     pub fn trace(&self) -> &Trace {
         self.run.engine().trace()
     }
 
-    /// What follows from its edges.
+    /// Returns this run's happened-before relation.
     pub fn causality(&self) -> &Causality {
         &self.causality
     }
 
-    /// The stamp that a clock gives one of its events.
+    /// Formats the timestamp that the clock with ID `clock` assigns to one of this run's events.
     pub fn stamp(&self, clock: &str, event: EventId) -> String {
         let at = self.stamps.at(self.trace(), &self.causality, event);
         lightcone_engine::clocks::find(clock).map_or_else(String::new, |clock| (clock.label)(&at.as_clocks()))
     }
 
-    /// An event that happened in this run alone, and was chosen.
+    /// Returns the selected event, if it has no counterpart in the current run.
     pub fn chosen(&self) -> Option<EventId> {
         self.chosen.filter(|event| event.index() < self.trace().len())
     }
 
-    /// Where it stands.
+    /// Returns this run's playback position.
     pub fn position(&self) -> Position {
         self.run.position()
     }
 
-    /// Goes to the instant of another run, at most so many turns at once. `held` is what the other's hand has yet to
-    /// do where it stands: the same deed is yet to be done here.
+    /// Moves this run towards the current run's time and turn, by at most `turns_most` turns. `held` is the
+    /// action that the current run is about to apply; if this run has it too, it stays unapplied.
     pub(super) fn keep_up(&mut self, (now, turn): (TrueTime, u64), held: Option<&Action>, turns_most: u32) {
         self.comparison.take();
         self.task = None;
@@ -108,7 +109,8 @@ impl ComparedRun {
         self.stamps.extend(self.run.engine().trace());
     }
 
-    /// Holds it against the present run for about so many events, when all of it is read; says whether that is done.
+    /// Advances the analysis of this run, and then its comparison with the trace `here`, by about
+    /// `events_most` events. Returns whether the comparison is complete.
     pub(super) fn go_on_comparing(&mut self, here: &Trace, events_most: usize) -> bool {
         let Self { comparison, task, run, causality, stamps, .. } = self;
         if comparison.get().is_some() {
@@ -132,7 +134,7 @@ impl ComparedRun {
     }
 }
 
-/// Takes a run back to the last turn that comes before an instant, or at it and not behind this turn.
+/// Rewinds `run` to the last turn that is either earlier than `now`, or at `now` and no later than `turn`.
 pub(crate) fn rewind(run: &mut Recording, now: TrueTime, turn: u64) {
     let trace = run.engine().trace();
     let (mut low, mut high) = (0, trace.kept_turns());

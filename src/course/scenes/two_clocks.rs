@@ -1,9 +1,10 @@
-//! Two writes 20 ms apart, and three ways for a clock to lose the later one: offset, drift and a jump.
+//! Two writes 20 ms apart, and three clock errors that can lose the later one: offset, drift and a jump.
 //!
 //! # What it does
-//! G1 writes 11 to store R at 140 ms. G2 has read it by 152 ms, and writes 12 at 160 ms. The store keeps the write with the
-//! higher reading of a wall clock. The dial `ahead` is the offset of G1's clock, `drift` the rate of G2's, and `jump` the
-//! amount by which G2's is set at 155 ms. All three are much exaggerated. `stamps` chooses hybrid clocks instead.
+//! G1 writes 11 to store R at 140 ms. G2 has read it by 152 ms, and writes 12 at 160 ms. The store keeps the
+//! write with the higher wall-clock timestamp. The dial `ahead` is the offset of G1's clock, `drift` is the
+//! drift rate of G2's clock, and `jump` is the amount by which G2's clock jumps at 155 ms. All three are
+//! greatly exaggerated. `stamps` can select hybrid clocks instead.
 //!
 //! # The assumption it breaks
 //! Clocks are accurate: the write with the latest timestamp is the latest write.
@@ -29,7 +30,7 @@ use super::dials::choices;
 use super::extras::{Entry, breach};
 use super::{Claim, DialOf, Dials, Question, Scene, Scope, Stage, Verdict};
 
-/// The scene.
+/// The scene in which clock skew loses the later of two writes.
 pub static SCENE: Scene = Scene {
     id: "two-clocks",
     number: "2.2",
@@ -108,7 +109,7 @@ const STAMPS: DialOf<Versions> = choices!(
     "wall-clock",
 );
 
-/// Whether version vectors take the place of the stamps.
+/// The dial that replaces timestamps with version vectors.
 const KEEPS: DialOf<bool> = choices!(
     "keeps",
     say!("dial.two-clocks.keeps"),
@@ -120,7 +121,7 @@ const KEEPS: DialOf<bool> = choices!(
     "highest",
 );
 
-/// The write that a reader of both picks.
+/// The dial that selects which write a reader picks when the store returns both.
 const PICKS: DialOf<u32> = choices!(
     "picks",
     say!("dial.two-clocks.picks"),

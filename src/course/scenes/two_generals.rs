@@ -1,19 +1,21 @@
-//! Two generals on two hills, messengers through the valley between them, and no number of them that is enough.
+//! Two generals exchange messengers across a valley, and no number of messengers guarantees agreement.
 //!
 //! # What it does
-//! The first general sends a messenger: attack at dawn. The second acknowledges, the first acknowledges that, as often
-//! as the dial says. Each messenger takes two seconds and may be captured. At dawn each decides by what came to it. Who
-//! attacks alone is lost.
+//! The first general sends a messenger: attack at dawn. The second acknowledges, the first acknowledges that,
+//! and so on, as often as the dial specifies. Each messenger takes two seconds and may be captured. At dawn,
+//! each general decides based on the messages received. A general who attacks alone is defeated.
 //!
 //! # The assumption it breaks
-//! The network is reliable, and with it: who has been acknowledged is certain.
+//! The network is reliable, and hence that an acknowledgement gives certainty.
 //!
 //! # What to look for
-//! With nothing captured both attack. Capture the last messenger, and one of them attacks alone. Add an
-//! acknowledgement, and it is the other. Every pattern of captures has been tried when the third claim holds.
+//! If no messenger is captured, both attack. Capture the last messenger, and one general attacks alone. Add
+//! an acknowledgement, and the other one does. The third claim is checked by trying every pattern of
+//! captures.
 //!
 //! # Sources
-//! Akkoyunlu, Ekanadham and Huber 1975; J. Gray, *Notes on Data Base Operating Systems* (1978); Halpern and Moses 1990.
+//! Akkoyunlu, Ekanadham and Huber 1975; J. Gray, *Notes on Data Base Operating Systems* (1978); Halpern and
+//! Moses 1990.
 
 mod patterns;
 
@@ -31,7 +33,7 @@ use super::extras::{Entry, breach};
 use super::{Claim, DialOf, Dials, Evidence, Question, STEADY, Scene, Scope, Stage, Verdict};
 use patterns::parting;
 
-/// The scene.
+/// The scene about the two generals problem.
 pub static SCENE: Scene = Scene {
     id: "two-generals",
     number: "1.13",
@@ -59,7 +61,8 @@ pub(super) static ENTRY: Entry = Entry {
     ..Entry::of(&SCENE)
 };
 
-/// As many patterns of captures as there are subsets of the messengers are tried for a claim: hence no more than five.
+/// The dial for the number of acknowledgements. It is limited to five, because one claim tries every subset
+/// of lost messages.
 const ACKNOWLEDGEMENTS: DialOf<u64> = DialOf::count(Dial::number(
     "acknowledgements",
     say!("dial.two-generals.acknowledgements"),
@@ -84,16 +87,16 @@ const RULE: DialOf<Rule> = choices!(
 const FIRST: NodeId = NodeId(0);
 const SECOND: NodeId = NodeId(1);
 
-/// One way through the valley.
+/// The one-way travel time of a messenger.
 const WAY: Duration = Duration::secs(2);
-/// After the last messenger that can be under way.
+/// The time at which the generals decide, after the last messenger can have arrived.
 const NIGHT: Duration = Duration::secs(16);
 
 fn stage(dials: Dials<'_>) -> Stage {
     war(dials.get(ACKNOWLEDGEMENTS) as u32, dials.get(RULE))
 }
 
-/// The stage where the generals agreed on so many acknowledgements and on this rule.
+/// Builds the scene's initial configuration for the given number of acknowledgements and decision rule.
 fn war(acknowledgements: u32, rule: Rule) -> Stage {
     let place = |x: f64| Place::Fixed { x, y: 0.4 };
     let mut topology = Topology::unlinked(vec![place(0.15), place(0.85)]);
@@ -124,7 +127,7 @@ static CLAIMS: [Claim; 4] = [
         scope: Scope::ThisRun,
         check: |run| match decisions(run) {
             [Some((_, first)), Some((_, second))] if first == second => Verdict::Holds,
-            // Who attacks is alone.
+            // Report the general who attacks alone.
             [Some((first, attacks)), Some((second, _))] => {
                 Verdict::Broken(Some(if attacks { first } else { second }))
             }
@@ -168,7 +171,7 @@ static CLAIMS: [Claim; 4] = [
     },
 ];
 
-/// What each general has decided, and whether that is to attack.
+/// Returns each general's decision event and whether the decision is to attack, or `None` if undecided.
 fn decisions(run: &Evidence<'_>) -> [Option<(EventId, bool)>; 2] {
     let trace = run.trace();
     [FIRST, SECOND].map(|general| {
@@ -179,7 +182,7 @@ fn decisions(run: &Evidence<'_>) -> [Option<(EventId, bool)>; 2] {
     })
 }
 
-/// The receive of the messenger with this number.
+/// Returns the event at which a general received messenger number `nth`.
 fn came(run: &Evidence<'_>, nth: u32) -> Option<EventId> {
     let trace = run.trace();
     let is_it = |&event: &EventId| {

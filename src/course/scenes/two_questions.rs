@@ -1,21 +1,25 @@
-//! Four stores, and two questions that tell them apart.
+//! Four stores, compared by the two questions of PACELC: what happens during a partition, and what happens
+//! otherwise.
 //!
 //! # What it does
-//! Three members keep a record; client A is next to M1, client B next to M3. Both write and read, while the line holds and
-//! while M1 and A are cut off from the others for six seconds. The dial chooses one of four stores, or lets one mix another.
-//! The dial `work` shortens the run to one write by A and then one read by B, which is the run of the CAP theorem's proof.
+//! Three replicas store a record. Client A is connected to M1, and client B to M3. Both clients write and
+//! read, in normal operation and while M1 and A are partitioned from the others for six seconds. The dial
+//! `store` selects one of four stores or a custom one. The dial `work` shortens the run to one write by A and
+//! then one read by B, as in the proof of the CAP theorem.
 //!
 //! # The assumption it breaks
-//! That a store can be consistent, and answer everybody, whatever the network does.
+//! That a store can be both consistent and available, whatever the network does.
 //!
 //! # What to look for
-//! Who is answered during the cut, and with what. And how long an answer takes when nothing is wrong.
+//! Which clients get replies during the partition, and with which values. Also, how long a reply takes when
+//! there is no fault.
 //!
 //! # Sources
-//! S. Gilbert and N. Lynch, *Brewer's Conjecture and the Feasibility of Consistent, Available, Partition-Tolerant Web Services*
-//! (2002): available means that every request received by a node that has not failed gets a response. D. Abadi, *Consistency
-//! Tradeoffs in Modern Distributed Database System Design* (2012): PACELC, its four classes and their examples of that year. In
-//! it "PC" means that a store is no less consistent during a partition than otherwise. W. Vogels, *Eventually Consistent* (2009).
+//! S. Gilbert and N. Lynch, *Brewer's Conjecture and the Feasibility of Consistent, Available,
+//! Partition-Tolerant Web Services* (2002): available means that every request received by a node that has
+//! not failed gets a response. D. Abadi, *Consistency Tradeoffs in Modern Distributed Database System Design*
+//! (2012): PACELC, its four classes and their examples at the time. There, "PC" means that a store is no less
+//! consistent during a partition than otherwise. W. Vogels, *Eventually Consistent* (2009).
 
 use std::sync::Arc;
 
@@ -34,7 +38,7 @@ use super::extras::{Entry, breach};
 use super::promises::{LEADS, MIXED, QUERY, READS, TOLD, WRITES, keeps};
 use super::{Claim, DialOf, Dials, Evidence, Question, STEADY, Scene, Scope, Stage, Verdict};
 
-/// The scene.
+/// The scene about CAP and PACELC.
 pub static SCENE: Scene = Scene {
     id: "two-questions",
     number: "3.3",
@@ -79,7 +83,7 @@ const fn store(leads: Leads, holds: usize, reads: Reads) -> Rules {
     Rules { leads, holds, reads, keeps_votes: true, asks_first: false, in_order: false }
 }
 
-/// The four stores, and one to be mixed.
+/// The dial that selects one of four predefined stores, or a custom one.
 pub const STORE: DialOf<Rules> = choices!(
     "store",
     say!("dial.two-questions.store"),
@@ -110,7 +114,7 @@ pub const STORE: DialOf<Rules> = choices!(
     "own-reads",
 );
 
-/// Whether the line is cut.
+/// The dial that enables the network partition.
 pub const LINE: DialOf<bool> = choices!(
     "line",
     say!("dial.two-questions.line"),
@@ -122,7 +126,7 @@ pub const LINE: DialOf<bool> = choices!(
     "cut",
 );
 
-/// Whether A writes last, so that nothing newer can explain why its value is gone.
+/// The dial that adds a final write by client A, so that no newer write can explain the loss of its value.
 const LAST: DialOf<bool> = choices!(
     "last",
     say!("dial.two-questions.last"),
@@ -131,7 +135,7 @@ const LAST: DialOf<bool> = choices!(
     "b",
 );
 
-/// Whether the run is one write and one read.
+/// The dial that shortens the run to one write and one read.
 const WORK: DialOf<bool> = choices!(
     "work",
     say!("dial.promises.work"),
@@ -218,7 +222,7 @@ fn script(dials: Dials<'_>, has_leader: bool) -> Script {
         (1_500, B, WRITE, 2),
         (1_505, A, READ, 0),
         (1_700, B, READ, 0),
-        // From here on the line may be cut.
+        // The partition, if enabled, has started by this point.
         (2_300, A, WRITE, 3),
         (2_400, B, READ, 0),
         (5_000, B, WRITE, 4),
@@ -234,7 +238,7 @@ fn script(dials: Dials<'_>, has_leader: bool) -> Script {
     script
 }
 
-/// What the four stores do while the line is cut and while it holds.
+/// A table of how the four stores behave with and without a partition.
 static BOARD: Board = Board {
     id: "stores",
     scene: "two-questions",
@@ -272,7 +276,7 @@ static BOARD: Board = Board {
     ],
 };
 
-/// The two questions of PACELC, for the two stores of the lesson.
+/// A table of the PACELC trade-offs of the two stores used in the lesson.
 static CHOICES: Board = Board {
     id: "choices",
     scene: "two-questions",
@@ -303,10 +307,11 @@ fn read_time(trace: &Trace) -> Option<String> {
 const SHORT: &str = "two-questions.work = write-then-read";
 const JITTER: &str = "latency.jitter = 2 ms";
 
-/// No weaker model is graded: runs on one register pass for sequential even in stores that are not.
+/// The table measurement for linearizability. Weaker models are not tested, because runs on a single register
+/// appear sequentially consistent even in stores that are not.
 const LINEARIZABLE: &[Ask] = &[Ask::Holds("linearizable", "")];
 
-/// How many milliseconds the quickest read and the quickest write of a client took.
+/// Formats the latencies of a client's fastest read and fastest write in milliseconds, as `read/write`.
 fn costs(trace: &Trace, client: NodeId) -> String {
     let quickest = |kind| {
         let own = trace.notes().filter(|note| (note.node, note.kind) == (client, kind));
@@ -317,8 +322,11 @@ fn costs(trace: &Trace, client: NodeId) -> String {
     costs.join("/")
 }
 
-/// Where a store stands in PACELC, by the columns before: A if all were answered during the cut, C unless the cut cost it
-/// linearizability as well; then C if it is linearizable otherwise, and L if not.
+/// Derives a store's PACELC class from the table's earlier columns.
+///
+/// The class is PA if all requests were answered during the partition, or else PC unless the partition also
+/// cost the store its linearizability. It is EC if the store is linearizable without a partition, and EL if
+/// not.
 fn class(counted: Counted<'_>) -> String {
     let counts = [counted(0, "all-answered"), counted(1, "linearizable"), counted(2, "linearizable")];
     if counts.iter().any(|(_, runs)| *runs == 0) {
@@ -333,7 +341,7 @@ fn class(counted: Counted<'_>) -> String {
     format!("{choice}/E{}", if otherwise { "C" } else { "L" })
 }
 
-/// Whether a client called this during the cut and had no answer when the line was back.
+/// Returns whether an operation started during the partition and was still unanswered when it healed.
 fn is_unanswered(note: &Note<'_>) -> bool {
     note.kind.is_operation()
         && (CUT..JOINED).contains(&note.from)
@@ -394,7 +402,8 @@ static CLAIMS: [Claim; 6] = [
     },
 ];
 
-/// A read on one side of the cut that found what was written on the other, before anything was forged.
+/// Returns the first read during the partition that saw a value written on the other side during it, unless a
+/// forged message was received by then.
 fn crossed(run: &Evidence<'_>) -> Option<EventId> {
     let is_within = |at: TrueTime| (CUT..JOINED).contains(&at);
     let notes = || run.trace().notes();

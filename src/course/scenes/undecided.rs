@@ -1,26 +1,28 @@
-//! Three satellites vote on one bit and never wait for the last of them, and a network that loses nothing keeps them from
-//! agreeing.
+//! Three satellites vote on one bit without waiting for the slowest, and a lossless network prevents them
+//! from ever deciding.
 //!
 //! # What it does
-//! S1 is for 0, S2 and S3 are for 1. They vote in rounds of two halves, in each of which a node goes by the first of the
-//! others that it hears: the last one may have crashed. The dial `network` says whether the words come as they are sent, or
-//! whether in each round one word of S1 to S3 and one to S2 are held back until the others have passed; `coin` says what a
-//! node does when nobody backs a value.
+//! S1 starts with 0, and S2 and S3 with 1. Each round has two phases (halves). In each phase, a node acts on
+//! the first message from another node, because the remaining node may have crashed. The dial `network`
+//! selects whether messages arrive normally, or whether in each round one of S1's messages to S3 and one to
+//! S2 are delayed until the others have overtaken them. `coin` selects what a node does when no node backs a
+//! value.
 //!
 //! # The assumption it breaks
-//! *Latency is zero*. Nothing is lost, nobody crashes, and a word that comes a little late is taken for one that may never
-//! come.
+//! *Latency is zero*. No message is lost and no node crashes, but a slightly late message cannot be
+//! distinguished from one that will never arrive.
 //!
 //! # What to look for
-//! The values at the beginning of each round. Where two of three are for 1, both ends are still open, and the network can see
-//! to it that the next round begins in the same way.
+//! The values at the start of each round. While two of the three nodes have 1, both decisions are still
+//! possible, and the network can make the next round start in the same way.
 //!
 //! # Sources
-//! The impossibility: M. Fischer, N. Lynch and M. Paterson, *Impossibility of Distributed Consensus with One Faulty Process*
-//! (1985). It speaks of deterministic protocols in an asynchronous network that can end either way and still decide after one
-//! crash: each has a run that never decides, without a crash and with every message delivered. The protocol and its coin:
-//! M. Ben-Or, *Another Advantage of Free Choice* (1983). How Raft ends it, by waiting for a random while: D. Ongaro and
-//! J. Ousterhout, *In Search of an Understandable Consensus Algorithm* (2014), section 5.2.
+//! The impossibility result: M. Fischer, N. Lynch and M. Paterson, *Impossibility of Distributed Consensus
+//! with One Faulty Process* (1985). It applies to deterministic protocols in an asynchronous network that can
+//! decide either value and still decide after one crash. Each has a run that never decides, without a crash
+//! and with every message delivered. The protocol and its coin: M. Ben-Or, *Another Advantage of Free Choice*
+//! (1983). Raft's solution, randomised timeouts: D. Ongaro and J. Ousterhout, *In Search of an Understandable
+//! Consensus Algorithm* (2014), section 5.2.
 
 mod ends;
 
@@ -43,7 +45,7 @@ use super::harms::harm;
 use super::{Claim, DialOf, Dials, Evidence, Question, STEADY, Scene, Scope, Stage, Verdict};
 use ends::ends;
 
-/// The scene.
+/// The scene about the FLP impossibility result.
 pub static SCENE: Scene = Scene {
     id: "undecided",
     number: "3.5",
@@ -72,14 +74,14 @@ pub(super) static ENTRY: Entry = Entry {
     ..Entry::of(&SCENE)
 };
 
-/// What the network does to words.
+/// How the network treats the nodes' messages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Network {
-    /// They come as they are sent.
+    /// Messages arrive without extra delay.
     AsItComes,
-    /// In each round two of them are held back.
+    /// An adversary delays two messages in each round.
     Against,
-    /// Those of S1 never come.
+    /// All messages from satellite S1 are lost.
     Silence,
 }
 
@@ -106,20 +108,21 @@ const COIN: DialOf<bool> = choices!(
     "take-0",
 );
 
-/// The satellites, and what each is for at first.
+/// The initial value of each satellite.
 const VALUES: [u8; 3] = [0, 1, 1];
 const S1: NodeId = NodeId(0);
 const S2: NodeId = NodeId(1);
 const S3: NodeId = NodeId(2);
 
-/// How long a word takes between two of them. All come within a half of a round, each at an instant of its own.
+/// The one-way latency between each pair of satellites. The values differ, and all messages arrive within
+/// half a round.
 const WAYS: [(NodeId, NodeId, Duration); 3] =
     [(S1, S2, Duration::millis(9)), (S1, S3, Duration::millis(10)), (S2, S3, Duration::millis(11))];
 
-/// So long a word is held back until the others have passed it.
+/// The delay that the adversary adds to a message, enough for the other messages to overtake it.
 const HELD: Duration = Duration::millis(3);
 
-/// How many rounds a run can have.
+/// The maximum number of rounds in a run.
 const ROUNDS: u32 = 100;
 
 fn stage(dials: Dials<'_>) -> Stage {
@@ -145,13 +148,14 @@ fn stage(dials: Dials<'_>) -> Stage {
     }
 }
 
-/// What the network does by itself. Of two nodes each tells the other one word in each half.
+/// Builds the script that drops or delays messages. Each node sends each other node one message per half
+/// round.
 fn script(network: Network) -> Script {
     let mut script = Script::default();
     match network {
         Network::AsItComes => {}
         Network::Silence => {
-            // Its first words are under way already.
+            // S1's first messages are already in flight.
             for to in [S2, S3] {
                 script.act(Duration::ZERO, Act::Drop(MessageRef { from: S1, to, nth: 0, copy: 0 }));
             }
@@ -168,7 +172,7 @@ fn script(network: Network) -> Script {
     script
 }
 
-/// Who ends the vote, and who keeps it from ending.
+/// A table of whether the vote terminates under each network behaviour, with and without a random coin.
 static BOARD: Board = Board {
     id: "ends",
     scene: "undecided",
@@ -200,14 +204,14 @@ static BOARD: Board = Board {
     ],
 };
 
-/// Any word may take any time, for two rounds.
+/// An exhaustive search of two rounds with arbitrary message delays.
 static ORDERS: EveryOrder = EveryOrder {
     scene: "undecided",
     claim: "agree",
     sets: &[("undecided.network", "as-it-comes")],
     losses: 0,
     crashes: 0,
-    // A node goes on from a half of a round when its time is up.
+    // A node needs its timer to leave each phase, so this limits the search to two rounds.
     loses_patience: |node| node.program::<Vote>().is_some_and(|vote| vote.round() <= 2),
     within: say!("orders.undecided"),
     notes: None,
@@ -269,14 +273,14 @@ static CLAIMS: [Claim; 5] = [
     },
 ];
 
-/// Who decided what, in order.
+/// Returns each decision event with the decided value, in order.
 fn decisions(trace: &Trace) -> impl Iterator<Item = (EventId, u32)> {
     let is_it =
         |event: &EventId| trace.kind(*event) == EventKind::Decide && trace.label_word(*event) == DECIDES;
     trace.events().filter(is_it).filter_map(|event| Some((event, trace.label_number(event)?)))
 }
 
-/// How long they have been kept from deciding, and which decisions are still possible.
+/// Returns a status line with the number of rounds so far and the decisions that are still possible.
 fn score(engine: &Engine) -> String {
     let round = rounds(engine.trace()).len();
     if let Some((event, value)) = decisions(engine.trace()).next() {
@@ -295,7 +299,8 @@ fn score(engine: &Engine) -> String {
     }
 }
 
-/// The time of the critical step in milliseconds: the first turn after which a complete search finds only one decision.
+/// Returns the time in milliseconds of the critical step: the first turn after which an exhaustive search
+/// finds only one possible decision.
 fn critical_ms(run: &Evidence<'_>) -> Option<u32> {
     let mut engine = run.spec.start();
     while engine.turns() < run.engine.turns() && engine.step().is_ok() {
@@ -307,7 +312,7 @@ fn critical_ms(run: &Evidence<'_>) -> Option<u32> {
     None
 }
 
-/// Whether none of them backed a value when they last could.
+/// Returns whether every node backed no value in its most recent second-phase message.
 fn nobody_backed(trace: &Trace) -> bool {
     let sends = trace.events().filter(|event| trace.kind(*event) == EventKind::Send);
     let said = sends.map(|event| (trace.node(event), trace.label_word(event)));
@@ -315,7 +320,8 @@ fn nobody_backed(trace: &Trace) -> bool {
     last.len() == VALUES.len() && last.values().all(|word| *word == BACKS_NONE)
 }
 
-/// Whose word let a node decide in a round: the first that it heard in the second half.
+/// Returns a sentence naming the sender of the message that let a node decide: the first that it received in
+/// the round's second phase.
 fn heard_first(trace: &Trace, decision: EventId, round: usize) -> String {
     let (node, half) = (trace.node(decision), 2 * round as u32 - 1);
     let mut heard = trace.events().take(decision.index()).filter(|event| {
@@ -330,7 +336,8 @@ fn heard_first(trace: &Trace, decision: EventId, round: usize) -> String {
     })
 }
 
-/// What the three were for at the beginning of each round that all of them have begun before anybody decided.
+/// Returns the three nodes' values at the start of each round that all of them began before the first
+/// decision.
 fn rounds(trace: &Trace) -> Vec<[u32; 3]> {
     let mut begun: BTreeMap<u32, BTreeMap<NodeId, u32>> = BTreeMap::new();
     let decided = decisions(trace).next().map_or(trace.len(), |(event, _)| event.index());
@@ -347,7 +354,8 @@ fn rounds(trace: &Trace) -> Vec<[u32; 3]> {
     begun.into_values().map_while(values).collect()
 }
 
-/// Two rounds that began alike, counted from 0, between which every word has arrived.
+/// Returns the 0-based indices of two rounds that started with the same values, such that all messages sent
+/// in between have arrived.
 fn repeated(trace: &Trace) -> Option<(usize, usize)> {
     let rounds = rounds(trace);
     let has_arrived = |first: usize, second: usize| {
@@ -406,7 +414,7 @@ mod tests {
         );
         let lost = trace.message_ids().filter(|message| trace.state(*message) == MessageState::Lost).count();
         assert_eq!((lost, repeated(trace)), (0, Some((0, 1))));
-        // Wherever the run is stopped, both ends are open.
+        // Both decisions remain possible at every step.
         let mut engine =
             RunSpec::of(&SCENE).with_dials(&[("undecided.network", "against-them")]).expect("a dial").start();
         for _ in 0..200 {

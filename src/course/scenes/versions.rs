@@ -1,23 +1,25 @@
-//! A new version takes hold with one agency before the other, and a number changes its meaning at the border.
+//! One agency deploys a new version before the other, so the two interpret the same number in different
+//! units.
 //!
 //! # What it does
-//! Four stations keep account of each other's burns: P1 and P2 belong to Perigee, M1 and M2 to Meridian. After 5 seconds
-//! Perigee installs version 2, which reckons in newton seconds; Meridian follows 8 seconds later and reckons in
-//! pound-force seconds until then. The dial `custom` says what is written into a report, and `readers`
-//! whether it goes to all others or to one of the other agency.
+//! Four stations record each other's burns: P1 and P2 belong to Perigee, M1 and M2 to Meridian. After 5
+//! seconds, Perigee installs version 2, which uses newton seconds. Meridian follows 8 seconds later, and uses
+//! pound-force seconds until then. The dial `custom` selects the report format, and `readers` whether a
+//! report goes to all other stations or to one station of the other agency.
 //!
 //! # The assumption it breaks
 //! There is one administrator, who installs a version everywhere at once.
 //!
 //! # What to look for
-//! From 5 s to 13 s two versions speak with each other. Bare numbers are noted 4.45 times too large or too small, and
-//! nobody complains. Strict versions lose all reports between the agencies. With both numbers in a report, or a version
-//! that both can read, nothing happens at all, which is the aim.
+//! From 5 s to 13 s, the two versions communicate with each other. Bare numbers are silently recorded 4.45
+//! times too large or too small. Strict version checks reject all reports between the agencies. If a report
+//! contains both numbers, or uses a version that both sides can read, the rollout has no visible effect,
+//! which is the aim.
 //!
 //! # Sources
-//! *Mars Climate Orbiter Mishap Investigation Board, Phase I Report* (NASA 1999): the ground's software gave pound-force
-//! seconds where newton seconds were agreed. Rollouts by steps: *Site Reliability Engineering* (Beyer and others 2016),
-//! chapter 8.
+//! *Mars Climate Orbiter Mishap Investigation Board, Phase I Report* (NASA 1999): the ground software
+//! produced pound-force seconds where newton seconds were specified. Staged rollouts: *Site Reliability
+//! Engineering* (Beyer and others 2016), chapter 8.
 
 use std::sync::Arc;
 
@@ -33,7 +35,7 @@ use super::extras::{Entry, breach};
 use super::harms::harm;
 use super::{Claim, DialOf, Dials, Question, Scene, Scope, Stage, Verdict};
 
-/// The scene.
+/// The scene about version skew during a rollout.
 pub static SCENE: Scene = Scene {
     id: "versions",
     number: "1.5",
@@ -100,7 +102,7 @@ const NODES: usize = 4;
 const WAY: Duration = Duration::millis(120);
 const EVERY: Duration = Duration::secs(2);
 const END: Duration = Duration::secs(20);
-/// The last report of which it is asked whether it was noted.
+/// Reports sent after this time are not required to have been recorded.
 const LAST: Duration = Duration::secs(19);
 
 fn stage(dials: Dials<'_>) -> Stage {
@@ -161,7 +163,8 @@ static CLAIMS: [Claim; 4] = [
     },
 ];
 
-/// The first note of another impulse than the one that was fired, to within the rounding of the labels.
+/// Returns the first event that records an impulse different from the one fired, allowing for rounding in the
+/// labels.
 fn misread(trace: &Trace) -> Option<EventId> {
     trace.events().find(|&note| {
         let Some(unit) = NOTED.iter().position(|word| *word == trace.label_word(note)) else { return false };
@@ -175,12 +178,13 @@ fn misread(trace: &Trace) -> Option<EventId> {
     })
 }
 
-/// Where the report was sent that a note is about.
+/// Returns the send event of the report that was recorded at `note`.
 fn sent(trace: &Trace, note: EventId) -> Option<EventId> {
     trace.sent(trace.message(trace.previous(note)?)?)
 }
 
-/// Reports that came to their receiver in time, or never, and were not noted there: where they were sent.
+/// Returns the send events of the reports that have had time to arrive but were never recorded, including
+/// lost ones.
 fn ignored(trace: &Trace) -> impl Iterator<Item = EventId> {
     let noted: std::collections::BTreeSet<EventId> = trace
         .events()
@@ -191,7 +195,7 @@ fn ignored(trace: &Trace) -> impl Iterator<Item = EventId> {
         trace.kind(*event) == EventKind::Send && trace.label_word(*event).starts_with(REPORT)
     };
     let is_due = |event: &EventId| {
-        // What was sent just now is under way.
+        // A recently sent report may still be in flight.
         let at = trace.at(*event);
         at.since_epoch() <= LAST && trace.now().since(at) > Duration::millis(500)
     };

@@ -1,7 +1,7 @@
-//! The complete search: every pattern of captured messengers, each played out.
+//! An exhaustive search that simulates every pattern of captured messengers.
 //!
-//! A pattern says of each messenger whether it is captured if it is ever sent. With so few of them all patterns
-//! can be tried, and "there is one" or "there is none" is no guess. Must not know the generals' rule.
+//! A pattern specifies, for each messenger, whether it is captured if it is ever sent. There are few enough
+//! patterns to try them all, so the result is exact. Must not depend on the generals' decision rule.
 
 use std::sync::Arc;
 
@@ -12,8 +12,8 @@ use lightcone_programs::general::{ATTACK, Rule};
 use super::{FIRST, SECOND, war};
 use crate::scenes::Stage;
 
-/// The patterns with which one general attacks and the other does not, each as the numbers of the messengers that
-/// are captured. No assumption is broken but the one about losses.
+/// Returns the loss patterns in which exactly one general attacks, each as a bit mask of the captured
+/// messengers. No other faults are enabled.
 pub(super) fn parting(acknowledgements: u32, rule: Rule) -> Vec<u32> {
     let all = (acknowledgements + 1).min(20);
     let Stage { nodes, topology, spawn, script, horizon, stay_least, limits } = war(acknowledgements, rule);
@@ -27,7 +27,7 @@ pub(super) fn parting(acknowledgements: u32, rule: Rule) -> Vec<u32> {
     (0..1_u32 << all).filter(parts).collect()
 }
 
-/// Plays a run to its end in which the messengers of a pattern are captured: that with number n for bit n - 1.
+/// Runs `engine` to the end, dropping messenger n if bit n - 1 of `pattern` is set.
 fn play(engine: &mut Engine, pattern: u32) {
     loop {
         let trace = engine.trace();
@@ -36,7 +36,7 @@ fn play(engine: &mut Engine, pattern: u32) {
         let under_way = engine.in_flight();
         let captured = under_way.iter().find(|packet| is_captured(number(packet.message)));
         match captured.map(|packet| Act::Drop(packet.name)) {
-            // What is in flight can be dropped.
+            // Dropping a message in flight cannot fail.
             Some(act) => drop(engine.act(&act)),
             None => {
                 if engine.step().is_err() {
@@ -67,10 +67,10 @@ mod tests {
     fn for_every_number_of_acknowledgements_there_is_a_pattern_that_parts_them() {
         for acknowledgements in 0..=9 {
             let all = acknowledgements + 1;
-            // Worked out by hand: whoever waits for all is parted from the other only by the loss of the last.
+            // Generals who require all messengers disagree only if exactly the last one is lost.
             assert_eq!(parting(acknowledgements, Rule::All), [1 << (all - 1)], "{acknowledgements}");
-            // Who is content with one is parted when the first came and the second did not, whatever would have
-            // followed; where there is no second, when the first did not.
+            // Generals who require one messenger disagree if the first arrives and the second does not,
+            // regardless of the rest. With only one messenger, they disagree if it is lost.
             let one = parting(acknowledgements, Rule::One);
             let expected: Vec<u32> = (0..1_u32 << all)
                 .filter(|pattern| if all == 1 { *pattern == 1 } else { pattern & 0b11 == 0b10 })

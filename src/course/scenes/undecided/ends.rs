@@ -1,8 +1,10 @@
-//! Which decisions are still possible, by complete search: every order in which words can arrive, from where a run stands.
+//! Finds which decisions are still possible in a run, by searching all orders of message delivery from its
+//! current state.
 //!
-//! Two things keep it small. A word matters only when its receiver has come to the half that it belongs to, so it waits until
-//! then. And what a node does does not depend on how its rounds are counted, so they are counted from the slowest node on:
-//! however long the vote may go on, there are only so many states. Must not know how long a way takes.
+//! Two reductions keep the search small. First, a message is delivered only once its receiver has reached the
+//! phase that it belongs to. Second, a node's behaviour does not depend on absolute round numbers, so rounds
+//! are counted relative to the slowest node. This keeps the number of states finite however long the vote
+//! lasts. Must not depend on latency.
 
 use std::cell::Cell;
 use std::collections::{BTreeSet, VecDeque};
@@ -11,29 +13,30 @@ use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::{Engine, InFlight, Incoming};
 use lightcone_programs::vote::{Told, Vote};
 
-/// The nodes, each `None` while it is down, and the words under way with sender and receiver, ascending.
+/// A search state: the nodes (`None` while down), and the sorted messages in flight as
+/// `(sender, receiver, message)`.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 struct State {
     nodes: Vec<Option<Vote>>,
     words: Vec<(NodeId, NodeId, Told)>,
 }
 
-/// What a vote can still come to.
+/// The decisions that a vote can still reach.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct Ends {
-    /// Whether some order of the words leads to 0, and whether some leads to 1.
+    /// Whether some delivery order leads to the decision 0, and whether some leads to 1.
     pub(super) open: [bool; 2],
-    /// How many states were looked at.
+    /// The number of states visited.
     pub(super) states: usize,
-    /// Whether that were all, or as many as it took to find both.
+    /// Whether the result is exact: the search either visited all states or found both decisions.
     pub(super) is_certain: bool,
 }
 
-/// So many states are looked at. Without coins there are never as many; where coins fall for ever while one node hears nothing,
-/// there is no end of them, but both decisions are near then.
+/// The maximum number of states to visit. It is never reached without coin tosses. With them, the states are
+/// unbounded if one node hears nothing, but both decisions are then found quickly.
 const MAX_STATES: usize = 20_000;
 
-/// What the vote of a run can still come to if nobody crashes and nothing more is lost.
+/// Returns the decisions that a run can still reach, assuming no further crashes or losses.
 pub(super) fn ends(engine: &Engine) -> Ends {
     let nodes = NodeId::first(engine.setup().nodes.len());
     let nodes = nodes.map(|node| engine.program::<Vote>(node).cloned()).collect();
@@ -47,7 +50,7 @@ pub(super) fn ends(engine: &Engine) -> Ends {
 }
 
 fn search(start: State) -> Ends {
-    // A node may have heard enough already, and only wait for its half to end.
+    // A node may already have enough messages, and only be waiting for its phase to end.
     let nodes = NodeId::first(start.nodes.len());
     let go_on = |states: Vec<State>, node| states.into_iter().flat_map(|it| it.after_tosses(node)).collect();
     let (mut ends, mut seen) = (Ends::default(), BTreeSet::new());
@@ -58,7 +61,7 @@ fn search(start: State) -> Ends {
             continue;
         }
         match state.decided() {
-            // Nobody decides otherwise after that.
+            // No node can decide differently from here on, so stop expanding.
             Some(value) => ends.open[usize::from(value)] = true,
             None => state.nexts(&mut open),
         }
@@ -73,7 +76,7 @@ impl State {
         self.nodes.iter().flatten().find_map(Vote::decided)
     }
 
-    /// The states after each word that can be heard next.
+    /// Appends the successor states for each message that can be delivered next.
     fn nexts(&self, into: &mut VecDeque<Self>) {
         for (place, &(from, to, told)) in self.words.iter().enumerate() {
             let mut next = self.clone();
@@ -87,7 +90,7 @@ impl State {
         }
     }
 
-    /// A node goes on as far as it can. Where it tosses a coin, there are two ways.
+    /// Advances `node` as far as it can go and returns the resulting states, branching at each coin toss.
     fn after_tosses(self, node: NodeId) -> Vec<Self> {
         let (mut open, mut done) = (vec![self], Vec::new());
         while let Some(state) = open.pop() {
@@ -116,7 +119,7 @@ impl State {
         done
     }
 
-    /// The same with rounds counted from the slowest node on, and without words that nobody needs.
+    /// Normalises the state by counting rounds relative to the slowest node and dropping obsolete messages.
     fn settled(mut self) -> Self {
         let first = self.nodes.iter().flatten().filter(|node| !node.is_silent()).map(Vote::round).min();
         let by = first.unwrap_or(1) - 1;
@@ -134,7 +137,7 @@ impl State {
 mod tests {
     use super::*;
 
-    /// The three at the beginning of a round, with all their words under way.
+    /// Creates the state of three nodes at the start of a round, with all their messages in flight.
     fn round_of(values: [u8; 3], has_coin: bool) -> State {
         let others = |node: NodeId| NodeId::first(3).filter(move |other| *other != node);
         let vote = |node: NodeId| Vote::new(others(node).collect(), values[node.index()], has_coin);
@@ -152,7 +155,7 @@ mod tests {
             let ones = values.iter().filter(|value| **value == 1).count();
             assert!(ends.is_certain);
             assert_eq!(ends.open, [ones < 3, ones > 1], "{values:?}");
-            // With a coin only those who agree already are certain of their end.
+            // With a coin, the decision is fixed only if all nodes already agree.
             assert_eq!(search(round_of(values, true)).open, [ones < 3, ones > 0], "{values:?}");
         }
     }
@@ -171,7 +174,8 @@ mod tests {
         assert!(seen.len() > 500, "{}", seen.len());
     }
 
-    /// One round by hand: whom each hears first in each half, what each backs, what each is for afterwards, and who decides.
+    /// Plays one round, where `first` and `then` give the peer that each node hears first in the two phases.
+    /// Returns the values that the nodes back, their new values and their decisions.
     fn play(values: &str, first: &str, then: &str) -> String {
         let digits = |text: &str| {
             <[u8; 3]>::try_from(text.bytes().map(|it| it - b'0').collect::<Vec<_>>()).expect("three")
