@@ -391,7 +391,7 @@ mod tests {
     }
 
     #[test]
-    fn left_alone_they_decide_0_and_without_s1_they_decide_1_at_once() {
+    fn nodes_decide_0_by_default_and_1_when_s1_is_silent() {
         let (_, alone) = run(35, &[]);
         assert!(!nobody_backed(alone.trace()), "in the second round all back 0");
         let mut engine = RunSpec::of(&SCENE).start();
@@ -405,7 +405,7 @@ mod tests {
     }
 
     #[test]
-    fn two_words_held_back_in_each_round_keep_them_undecided_to_the_end() {
+    fn delaying_two_messages_per_round_prevents_any_decision() {
         let (_, engine) = run(35, &[("network", 1)]);
         let trace = engine.trace();
         assert!(decided(&engine).is_empty());
@@ -434,7 +434,7 @@ mod tests {
     }
 
     #[test]
-    fn a_coin_ends_it_though_the_network_plays_against_them() {
+    fn random_coin_terminates_despite_the_adversary() {
         let mut taken: Vec<usize> = (0..200)
             .map(|seed| {
                 let (_, engine) = run(seed, &[("network", 1), ("coin", 1)]);

@@ -64,7 +64,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn for_every_number_of_acknowledgements_there_is_a_pattern_that_parts_them() {
+    fn some_loss_causes_disagreement_for_any_number_of_acknowledgements() {
         for acknowledgements in 0..=9 {
             let all = acknowledgements + 1;
             // Generals who require all messengers disagree only if exactly the last one is lost.
@@ -87,7 +87,7 @@ mod tests {
     }
 
     #[test]
-    fn with_nothing_captured_both_attack() {
+    fn generals_agree_when_no_messenger_is_captured() {
         for acknowledgements in 0..=5 {
             assert!(!parting(acknowledgements, Rule::All).contains(&0));
             assert!(!parting(acknowledgements, Rule::One).contains(&0));

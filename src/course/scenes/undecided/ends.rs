@@ -148,7 +148,7 @@ mod tests {
     }
 
     #[test]
-    fn both_ends_stay_open_exactly_as_long_as_two_are_for_1() {
+    fn both_decisions_are_possible_exactly_when_two_nodes_have_1() {
         for bits in 0..8_u8 {
             let values = [bits >> 2 & 1, bits >> 1 & 1, bits & 1];
             let ends = search(round_of(values, false));
@@ -161,7 +161,7 @@ mod tests {
     }
 
     #[test]
-    fn in_no_order_and_no_number_of_rounds_do_two_decide_differently() {
+    fn no_delivery_order_leads_to_different_decisions() {
         let (mut seen, mut open) = (BTreeSet::new(), VecDeque::new());
         open.extend((0..8_u8).map(|bits| round_of([bits >> 2 & 1, bits >> 1 & 1, bits & 1], false)));
         while let Some(state) = open.pop_front() {
@@ -199,7 +199,7 @@ mod tests {
     }
 
     #[test]
-    fn a_round_ends_as_worked_out_by_another_model() {
+    fn round_results_match_an_independent_model() {
         let rounds = [
             ("011", "211", "211", "––– 000 –––"),
             ("011", "212", "211", "––1 001 –––"),
