@@ -1,13 +1,14 @@
-//! The edges that every valid order of the items has. A cycle among them refutes a level without a search; otherwise they
-//! prune the search.
+//! Infers the precedence edges that every valid ordering of the items must respect. A cycle among them
+//! refutes a level without a search; otherwise they prune the search.
 //!
-//! A read of a value that one item wrote comes after that item, and no other write of the key lies between the two: a
-//! [`Gap`]. So a write that precedes the end of a gap precedes its start too, and one that follows its start follows its
-//! end. Both rules are applied until they add nothing.
+//! If only one item wrote a value, a read of that value comes after that item, with no other write of the key
+//! in between. Such a pair is a [`Gap`], and two rules follow from it. A write that precedes the end of a gap
+//! also precedes its start, and a write that follows its start also follows its end. Both rules are applied
+//! until they add no more edges.
 //!
-//! Sources: K. Kingsbury and P. Alvaro, "Elle: Inferring Isolation Anomalies from Experimental Observations" (2020), for
-//! the versions of registers and lists; C. Tan and others, "Cobra: Making Transactional Key-Value Stores Verifiably
-//! Serializable" (2020), for the two rules.
+//! Sources: K. Kingsbury and P. Alvaro, "Elle: Inferring Isolation Anomalies from Experimental Observations"
+//! (2020), for the versions of registers and lists; C. Tan and others, "Cobra: Making Transactional Key-Value
+//! Stores Verifiably Serializable" (2020), for the two rules.
 
 mod graph;
 mod versions;
@@ -19,31 +20,34 @@ use super::{Budget, History, Value};
 use graph::{Adjacency, Edge, Graph};
 use versions::Versions;
 
-/// Reachability is computed for 64 times this many writers at once, which bounds its memory.
+/// The number of 64-bit words in a reachability bit set. Writers are processed in blocks of `64 * WORDS` to
+/// bound memory.
 const WORDS: usize = 16;
 
-/// The most edges that one gap adds for one block of writers in a pass. The others mostly follow from these.
+/// A limit on the edges that one gap adds per block of writers in one pass. Most further edges would follow
+/// by transitivity.
 const MAX_ADDED: usize = 3;
 
-/// The work charged for one operation on a [`Row`], and for a new edge, which bounds the memory of the edges.
+/// The work units charged per operation on a [`Row`]. `NEW_EDGE_COST` is charged per new edge, which bounds
+/// the memory used by edges.
 const ROW_COST: usize = 3;
 const NEW_EDGE_COST: usize = 100;
 
-/// A set of the writers of one block.
+/// A bit set over the writers of one block.
 type Row = [u64; WORDS];
 
-/// Two items between which no other item writes a certain key.
+/// A pair of items between which no other item may write a particular key.
 #[derive(Clone, Copy, Debug)]
 struct Gap {
     from: u32,
     to: u32,
 }
 
-/// Adds the forced edges to the items, as far as the budget goes, and makes each optional item mandatory that a mandatory
-/// one reads from. Keys from `keys` on are locks.
+/// Adds the inferred precedence edges to `items`, as far as the budget allows. An optional item becomes
+/// mandatory if a mandatory one reads from it. Key indices from `keys` on denote locks.
 ///
 /// # Errors
-/// Items that contradict each other, whatever the others read.
+/// Returns a set of items that contradict each other, regardless of what the other items read.
 pub(super) fn add_edges(
     items: &mut Vec<Item>,
     keys: usize,
@@ -62,7 +66,7 @@ pub(super) fn add_edges(
     items.iter_mut().zip(needed).for_each(|(item, is_needed)| item.is_free = !is_needed);
     items.resize(graph.len(), Item::default());
     graph.edges[given..].iter().for_each(|edge| items[edge.from as usize].then.push(edge.to));
-    // An item is as urgent as the most urgent one that waits for it.
+    // Each item inherits the best rank among its successors.
     for &item in order.iter().rev() {
         let own = &items[item as usize];
         let rank = if own.steps.is_empty() { u32::MAX } else { own.rank };
@@ -71,7 +75,8 @@ pub(super) fn add_edges(
     Ok(())
 }
 
-/// Applies the two rules in turn. Returns a topological order, or the nodes to blame for a cycle.
+/// Applies the two inference rules alternately until they add no edges or the budget runs out. Returns a
+/// topological order, or the nodes responsible for a cycle.
 fn saturate(
     graph: &mut Graph,
     gaps: &[Vec<Gap>],
@@ -82,7 +87,7 @@ fn saturate(
     let (mut is_mirrored, mut idle_passes) = (true, 0);
     while idle_passes < 2 && !budget.is_spent() {
         let before = graph.edges.len();
-        // The other half is left for the proof of a cycle.
+        // Reserve half of the budget for explaining a cycle.
         budget.share(2, |budget| Pass::new(graph, &order, is_mirrored).run(gaps, written_keys, budget));
         if graph.edges.len() == before {
             idle_passes += 1;
@@ -94,13 +99,14 @@ fn saturate(
     Ok(order)
 }
 
-/// One application of the first rule to all gaps. On the mirrored graph it is the second rule.
+/// One pass of the rule that a write before the end of a gap also precedes its start. On the reversed graph,
+/// it applies the symmetric rule.
 struct Pass<'a> {
     graph: &'a mut Graph,
     is_mirrored: bool,
     order: Vec<u32>,
     incoming: Adjacency,
-    /// For each node the writers of the current block that reach it, itself included.
+    /// For each node, the writers of the current block that can reach it, including the node itself.
     rows: Vec<Row>,
 }
 
@@ -133,12 +139,12 @@ impl<'a> Pass<'a> {
         }
     }
 
-    /// Computes the rows for a block of writers, and returns the number of operations on rows.
+    /// Computes which writers of `block` reach each node, and returns the number of bit set operations used.
     fn reach(&mut self, block: &[u32]) -> usize {
         let (mut column, mut work) = (0, self.rows.len());
         for &node in &self.order {
             let mut row = Row::default();
-            // Nothing that stands before the block is reached from it.
+            // Nodes before the block in topological order cannot be reached from it.
             for &(earlier, _) in if column > 0 { self.incoming.of(node) } else { &[] } {
                 unite(&mut row, &self.rows[earlier as usize]);
                 work += 1;
@@ -152,7 +158,8 @@ impl<'a> Pass<'a> {
         work
     }
 
-    /// Puts the writers that precede the far end of a gap before its near end, and returns how many it looked at.
+    /// Adds edges so that writers which precede the gap's end also precede its start (reversed in a mirrored
+    /// pass). Returns the number of writers examined.
     fn close(&mut self, gap: Gap, block: &[u32], writers: &Row) -> usize {
         let (near, far) = if self.is_mirrored { (gap.to, gap.from) } else { (gap.from, gap.to) };
         let mut writers = *writers;

@@ -1,8 +1,8 @@
-//! Decides an isolation level, for each part of the transactions that shares no key with the rest.
+//! Checks an isolation level separately for each group of transactions that shares no key with the rest.
 //!
-//! That is exact. Strict serializability is linearizability with each part as one object, and so is local; the other three
-//! levels order no two transactions of different parts. An order that also keeps each session has no such locality, so it
-//! is sought for the whole history.
+//! This decomposition is exact. Strict serializability is linearizability with each group as one object, and
+//! is therefore local. The other three levels impose no order between groups. An ordering that also respects
+//! each client's session is not local, so it is sought for the whole history.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -15,13 +15,13 @@ use super::solver::{BUILD_COST, MAX_SMALL, Outcome, Part, Piece, Solver, few_ste
 use super::transactions::{self, Precedence, Transaction};
 use super::{Budget, Level, Line, Value, anomalies, forced};
 
-/// Transactions that share no key with the others. Their keys are numbered anew.
+/// A group of transactions that shares no key with any other. Its keys are renumbered from 0.
 struct Component {
     transactions: Vec<Transaction>,
     keys: usize,
 }
 
-/// A component with its items at a level.
+/// An independent group of transactions, with its search items for one isolation level.
 struct Problem<'a> {
     component: &'a Component,
     items: Vec<Item>,
@@ -43,7 +43,7 @@ fn operations_of<'a>(transactions: impl Iterator<Item = &'a Transaction>) -> Vec
     all
 }
 
-/// Splits transactions into the components that their keys connect, the smallest first.
+/// Splits transactions into components connected by shared keys, smallest first.
 fn components(all: Vec<Transaction>, keys: usize) -> Vec<Component> {
     let mut users = vec![Vec::new(); keys];
     for (nth, transaction) in all.iter().enumerate() {
@@ -80,7 +80,8 @@ fn components(all: Vec<Transaction>, keys: usize) -> Vec<Component> {
     components
 }
 
-/// The stricter orders that are tried before a level itself, since their search is much narrower.
+/// Returns the stricter ordering constraints to try before `level` itself, because their search space is much
+/// smaller.
 pub(super) const fn narrower_orders(level: Level) -> &'static [Precedence] {
     match level {
         Level::Serializable | Level::SnapshotIsolation | Level::ReadCommitted => {
@@ -118,7 +119,8 @@ impl Solver<'_> {
             }
         }
         let mut lines = Vec::new();
-        // One part may need another order than the rest. A short search for a refutation gains nothing by these.
+        // Each component may need a different stricter order. A short search for a refutation gains nothing
+        // from trying them.
         if components.len() > 1 && max_steps == MAX_STEPS {
             budget.share(2, |budget| {
                 problems.retain(|Problem { component: Component { transactions, keys }, .. }| {
@@ -147,8 +149,8 @@ impl Solver<'_> {
         }
     }
 
-    /// One order from those of the components. Each transaction stands at the latest call among it and its predecessors,
-    /// which keeps real time if each order does.
+    /// Merges the components' orderings into one. Each transaction is placed at the latest call time of
+    /// itself and its predecessors, which preserves real-time order if every input does.
     fn interleaved(&self, lines: &[Line], components: &[Component]) -> Vec<usize> {
         let mut calls = vec![0; self.operations.len()];
         for transaction in components.iter().flat_map(|it| &it.transactions) {
@@ -166,7 +168,8 @@ impl Solver<'_> {
         all.into_iter().map(|(_, _, operation)| operation).collect()
     }
 
-    /// The operations of a key that breaks the level by itself, which a search finds much sooner than with all keys.
+    /// Returns the operations of a key that violates `level` on its own, if a short search finds one. This is
+    /// much faster than searching all keys together.
     fn broken_key(&self, level: Level, kept: &[bool], budget: &mut Budget<'_>) -> Option<Vec<usize>> {
         let is_refuted = |part: &&Part| {
             let own = transactions::group(&part.operations, &part.kept);
@@ -175,7 +178,7 @@ impl Solver<'_> {
         self.parts(self.operations, kept).iter().find(is_refuted).map(Part::suspects)
     }
 
-    /// A stale read, where each operation lasts as long as its transaction.
+    /// Looks for a stale read, treating each operation as lasting for its whole transaction.
     fn stale_transaction(
         &self,
         all: &[Transaction],
@@ -191,7 +194,8 @@ impl Solver<'_> {
         budget.share(2, |budget| self.stale_read(&self.parts(&stretched, kept), budget))
     }
 
-    /// An order that keeps an isolation level and more pairs than it asks for, if a short search finds one.
+    /// Returns an ordering that satisfies both `level` and the extra constraints `order`, if a short search
+    /// finds one.
     pub(super) fn narrower(
         &self,
         level: Level,
@@ -223,7 +227,7 @@ impl Solver<'_> {
                         None
                     };
                 }
-                // Most writes take effect in the order of real time. Those on a cycle may need another one.
+                // Most writes take effect in real-time order. Exempt those on the cycle and retry.
                 Err(suspects)
                     if order == Precedence::Writers
                         && self.refutes(level, &suspects, budget) == Some(false) =>
@@ -261,10 +265,10 @@ impl Solver<'_> {
         }
     }
 
-    /// The items of a level with their forced edges.
+    /// Builds the search items for `level`, including the inferred edges.
     ///
     /// # Errors
-    /// The operations of transactions that break the level.
+    /// If inference finds a violation, returns the operations of the transactions involved.
     fn forced_items(
         &self,
         all: &[Transaction],
@@ -291,7 +295,7 @@ impl Solver<'_> {
         Err(operations_of(guilty.into_iter().map(|nth| &all[nth])))
     }
 
-    /// Searches items on so many keys and as many locks.
+    /// Searches for a valid ordering of `items`, which access `keys` keys and one lock per key.
     pub(super) fn search_items(
         &self,
         items: &[Item],

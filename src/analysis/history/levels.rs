@@ -1,61 +1,63 @@
-//! The levels of consistency: who stands in the order that a level asks for, and which pairs must not be swapped.
+//! Consistency levels, each defined by what its orderings contain and which pairs must stay in order.
 //!
-//! | level | how many orders | who stands in it | which pairs keep their order |
+//! | Level | Orderings | Contents | Required order |
 //! |---|---|---|---|
-//! | linearizable | one for all | all operations | one had ended before the other began |
-//! | sequential | one for all | all operations | two of one client |
-//! | causal | one for each client | its reads, and all writes | whatever is a cause of the other |
-//! | writes follow reads | one for each client | the same | its reads; and a write before what its reader wrote next |
-//! | monotonic writes | one for each client | the same | its reads; and the writes of each client |
-//! | monotonic reads | one for each client | the same | its reads |
-//! | read your writes | one for each client | the same | its own write before its own later read |
-//! | strictly serializable | one for all | all transactions, each as one | one had ended before the other began |
-//! | serializable | one for all | all transactions, each as one | none |
-//! | snapshot isolation | one for all | the start and the commit of each transaction | start before commit; two writers of a key do not overlap |
-//! | read committed | one for all | each read, and the commit of each transaction | a read before the commit of its transaction |
+//! | Linearizable | One | All operations | Real time: one ended before the other began |
+//! | Sequential | One | All operations | Each client's program order |
+//! | Causal | Per client | Its reads, all writes | Causes before effects |
+//! | Writes follow reads | Per client | As above | Its reads; a write before its reader's later writes |
+//! | Monotonic writes | Per client | As above | Its reads; each client's writes |
+//! | Monotonic reads | Per client | As above | Its reads |
+//! | Read your writes | Per client | As above | Its writes before its later reads |
+//! | Strictly serializable | One | Whole transactions | Real time |
+//! | Serializable | One | Whole transactions | None |
+//! | Snapshot isolation | One | Starts and commits | Start before commit; writers of a key do not overlap |
+//! | Read committed | One | Reads and commits | A read before its transaction's commit |
 //!
-//! At every level an operation without an answer stands before nothing that its client does later. Linearizable is checked
-//! key by key, and the isolation levels by parts that share no key. The others need the whole history, since a client's
-//! order connects the keys.
+//! At every level, an operation without a reply need not precede its client's later operations.
+//! Linearizability is checked key by key, and the isolation levels by groups of transactions that share no
+//! key. The other levels need the whole history, because a client's program order connects the keys.
 //!
-//! Sources: M. Herlihy and J. Wing, "Linearizability" (1990), also for the keys; L. Lamport, "How to Make a Multiprocessor
-//! Computer That Correctly Executes Multiprocess Programs" (1979); M. Ahamad and others, "Causal memory" (1995); D. Terry
-//! and others, "Session Guarantees for Weakly Consistent Replicated Data" (1994); C. Papadimitriou, "The Serializability of
-//! Concurrent Database Updates" (1979).
+//! Sources: M. Herlihy and J. Wing, "Linearizability" (1990), also for checking by key; L. Lamport, "How to
+//! Make a Multiprocessor Computer That Correctly Executes Multiprocess Programs" (1979); M. Ahamad and
+//! others, "Causal memory" (1995); D. Terry and others, "Session Guarantees for Weakly Consistent Replicated
+//! Data" (1994); C. Papadimitriou, "The Serializability of Concurrent Database Updates" (1979).
 
 use lightcone_words::say;
 
 use super::Value;
 
-/// What a store can promise, the strongest first.
+/// A consistency or isolation level that a store can guarantee. Within each family, the strongest comes
+/// first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Level {
-    /// Every operation takes effect at one moment between its call and its answer.
+    /// Every operation takes effect at a single instant between its call and its reply.
     Linearizable,
-    /// There is one order for all, in which each client's operations stand as it called them.
+    /// All clients observe one total order, which respects each client's program order.
     Sequential,
-    /// Nobody sees an effect before its cause.
+    /// No client observes an effect before its cause.
     Causal,
-    /// What a client writes after a read comes after what it had read, for everybody.
+    /// All clients observe a client's write after the writes that this client had read before.
     WritesFollowReads,
-    /// The writes of a client come in its order, for everybody.
+    /// All clients observe each client's writes in the order in which they were issued.
     MonotonicWrites,
-    /// A client that has read something never reads what is older.
+    /// Once a client has read a value, it never reads an older one.
     MonotonicReads,
-    /// A client reads what it wrote, or something newer.
+    /// A client's read returns its own latest write, or something newer.
     ReadYourWrites,
-    /// Transactions take effect one after the other, each between its call and its answer.
+    /// Transactions take effect one at a time, each between its call and its reply.
     StrictlySerializable,
-    /// Transactions take effect one after the other, in any order.
+    /// Transactions take effect one at a time, in any order.
     Serializable,
-    /// A transaction reads from one snapshot, and no other writes one of its keys between that snapshot and its commit.
+    /// A transaction reads from one snapshot, and no other transaction writes a key that it writes between
+    /// that snapshot and its commit.
     SnapshotIsolation,
-    /// A transaction reads only what was committed before its own commit, and its own writes.
+    /// A transaction reads only its own writes and values committed before its own commit.
     ReadCommitted,
 }
 
 impl Level {
-    /// What can be promised of single operations.
+    /// The consistency levels that apply to individual operations.
     pub const OPERATIONS: [Self; 7] = [
         Self::Linearizable,
         Self::Sequential,
@@ -66,19 +68,19 @@ impl Level {
         Self::ReadYourWrites,
     ];
 
-    /// The two levels at which transactions take effect one after the other.
+    /// The two serializable levels, at which transactions take effect one at a time.
     pub const TRANSACTIONS: [Self; 2] = [Self::StrictlySerializable, Self::Serializable];
 
-    /// What can be promised of transactions.
+    /// The isolation levels that apply to transactions.
     pub const ISOLATION: [Self; 4] =
         [Self::StrictlySerializable, Self::Serializable, Self::SnapshotIsolation, Self::ReadCommitted];
 
-    /// The level of this id.
+    /// Returns the level with the given ID, if any.
     pub fn named(id: &str) -> Option<Self> {
         Self::OPERATIONS.into_iter().chain(Self::ISOLATION).find(|level| level.id() == id)
     }
 
-    /// The name in exported verdicts and in links.
+    /// Returns the level's name in exported verdicts and links.
     pub const fn id(self) -> &'static str {
         match self {
             Self::Linearizable => "linearizable",
@@ -95,7 +97,7 @@ impl Level {
         }
     }
 
-    /// The field's name for it.
+    /// Returns the level's standard name, for display.
     pub const fn title(self) -> &'static str {
         match self {
             Self::Linearizable => say!("level.linearizable"),
@@ -112,7 +114,7 @@ impl Level {
         }
     }
 
-    /// What it promises, in a sentence.
+    /// Returns a one-sentence description of the level's guarantee.
     pub const fn promise(self) -> &'static str {
         match self {
             Self::Linearizable => say!("level.linearizable.says"),
@@ -129,7 +131,7 @@ impl Level {
         }
     }
 
-    /// Whether a history that keeps this level keeps the other one too.
+    /// Returns whether every history that satisfies this level also satisfies `other`.
     pub const fn implies(self, other: Self) -> bool {
         match self {
             Self::Linearizable | Self::Sequential | Self::Causal => {
@@ -143,44 +145,46 @@ impl Level {
     }
 }
 
-/// An order that proves that a level is kept.
+/// An ordering of operations which proves that a consistency level is satisfied.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Line {
-    /// Whose order it is; `None` if it is one for all.
+    /// The client whose view this ordering is, or `None` if all clients share it.
     pub client: Option<u16>,
-    /// The places of the operations in it. Writes that nobody needs to have happened are left out where they had no answer.
+    /// The operation indices, in order. Unanswered writes are omitted unless they must have taken effect.
     pub order: Vec<usize>,
 }
 
-/// Why a level could not be judged.
+/// The reason why a consistency level could not be decided.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Doubt {
-    /// The search came to its limit.
+    /// The search reached its work limit.
     Limit,
-    /// Somebody read this value, and it was written more than once: nobody can tell which write was read.
+    /// This value was read, but was written more than once, so the read's source is ambiguous.
     Twice(Value),
-    /// Reads go back already, and what contradicts itself has no two writes of a client, nor a write after a read.
+    /// Monotonic reads are already violated, and the counterexample says nothing about write order: no client
+    /// in it writes after another of its operations.
     OnlyReads,
 }
 
-/// Whether a history keeps a level.
+/// The result of checking a history against a consistency level.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Verdict {
-    /// It does, and these orders show it.
+    /// The level is satisfied, as these orderings prove.
     Kept(Vec<Line>),
-    /// No order is right. [`History::least`](super::History::least) gives the least operations that forbid it.
+    /// The level is violated: no valid ordering exists. [`History::least`](super::History::least) returns a
+    /// small counterexample.
     Broken,
-    /// It was not decided.
+    /// The check was inconclusive, for the given reason.
     Undecided(Doubt),
 }
 
 impl Verdict {
-    /// Whether the level is kept for certain.
+    /// Returns whether the level is proven to be satisfied.
     pub const fn is_kept(&self) -> bool {
         matches!(self, Self::Kept(_))
     }
 
-    /// Whether the level is broken for certain.
+    /// Returns whether the level is proven to be violated.
     pub const fn is_broken(&self) -> bool {
         matches!(self, Self::Broken)
     }

@@ -1,11 +1,13 @@
-//! Names the anomaly that a witness shows, by the weakest demand that the witness cannot meet.
+//! Classifies the anomaly in a witness (a small counterexample) by the weakest requirement that it cannot
+//! meet.
 //!
-//! | the witness has no order if | name |
-//! |---|---|
-//! | one transaction reads at its commit, and the others as read committed allows | read skew; on a single key a non-repeatable read, or a lost update if it reads once and writes that key |
-//! | all are serial, although it keeps snapshot isolation | write skew |
+//! - If no ordering lets one transaction read at its commit while the others are read committed, the
+//!   anomaly is read skew. On a single key it is a non-repeatable read, or a lost update if the
+//!   transaction reads the key once and writes it.
+//! - If the witness satisfies snapshot isolation but has no serial ordering, the anomaly is write skew.
 //!
-//! The first row is Adya's G-single, a cycle with one anti-dependency. Source: A. Adya, "Weak Consistency" (1999).
+//! The first case is Adya's G-single, a cycle with one anti-dependency. Source: A. Adya, "Weak Consistency"
+//! (1999).
 
 use std::collections::BTreeSet;
 
@@ -15,15 +17,16 @@ use super::solver::{Outcome, Solver};
 use super::transactions::{self, Precedence, Transaction};
 use super::{Action, Anomaly, Budget, ELEMENT, Level, Value, anomalies, forced};
 
-/// A witness of more operations than this gets no name.
+/// The maximum number of operations in a counterexample that is classified.
 const MAX_NAMED: usize = 200;
 
-/// The limits for naming one witness: in all, and of each search.
+/// The total work limit for classifying one counterexample. `MAX_STEPS` limits each search within it.
 const MAX_WORK: u64 = 100_000_000;
 const MAX_STEPS: usize = 20_000;
 
 impl Solver<'_> {
-    /// The anomaly that the witness of a broken isolation level shows. `keeps` tells which levels the history is known to keep.
+    /// Classifies a counterexample to an isolation level. `keeps` returns whether the history is known to
+    /// satisfy a level.
     pub(super) fn anomaly(
         &self,
         level: Level,
@@ -65,7 +68,8 @@ impl Solver<'_> {
         })
     }
 
-    /// Whether no order exists in which one transaction is atomic and the others are read committed.
+    /// Returns whether it is provably impossible to order the transactions so that `reader` is atomic and the
+    /// others are read committed.
     fn cannot_read_at_commit(
         &self,
         reader: &Transaction,
@@ -79,7 +83,7 @@ impl Solver<'_> {
         let mut items = transactions::items(all, Level::ReadCommitted, Precedence::None, keys as u32, locked);
         for place in 0..items.len() {
             let item = &mut items[place];
-            // Of the items with operations only an early read has a successor, which is its commit.
+            // Among the items with operations, only an early read has a successor, namely its commit.
             if let ([read], &[commit]) = (&item.operations[..], &item.then[..])
                 && reader.operations.contains(read)
             {
@@ -91,7 +95,8 @@ impl Solver<'_> {
             || self.search_items(&items, keys, MAX_STEPS, budget) == Found::Nothing
     }
 
-    /// Whether two reads of a list go on with different elements, and one of these is missing from the other read.
+    /// Returns whether two reads of a list diverge, with one of the diverging elements missing from the other
+    /// read entirely.
     fn has_lost_append(&self, witness: &[usize]) -> bool {
         let elements = |value| self.history.text(value).split_inclusive(ELEMENT);
         let is_lost = |key: u32, one: Value, other: Value| {
@@ -117,7 +122,8 @@ impl Solver<'_> {
         })
     }
 
-    /// Whether a transaction read an intermediate write of another, or transactions read from each other.
+    /// Returns whether a transaction read another's intermediate write, or transactions read from each other
+    /// in a cycle.
     fn has_dirty_read(&self, all: &[Transaction]) -> bool {
         let produces = |write: Action, found: Value| match write {
             Action::Append(more) => {
@@ -132,7 +138,8 @@ impl Solver<'_> {
         for (reader, transaction) in all.iter().enumerate() {
             for (_, read) in transaction.external() {
                 let Some(found) = read.action.found().filter(|&it| it != initial) else { continue };
-                // The transactions that can have produced it, and whether with their final write of the key.
+                // The transactions that could have produced the value, each with whether it was their final
+                // write to the key.
                 let mut sources = Vec::new();
                 for (writer, other) in all.iter().enumerate().filter(|it| it.0 != reader) {
                     let writes =
@@ -148,7 +155,7 @@ impl Solver<'_> {
                 }
             }
         }
-        // Edges remain only on the way to a cycle.
+        // Prune until only edges that lead to a cycle remain.
         loop {
             let readers: BTreeSet<usize> = read_from.iter().map(|it| it.0).collect();
             let before = read_from.len();

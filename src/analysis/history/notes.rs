@@ -1,4 +1,4 @@
-//! Builds a history from the notes of a trace.
+//! Builds a history from the client operations recorded in a trace.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -9,13 +9,16 @@ use serde_json::Value as Json;
 use super::{Action, ELEMENT, History, Moment};
 
 impl History {
-    /// The operations that a trace has notes of. Reads without an answer are left out, and so is what failed: it did not happen.
+    /// Builds the history of a trace's client operations. Omits unanswered reads, and failed operations,
+    /// which had no effect.
     pub fn of(trace: &Trace) -> Self {
         Self::of_notes(trace, false)
     }
 
-    /// The same, but a failed compare-and-set is a read of any value other than the one that it expected. That is right only
-    /// for a store that fails it for no other reason.
+    /// Builds a trace's history, treating a failed compare-and-set as a read of any value other than the
+    /// expected one.
+    ///
+    /// This is correct only for stores in which a compare-and-set fails for no other reason.
     pub fn with_failed_cas(trace: &Trace) -> Self {
         Self::of_notes(trace, true)
     }
@@ -62,7 +65,7 @@ impl History {
         })
     }
 
-    /// What a client called during a stretch named `transaction` belongs together.
+    /// Groups the operations that a client called during a span labelled `transaction` into one transaction.
     fn find_transactions(&mut self, notes: &[Note<'_>]) {
         let mut last: BTreeMap<NodeId, u32> = BTreeMap::new();
         let mut of_note = vec![None; notes.len()];
@@ -78,7 +81,7 @@ impl History {
     }
 }
 
-/// The value of an operation, or the old and the new one of a compare-and-set.
+/// Returns an operation's value or, for a compare-and-set, its expected and new values.
 fn values(note: &Note<'_>) -> Vec<Json> {
     match (note.kind, note.number) {
         (NoteKind::Cas, _) => serde_json::from_str(note.value).unwrap_or_default(),
@@ -88,17 +91,20 @@ fn values(note: &Note<'_>) -> Vec<Json> {
     }
 }
 
-/// Gives values their texts, so that two texts are equal exactly if the values are, and appending is concatenation.
+/// An encoding of JSON values as strings, in which equality is preserved both ways and appending is
+/// concatenation.
 ///
-/// A list is its elements, each followed by [`ELEMENT`]. A string is spelt without quotes unless another value is spelt so.
+/// A list is encoded as its elements, each followed by [`ELEMENT`]. A string has no quotes unless it would
+/// collide with another value.
 #[derive(Default)]
 struct Spelling<'t> {
     wholes: Names,
     elements: Names,
-    /// The keys that are appended to, and those that hold a list at some time.
+    /// The keys that are appended to. `lists` has the keys that ever hold a list.
     appended: BTreeSet<&'t str>,
     lists: BTreeSet<&'t str>,
-    /// Whether `""` and `[]` differ from nothing in the keys that are not appended to. Many stores answer so for a missing key.
+    /// Whether `""` and `[]` are distinct from a missing value, for keys without appends. Many stores return
+    /// them for a missing key.
     is_empty_a_value: bool,
 }
 
@@ -116,7 +122,7 @@ impl<'t> Spelling<'t> {
             if note.kind == NoteKind::Append {
                 spelling.appended.insert(note.words);
             }
-            // Numbers are named first, so that it is the string that gets quotes.
+            // Reserve the names of numbers first, so that in a collision the string gets the quotes.
             for value in &values {
                 let (names, atoms) = match value {
                     Json::Array(all) => (&mut spelling.elements, all.as_slice()),
@@ -163,10 +169,10 @@ fn is_empty(value: &Json) -> bool {
     value.as_str().is_some_and(str::is_empty) || value.as_array().is_some_and(Vec::is_empty)
 }
 
-/// A different name for each value.
+/// A registry that gives each distinct value a unique name.
 #[derive(Default)]
 struct Names {
-    /// The JSON of the value that has each name.
+    /// A map from each name to the JSON of the value that has it.
     owners: BTreeMap<String, String>,
 }
 
@@ -175,7 +181,7 @@ impl Names {
         self.owners.entry(value.to_string()).or_insert_with_key(String::clone);
     }
 
-    /// `plain`, in as many quotes as it takes to differ from the names of other values.
+    /// Returns the name of `value`: `plain`, wrapped in as many quotes as needed to make it unique.
     fn name(&mut self, value: &Json, plain: &str) -> String {
         let (json, mut name) = (value.to_string(), plain.to_owned());
         while *self.owners.entry(name.clone()).or_insert_with(|| json.clone()) != json {

@@ -1,15 +1,17 @@
-//! The search behind all levels: is there an order in which every read finds what the last write before it left?
+//! The search shared by all levels. It looks for an ordering in which every read returns the value of the
+//! preceding write.
 //!
 //! This is Wing and Gong's backtracking with Lowe's memo of visited states, pruned by six rules:
-//! - A read that finds its value changes nothing and is taken at once.
-//! - A value that a read still needs and no remaining write produces is not overwritten.
-//! - A write that is never read goes first, since the next write can as well overwrite it.
-//! - An optional write (one without an answer) is tried only if a read could need it.
-//! - A state that was reached before with fewer optional writes is not visited again.
-//! - All appended texts that no read continues are one state.
+//! - A read that matches the current value changes nothing, and is applied immediately.
+//! - A value is not overwritten if a read still needs it and no remaining write produces it.
+//! - A write that is never read goes first, because the next write can overwrite it.
+//! - An optional write (one without a reply) is tried only if a read could need it.
+//! - A state is not revisited if it was reached before with fewer optional writes.
+//! - All results of appends that are not a prefix of a remaining read count as one state.
 //!
-//! Sources: J. M. Wing and C. Gong, "Testing and Verifying Concurrent Objects", Journal of Parallel and Distributed
-//! Computing 17 (1993); G. Lowe, "Testing for linearizability", Concurrency and Computation 29 (2017).
+//! Sources: J. M. Wing and C. Gong, "Testing and Verifying Concurrent Objects", Journal of Parallel and
+//! Distributed Computing 17 (1993); G. Lowe, "Testing for linearizability", Concurrency and Computation 29
+//! (2017).
 
 mod demand;
 
@@ -20,68 +22,73 @@ use super::texts::{Content, Texts};
 use super::{Action, Budget, Value};
 use demand::Demand;
 
-/// The most items that one search tries. It bounds the memo, which gains at most one state for each.
+/// The maximum number of steps in one search. This also bounds the memo, which gains at most one state per
+/// step.
 pub(super) const MAX_STEPS: usize = 2_000_000;
 
-/// The most alternatives that wait on the stack.
+/// The maximum number of pending alternatives on the backtracking stack.
 const MAX_CHOICES: usize = 1 << 25;
 
-/// This many optional items are compared as a set in the memo; further ones count like mandatory items.
+/// The number of optional items that the memo tracks as a bit set. Further ones are hashed like mandatory
+/// items.
 const MAX_FREE: u32 = 128;
 
-/// The work charged for setting up one item, for trying one, and for looking at one that is ready.
+/// The work units charged to set up one item. Trying an item costs `STEP_COST`, and inspecting a ready one
+/// `READY_COST`.
 const ITEM_COST: usize = 100;
 const STEP_COST: usize = 100;
 const READY_COST: usize = 4;
 
-/// The result of a search.
+/// The result of a search for a valid ordering.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Found {
-    /// The operations of the items, in a valid order.
+    /// A valid ordering, as a list of operation indices.
     Order(Vec<usize>),
     /// There is no valid order.
     Nothing,
-    /// A limit was reached.
+    /// The search reached a limit before it could decide.
     Undecided,
 }
 
 #[derive(Clone, Copy, Debug)]
 struct Frame {
-    /// How many items were done when it was made.
+    /// The number of items that had been applied when this frame was created.
     done: usize,
-    /// Where its alternatives begin on the stack.
+    /// The index in the choice stack at which this frame's alternatives begin.
     choices: usize,
 }
 
 struct Search<'a> {
     items: &'a [Item],
     texts: &'a Texts,
-    /// What each key holds.
+    /// The current value of each key.
     held: Vec<Content>,
     demand: Demand<'a>,
-    /// The items that were ready at the last choice, and what they ask for: wanted values, and keys with a failed cas.
+    /// The items that were ready at the last choice point. `asked` marks the values that they read, and
+    /// `is_refused` the keys on which they have a failed compare-and-swap.
     noted: Vec<u32>,
     asked: Vec<bool>,
     is_refused: Vec<bool>,
-    /// For each key a ready write that is never read.
+    /// For each key, a ready write whose value is never read, if there is one.
     idle: Vec<Option<u32>>,
-    /// Whether a key has a failed cas, which any value but one satisfies.
+    /// For each key, whether it has a failed compare-and-swap, which any value but one explains.
     has_refusal: Vec<bool>,
     is_quiet: Vec<bool>,
     looks: Vec<bool>,
-    /// For each item the number of predecessors that are not done.
+    /// For each item, the number of its predecessors that have not been applied.
     waits: Vec<u32>,
-    /// The ready items, as a ring through the index behind the last item.
+    /// The forward links of a circular list of the ready items. The index after the last item is its
+    /// sentinel.
     next: Vec<u32>,
     before: Vec<u32>,
-    /// The items done, in order, and what the key held before each of their steps.
+    /// The applied items, in order. `former` holds the value before each of their steps, for undoing them.
     done: Vec<u32>,
     former: Vec<Content>,
-    /// How many mandatory items that read are left.
+    /// The number of mandatory reading items that have not been applied.
     open: u32,
     done_hash: u64,
     held_hash: u64,
-    /// The optional items done, as bits.
+    /// The applied optional items, as a bit set.
     free: u128,
     free_bits: Vec<u32>,
     seen: BTreeMap<(u64, u64), Vec<u128>>,
@@ -89,7 +96,8 @@ struct Search<'a> {
     work: usize,
 }
 
-/// Looks for an order of the items in at most `max_steps` tries. `initial` has the first value of each key.
+/// Searches for a valid ordering of `items` in at most `max_steps` steps. `initial` holds the initial value
+/// of each key.
 pub(super) fn search(
     items: &[Item],
     texts: &Texts,
@@ -193,7 +201,8 @@ impl<'a> Search<'a> {
         Found::Nothing
     }
 
-    /// No read is left, so the remaining mandatory items follow in any order. That fails only on a cycle of constraints.
+    /// Completes the ordering once no reads remain, by applying the other mandatory items. Fails only if
+    /// their constraints form a cycle.
     fn finish(&mut self) -> Found {
         self.take_all(|_, _| true);
         let done = || self.done.iter().map(|&item| &self.items[item as usize]);
@@ -204,12 +213,13 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// Takes each item that finds what it reads and changes nothing, which is never a wrong choice.
+    /// Applies every ready read-only item that matches the current values. This is always safe.
     fn settle(&mut self) {
         self.take_all(|search, item| search.is_quiet[item]);
     }
 
-    /// Takes the mandatory items that are or become ready, are selected, and find what they read.
+    /// Applies all mandatory items that are or become ready, satisfy `is_selected`, and match the current
+    /// values.
     fn take_all(&mut self, is_selected: impl Fn(&Self, usize) -> bool) {
         let end = self.items.len();
         let mut last = end;
@@ -223,7 +233,7 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// Pushes the alternatives of this state, the best last.
+    /// Pushes the candidates for the next item onto `choices`, with the most promising last.
     fn choose(&mut self, choices: &mut Vec<u32>) -> Frame {
         let first = choices.len();
         self.note_ready();
@@ -243,7 +253,8 @@ impl<'a> Search<'a> {
         Frame { done: self.done.len(), choices: first }
     }
 
-    /// Notes the ready items, what they read, and which of them are writes that are never read.
+    /// Recomputes the list of ready items, the values that they read, and which of them are writes that are
+    /// never read.
     fn note_ready(&mut self) {
         let (items, end) = (self.items, self.items.len());
         for item in self.noted.drain(..) {
@@ -272,8 +283,10 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// Whether an optional item could serve a read and differs from the alternatives so far. A single write can wait until
-    /// its reader is ready; appends and transactions cannot.
+    /// Returns whether an optional item is worth trying: it could explain a read, and differs from the
+    /// candidates in `others`.
+    ///
+    /// A single write can wait until its reader is ready, but appends and transactions cannot.
     fn is_useful(&mut self, item: u32, others: &[u32]) -> bool {
         let (own, makes) = (&self.items[item as usize], &self.demand.ties[item as usize].makes);
         self.work += makes.len() + own.steps.iter().map(|step| self.demand.cost(step.key)).sum::<usize>();
@@ -298,7 +311,7 @@ impl<'a> Search<'a> {
         !others.iter().any(is_same)
     }
 
-    /// Whether all that must be read can still come about after this item.
+    /// Returns whether, after applying `item`, every remaining read of its keys can still be satisfied.
     fn is_alive(&mut self, item: u32) -> bool {
         self.items[item as usize].steps.iter().all(|step| {
             self.work += self.demand.cost(step.key);
@@ -306,7 +319,8 @@ impl<'a> Search<'a> {
         })
     }
 
-    /// Records this state. It is not new if it was reached with a subset of these optional items.
+    /// Adds the current state to the memo. Returns `false` if it was already reached with a subset of the
+    /// current optional items.
     fn is_new(&mut self) -> bool {
         let before =
             self.seen.entry((self.done_hash, self.held_hash)).or_insert_with(|| Vec::with_capacity(1));
@@ -319,7 +333,7 @@ impl<'a> Search<'a> {
         true
     }
 
-    /// Applies an item, unless it does not find what it reads.
+    /// Applies an item, or returns `false` if its reads do not match the current values.
     fn take(&mut self, item: u32) -> bool {
         let Item { steps, then, .. } = &self.items[item as usize];
         for (nth, step) in steps.iter().enumerate() {
@@ -384,7 +398,7 @@ impl<'a> Search<'a> {
         self.held_hash ^= held.mixed(key) ^ content.mixed(key);
     }
 
-    /// Adds an item at the end of the ring.
+    /// Appends an item to the ready list.
     fn link(&mut self, item: u32) {
         let end = self.items.len();
         let last = self.before[end];
@@ -393,14 +407,14 @@ impl<'a> Search<'a> {
         self.before[end] = item;
     }
 
-    /// Removes an item from the ring. It keeps its neighbours, so that it can be put back.
+    /// Removes an item from the ready list. Its own links are kept so that it can be reinserted.
     fn unlink(&mut self, item: u32) {
         let (before, next) = (self.before[item as usize], self.next[item as usize]);
         self.next[before as usize] = next;
         self.before[next as usize] = before;
     }
 
-    /// Counts an item as done, or as not done again.
+    /// Updates the counters and the state hash when an item is applied (`is_done`) or undone.
     fn count(&mut self, item: u32, is_done: bool) {
         let place = item as usize;
         let is_free = self.items[place].is_free;
@@ -415,7 +429,7 @@ impl<'a> Search<'a> {
     }
 }
 
-/// The finaliser of splitmix64: every bit of the result depends on every bit of the number.
+/// Hashes `number` with the SplitMix64 finaliser, in which every output bit depends on every input bit.
 pub(super) const fn spread(number: u64) -> u64 {
     let mut z = number.wrapping_mul(0x9e37_79b9_7f4a_7c15);
     z = (z ^ (z >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);

@@ -1,7 +1,8 @@
-//! Decides one level for a subset of a history's operations: cheap necessary conditions first, then the searches.
+//! Checks one level for a subset of a history's operations, testing cheap necessary conditions before it
+//! searches.
 //!
-//! The subset is a mask, `kept`. A read outside it is left out and a write outside it counts as one without an answer, so
-//! a subset that breaks a level proves that the whole history does.
+//! The subset is given by the mask `kept`. An excluded read is dropped, and an excluded write is treated as
+//! unanswered. So if a subset violates a level, the whole history does too.
 
 use lightcone_engine::base::Sort;
 
@@ -11,20 +12,22 @@ use super::stale::Register;
 use super::texts::Texts;
 use super::{Budget, Doubt, History, Level, Line, Operation, Value};
 
-/// Up to this many operations a history is searched and shrunk as a whole, without narrowing it down first.
+/// The maximum number of operations for which a history is searched and shrunk as a whole, without narrowing
+/// it down first.
 pub(super) const MAX_SMALL: usize = 200;
 
-/// The work charged for each operation when constraints are built.
+/// The work units charged per operation for building constraints.
 pub(super) const BUILD_COST: usize = 20;
 
-/// The factor by which the steps allowed for a piece grow from round to round.
+/// The factor by which a subproblem's step limit grows in each round.
 const GROWTH: usize = 8;
 
-/// A verdict with the operations to blame.
+/// A verdict that includes the operations responsible for a violation.
 #[derive(Clone, Debug)]
 pub(super) enum Outcome {
     Kept(Vec<Line>),
-    /// With a subset that breaks the level too; empty if none is known.
+    /// The level is violated. Holds a subset of the operations that also violates it, or nothing if none is
+    /// known.
     Broken(Vec<usize>),
     Undecided(Doubt),
 }
@@ -38,23 +41,23 @@ impl Outcome {
 #[derive(Clone, Copy)]
 pub(super) struct Solver<'a> {
     pub(super) history: &'a History,
-    /// Those of the history, or the same grouped into other transactions.
+    /// The operations to check, taken from the history and possibly regrouped into different transactions.
     pub(super) operations: &'a [Operation],
     pub(super) by_key: &'a [Vec<usize>],
     pub(super) texts: &'a Texts,
     pub(super) initial: Value,
 }
 
-/// A share of a history that can be searched by itself.
+/// A part of a history that can be searched independently.
 pub(super) trait Piece {
-    /// About how many items it has.
+    /// Returns the approximate number of items to order.
     fn size(&self) -> usize;
 
-    /// The operations to blame if it has no order.
+    /// Returns the operations to blame if this part has no valid ordering.
     fn suspects(&self) -> Vec<usize>;
 }
 
-/// The operations of one key, as a history whose only key is 0.
+/// The operations on one key, as a separate history whose only key is 0.
 pub(super) struct Part {
     places: Vec<usize>,
     pub(super) operations: Vec<Operation>,
@@ -77,13 +80,14 @@ impl Piece for Part {
     }
 }
 
-/// Steps enough for a search that hardly backtracks.
+/// Returns a step limit that is enough for a search with little backtracking.
 pub(super) const fn few_steps(operations: usize) -> usize {
     20 * operations + 2_000
 }
 
 impl Solver<'_> {
-    /// Whether the kept operations keep a level. Each search tries at most `max_steps` items.
+    /// Checks whether the operations selected by `kept` satisfy `level`. Each search takes at most
+    /// `max_steps` steps.
     pub(super) fn judge(
         &self,
         level: Level,
@@ -102,7 +106,7 @@ impl Solver<'_> {
         }
     }
 
-    /// The keys that have a kept operation.
+    /// Splits the operations by key, skipping keys that have no operation selected by `kept`.
     pub(super) fn parts(&self, operations: &[Operation], kept: &[bool]) -> Vec<Part> {
         let part = |places: &Vec<usize>| {
             let mut places = places.clone();
@@ -127,7 +131,7 @@ impl Solver<'_> {
         })
     }
 
-    /// Searches the items of one key, and gives the order in places of the history.
+    /// Searches the items of one key, and converts the resulting ordering to the history's operation indices.
     fn search_key(&self, part: &Part, items: &[Item], max_steps: usize, budget: &mut Budget<'_>) -> Found {
         match search(items, self.texts, &[self.initial], max_steps, budget) {
             Found::Order(order) => Found::Order(part.in_history(order)),
@@ -150,7 +154,8 @@ impl Solver<'_> {
         }
     }
 
-    /// One order from one for each key: each operation stands at the latest call among it and its predecessors.
+    /// Merges per-key orderings into one. Each operation is placed at the latest call time of itself and its
+    /// predecessors.
     fn merged(&self, lines: &[Line]) -> Vec<usize> {
         let mut all = Vec::new();
         for line in lines {
@@ -167,7 +172,7 @@ impl Solver<'_> {
     fn sequential(&self, kept: &[bool], max_steps: usize, budget: &mut Budget<'_>) -> Outcome {
         let keys = self.by_key.len();
         if keys > 1 {
-            // A single key is refuted much sooner than all together.
+            // Refuting a single key is much faster than refuting all keys together.
             let one_key = |part: &Part, steps, budget: &mut Budget<'_>| {
                 let items = Builder::new(&part.operations, 1, &part.kept).sequential();
                 self.search_key(part, &items, steps, budget)
@@ -183,7 +188,7 @@ impl Solver<'_> {
         for_all(search(&items, self.texts, &vec![self.initial; keys], max_steps, budget))
     }
 
-    /// The levels that ask for an order for each client.
+    /// Checks a level that requires a separate ordering for each client.
     fn for_each_client(
         &self,
         level: Level,
@@ -206,7 +211,8 @@ impl Solver<'_> {
                 Found::Nothing => return Outcome::Broken(Vec::new()),
                 Found::Undecided => return Outcome::Undecided(Doubt::Limit),
                 Found::Order(mut order) => {
-                    // The reads of others only pass on causes. Their values need not fit this order.
+                    // Other clients' reads only carry causal dependencies, and their values need not fit this
+                    // ordering.
                     let all = self.operations;
                     order.retain(|&it| all[it].client == client || all[it].action.writes());
                     lines.push(Line { client: Some(client), order });
@@ -216,7 +222,8 @@ impl Solver<'_> {
         Outcome::Kept(lines)
     }
 
-    /// Where the write behind a read is ambiguous, only the stronger and the weaker levels can decide a causal one.
+    /// Decides a causal level from stronger and weaker levels, which is the only way when a read's source is
+    /// ambiguous.
     fn by_neighbours(
         &self,
         level: Level,
@@ -247,7 +254,8 @@ fn for_all(found: Found) -> Outcome {
     }
 }
 
-/// Searches each piece, in rounds with ever more steps, so that a hard one does not hold up one that is plainly broken.
+/// Searches all pieces in rounds with a growing step limit, so that a hard piece does not delay finding an
+/// obvious violation in another.
 pub(super) fn in_rounds<P: Piece>(
     pieces: &[P],
     max_steps: usize,

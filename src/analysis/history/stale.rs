@@ -1,7 +1,7 @@
-//! A necessary condition of linearizability that needs no search: no read of a key is stale.
+//! Detects stale reads, which violate linearizability and can be found without a search.
 //!
-//! A read is stale if another operation ran entirely after every write that the read could stem from, entirely before the
-//! read, and left the key in a state that cannot lead to the value read.
+//! A read is stale if another operation ran entirely after every possible source of the read, entirely before
+//! the read, and left the key in a state that cannot lead to the value read.
 
 use lightcone_engine::base::Sort;
 use std::collections::BTreeMap;
@@ -9,19 +9,19 @@ use std::collections::BTreeMap;
 use super::texts::Texts;
 use super::{Action, Budget, History, Operation, Value};
 
-/// Each read is compared with this many of the latest operations that ended before it.
+/// The number of recently completed operations with which each read is compared.
 const MAX_RECENT: usize = 8;
 
-/// The work charged for each operation.
+/// The work units charged per operation.
 const OPERATION_COST: usize = 60;
 
-/// The operations of one key, in the order of their calls.
+/// The operations on one key, sorted by call time.
 pub(super) struct Register<'a> {
     pub(super) history: &'a History,
     pub(super) texts: &'a Texts,
     pub(super) initial: Value,
     pub(super) operations: &'a [Operation],
-    /// An operation that is not kept counts as one without an answer.
+    /// Whether each operation is in the subset being checked. An excluded one is treated as unanswered.
     pub(super) kept: &'a [bool],
 }
 
@@ -30,12 +30,13 @@ impl Register<'_> {
         self.operations[place].answer.filter(|_| self.kept[place])
     }
 
-    /// A stale read with the operations that make it stale, or a read that no write explains.
+    /// Returns a stale read with the operations that make it stale, or a read that no write explains. Returns
+    /// `None` if neither is found.
     pub(super) fn stale_read(&self, budget: &mut Budget<'_>) -> Option<Vec<usize>> {
         let all = self.operations;
         budget.spend(all.len() * OPERATION_COST);
         let has_appends = all.iter().any(|it| matches!(it.action, Action::Append(_)));
-        // For each value its writes, each with the latest answer up to it.
+        // The writes of each value, each with the latest reply time among the writes up to it.
         let mut writes: BTreeMap<Value, Vec<(usize, u32)>> = BTreeMap::new();
         for (place, value) in all.iter().enumerate().filter_map(|(at, it)| Some((at, it.action.stored()?))) {
             let own = writes.entry(value).or_default();
@@ -79,7 +80,8 @@ impl Register<'_> {
         None
     }
 
-    /// Keeps the operations that were called last, one for each action, the latest first.
+    /// Adds a completed operation to `recent`, which keeps the latest call of each distinct action, newest
+    /// first.
     fn remember(&self, recent: &mut Vec<usize>, ended: usize) {
         match recent.iter_mut().find(|it| self.operations[**it].action == self.operations[ended].action) {
             Some(same) => *same = ended.max(*same),

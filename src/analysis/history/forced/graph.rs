@@ -1,4 +1,5 @@
-//! A directed graph whose edges have reasons: its topological order, or a short cycle with all that it rests on.
+//! A directed graph whose edges carry justifications. It yields a topological order, or a short cycle with
+//! the evidence for its edges.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet, BinaryHeap, VecDeque};
@@ -6,21 +7,22 @@ use std::collections::{BTreeMap, BTreeSet, BinaryHeap, VecDeque};
 use crate::history::Budget;
 use crate::history::constraints::Item;
 
-/// The work charged for each node and each edge that is sorted, and for each node that a path search visits.
+/// The work units charged per node in a topological sort. `EDGE_COST` is charged per edge, and `VISIT_COST`
+/// per visit in a path search.
 const NODE_COST: usize = 20;
 const EDGE_COST: usize = 3;
 const VISIT_COST: usize = 30;
 
-/// From how many nodes of a cycle a shorter one is sought.
+/// The maximum number of a cycle's nodes from which to search for a shorter cycle.
 const MAX_STARTS: usize = 16;
 
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Edge {
     pub(super) from: u32,
     pub(super) to: u32,
-    /// A third item, whose read of a list shows this order.
+    /// The item whose read of a list reveals this ordering, if any.
     pub(super) reader: Option<u32>,
-    /// The ends of a path of earlier edges from which this one follows.
+    /// The endpoints of a path of earlier edges from which this edge was inferred, if any.
     pub(super) path: Option<(u32, u32)>,
 }
 
@@ -30,7 +32,7 @@ impl Edge {
     }
 }
 
-/// For each node its neighbours, each with the index of the edge, in ascending order of those.
+/// Adjacency lists of `(neighbour, edge index)` pairs, each sorted by edge index.
 pub(super) struct Adjacency {
     starts: Vec<usize>,
     neighbours: Vec<(u32, u32)>,
@@ -43,13 +45,13 @@ impl Adjacency {
 }
 
 pub(super) struct Graph {
-    /// For each node whether it is an item with steps. The others only join edges.
+    /// For each node, whether it reads or writes. The other nodes are only junctions of edges.
     has_steps: Vec<bool>,
     pub(super) edges: Vec<Edge>,
 }
 
 impl Graph {
-    /// The items, and the given edges between those that are needed.
+    /// Builds a graph with one node per item, and the existing edges between items that satisfy `is_needed`.
     pub(super) fn of(items: &[Item], is_needed: impl Fn(u32) -> bool) -> Self {
         let edges =
             (0..).zip(items).flat_map(|(from, it)| it.then.iter().map(move |&to| Edge::new(from, to)));
@@ -68,7 +70,8 @@ impl Graph {
         self.len() as u32 - 1
     }
 
-    /// The successors of each node, or its predecessors.
+    /// Builds the lists of each node's successors if `is_outgoing` is true, and of its predecessors
+    /// otherwise.
     pub(super) fn adjacency(&self, is_outgoing: bool) -> Adjacency {
         let ends = |edge: &Edge| if is_outgoing { (edge.from, edge.to) } else { (edge.to, edge.from) };
         let mut starts = vec![0; self.len() + 1];
@@ -82,10 +85,11 @@ impl Graph {
         Adjacency { starts, neighbours }
     }
 
-    /// A topological order that stays close to the order of the items.
+    /// Returns a topological order that stays close to the original order of the items.
     ///
     /// # Errors
-    /// The nodes of a cycle and of the reasons for its edges; all nodes if the budget does not suffice to find those.
+    /// If there is a cycle, returns its nodes and those that justify its edges. Returns all nodes if the
+    /// budget is too small to find these.
     pub(super) fn sorted(&self, budget: &mut Budget<'_>) -> Result<Vec<u32>, Vec<u32>> {
         budget.spend(self.len() * NODE_COST + self.edges.len() * EDGE_COST);
         let (outgoing, nodes) = (self.adjacency(true), 0..self.len() as u32);
@@ -111,7 +115,8 @@ impl Graph {
         Err(self.proof(cycle, &outgoing, budget).unwrap_or_else(|| nodes.collect()))
     }
 
-    /// The edges of a cycle. Each node that still waits has a predecessor that does too, so walking back finds one.
+    /// Returns the edges of some cycle among the unsorted nodes. Each has an unsorted predecessor, so walking
+    /// backward must find one.
     fn any_cycle(&self, waits: &[u32]) -> Vec<u32> {
         let incoming = self.adjacency(false);
         let (mut walked, mut visits) = (Vec::new(), BTreeMap::new());
@@ -127,7 +132,8 @@ impl Graph {
         unreachable!("a node waits only for one that is not sorted");
     }
 
-    /// The shortest cycle through one of the latest edges' nodes.
+    /// Tries to shorten the cycle `best`, by searching for cycles through the targets of its most recently
+    /// added edges.
     fn shortened(&self, mut best: Vec<u32>, outgoing: &Adjacency, budget: &mut Budget<'_>) -> Vec<u32> {
         best.sort_unstable();
         let starts: Vec<u32> =
@@ -142,7 +148,8 @@ impl Graph {
         best
     }
 
-    /// The edges of a shortest path, among those with an index below `limit`, if it has one to `max_length` of them.
+    /// Returns the edges of a shortest non-empty path from `from` to `to`, using only edge indices below
+    /// `limit`. Returns `None` if it would exceed `max_length` or the budget.
     fn path(
         &self,
         (from, to): (u32, u32),
@@ -169,10 +176,11 @@ impl Graph {
         Some(std::iter::successors(Some(reached_by[&to]), earlier).collect())
     }
 
-    /// The nodes of these edges and of all that they follow from.
+    /// Returns the nodes of `edges` and of everything from which those edges were inferred, or `None` if the
+    /// budget runs out.
     fn proof(&self, edges: Vec<u32>, outgoing: &Adjacency, budget: &mut Budget<'_>) -> Option<Vec<u32>> {
         let (mut open, mut nodes) = (BTreeSet::from_iter(edges), BTreeSet::new());
-        // An edge follows from earlier ones only, so each is taken once.
+        // An edge is inferred only from earlier edges, so each is visited once.
         while let Some(index) = open.pop_last() {
             let edge = self.edges[index as usize];
             nodes.extend([edge.from, edge.to].into_iter().chain(edge.reader));

@@ -1,7 +1,8 @@
-//! Which item wrote the version that each read found, and the edges and gaps that follow directly.
+//! Determines which item wrote the version that each read observed, and derives the resulting edges and gaps.
 //!
-//! A read of a register tells its source if only one item ends with that value. A read of a list tells the order of all
-//! its appends, if the key is only appended to and no two items begin with the same element. Other reads tell nothing.
+//! A register read identifies its source if only one item's final write has that value. A list read reveals
+//! the order of all its appends, if the key is append-only and no two items start with the same element.
+//! Nothing is inferred from other reads.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -10,16 +11,16 @@ use super::graph::{Edge, Graph};
 use crate::history::constraints::{Item, Step};
 use crate::history::{Action, Budget, ELEMENT, History, Value};
 
-/// The work charged for each step, and how many bytes of a list count as one unit.
+/// The work units charged per read or write. Lists cost one more unit per `BYTES_PER_UNIT` bytes.
 const STEP_COST: usize = 60;
 const BYTES_PER_UNIT: usize = 16;
 
-/// The items that contradict each other.
+/// The indices of items that contradict each other.
 type Blamed = Vec<u32>;
 
-/// What the writes of a key allow to infer.
+/// How a key is written, which determines what can be inferred from its reads.
 enum Kind<'a> {
-    /// With the items that end with each value.
+    /// A key that is only overwritten. The map gives the items whose final write has each value.
     Register(BTreeMap<Value, Vec<u32>>),
     List(List<'a>),
     Opaque,
@@ -27,13 +28,13 @@ enum Kind<'a> {
 
 #[derive(Default)]
 struct List<'a> {
-    /// By its first element each item that appends, and all that it appends.
+    /// Each appending item and all the text that it appends, keyed by the first element of that text.
     appends: BTreeMap<String, (u32, String)>,
-    /// The longest version that was read, without the initial value, and its reader.
+    /// The longest version of the list that was read (without the initial value), and the item that read it.
     longest: (&'a str, u32),
-    /// The items that made it, each with the length of the list behind its appends.
+    /// The appends that make up `longest`, in order, as `(length of the list afterwards, item)`.
     chain: Vec<(usize, u32)>,
-    /// The length of each version that was read, and its reader.
+    /// The reads of the list, as `(length observed, reading item)`.
     reads: Vec<(usize, u32)>,
 }
 
@@ -42,16 +43,17 @@ pub(super) struct Versions<'a> {
     history: &'a History,
     initial: Value,
     kinds: Vec<Kind<'a>>,
-    /// For each key the items that write it, ascending.
+    /// For each key, the items that write it, in ascending order.
     writers: Vec<Vec<u32>>,
-    /// For each optional item that must have happened, the item that read from it.
+    /// For each optional item that must have taken effect, the item whose read proves it.
     promoters: BTreeMap<u32, u32>,
-    /// The readers of each version of a register, by key and source; `None` is the initial value.
+    /// The readers of each register version, keyed by `(key, writing item)`. A writer of `None` stands for
+    /// the initial value.
     readers: BTreeMap<(u32, Option<u32>), Vec<u32>>,
 }
 
 impl Kind<'_> {
-    /// Of a key with these writes, each with its item.
+    /// Classifies a key from its writes, given as `(item, action)` pairs.
     fn of(writes: &[(u32, Action)], history: &History) -> Self {
         let by_item = || writes.chunk_by(|one, next| one.0 == next.0);
         if writes.iter().all(|(_, action)| action.stored().is_some()) {
@@ -81,7 +83,7 @@ fn first_element(list: &str) -> &str {
 }
 
 impl<'a> List<'a> {
-    /// Notes a read, and returns the items that it adds to the chain.
+    /// Records a read of the list, and returns the appending items that it reveals for the first time.
     fn read(&mut self, found: &'a str, reader: u32) -> Result<Vec<u32>, Blamed> {
         let (longest, known) = (self.longest.0, self.chain.len());
         if !longest.starts_with(found) {
@@ -130,7 +132,7 @@ impl<'a> Versions<'a> {
         }
     }
 
-    /// Whether a node stands in every valid order.
+    /// Returns whether `node` must appear in every valid ordering.
     pub(super) fn is_needed(&self, node: u32) -> bool {
         self.items.get(node as usize).is_none_or(|it| !it.is_free) || self.promoters.contains_key(&node)
     }
@@ -139,7 +141,7 @@ impl<'a> Versions<'a> {
         self.writers[key].iter().copied().filter(|&writer| self.is_needed(writer))
     }
 
-    /// For each needed item the keys that it writes.
+    /// Returns the keys that each mandatory item writes, indexed by item.
     pub(super) fn written_keys(&self) -> Vec<Vec<u32>> {
         let mut written = vec![Vec::new(); self.items.len()];
         for key in 0..self.writers.len() {
@@ -148,7 +150,8 @@ impl<'a> Versions<'a> {
         written
     }
 
-    /// The items among these nodes, and the readers that make the optional ones needed.
+    /// Returns the items among `nodes`, together with the readers that prove that the optional ones took
+    /// effect.
     pub(super) fn with_readers(&self, nodes: Vec<u32>) -> Blamed {
         let mut all = BTreeSet::new();
         for node in nodes.into_iter().filter(|&node| (node as usize) < self.items.len()) {
@@ -160,12 +163,12 @@ impl<'a> Versions<'a> {
         all.into_iter().collect()
     }
 
-    /// Finds the sources of the reads of all needed items, which are then needed too.
+    /// Finds the writer behind each read of a mandatory item, and makes that writer mandatory too.
     pub(super) fn follow_reads(&mut self, budget: &mut Budget<'_>) -> Result<(), Blamed> {
         let mut open: Vec<u32> =
             (0..self.items.len() as u32).rev().filter(|&it| self.is_needed(it)).collect();
         while let Some(reader) = open.pop() {
-            // What the item itself has written to each key so far.
+            // The item's own writes to each key so far.
             let mut own: BTreeMap<u32, Vec<Action>> = BTreeMap::new();
             for &Step { key, action } in &self.items[reader as usize].steps {
                 if let Some(found) = action.found() {
@@ -186,7 +189,8 @@ impl<'a> Versions<'a> {
         Ok(())
     }
 
-    /// Notes a read behind the reader's own writes of its key, and returns items that must have happened for it.
+    /// Records a read that follows the reader's own writes `own` to the same key. Returns the items that must
+    /// have taken effect to explain it.
     fn read(&mut self, reader: u32, key: u32, found: Value, own: &[Action]) -> Result<Vec<u32>, Blamed> {
         let history = self.history;
         match (self.kinds.get_mut(key as usize), own.last()) {
@@ -215,7 +219,8 @@ impl<'a> Versions<'a> {
         }
     }
 
-    /// Adds the edges that the reads show, and returns the gaps of each key.
+    /// Adds the edges that the reads imply to `graph`, and returns each key's gaps (intervals without another
+    /// write).
     pub(super) fn add_edges(&self, graph: &mut Graph) -> Vec<Vec<Gap>> {
         let keys = self.kinds.len();
         let mut gaps = vec![Vec::new(); keys];
@@ -227,7 +232,8 @@ impl<'a> Versions<'a> {
                 gaps[key].extend(self.add_list(key, list, graph));
             }
         }
-        // An item that takes a lock is followed by its commit, and nobody else commits to that key in between.
+        // The item after one that takes a lock is its commit, and no other transaction commits to that key in
+        // between.
         for (from, item) in (0..).zip(self.items) {
             for step in item.steps.iter().filter(|step| matches!(step.action, Action::Swap(..))) {
                 if let Some(key) = (step.key as usize).checked_sub(keys) {
@@ -238,14 +244,15 @@ impl<'a> Versions<'a> {
         gaps
     }
 
-    /// Adds the edges of a list, and returns the gap behind its longest version if that was read.
+    /// Adds the edges that the reads of a list imply. Returns the gap after its longest version, if that was
+    /// read.
     fn add_list(&self, key: usize, list: &List<'_>, graph: &mut Graph) -> Option<Gap> {
         let mut reads = list.reads.clone();
         reads.sort_unstable();
         let (mut later, mut length, mut source) = (reads.as_slice(), 0, None);
         for &(end, writer) in &list.chain {
             let readers = take_readers(&mut later, length);
-            // The shortest read that shows the writer is the easiest to follow in a witness.
+            // Cite the shortest read that includes the append, which is the easiest to follow in a witness.
             let next = Edge { reader: later.first().map(|it| it.1), ..Edge::new(0, writer) };
             graph.edges.extend(source.map(|from| Edge { from, ..next }));
             self.add_version(key, source, &readers, Some(next), graph);
@@ -259,8 +266,8 @@ impl<'a> Versions<'a> {
         self.add_version(key, source, &take_readers(&mut later, length), None, graph)
     }
 
-    /// Puts the readers of a version behind its source and before the next write, which `next` leads to if it is known.
-    /// Returns the gap that remains to be closed.
+    /// Orders a version's readers after its writer `source` and before the next write, to which the edge
+    /// `next` leads if it is known. Returns any gap that is left for the inference rules.
     fn add_version(
         &self,
         key: usize,
@@ -271,7 +278,7 @@ impl<'a> Versions<'a> {
     ) -> Option<Gap> {
         graph.edges.extend(readers.iter().filter_map(|&reader| Some(Edge::new(source?, reader))));
         let updater = readers.iter().find(|reader| self.writers[key].binary_search(reader).is_ok());
-        // One node stands for the end of the version, so that the edges stay linear in number.
+        // A single node represents the end of the version, to keep the number of edges linear.
         let end = match (next, updater, readers) {
             (Some(next), ..) => next,
             (_, _, []) => return None,
@@ -291,7 +298,8 @@ impl<'a> Versions<'a> {
     }
 }
 
-/// Removes the reads of one length from the front of sorted ones, and returns their readers.
+/// Removes the leading entries of the sorted `reads` that observed at most `length` bytes, and returns their
+/// readers.
 fn take_readers(reads: &mut &[(usize, u32)], length: usize) -> Vec<u32> {
     let (own, later) = reads.split_at(reads.partition_point(|it| it.0 <= length));
     *reads = later;

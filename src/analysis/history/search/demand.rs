@@ -1,4 +1,4 @@
-//! The values that items still have to find, and the writes that could still produce them.
+//! Tracks the values that the remaining items must read, and the writes that could still produce them.
 
 use lightcone_engine::base::Sort;
 use std::ops::Range;
@@ -7,19 +7,19 @@ use crate::history::constraints::{Item, Step};
 use crate::history::texts::{Content, Texts};
 use crate::history::{Budget, Value};
 
-/// The work charged for one stored pair of a write and a value, which bounds their memory.
+/// The work units charged per stored pair of a write and a value, which bounds the memory that the pairs use.
 const TIE_COST: usize = 100;
 
-/// A value of a key that an item reads.
+/// A value of a key that some item reads, with the numbers of its remaining readers and writers.
 #[derive(Clone, Copy, Debug)]
 struct Wanted {
     key: u32,
     value: Value,
-    /// How many mandatory items still have to find it.
+    /// The number of mandatory items that have yet to read this value.
     readers: u32,
-    /// Whether an optional item reads it.
+    /// Whether an optional item reads this value.
     has_optional_reader: bool,
-    /// How many of the remaining writes could produce it.
+    /// The number of remaining writes that could produce this value.
     writers: u32,
 }
 
@@ -28,13 +28,14 @@ impl Wanted {
         self.readers > 0 || self.has_optional_reader
     }
 
-    /// Whether it can only come from what the key holds now.
+    /// Returns whether the value must still be read but has no writer left, so it can come only from the
+    /// key's current content.
     fn is_orphan(&self) -> bool {
         self.readers > 0 && self.writers == 0
     }
 }
 
-/// The wanted values that an item reads and could produce, by index.
+/// The values that an item reads (`wants`) and could produce (`makes`), as indices into `Demand::wanted`.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Ties {
     pub(super) wants: Vec<u32>,
@@ -43,17 +44,18 @@ pub(super) struct Ties {
 
 pub(super) struct Demand<'a> {
     texts: &'a Texts,
-    /// Sorted by key and value.
+    /// All values that are read, sorted by key and value.
     wanted: Vec<Wanted>,
-    /// Where each key's values begin in `wanted`.
+    /// The index in `wanted` at which each key's values begin.
     starts: Vec<usize>,
-    /// For each key the number of orphans and the XOR of their indices, which is the index if there is one.
+    /// For each key, the number of needed values with no writer left, and the XOR of their indices. If there
+    /// is only one, the XOR is its index.
     orphans: Vec<(u32, u32)>,
     pub(super) ties: Vec<Ties>,
 }
 
 impl<'a> Demand<'a> {
-    /// `None` if the budget runs out.
+    /// Indexes the reads and writes of `items`. Returns `None` if the budget runs out.
     pub(super) fn of(items: &[Item], keys: usize, texts: &'a Texts, budget: &mut Budget<'_>) -> Option<Self> {
         let steps =
             || items.iter().enumerate().flat_map(|(at, it)| it.steps.iter().map(move |step| (at, *step)));
@@ -102,22 +104,23 @@ impl<'a> Demand<'a> {
         self.starts[key as usize]..self.starts[key as usize + 1]
     }
 
-    /// The work of one call of [`Self::leads_to_read`] or [`Self::is_satisfiable`].
+    /// Returns the work units for one call of [`Self::leads_to_read`] or [`Self::is_satisfiable`].
     pub(super) fn cost(&self, key: u32) -> usize {
         if self.texts.can_grow() { self.of_key(key).len() } else { 1 }
     }
 
-    /// Whether an item may still read this wanted value.
+    /// Returns whether some item may still read the value with the given index.
     pub(super) fn is_open(&self, index: u32) -> bool {
         self.wanted[index as usize].is_open()
     }
 
-    /// Whether an item may still read what a key holds, or a continuation of it.
+    /// Returns whether some item may still read `held` from `key`, possibly after further appends.
     pub(super) fn leads_to_read(&self, key: u32, held: Content) -> bool {
         self.wanted[self.of_key(key)].iter().any(|it| it.is_open() && self.texts.could_become(held, it.value))
     }
 
-    /// Whether each value of a key that must be read can still come about.
+    /// Returns whether every value that must still be read from `key` can be produced, given its current
+    /// content `held`.
     pub(super) fn is_satisfiable(&self, key: u32, held: Content) -> bool {
         let is_reachable = |wanted: &Wanted| self.texts.could_become(held, wanted.value);
         match self.orphans[key as usize] {
@@ -130,7 +133,7 @@ impl<'a> Demand<'a> {
         }
     }
 
-    /// Counts an item as done, or as not done again.
+    /// Updates the reader and writer counts when an item is applied (`is_done`) or undone.
     pub(super) fn count(&mut self, item: usize, is_free: bool, is_done: bool) {
         let step = |count: &mut u32| if is_done { *count -= 1 } else { *count += 1 };
         let ties = std::mem::take(&mut self.ties[item]);
