@@ -1,12 +1,13 @@
-//! Lessons: Markdown files in which each step asks one question and names the moment of a run that answers it.
+//! Lessons: Markdown files in which each step asks one question and names the point in a run that answers it.
 //!
-//! [`Lesson::parse`] reads a file into [`Step`]s. A step's [`Moment`] holds the run and where it stops, its [`Look`] how the run
-//! is shown, and [`Moment::reach`] runs it there. Numbers in the text ([`Said`]) are [`Measure`]s of that run, so they stay
-//! true when a learner changes a setting. `docs/lesson-reference.md` describes the format and lists the keys.
-//! [`StagedLesson::read`] takes a file of any name, and [`lint()`] checks one against its runs.
+//! [`Lesson::parse`] parses a file into [`Step`]s. A step's [`Moment`] holds its run and stopping point, and
+//! its [`Look`] holds the view settings. [`Moment::reach`] executes the run up to that point. Numbers in a
+//! text template ([`Said`]) are [`Measure`]s of the run, so they stay correct when a learner changes a
+//! setting. [`StagedLesson::read`] accepts a file of any name, and [`lint()`] checks a lesson against its
+//! runs. `docs/lesson-reference.md` describes the format and lists the keys.
 //!
-//! A lesson is untrusted input: [`sanitize`] shows HTML as text, keeps only links to the web, and replaces images by their
-//! descriptions.
+//! A lesson is untrusted input: [`sanitize`] escapes HTML, keeps only web links, and replaces images with
+//! their descriptions.
 
 mod acts;
 #[doc(hidden)]
@@ -97,14 +98,15 @@ use crate::scenes::Scene;
 #[cfg(doc)]
 use crate::scenes::board::Board;
 
-/// The longest lesson that is read, in bytes: some thirty times a long one.
+/// The maximum size of a lesson file in bytes, about thirty times that of a long lesson.
 pub const MAX_LENGTH: usize = 200_000;
 
 impl Lesson {
-    /// Reads a lesson about a scene. `name` is the file's, for the message.
+    /// Parses a lesson about `scene`. `name` is the file name to use in error messages.
     ///
     /// # Errors
-    /// When something is missing, out of place or not in the scene; the message names the line and the way out.
+    /// Fails if something is missing, misplaced or not part of the scene. The message gives the line and
+    /// suggests a correction.
     ///
     /// # Example
     /// ```
@@ -131,20 +133,21 @@ impl Lesson {
 }
 
 impl StagedLesson {
-    /// Reads a lesson with what its steps pick for the stage.
+    /// Parses a lesson about `scene`, including each step's additional display settings.
     ///
     /// # Errors
-    /// As [`Lesson::parse`].
+    /// Fails in the same cases as [`Lesson::parse`].
     pub fn parse(name: &str, text: &str, scene: &'static Scene) -> Result<Self, BadLesson> {
         let no_figures =
             |_: &str| Err((0, "a lesson with a figure is read by `StagedLesson::read`".to_owned()));
         Self::whole(name, read::lesson(name, text, Some(scene), &no_figures))
     }
 
-    /// Reads a file of any name, which names its scene or holds figures. Its id is [`id_of`] the name.
+    /// Parses a lesson that names its own scene or contains figures. [`id_of`] derives its ID from the file
+    /// name.
     ///
     /// # Errors
-    /// As [`Lesson::parse`].
+    /// Fails in the same cases as [`Lesson::parse`].
     pub fn read(name: &str, text: &str, figures: ReadFigure<'_>) -> Result<Self, BadLesson> {
         Self::whole(name, read::lesson(name, text, None, figures))
     }
@@ -306,7 +309,7 @@ until: the end
 
     #[test]
     fn any_text_is_a_lesson_or_is_refused() {
-        // Every cut of a lesson, and every cut with a piece left out, ends in one or the other.
+        // Truncating the lesson or deleting a piece of it at any position must not cause a panic.
         let mut read = 0;
         for (from, _) in BURNS.char_indices() {
             for to in [from, (from + 40).min(BURNS.len()), BURNS.len()] {

@@ -1,8 +1,9 @@
-//! Storms: random faults for a stretch of a run, drawn without knowing its protocol.
+//! Storms: random faults over an interval of a run, generated without knowledge of its protocol.
 //!
-//! A storm is an ordinary [`RunSpec`], so a link replays it. Loss, copies and delay are dials of `reliable`, and last until the
-//! scene's script holds that assumption again. Every other fault is an [`Act::Plan`] on the tape, which the shrinker removes as a
-//! whole. The lengths in the comments are those for a unit of 20 ms.
+//! A storm produces an ordinary [`RunSpec`], so it can be replayed from a link. Loss, duplication and delay
+//! are dials of the `reliable` fault, and last until the scene's script disables that fault. Every other
+//! fault is an [`Act::Plan`] on the tape, which the shrinker removes as a whole. Durations in this module's
+//! comments assume a time unit of 20 ms.
 
 use std::ops::Range;
 
@@ -11,73 +12,79 @@ use lightcone_engine::sim::{Act, Action, Disruption, Planned, Settings, Tape};
 
 use crate::scenes::RunSpec;
 
-/// One percent as the value of a dial.
+/// One percent in millionths, the unit of probability settings.
 pub(crate) const PERCENT: i64 = 10_000;
 
-/// How many faults of one kind are planned at most, which keeps a link short and within the engine's limit.
+/// The maximum number of planned faults of one kind, which keeps URLs short and stays within the engine's
+/// limit.
 const MAX_PLANS: usize = 150;
 
-/// A kind of fault in a storm.
+/// A kind of randomly injected fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Hazard {
-    /// 10 or 30 % of messages are lost.
+    /// Drops 10% or 30% of messages.
     Loss,
-    /// As many are doubled. A copy takes up to 60, 200 or 600 ms more.
+    /// Duplicates 10% or 30% of messages. A duplicate is delayed by up to 60, 200 or 600 ms.
     Copies,
-    /// As many are held back, for as long.
+    /// Delays 10% or 30% of messages by up to 60, 200 or 600 ms.
     Delay,
-    /// Each kind of message is slow with a chance of 1 in 4, and then comes 200 to 400 ms late.
+    /// Selects each message type with probability 1/4, and delays all messages of those types by 200 to 400
+    /// ms.
     SlowKinds,
-    /// One message of every broadcast is late, so that quorums differ from round to round.
+    /// Delays one message of every broadcast, so that quorums differ from round to round.
     Stragglers,
-    /// In stretches of up to 300 or 900 ms, a node is cut off or cannot send, a link is cut, or all is well.
+    /// In successive intervals of up to 300 or 900 ms, randomly isolates a node, blocks its sends, cuts a
+    /// link, or does nothing.
     Partitions,
-    /// In each stretch of 200 to 700 ms, the first node that broadcasts is cut off. That finds leaders.
+    /// In each interval of 200 to 700 ms, isolates the first node that broadcasts. This tends to hit leaders.
     Ambush,
-    /// Every 300 or 1,000 ms in the mean, a node or all of them crash for up to 20 or 300 ms.
+    /// Crashes one node or all nodes every 300 or 1,000 ms on average, for up to 20 or 300 ms.
     Crashes,
-    /// Nodes crash for good, but never all of them.
+    /// Crashes some nodes permanently, but never all of them.
     CrashStop,
 }
 
-/// What a storm is drawn for.
+/// The parameters for injecting random faults into an interval of a run.
 #[derive(Clone, Debug)]
 pub(crate) struct Storm<'a> {
-    /// The nodes that it strikes: the first so many, and at least two.
+    /// The number of nodes affected, starting from ID 0. Must be at least 2.
     pub(crate) nodes: usize,
-    /// The labels of the kinds of message.
+    /// The labels of the program's message types.
     pub(crate) kinds: &'a [String],
-    /// When it lasts. Its cuts are healed and its nodes restarted by the end, except after [`Hazard::CrashStop`].
+    /// The interval in which faults occur. By its end, partitions are healed and nodes restarted, except
+    /// after [`Hazard::CrashStop`].
     pub(crate) stretch: Range<TrueTime>,
-    /// How long a message takes.
+    /// The normal one-way latency of a message.
     pub(crate) delay: Duration,
-    /// What its lengths are multiples of.
+    /// The time unit by which fault durations are scaled.
     pub(crate) unit: Duration,
-    /// The longest that one fault holds a message back.
+    /// The maximum delay that one fault adds to a message.
     pub(crate) most_lag: Duration,
 }
 
-/// Those of the allowed hazards that act in the storm of a seed: each in one storm of three.
+/// Selects the kinds of fault that are active for `seed`. Each allowed kind is chosen with probability 1/3.
 pub(crate) fn acting(allowed: &[Hazard], seed: Seed) -> Vec<Hazard> {
     allowed.iter().copied().filter(|hazard| stream(seed, "acts", *hazard as u64).below(3) == 0).collect()
 }
 
-/// The seed of a search's attempt. Searches from neighbouring seeds share none.
+/// Derives an attempt's seed from the search's seed, so that searches with adjacent seeds do not share
+/// attempts.
 pub(crate) fn seed_of(search: Seed, attempt: u64) -> Seed {
     Seed(stream(search, "seed", attempt).bits() >> 32)
 }
 
-/// The random numbers for one purpose.
+/// Returns a deterministic random stream for the given seed, purpose and index.
 pub(crate) fn stream(seed: Seed, purpose: &str, nth: u64) -> Draw {
     Chance::new(seed, "storm").draw(purpose, Cause { from: NodeId(0), to: NodeId(0), nth, copy: 0, hop: 0 })
 }
 
-/// One of these values.
+/// Returns a uniformly random element of `values`.
 pub(crate) fn pick<T: Copy>(draw: &mut Draw, values: &[T]) -> T {
     values[draw.below(values.len() as u64) as usize]
 }
 
-/// Lets `reliable` lose, double and hold back these shares of the messages. Dials that are set stay.
+/// Enables the `reliable` fault with the given rates of loss, duplication and delay, unless all are zero.
+/// Parameters that are already set are preserved.
 pub(crate) fn break_reliable(settings: &mut Settings, rates: [i64; 3], lag: Duration) {
     if rates == [0; 3] {
         return;
@@ -92,7 +99,8 @@ pub(crate) fn break_reliable(settings: &mut Settings, rates: [i64; 3], lag: Dura
 }
 
 impl Storm<'_> {
-    /// The run with this seed, in which these hazards act. Its own dials stay, and its own tape follows the storm's.
+    /// Returns `run` with the given seed and random faults of the kinds in `acting`. Its existing parameters
+    /// are preserved, and its interventions follow the generated ones.
     pub(crate) fn draw(&self, run: &RunSpec, seed: Seed, acting: &[Hazard]) -> RunSpec {
         let mut stormy = run.clone();
         let plan = |planned| Action { after_turn: 0, act: Act::Plan(planned) };
@@ -141,7 +149,8 @@ impl Storm<'_> {
                 let longest = pick(draw, &[15, 45]);
                 self.in_stretches(draw, (1, longest), |draw| self.partition(draw))
             }
-            // From the broadcast on, or just after it has arrived, or just after the answers have.
+            // Isolate the node at its broadcast, just after the broadcast arrives, or just after the replies
+            // do.
             Hazard::Ambush => self.in_stretches(draw, (10, 35), |draw| {
                 Some(Disruption::Ambush { after: Duration(self.delay.0 * pick(draw, &[0, 0, 5, 9]) / 4) })
             }),
@@ -151,7 +160,8 @@ impl Storm<'_> {
                 let victims = draw.between(1, self.nodes as u64 - 1);
                 let stop = |_| {
                     let node = living.swap_remove(draw.below(living.len() as u64) as usize);
-                    // A handler that sends at the start can only be torn by a crash that waits from then on.
+                    // Include time zero: a handler that sends at start-up can be interrupted only by a crash
+                    // armed from the start.
                     let length = self.stretch.end.since(self.stretch.start).0 * pick(draw, &[0, 1, 4, 4]) / 4;
                     self.crash(node, self.stretch.start + Duration(draw.below(length)), None, draw)
                 };
@@ -160,7 +170,8 @@ impl Storm<'_> {
         }
     }
 
-    /// A fault or none for each of the stretches that follow one another, whose lengths are between so many units.
+    /// Divides the fault period into consecutive intervals of random length, and plans at most one fault for
+    /// each. The bounds on the length are in multiples of `self.unit`.
     pub(crate) fn in_stretches(
         &self,
         draw: &mut Draw,
@@ -213,7 +224,8 @@ impl Storm<'_> {
         }
     }
 
-    /// Half of the crashes tear a handler: before its first send, or between two.
+    /// Plans a crash. With probability 1/2 it interrupts a handler, either before its first send or between
+    /// two sends.
     fn crash(&self, node: NodeId, from: TrueTime, down: Option<Duration>, draw: &mut Draw) -> Planned {
         let sends = (draw.below(2) == 0).then(|| draw.below(self.nodes as u64 - 1) as u16);
         Planned { from, until: self.stretch.end, fault: Disruption::Crash { node, sends, down } }

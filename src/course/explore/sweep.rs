@@ -1,13 +1,12 @@
-//! One run after another, each from another seed: how a scene's claims fare.
+//! Runs a scene with many seeds, and counts the verdicts of its claims.
 //!
-//! The runs differ in their seed alone, so each begins anew in the memory of the one before it. The routes
-//! through the network are searched once, the tables of the trace are filled again without asking for memory,
-//! and what the claims do not ask for is never worked out: neither the order of causes nor a hash, nor what an attacker
-//! could read, in words. What the trace records is the same as ever, since a claim may ask for any of it. A run in which
-//! nobody asked chance for anything is the run of every seed, and is made once.
+//! The runs differ only in their seed, so each reuses the previous run's allocations and network routes.
+//! Nothing is computed unless a claim needs it, including the causal order, the hash and descriptions of what
+//! an attacker could read. The trace itself is complete, because a claim may inspect any part of it. A run
+//! that uses no randomness is the same for every seed, and is executed only once.
 //!
-//! Must not know what is claimed, nor how many threads there are: whoever has several gives each a sweep of
-//! its own and adds up the tallies.
+//! Must not depend on what the claims say, or on the number of threads. To use several threads, give each its
+//! own sweep and merge the tallies.
 
 use std::sync::Arc;
 
@@ -17,7 +16,8 @@ use lightcone_engine::sim::Engine;
 use super::Tally;
 use crate::scenes::{Claim, Evidence, Finding, RunSpec};
 
-/// Runs of one scene with the same settings and tape, one a seed.
+/// Runs one scene with fixed settings and interventions for many seeds, and counts the verdicts of its
+/// claims.
 ///
 /// # Example
 /// ```
@@ -32,32 +32,32 @@ use crate::scenes::{Claim, Evidence, Finding, RunSpec};
 /// ```
 pub struct Sweep {
     spec: RunSpec,
-    /// What is counted.
+    /// The claims whose verdicts are counted.
     claims: Vec<&'static Claim>,
-    /// Where runs are cut off, if that is before the scene's own end.
+    /// The time at which to stop each run early, or `None` to run to the scene's end.
     until: Option<Duration>,
-    /// The run that was made last.
+    /// The engine of the most recent run, which the next run reuses.
     engine: Option<Engine>,
-    /// What the run of every seed gives, once one was made in which chance had no say.
+    /// The cached verdicts of a run that used no randomness, and so apply to every seed.
     of_every_seed: Option<Vec<Finding>>,
     tallies: Vec<Tally>,
 }
 
 impl Sweep {
-    /// A sweep over runs like this one, whatever its seed.
+    /// Creates a sweep that checks all claims of the scene of `spec`. The seed of `spec` is ignored.
     pub fn new(spec: RunSpec) -> Self {
         let claims: Vec<&'static Claim> = spec.scene.claims.iter().collect();
         let tallies = vec![Tally::default(); claims.len()];
         Self { spec, claims, until: None, engine: None, of_every_seed: None, tallies }
     }
 
-    /// A sweep that counts one claim alone, over runs that are cut off at `until` if their scene ends later.
+    /// Creates a sweep that checks only `claim`. If `until` is given, runs stop at that time at the latest.
     pub fn of_claim(spec: RunSpec, claim: &'static Claim, until: Option<Duration>) -> Self {
         let tallies = vec![Tally::default()];
         Self { spec, claims: vec![claim], until, engine: None, of_every_seed: None, tallies }
     }
 
-    /// Runs one seed to its end, counts what it says of each claim, and gives it.
+    /// Runs `seed` to its end, and counts and returns the verdict of each claim.
     pub fn run(&mut self, seed: Seed) -> Vec<Finding> {
         self.spec.seed = seed;
         let asked = times_asked();
@@ -71,7 +71,7 @@ impl Sweep {
         findings
     }
 
-    /// Makes the run of the present seed, and gives what it says of each claim.
+    /// Executes the run for the current seed, and returns the verdict of each claim.
     fn find(&mut self) -> Vec<Finding> {
         let mut engine = match self.engine.take() {
             Some(last) => last.start_anew(self.spec.seed),
@@ -82,7 +82,7 @@ impl Sweep {
                 break ended;
             }
         };
-        // A run that a limit cut short has not got far enough to tell.
+        // A run that was stopped by a resource limit does not count as finished.
         let is_over = ended.is_over();
         let evidence = Evidence::new(&engine, &self.spec, is_over);
         let find = |&claim: &&'static Claim| Finding { claim, verdict: (claim.check)(&evidence) };
@@ -91,7 +91,7 @@ impl Sweep {
         findings
     }
 
-    /// Runs these seeds, and gives what they alone say of the first claim.
+    /// Runs `seeds`, and returns the first claim's verdict counts for just those seeds.
     pub fn tally_of(&mut self, seeds: impl IntoIterator<Item = Seed>) -> Tally {
         let mut tally = Tally::default();
         for seed in seeds {
@@ -112,17 +112,18 @@ impl Sweep {
         engine
     }
 
-    /// What was counted, a tally for each claim of the scene.
+    /// Returns the verdict counts so far, one for each checked claim.
     pub fn tallies(&self) -> &[Tally] {
         &self.tallies
     }
 
-    /// Whether the run of every seed is known, because chance has no say in it. No further one is made.
+    /// Returns whether the run is known to use no randomness, so that its result is reused for every seed.
     pub fn is_made_once(&self) -> bool {
         self.of_every_seed.is_some()
     }
 
-    /// The run that was made last, at its end. Where all seeds have one run, it bears the seed with which it was made.
+    /// Returns the engine at the end of the last executed run. If one run stands for all seeds, it keeps its
+    /// original seed.
     pub fn last(&self) -> Option<&Engine> {
         self.engine.as_ref()
     }
@@ -134,7 +135,7 @@ mod tests {
     use crate::scenes;
     use lightcone_engine::sim::{Act, Action, Settings, Tape};
 
-    /// Every scene with all faults let in at dials of their own, so that seeds matter, and with a hand at work.
+    /// Returns a run of `scene` with all faults enabled, so that the seed matters, and with one manual crash.
     fn wild(scene: &'static scenes::Scene) -> RunSpec {
         let mut settings = Settings::default();
         settings.assume.extend(lightcone_faults::ALL.iter().map(|entry| (entry.id.to_owned(), false)));
@@ -158,7 +159,7 @@ mod tests {
                         break ended;
                     }
                 };
-                // The hand may crash what a fault has crashed already; such a run ends before its end.
+                // The manual crash may hit a node that a fault has already crashed, which ends the run early.
                 let is_over = ended.is_over();
                 let swept = sweep.last().expect("a run was made");
                 assert_eq!(swept.trace().hash(), fresh.trace().hash(), "{} {seed}", scene.id);
@@ -176,7 +177,7 @@ mod tests {
         }
     }
 
-    /// A call across the network with one assumption broken, and all others held.
+    /// Returns a run of the `calls` scene with only the fault `broken` enabled.
     fn calls(broken: &str) -> RunSpec {
         let assume = lightcone_faults::ALL.iter().map(|entry| (entry.id.to_owned(), entry.id != broken));
         let settings = Settings { assume: assume.collect(), ..Settings::default() };

@@ -1,50 +1,51 @@
-//! What a batch of runs says of a claim: how many kept it, how sure that makes us, and whether it is enough.
+//! Statistics for a claim over a batch of runs: verdict counts, a confidence interval and an overall
+//! judgement.
 //!
-//! Must not know how the runs were made.
+//! Must not depend on how the runs were produced.
 
 use lightcone_engine::base::{Ratio, Seed};
 
 use crate::scenes::{Scope, Verdict};
 
-/// How the runs so far decided one claim.
+/// The counts of one claim's verdicts over many runs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Tally {
-    /// In how many runs it held.
+    /// The number of runs in which the claim held.
     pub held: u64,
-    /// In how many it was broken.
+    /// The number of runs in which the claim was violated.
     pub broken: u64,
-    /// How many had not got far enough to tell when they ended.
+    /// The number of runs that ended with the claim still undecided.
     pub undecided: u64,
-    /// The smallest seed whose run broke it.
+    /// The smallest seed whose run violated the claim, if any.
     pub first_broken: Option<Seed>,
 }
 
-/// What a batch of runs says of a claim, by the claim's scope.
+/// The overall verdict on a claim for a batch of runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Judgement {
-    /// It holds in all runs, or in as large a share of them as it says.
+    /// The claim holds in all runs or, for a claim about a rate, in the required fraction of them.
     Holds,
-    /// It is broken in a run, or holds in a smaller share of them than it says.
+    /// The claim is violated in some run or, for a claim about a rate, holds in too few of them.
     Broken,
-    /// No run broke it, but not all got far enough to tell.
+    /// No run violated the claim, but some left it undecided or there were no runs.
     Undecided,
-    /// It speaks of a rate, of which there is nothing to be seen in fewer than two runs.
+    /// The claim is about a rate, which cannot be judged from fewer than two runs.
     NotJudged,
 }
 
-/// The share of runs that kept a claim, and where the true share lies with a confidence of 95 %.
+/// The fraction of runs in which a claim held, with a 95% confidence interval.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Share {
-    /// Of the runs that were made.
+    /// The observed fraction of runs in which the claim held.
     pub kept: Ratio,
-    /// The least that the share over all seeds is likely to be.
+    /// The lower bound of the 95% confidence interval.
     pub low: Ratio,
-    /// The most that it is likely to be.
+    /// The upper bound of the 95% confidence interval.
     pub high: Ratio,
 }
 
 impl Tally {
-    /// Counts what the run of a seed says.
+    /// Counts the verdict of the run with the given seed.
     pub fn add(&mut self, seed: Seed, verdict: Verdict) {
         match verdict {
             Verdict::Holds => self.held += 1,
@@ -56,7 +57,7 @@ impl Tally {
         }
     }
 
-    /// Adds what was counted elsewhere, of other seeds.
+    /// Adds the counts of `other`, which should cover different seeds.
     pub fn merge(&mut self, other: &Self) {
         self.held += other.held;
         self.broken += other.broken;
@@ -64,19 +65,19 @@ impl Tally {
         self.first_broken = [self.first_broken, other.first_broken].into_iter().flatten().min();
     }
 
-    /// How many runs were counted.
+    /// Returns the number of runs counted.
     pub const fn runs(&self) -> u64 {
         self.held + self.broken + self.undecided
     }
 
-    /// Which share of the runs kept the claim; `None` before the first. One that ended without having decided it
-    /// has not kept it: what should come true in the end did not.
+    /// Returns the fraction of runs in which the claim held, or `None` if there are no runs. An undecided run
+    /// counts as a failure, because what should eventually happen did not.
     pub fn share(&self) -> Option<Share> {
         let runs = self.runs();
         (runs > 0).then(|| wilson(self.held, runs))
     }
 
-    /// What the runs say of a claim of this scope.
+    /// Returns the overall verdict for a claim with the given scope: one run, every run or a minimum rate.
     pub fn judge(&self, scope: Scope) -> Judgement {
         match scope {
             Scope::ThisRun | Scope::EveryRun if self.broken > 0 => Judgement::Broken,
@@ -96,25 +97,25 @@ impl Tally {
     }
 }
 
-/// How many standard deviations to either side hold 95 % of a normal distribution.
+/// The z-score for a two-sided 95% confidence interval.
 const Z: f64 = 1.959_964;
 
-/// The share `held` of `runs`, which is not 0, with Wilson's score interval.
+/// Returns the fraction `held / runs` with its Wilson score interval. `runs` must not be 0.
 ///
-/// Unlike the share plus and minus its deviation, it says something sensible where all runs held or none did.
-/// Source: E. B. Wilson, Probable inference, the law of succession, and statistical inference, JASA 22 (1927).
+/// Unlike the normal approximation, this interval is meaningful even if all runs or none held. Source:
+/// E. B. Wilson, Probable inference, the law of succession, and statistical inference, JASA 22 (1927).
 fn wilson(held: u64, runs: u64) -> Share {
     let (n, p, zz) = (runs as f64, held as f64 / runs as f64, Z * Z);
     let middle = p + zz / (2.0 * n);
     let half = Z * (p * (1.0 - p) / n + zz / (4.0 * n * n)).sqrt();
     let whole = 1.0 + zz / n;
-    // All held or none did: rounding must not leave the end of the interval beside the share.
+    // If all runs or none held, the interval must end exactly at 1 or 0 despite rounding.
     let low = if held == 0 { 0.0 } else { (middle - half) / whole };
     let high = if held == runs { 1.0 } else { (middle + half) / whole };
     Share { kept: ratio(p), low: ratio(low), high: ratio(high) }
 }
 
-/// The nearest ratio to a share between 0 and 1. Only 0 gives none, and only 1 gives all.
+/// Rounds a fraction between 0 and 1 to millionths. Only exact inputs of 0 and 1 give those extremes.
 fn ratio(share: f64) -> Ratio {
     let nearest = (share * 1_000_000.0 + 0.5) as u32;
     Ratio::per_million(if 0.0 < share && share < 1.0 { nearest.clamp(1, 999_999) } else { nearest })

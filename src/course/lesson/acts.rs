@@ -1,4 +1,5 @@
-//! Reads what is done in a lesson's run, such as `at 2 s crash S1` or `drop send "ack" at B`, and puts it on the tape.
+//! Parses a lesson's interventions (acts), such as `at 2 s crash S1` or `drop send "ack" at B`, and records
+//! them on the run's tape.
 
 use lightcone_engine::base::{Duration, NodeId, TrueTime, WallReading};
 use lightcone_engine::sim::{Act, Action, Engine, NodeStatus};
@@ -10,36 +11,37 @@ use super::{Moment, Until, treason};
 use crate::scenes::by_hand::{self, LinkChange};
 use crate::scenes::{RunSpec, Scene};
 
-/// The words of `by hand` besides a scene's orders.
+/// The manual controls that a lesson's `by hand` key accepts, in addition to the scene's own commands.
 const CONTROLS: [&str; 4] = ["timeout", "crash", "pause", "cut"];
 
 const FORMS: &str = "write `at 1 s` and then `timeout A`, `crash A`, `restart A`, `pause A`, `resume A`, `cut A from B`, `cut A to B`, \
                      `isolate A`, `partition A, B`, `join A, B`, `heal`, `heal A`, `heal A from B`, or an order such as `write 3 at A`";
 
-/// What is done at an instant.
+/// An intervention or link change to apply at a given time.
 enum Move {
     Act(Act),
     Links(LinkChange),
 }
 
-/// A move with the line in which it stands.
+/// A timed intervention, with the line of the lesson block that specifies it.
 struct Timed {
     place: usize,
     at: TrueTime,
     what: Move,
 }
 
-/// Whether a setting is an act.
+/// Returns whether the value of a `set` line is an intervention rather than a parameter assignment.
 pub(super) fn is_act(set: &str) -> bool {
     ["at ", "drop ", "delay "].iter().any(|word| set.starts_with(word)) || treason::is_plan(set)
 }
 
-/// Puts acts on the run's tape. Each comes with its line.
+/// Parses interventions and adds them to `run`. Each is given as its line offset and its text.
 pub(super) fn add(run: &mut RunSpec, acts: &[(usize, &str)]) -> Result<(), Bad> {
     add_behind(run, Vec::new(), Vec::new(), acts)
 }
 
-/// Gives `run` the acts of `own` as far as they are possible there, at the same instants and on the same messages, and then `acts`.
+/// Copies the interventions of `own` to `run` where possible, keeping their times and target messages, and
+/// then adds `acts`.
 pub(super) fn repeat(own: &RunSpec, run: &mut RunSpec, acts: &[(usize, &str)]) -> Result<(), Bad> {
     let (mut engine, mut timed, mut on_messages) = (own.start(), Vec::new(), Vec::new());
     for Action { act, after_turn } in own.tape.actions().iter().filter(|action| !action.act.is_treason()) {
@@ -56,7 +58,8 @@ pub(super) fn repeat(own: &RunSpec, run: &mut RunSpec, acts: &[(usize, &str)]) -
     add_behind(run, timed, on_messages, acts)
 }
 
-/// Puts acts on the tape behind others, which have no line and may fail.
+/// Adds `acts` to `run` after the inherited interventions in `timed` and `on_messages`. Inherited ones have
+/// no source line, and may fail silently.
 fn add_behind(
     run: &mut RunSpec,
     mut timed: Vec<Timed>,
@@ -73,7 +76,8 @@ fn add_behind(
         timed.insert(timed.partition_point(|other| other.at <= at), Timed { place, at, what });
     }
     let bare = run.clone();
-    // A message is named in the run with the acts before it. Until all are known, a timed act may be impossible.
+    // Each message is looked up in the run with the preceding acts applied. A timed act may be impossible
+    // until all acts are known, so its error is deferred.
     let mut refused = record(run, &bare, &timed, &on_messages);
     for &(place, text) in acts.iter().filter(|(_, text)| !text.starts_with("at ")) {
         let act = on_message(run, &reader, text).map_err(|why| refused.take().unwrap_or((place, why)))?;
@@ -83,7 +87,7 @@ fn add_behind(
     refused.map_or(Ok(()), Err)
 }
 
-/// `drop SEND` or `delay SEND by LENGTH`.
+/// Parses an intervention of the form `drop SEND` or `delay SEND by LENGTH`.
 fn on_message(run: &RunSpec, reader: &Reader, text: &str) -> Result<Act, String> {
     let (verb, rest) = text.split_once(' ').unwrap_or_default();
     let delay: Option<(&str, Duration)> = rest
@@ -103,7 +107,7 @@ fn on_message(run: &RunSpec, reader: &Reader, text: &str) -> Result<Act, String>
     Ok(delay.map_or(Act::Drop(name), |(_, by)| Act::Delay(name, by)))
 }
 
-/// The words of an act. A node's name is one word, although it may have blanks.
+/// Splits an intervention's text into tokens. A node's name is one token, even if it contains spaces.
 fn words_of(reader: &Reader, text: &str) -> Vec<String> {
     let all: Vec<&str> = text.split([' ', ',']).filter(|word| !word.is_empty()).collect();
     let (mut words, mut rest) = (Vec::new(), &all[..]);
@@ -155,7 +159,8 @@ fn read(reader: &Reader, text: &str) -> Result<(TrueTime, Move), String> {
     Ok((at, Move::Act(act)))
 }
 
-/// Gives `run` the tape of `bare` with these acts. Returns the first that could not be done.
+/// Executes `bare` with the given interventions, and stores the recorded tape in `run`. Returns the error for
+/// the first one that failed, if any.
 fn record(run: &mut RunSpec, bare: &RunSpec, timed: &[Timed], on_messages: &[(usize, Act)]) -> Option<Bad> {
     let mut recorder = Recorder { engine: bare.start(), waiting: on_messages.to_vec() };
     recorder.act_on_messages();
@@ -179,7 +184,7 @@ fn record(run: &mut RunSpec, bare: &RunSpec, timed: &[Timed], on_messages: &[(us
     })
 }
 
-/// A run in which each act on a message is done as soon as that is sent.
+/// Executes a run, and applies each intervention on a message as soon as that message is sent.
 #[derive(Clone)]
 struct Recorder {
     engine: Engine,
@@ -197,7 +202,8 @@ impl Recorder {
         has_stepped
     }
 
-    /// Takes every turn up to an instant, as a learner has before acting there.
+    /// Executes all turns up to and including the time `at`, as would happen before a learner intervenes at
+    /// that time.
     fn run_to(&mut self, at: TrueTime) -> Result<(), String> {
         let end = self.engine.setup().horizon;
         if at > end {
@@ -208,7 +214,8 @@ impl Recorder {
         }
         while self.engine.now() < at && self.step() {}
         while self.engine.next_at().is_some_and(|next| next <= at) {
-            // What is due may be a cancelled timer, and the turn behind it later.
+            // The next entry may be a cancelled timer, in which case the next real turn can be later than
+            // `at`.
             let mut ahead = self.clone();
             if !ahead.step() || ahead.engine.now() > at {
                 break;
@@ -239,7 +246,7 @@ impl Recorder {
     }
 }
 
-/// Reads the words of `by hand`.
+/// Validates the control names listed under a lesson's `by hand` key.
 pub(super) fn controls(scene: &Scene, words: Vec<String>) -> Result<Vec<String>, String> {
     let known: Vec<&str> = by_hand::orders(scene).iter().map(|(word, _)| *word).chain(CONTROLS).collect();
     match words.iter().find(|word| !known.contains(&word.as_str())) {
@@ -249,7 +256,7 @@ pub(super) fn controls(scene: &Scene, words: Vec<String>) -> Result<Vec<String>,
 }
 
 impl Moment {
-    /// The actions of the solution that the step's own run does not have.
+    /// Returns the interventions that the step's solution adds to its initial run.
     pub fn solving_actions(&self) -> Vec<&Action> {
         let mut own: Vec<&Action> = self.run.tape.actions().iter().collect();
         let is_added = |action: &&Action| {
@@ -259,7 +266,8 @@ impl Moment {
     }
 }
 
-/// Why a learner with these hand controls cannot repeat a goal's solution, if that is so.
+/// Explains why a learner cannot reproduce a goal's solution with the manual controls in `offered`. Returns
+/// `None` if the learner can.
 pub(super) fn why_not_by_hand(moment: &Moment, offered: &[String]) -> Option<String> {
     let mut is_timed = false;
     for action in moment.solving_actions() {

@@ -1,4 +1,5 @@
-//! A step's visual aids as they are written: fuses, marks, a deadline, ribbons, outcomes and twins.
+//! Parses a step's visual aids: timeout bars (*fuses*), icons (*marks*), a deadline, message ribbons, outcome
+//! read-outs and a comparison run (*twin*).
 
 mod fuse;
 mod outcome;
@@ -16,33 +17,33 @@ use super::reader::Reader;
 use super::{Along, Moment, Pick, Staging, Until, nearest};
 use crate::scenes::Evidence;
 
-/// The icons of marks and outcomes.
+/// The names of the icons that lessons can attach to events and outcomes.
 pub const ICONS: [&str; 9] =
     ["coin", "parcel", "flame", "crown", "padlock", "key", "file", "person", "satellite"];
 
-/// More outcomes than these do not fit on a phone.
+/// The maximum number of outcomes displayed per step. More would not fit on a phone.
 const MAX_OUTCOMES: usize = 3;
 
-/// The aids of one step.
+/// The visual aids of one lesson step.
 #[derive(Clone, Debug, Default)]
 pub struct Aids {
-    /// The lines as they are written.
+    /// The source lines of the visual aids, used for equality comparison.
     source: Vec<String>,
     /// The timeouts that are drawn as bars.
     pub fuses: Vec<FuseSpec>,
-    /// Icons, each with the events at which it stands.
+    /// The icons to draw, each with the selector for the events that it marks.
     pub marks: Vec<(&'static str, Pick)>,
-    /// An instant that is drawn as a line across the lanes.
+    /// A time to draw as a line across all nodes, if any.
     pub deadline: Option<TrueTime>,
-    /// Whether each message is as wide as its transmission takes.
+    /// Whether messages are drawn as ribbons whose width shows their transmission time.
     pub has_ribbons: bool,
-    /// The `outcome` and `outcome if` lines.
+    /// The results to display, from the step's `outcome` and `outcome if` lines.
     pub outcomes: Vec<OutcomeSpec>,
-    /// The second run, and the titles of both.
+    /// The comparison run to show alongside the step's run, with the titles of both.
     pub twins: Option<Arc<Twins>>,
 }
 
-// Measures hold floats, which have no `Eq`.
+// Compare the source, because measures contain floats, which do not implement `Eq`.
 impl PartialEq for Aids {
     fn eq(&self, other: &Self) -> bool {
         self.source == other.source
@@ -51,7 +52,7 @@ impl PartialEq for Aids {
 
 impl Eq for Aids {}
 
-/// The first word of a key, if it is that of an aid.
+/// Returns the first word of `key` if the key specifies a visual aid.
 pub(super) fn keyword(key: &str) -> Option<&str> {
     key.split(' ').next().filter(|word| {
         matches!(*word, "twin" | "outcome") || matches!(key, "fuse" | "mark" | "deadline" | "messages")
@@ -59,7 +60,8 @@ pub(super) fn keyword(key: &str) -> Option<&str> {
 }
 
 impl Aids {
-    /// Reads the aids of a block whose other lines are read. Mistakes go to `bad`.
+    /// Parses the visual aids of a `run` block whose other lines have been parsed. Errors are appended to
+    /// `bad`.
     pub(super) fn read(
         reader: &Reader,
         (moment, staging): (&Moment, &Staging),
@@ -116,18 +118,20 @@ impl Aids {
         Ok(())
     }
 
-    /// Whether any of them is drawn on the lanes.
+    /// Returns whether any visual aid is drawn in the space-time diagram.
     pub fn are_on_lanes(&self) -> bool {
         !self.fuses.is_empty() || !self.marks.is_empty() || self.deadline.is_some() || self.has_ribbons
     }
 
-    /// How many outcomes are shown at most.
+    /// Returns the maximum number of outcomes displayed at once. All conditional outcomes together count as
+    /// one.
     pub fn outcome_count(&self) -> usize {
         let conditional = self.outcomes.iter().filter(|spec| spec.is_conditional()).count();
         self.outcomes.len() - conditional.saturating_sub(1)
     }
 
-    /// The outcomes of a run. Of the `outcome if` lines only the first that holds is read.
+    /// Evaluates the step's outcomes on `run`. Of the `outcome if` lines, only the first whose conditions
+    /// hold is included.
     pub fn readings(
         &self,
         run: &Evidence<'_>,
@@ -140,7 +144,7 @@ impl Aids {
             .collect()
     }
 
-    /// Whether the two differ at most in their words, as a translation may.
+    /// Returns whether these aids differ from `original` only in wording, as is allowed in a translation.
     pub fn is_translation_of(&self, original: &Self) -> bool {
         (&self.fuses, &self.marks) == (&original.fuses, &original.marks)
             && (self.deadline, self.has_ribbons) == (original.deadline, original.has_ribbons)
@@ -157,7 +161,7 @@ fn deadline(reader: &Reader, text: &str) -> Result<TrueTime, String> {
     }
 }
 
-/// `ICON = EVENT`.
+/// Parses a `mark` value of the form `ICON = EVENT`.
 fn mark(reader: &Reader, text: &str) -> Result<(&'static str, Pick), String> {
     let (name, event) = text
         .split_once('=')

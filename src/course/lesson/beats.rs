@@ -1,6 +1,7 @@
-//! The beats with which a step opens: one sentence and one movement each.
+//! Beats: the short segments that introduce a step, each with one sentence and one animation.
 //!
-//! A beat is read as a step of its own, from the step's `run` block with the beat's lines in place of those of the same key.
+//! A beat is parsed as a step of its own. It inherits the step's `run` block, and its own lines override
+//! those with the same key.
 
 use lightcone_engine::base::TrueTime;
 
@@ -12,37 +13,38 @@ use super::source::Stated;
 use super::{Moment, Said, StagedStep, Staging, Step, StepKind, Until, moment, nearest};
 use crate::scenes::RunSpec;
 
-/// What can be absent from a picture, besides nodes and the rows of cards.
+/// The parts of a picture that a lesson can hide, in addition to nodes and the rows of their state panels.
 const PARTS: &str =
     "term, votes, timer, hearts, masks, log, index, committed, fuse, outcome, limit, answers, legend, figure";
 
-/// The first words of the keys that belong to a step's task.
+/// The first words of the `run` block keys that define a step's task. Introductory beats do not inherit them.
 const TASK_KEYS: &str = "scene asked before until caption board search finds searches quiz line pick drag odds button beat lost \
                          controls range by tap flip matrix answer solved hint miss shows otherwise";
 
-/// The keys that hold for one beat only.
+/// The highlighting keys, which apply to one beat and are not inherited by the next.
 const POINTERS: [&str; 4] = ["ring", "spotlight", "select", "about"];
 
-/// The keys that no `run` block has, or that mean something else there.
+/// The keys specific to beats. In a `run` block they are invalid or have a different meaning.
 const OWN_KEYS: [&str; 4] = ["to", "from", "appears", "shows"];
 
 const MAX_BEATS: usize = 20;
 
-/// One sentence and one movement.
+/// One segment of a step's introduction: a sentence shown while part of a run plays.
 #[derive(Clone, Debug)]
 pub struct Beat {
-    /// The beat as a step: it plays from `asked_at` to `until`, and its `result` is the sentence.
+    /// The beat represented as a lesson step. Its run plays from `asked_at` to `until`, and its `result` is
+    /// the beat's sentence.
     pub staged: StagedStep,
-    /// The line of its sentence, counted from 1.
+    /// The 1-based line number of the beat's sentence.
     pub line: usize,
-    /// Its `key: value` lines as they are written.
+    /// The beat's `key: value` lines as written.
     pub keys: Vec<(String, String)>,
-    /// Whether it shows the run and the window of the beat before.
+    /// Whether this beat shows the same run and time window as the previous one.
     pub is_continued: bool,
     pub(super) facts: Vec<Stated>,
 }
 
-// Runs and facts have no `Eq`.
+// Compare the source, because runs and facts do not implement `Eq`.
 impl PartialEq for Beat {
     fn eq(&self, other: &Self) -> bool {
         (&self.staged.step.heading, &self.keys) == (&other.staged.step.heading, &other.keys)
@@ -52,20 +54,21 @@ impl PartialEq for Beat {
 impl Eq for Beat {}
 
 impl Beat {
-    /// Its run, and how that is looked at.
+    /// Returns the beat's run and view settings.
     pub fn moment(&self) -> Option<&Moment> {
         self.staged.step.moment.as_ref()
     }
 }
 
-/// A beat's sentence with its place in the block, and the lines below it.
+/// An unparsed beat: its sentence, its line offset in the block, and its `key: value` lines.
 struct Written<'t> {
     place: usize,
     sentence: &'t str,
     lines: Vec<Line<'t>>,
 }
 
-/// Reads a `beats` block, which begins at `first_line`. `own` is the step's run without settings.
+/// Parses a `beats` block that starts at `first_line`. `own` is the step's run before any settings are
+/// applied.
 pub(super) fn read(
     block: &str,
     first_line: usize,
@@ -83,7 +86,7 @@ pub(super) fn read(
             let (all, known) = ([&lines[..], &[(written.place, "until", "the end")]].concat(), bad.len());
             let read =
                 moment::moment(own.clone(), &all, false, &[], bad).map_err(|mistake| bad.push(mistake));
-            // Later beats would repeat the mistake.
+            // Stop here, because later beats would inherit the line and repeat the error.
             let Some((moment, staging)) = read.ok().filter(|_| bad.len() == known) else { break };
             let mut reader = Reader::new(&moment.run);
             reader.twins.clone_from(&staging.aids.twins);
@@ -100,7 +103,7 @@ pub(super) fn read(
     if bad.is_empty() { beats } else { Vec::new() }
 }
 
-/// A key without its conditions.
+/// Returns the first word of `key`, which omits any conditions.
 fn family(key: &str) -> &str {
     key.split(' ').next().unwrap_or(key)
 }
@@ -132,7 +135,8 @@ fn split<'t>(block: &'t str, bad: &mut Vec<Bad>) -> Vec<Written<'t>> {
     all
 }
 
-/// Puts a beat's lines in place of those of the same key. Returns whether that may change the picture.
+/// Overrides the inherited `lines` with the beat's lines of the same key. Returns whether the picture may
+/// have changed.
 fn replace_lines<'t>(
     lines: &mut Vec<Line<'t>>,
     beat: &Written<'t>,
@@ -164,7 +168,8 @@ fn replace_lines<'t>(
 }
 
 impl Written<'_> {
-    /// The beat on this picture. What appears in it is made absent from the `earlier` ones.
+    /// Builds the beat for the given run and view. Anything listed under its `appears` key is hidden in the
+    /// `earlier` beats.
     fn beat(
         &self,
         first_line: usize,
@@ -218,7 +223,7 @@ fn is_same(one: &RunSpec, other: &RunSpec) -> bool {
     (one.seed, one.settings(), &one.tape) == (other.seed, other.settings(), &other.tape)
 }
 
-/// Makes the things of an `appears` line absent from these beats.
+/// Hides the items listed in an `appears` line in each of `beats`.
 fn hide(beats: &mut [Beat], run: &RunSpec, names: &Names, list: &str) -> Result<(), String> {
     for word in list.split(',').map(str::trim).filter(|word| !word.is_empty()) {
         let label = word.trim_matches(['"', '“', '”']);
@@ -236,7 +241,7 @@ fn hide(beats: &mut [Beat], run: &RunSpec, names: &Names, list: &str) -> Result<
     Ok(())
 }
 
-/// Reads a list of nodes, rows and parts as the ids by which pictures know them.
+/// Parses a comma-separated list of nodes, state rows and picture parts into the IDs used to hide them.
 pub(super) fn absent(run: &RunSpec, names: &Names, list: &str) -> Result<Vec<String>, String> {
     let cards = run.start().cards(TrueTime::ZERO);
     let rows = cards.iter().flat_map(|card| &card.rows).map(|row| row.label.as_str());

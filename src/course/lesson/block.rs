@@ -2,31 +2,31 @@
 
 use super::nearest::{self, Known};
 
-/// Why a line was refused: how many lines below the first it stands, and what to do.
+/// An error in a lesson block: the zero-based line offset and a message.
 pub(super) type Bad = (usize, String);
 
-/// The place of a mistake that is about the whole block. It is reported at the first line.
+/// The line offset for an error that concerns the whole block. Such an error is reported at the first line.
 pub(super) const NO_LINE: usize = usize::MAX;
 
-/// The keys that a block can hold.
+/// The keys allowed in a `run` block, separated by commas.
 pub(super) const KEYS: &str = "scene, set, asked at, before, until, as, along, window, lanes, cards, picture, spotlight, caption if, only, without, select, about, ring, harm, cut, clock, board, search, finds, searches, quiz, chart, \
                     fuse, mark, deadline, messages, outcome, twin, \
                     proof, skew, line, tally, matrix, pick, drag, odds, button, beat, lost at, controls, range, by hand, tap, strip, absent, flip, answer, solved by, hint, miss, shows, otherwise";
 
-/// A line of a block: how many lines below the first it stands, its key and its value.
+/// A line of a lesson block: its zero-based offset, its key and its value.
 pub(super) type Line<'t> = (usize, &'t str, &'t str);
 
 pub(super) fn keys() -> Vec<Known> {
     nearest::plain(&KEYS.split(", ").collect::<Vec<_>>())
 }
 
-/// Splits a block into its `key: value` lines.
+/// Splits a block into its `key: value` lines, failing at the first malformed one.
 pub(super) fn lines(block: &str) -> Result<Vec<Line<'_>>, Bad> {
     let (lines, bad) = lines_and_mistakes(block);
     bad.into_iter().next().map_or(Ok(lines), Err)
 }
 
-/// The `key: value` lines of a block, and the mistake of each other line.
+/// Returns the `key: value` lines of a block, and an error for each malformed line.
 pub(super) fn lines_and_mistakes(block: &str) -> (Vec<Line<'_>>, Vec<Bad>) {
     let (mut lines, mut bad) = (Vec::new(), Vec::new());
     for (place, line) in block.lines().map(str::trim).enumerate().filter(|(_, line)| !line.is_empty()) {
@@ -41,7 +41,7 @@ pub(super) fn lines_and_mistakes(block: &str) -> (Vec<Line<'_>>, Vec<Bad>) {
     (lines, bad)
 }
 
-/// Splits a line at its first colon outside quotes, since a caption's condition may name a label that has one.
+/// Splits a line at its first colon outside quotes. A key may quote a label that contains a colon.
 pub(super) fn split_key(line: &str) -> Option<(&str, &str)> {
     let mut is_quoted = false;
     let outside = line.split_once(|letter: char| {

@@ -1,21 +1,21 @@
-//! A step's caption with its conditions: `caption if causes-kept breaks: The later write is lost.`
+//! Conditional captions, such as `caption if causes-kept breaks: The later write is lost.`
 
 use super::measure::Part;
 use super::reader::Reader;
 use super::{Fact, Said};
 use crate::scenes::Evidence;
 
-/// A sentence that stands above the picture only while its conditions hold in the run on screen.
+/// A sentence displayed above the picture while its conditions hold in the run on screen.
 #[derive(Clone, Debug)]
 pub struct StepCaption {
-    /// The line as it is written.
+    /// The caption's source line, used for equality comparison.
     source: String,
     conditions: Vec<Fact>,
-    /// Plain text, not HTML.
+    /// The caption's template, as plain text rather than HTML.
     text: Said,
 }
 
-// Facts hold floats and runs, which have no `Eq`.
+// Compare the source, because facts contain floats and runs, which do not implement `Eq`.
 impl PartialEq for StepCaption {
     fn eq(&self, other: &Self) -> bool {
         self.source == other.source
@@ -25,7 +25,7 @@ impl PartialEq for StepCaption {
 impl Eq for StepCaption {}
 
 impl StepCaption {
-    /// Reads `caption if FACT; FACT` and the text behind the colon.
+    /// Parses a caption from its key, `caption if FACT; FACT`, and the text after the colon.
     pub(super) fn read(reader: &Reader, key: &str, text: &str) -> Result<Self, String> {
         let conditions = key.strip_prefix("caption if ").ok_or_else(|| {
             "a caption needs a condition; write `caption if burns-once breaks: One command, two burns.`"
@@ -44,17 +44,19 @@ impl StepCaption {
         })
     }
 
-    /// The conditions.
+    /// Returns the conditions under which the caption is displayed.
     pub fn conditions(&self) -> &[Fact] {
         &self.conditions
     }
 
-    /// Whether a sentence is this one, with any numbers.
+    /// Returns whether `sentence` contains all the fixed text of this caption, whatever its placeholder
+    /// values.
     pub fn is_worded_as(&self, sentence: &str) -> bool {
         self.text.0.iter().all(|part| !matches!(part, Part::Html(text) if !sentence.contains(text)))
     }
 
-    /// The sentence with the numbers of this run, if the run meets every condition and has every number.
+    /// Returns the caption filled in with values from `run`, or `None` if a condition fails or a value is
+    /// unavailable.
     pub fn text(&self, run: &Evidence<'_>) -> Option<String> {
         let part = |part: &Part| match part {
             Part::Html(text) => Some(text.clone()),
@@ -67,7 +69,8 @@ impl StepCaption {
     }
 }
 
-/// A fact about the run on screen. One about another run would say nothing of the picture, and cost a run for each frame.
+/// Parses a condition about the run on screen. Conditions about other runs are rejected, because they would
+/// not describe the picture and would cost a simulation per frame.
 pub(super) fn condition(reader: &Reader, text: &str) -> Result<Fact, String> {
     if text.contains(" if ") || text.starts_with("alike at ") {
         return Err(format!(

@@ -1,40 +1,43 @@
-//! A challenge as a goal of a lesson: its first text, its seed and its par. `crate::challenge` judges the texts.
+//! A programming challenge used as a lesson goal, with its starter code, seed and target score (par).
+//! `crate::challenge` judges the submitted programs.
 
 use super::quantity::{length_of, scaled};
 use super::{Fact, Moment};
 use crate::challenge::{Score, Workload};
 use crate::scenes::{RunSpec, sandbox};
 
-/// What a step with a `challenge` block asks for.
+/// The programming task defined by a step's `challenge` block.
 #[derive(Clone, Debug)]
 pub struct Challenge {
-    /// The first run of the first text. Its seed is that of every submission.
+    /// The first run of the starter code. Every submission uses its seed.
     pub given: RunSpec,
-    /// The workload that the first text names.
+    /// The workload named in the starter code.
     pub workload: &'static Workload,
-    /// The score to beat. It decides nothing.
+    /// The score to beat, if any. It does not affect whether a program passes.
     pub par: Option<Score>,
 }
 
 impl Challenge {
-    /// The run by which a text is submitted; `None` if its header is not that of the first text.
+    /// Returns the run for submitting the program `text`, or `None` if its header differs from the starter
+    /// code's.
     pub fn run_of(&self, text: &str) -> Option<RunSpec> {
         self.given.clone().with_program(text).ok().filter(|_| keeps_header(self.first_text(), text))
     }
 
-    /// The text with which a learner begins.
+    /// Returns the starter code.
     pub fn first_text(&self) -> &str {
         self.given.program().unwrap_or_default()
     }
 
-    /// Whether its header chooses the faults, in place of all that the workload has.
+    /// Returns whether the starter code's header selects specific faults, instead of all those of the
+    /// workload.
     pub fn names_faults(&self) -> bool {
         sandbox::header(self.first_text()).is_some_and(|lines| lines.iter().any(|(key, _)| key == "faults"))
     }
 }
 
 impl Moment {
-    /// The step's challenge, if it has one.
+    /// Returns the step's programming challenge, if it has one.
     #[doc(hidden)]
     pub fn challenge(&self) -> Option<&Challenge> {
         self.shows.iter().find_map(|fact| match fact {
@@ -44,24 +47,25 @@ impl Moment {
     }
 }
 
-/// Whether two texts set up their runs alike. Another workload, or fewer faults, would make a challenge easier.
+/// Returns whether two programs have the same header directives. A different workload or fewer faults would
+/// make a challenge easier.
 pub fn keeps_header(given: &str, text: &str) -> bool {
     sandbox::header(given) == sandbox::header(text)
 }
 
-/// Whether no figure of a score is above par.
+/// Returns whether every metric of `score` is at most that of the target score `par`.
 pub fn is_within(score: Score, par: Score) -> bool {
     score.tenths <= par.tenths
         && score.ms <= par.ms
         && score.bytes.zip(par.bytes).is_none_or(|(own, par)| own <= par)
 }
 
-/// The messages of a score, as in `8.5`.
+/// Formats a score's mean message count, as in `8.5`.
 pub fn messages_of(score: Score) -> String {
     format!("{}.{}", score.tenths / 10, score.tenths % 10)
 }
 
-/// Reads `8.5 messages, 100 ms`, which `, 60 bytes` may follow.
+/// Parses a target score such as `8.5 messages, 100 ms`, optionally followed by `, 60 bytes`.
 pub(super) fn par(workload: &Workload, text: &str) -> Option<Score> {
     let (messages, time) = text.split_once(',')?;
     let (time, bytes) = match time.split_once(',') {

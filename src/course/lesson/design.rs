@@ -1,32 +1,34 @@
-//! An answer that runs its own design: `answer 2` or a block `change for answer 2`, with `answer 2 until` and `answer 2 shows`.
+//! Answer choices that run their own design. The run is defined by the key `answer 2` or a
+//! `change for answer 2` block, and refined by `answer 2 until` and `answer 2 shows`.
 
 use super::program::Lines;
 use super::reader::Reader;
 use super::{Fact, Moment, Staging, Until};
 use crate::scenes::RunSpec;
 
-/// The step's program as one answer changes it.
+/// A step's program as modified for one answer choice.
 pub(super) struct AnswerProgram {
-    /// The answer's place, counted from 0.
+    /// The zero-based index of the answer choice.
     pub answer: usize,
-    /// The line of its block, counted from 1.
+    /// The 1-based line number of the block that modifies the program.
     pub line: usize,
-    /// Its run without settings.
+    /// The run of the modified program, before any settings are applied.
     pub run: RunSpec,
     pub changed: Vec<Lines>,
 }
 
-/// Where the run of an answer stops, or a fact about it.
+/// A parsed `answer N until` or `answer N shows` line: a stopping point or an assertion for that answer's
+/// run.
 #[derive(Clone, Debug)]
 pub(super) struct DesignLine {
-    /// The answer's place, counted from 0.
+    /// The zero-based index of the answer choice.
     pub answer: usize,
     source: String,
     until: Option<Until>,
     fact: Option<Fact>,
 }
 
-// Facts have no `Eq`.
+// Compare the source, because facts do not implement `Eq`.
 impl PartialEq for DesignLine {
     fn eq(&self, other: &Self) -> bool {
         (self.answer, &self.source) == (other.answer, &other.source)
@@ -36,7 +38,7 @@ impl PartialEq for DesignLine {
 impl Eq for DesignLine {}
 
 impl DesignLine {
-    /// Reads the line whose key ends in `word`.
+    /// Parses an `answer N until` or `answer N shows` line. `word` is the last word of its key.
     pub(super) fn read(reader: &Reader, answer: usize, word: &str, value: &str) -> Result<Self, String> {
         let (until, fact) = match word {
             "until" => (Some(reader.until(value)?), None),
@@ -52,7 +54,8 @@ impl DesignLine {
 }
 
 impl Staging {
-    /// A step's moment with the run of the answer at this place, if that answer has its own.
+    /// Returns `moment` adapted to the run of the answer choice at index `answer`, or `None` if that choice
+    /// has no run of its own.
     #[doc(hidden)]
     pub fn moment_of_answer(&self, moment: &Moment, answer: usize) -> Option<Moment> {
         let (_, run) = moment.tried.iter().find(|(place, _)| *place == answer)?;
@@ -65,7 +68,7 @@ impl Staging {
             own.until = own.look.window.map_or(Until::End, |(_, end)| Until::Time(end));
         }
         if !facts.is_empty() {
-            // The step's rings tell of the right design.
+            // Drop the step's highlighted events (rings), which describe the correct design.
             (own.shows, own.look.rings) = (facts, Vec::new());
         }
         Some(own)

@@ -1,6 +1,7 @@
-//! A step whose picture is a figure from text, and no run of a scene.
+//! Steps whose picture is a figure written in text, rather than a run of a scene.
 //!
-//! Must not know the notation: the caller of the reader turns it into a trace.
+//! Must not depend on the figure notation. The parser's caller supplies a function that converts it into a
+//! trace.
 
 use lightcone_engine::base::EventId;
 use lightcone_engine::clocks::{self, ClockEntry};
@@ -11,26 +12,27 @@ use super::block::{Bad, Line};
 use super::reader::Reader;
 use crate::scenes::{self, Evidence, RunSpec};
 
-/// Reads the text of a `figure` block. An error has its line in the block, counted from 1.
+/// A function that parses a `figure` block into a trace. An error carries its 1-based line number within the
+/// block.
 pub type ReadFigure<'a> = &'a dyn Fn(&str) -> Result<Trace, (usize, String)>;
 
-/// The clocks that need nothing but a figure.
+/// The IDs of the clocks whose timestamps can be computed from a figure alone.
 const CLOCKS: [&str; 2] = ["lamport", "vector"];
 
-/// A figure as a step shows it.
+/// A hand-written space-time diagram shown by a lesson step.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Figure {
-    /// What happens in it.
+    /// The figure's events and messages.
     pub trace: Trace,
-    /// The clock whose stamps show once the step is answered.
+    /// The logical clock whose timestamps are shown once the step is answered, if any.
     pub clock: Option<&'static ClockEntry>,
-    /// The event whose causes and effects show once the step is answered.
+    /// The event whose causal past and future are shown once the step is answered, if any.
     pub select: Option<EventId>,
 }
 
 impl Figure {
-    /// A figure with the lines of its step's `run` block. Those that cannot be read go to `bad`.
+    /// Creates a figure, configured by the lines of its step's `run` block. Errors are appended to `bad`.
     pub(super) fn new(trace: Trace, reader: &Reader, lines: &[Line<'_>], bad: &mut Vec<Bad>) -> Self {
         let mut figure = Self { trace, clock: None, select: None };
         let mut read = |&(place, key, value): &Line<'_>| {
@@ -56,14 +58,15 @@ impl Figure {
         figure
     }
 
-    /// A text of the step as HTML, with its numbers out of the figure.
+    /// Renders a text template as HTML, filling its placeholders from the figure.
     pub fn html(&self, said: &Said) -> String {
         self.with_evidence(|evidence| said.html(evidence))
     }
 
-    /// The figure as facts and measures see it.
+    /// Calls `read` with the figure wrapped as `Evidence`, so that assertions and measures can be evaluated
+    /// on it.
     pub fn with_evidence<T>(&self, read: impl FnOnce(&Evidence<'_>) -> T) -> T {
-        // The reader lets nothing through that would read the scene.
+        // Any scene will do here, because the parser rejects expressions that would read it.
         read(&Evidence::new(&Engine::of_record(self.trace.clone()), &RunSpec::of(scenes::OPENING), true))
     }
 }

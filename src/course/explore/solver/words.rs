@@ -1,4 +1,4 @@
-//! A verdict in words, which the board, the linter and the command line share.
+//! Describes a solver verdict in text, for the board, the linter and the command line.
 
 use lightcone_words::{say, translated};
 
@@ -7,25 +7,26 @@ use super::{Solving, Verdict};
 use crate::board::Budget;
 use crate::explore::orders::games::{Games, MIN_FOLLOWED, Overflow};
 
-/// Why a search is undecided.
+/// The reason why a search is inconclusive.
 #[derive(Clone, Copy)]
 pub(super) enum Doubt {
     Clock,
     Chance,
     TooMany,
-    /// The shortest failure takes so many moves.
+    /// The failure found takes this many moves, which is too many to replay.
     TooLong(usize),
-    /// A run was followed for so many moves.
+    /// A run was followed for this many moves without reaching a stable result.
     Unsettled(usize),
     Slow(usize),
     Starved,
     TimerOrder,
-    /// The engine did not do what the search expected.
+    /// The engine's behaviour differed from the solver's prediction.
     Differs,
 }
 
 impl Doubt {
-    /// What the program depends on that a search does not vary.
+    /// Returns whether the program uses a clock or randomness, neither of which the search varies, as the
+    /// corresponding reason.
     pub(super) fn of_inputs(games: &Games) -> Option<Self> {
         let (reads_clock, draws) = games.source.inputs();
         reads_clock.then_some(Self::Clock).or(draws.then_some(Self::Chance))
@@ -47,7 +48,7 @@ impl Doubt {
     }
 }
 
-/// What a search that found no failure has covered.
+/// The scope and caveats of a search that found no failure.
 #[derive(Default)]
 pub(crate) struct Proof {
     limit: Limit,
@@ -58,7 +59,7 @@ pub(crate) struct Proof {
 }
 
 impl Proof {
-    /// Takes on the limits of another search of the same program, where they are tighter.
+    /// Adopts the limits of another search of the same program wherever they are tighter.
     pub(crate) fn restrict(&mut self, other: &Self) {
         let least = |one: Option<u8>, other: Option<u8>| one.into_iter().chain(other).min();
         self.limit.rings = least(self.limit.rings, other.limit.rings);
@@ -66,7 +67,7 @@ impl Proof {
         self.overflow = self.overflow.or(other.overflow);
     }
 
-    /// The limit that the search set itself: `at most 3 timers`.
+    /// Describes the limit that the search had to add, such as `at most 3 timers`, if any.
     pub(crate) fn own_limit(&self) -> Option<String> {
         let Limit { rings, deliveries } = self.limit;
         if self.limit == Limit::NONE {
@@ -92,7 +93,7 @@ impl Proof {
 }
 
 impl Solving {
-    /// The verdict of this search, beginning with *broken*, *proved within these bounds* or *undecided*.
+    /// Describes `verdict` in text that starts with *broken*, *proved within these bounds* or *undecided*.
     pub fn sentence(&self, verdict: &Verdict) -> String {
         let made = self.board.columns().len();
         let broken = |moves: usize| match made + moves {
@@ -110,12 +111,12 @@ impl Solving {
         }
     }
 
-    /// After [`Verdict::Safe`], whether that rests on a limit of the search's own.
+    /// Returns whether a [`Verdict::Safe`] result depends on a limit that the search had to add.
     pub fn is_limited(&self) -> bool {
         self.proof().own_limit().is_some()
     }
 
-    /// After [`Verdict::Safe`].
+    /// Returns the scope and caveats of the result. Meaningful only after [`Verdict::Safe`].
     pub(crate) fn proof(&self) -> Proof {
         let (budget, source) = (self.budget(), &self.games.source);
         let bounds = budget.in_words(self.board.engine().trace().names());

@@ -1,4 +1,5 @@
-//! A `fuse` line, and the timeouts that it finds in a run. A trace records only timers that ran out, so a replay watches them.
+//! The `fuse` key, which selects timeouts to draw as bars. A trace records only the timers that fired, so the
+//! timeouts are found by replaying the run.
 
 use lightcone_engine::base::{Duration, NodeId, TrueTime};
 use lightcone_engine::sim::{Engine, EventKind, Unit};
@@ -12,38 +13,39 @@ use crate::scenes::RunSpec;
 const FORMS: &str =
     "write `\"timeout\" at G`, perhaps with `until EVENT` and `turns DIAL`, or `from EVENT for 2 s`";
 
-/// Which timeouts are drawn.
+/// A parsed `fuse` line, which selects the timeouts to draw as bars.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FuseSpec {
     start: Start,
-    /// A further event that puts out its node's fuses.
+    /// An additional event that stops the timeout bars of its node, if any.
     until: Option<Pick>,
-    /// The dial that sets the length.
+    /// The name of the parameter (dial) that sets the timeout's length, if any.
     pub dial: Option<String>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Start {
-    /// The setting of such a timer.
+    /// A timeout bar starts whenever a matching timer is set.
     Timer(Pick),
-    /// Such an event. Without a length, the fuse has the dial's.
+    /// A timeout bar starts at each matching event. If no duration is given, it is taken from
+    /// `FuseSpec::dial`.
     Event(Pick, Option<Duration>),
 }
 
-/// One wait of a node.
+/// One timeout period of a node, drawn as a bar.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Fuse {
-    /// Who waits.
+    /// The node that is waiting.
     pub node: NodeId,
-    /// When it was lit.
+    /// The time at which the timeout started.
     pub from: TrueTime,
-    /// When it burns down.
+    /// The time at which the timeout expires.
     pub due: TrueTime,
-    /// When it was put out, if that was in time.
+    /// The time at which the timeout was cancelled, or `None` if it was not cancelled before expiring.
     pub put_out: Option<TrueTime>,
 }
 
-/// A timer that is set: node, name, number, and when it is due.
+/// A pending timer's node, name, number and due time.
 type Timer = (NodeId, String, u32, TrueTime);
 
 impl FuseSpec {
@@ -71,7 +73,8 @@ impl FuseSpec {
         Ok(Self { start, until: until.map(pick).transpose()?, dial: dial.map(str::to_owned) })
     }
 
-    /// The fuses of a run up to an instant, in the order in which they were lit.
+    /// Replays `run` up to the time `end`, and returns the selected timeouts in the order in which they
+    /// started.
     pub fn find(&self, run: &RunSpec, end: TrueTime) -> Vec<Fuse> {
         let dialled = self.dial.as_ref().and_then(|dial| run.all_settings().dials.get(dial).copied());
         let (mut engine, mut read) = (run.start(), 0);
@@ -132,7 +135,7 @@ impl Fuse {
     }
 }
 
-/// Splits a text at a word outside quotes.
+/// Splits `text` at the first occurrence of `word` that is outside quotes.
 fn split_off<'t>(text: &'t str, word: &str) -> (&'t str, Option<&'t str>) {
     let is_outside = |at: &usize| text[..*at].matches(['"', '“', '”']).count().is_multiple_of(2);
     let at = text.match_indices(word).map(|(at, _)| at).find(is_outside);

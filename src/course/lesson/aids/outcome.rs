@@ -1,4 +1,5 @@
-//! An `outcome` line, and what it reads from a run: a measure against its target, or a word under conditions.
+//! The `outcome` key, which displays a result of the run: a measured value compared with a target, or a text
+//! shown under conditions.
 
 use std::cmp::Ordering;
 
@@ -11,18 +12,18 @@ use crate::scenes::Evidence;
 
 const OPTIONS: [&str; 7] = ["icon", "should be", "at most", "at least", "good", "bad", "too few"];
 
-/// A measure, and the ways in which a good value compares with it.
+/// A target value, and the results of comparing with it that count as good.
 type Target = (Measure, &'static [Ordering]);
 
-/// One line.
+/// A parsed `outcome` or `outcome if` line, which defines a result to display.
 #[derive(Clone, Debug, Default)]
 pub struct OutcomeSpec {
-    /// The key as it is written, with its conditions.
+    /// The line's key as written, including any conditions.
     key: String,
     pub(in crate::lesson) conditions: Vec<Fact>,
-    /// `None` for `outcome if`.
+    /// The value to display, or `None` for an `outcome if` line.
     measure: Option<Measure>,
-    /// The singular and the plural.
+    /// The singular and plural forms of the outcome's label.
     words: [Said; 2],
     icon: Option<&'static str>,
     target: Option<Target>,
@@ -31,18 +32,18 @@ pub struct OutcomeSpec {
     too_few: Option<Said>,
 }
 
-/// An outcome at one instant.
+/// The displayed value and verdict of a lesson's outcome at one point in time.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Reading {
-    /// The number with its unit, or the word.
+    /// The formatted number with its unit, or the text of a conditional outcome.
     pub value: String,
-    /// What it counts.
+    /// The label that says what the value measures.
     pub words: String,
-    /// What the verdict means.
+    /// The lesson's explanation of the verdict. May be empty.
     pub note: String,
-    /// `None` while there is no verdict.
+    /// Whether the outcome is good, or `None` if there is no verdict yet.
     pub is_good: Option<bool>,
-    /// The icon, and how many of it are right, missing and too many.
+    /// The icon's name, and how many icons to draw as correct, missing and surplus.
     pub icons: Option<(&'static str, [usize; 3])>,
 }
 
@@ -106,27 +107,29 @@ impl OutcomeSpec {
         self.measure.is_none()
     }
 
-    /// What decides its value and verdict.
+    /// Returns the parts that determine the outcome's value and verdict, without its wording.
     pub(super) fn rule(&self) -> (&str, Option<&Measure>, Option<&Target>, bool) {
         (&self.key, self.measure.as_ref(), self.target.as_ref(), self.is_conditional() && self.good.is_some())
     }
 
-    /// Its measure and its target.
+    /// Iterates over the outcome's measure and its target, where present.
     pub(in crate::lesson) fn measures(&self) -> impl Iterator<Item = &Measure> {
         self.measure.iter().chain(self.target.iter().map(|(target, _)| target))
     }
 
-    /// Whether a node could read it for itself.
+    /// Returns whether `node` could compute this outcome from its own local information.
     pub fn is_known_to(&self, node: NodeId) -> bool {
         !self.is_conditional() && self.measures().all(|measure| measure.is_own(node))
     }
 
-    /// What it counts, in words that do not tell the value.
+    /// Returns the outcome's label in the plural, which does not reveal the value. It is empty for a
+    /// conditional outcome.
     pub fn plural(&self, run: &Evidence<'_>, now: TrueTime) -> String {
         if self.is_conditional() { String::new() } else { text(&self.words[1], run, now) }
     }
 
-    /// What it reads, unless a condition fails. A value may still rise, so only an excess is judged before it `is_final`.
+    /// Evaluates the outcome, or returns `None` if a condition fails. Unless `is_final` is true, a value gets
+    /// a verdict only if it is too high, because it may still rise.
     pub(in crate::lesson) fn reading(
         &self,
         run: &Evidence<'_>,
@@ -171,7 +174,7 @@ impl OutcomeSpec {
     }
 }
 
-/// A measure's value, with a span that has not ended counted up to the present.
+/// Evaluates `measure`, counting an unfinished time span up to `now`.
 fn so_far(measure: &Measure, run: &Evidence<'_>, now: TrueTime) -> Option<Value> {
     let (Measure::Span(from, to), trace) = (measure, run.trace()) else { return measure.read(run) };
     let [from, to] = [from, to].map(|pick| pick.find(trace).map_or(now, |event| trace.at(event)));

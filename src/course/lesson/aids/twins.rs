@@ -1,25 +1,26 @@
-//! The two `twin` lines of a step. The second run follows from the one on screen, so that one act or dial changes both.
+//! The two `twin` lines that define a step's comparison run. It is derived from the run on screen, so an
+//! intervention or dial change affects both.
 
 use crate::lesson::block::{Bad, Line};
 use crate::lesson::settings;
 use crate::lesson::{Fact, Moment, Until, acts};
 use crate::scenes::{Evidence, RunSpec};
 
-/// A step's second run.
+/// The definition of a comparison run that a lesson step shows alongside its own.
 #[derive(Clone, Debug)]
 pub struct Twins {
-    /// The titles of the step's own run and of the other.
+    /// The titles of the step's own run and of the comparison run.
     pub titles: [String; 2],
-    /// Whether the step's own run is drawn on top.
+    /// Whether the step's own run is drawn above the comparison run.
     pub is_own_first: bool,
-    /// The settings and acts of `with`.
+    /// The settings and interventions in which the comparison run differs, as listed after `twin with`.
     with: Vec<String>,
-    /// The moment at which facts are checked.
+    /// The point in the run at which the lesson's assertions are checked.
     pub(in crate::lesson) until: Until,
 }
 
 impl Twins {
-    /// Reads one or more lines.
+    /// Parses a step's `twin` lines. `lines` must not be empty.
     pub(super) fn read(moment: &Moment, lines: &[Line<'_>]) -> Result<Self, Bad> {
         let own = lines.iter().find(|(_, key, _)| *key == "twin");
         let other = lines
@@ -44,7 +45,7 @@ impl Twins {
         (&self.with, self.is_own_first)
     }
 
-    /// The twin of a run. An act that the learner has made impossible is left out.
+    /// Derives the comparison run from `own`. Interventions that the learner has made impossible are omitted.
     pub fn of(&self, own: &RunSpec) -> RunSpec {
         let mut twin = own.clone();
         let _ = self.change(&mut twin);
@@ -62,7 +63,8 @@ impl Twins {
         acts::repeat(&own, run, &acts)
     }
 
-    /// Whether a fact holds in the twin of a run that has come to the step's moment.
+    /// Returns whether `fact` holds in the comparison run, at the point that corresponds to the state of
+    /// `own`.
     pub(in crate::lesson) fn shows(&self, fact: &Fact, own: &Evidence<'_>) -> bool {
         let until = match self.until {
             Until::Time(at) => Until::Time(at),
