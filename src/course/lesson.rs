@@ -211,7 +211,7 @@ until: the end
     }
 
     #[test]
-    fn a_lesson_falls_into_its_steps() {
+    fn parses_a_lesson_into_steps_with_their_runs() {
         let lesson = parse(BURNS).expect("a lesson");
         assert_eq!((lesson.title.as_str(), lesson.steps.len()), ("One command, two burns", 2));
         let step = &lesson.steps[0];
@@ -242,7 +242,7 @@ until: the end
     }
 
     #[test]
-    fn what_is_missing_is_said_with_its_line_and_the_way_out() {
+    fn parse_errors_give_the_line_and_a_suggestion() {
         let run = |lines: &str| format!("# T\n\n## Why?\n\n```run\n{lines}\n```\n");
         let cases = [
             (String::new(), "line 1: the lesson is empty"),
@@ -289,7 +289,7 @@ until: the end
     }
 
     #[test]
-    fn what_a_stranger_wrote_runs_no_code() {
+    fn untrusted_markup_is_sanitised() {
         let cases = [
             ("<script>alert(1)</script>", "<p>&lt;script&gt;alert(1)&lt;/script&gt;</p>"),
             ("a <b onclick=x>b</b>", "<p>a &lt;b onclick=x&gt;b&lt;/b&gt;</p>"),
@@ -308,7 +308,7 @@ until: the end
     }
 
     #[test]
-    fn any_text_is_a_lesson_or_is_refused() {
+    fn truncated_or_damaged_lessons_never_panic() {
         // Truncating the lesson or deleting a piece of it at any position must not cause a panic.
         let mut read = 0;
         for (from, _) in BURNS.char_indices() {

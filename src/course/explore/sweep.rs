@@ -145,7 +145,7 @@ mod tests {
     }
 
     #[test]
-    fn a_run_of_a_sweep_is_the_run_of_its_seed() {
+    fn sweep_runs_match_fresh_runs_with_the_same_seed() {
         for scene in scenes::ALL {
             let mut sweep = Sweep::new(wild(scene));
             let mut hashes = Vec::new();
@@ -185,7 +185,7 @@ mod tests {
     }
 
     #[test]
-    fn a_run_in_which_chance_has_no_say_is_made_once() {
+    fn run_without_randomness_is_executed_only_once() {
         let mut made_once = Vec::new();
         for fault in lightcone_faults::ALL {
             let mut sweep = Sweep::new(calls(fault.id));

@@ -130,7 +130,7 @@ mod tests {
     }
 
     #[test]
-    fn tallies_add_up_and_name_the_first_seed() {
+    fn merged_tallies_sum_their_counts_and_keep_the_smallest_failing_seed() {
         let mut odd = Tally::default();
         let mut even = Tally::default();
         let verdict = |seed| match seed % 4 {
@@ -148,7 +148,7 @@ mod tests {
     }
 
     #[test]
-    fn the_interval_is_the_one_of_the_textbooks() {
+    fn wilson_interval_matches_published_values() {
         // Newcombe, Two-sided confidence intervals for the single proportion, Statistics in Medicine 17 (1998),
         // table I: 81 of 263, 15 of 148, 0 of 20 and 1 of 29, to four places.
         for (held, runs, low, high) in
@@ -162,7 +162,7 @@ mod tests {
     }
 
     #[test]
-    fn what_never_came_true_was_not_kept() {
+    fn undecided_runs_count_as_failures_in_the_success_rate() {
         let share = tally(6, 2, 2).share().expect("there are runs");
         assert_eq!(share.kept, Ratio::percent(60));
         let all = tally(1_000_000, 0, 0).share().expect("there are runs");
@@ -171,7 +171,7 @@ mod tests {
     }
 
     #[test]
-    fn a_rate_is_judged_by_what_it_says_and_others_by_their_worst_run() {
+    fn rate_claims_use_their_threshold_and_other_claims_the_worst_run() {
         let rate = Scope::Rate(Ratio::percent(90));
         for (counts, of_all, of_rate) in [
             (tally(10, 0, 0), Judgement::Holds, Judgement::Holds),
