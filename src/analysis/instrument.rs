@@ -1,31 +1,32 @@
-//! Names an instrument and its settings, as a lesson or a scene writes them: `waits ping; timeout = timeouts.timeout`.
+//! Parses the specification of an instrument (a specialised view), as written in a lesson or scene:
+//! `waits ping; timeout = timeouts.timeout`.
 //!
-//! It is here because the lesson format and the drawing code both need it.
+//! It lives in this package because both the lesson format and the drawing code need it.
 
 use std::str::FromStr;
 
-/// A large view of one kind of state.
+/// The kind of an instrument: a large, specialised view of one kind of state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum InstrumentKind {
-    /// Replicated logs, a row for each server.
+    /// Replicated logs, with one row per server.
     Logs,
-    /// A ruler for each clock.
+    /// A time ruler for each node's clock.
     Clocks,
-    /// What waits before a link or a server.
+    /// The queue in front of a link or server.
     Queue,
-    /// Who holds a role, on true time.
+    /// A timeline of which node holds a role, such as leader.
     Roles,
-    /// Round trips against their timeouts.
+    /// Round-trip times compared with their timeouts.
     Waits,
-    /// Operations from call to answer.
+    /// A timeline of client operations, each from call to reply.
     History,
-    /// A cut that is dragged lane by lane.
+    /// A cut through the run, which the user drags along each node's lane.
     Cut,
-    /// The votes that each node has got, counted towards a quorum.
+    /// The votes that each node has received towards a quorum.
     Votes,
-    /// Raft or two-phase commit, as discs with messages between them.
+    /// A Raft or two-phase commit cluster, drawn as discs that exchange messages.
     Cluster,
-    /// What each node says, round by round.
+    /// The values that each node sends in each round.
     Rounds,
     /// Logical timestamps, stacked in columns.
     Stamps,
@@ -34,7 +35,7 @@ pub enum InstrumentKind {
 }
 
 impl InstrumentKind {
-    /// All of them.
+    /// All instrument kinds.
     pub const ALL: [Self; 12] = [
         Self::Logs,
         Self::Clocks,
@@ -50,7 +51,7 @@ impl InstrumentKind {
         Self::Map,
     ];
 
-    /// Its word in a lesson's file.
+    /// Returns the instrument's name in lesson files.
     pub const fn id(self) -> &'static str {
         match self {
             Self::Logs => "logs",
@@ -69,32 +70,32 @@ impl InstrumentKind {
     }
 }
 
-/// An instrument with its settings: `KIND field, field; name = value; name = value`.
+/// A specialised view with its settings, parsed from `KIND field, field; name = value; name = value`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct InstrumentSpec {
-    /// Which instrument.
+    /// The kind of instrument to show.
     pub kind: InstrumentKind,
-    /// What it is drawn from: rows of cards or labels of events, as the instrument defines.
+    /// The data to draw: names of card rows or event labels, depending on the instrument.
     pub fields: Vec<String>,
-    /// Further settings, in the order in which they are written.
+    /// The `(name, value)` options, in source order.
     pub options: Vec<(String, String)>,
 }
 
 impl InstrumentSpec {
-    /// An instrument without settings.
+    /// Creates a specification with no fields or options.
     pub const fn of(kind: InstrumentKind) -> Self {
         Self { kind, fields: Vec::new(), options: Vec::new() }
     }
 
-    /// The value of an option.
+    /// Returns the value of the option `name`, if it is set.
     pub fn option(&self, name: &str) -> Option<&str> {
         self.options.iter().find(|(own, _)| own == name).map(|(_, value)| value.as_str())
     }
 
-    /// Refuses an option whose first word is not among `known`.
+    /// Checks that the first word of every option's name is in `known`.
     ///
     /// # Errors
-    /// The first unknown option, with the known ones.
+    /// Returns a message that names the first unknown option and lists the known ones.
     pub fn check_options(&self, known: &[&str]) -> Result<(), String> {
         let is_unknown = |name: &&String| !known.contains(&name.split(' ').next().unwrap_or_default());
         match self.options.iter().map(|(name, _)| name).find(is_unknown) {

@@ -1,7 +1,7 @@
-//! The clocks on trial: what each says of the order of events, against what the trace's own arrows show.
+//! Evaluates each clock by comparing its ordering of events with the true causal order.
 //!
-//! The clocks are run for real over the trace (see [`fold`]), and every order that they give is compared with
-//! [`Causality`], which knows no clock. Must not know any clock but through its line of the catalogue.
+//! The clock implementations are run over the trace (see [`fold`]), and their results are compared with
+//! [`Causality`], which uses no clock. Must not depend on any clock except through its catalogue entry.
 
 mod ranks;
 
@@ -12,40 +12,41 @@ use lightcone_engine::sim::Trace;
 use crate::{Causality, EventStamps, fold};
 use ranks::Ranks;
 
-/// How many pairs of events are compared one by one at most: of about 3,000 events.
+/// The maximum number of event pairs to compare one by one, which corresponds to about 3,000 events.
 const MAX_PAIRS: u64 = 4_500_000;
 
-/// How many entries of vector stamps are kept to compare pairs at all: 16 MB of them.
+/// The maximum number of vector timestamp entries (16 MB) to store for the all-pairs comparison. Larger runs
+/// skip it.
 const MAX_ENTRIES: usize = 4_000_000;
 
-/// How often a clock was right about the order of two events, and how it was wrong.
+/// Counts of the event pairs that a clock ordered correctly and incorrectly.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Tally {
-    /// Pairs of which the first event could have caused the second.
+    /// The number of causally related pairs.
     pub causal: u64,
-    /// Of these, how many the clock puts the other way round.
+    /// The number of causally related pairs for which the clock puts the effect first.
     pub reversed: u64,
-    /// Of these, how many have the same stamp.
+    /// The number of causally related pairs with equal timestamps.
     pub tied: u64,
-    /// Of these, of how many the clock does not tell the order.
+    /// The number of causally related pairs that the clock reports as concurrent.
     pub untold: u64,
-    /// Pairs of which neither event could have caused the other.
+    /// The number of concurrent pairs.
     pub concurrent: u64,
-    /// Of these, how many the clock puts in an order all the same.
+    /// The number of concurrent pairs that the clock nevertheless orders.
     pub invented: u64,
 }
 
 impl Tally {
-    /// How many pairs of cause and effect the clock puts in their true order.
+    /// Returns the number of causally related pairs that the clock orders correctly.
     pub const fn right(&self) -> u64 {
         self.causal - self.reversed - self.tied - self.untold
     }
 
-    /// How often the clock was wrong, measured by what it promises.
+    /// Returns the number of pairs that count as errors for a clock with the given guarantee.
     ///
-    /// A clock that promises nothing, or no more than its bounds, is wrong where it turns cause and effect
-    /// round: that two readings are equal, or their intervals overlap, is no statement. One that puts causes
-    /// first has to do so always. One that tells causes exactly must not order what is concurrent either.
+    /// For a physical clock, only reversed pairs count: equal readings or overlapping intervals make no
+    /// claim. A clock that puts causes first must always do so. An exact clock must also leave concurrent
+    /// events unordered.
     pub const fn violations(&self, guarantee: Guarantee) -> u64 {
         match guarantee {
             Guarantee::Nothing | Guarantee::WithinBounds => self.reversed,
@@ -75,33 +76,34 @@ impl Tally {
     }
 }
 
-/// What a run says of a clock.
+/// The accuracy of one clock on one run.
 #[derive(Clone, Copy, Debug)]
 pub struct Judgement {
-    /// The clock.
+    /// The clock that was evaluated.
     pub clock: &'static ClockEntry,
-    /// Its tally over the arrows of the diagram: an event and the next on its node, a send and its receive.
+    /// The counts over direct causal edges: consecutive events on a node, and sends with their receives.
     pub arrows: Tally,
-    /// Its tally over all pairs of events; `None` for a run too large to compare them all.
+    /// The counts over all pairs of events, or `None` if the run is too large.
     ///
-    /// For a clock that puts all events into one line that is beyond a million events at 4 nodes and 60,000
-    /// at 60; for others, which have to be compared pair by pair, beyond 3,000.
+    /// For a totally ordered clock, the limit is about a million events with 4 nodes, or 60,000 with 60.
+    /// Other clocks are compared pair by pair, up to 3,000 events.
     pub pairs: Option<Tally>,
-    /// The first arrow, by its effect, on which it was wrong by what it promises: cause and effect.
+    /// The wrongly ordered edge with the earliest effect, as `(cause, effect)`, or `None` if there is none.
     pub first: Option<(EventId, EventId)>,
 }
 
 impl Judgement {
-    /// How often it was wrong: over all pairs if they were compared, over the arrows if not.
+    /// Returns the clock's number of errors: over all pairs if they were compared, and otherwise over direct
+    /// edges.
     pub fn violations(&self) -> u64 {
         self.pairs.unwrap_or(self.arrows).violations(self.clock.guarantee)
     }
 }
 
-/// Tries all clocks of the catalogue, in its order, on a trace that the oracle has read.
+/// Evaluates every clock on a trace, in catalogue order. `causality` must cover the trace.
 ///
-/// It takes time with the number of events, times nodes, and for small runs with its square: some tens of
-/// milliseconds at 2,000 events. So it is for a moment at which the run stands still.
+/// The time is proportional to events × nodes, and quadratic in events for small runs: tens of milliseconds
+/// for 2,000 events. Call it only while the run is paused.
 pub fn of(trace: &Trace, causality: &Causality) -> Vec<Judgement> {
     let mut all: Vec<Judgement> = clocks::ALL.iter().map(Judgement::open).collect();
     fold::each_arrow(trace, |cause, effect| {
@@ -129,8 +131,8 @@ impl Judgement {
     }
 }
 
-/// Tries a way to order stamps on all pairs of events; `stamps` are those of all events, in order. `None`
-/// where that would take too long.
+/// Evaluates the comparison function `order` on all pairs of events, or returns `None` if that would take too
+/// long. `stamps` must hold every event's timestamps, in order.
 pub fn pairs(
     trace: &Trace,
     causality: &Causality,
@@ -153,7 +155,7 @@ fn one_by_one(trace: &Trace, causality: &Causality, said: impl Fn(u32, u32) -> C
         trace.events().map(|event| (trace.node(event).index(), trace.own_count(event))).collect();
     for other in trace.events() {
         causality.vector_into(other, &mut counts);
-        // Every cause has the smaller id.
+        // A cause always has a smaller ID than its effect.
         for (one, &(node, own)) in (0..other.0).zip(&places) {
             let truth = if own <= counts[node] { CausalOrder::Before } else { CausalOrder::Concurrent };
             tally.count(truth, said(one, other.0));
@@ -179,7 +181,7 @@ mod tests {
 
     #[test]
     fn a_clock_ahead_by_more_than_the_delay_turns_an_arrow_round() {
-        // a's clock is 25 ms ahead and the letter takes 10; b's own event comes 20 ms after the send.
+        // a's clock is 25 ms ahead and the message takes 10 ms. b's local event comes 20 ms after the send.
         let (_, all) = judge(2, &[25], "0 a>b, 20 b, 40 a");
         let wall = find(&all, "wall");
         assert_eq!((wall.arrows.causal, wall.arrows.reversed), (3, 1));
@@ -192,9 +194,9 @@ mod tests {
             assert_eq!(find(&all, id).violations(), 0, "{id}");
         }
         assert_eq!(find(&all, "vector").pairs.map(|it| it.invented), Some(0));
-        // Lamport: a1 1, b1 2, b2 3, a2 2. Of the two concurrent pairs both get an order.
+        // The Lamport timestamps are a1 = 1, b1 = 2, b2 = 3 and a2 = 2. Both concurrent pairs get an order.
         assert_eq!(find(&all, "lamport").pairs.map(|it| it.invented), Some(2));
-        // The intervals are 2 ms wide, and just as wrong.
+        // The intervals are only 2 ms wide, so they are as wrong as the wall clock.
         assert_eq!(find(&all, "interval").violations(), 2);
         assert_eq!(find(&all, "monotonic").pairs.map(|it| (it.reversed, it.untold)), Some((0, 2)));
     }

@@ -1,28 +1,28 @@
-//! A small run with named events, as textbooks and exams draw it.
+//! A small run with named events, like the space-time diagrams in textbooks and exams.
 
 use std::collections::BTreeSet;
 
 use lightcone_engine::base::{EventId, NodeId, TrueTime};
 use lightcone_engine::sim::{EventKind, ForeignEvent, ForeignMessage, Trace};
 
-/// From one column of a figure to the next, in nanoseconds: 12 ms, which has a third and a twelfth.
+/// The time between two columns of a figure, in nanoseconds. 12 ms divides evenly into thirds and twelfths.
 pub const COLUMN: u64 = 12_000_000;
 
-/// The field that holds an event's name. The blank keeps it apart from the fields of logs.
+/// The trace field that holds an event's name. The space prevents a clash with the fields of imported logs.
 pub const NAME: &str = "event name";
-/// The field that names a cut, on the last event of each lane inside it.
+/// The trace field that marks each lane's last event inside a cut. Its value is the cut's name.
 pub const INSIDE_CUT: &str = "last inside cut";
-/// The field of the first event that names a cut with no event inside.
+/// The trace field, set on the first event, that names a cut with no events inside.
 pub const EMPTY_CUT: &str = "empty cut";
 
-/// Lanes, events and messages as plain lists.
+/// A small space-time diagram as plain lists of lanes (one per node), events and messages.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Run {
-    /// The lanes' names.
+    /// The name of each lane's node.
     pub lanes: Vec<String>,
-    /// Sorted by column.
+    /// The events, sorted by column.
     pub events: Vec<Event>,
-    /// An event receives at most one, and then sends none.
+    /// The messages. An event receives at most one message, and never both receives and sends.
     pub messages: Vec<Message>,
     /// The cuts that the figure shows.
     pub cuts: Vec<Cut>,
@@ -31,36 +31,37 @@ pub struct Run {
 /// An event of a [`Run`].
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Event {
-    /// Unique in its run.
+    /// The event's name, which is unique within its run.
     pub name: String,
-    /// The index of its lane.
+    /// The index of the event's lane.
     pub lane: usize,
-    /// Its column, which is later than those of its causes.
+    /// The event's column in the diagram, which is greater than those of its causes.
     pub at: u32,
 }
 
-/// A message that arrives. The messages of a broadcast share their send.
+/// A delivered message. All messages of a broadcast share one send event.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Message {
-    /// The index of the send.
+    /// The index of the send event.
     pub from: usize,
-    /// The index of the receive.
+    /// The index of the receive event.
     pub to: usize,
-    /// May be empty.
+    /// The message's label, which may be empty.
     pub label: String,
 }
 
 /// A named cut.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Cut {
-    /// Unique in its figure.
+    /// The cut's name, which is unique within its figure.
     pub name: String,
-    /// For each lane, how many of its first events are inside.
+    /// For each lane, the number of its leading events that are inside the cut.
     pub counts: Vec<usize>,
 }
 
 impl Run {
-    /// The run of a figure's trace. Unnamed events get free letters, and the send of a lost message is a local event.
+    /// Builds a run from a figure's trace. Unnamed events get unused letters, and the send of a lost message
+    /// becomes a local event.
     pub fn of(trace: &Trace) -> Self {
         let mut letters = free_names(trace.events().map(|event| name(trace, event)).collect());
         let mut run = Self { lanes: trace.names().to_vec(), cuts: cuts(trace), ..Self::default() };
@@ -84,7 +85,8 @@ impl Run {
         run
     }
 
-    /// The trace for the analyses, in which each event has its index as its id. It has no names and cuts.
+    /// Converts the run to a trace for analysis, without event names or cuts. Each event's ID equals its
+    /// index.
     pub fn trace(&self) -> Trace {
         let mut trace = Trace::of_log(self.lanes.clone());
         let mut received = vec![Vec::new(); self.events.len()];
@@ -119,12 +121,12 @@ impl Run {
     }
 }
 
-/// The column of an instant of a figure.
+/// Converts a time in a figure's trace to a column, which may be fractional.
 pub fn column(at: TrueTime) -> f64 {
     at.0 as f64 / COLUMN as f64
 }
 
-/// The names `a` to `z`, `a2` to `z2` and so on, without those that are taken.
+/// Iterates over the event names `a` to `z`, `a2` to `z2` and so on, skipping those in `taken`.
 pub fn free_names(taken: BTreeSet<&str>) -> impl Iterator<Item = String> {
     let round = |round: u32| {
         ('a'..='z')
@@ -133,18 +135,18 @@ pub fn free_names(taken: BTreeSet<&str>) -> impl Iterator<Item = String> {
     (1..).flat_map(round).filter(move |name| !taken.contains(name.as_str()))
 }
 
-/// The name that a figure's source gives an event; empty if it has none.
+/// Returns the name that a figure's source gives `event`, or an empty string if it has none.
 pub fn name(trace: &Trace, event: EventId) -> &str {
     trace.fields(event).find(|(field, _)| *field == NAME).map_or("", |(_, name)| name)
 }
 
-/// Whether a trace is that of a figure with a named event or a cut.
+/// Returns whether `trace` comes from a figure with a named event or a cut.
 pub fn is_lettered(trace: &Trace) -> bool {
     let mut fields = trace.events().flat_map(|event| trace.fields(event));
     !trace.states_walls() && fields.any(|(field, _)| [NAME, INSIDE_CUT, EMPTY_CUT].contains(&field))
 }
 
-/// The cuts of a figure's trace.
+/// Returns the named cuts stored in a figure's trace.
 pub fn cuts(trace: &Trace) -> Vec<Cut> {
     let mut cuts: Vec<Cut> = Vec::new();
     for event in trace.events() {
@@ -162,7 +164,8 @@ pub fn cuts(trace: &Trace) -> Vec<Cut> {
     cuts
 }
 
-/// The column at which a cut with `count` events inside crosses a lane whose events have these columns.
+/// Returns the column at which a cut crosses a lane, given the `columns` of the lane's events and the `count`
+/// of them inside the cut.
 pub fn crossing(columns: &[f64], count: usize) -> f64 {
     const CLEARANCE: f64 = 0.6;
     match (columns[..count.min(columns.len())].last(), columns.get(count)) {

@@ -1,4 +1,5 @@
-//! Histories against verdicts worked out by hand, and random ones against an oracle that tries every order.
+//! Tests of histories with known verdicts. The submodules compare random histories with an oracle that tries
+//! every ordering.
 
 mod forced;
 mod isolation;
@@ -8,8 +9,10 @@ mod random;
 use super::bands::Contradiction;
 use super::*;
 
-/// Reads `A w1 0-10; B r0 20-30; C wy2 5-`: who, what with which key and value, from when to when. Without a letter the key
-/// is x.
+/// Parses a history such as `A w1 0-10; B r0 20-30; C wy2 5-`.
+///
+/// Each operation has a client, `r` or `w` followed by an optional key (default `x`) and a value, and its
+/// call and reply times.
 pub(super) fn history(text: &str) -> History {
     let mut history = History::default();
     for operation in text.split("; ") {
@@ -27,7 +30,8 @@ pub(super) fn history(text: &str) -> History {
     history
 }
 
-/// The levels that a history keeps: `y`, `n`, or `?`.
+/// Returns one character per consistency level: `y` if it is satisfied, `n` if violated, and `?` if
+/// undecided.
 fn levels(history: &History) -> String {
     let verdict = |level| match history.judge(level) {
         Verdict::Kept(_) => 'y',
@@ -79,7 +83,7 @@ fn reads_that_go_back_say_nothing_of_the_order_of_writes() {
             |level| verdicts.iter().find(|(other, _)| *other == level).map(|(_, verdict)| verdict.clone());
         [Level::MonotonicReads, Level::MonotonicWrites].map(|level| of(level).expect("it is judged"))
     };
-    // A client writes twice, in its order; another one reads the first value, and then none.
+    // One client writes twice. Another reads the first value, and then the initial one.
     let only_reads = told("A w1 0-9; B r1 1-2; B r0 3-4; A w2 20-21");
     assert_eq!(only_reads, [Verdict::Broken, Verdict::Undecided(Doubt::OnlyReads)]);
     // Here C sees the second write of A without the first.
@@ -95,11 +99,11 @@ fn transactions_are_one_step_each() {
         assert_eq!(history.judge_all().len(), 2, "of transactions other things are asked");
         Level::TRANSACTIONS.map(|level| history.judge(level).is_kept())
     };
-    // Both look, then both act: each operation by itself is linearizable.
+    // Write skew: both read and then both write. The individual operations are linearizable.
     let text = "A rx0 0-9; B ry0 0-9; A wy1 0-9; B wx1 0-9";
     assert_eq!(of(text, [0, 1, 0, 1]), [false, false]);
     assert!(history(text).judge(Level::Linearizable).is_kept());
-    // A report from yesterday, whole and old.
+    // A read-only transaction sees a consistent but stale snapshot.
     assert_eq!(of("A wx1 0-1; A wy1 0-1; B rx0 2-3; B ry0 2-3", [0, 0, 1, 1]), [false, true]);
     assert_eq!(of("A wx1 0-9; A wy1 0-9; B rx1 0-9; B ry0 0-9", [0, 0, 1, 1]), [false, false]);
 }
@@ -163,7 +167,7 @@ fn bands_say_in_words_why_a_record_is_not_linearizable() {
 
 #[test]
 fn each_contradiction_can_be_found_where_it_was() {
-    // B reads the old value twice, long after one another.
+    // B makes two stale reads, far apart in time.
     let history = history("A w1 0-1; B r0 2-3; A w2 10-11; B r1 12-13");
     let bands = history.bands(0).expect("each value is written once");
     let spans: Vec<_> = bands.contradictions.iter().map(|it| bands.span(*it)).collect();

@@ -1,12 +1,13 @@
-//! What keys hold, as rolling hashes that can be compared and concatenated without their texts.
+//! Represents the values of keys as rolling hashes, which can be compared and concatenated without their
+//! text.
 //!
-//! A text is taken for a number in a large base, modulo a prime, as Karp and Rabin do. The number of two texts joined
-//! follows from theirs, and a search can go through millions of states without ever putting a text together. Two texts
-//! with one number would be taken for the same; with a prime of 61 bits that happens once in some 10¹⁸ comparisons for each
-//! letter.
+//! Following Karp and Rabin, a string is treated as a number in a large base, modulo a prime. The hash of a
+//! concatenation follows from the hashes of its parts, so a search can visit millions of states without
+//! building a string. Colliding strings would be treated as equal. With a 61-bit prime, the probability is
+//! about 10⁻¹⁸ per character in each comparison.
 //!
-//! Source: R. M. Karp and M. O. Rabin, "Efficient randomized pattern-matching algorithms", IBM Journal of Research and
-//! Development 31 (1987).
+//! Source: R. M. Karp and M. O. Rabin, "Efficient randomized pattern-matching algorithms", IBM Journal of
+//! Research and Development 31 (1987).
 
 use super::search::spread;
 use super::{Action, Value};
@@ -14,7 +15,7 @@ use super::{Action, Value};
 const PRIME: u64 = (1 << 61) - 1;
 const BASE: u64 = 0x0b4e_5f21_9d37_c6a3;
 
-/// What a key holds.
+/// The value of a key, represented by its rolling hash and length.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct Content {
     hash: u64,
@@ -22,31 +23,33 @@ pub(super) struct Content {
 }
 
 impl Content {
-    /// Stands for any text that no read finds or continues. It is longer than every value.
+    /// A placeholder for any text that is not a prefix of a value that is read. It is longer than every real
+    /// value.
     pub(super) const UNREAD: Self = Self { hash: 0, length: 1 << 31 };
 
-    /// It under a key, as a part of the number of a whole state.
+    /// Hashes this value together with its key, as one term of the hash of a whole state.
     pub(super) fn mixed(self, key: u32) -> u64 {
         spread(self.hash ^ (u64::from(self.length) << 32 | u64::from(key)).rotate_left(17))
     }
 }
 
-/// The values of a history.
+/// The precomputed hashes of all values in a history.
 #[derive(Clone, Debug)]
 pub(super) struct Texts {
     contents: Vec<Content>,
     /// `BASE` to the power of each value's length.
     powers: Vec<u64>,
-    /// The hash of each prefix of each value; only where values are appended. Half of the bits are enough, since a false
-    /// match only costs a short cut.
+    /// The hash of each prefix of each value, or `None` if the history has no appends. 32 bits are enough,
+    /// because a false match only weakens pruning.
     beginnings: Option<Vec<Vec<u32>>>,
 }
 
 impl Texts {
-    /// Of these values, which may be `joined`.
+    /// Hashes `values`. If `joined` is set, the history has appends, and all prefixes are hashed too.
     pub(super) fn of(values: &[String], joined: bool) -> Self {
         let (mut contents, mut powers, mut beginnings) = (Vec::new(), Vec::new(), Vec::new());
-        // The first value is nothing even in a history without values, and the last is that of a lock.
+        // The first value is always the empty one, even in a history without values. The last represents a
+        // held lock.
         let values = values.iter().map(String::as_str).skip(1);
         for value in [""].into_iter().chain(values).chain(["locked"]) {
             let (mut hash, mut power) = (0, 1);
@@ -69,17 +72,17 @@ impl Texts {
         self.contents[value.0 as usize]
     }
 
-    /// What a lock holds while it is taken.
+    /// Returns the special value that a lock has while it is held.
     pub(super) fn locked(&self) -> Value {
         Value(self.contents.len() as u32 - 1)
     }
 
-    /// Whether values are put together from several.
+    /// Returns whether the history has appends, so that values can grow.
     pub(super) fn can_grow(&self) -> bool {
         self.beginnings.is_some()
     }
 
-    /// What a key holds after an action; `None` if the action does not find what it asks for.
+    /// Returns a key's content after `action`, or `None` if the action's result contradicts `held`.
     pub(super) fn after(&self, held: Content, action: Action) -> Option<Content> {
         match action {
             Action::Read(value) => (held == self.content(value)).then_some(held),
@@ -94,7 +97,7 @@ impl Texts {
         }
     }
 
-    /// Whether a key that holds this could hold that value without being written anew.
+    /// Returns whether `held` equals `value` or could become it through appends alone.
     pub(super) fn could_become(&self, held: Content, value: Value) -> bool {
         let whole = self.content(value);
         match &self.beginnings {

@@ -1,17 +1,17 @@
-//! The isolation levels as items for the search.
+//! Translates transactions into search items. The items of one transaction depend on the isolation level:
 //!
-//! | level | items of one transaction |
-//! |---|---|
-//! | serializable | one |
-//! | snapshot isolation | a start, which reads the keys that it does not write and locks those that it does; a commit with the rest |
-//! | read committed | one for each read of a key that it has not written yet; a commit with the rest |
+//! - Serializable: a single item.
+//! - Snapshot isolation: a start, which reads the keys that the transaction does not write and locks
+//!   those that it does, and a commit with the remaining steps.
+//! - Read committed: one item for each read of a key that the transaction has not yet written, and a
+//!   commit with the remaining steps.
 //!
-//! A lock is one more key. It keeps two writers of a key from overlapping, so at its commit a transaction still finds in
-//! the keys that it writes what its snapshot had.
+//! A lock is modelled as an extra key. It keeps two writers of a key from overlapping, so at commit time the
+//! keys that a transaction writes still have their snapshot values.
 //!
-//! Sources: H. Berenson and others, "A Critique of ANSI SQL Isolation Levels" (1995); N. Crooks and others, "Seeing is
-//! Believing" (2017), for the definitions by states; R. Biswas and C. Enea, "On the Complexity of Checking Transactional
-//! Consistency" (2019), for the split into start and commit.
+//! Sources: H. Berenson and others, "A Critique of ANSI SQL Isolation Levels" (1995); N. Crooks and others,
+//! "Seeing is Believing" (2017), for the state-based definitions; R. Biswas and C. Enea, "On the Complexity
+//! of Checking Transactional Consistency" (2019), for the split into start and commit.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -20,35 +20,38 @@ use lightcone_engine::base::Sort;
 use super::constraints::{Extent, Item, Step, keep_real_time};
 use super::{Action, Level, Operation, Value};
 
-/// A transaction, or an operation outside of any.
+/// A transaction, or a single operation outside any transaction.
 #[derive(Clone, Debug)]
 pub(super) struct Transaction {
-    /// All its operations.
+    /// The indices of all the transaction's operations.
     pub(super) operations: Vec<usize>,
-    /// Those that count, with their steps. A read that is not kept is left out.
+    /// The accesses to check, as `(operation index, step)`. Reads outside the subset being checked are
+    /// omitted.
     pub(super) steps: Vec<(usize, Step)>,
     pub(super) client: u16,
     pub(super) call: u32,
-    /// `None` if it need not have happened: it has no answer, or none of its operations is kept.
+    /// The reply time, or `None` if the transaction is optional: it is unanswered, or entirely outside the
+    /// subset being checked.
     pub(super) answer: Option<u32>,
     is_kept: bool,
-    /// Whether no [`Precedence`] applies to it.
+    /// Whether the transaction is exempt from all [`Precedence`] constraints.
     pub(super) is_exempt: bool,
 }
 
-/// Which pairs of transactions keep their order.
+/// A rule for which pairs of transactions must stay in their original order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Precedence {
-    /// One ended before the other began.
+    /// A transaction that ended before another began must precede it.
     RealTime,
-    /// Both are of one client.
+    /// The transactions of each client must stay in order.
     Session,
-    /// Both write one key, and one ended before the other began.
+    /// Transactions that write the same key must stay in real-time order.
     Writers,
     None,
 }
 
-/// Groups operations into transactions. One that is not kept is left out unless it writes a key that a kept operation reads.
+/// Groups operations into transactions. A transaction with no operation selected by `kept` is dropped, unless
+/// it writes a key that a selected operation reads.
 pub(super) fn group(operations: &[Operation], kept: &[bool]) -> Vec<Transaction> {
     let looks = operations.iter().zip(kept).filter(|(it, kept)| **kept && it.action.looks());
     let read_keys: BTreeSet<u32> = looks.map(|(it, _)| it.key).collect();
@@ -84,7 +87,8 @@ impl Transaction {
         self.steps.iter().filter(|(_, step)| step.action.writes()).map(|(_, step)| step.key).collect()
     }
 
-    /// The steps up to and including the first write of each key. What they find comes from other transactions.
+    /// Iterates over the steps up to and including the first write of each key. These observe other
+    /// transactions' values.
     pub(super) fn external(&self) -> impl Iterator<Item = (usize, Step)> {
         let mut written = BTreeSet::new();
         self.steps.iter().copied().filter(move |(_, step)| match step.action.writes() {
@@ -103,7 +107,7 @@ impl Transaction {
         }
     }
 
-    /// The reads that may come before its commit at a level, and the other steps.
+    /// Splits the steps into the reads that may precede the commit at `level`, and the rest.
     fn split(&self, level: Level) -> [Vec<(usize, Step)>; 2] {
         let written = self.written_keys();
         let early: BTreeSet<usize> = match level {
@@ -113,7 +117,8 @@ impl Transaction {
             _ => self.steps.iter().filter(|it| !written.contains(&it.1.key)).map(|it| it.0).collect(),
         };
         let (mut reads, rest): (Vec<_>, Vec<_>) = self.steps.iter().partition(|it| early.contains(&it.0));
-        // What a transaction of unknown outcome read binds nothing, so it is a single optional item.
+        // The reads of a transaction with an unknown outcome constrain nothing, so it becomes a single
+        // optional item.
         if self.answer.is_none() {
             reads.clear();
         }
@@ -121,7 +126,8 @@ impl Transaction {
     }
 }
 
-/// The items of a level. The lock of key `k` is key `keys + k`; it holds nothing or `locked`.
+/// Builds the search items for an isolation level. The lock of key `k` is key `keys + k`, whose value is
+/// empty or `locked`.
 pub(super) fn items(
     all: &[Transaction],
     level: Level,

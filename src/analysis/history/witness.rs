@@ -1,4 +1,4 @@
-//! Shrinks the operations that break a level to a few, by delta debugging.
+//! Shrinks a consistency violation to a few operations (a *witness*) by delta debugging.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -10,16 +10,18 @@ use super::solver::{MAX_SMALL, Solver};
 use super::{Budget, Level};
 use crate::ddmin::ddmin_while;
 
-/// The steps that a search gets at least, to see whether a subset still breaks the level.
+/// The minimum step limit of a search that tests whether a subset still violates the level.
 const MIN_SHRINK_STEPS: usize = 5_000;
 
-/// Operations that break a level even if no other write had been answered.
+/// A small counterexample: operations that violate a level even if all other writes are treated as
+/// unanswered.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Witness {
-    /// Their places in the history, ascending. The writes of their transactions are included.
+    /// The indices of the operations, in ascending order. Includes all writes of their transactions.
     pub operations: Vec<usize>,
-    /// Whether shrinking came to its end: without any one of them a short search no longer refutes the level.
+    /// Whether shrinking ran to completion, so that a short search no longer refutes the level if any one
+    /// operation is removed.
     pub is_minimal: bool,
 }
 
@@ -30,9 +32,10 @@ impl Solver<'_> {
         kept
     }
 
-    /// Whether a short search refutes a level for these operations; `None` once the budget is spent.
+    /// Returns whether a short search proves that the operations in `some` violate `level`, or `None` if the
+    /// budget is spent.
     pub(super) fn refutes(&self, level: Level, some: &[usize], budget: &mut Budget<'_>) -> Option<bool> {
-        // Only a search with the full limit tries hard to find an order.
+        // Stay below `MAX_STEPS`, which would enable the extra attempts to find a valid ordering.
         let steps = (4 * some.len()).clamp(MIN_SHRINK_STEPS, MAX_STEPS - 1);
         if budget.is_spent() {
             return None;
@@ -45,7 +48,8 @@ impl Solver<'_> {
         Some(self.judge(level, &self.mask(some), steps, budget).is_broken())
     }
 
-    /// The witness of a broken level. `suspects` are known to break it, unless empty; `hint` may do so.
+    /// Computes a small counterexample to a violated level. `suspects` is known to violate it unless empty,
+    /// and `hint` is a guess that might.
     pub(super) fn shrink(
         &self,
         level: Level,
@@ -72,9 +76,9 @@ impl Solver<'_> {
         Witness { operations, is_minimal: !budget.is_spent() }
     }
 
-    /// Few of these operations that still break a level, ascending.
+    /// Shrinks `all` to a few operations that still violate `level`, in ascending order.
     fn minimal(&self, level: Level, all: Vec<usize>, budget: &mut Budget<'_>) -> Vec<usize> {
-        // Reads go first, the late ones before the others: a contradiction is easier to see in writes.
+        // Remove reads first, starting with the latest: a contradiction among writes is easier to understand.
         let (writes, reads): (Vec<usize>, Vec<usize>) =
             all.into_iter().partition(|&it| self.operations[it].action.writes());
         let reads = ddmin_while(&reads, |some| self.refutes(level, &[some, &writes].concat(), budget));
@@ -83,7 +87,7 @@ impl Solver<'_> {
         if Level::ISOLATION.contains(&level) {
             let atomic = self.atomic_beside(&operations, level, budget);
             operations.extend(atomic);
-            // What a transaction read forbids nothing without what it wrote.
+            // A transaction's reads show no violation without its writes.
             let own: BTreeSet<u32> =
                 operations.iter().filter_map(|&it| self.operations[it].transaction).collect();
             let writes = self.operations.iter().enumerate().filter(|(_, it)| it.action.writes());
@@ -96,7 +100,8 @@ impl Solver<'_> {
         operations
     }
 
-    /// Of operations that are not linearizable, those of one key up to the first impossible answer, the latest first.
+    /// Narrows a non-linearizable set to the operations on one key up to the first impossible reply, latest
+    /// first.
     fn first_failure(&self, all: Vec<usize>, tries_keys: bool, budget: &mut Budget<'_>) -> Vec<usize> {
         let mut fails = |some: &[usize]| {
             budget.share(4, |budget| {
@@ -114,7 +119,7 @@ impl Solver<'_> {
         own[..wrong].iter().rev().copied().collect()
     }
 
-    /// One write of each other transaction whose atomicity the contradiction needs.
+    /// Returns one write from each transaction outside `witness` whose atomicity the violation depends on.
     fn atomic_beside(&self, witness: &[usize], level: Level, budget: &mut Budget<'_>) -> Vec<usize> {
         let own: BTreeSet<u32> = witness.iter().filter_map(|&it| self.operations[it].transaction).collect();
         let keys: BTreeSet<u32> = witness.iter().map(|&it| self.operations[it].key).collect();

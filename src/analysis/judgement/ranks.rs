@@ -1,10 +1,11 @@
-//! Counting over all pairs of events at once, for a clock that puts them into one line.
+//! Counts the misordered event pairs of a totally ordered clock without visiting each pair.
 //!
-//! Such a clock's say on two events is a comparison of their ranks, so the pairs that it gets wrong can be
-//! counted without looking at each: go along a node's events, keep a table of the ranks of all that is in the
-//! past by now, and ask at each event how many there rank below it. What is in the past only grows along a
-//! node, so each event enters the table of each node once: nodes · events · log events steps in all, in
-//! place of events². The table is a Fenwick tree (Fenwick 1994). Must not know any clock.
+//! Such a clock compares events by rank. Walk along a node's events, keep the ranks of the current causal
+//! past in a table, and query at each event how many of them rank below it. The past only grows along a node,
+//! so each event enters each node's table once. This takes nodes · events · log events steps instead of
+//! events². The table is a Fenwick tree (Fenwick 1994).
+//!
+//! Must not depend on any clock.
 
 use std::cmp::Ordering;
 
@@ -15,16 +16,16 @@ use lightcone_engine::sim::Trace;
 use super::Tally;
 use crate::Causality;
 
-/// The place of each event in a line, from 0; events that the clock can't tell apart share one.
+/// The zero-based rank of each event in a clock's total order. Events with equal timestamps share a rank.
 pub(super) struct Ranks {
     rank: Vec<u32>,
-    /// How many events share each rank.
+    /// The number of events with each rank.
     sizes: Vec<u64>,
 }
 
 impl Ranks {
-    /// Puts `n` events into one line by what a clock says of two; `None` if it says of any two that it meets
-    /// that they are concurrent.
+    /// Ranks `n` events with a clock's comparison function. Returns `None` if any compared pair is
+    /// concurrent.
     pub(super) fn of(n: usize, said: impl Fn(u32, u32) -> CausalOrder) -> Option<Self> {
         let line = sorted(n as u32, |one, other| said(one, other).into())?;
         let (mut rank, mut sizes) = (vec![0; n], Vec::new());
@@ -74,10 +75,10 @@ impl Ranks {
     }
 }
 
-/// The numbers below `n` in order, or `None` once two of them have none.
+/// Sorts `0..n` by `order`, or returns `None` as soon as two elements are incomparable.
 ///
-/// By merging, because the library's sort may panic on an order that is none, and because then all that are
-/// neighbours in the end have been compared: where no answer was missing, the order is a line.
+/// Uses its own merge sort, because the standard sort may panic on a partial order. Merging also compares all
+/// elements that end up adjacent, so success proves that the order is total.
 fn sorted(n: u32, order: impl Fn(u32, u32) -> Option<Ordering>) -> Option<Vec<u32>> {
     let mut line: Vec<u32> = (0..n).collect();
     let mut merged = Vec::with_capacity(line.len());
@@ -106,7 +107,7 @@ fn sorted(n: u32, order: impl Fn(u32, u32) -> Option<Ordering>) -> Option<Vec<u3
     Some(line)
 }
 
-/// How many of the entered numbers lie below a number, in logarithmic time.
+/// A Fenwick tree, which counts the inserted numbers below a bound in logarithmic time.
 struct Fenwick(Vec<u32>);
 
 impl Fenwick {
@@ -142,7 +143,7 @@ mod tests {
         let line = sorted(1_000, |one, other| Some(key(one).cmp(&key(other)))).expect("a line");
         assert!(line.is_sorted_by_key(|&n| (key(n), n)), "and equal ones stay as they were");
         assert_eq!(sorted(0, |_, _| None), Some(Vec::new()));
-        // One pair without an order, wherever it is, is met when it would become neighbours.
+        // A single incomparable pair is detected, because its elements would become adjacent.
         let but_one =
             |one: u32, other: u32| (one.min(other) != 500 || one.max(other) != 501).then(|| one.cmp(&other));
         assert_eq!(sorted(1_000, but_one), None);

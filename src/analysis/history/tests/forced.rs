@@ -1,4 +1,5 @@
-//! Parts, forced edges and names, on histories with unique values, against the oracle that tries every order.
+//! Tests decomposition, edge inference and anomaly names on histories with unique values, against the
+//! brute-force oracle.
 
 use lightcone_engine::base::Draw;
 
@@ -7,8 +8,8 @@ use super::random::{below, done, draws};
 use super::*;
 use crate::history::solver::Outcome;
 
-/// Up to seven transactions of three clients on one or two parts of two or three keys. Each reads from an earlier state,
-/// and now and then from another one.
+/// Generates up to seven transactions of three clients, on one or two disjoint groups of two or three keys.
+/// Each reads from a recent snapshot, and occasionally from a second one.
 fn random(draw: &mut Draw) -> History {
     let mut history = History::default();
     history.begin_with("");
@@ -49,7 +50,8 @@ fn random(draw: &mut Draw) -> History {
     history
 }
 
-/// The history in which only the transactions of these operations have to have happened, and only these reads count.
+/// Restricts a history to the operations in `some`. Other reads are dropped, and other transactions become
+/// optional.
 fn only(history: &History, some: &[usize]) -> History {
     let mut alone = history.clone();
     let own: Vec<_> = some.iter().map(|&it| history.operations[it].transaction).collect();
@@ -68,7 +70,8 @@ fn only(history: &History, some: &[usize]) -> History {
     alone
 }
 
-/// Replays a serial order: it has each answered operation, whole transactions, and for the strict level real time.
+/// Asserts that `order` is a valid serial execution with every answered operation and with contiguous
+/// transactions. If `is_strict`, it must also respect real time.
 pub(super) fn assert_serial(history: &History, order: &[usize], is_strict: bool) {
     let all = &history.operations;
     let (mut held, mut is_done) = (vec![String::new(); history.keys.len()], vec![false; all.len()]);
@@ -95,7 +98,8 @@ pub(super) fn assert_serial(history: &History, order: &[usize], is_strict: bool)
 #[test]
 #[ignore = "a sweep: slow, so CI runs it after the plain tests"]
 fn verdicts_orders_and_suspects_agree_with_the_oracle() {
-    // For each level the histories that keep it, that break it, and that are refuted without a step of the search.
+    // For each level, the numbers of histories that satisfy it, violate it, and are refuted without any
+    // search step.
     let mut counts = [[0; 3]; 4];
     for mut draw in draws("parts", 6_000) {
         let history = random(&mut draw);
@@ -155,7 +159,8 @@ fn a_name_fits_the_levels_that_its_witness_keeps() {
     }
 }
 
-/// Concurrent transactions, as `wx1 ay2; rx1 ry1.2`: a write, an append, and reads of a value or a list.
+/// Parses concurrent transactions such as `wx1 ay2; rx1 ry1.2`, where `w` writes, `a` appends, and `r` reads
+/// a value or a list.
 fn concurrent(text: &str) -> History {
     let mut history = History::default();
     for (transaction, own) in (0..).zip(text.split("; ")) {

@@ -1,4 +1,5 @@
-//! The isolation levels against an oracle that tries every order of commits and every snapshot, on whole states of the store.
+//! Tests the isolation levels against an oracle that tries every commit order and every snapshot, on complete
+//! store states.
 
 use lightcone_engine::base::Draw;
 
@@ -8,7 +9,8 @@ use super::*;
 /// The value of each key.
 type State = Vec<String>;
 
-/// A history of a store that gives each read any value that the key has had, in a transaction or after it.
+/// Generates a history of a faulty store, whose reads can return any earlier value of the key, committed or
+/// not.
 fn random(draw: &mut Draw, has_lists: bool) -> History {
     let mut history = History::default();
     history.begin_with("");
@@ -48,7 +50,8 @@ fn random(draw: &mut Draw, has_lists: bool) -> History {
     history
 }
 
-/// The state after a transaction commits behind `states`, if the level allows that. `writes` has the keys of each commit.
+/// Returns the state after the transaction `own` commits on top of `states`, or `None` if `level` forbids
+/// that. `writes` lists the keys written by each earlier commit.
 fn commit(
     history: &History,
     level: Level,
@@ -113,7 +116,7 @@ pub(super) fn expected(history: &History, level: Level) -> bool {
 #[test]
 #[ignore = "a sweep: slow, so CI runs it after the plain tests"]
 fn each_isolation_level_is_what_the_oracle_says() {
-    // How many histories keep none of the levels, one, two, and so on.
+    // The numbers of histories that satisfy exactly zero, one, two, three and four levels.
     let mut counts = [0; 5];
     for (nth, mut draw) in draws("isolation", 12_000).enumerate() {
         let history = random(&mut draw, nth % 2 == 0);
@@ -121,7 +124,7 @@ fn each_isolation_level_is_what_the_oracle_says() {
         let kept = Level::ISOLATION.map(|level| expected(&history, level));
         assert!(kept.is_sorted(), "each implies the next: {history:?}");
         counts[kept.iter().filter(|&&it| it).count()] += 1;
-        // The checker is asked in another order each time.
+        // Vary the order in which the checker is asked about the levels.
         for place in (0..4).map(|it| (it + nth / 2) % 4) {
             let (level, is_kept) = (Level::ISOLATION[place], kept[place]);
             let by_checker = checker.verdict(level, &mut Budget::new(Budget::MAX_VERDICT));
@@ -149,7 +152,7 @@ fn a_long_history_gets_the_verdict_of_its_short_core_and_a_witness_that_breaks_t
         for level in Level::ISOLATION {
             let least = history.least(level);
             assert_eq!(least.is_empty(), expected(&core, level), "{level:?} {core:?}");
-            // The witness, beside the other transactions as writes without an answer.
+            // Keep the witness, and make all other transactions unanswered.
             let mut alone = core.clone();
             let own: Vec<_> = least.iter().map(|&it| history.operations[it].transaction).collect();
             for operation in alone.operations.iter_mut().filter(|it| !own.contains(&it.transaction)) {

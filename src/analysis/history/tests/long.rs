@@ -1,4 +1,4 @@
-//! Histories of 10,000 transactions from a simulated store, judged within the budgets that `lightcone check` has.
+//! Checks histories of 10,000 transactions from a simulated store, within the budgets of `lightcone check`.
 
 use lightcone_engine::base::Draw;
 
@@ -9,14 +9,14 @@ use super::*;
 const TRANSACTIONS: usize = 10_000;
 const CLIENTS: u32 = 10;
 
-/// A list gives way to a new key after this many appends, as in Jepsen's test of lists.
+/// The number of appends after which a list is replaced by a new key, as in Jepsen's list-append test.
 const MAX_APPENDS: usize = 32;
 
-/// A store that keeps every version, and aborts a commit that its level forbids.
+/// A multi-version store that aborts the commits which its isolation level forbids.
 struct Store {
     level: Level,
     has_lists: bool,
-    /// The versions of each key, each with the time of its commit.
+    /// The versions of each key, as `(commit time, value)`.
     versions: Vec<Vec<(u32, String)>>,
     /// The keys that clients choose from.
     active: Vec<usize>,
@@ -29,7 +29,7 @@ struct Store {
 struct Transaction {
     client: u16,
     call: u32,
-    /// Each with its key, whether it writes, and its value.
+    /// The transaction's operations, as `(key, is a write, value)`.
     operations: Vec<(usize, bool, String)>,
 }
 
@@ -46,7 +46,7 @@ impl Store {
             Some(Transaction { client: client as u16, call: self.now, operations: Vec::new() });
     }
 
-    /// What a key holds after a transaction's writes to a version.
+    /// Returns the value of `key` after applying the writes of the transaction `own` to `version`.
     fn after(&self, own: &Transaction, key: usize, version: &str) -> String {
         let writes = own.operations.iter().filter(|it| it.0 == key && it.1);
         writes.fold(version.to_owned(), |held, it| if self.has_lists { held + &it.2 } else { it.2.clone() })
@@ -66,7 +66,7 @@ impl Store {
         self.now += 1;
         let mut own = self.open[client].take().expect("it has begun");
         let is_checked = |&(key, is_write, _): &(usize, bool, String)| match self.level {
-            // A read of its own append shows the list, which a lock would have kept as it is.
+            // Reading one's own append reveals the whole list, which a write lock would have kept unchanged.
             Level::ReadCommitted => {
                 self.has_lists && !is_write && own.operations.iter().any(|it| it.0 == key && it.1)
             }
@@ -85,7 +85,7 @@ impl Store {
         self.ended.push((own, is_answered.then_some(self.now)));
     }
 
-    /// Runs random transactions until so many have committed. One in a hundred gets no answer.
+    /// Runs random transactions until at least `until` have committed. One in a hundred gets no reply.
     fn run(&mut self, until: usize, draw: &mut Draw) {
         while self.ended.len() < until || self.open.iter().any(Option::is_some) {
             let client = below(draw, CLIENTS) as usize;
@@ -107,7 +107,8 @@ impl Store {
         }
     }
 
-    /// Plays steps such as `0( 0rx 0wy 0)` without any check, on two keys that the other transactions use too.
+    /// Executes a script such as `0( 0rx 0wy 0)` without conflict checks, on two keys that the other
+    /// transactions also use.
     fn play(&mut self, steps: &str) {
         let level = std::mem::replace(&mut self.level, Level::ReadCommitted);
         for step in steps.split(' ').map(str::as_bytes) {
@@ -145,7 +146,7 @@ impl Store {
     }
 }
 
-/// Whether there are lists, and how many keys are in use at a time.
+/// The test workloads, as `(uses lists, number of active keys)`.
 const WORKLOADS: [(bool, usize); 4] = [(false, 6), (false, 300), (true, 6), (true, 300)];
 
 fn simulated(level: Level, (has_lists, keys): (bool, usize), steps: Option<&str>) -> History {
@@ -157,7 +158,7 @@ fn simulated(level: Level, (has_lists, keys): (bool, usize), steps: Option<&str>
     store.history()
 }
 
-/// The anomaly of a level that has to be broken while the next weaker one is kept.
+/// Asserts that `level` is violated and the next weaker level is satisfied, and returns the reported anomaly.
 fn anomaly(history: &History, level: Level) -> Option<Anomaly> {
     let mut checker = Checker::new(history);
     // Roughly the budget of a secondary level.
@@ -214,7 +215,7 @@ fn a_store_keeps_its_own_level_and_the_next_stronger_one_is_decided() {
             let (mut checker, budget) = (Checker::new(&history), &mut Budget::new(Budget::MAX_DETAILS));
             assert!(checker.verdict(own, budget).is_kept(), "{own:?} {workload:?}");
             match &*checker.verdict(stronger, budget) {
-                // On many keys anomalies are rare, and another order of the writes may explain them.
+                // With many keys, anomalies are rare, and a different write order may explain them.
                 Verdict::Kept(lines) if workload.1 > 100 && stronger == Level::Serializable => {
                     assert_serial(&history, &lines[0].order, false);
                 }

@@ -1,15 +1,15 @@
-//! Random histories, and an oracle that tries every order without any of the search's short cuts.
+//! Tests on random histories, against an oracle that tries every ordering without any pruning.
 
 use lightcone_engine::base::{Cause, Chance, Draw, NodeId, Seed};
 
 use super::*;
 
-/// A number below `most`.
+/// Returns a random number in `0..most`.
 pub(super) fn below(draw: &mut Draw, most: u32) -> u32 {
     draw.below(u64::from(most)) as u32
 }
 
-/// A small history, in which calls and answers come in any order that clients can make.
+/// Generates a small history in which the clients' calls and replies are randomly interleaved.
 fn random(draw: &mut Draw, operations: u32, is_rich: bool) -> History {
     let mut history = History::default();
     let clients = 2 + below(draw, 2) as u16;
@@ -21,7 +21,7 @@ fn random(draw: &mut Draw, operations: u32, is_rich: bool) -> History {
         let client = below(draw, clients.into()) as u16;
         now += 1;
         if let Some(operation) = open[usize::from(client)].take() {
-            // One in eight is never answered; a read that was not answered found nothing out.
+            // One write in eight gets no reply. Reads always do, because an unanswered read reveals nothing.
             let is_read = history.operations[operation].action.looks();
             if is_read || below(draw, 8) > 0 {
                 history.operations[operation].answer = Some(now);
@@ -53,7 +53,8 @@ fn random(draw: &mut Draw, operations: u32, is_rich: bool) -> History {
     history
 }
 
-/// Whether what stands in an order may come next, and what the key then holds.
+/// Applies `action` to the value `held`. Returns the new value, or `None` if the action's result is
+/// impossible.
 pub(super) fn done(history: &History, action: Action, held: &str) -> Option<String> {
     let text = |value| history.text(value);
     match action {
@@ -65,7 +66,7 @@ pub(super) fn done(history: &History, action: Action, held: &str) -> Option<Stri
     }
 }
 
-/// Tries every order of the steps in which no pair stands the wrong way round.
+/// Returns whether some ordering of `steps` respects `before` and explains every read, by trying them all.
 fn every_order(
     history: &History,
     steps: &[(usize, Option<Action>)],
@@ -106,7 +107,7 @@ fn every_order(
     go_on(history, steps, before, &mut (0..steps.len()).collect(), &mut initial)
 }
 
-/// The table of levels, word for word.
+/// Checks `level` by brute force, following the definitions in `levels.rs` literally.
 fn oracle(history: &History, level: Level) -> bool {
     let all = &history.operations;
     let own_order = |a: usize, b: usize| all[a].client == all[b].client && a < b && all[a].answer.is_some();
@@ -125,7 +126,7 @@ fn oracle(history: &History, level: Level) -> bool {
         let is_it = |it: &Operation| it.key == all[read].key && it.action == Action::Write(value);
         all.iter().position(is_it)
     };
-    // What causes what: two of one client, a write and who read it, and so on.
+    // Causal order is the transitive closure of program order and the reads-from relation.
     let count = all.len();
     let mut causes = vec![vec![false; count]; count];
     for (a, causes) in causes.iter_mut().enumerate() {
@@ -196,7 +197,7 @@ fn every_level_is_what_its_row_of_the_table_says() {
             expected
         });
         verdicts.iter().zip(&mut broken).for_each(|(kept, broken)| *broken += u32::from(!kept));
-        // The ladder.
+        // A satisfied level must come with all the levels that it implies.
         for (stronger, first) in Level::OPERATIONS.iter().zip(verdicts) {
             for (weaker, second) in Level::OPERATIONS.iter().zip(verdicts) {
                 assert!(!first || second || !stronger.implies(*weaker), "{:?}", history.operations);
@@ -206,7 +207,8 @@ fn every_level_is_what_its_row_of_the_table_says() {
     assert!(broken.iter().all(|&count| count > 20), "each level is broken sometimes: {broken:?}");
 }
 
-/// Tries every order of whole transactions. Where it is strict, one that had ended before another began stands before it.
+/// Returns whether some serial order of the transactions in `left` is valid. If `is_strict`, it must also
+/// respect real time.
 fn one_after_the_other(history: &History, left: &[Vec<usize>], held: &[String], is_strict: bool) -> bool {
     let all = &history.operations;
     let ends = |group: &[usize]| group.iter().filter_map(|&it| all[it].answer).max();
@@ -233,7 +235,7 @@ fn transactions_are_serializable_where_some_order_of_them_is_right() {
             continue;
         }
         judged += 1;
-        // Each client's operations belong together two by two.
+        // Group each client's operations into transactions of two.
         let mut groups: Vec<Vec<usize>> = Vec::new();
         for place in 0..history.operations.len() {
             let client = history.operations[place].client;
