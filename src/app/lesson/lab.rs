@@ -1,4 +1,5 @@
-//! A lesson in the Lab: its text and the lanes that it hid last only as long as its run.
+//! Opens lessons and scenes in the Lab. A step's text and lane selection apply only while the Lab shows the
+//! step's run.
 
 use lightcone_course::scenes::{self, RunSpec, Scene};
 use lightcone_engine::base::Duration;
@@ -10,8 +11,8 @@ use crate::subject::Subject;
 use crate::{LessonMsg, Model, Msg, Panel, Phase, Until, ViewAs};
 
 impl Model {
-    /// Whether the Lab shows another run than the one that the lesson's step speaks of. A task or a game speaks of
-    /// whichever run the learner makes.
+    /// Returns whether the Lab shows a run that the current lesson step does not describe. Always `false` for
+    /// tasks and games, which apply to any run that the learner creates.
     pub fn has_left_lesson(&self) -> bool {
         !self.is_guided() && !self.guide().kind().follows_learner() && !self.is_run_of_step()
     }
@@ -23,14 +24,14 @@ impl Model {
                 && self.session.wanted_settings() == run.settings()
                 && *self.engine().tape() == run.tape
         };
-        // A step that was never entered only asks, and its answer loads its run.
+        // A step that was never entered shows only its question, and loads its run when answered.
         let is_unopened = self.lesson.target().is_none() && self.guide().phase == Phase::Asked;
         is_shown(&moment.run)
             || moment.before.iter().chain(&moment.solution).any(is_shown)
             || is_unopened && is_shown(&RunSpec::of(self.scene()))
     }
 
-    /// Whether a message may take the Lab away from the step's run.
+    /// Returns whether handling `msg` may leave the Lab with a run other than the step's.
     pub(crate) fn may_leave_lesson(&self, msg: &Msg) -> bool {
         match msg {
             Msg::Guide(LessonMsg::Show(false)) => self.is_guided(),
@@ -39,7 +40,7 @@ impl Model {
         }
     }
 
-    /// Gives up the step's lanes and point of view once the run is another.
+    /// Resets the lanes and observer that the step had set, if the run is no longer the step's.
     pub(crate) fn leave_lesson_view(&mut self) {
         let Some(look) = self.pictured_moment().map(|it| &it.look).filter(|_| !self.is_run_of_step()) else {
             return;
@@ -56,7 +57,7 @@ impl Model {
     }
 }
 
-/// Starts the Lab's run if it has not begun: the learner's own, or else that of the scene `debris`.
+/// Starts the Lab's run if it has not begun. Opens the `debris` scene if the learner has no run of their own.
 pub fn fill_lab(model: &mut Model) {
     let (spec, first) = (model.spec(), scenes::OPENING);
     let is_untouched = spec.scene.id == first.id
@@ -75,12 +76,13 @@ pub fn fill_lab(model: &mut Model) {
     }
 }
 
-/// Shows the scene of the eight switches as it was left, or else starts it.
+/// Opens the scene with the eight fallacy switches, resuming its saved session if there is one.
 pub fn open_switches(model: &mut Model) {
     open(model, scenes::OF_LAB);
 }
 
-/// Shows the scene `debris` in the Lab, as it was left or else whole. The tools would hide its picture.
+/// Opens the `debris` scene in the Lab, resuming its saved session or else showing the whole run. Closes the
+/// tools panel, which would hide the picture.
 pub fn open_debris(model: &mut Model) {
     let scene = &scenes::debris::SCENE;
     model.close_log();
@@ -121,7 +123,8 @@ pub fn choose(model: &mut Model, id: &str) {
     }
 }
 
-/// Starts the run of a lesson that has just been loaded, if it was chosen in the menu or the session lacks its program.
+/// Starts the run of a lesson that has just loaded, if the lesson was chosen in the menu or the session lacks
+/// its program.
 pub(super) fn open_run_of_lesson(model: &mut Model) {
     let (id, present) = (model.lesson_id(), model.guide().step);
     let is_chosen = model.page.opening.take() == Some(id);
@@ -146,9 +149,10 @@ pub(super) fn open_run_of_lesson(model: &mut Model) {
     start(model);
 }
 
-/// Plays the run. One that has not begun is shown whole with reduced motion, and in the scene `debris`.
+/// Starts playback. With reduced motion or in the `debris` scene, a run that has not begun is shown in full
+/// instead.
 fn start(model: &mut Model) {
-    // A long stored run may still be on its way to where it was left.
+    // A long saved run may still be seeking to its saved position.
     if model.pace != crate::Pace::Still {
         return;
     }

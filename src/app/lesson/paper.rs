@@ -1,6 +1,6 @@
-//! A lesson's steps for print: as they ask, for a worksheet, or as they are answered, for its key.
+//! Renders a lesson's steps for printing: unanswered for a worksheet, or answered for its answer key.
 //!
-//! Each step is played in a model of its own, as in lecture mode, so that paper and screen show the same run.
+//! Each step is played in a separate model, as in lecture mode, so that paper and screen show the same run.
 
 mod goal;
 mod listing;
@@ -27,23 +27,25 @@ use crate::{LessonMsg, Model, Msg, Told, log_figure, screen};
 /// The width of a picture, in pixels.
 const WIDTH: f64 = 880.0;
 
-/// The height of a lane, of what stands above and below the lanes, and of all that at least and at most, in pixels.
+/// Picture heights in pixels: per lane, for the margins above and below, and the minimum and maximum in
+/// total.
 const LANE: f64 = 112.0;
 const MARGINS: f64 = 60.0;
 const MIN_HEIGHT: f64 = 380.0;
 const MAX_HEIGHT: f64 = 640.0;
 
-/// The height of large nodes below their program, with which they should share a page, in pixels.
+/// Height in pixels of a picture of large nodes that should fit on one page with the program listing above
+/// it.
 const BELOW_PROGRAM: f64 = 440.0;
 
 /// The heights of the world view and of a chart, in pixels.
 const WORLD: f64 = 460.0;
 const CHART: f64 = 280.0;
 
-/// How a `summary` block begins and ends in a step's HTML. Such a card holds the lesson's answers.
+/// The opening and closing HTML tags of a `summary` block, which contains the lesson's answers.
 const CARD: (&str, &str) = ("<dl class=\"summary\">", "</dl>");
 
-/// Which of a lesson's two prints is made.
+/// The kind of printout to make of a lesson.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Print {
     /// The questions, without answers.
@@ -52,79 +54,81 @@ pub enum Print {
     Key,
 }
 
-/// What a step leaves to the reader of a worksheet, apart from choosing an answer.
+/// A written task on a worksheet, other than choosing an answer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Task {
-    /// To change the run so that it reaches a goal.
+    /// Change the run so that it reaches a goal.
     Goal,
-    /// To say what the run will do.
+    /// Predict what the run will do.
     Prediction,
-    /// To write the summary.
+    /// Write a summary of the lesson.
     Summary,
 }
 
-/// An answer that can be chosen. Texts are safe HTML.
+/// A printed multiple-choice option. Its texts are safe HTML.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct PrintedChoice {
-    /// The answer.
+    /// The text of the option.
     pub text: String,
-    /// Whether it is marked as right; never on a worksheet.
+    /// Whether the option is marked as correct. Always `false` on a worksheet.
     pub is_marked: bool,
-    /// The reply to it; empty on a worksheet.
+    /// The feedback for this option. Empty on a worksheet.
     pub reply: String,
 }
 
-/// A step on paper.
+/// A lesson step prepared for printing.
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
 pub struct PrintedStep {
-    /// The question or the point, as safe HTML.
+    /// The step's question or main statement, as safe HTML.
     pub heading: String,
-    /// What stands below it, as safe HTML.
+    /// The body text below the heading, as safe HTML.
     pub text: String,
     /// The sentence above the picture.
     pub caption: String,
     /// The picture, as SVG; empty for a step without a run or figure of its own.
     pub picture: String,
-    /// What is counted below it: names and values.
+    /// The counters shown below the picture, as (name, value) pairs.
     pub tally: Vec<(String, String)>,
-    /// The table of settings, which the caller measures for a key.
+    /// The step's table of settings, if any. For an answer key, the caller computes its cells.
     pub board: Option<&'static Board>,
-    /// The answers to choose from, or the lines that a fix offers.
+    /// The answers to choose from, or the candidate lines of code for a fix.
     pub choices: Vec<PrintedChoice>,
-    /// What the reader writes; `None` in a key.
+    /// The written task for the reader. Always `None` in an answer key.
     pub task: Option<Task>,
-    /// On a worksheet, the switches and dials with which a goal may be solved; in a key, the changes that solve it.
+    /// On a worksheet, the switches and dials available for solving a goal. In an answer key, the changes
+    /// that solve it.
     pub changes: Vec<String>,
-    /// What the run has shown; empty on a worksheet.
+    /// The texts that explain the step's result. Empty on a worksheet.
     pub told: Told,
-    /// Whether the step has a part that paper lacks: an exercise, a quiz, a search, a game or a puzzle's cures.
+    /// Whether the step has an interactive part that cannot be printed: an exercise, quiz, search, game or a
+    /// puzzle's fixes.
     pub needs_screen: bool,
-    /// What the reader does with a pencil to solve a goal; empty in other steps and in a key.
+    /// Instructions for solving a goal with a pencil. Empty for other steps and in an answer key.
     #[doc(hidden)]
     pub instruction: &'static str,
     /// The whole program, if this step introduces one.
     #[doc(hidden)]
     pub program: Vec<PrintedLine>,
-    /// The lines of the program that the step is about; in the key of a mend, those of the solution.
+    /// The program lines that the step refers to. In the answer key of a fix task, the lines of the solution.
     #[doc(hidden)]
     pub excerpt: Vec<PrintedLine>,
-    /// Whether it is a challenge, whose program is a first text that fails.
+    /// Whether the step is a challenge, whose printed program is starter code that fails.
     #[doc(hidden)]
     pub is_challenge: bool,
-    /// The beats before it: each sentence as safe HTML, with the picture at its end as SVG.
+    /// The step's introductory beats, each as (caption in safe HTML, final picture in SVG).
     #[doc(hidden)]
     pub beats: Vec<(String, String)>,
-    /// Whether it must begin a page, because its text or picture may answer the step before.
+    /// Whether the step must start a new page, because it may reveal the previous step's answer.
     #[doc(hidden)]
     pub starts_page: bool,
-    /// The headings of the table in which the answers stand.
+    /// The row and column headings, if the answers are laid out as a table.
     #[doc(hidden)]
     pub matrix: Option<AnswerMatrix>,
 }
 
-/// The step at this place of a lesson; `None` behind the last one.
+/// Prepares the step with the given index for printing. Returns `None` if the index is out of range.
 pub fn step(lesson: &StagedLesson, place: usize, print: Print) -> Option<PrintedStep> {
     if let Some(printed) = variants::problem(lesson, place, print, 0) {
         return Some(printed);
@@ -132,14 +136,15 @@ pub fn step(lesson: &StagedLesson, place: usize, print: Print) -> Option<Printed
     worded_for_paper(lesson, place, print, None)
 }
 
-/// A step of the key for a lesson's notes, with one picture of about this size: upright, and in the colours of the page.
+/// Prepares an answered step for a lesson's notes. Its single picture is vertical, roughly `size` pixels, and
+/// in the web page's colours.
 #[doc(hidden)]
 pub fn note(lesson: &StagedLesson, place: usize, size: (f64, f64)) -> Option<PrintedStep> {
     variants::posed(lesson, place, Print::Key, 0, (size.0, Theme::Page))
         .or_else(|| worded_for_paper(lesson, place, Print::Key, Some(size)))
 }
 
-/// The size of the picture in a lesson's notes, in pixels; `None` on a sheet.
+/// The size in pixels of the vertical picture in a lesson's notes, or `None` for a printed sheet.
 type Upright = Option<(f64, f64)>;
 
 fn worded_for_paper(
@@ -159,14 +164,14 @@ fn worded_for_paper(
     let is_blank =
         printed.task == Some(Task::Summary) && printed.text.is_empty() && printed.picture.is_empty();
     if is_blank {
-        // The heading of a summary is its conclusion in short.
+        // A summary's own heading would give away its conclusion.
         say!("paper.summary-heading").clone_into(&mut printed.heading);
     }
     printed.starts_page = print == Print::Worksheet && place > 0 && !is_blank;
     Some(printed)
 }
 
-/// A step in the lesson's own words.
+/// Prepares a step for printing with its on-screen wording unchanged.
 fn as_on_screen(lesson: &StagedLesson, place: usize, print: Print, upright: Upright) -> Option<PrintedStep> {
     let step = lesson.lesson.steps.get(place)?;
     let mut printed = PrintedStep {
@@ -183,11 +188,11 @@ fn as_on_screen(lesson: &StagedLesson, place: usize, print: Print, upright: Upri
     }
     if let Some(fold) = step.text.find(FOLD) {
         match print {
-            // The sentence above a folded card is an answer too.
+            // The sentence above a collapsed summary also gives away an answer.
             Print::Worksheet => (printed.text, printed.task) = (String::new(), Some(Task::Summary)),
             Print::Key => printed.text.insert_str(fold + FOLD.len(), " open"),
         }
-        // Its picture stands with the earlier step.
+        // The summary's picture is already printed with the earlier step.
         if step.moment.is_none() && step.choices.is_empty() {
             return Some(printed);
         }
@@ -208,7 +213,7 @@ fn as_on_screen(lesson: &StagedLesson, place: usize, print: Print, upright: Upri
     model.begin_lesson(lesson.clone(), Some(place));
     for beat in 0..model.guide().beats().len() {
         let written = &model.guide().beats()[beat].staged.step.heading;
-        // Notes have no picture of a beat, so they play it only for its measures.
+        // Notes omit the pictures of beats, so a beat is played only to fill in its placeholders.
         if upright.is_some() && !written.contains('{') {
             printed.beats.push((written.clone(), String::new()));
             continue;
@@ -253,7 +258,7 @@ fn as_on_screen(lesson: &StagedLesson, place: usize, print: Print, upright: Upri
             // Without a solution, the hints outline one.
             printed.changes = lesson.staging[place].hints.iter().map(|hint| super::plain(hint)).collect();
         }
-        // Its run has no faults, so a picture would show nothing of the problem.
+        // A challenge's run has no faults, so a picture would not show the problem.
         return Some(printed);
     }
     printed.choices = choices(step, print, &|nth, said| reply(&model, moment, nth, said));
@@ -277,7 +282,7 @@ fn as_on_screen(lesson: &StagedLesson, place: usize, print: Print, upright: Upri
     Some(printed)
 }
 
-/// Completes a step whose picture is a figure from text.
+/// Adds the picture, answers and result to a printed step that shows a static figure.
 fn of_figure(
     mut printed: PrintedStep,
     step: &Step,
@@ -294,7 +299,8 @@ fn of_figure(
     printed
 }
 
-/// A step's answers. `reply` fills in the numbers of the reply to the answer at a place.
+/// Returns a step's printed answer options. `reply` fills in the feedback template of the option with a given
+/// index.
 fn choices(step: &Step, print: Print, reply: &dyn Fn(usize, &Said) -> String) -> Vec<PrintedChoice> {
     let is_key = print == Print::Key;
     let one = |(nth, choice): (usize, &Choice)| PrintedChoice {
@@ -305,7 +311,8 @@ fn choices(step: &Step, print: Print, reply: &dyn Fn(usize, &Said) -> String) ->
     step.choices.iter().enumerate().map(one).collect()
 }
 
-/// A reply with the numbers of its answer's own run, or else of the run that the model shows.
+/// Fills in a feedback template from the run of answer `nth`, or from the model's run if that answer has
+/// none.
 fn reply(model: &Model, moment: &Moment, nth: usize, reply: &Said) -> String {
     let own = model.guide().staging().and_then(|staging| staging.moment_of_answer(moment, nth));
     match own.as_ref().and_then(|own| Some((own, own.reach()?))) {
@@ -314,7 +321,7 @@ fn reply(model: &Model, moment: &Moment, nth: usize, reply: &Said) -> String {
     }
 }
 
-/// The instrument, the chart, the world view or the lanes, whichever the step opens on, without stars and Earth.
+/// Renders the step's initial view (instrument, chart, World or lanes) as SVG, without the stars and Earth.
 fn picture(model: &Model, instrument_height: f64) -> String {
     let height = match (PictureKind::of(model), model.view.drawn_lanes().len()) {
         (PictureKind::Instrument, _) => instrument_height,

@@ -1,4 +1,4 @@
-//! A fix whose search is under way. It earns its point even if the learner has left the step by then.
+//! Tracks a fix while a search verifies it, so that it earns its point even if the learner has left the step.
 
 use lightcone_course::scenes::RunSpec;
 
@@ -6,14 +6,14 @@ use super::credit::replaces;
 use crate::Model;
 use crate::hand_in::evidence;
 
-/// A fix that has passed its step's runs, and waits for the search.
+/// A learner's fix that has passed the step's runs and is waiting to be verified by a search.
 #[derive(Clone)]
 pub struct PendingFix {
     /// The lesson's id.
     pub lesson: &'static str,
     /// The step's id.
     pub step: String,
-    /// The run of the lesson's own fix.
+    /// The run of the lesson's reference fix.
     pub solution: RunSpec,
     /// The learner's program.
     pub program: String,
@@ -21,7 +21,7 @@ pub struct PendingFix {
 }
 
 impl PendingFix {
-    /// The fix for whose search the present step waits.
+    /// Returns the fix that is awaiting verification in the current step, if any.
     pub fn of(model: &Model) -> Option<Self> {
         let (solution, program) = model.unjudged_mend()?;
         let evidence = evidence::of_run(model.present_moment()?, &model.spec());
@@ -34,7 +34,7 @@ impl PendingFix {
         })
     }
 
-    /// Takes the search's result: the run that refutes the fix, if any.
+    /// Applies the search result. `refuting` is a run in which the fix fails, or `None` if the fix passed.
     pub fn conclude(&self, model: &mut Model, refuting: Option<RunSpec>) {
         let progress = model.lesson.progress_mut();
         let place = progress.steps(self.lesson).iter().position(|step| *step == self.step);

@@ -1,6 +1,7 @@
-//! A goal that is solved by a text that passes a submission. The step keeps the best such text with its score.
+//! A step that is solved by submitting a program that passes all test runs. The best program is stored with
+//! its score.
 //!
-//! `crate::submission` plays the runs and judges the text.
+//! `crate::submission` executes the runs and judges the program.
 
 use lightcone_course::challenge::Score;
 use lightcone_course::lesson::{self, Moment};
@@ -11,7 +12,7 @@ use crate::Model;
 
 pub(super) struct Challenge {
     task: lesson::Challenge,
-    /// The first run of the lesson's own mend.
+    /// The first test run of the lesson's reference solution, if it has one.
     solution: Option<RunSpec>,
 }
 
@@ -58,7 +59,7 @@ impl Kind for Challenge {
         if !self.accepts(text) {
             return;
         }
-        // A shown solution does not replace the learner's own best text.
+        // A revealed solution must not replace the learner's own best program.
         if !self.is_solution(Some(text)) || model.best_submission().is_none() {
             model.record_submission(text, score, self.task.par);
         }
@@ -68,7 +69,7 @@ impl Kind for Challenge {
 }
 
 impl Model {
-    /// The challenge of the present step, if it has one.
+    /// Returns the current step's challenge, if it has one.
     #[doc(hidden)]
     pub fn present_challenge(&self) -> Option<&lesson::Challenge> {
         self.guide().present()?.moment.as_ref()?.challenge()

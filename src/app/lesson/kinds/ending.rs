@@ -1,6 +1,7 @@
-//! A step that shows the answered picture of an earlier one: a summary with `ends on`.
+//! A summary step with `ends on`, which shows the final picture of an earlier step.
 //!
-//! That step is played to its answer as in a lecture, so the picture is the same for every kind. The progress is put back.
+//! The earlier step is played to its answer as in lecture mode, which works alike for every kind of step. The
+//! learner's progress is restored afterwards.
 
 use lightcone_course::lesson::{Moment, StepKind};
 use lightcone_course::scenes::RunSpec;
@@ -9,7 +10,7 @@ use lightcone_engine::sim::Settings;
 use super::{Entry, Kind};
 use crate::{Model, Pace, Panel, Phase, lesson_file};
 
-/// The place of the earlier step.
+/// A summary step that shows the result of the earlier step with this index.
 pub(super) struct Ending(pub(super) usize);
 
 impl Kind for Ending {
@@ -20,7 +21,7 @@ impl Kind for Ending {
         model.pace = Pace::Still;
         let moment = model.present_moment().cloned();
         if moment.as_ref().is_some_and(|moment| moment.drag.is_some()) {
-            // Time is to scale under a handle, and stays so without it.
+            // A step with a drag handle draws time to scale. Keep that scale when the handle is removed.
             model.page.set(Panel::TrueScale, true);
         }
         model.lesson.end_flashback(own, moment.map(|moment| without_task(moment, model.spec())));
@@ -32,7 +33,7 @@ impl Kind for Ending {
     }
 }
 
-/// A moment with this run, and with nothing to answer or solve.
+/// Returns `moment` with its run replaced by `run` and all interactive parts removed.
 fn without_task(moment: Moment, run: RunSpec) -> Moment {
     Moment {
         run,
@@ -51,7 +52,7 @@ fn without_task(moment: Moment, run: RunSpec) -> Moment {
 }
 
 impl Model {
-    /// Plays the present step to its answer or its solution. The model must be calm.
+    /// Plays the current step to its answer or solution. Reduced motion must be enabled.
     pub(in crate::lesson) fn play_to_answer(&mut self) {
         let is_game = self.guide().kind() == StepKind::Game { is_goal: false };
         while self.guide().phase == Phase::Asked {
@@ -64,7 +65,8 @@ impl Model {
         }
     }
 
-    /// The same, and in a search task on to the counterexample, which is searched on this thread.
+    /// Plays the current step to its answer. For a search task, also finds the counterexample on this thread
+    /// and shows it.
     pub(in crate::lesson) fn play_to_result(&mut self) {
         self.play_to_answer();
         let finds = self.guide().staging().and_then(|staging| staging.finds.clone());
@@ -74,14 +76,14 @@ impl Model {
         self.settle();
     }
 
-    /// What [`Model::update`] does after a message that has moved the run.
+    /// Calls the hooks that [`Model::update`] calls after the position in the run has changed.
     fn settle(&mut self) {
         self.step_kind().moved(self);
         self.follow_chart();
         self.step_kind().updated(self);
     }
 
-    /// Shows the end of the counterexample that a search task asks for.
+    /// Finds the counterexample that solves a search task, and shows its end.
     fn solve_search(&mut self, mut run: RunSpec, settings: Settings) {
         let Some((run, claim)) = run.set(settings).ok().and_then(|()| lesson_file::counterexample(&run))
         else {

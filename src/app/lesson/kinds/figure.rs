@@ -1,4 +1,5 @@
-//! A step whose picture is a figure from text. Nothing is played: an answer is judged at once.
+//! A step that shows a static figure written in the figure notation. Answers are judged immediately, without
+//! playback.
 
 use std::sync::Arc;
 

@@ -1,7 +1,8 @@
-//! A step in which the learner plays the network: the run goes from beat to beat, and in between messages are held back.
+//! A step in which the learner acts as the network. The run pauses at each *beat* (a recurring event), where
+//! the learner can delay messages.
 //!
-//! Between two beats the run stands shortly after the messages have left, so that all of them are seen in flight. An act
-//! counts from the beat on, so the messages must not look as if they had nearly arrived.
+//! The run pauses shortly after the beat's messages are sent, so that all of them are visible in flight. An
+//! act takes effect at the time of the beat, so the messages must not appear to have almost arrived.
 
 use std::sync::Arc;
 
@@ -19,7 +20,7 @@ use crate::{Model, Pace};
 pub(super) struct Game {
     beat: Pick,
     is_goal: bool,
-    /// The step as a goal or question, for the Lab.
+    /// The step's behaviour as an ordinary goal or question, used in the Lab.
     plain: Arc<dyn Kind>,
 }
 
@@ -28,7 +29,7 @@ impl Game {
         Self { beat, is_goal, plain }
     }
 
-    /// Plays to the next beat, or to the end of the run where none comes.
+    /// Plays to the game's next pause, or to the end of the run if there is none.
     fn play_to_beat(&self, model: &mut Model) {
         let (from, here, seen) = (model.shown_now(), model.position(), model.trace().len());
         let is_calm = model.lesson.is_calm();
@@ -44,7 +45,7 @@ impl Game {
             let events = trace.events_from(seen).map(|event| trace.at(event));
             let plan = Plan::new(events, from, between(run.engine()), ANSWER);
             let is_played = !is_calm && plan.length() != Duration::ZERO;
-            // The run has been at both positions.
+            // Cannot fail, because the run has been at both positions.
             let _ = run.seek(if is_played { here } else { to });
             is_played.then_some(Playing { plan, passed: Duration::ZERO, to })
         });
@@ -116,14 +117,14 @@ impl Kind for Game {
     }
 }
 
-/// Whether a game's run has ended, or is lost.
+/// Returns whether the game is over, because its run has ended or the learner has lost.
 pub(in crate::lesson) fn is_played_out(model: &Model) -> bool {
     let lost_at = model.present_moment().and_then(|moment| moment.lost_at.as_ref());
     let is_lost = || lost_at.is_some_and(|event| event.find(model.trace()).is_some());
     model.beat().is_some() && (model.engine().next_at().is_none() || is_lost())
 }
 
-/// The run has reached a beat. Answers the step if its moment has come.
+/// Pauses the game for the learner's move, and marks the step as solved if its target has been reached.
 fn stand_at_beat(model: &mut Model) {
     model.step_kind().moved(model);
     let Some(moment) = model.guide().present().and_then(|step| step.moment.clone()) else { return };
@@ -145,7 +146,7 @@ fn stand_at_beat(model: &mut Model) {
     }
 }
 
-/// An instant shortly after the last turn.
+/// Returns the time 30% of the way from the last turn to the next.
 fn between(engine: &Engine) -> TrueTime {
     let now = engine.now();
     engine.next_at().map_or(now, |next| now + Duration(next.since(now).0 / 10 * 3))

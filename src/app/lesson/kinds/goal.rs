@@ -1,4 +1,5 @@
-//! A step in which the learner changes the run until it reaches a moment. Every change is judged, whatever it was.
+//! A step in which the learner changes the run until it meets a target condition. The goal is checked after
+//! every change.
 
 use lightcone_course::lesson::{Fact, Moment, Reached, Until};
 use lightcone_course::scenes::{Evidence, RunSpec};
@@ -42,14 +43,16 @@ impl Kind for Goal {
     }
 }
 
-/// The run on screen, judged by the present goal.
+/// The result of checking the current run against the step's goal.
 pub(super) struct Attempt {
     pub moment: Moment,
-    /// Where it reaches the goal, and the time of the deciding event.
+    /// The point at which the run reaches the goal, and the time of the deciding event. `None` if the goal is
+    /// missed.
     pub found: Option<(Stop, TrueTime)>,
-    /// Where the picture stops: at the goal or at the step's `asked at`, whichever is later. See also [`plays_to_end`].
+    /// The point at which the picture stops: the goal or the step's `asked at`, whichever is later. See also
+    /// [`plays_to_end`].
     pub end: Option<Stop>,
-    /// Whether the facts about this run hold. Those about other runs may still fail.
+    /// Whether the goal's conditions on this run hold. Conditions on other runs may still fail.
     pub is_right_here: bool,
 }
 
@@ -64,7 +67,7 @@ impl Attempt {
         let reached = moment.until.reach(&run).filter(|reached| shows_all(reached, false));
         let is_right_here = reached.is_some();
         let reached = reached.filter(|reached| shows_all(reached, true));
-        // The Lab does not run ahead, and says nothing of what has not happened yet.
+        // The Lab does not run ahead, so it must not report a goal that has not been reached yet.
         let found = reached
             .map(|reached| (Stop::exact(&moment.until, &reached), deciding_time(&reached)))
             .filter(|(found, _)| model.guide().is_shown || found.at.turn <= model.position().turn);
@@ -80,14 +83,14 @@ impl Attempt {
         Some(Self { moment, found, end, is_right_here })
     }
 
-    /// Frames the run, and in the guided form goes to where it is decided.
+    /// Sets the time window for the attempt. In a lesson, also seeks to where the goal is decided.
     pub fn show(&self, model: &mut Model) {
         let (moment, run) = (&self.moment, model.spec());
         if let Some(window) = moment.look.window {
             self.frame(model, window);
         }
         if model.guide().is_shown {
-            // The run before may have stood at a later instant.
+            // The previous run may have been paused at a later time.
             model.session.rest_at(self.end.map_or(TrueTime::ZERO, |end| end.now));
             match self.end {
                 Some(end) => model.stand_at(end),
@@ -102,7 +105,7 @@ impl Attempt {
         }
         let is_own_run = *run.settings() == *moment.run.settings() && run.tape == moment.run.tape;
         if is_own_run && !moment.flips.is_empty() {
-            // With all switches back, the picture is as before.
+            // With all switches reset, there is no difference to show.
             model.session.set_ghost(None);
         }
         if moment.drag.is_some() {
@@ -111,7 +114,7 @@ impl Attempt {
         }
     }
 
-    /// Moves or widens the step's window, so that an event which comes later than the lesson expects is seen.
+    /// Shifts or widens the step's time window to include an event that occurs later than the lesson expects.
     fn frame(&self, model: &mut Model, (from, to): (TrueTime, TrueTime)) {
         let moment = &self.moment;
         if let Some((_, found)) = self.found {
@@ -126,7 +129,8 @@ impl Attempt {
         }
     }
 
-    /// Answers the step, or has it ask again with the reply of `miss`.
+    /// Marks the step as solved if the goal was reached. Otherwise asks again, with the feedback returned by
+    /// `miss`.
     pub fn conclude(&self, model: &mut Model, miss: &dyn Fn(&Model) -> String) {
         if let Some((found, _)) = self.found {
             return solved(model, found);
@@ -137,15 +141,17 @@ impl Attempt {
     }
 }
 
-/// Whether a miss plays on past `asked at`, to show what came of it. That is so on seated nodes if one loss solves the goal:
-/// no second tap is needed, and the lost message stays in sight, where a tap takes the attempt back.
+/// Returns whether a failed attempt keeps playing past `asked at` to show its consequences.
+///
+/// This applies to instruments with the `seats` option when dropping one message solves the goal. No second
+/// tap is needed then, and the dropped message stays visible, so that tapping it undoes the attempt.
 fn plays_to_end(model: &Model, moment: &Moment, run: &RunSpec) -> bool {
     model.instrument().is_some_and(|spec| spec.option("seats").is_some())
         && run.tape != moment.run.tape
         && matches!(moment.solving_actions()[..], [action] if matches!(action.act, Act::Drop(_)))
 }
 
-/// Credits the run on screen, which has reached the goal.
+/// Records the current run as the goal's solution and shows the step's result.
 pub(super) fn solved(model: &mut Model, at: Stop) {
     model.lesson.set_decides(at.event);
     model.record_run();
@@ -153,7 +159,7 @@ pub(super) fn solved(model: &mut Model, at: Stop) {
     model.answered();
 }
 
-/// The step's reply to an attempt that missed; empty if nothing was tried.
+/// Returns the feedback for a failed attempt, or an empty string if the learner has not changed anything.
 pub(super) fn miss(model: &Model, moment: &Moment) -> String {
     let run = model.spec();
     let is_tried = *run.settings() != *moment.run.settings()
@@ -166,7 +172,7 @@ pub(super) fn miss(model: &Model, moment: &Moment) -> String {
     }
 }
 
-/// Widens the frame to the event that is dragged.
+/// Widens the time window to include the event being dragged.
 fn keep_dragged_in_sight(model: &mut Model) {
     let dragged = model.draggable().map(|(event, _)| model.trace().at(event));
     if let Some((at, (from, to))) = dragged.zip(model.guide().frame) {
@@ -174,7 +180,7 @@ fn keep_dragged_in_sight(model: &mut Model) {
     }
 }
 
-/// Where the run on screen reached a moment, if that is known without running it again.
+/// Returns the point at which the current run satisfied `until`, if that is known without rerunning it.
 fn passed(model: &Model, until: &Until) -> Option<Stop> {
     let (turn, event) = match until {
         _ if !model.engine().tape().actions().is_empty() => return None,
@@ -189,7 +195,8 @@ fn passed(model: &Model, until: &Until) -> Option<Stop> {
     Some(Stop { at: Position { turn, actions: 0 }, now, event, is_over: event.is_none() })
 }
 
-/// The time of the event that decides a step, or else of the decision.
+/// Returns the time of the event that decides a step, or the time at which the run stopped if there is no
+/// such event.
 fn deciding_time(reached: &Reached) -> TrueTime {
     reached.event.map_or(reached.engine.now(), |event| reached.engine.trace().at(event))
 }

@@ -1,7 +1,7 @@
-//! A goal that is solved in the editor: the learner changes the program, and nothing else of the run.
+//! A goal that is solved by fixing the program in the editor, without changing anything else about the run.
 //!
-//! A text is judged by the step's run, by the runs of its facts with `if`, and then by a search. The first run that fails is
-//! shown. In a browser the search runs in a worker: see [`Model::unjudged_mend`].
+//! A fix is tested on the step's run, then on the runs of its `if` facts, and finally by a search. The first
+//! failing run is shown. In a browser the search runs in a worker: see [`Model::unjudged_mend`].
 
 use std::cmp::Ordering;
 use std::sync::{Mutex, MutexGuard, PoisonError};
@@ -21,28 +21,28 @@ pub(crate) struct Mend {
     goal: Goal,
     /// The run of the faulty program.
     given: RunSpec,
-    /// The run of the lesson's own mend.
+    /// The run of the lesson's reference fix.
     solution: RunSpec,
     judging: Mutex<Judging>,
 }
 
 #[derive(Default)]
 struct Judging {
-    /// The text that waits for the worker's search.
+    /// The source code that is waiting for the worker's search result.
     waiting: Option<String>,
-    /// The text that was searched last, and the run that refutes it.
+    /// The most recently searched source code, and the failing run found for it, if any.
     searched: Option<(String, Option<RunSpec>)>,
-    /// The refuting run that was put on the stage last.
+    /// The failing run that was displayed most recently.
     shown: Option<RunSpec>,
-    /// Where that run fails a fact, if it is the run of one.
+    /// The event to highlight in the failing run, if that run comes from one of the step's `if` facts.
     mark: Option<Broken>,
 }
 
 enum Verdict {
-    /// The attempt says whether the goal is reached.
+    /// No other run refutes the fix, so the step's own run decides whether the goal is reached.
     ByAttempt,
     Waiting,
-    /// The run of the fact with `if` at this place.
+    /// The fix fails one of the step's `if` facts. Holds the fact's index and the failing run.
     Fact(usize, RunSpec),
     Search(RunSpec),
 }
@@ -75,7 +75,7 @@ impl Mend {
         refuting.map_or(Verdict::ByAttempt, Verdict::Search)
     }
 
-    /// Whether the run on screen is the step's run of its text.
+    /// Returns whether the current run differs from the step's run in nothing but its program.
     fn is_own_run(model: &Model) -> bool {
         let run = model.spec();
         let evidence = Evidence::new(model.engine(), &run, model.session.is_over());
@@ -92,7 +92,7 @@ impl Mend {
         }
     }
 
-    /// Shows a refuting run at its end, in place of the step's. The next edit brings that back.
+    /// Shows the end of a run in which the fix fails. The next edit restores the step's own run.
     fn show_refutation(
         &self,
         model: &mut Model,
@@ -127,7 +127,8 @@ impl Mend {
     }
 }
 
-/// Marks where a run fails a fact: at the last event that the fact counts, or else at the end of the node that it is about.
+/// Returns a highlight for where `run` violates `fact`: the last event that the fact counts, or else the last
+/// event of the node concerned.
 fn mark(run: &Evidence<'_>, fact: &Fact) -> Option<Broken> {
     let trace = run.trace();
     let (mut event, mut says) = (None, say!("mend.mark").to_owned());
@@ -220,7 +221,8 @@ impl Kind for Mend {
 }
 
 impl Model {
-    /// Where the run on screen fails a fact of the step, if it is the run that refutes a mend and has come so far.
+    /// Returns the highlight for a violated fact, if the run that refutes the learner's fix is on screen and
+    /// has reached that event.
     pub(crate) fn refuting_mark(&self) -> Option<Broken> {
         let judging = self.active_kind().mend()?.judging();
         let is_shown = self.shows_search_result()
@@ -228,7 +230,8 @@ impl Model {
         judging.mark.clone().filter(|mark| is_shown && mark.event.index() < self.trace().len())
     }
 
-    /// The run of the lesson's own mend and the learner's text, while the step waits for the search of that text.
+    /// Returns the reference fix's run and the learner's source code, if the step is waiting for a search to
+    /// verify that code.
     #[doc(hidden)]
     pub fn unjudged_mend(&self) -> Option<(RunSpec, String)> {
         let mend = self.active_kind().mend()?;
@@ -236,7 +239,7 @@ impl Model {
         Some((mend.solution.clone(), text))
     }
 
-    /// The run of the learner's text, while that has solved the present goal.
+    /// Returns the run of the learner's fix, if that fix has solved the current goal.
     #[doc(hidden)]
     pub fn passed_mend(&self) -> Option<RunSpec> {
         let solution = &self.active_kind().mend()?.solution;
@@ -244,7 +247,8 @@ impl Model {
         solution.clone().with_program(self.program().filter(|_| is_solved)?).ok()
     }
 
-    /// Takes the search's result for a text: the run that refutes it, if any. It is ignored unless the step waits for it.
+    /// Applies the search result for the program `text`. `refuting` is the failing run, if one was found.
+    /// Ignored unless the step is waiting for this program.
     #[doc(hidden)]
     pub fn judge_mend(&mut self, text: &str, refuting: Option<RunSpec>) {
         let kind = self.step_kind();

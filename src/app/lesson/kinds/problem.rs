@@ -1,4 +1,5 @@
-//! A step that is a problem. Its view holds the answer while it is worked on, and submits a finished one.
+//! A step that poses a practice problem. The view holds the answer in progress, and submits it when it is
+//! complete.
 
 use lightcone_analysis::practice::{self, Answer};
 use lightcone_course::lesson::Step;
@@ -23,7 +24,8 @@ impl Kind for Problem {
     fn commit(&self, _: &mut Model) {}
 
     fn reveal(&self, model: &mut Model) -> bool {
-        // A lecture shows nobody's problem, and the page never the key of a learner's own.
+        // Revealing a personalised problem costs no point: a lecture shows a generic instance, never the
+        // solution to the learner's own.
         if !spec(model).is_some_and(ProblemSpec::is_personal) {
             model.note_solution_shown();
         }
@@ -38,48 +40,50 @@ fn finish(model: &mut Model) {
     model.answered();
 }
 
-/// What is said once a problem is solved.
+/// Returns the texts shown once the problem is solved.
 pub(crate) fn told(spec: &ProblemSpec) -> Told {
     Told { result: spec.result.clone(), reply: String::new(), answer: spec.answer.clone() }
 }
 
-/// The problem of the present step, as its author stated it.
+/// Returns the author's specification of the current step's problem, if any.
 pub fn spec(model: &Model) -> Option<&ProblemSpec> {
     model.guide().staging()?.problem.as_ref()
 }
 
-/// Whether a step is a problem or a puzzle, whose view takes the place of the run.
+/// Returns whether `step` is a problem or puzzle, which shows its own view instead of a run.
 pub(crate) fn has_own_view(step: &Step) -> bool {
     is_problem(step) || is_puzzle(step)
 }
 
-/// Whether the present step shows no run: it is a problem or a puzzle, or prose among nothing but those.
+/// Returns whether the current step shows no run. This holds for problems and puzzles, and for text steps
+/// that have only those to take a picture from.
 pub fn hides_run(model: &Model) -> bool {
     let guide = model.guide();
     let is_bare = guide.figure().is_none() && model.pictured_moment().is_none();
     is_bare && guide.lesson(model.lesson_id()).is_some_and(|lesson| lesson.steps.iter().any(has_own_view))
 }
 
-/// The present step's problem, as a learner gets it.
+/// The instance of a step's problem that one learner receives.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Posed {
     /// The problem.
     pub problem: practice::Problem,
-    /// The answer that is on record.
+    /// The learner's recorded answer, if any.
     pub answer: Option<Answer>,
-    /// To whom it is dealt, if it is personal.
+    /// The learner for whom the problem was generated, if it is personalised.
     pub dealt_to: Option<Identity>,
     learner: Learner,
 }
 
 impl Posed {
-    /// A name for it among all learners' problems of the present lesson and step.
+    /// Returns a key that identifies this problem by lesson, step and learner.
     pub fn name(&self, model: &Model) -> String {
         [model.lesson_id(), model.guide().step_id(), &self.learner.tag()].join("/")
     }
 }
 
-/// The same as [`posed`] for a personal problem. A solved one stays dealt to the spelling that it was solved under.
+/// Like [`posed`], but for a personalised problem. Once solved, the problem stays tied to the spelling of the
+/// name under which it was solved.
 pub fn dealt(model: &Model, identity: &Identity) -> Option<Result<Posed, String>> {
     let evidence = model.present_evidence();
     let learners = Learner::counted(identity, evidence);
@@ -88,7 +92,8 @@ pub fn dealt(model: &Model, identity: &Identity) -> Option<Result<Posed, String>
     Some(posed(model, &learners)?.map(|posed| Posed { dealt_to, ..posed }))
 }
 
-/// Poses the present step's problem to [`Learner::all`] of a name and number. An error says why the figure gives none.
+/// Generates the current step's problem for a learner. `learners` is [`Learner::all`] of their name and
+/// number. The error explains why the step's figure yields no problem.
 pub fn posed(model: &Model, learners: &[Learner]) -> Option<Result<Posed, String>> {
     let evidence =
         Some(model.present_evidence()).filter(|own| !problems::is_foreign(own, learners)).unwrap_or("");
@@ -101,7 +106,8 @@ pub fn posed(model: &Model, learners: &[Learner]) -> Option<Result<Posed, String
     })
 }
 
-/// Ends the step if the answer is right. Nobody's problem, as in a lecture, leaves no evidence.
+/// Completes the step if `answer` is correct. No evidence is recorded for the generic instance of a
+/// personalised problem, which lectures use.
 pub fn submit(model: &mut Model, posed: &Posed, answer: &Answer) {
     let Some(spec) = spec(model).filter(|_| posed.problem.mark(answer).is_ok()) else { return };
     let evidence = problems::evidence_of(spec, posed.learner, posed.dealt_to.as_ref(), answer);

@@ -1,4 +1,4 @@
-//! A step that is a puzzle. Its view holds the game while it is played, and submits the evidence of a win.
+//! A step that poses a puzzle. The view holds the game in progress, and submits the evidence of a win.
 
 use std::sync::Arc;
 
@@ -36,17 +36,18 @@ fn finish(model: &mut Model) {
     model.answered();
 }
 
-/// What is said once a puzzle is solved.
+/// Returns the texts shown once the puzzle is solved.
 pub(crate) fn told(spec: &PuzzleSpec) -> Told {
     Told { result: spec.result.clone(), reply: String::new(), answer: spec.answer.clone() }
 }
 
-/// The puzzle of the present step.
+/// Returns the current step's puzzle, if any.
 pub fn spec(model: &Model) -> Option<&Arc<PuzzleSpec>> {
     model.guide().staging()?.puzzle.as_ref()
 }
 
-/// The win that is on record for the present step, unless its puzzle has changed so that it wins no more.
+/// Returns the recorded winning moves for the current step, unless the puzzle has changed so that they no
+/// longer win.
 pub fn recorded(model: &Model) -> Option<Vec<Move>> {
     win_in(spec(model)?, model.present_evidence())
 }
@@ -55,7 +56,7 @@ fn win_in(spec: &PuzzleSpec, evidence: &str) -> Option<Vec<Move>> {
     puzzles::moves(evidence).filter(|moves| puzzles::replay(spec, moves) == Outcome::Passed)
 }
 
-/// A shortest win, for a lecture and a key.
+/// Finds a shortest winning sequence of moves, for lectures and answer keys.
 pub fn solution(spec: &PuzzleSpec) -> Option<Vec<Move>> {
     let start = spec.board(spec.attacked());
     match Solver::new(&start).ok()?.search(&start).run() {
@@ -65,15 +66,17 @@ pub fn solution(spec: &PuzzleSpec) -> Option<Vec<Move>> {
     }
 }
 
-/// An offered cure that holds.
+/// Returns the index of the first offered fix that is correct.
 pub(crate) fn sound_cure(spec: &PuzzleSpec) -> Option<usize> {
     spec.cures.iter().position(|cure| cure.is_sound && !cure.is_hidden)
 }
 
-/// The wins of the rounds before the present step. A shortest one stands in for moves that are not on record.
+/// Returns the winning moves of the puzzle's earlier rounds. A shortest solution is substituted where none
+/// are recorded.
 ///
 /// # Errors
-/// The place of the first such round that is still to play, since this one would give it away. A lecture may skip it.
+/// Returns the step index of the first earlier round that is still unplayed, since the current round would
+/// reveal its solution. Lectures may skip rounds.
 pub fn earlier_wins(model: &Model, is_lecture: bool) -> Result<Vec<Vec<Move>>, usize> {
     let (guide, mut wins) = (model.guide(), Vec::new());
     let earlier = (0..guide.step).rev().map_while(|place| {
@@ -90,14 +93,15 @@ pub fn earlier_wins(model: &Model, is_lecture: bool) -> Result<Vec<Vec<Move>>, u
     Ok(wins)
 }
 
-/// The game as it was left, from a new one and what [`Game::write`] gave. A recorded win replaces moves that do not win.
+/// Restores a game from `stored`, the output of [`Game::write`], falling back to `new`. A recorded win
+/// replaces stored moves that do not win.
 pub fn resumed(model: &Model, mut new: Game, stored: &str) -> Game {
     let (Some(spec), evidence) = (spec(model), model.present_evidence()) else { return new };
     let mut old = Game::new(spec);
-    // The puzzle may have changed. The game then stands behind the moves that still fit.
+    // The puzzle may have changed. The game then resumes after the moves that are still valid.
     let _ = old.resume(stored);
     if evidence.is_empty() {
-        // The cure of another attempt must not earn the point by itself.
+        // A fix left over from another attempt must not earn the point automatically.
         old.update(GameMsg::Stop);
     }
     let fits = spec.round.is_none() || old.round() == Round::of_step(spec);
@@ -106,18 +110,18 @@ pub fn resumed(model: &Model, mut new: Game, stored: &str) -> Game {
     if is_recorded {
         new.restore(evidence);
     }
-    // A win without evidence: the progress was erased, and with it the mark of any hint.
+    // Discard a win without evidence: the progress was erased, along with any record of hints.
     if is_recorded || !fits || is_won && evidence.is_empty() { new } else { old }
 }
 
-/// Takes away the point for a hint, unless the learner has won before.
+/// Records that a hint was used, which forfeits the point unless the learner has already won.
 pub fn note_hint(model: &mut Model) {
     if spec(model).is_some() {
         model.note_solution_shown();
     }
 }
 
-/// Ends the step if the moves break its program.
+/// Completes the step if `moves` make the puzzle's program fail.
 pub fn submit(model: &mut Model, moves: &[Move]) {
     if spec(model)
         .is_some_and(|spec| !spec.asks_for_cure() && puzzles::replay(spec, moves) == Outcome::Passed)
@@ -126,7 +130,7 @@ pub fn submit(model: &mut Model, moves: &[Move]) {
     }
 }
 
-/// Ends the step with what [`Game::evidence`] gave.
+/// Completes the step with evidence from [`Game::evidence`].
 pub fn record(model: &mut Model, evidence: &str) {
     if credit::replaces(evidence, model.present_evidence()) {
         model.set_present_evidence(evidence);

@@ -1,6 +1,7 @@
-//! A step that asks while the run stands still. An answer plays the run to the deciding event, and only then is the verdict shown.
+//! A step that asks a question while the run is paused. Answering plays the run to the deciding event, and
+//! then shows the verdict.
 //!
-//! Without answers or a button the run plays at once.
+//! If the step has neither answers nor a button, the run plays immediately.
 
 use lightcone_course::lesson::{StepKind, Until};
 use lightcone_engine::base::{Duration, TrueTime};
@@ -10,7 +11,7 @@ use super::{Entry, Kind};
 use crate::lesson::Stop;
 use crate::{Model, Pace, Phase};
 
-/// Longest playback before a question is asked.
+/// Maximum duration of the playback before a question is asked.
 const INTRO: Duration = Duration::secs(4);
 
 pub(super) struct Question;
@@ -36,7 +37,7 @@ impl Kind for Question {
         model.say_heading();
     }
 
-    /// A changed run may take longer to the step's moment than the one before.
+    /// Advances to the step's stopping point, which a changed run may reach later than the previous one.
     fn run_changed(&self, model: &mut Model) {
         let guide = model.guide();
         let is_free = guide.is_shown && guide.phase == Phase::Answered && guide.kind() == StepKind::Question;
@@ -58,7 +59,7 @@ impl Kind for Question {
 /// Plays the step's run, or that of the chosen answer, to the deciding event.
 pub(super) fn run(model: &mut Model) {
     if model.guide().chosen.is_some() {
-        // The learner may leave or reload while the run plays.
+        // Record the answer now, since the learner may leave or reload during playback.
         model.record_answer();
         model.lesson.note_done(model.lesson_id());
     }
@@ -84,7 +85,7 @@ pub(super) fn run(model: &mut Model) {
         return model.play_on(moment.look.window.map_or(TrueTime::ZERO, |(from, _)| from));
     }
     if is_unveiled && moment.asked_at.as_ref() == Some(&moment.until) {
-        // All has happened already, out of the node's sight.
+        // Everything has already happened, unseen by the node, so replay from the start.
         return model.play_on(moment.look.window.map_or(TrueTime::ZERO, |(from, _)| from));
     }
     let is_behind =

@@ -1,4 +1,4 @@
-//! A step that is solved by a counterexample which shows the step's facts.
+//! A step that is solved by finding a counterexample that satisfies the step's facts.
 
 use lightcone_course::scenes::Evidence;
 
@@ -13,7 +13,7 @@ impl Kind for Search {
         Question.enter(model, entry);
     }
 
-    /// The step's texts are about the counterexample, and not about its own run.
+    /// Does nothing, because the step's result texts describe the counterexample and not its own run.
     fn tell(&self, _: &mut Model) {}
 
     fn accept_counterexample(&self, model: &mut Model) -> bool {

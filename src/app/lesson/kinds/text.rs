@@ -12,7 +12,7 @@ impl Kind for Text {
         let before = lesson.and_then(|lesson| lesson.steps.get(model.guide().step.checked_sub(1)?));
         let is_staged = entry.is_next && !before.is_some_and(has_own_view);
         if let Some(mut moment) = model.pictured_moment().filter(|_| !is_staged).cloned() {
-            // Opened by its address, the step shows the solution of the goal before it.
+            // When opened by URL, the step shows the solution of the preceding goal.
             if let Some(solution) = moment.solution.take() {
                 moment.run = solution;
             }

@@ -1,4 +1,4 @@
-//! A goal on paper: what to do with a pencil, what may be changed, and one solution in plain sentences.
+//! Printed goals: the pencil-and-paper instruction, the allowed changes, and one solution in plain sentences.
 
 use lightcone_course::lesson::{Moment, StepKind, sanitize};
 use lightcone_diagram::words;
@@ -8,10 +8,10 @@ use lightcone_words::say;
 
 use crate::{Model, screen, titles};
 
-/// In nanoseconds.
+/// One millisecond in nanoseconds.
 const MILLISECOND: u64 = 1_000_000;
 
-/// What the reader is to do in place of the step's gesture.
+/// Returns the pencil-and-paper instruction that replaces the step's on-screen interaction.
 pub(super) fn instruction(kind: StepKind, moment: &Moment) -> &'static str {
     let acts = added(moment);
     let drops = acts.iter().filter(|(_, act)| matches!(act, Act::Drop(_))).count();
@@ -29,14 +29,15 @@ pub(super) fn instruction(kind: StepKind, moment: &Moment) -> &'static str {
     }
 }
 
-/// The rule and the types of a challenge, as HTML. On screen they stand with the editor.
+/// Returns a challenge's rule and type definitions as HTML. On screen they are shown next to the editor.
 pub(super) fn challenge(moment: &Moment) -> Option<String> {
     let workload = moment.run.workload()?;
     let text = say!("paper.rule", rule = workload.rule());
     Some(sanitize::render(&sanitize::marked(&format!("{text}\n\n```\n{}\n```", workload.types()))))
 }
 
-/// The switches, dials and hand controls of a step. A switch or dial has its present value and those that it can take.
+/// Describes a step's switches, dials and manual controls. Switches and dials include their current and
+/// possible values.
 pub(super) fn controls(moment: &Moment, by_hand: &[String]) -> Vec<String> {
     let settings = moment.run.all_settings();
     let one = |name: &str| {
@@ -69,7 +70,7 @@ pub(super) fn controls(moment: &Moment, by_hand: &[String]) -> Vec<String> {
         .collect()
 }
 
-/// How a goal's solution, which the model shows, differs from the step's own run.
+/// Describes the changes that turn the step's run into its solution. `model` must be showing the solution.
 pub(super) fn solution(model: &Model, moment: &Moment) -> Vec<String> {
     let Some(solved) = &moment.solution else { return Vec::new() };
     if solved.program() != moment.run.program() {
@@ -99,7 +100,7 @@ pub(super) fn solution(model: &Model, moment: &Moment) -> Vec<String> {
     changes
 }
 
-/// The acts that the solution adds to the step's run. An act on a node has the instant of the idle turn before it.
+/// Returns the acts that the solution adds to the step's run, each with the time of the preceding idle turn.
 fn added(moment: &Moment) -> Vec<(TrueTime, &Act)> {
     let mut given: Vec<&Act> = moment.run.tape.actions().iter().map(|it| &it.act).collect();
     let (mut at, mut added) = (TrueTime::ZERO, Vec::new());
@@ -140,7 +141,8 @@ fn sentence(model: &Model, at: TrueTime, act: &Act) -> String {
     say!("paper.do.at", at, deed)
 }
 
-/// A message as the reader finds it in the picture: by its label and its ends, and by its time where several are alike.
+/// Describes a message by its label, sender and receiver, so that the reader can find it in the picture. Adds
+/// the send time if several match.
 fn message(model: &Model, name: MessageRef) -> String {
     let trace = model.trace();
     let (from, to) = (model.shown_name(name.from), model.shown_name(name.to));
@@ -156,7 +158,7 @@ fn message(model: &Model, name: MessageRef) -> String {
         true => say!("paper.message-unnamed", from, to),
         false => say!("paper.message", label = own, from, to),
     };
-    // Nobody reads less than a millisecond off the picture.
+    // The picture cannot be read to a precision below one millisecond.
     let at = TrueTime(trace.at(sent).0 / MILLISECOND * MILLISECOND);
     match on_link().filter(|&it| label(it) == own).count() {
         1 => message,

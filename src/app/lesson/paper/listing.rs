@@ -1,22 +1,22 @@
-//! A step's program on paper: whole where it is new, and otherwise the lines that the step is about.
+//! Printed program listings. A new program is printed in full, and later steps print only the relevant lines.
 
 use lightcone_course::lesson::StagedLesson;
 
-/// How many lines are printed before and behind a marked one.
+/// Number of context lines printed before and after a highlighted line.
 const CONTEXT: usize = 3;
 
-/// A text counts as a new program if more lines than this differ from the step before.
+/// A program is reprinted in full if more than this many lines differ from the previous step's.
 const MAX_CHANGED: usize = 20;
 
-/// A line of a program.
+/// A line of a printed program listing.
 #[doc(hidden)]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PrintedLine {
-    /// Its number, counted from 1.
+    /// The line number, starting at 1.
     pub number: usize,
-    /// Its text, with its indentation.
+    /// The line's text, including its indentation.
     pub text: String,
-    /// Whether the step is about it.
+    /// Whether the line is highlighted because the step refers to it.
     pub is_marked: bool,
 }
 
@@ -24,7 +24,8 @@ fn program(lesson: &StagedLesson, place: usize) -> Option<&str> {
     lesson.lesson.steps.get(place)?.moment.as_ref()?.run.program()
 }
 
-/// The whole program if this step introduces it, and the step's marked and changed lines in their context.
+/// Returns a step's full listing and its excerpt. The full listing is empty unless the step introduces the
+/// program. The excerpt has the highlighted and changed lines, with context.
 pub(super) fn of_step(lesson: &StagedLesson, place: usize) -> (Vec<PrintedLine>, Vec<PrintedLine>) {
     let Some(text) = program(lesson, place) else { return Default::default() };
     let ranges = lesson.staging.get(place).map_or(&[][..], |it| &it.lines);
@@ -36,13 +37,13 @@ pub(super) fn of_step(lesson: &StagedLesson, place: usize) -> (Vec<PrintedLine>,
     }
 }
 
-/// The lines in which a mended text differs from the given one, marked, in their context.
+/// Returns an excerpt of the fixed program that highlights the lines that differ from `given`.
 pub(super) fn of_mend(given: &str, mended: &str) -> Vec<PrintedLine> {
     let changed = changed(given, mended);
     excerpt(mended, &|number| changed.contains(&number), &[])
 }
 
-/// The numbers of the lines that are new in `text`, and of those that stand where some were deleted.
+/// Returns the numbers of the lines in `text` that are new or directly follow a deletion.
 fn changed(before: &str, text: &str) -> Vec<usize> {
     let (old, new): (Vec<_>, Vec<_>) = (before.lines().collect(), text.lines().collect());
     let (mut changed, mut from, mut to) = (Vec::new(), 0, 0);
@@ -51,7 +52,8 @@ fn changed(before: &str, text: &str) -> Vec<usize> {
             (from, to) = (from + 1, to + 1);
             continue;
         }
-        // The nearest place from which two lines agree again. One would not do: braces agree everywhere.
+        // Resynchronise at the nearest two matching lines. One line is not enough, since braces match
+        // everywhere.
         let agree = |&(deleted, added): &(usize, usize)| {
             (0..2).all(|nth| old.get(from + deleted + nth) == new.get(to + added + nth))
         };
@@ -72,7 +74,7 @@ fn numbered(text: &str, is_marked: &dyn Fn(usize) -> bool) -> Vec<PrintedLine> {
     text.lines().zip(1..).map(one).collect()
 }
 
-/// The marked lines and those of `also`, each in its context.
+/// Returns the highlighted lines and the lines listed in `also`, with surrounding context.
 fn excerpt(text: &str, is_marked: &dyn Fn(usize) -> bool, also: &[usize]) -> Vec<PrintedLine> {
     let mut lines = numbered(text, is_marked);
     let is_wanted = |number| is_marked(number) || also.contains(&number);

@@ -1,4 +1,5 @@
-//! A puzzle on paper: its rules and its start, and in the key a shortest win and the cures that hold.
+//! Printed puzzles. A worksheet has the rules and initial state, and the answer key adds a shortest solution
+//! and the correct fixes.
 
 use std::sync::Arc;
 
@@ -12,7 +13,7 @@ use crate::hand_in::cures::diff;
 use crate::lesson::puzzle_step::{solution, sound_cure, told};
 use crate::puzzle::Game;
 
-/// Completes a step that has its heading and text.
+/// Adds a puzzle to a printed step whose heading and text are already set.
 pub(super) fn complete(mut printed: PrintedStep, spec: &Arc<PuzzleSpec>, print: Print) -> PrintedStep {
     if spec.asks_for_cure() {
         return cure(printed, spec, print);
@@ -46,14 +47,15 @@ pub(super) fn complete(mut printed: PrintedStep, spec: &Arc<PuzzleSpec>, print: 
     with_cures(printed, spec)
 }
 
-/// The same for a lesson's notes: the rules, a shortest win of this size, the bug, and the cures that hold.
+/// Adds a puzzle to a step of a lesson's notes: the rules, a picture of a shortest solution, the bug and the
+/// correct fixes.
 pub(super) fn noted(mut printed: PrintedStep, spec: &Arc<PuzzleSpec>, size: (f64, f64)) -> PrintedStep {
     printed.text += &list(say!("paper.puzzle.rules"), spec.given.rules.iter().map(|it| it.sentence.clone()));
     (printed.picture, printed.told) = (won_picture(spec, size), told(spec));
     with_cures(printed, spec)
 }
 
-/// The same for a round that asks for a cure.
+/// Fills in the printed step for a puzzle round that asks for a fix.
 fn cure(mut printed: PrintedStep, spec: &PuzzleSpec, print: Print) -> PrintedStep {
     let is_written = spec.round == Some(StepRound::Write);
     let code = |text: &str| format!("<pre>{}</pre>", escaped(text));
@@ -78,7 +80,7 @@ fn cure(mut printed: PrintedStep, spec: &PuzzleSpec, print: Print) -> PrintedSte
     printed
 }
 
-/// Adds the cures that hold to the key of a puzzle's last step.
+/// Adds the correct fixes to the answer key of a puzzle's last step.
 fn with_cures(mut printed: PrintedStep, spec: &PuzzleSpec) -> PrintedStep {
     for cure in spec.cures.iter().filter(|cure| cure.is_sound && !spec.has_next_round) {
         let label = escaped(say!("paper.puzzle.cure"));
@@ -87,14 +89,15 @@ fn with_cures(mut printed: PrintedStep, spec: &PuzzleSpec) -> PrintedStep {
     printed
 }
 
-/// A shortest win in a box of so many pixels, as SVG in the colours of the page.
+/// Draws a shortest solution of the puzzle as SVG, at the given size in pixels and in the web page's colours.
 #[doc(hidden)]
 pub fn won_picture(spec: &Arc<PuzzleSpec>, (width, height): (f64, f64)) -> String {
     let game = after(spec, &solution(spec).unwrap_or_default());
     svg::write(&game.shown().view.picture(width, height).whole(), Theme::Page)
 }
 
-/// The same of the run in which nothing is overtaken, or of the start if that run would give the bug away.
+/// Draws the puzzle's run without message reordering as SVG. Draws the initial state instead if that run
+/// would reveal the bug.
 #[doc(hidden)]
 pub fn healthy_picture(spec: &Arc<PuzzleSpec>, (width, height): (f64, f64)) -> String {
     let start = Game::new(spec);
@@ -111,7 +114,7 @@ fn after(spec: &Arc<PuzzleSpec>, moves: &[Move]) -> Game {
     game
 }
 
-/// A numbered list of HTML below a label. Nothing if it is empty.
+/// Formats HTML items as a numbered list below `label`. Returns an empty string if there are no items.
 fn list(label: &str, items: impl Iterator<Item = String>) -> String {
     let items: String = items.flat_map(|item| ["<li>".to_owned(), item, "</li>".to_owned()]).collect();
     if items.is_empty() {

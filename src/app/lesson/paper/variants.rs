@@ -1,4 +1,5 @@
-//! Problems on paper. A sheet with personal problems prints in variants, each with its own key.
+//! Printed practice problems. A worksheet with personalised problems comes in several variants, each with its
+//! own answer key.
 
 use lightcone_course::lesson::StagedLesson;
 use lightcone_course::lesson::practice::ProblemSpec;
@@ -8,20 +9,20 @@ use super::{Print, PrintedStep, WIDTH, without_gestures};
 use crate::hand_in::problems::{self, Learner};
 use crate::lesson::problem_step::told;
 
-/// The names of the variants.
+/// The names of a worksheet's variants.
 pub const NAMES: [&str; 8] = ["A", "B", "C", "D", "E", "F", "G", "H"];
 
-/// Whether the variants of a lesson differ.
+/// Returns whether the lesson has personalised problems, so that its printed variants differ.
 pub fn differ(lesson: &StagedLesson) -> bool {
     lesson.staging.iter().flat_map(|staging| &staging.problem).any(ProblemSpec::is_personal)
 }
 
-/// The step at this place in a variant, if it is a problem.
+/// Prepares one variant of a problem step for printing. Returns `None` if the step is not a problem.
 pub fn problem(lesson: &StagedLesson, place: usize, print: Print, variant: usize) -> Option<PrintedStep> {
     posed(lesson, place, print, variant, (WIDTH, Theme::Light))
 }
 
-/// The same with a picture of this width and theme.
+/// Like `problem`, but with the given picture width and theme.
 pub(super) fn posed(
     lesson: &StagedLesson,
     place: usize,
@@ -31,7 +32,7 @@ pub(super) fn posed(
 ) -> Option<PrintedStep> {
     let (spec, step) = (lesson.staging.get(place)?.problem.as_ref()?, lesson.lesson.steps.get(place)?);
     let paragraph = |text: &str| format!("<p>{}</p>", text.replace('&', "&amp;").replace('<', "&lt;"));
-    // A generated problem gives no earlier answer away.
+    // A generated problem cannot reveal an earlier answer.
     let starts_page = print == Print::Worksheet && place > 0 && !spec.is_personal();
     let (heading, text) = (step.heading.clone(), without_gestures(&step.text));
     let mut printed = PrintedStep { heading, text, starts_page, ..PrintedStep::default() };

@@ -1,19 +1,20 @@
-//! A lesson's prose for paper: without the sentences that ask for a gesture, such as "Tap a message to lose it."
+//! Adapts a lesson's text for print by removing on-screen instructions such as "Tap a message to lose it."
 
 use lightcone_words::say;
 
 use crate::lesson::plain;
 
-/// The elements that are removed once they are empty, inner ones first.
+/// HTML elements that are removed if they become empty, innermost first.
 const ELEMENTS: [&str; 6] = ["code", "a", "em", "strong", "p", "li"];
 
-/// Safe HTML without the sentences that begin with a gesture. Code blocks stay as they are.
+/// Removes sentences that start with a gesture verb, such as "Tap", from safe HTML. Code blocks are left
+/// unchanged.
 pub(super) fn without_gestures(html: &str) -> String {
     let (mut kept, mut rest) = (String::new(), html);
     while !rest.is_empty() {
         let (sentence, after) = rest.split_at(sentence_length(rest));
         if is_gesture(sentence) {
-            // Its tags stay, since an element may span several sentences.
+            // Keep the tags, since an element may span several sentences.
             kept.extend(sentence.split_inclusive('>').filter_map(|part| Some(&part[part.find('<')?..])));
         } else {
             kept.push_str(sentence);
@@ -33,7 +34,8 @@ fn is_gesture(sentence: &str) -> bool {
     !sentence.contains("<pre") && say!("paper.gestures").split(',').map(str::trim).any(begins)
 }
 
-/// The length in bytes of the first sentence with the space behind it, or of what is left of a block.
+/// Returns the length in bytes of the first sentence, including its trailing space. The end of an HTML block
+/// also ends a sentence.
 fn sentence_length(html: &str) -> usize {
     let (mut at, mut has_ended) = (0, false);
     while let Some(letter) = html[at..].chars().next() {

@@ -1,4 +1,4 @@
-//! A goal that one tap on a node solves. A wrong tap plays out, and the next tap takes its place.
+//! Goals that are solved by a single tap on a node. A wrong tap is played out, and the next tap replaces it.
 
 use lightcone_course::lesson::Moment;
 use lightcone_engine::base::Duration;
@@ -11,7 +11,7 @@ use crate::lesson::kinds::Kind;
 use crate::{Model, Msg, screen};
 
 impl ByHand {
-    /// The step's moment, if it is such a goal and the run is not on its way there.
+    /// Returns the step's `Moment` if a single tap solves its goal and the learner has not made that tap yet.
     pub(super) fn goal_of_one_tap(&self, model: &Model) -> Option<Moment> {
         let is_open = self.is_goal && model.is_asking() && self.state().goal.is_none();
         let moment = model.present_moment().filter(|_| is_open && screen::has_node_buttons(model))?;
@@ -19,13 +19,13 @@ impl ByHand {
         (moves.count() == 1).then(|| moment.clone())
     }
 
-    /// Presses the chosen node's button, whose message this is.
+    /// Undoes any previous attempt and applies `msg`, the action of the selected node's button.
     pub(super) fn attempt(&self, model: &mut Model, moment: &Moment, msg: Msg) {
         if model.engine().actions_done() > moment.run.tape.actions().len() {
             model.stage_own_moment();
             stand_where_asked(model);
             self.run_changed(model);
-            // A button such as Reconnect only takes the attempt back.
+            // A button such as *Reconnect* only undoes the previous attempt.
             if screen::tap_action(model).and_then(|button| button.msg).as_ref() != Some(&msg) {
                 return;
             }
@@ -33,7 +33,7 @@ impl ByHand {
         let instant = model.shown_now();
         self.intercept(model, msg);
         if self.state().goal.is_none() {
-            // Half as long again as the solution takes, since other nodes may be slower.
+            // Play for 1.5 times as long as the solution takes, since other nodes may be slower.
             let solved = moment.solution.as_ref().and_then(|run| moment.until.reach(run));
             let solved = solved.map_or(instant, |reached| Stop::exact(&moment.until, &reached).now);
             let length =

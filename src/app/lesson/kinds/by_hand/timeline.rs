@@ -1,6 +1,7 @@
-//! Instants between turns, and the frame that follows the present, for a run that is played by hand.
+//! Time handling for manually played runs: seeking to times between turns, and scrolling the window with the
+//! current time.
 //!
-//! Lengths are in flights: a flight is the delay of the scene's longest link.
+//! Durations are measured in *flights*. One flight is the latency of the scene's slowest link.
 
 use lightcone_diagram::is_left_out;
 use lightcone_engine::base::{Duration, TrueTime};
@@ -8,25 +9,26 @@ use lightcone_engine::sim::Position;
 
 use crate::Model;
 
-/// The picture reaches so many flights back and ahead at most.
+/// Maximum extent of the time window before and after the current time, in link latencies.
 const BEHIND: u64 = 120;
 const AHEAD: u64 = 40;
-/// It holds so many instants with an event behind the present and ahead of it, on a screen and on a phone.
+/// Number of event times shown before and after the current time, on wide and narrow screens.
 const WIDE: (usize, usize) = (10, 3);
 const NARROW: (usize, usize) = (3, 0);
-/// A conversation is over after so many flights of silence, and is played for so many at most.
+/// A message exchange ends after `QUIET` link latencies without events, and plays for at most `LONGEST`.
 const QUIET: u64 = 2;
 const LONGEST: u64 = 12;
 
 type Frame = (TrueTime, TrueTime);
 
-/// The length of so many flights.
+/// Returns `count` times the latency of the slowest link, which is taken to be at least 1 ms.
 pub(super) fn flights(model: &Model, count: u64) -> Duration {
     let longest = model.engine().topology().links.iter().map(|link| link.delay.0).max();
     Duration(longest.unwrap_or(0).max(1_000_000).saturating_mul(count))
 }
 
-/// The frames around the present for a screen and a phone; `None` while the phone's present one still holds it.
+/// Returns time windows around the current time for wide and narrow screens. Returns `None` if the existing
+/// `narrow` window still contains the current time.
 pub(super) fn frames(model: &Model, narrow: Option<Frame>) -> Option<(Frame, Frame)> {
     let now = model.shown_now();
     let holds_now = |(from, to): &Frame| (*from..=*to).contains(&now);
@@ -48,17 +50,17 @@ pub(super) fn frames(model: &Model, narrow: Option<Frame>) -> Option<(Frame, Fra
     Some(((from, to), (narrow.0.max(from), narrow.1.min(to))))
 }
 
-/// When the events in sight that follow an instant have ceased.
+/// Returns the time at which the burst of visible events after `instant` ends.
 pub(super) fn quiet_after(model: &Model, instant: TrueTime) -> TrueTime {
     let later = instants_in_sight(model, instant, instant + flights(model, LONGEST));
     let last = later
         .into_iter()
         .fold(instant, |last, at| if at <= last + flights(model, QUIET) { at } else { last });
-    // A lost message needs some time to be seen.
+    // Play for at least one latency, so that a lost message can be seen.
     last.max(instant + flights(model, 1)).min(model.engine().setup().horizon)
 }
 
-/// The instants of the events that the picture does not hide, in a stretch that may reach into the future.
+/// Returns the distinct times of the visible events between `from` and `to`, simulating ahead if necessary.
 fn instants_in_sight(model: &Model, from: TrueTime, to: TrueTime) -> Vec<TrueTime> {
     let mut engine = model.engine().clone();
     while engine.now() <= to && engine.step().is_ok() {}
@@ -71,7 +73,7 @@ fn instants_in_sight(model: &Model, from: TrueTime, to: TrueTime) -> Vec<TrueTim
     instants
 }
 
-/// Records the run beyond an instant without going there.
+/// Extends the recording past `instant` without changing the current position.
 pub(super) fn record_beyond(model: &mut Model, instant: TrueTime) {
     let (here, kept) = (model.position(), model.trace().kept_turns());
     if model.trace().turn_at(kept) > instant {
@@ -80,12 +82,12 @@ pub(super) fn record_beyond(model: &mut Model, instant: TrueTime) {
     let far = instant + flights(model, AHEAD);
     model.wind(|run| {
         while run.engine().now() <= far && run.step().is_ok() {}
-        // The run has been there.
+        // Cannot fail, because the run has been at this position.
         let _ = run.seek(here);
     });
 }
 
-/// Shows an instant, behind all turns and acts up to it.
+/// Seeks to `instant`, with all turns and acts up to that time applied.
 pub(super) fn stand_at_instant(model: &mut Model, instant: TrueTime) {
     record_beyond(model, instant);
     let (trace, mut turn) = (model.trace(), model.position().turn);
