@@ -138,7 +138,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn fields_and_options_are_read() {
+    fn fields_and_options_are_parsed() {
         let spec: InstrumentSpec = "waits ping, no answer ; timeout G = a.b;".parse().expect("a spec");
         assert_eq!((spec.kind, spec.option("timeout G")), (InstrumentKind::Waits, Some("a.b")));
         assert_eq!(spec.fields, ["ping", "no answer"]);
@@ -147,7 +147,7 @@ mod tests {
     }
 
     #[test]
-    fn mistakes_name_the_way_out() {
+    fn parse_errors_suggest_a_correction() {
         assert!("log".parse::<InstrumentSpec>().is_err_and(|why| why.contains("lanes, world, logs")));
         assert!("logs; big".parse::<InstrumentSpec>().is_err_and(|why| why.contains("`name = value`")));
     }

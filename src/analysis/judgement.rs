@@ -180,7 +180,7 @@ mod tests {
     }
 
     #[test]
-    fn a_clock_ahead_by_more_than_the_delay_turns_an_arrow_round() {
+    fn skew_larger_than_the_delay_reverses_a_causal_edge() {
         // a's clock is 25 ms ahead and the message takes 10 ms. b's local event comes 20 ms after the send.
         let (_, all) = judge(2, &[25], "0 a>b, 20 b, 40 a");
         let wall = find(&all, "wall");
@@ -202,7 +202,7 @@ mod tests {
     }
 
     #[test]
-    fn right_clocks_are_right() {
+    fn no_clock_has_violations_without_skew() {
         let (_, all) = judge(3, &[], "0 a>b, 1 b>c, 15 b>c, 16 c>a, 40 a, 41 a>b twice");
         assert!(all.iter().all(|it| it.violations() == 0 && it.first.is_none()));
     }
@@ -217,7 +217,7 @@ mod tests {
     }
 
     #[test]
-    fn in_one_line_or_one_by_one_the_count_is_the_same() {
+    fn rank_based_and_pairwise_counts_agree() {
         let text = "0 a>b, 2 b>c, 3 c>a, 13 a>c, 14 b>a 30, 20 c>b twice, 31 a>b, 32 b, 33 c, 34 c>a";
         let (trace, all) = judge(3, &[40, -7, 3], text);
         let (causality, stamps) = (Causality::of(&trace), fold::run_all(&trace).collect::<Vec<_>>());

@@ -42,7 +42,7 @@ fn levels(history: &History) -> String {
 }
 
 #[test]
-fn known_histories_keep_the_levels_that_they_should() {
+fn known_histories_get_the_expected_verdicts() {
     for (text, expected) in [
         ("A w1 0-10; B r0 20-30", "nyyyyyy"),
         ("A w1 0-90; B r1 10-20; C r0 30-40", "nyyyyyy"),
@@ -68,7 +68,7 @@ fn known_histories_keep_the_levels_that_they_should() {
 }
 
 #[test]
-fn writes_that_nobody_reads_do_not_make_the_search_long() {
+fn many_unread_writes_do_not_exhaust_the_search() {
     let writes = (1..=22).map(|nth| format!("{} w{nth} 0-99", char::from(b'A' + nth)));
     let reads = "A r1 1-2; A r2 3-4; A r1 5-6".to_owned();
     let text = writes.chain([reads]).collect::<Vec<_>>().join("; ");
@@ -76,7 +76,7 @@ fn writes_that_nobody_reads_do_not_make_the_search_long() {
 }
 
 #[test]
-fn reads_that_go_back_say_nothing_of_the_order_of_writes() {
+fn non_monotonic_reads_leave_monotonic_writes_undecided() {
     let told = |text: &str| {
         let verdicts = history(text).judge_all();
         let of =
@@ -92,7 +92,7 @@ fn reads_that_go_back_say_nothing_of_the_order_of_writes() {
 }
 
 #[test]
-fn transactions_are_one_step_each() {
+fn transactions_are_checked_as_atomic_units() {
     let of = |text: &str, groups: [u32; 4]| {
         let mut history = history(text);
         history.operations.iter_mut().zip(groups).for_each(|(it, group)| it.transaction = Some(group));
@@ -109,7 +109,7 @@ fn transactions_are_one_step_each() {
 }
 
 #[test]
-fn the_least_operations_are_those_that_contradict_each_other() {
+fn witness_contains_only_the_conflicting_operations() {
     let text = "A w1 0-1; B r1 2-3; A w2 4-5; B r2 6-7; C w3 8-9; D r3 10-11; B r2 12-13; A r3 14-15";
     let history = history(text);
     let least: Vec<String> = history.least(Level::Linearizable).iter().map(|&it| history.says(it)).collect();
@@ -118,7 +118,7 @@ fn the_least_operations_are_those_that_contradict_each_other() {
 }
 
 #[test]
-fn the_brief_reason_names_the_stale_read_and_what_had_ended_before_it() {
+fn brief_explanation_names_the_stale_read_and_the_newer_value() {
     for (text, why) in [
         ("A w1 0-50; B r1 10-20; C r0 30-40", "C read 0 after B had read the newer 1."),
         ("A w1 0-1; B w2 2-3; C r1 4-5", "C read 1 after B had written the newer 2."),
@@ -132,7 +132,7 @@ fn the_brief_reason_names_the_stale_read_and_what_had_ended_before_it() {
 }
 
 #[test]
-fn bands_say_in_words_why_a_record_is_not_linearizable() {
+fn bands_explain_why_a_register_is_not_linearizable() {
     let explained = |text: &str| {
         let history = history(text);
         let bands = history.bands(0).expect("each value is written once");
@@ -166,7 +166,7 @@ fn bands_say_in_words_why_a_record_is_not_linearizable() {
 }
 
 #[test]
-fn each_contradiction_can_be_found_where_it_was() {
+fn each_contradiction_reports_its_time_interval() {
     // B makes two stale reads, far apart in time.
     let history = history("A w1 0-1; B r0 2-3; A w2 10-11; B r1 12-13");
     let bands = history.bands(0).expect("each value is written once");
@@ -175,7 +175,7 @@ fn each_contradiction_can_be_found_where_it_was() {
 }
 
 #[test]
-fn a_value_is_known_to_have_been_there_at_first_where_somebody_found_it_too_early() {
+fn initial_value_is_inferred_as_zero_if_read_before_written() {
     let initial = |text: &str| {
         let history = history(text);
         history.text(history.initial().0).to_owned()

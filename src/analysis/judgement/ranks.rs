@@ -138,7 +138,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn numbers_are_sorted_and_what_has_no_order_is_found_out() {
+    fn merge_sort_is_stable_and_detects_incomparable_pairs() {
         let key = |n: u32| n.wrapping_mul(2_654_435_761) >> 28;
         let line = sorted(1_000, |one, other| Some(key(one).cmp(&key(other)))).expect("a line");
         assert!(line.is_sorted_by_key(|&n| (key(n), n)), "and equal ones stay as they were");
@@ -150,7 +150,7 @@ mod tests {
     }
 
     #[test]
-    fn a_fenwick_tree_counts() {
+    fn fenwick_tree_counts_the_numbers_below_a_bound() {
         let mut table = Fenwick::new(10);
         [3, 3, 9, 0].into_iter().for_each(|number| table.add(number));
         assert_eq!([0, 1, 3, 4, 9, 10].map(|number| table.below(number)), [0, 1, 1, 3, 3, 4]);

@@ -135,7 +135,7 @@ fn verdicts_orders_and_suspects_agree_with_the_oracle() {
 
 #[test]
 #[ignore = "a sweep: slow, so CI runs it after the plain tests"]
-fn a_name_fits_the_levels_that_its_witness_keeps() {
+fn anomaly_name_matches_the_weakest_violated_level() {
     let mut counts = BTreeMap::new();
     for mut draw in draws("names", 3_000) {
         let history = random(&mut draw);
@@ -209,7 +209,7 @@ fn textbook_anomalies_are_named_and_others_are_not() {
 }
 
 #[test]
-fn parts_that_one_session_connects_are_serializable_but_not_sequential() {
+fn history_can_be_serializable_while_violating_session_order() {
     let mut history = history("A wx1 0-1; B wy1 0-1; A ry0 2-3; B rx0 2-3");
     assert!(history.judge(Level::Sequential).is_broken());
     (0..).zip(&mut history.operations).for_each(|(nth, it)| it.transaction = Some(nth));

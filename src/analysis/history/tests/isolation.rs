@@ -115,7 +115,7 @@ pub(super) fn expected(history: &History, level: Level) -> bool {
 
 #[test]
 #[ignore = "a sweep: slow, so CI runs it after the plain tests"]
-fn each_isolation_level_is_what_the_oracle_says() {
+fn isolation_verdicts_match_the_brute_force_oracle() {
     // The numbers of histories that satisfy exactly zero, one, two, three and four levels.
     let mut counts = [0; 5];
     for (nth, mut draw) in draws("isolation", 12_000).enumerate() {
@@ -142,7 +142,7 @@ fn each_isolation_level_is_what_the_oracle_says() {
 
 #[test]
 #[ignore = "a sweep: slow, so CI runs it after the plain tests"]
-fn a_long_history_gets_the_verdict_of_its_short_core_and_a_witness_that_breaks_the_level() {
+fn padding_a_history_preserves_its_verdict_and_a_valid_witness() {
     for (nth, mut draw) in draws("padded", 200).enumerate() {
         let core = random(&mut draw, nth % 2 == 0);
         let mut history = core.clone();

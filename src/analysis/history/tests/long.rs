@@ -202,7 +202,7 @@ fn one_lost_update_is_found_and_named() {
 
 #[test]
 #[ignore = "a sweep: slow, so CI runs it after the plain tests"]
-fn a_store_keeps_its_own_level_and_the_next_stronger_one_is_decided() {
+fn store_satisfies_its_own_level_and_the_next_stronger_is_decided() {
     for workload in WORKLOADS {
         let history = simulated(Level::Serializable, workload, None);
         let Verdict::Kept(lines) = history.judge(Level::StrictlySerializable) else { panic!("{workload:?}") };

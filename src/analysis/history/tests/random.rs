@@ -171,7 +171,7 @@ pub(super) fn draws(purpose: &str, count: u64) -> impl Iterator<Item = Draw> {
 }
 
 #[test]
-fn the_search_finds_what_trying_every_order_finds() {
+fn pruned_search_matches_brute_force() {
     let mut kept = 0;
     for mut draw in draws("rich", 4_000) {
         let history = random(&mut draw, 6, true);
@@ -185,7 +185,7 @@ fn the_search_finds_what_trying_every_order_finds() {
 }
 
 #[test]
-fn every_level_is_what_its_row_of_the_table_says() {
+fn every_consistency_level_matches_its_definition() {
     let mut broken = [0; 7];
     for mut draw in draws("plain", 4_000) {
         let history = random(&mut draw, 7, false);
@@ -226,7 +226,7 @@ fn one_after_the_other(history: &History, left: &[Vec<usize>], held: &[String], 
 }
 
 #[test]
-fn transactions_are_serializable_where_some_order_of_them_is_right() {
+fn serializability_matches_brute_force() {
     let mut kept = [0; 2];
     let mut judged = 0;
     for mut draw in draws("transactions", 12_000) {
@@ -257,7 +257,7 @@ fn transactions_are_serializable_where_some_order_of_them_is_right() {
 }
 
 #[test]
-fn bands_say_what_the_search_says() {
+fn band_test_agrees_with_the_linearizability_search() {
     let (mut whole, mut broken) = (0, 0);
     for mut draw in draws("bands", 30_000) {
         let history = random(&mut draw, 7, false);
@@ -275,7 +275,7 @@ fn bands_say_what_the_search_says() {
 }
 
 #[test]
-fn the_least_operations_forbid_a_level_and_none_can_be_left_out() {
+fn witness_violates_linearizability_and_is_minimal() {
     for mut draw in draws("least", 500) {
         let history = random(&mut draw, 9, true);
         let least = history.least(Level::Linearizable);
