@@ -87,7 +87,7 @@ mod tests {
     use super::changed;
 
     #[test]
-    fn replaced_added_and_deleted_lines_are_found_at_each_place() {
+    fn diff_finds_replaced_added_and_deleted_lines() {
         let lines = |letters: &str| letters.chars().flat_map(|it| [it, '\n']).collect::<String>();
         for (text, wanted) in [
             ("abcdefg", &[][..]),
