@@ -1,6 +1,7 @@
-//! How a run moves by itself: playing, running until something, and going to a far place, a slice at a time.
+//! Advances a run automatically, one slice at a time: playback, running until a condition, and seeking to a
+//! distant position.
 //!
-//! The caller limits the turns of a slice, so that the page stays responsive.
+//! The caller limits the number of turns per slice, so that the page stays responsive.
 
 use lightcone_course::scenes;
 use lightcone_engine::base::{Duration, EventId};
@@ -16,35 +17,35 @@ use crate::until::{Until, is_any_broken};
 use crate::view::Selection;
 use crate::{FORMAT, Msg, screen, titles};
 
-/// After how many turns the claims are looked at again while running until one is broken.
+/// The number of turns between claim checks when running until a claim is violated.
 const CLAIMS_EVERY: u64 = 32;
 
-/// How many turns that were never taken are taken at once. A place behind them is gone to in slices.
+/// The maximum number of new turns that a seek simulates immediately. Longer seeks are split into slices.
 const NEAR: u64 = 2_048;
 
-/// So many events a link's run may have on the way to its place before somebody is asked: some ten times as many as the
-/// longest scene's. A link can ask for hours of work.
+/// The number of events after which replaying a link pauses and notifies the user, since a link could request
+/// hours of work. It is about ten times the length of the longest scene.
 const MAX_EVENTS: usize = 100_000;
 
-/// The way to a far place.
+/// An incremental seek to a distant position in a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Journey {
-    /// The place.
+    /// The target position of the seek.
     pub to: Position,
-    /// Why it is gone to.
+    /// The reason for the seek.
     pub(crate) why: Why,
 }
 
-/// Why a place is gone to: what is said there.
+/// The reason for a seek, which determines the status message on arrival.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Why {
-    /// It was asked for.
+    /// The user asked to go to a turn.
     Turn,
-    /// A link stands there, where the run had a hash.
+    /// A link is being opened. Contains the expected hash of the trace at the target position.
     Link(String),
-    /// The session stood there when it was left.
+    /// A saved session is being restored.
     Session,
-    /// A branch had come so far.
+    /// The user switched to this branch of the history.
     Branch(BranchId),
 }
 
@@ -55,7 +56,7 @@ impl Journey {
 }
 
 impl Model {
-    /// Whether the model wants further ticks.
+    /// Returns whether the model has ongoing playback or background work, and so needs more ticks.
     pub fn is_moving(&self) -> bool {
         self.pace != Pace::Still
             || self.session.is_rerunning()
@@ -63,20 +64,22 @@ impl Model {
             || self.is_comparing()
     }
 
-    /// Whether the run on screen moves. It stands while a rerun is computed, as under a dragged handle.
+    /// Returns whether the displayed run is advancing. It stays paused while a rerun is computed, for example
+    /// while a handle is dragged.
     pub(crate) fn is_advancing(&self) -> bool {
         self.is_moving() && !(self.pace == Pace::Still && self.session.is_rerunning())
     }
 
-    /// Whether a tick moves something on although the run stands where it stood: a frame may have as many as fit.
+    /// Returns whether ticks are doing background work that does not advance the displayed run. If so, the
+    /// page may send as many as fit into a frame.
     pub fn works_unseen(&self) -> bool {
         self.session.is_rerunning() || self.is_comparing()
     }
 
-    /// Opens a link. A long replay continues over the next ticks.
+    /// Opens a link by replaying its run. A long replay continues over the following ticks.
     ///
-    /// The run is replayed. A hash that differs, or a tape that can't be followed to its end, is said in a
-    /// notice: the session is still worth seeing.
+    /// A hash mismatch, or a tape that cannot be replayed to its end, produces only a notice, because the
+    /// session is still useful.
     pub fn opening(link: Link) -> Self {
         let mut model = Self::of(link.spec, link.view);
         if link.format < FORMAT {
@@ -86,7 +89,8 @@ impl Model {
         model
     }
 
-    /// A session that stands where a link says: [`Model::opening`], however long it takes.
+    /// Opens a link like [`Model::opening`], but completes the replay before returning, however long it
+    /// takes.
     pub fn open(link: Link) -> Self {
         let mut model = Self::opening(link);
         while let Pace::Towards(journey) = model.pace.clone() {
@@ -95,7 +99,8 @@ impl Model {
         model
     }
 
-    /// Goes to a place of the present branch: at once, or in slices if that is far beyond all that was recorded.
+    /// Seeks to a position in the current branch. The seek is incremental if the target is far beyond the
+    /// recorded turns.
     pub(crate) fn go(&mut self, to: Position, why: Why) {
         self.pace = Pace::Still;
         let recorded = self.trace().kept_turns().max(self.position().turn);
@@ -104,7 +109,7 @@ impl Model {
             return self.arrive(&why, reached);
         }
         if self.position().turn < recorded {
-            // So far the way is short.
+            // Seeking within the recorded turns is fast, so do that immediately.
             let _ = self.wind(|run| run.seek(Position { turn: recorded, actions: 0 }));
         }
         self.status = say!("drive.on-the-way-to", turn = to.turn);
@@ -127,7 +132,7 @@ impl Model {
         }
     }
 
-    /// A place has been reached, or the run ends before it.
+    /// Finishes a seek that reached its target or the end of the run, and updates the status message.
     fn arrive(&mut self, why: &Why, reached: Result<(), Ended>) {
         self.pace = Pace::Still;
         let happened = screen::last_turn(self);
@@ -186,7 +191,8 @@ impl Model {
                 for _ in 0..turns_most {
                     if !self.session.has_action_here() && self.engine().next_at().is_none_or(|at| at > until)
                     {
-                        // Nothing is due yet. Where nothing is left, the next attempt says so.
+                        // Nothing is due yet. If nothing is left at all, fall through so that `advance`
+                        // reports the end.
                         if self.engine().next_at().is_some() {
                             return;
                         }
@@ -195,7 +201,7 @@ impl Model {
                         return self.end(&ended);
                     }
                 }
-                // There was more to do than may be done at once: what is shown waits for the run.
+                // The turn limit was reached, so hold the displayed time back until the run catches up.
                 self.pace = Pace::Playing(self.engine().now().max(shown));
             }
             Pace::Until(until) => self.tick_until(&until, turns_most),
@@ -247,7 +253,7 @@ impl Model {
         is_any_broken(self.findings().iter().map(|finding| finding.verdict))
     }
 
-    /// A claim was broken in one of the last turns: goes back and finds in which.
+    /// Rewinds to find the recent turn in which a claim was first violated, and selects the offending event.
     fn find_broken(&mut self) {
         self.pace = Pace::Still;
         let end = self.position().turn;

@@ -1,4 +1,5 @@
-//! The editor of figures, as a state machine. The source is its only lasting state: each gesture becomes an edit of it.
+//! The figure editor, as a state machine. The figure's source text is the only persistent state: each gesture
+//! becomes an edit of it.
 
 mod actions;
 mod diagrams;
@@ -18,42 +19,42 @@ use self::picture::Shown;
 pub use self::view::{Stamps, View};
 use crate::sketch;
 
-/// How many steps can be undone.
+/// The maximum number of undo steps.
 const MAX_UNDO: usize = 500;
 
-/// A figure under edit.
+/// The state of the editor for space-time figures.
 pub struct Editor {
     source: String,
-    /// `None` while the source has mistakes, or is a tool's output.
+    /// The parsed source. `None` if the source has errors or is the output of an external tool.
     document: Option<Document>,
     mistakes: Vec<Mistake>,
-    /// Finds the diagrams of Mermaid and PlantUML in a source.
+    /// Finds the Mermaid and PlantUML sequence diagrams in a source text.
     find_diagrams: fn(&str) -> Vec<Diagram>,
     diagrams: Vec<Diagram>,
-    /// The place of the diagram that is shown.
+    /// The index of the displayed sequence diagram in `diagrams`.
     chosen: usize,
-    /// The last figure without mistakes.
+    /// The displayed figure, which is the most recent one that parsed without errors.
     shown: Shown,
-    /// The stamps of a source that does not choose any.
+    /// The kind of timestamps to show if the source does not specify one.
     stamps: Stamps,
-    /// Whether a selected event shows its cones, and the caption its relations.
+    /// Whether selecting an event highlights its causal past and future, and lists them in the caption.
     has_cones: bool,
     undo: Vec<String>,
     redo: Vec<String>,
-    /// Whether the last change was typed, so that the next key joins its step of undo.
+    /// Whether the last change was typed. If so, the next keystroke is merged into the same undo step.
     is_typing: bool,
     selected: Option<Target>,
     draft: Option<Draft>,
-    /// The action that waits for its destination.
+    /// The menu action that is waiting for the user to choose a destination.
     pending: Option<Action>,
-    /// Why the last edit was not made.
+    /// The reason why the last edit was rejected, if it was.
     refusal: Option<String>,
-    /// What the last edit did that its button does not say.
+    /// A notice about a non-obvious effect of the last edit.
     remark: Option<&'static str>,
 }
 
 impl Editor {
-    /// An editor of a source, which may have mistakes.
+    /// Creates an editor for `source`, which may contain errors.
     pub fn new(source: &str, stamps: Stamps) -> Self {
         Self::with(source, stamps, |_| Vec::new())
     }
@@ -82,27 +83,27 @@ impl Editor {
         editor
     }
 
-    /// An editor for an exam, which shows no stamps, cones or relations.
+    /// Creates an editor for exams, which shows neither timestamps nor causal relations.
     pub fn unaided(source: &str) -> Self {
         Self { has_cones: false, ..Self::new(source, Stamps::None) }
     }
 
-    /// The source.
+    /// Returns the figure's source text.
     pub fn source(&self) -> &str {
         &self.source
     }
 
-    /// The source's mistakes.
+    /// Returns the errors in the source text.
     pub fn mistakes(&self) -> &[Mistake] {
         &self.mistakes
     }
 
-    /// The figure, unless the source has mistakes.
+    /// Returns the parsed figure, or `None` if the source has errors.
     pub fn figure(&self) -> Option<&Figure> {
         self.mistakes.is_empty().then_some(&self.shown.figure)
     }
 
-    /// What is selected, unless a drag is under way.
+    /// Returns the selected element, or `None` during a drag or while a destination is being chosen.
     pub fn selected(&self) -> Option<Target> {
         self.selected.filter(|_| self.draft.is_none() && self.pending.is_none())
     }
@@ -117,7 +118,7 @@ impl Editor {
         };
     }
 
-    /// Shows a source, and returns the former one.
+    /// Parses and displays `source`, and returns the previous source text.
     fn load(&mut self, source: &str) -> String {
         self.diagrams = (self.find_diagrams)(source);
         let read = self.chosen_diagram().map_or_else(|| Document::read(source), |(_, it)| it.document());
@@ -133,7 +134,7 @@ impl Editor {
         std::mem::replace(&mut self.source, source.to_owned())
     }
 
-    /// Takes another source, as one step of undo.
+    /// Replaces the source text as a single undo step.
     pub fn replace(&mut self, source: &str) {
         if source != self.source {
             let former = self.load(source);
@@ -143,7 +144,7 @@ impl Editor {
         }
     }
 
-    /// Takes the source after a key. A run of keys is one step of undo.
+    /// Updates the source text after a keystroke. Consecutive keystrokes form one undo step.
     pub fn type_source(&mut self, source: &str) {
         if self.is_typing {
             self.load(source);
@@ -154,7 +155,8 @@ impl Editor {
         self.is_typing = true;
     }
 
-    /// Shows what the log reader made of the source, if that is another figure: the lines of a tool, which can't be edited.
+    /// Shows the log importer's interpretation of the source, if it differs from the current figure. The
+    /// source is then an external tool's output, so the figure is read-only.
     pub fn show_foreign(&mut self, figure: Figure) {
         if self.figure().is_none_or(|own| own.trace.hash() != figure.trace.hash()) {
             (self.document, self.mistakes, self.selected, self.draft) = (None, Vec::new(), None, None);
@@ -162,32 +164,32 @@ impl Editor {
         }
     }
 
-    /// Whether there is a step to undo, and one to redo.
+    /// Returns whether undo is available, and whether redo is.
     pub fn history(&self) -> (bool, bool) {
         (!self.undo.is_empty(), !self.redo.is_empty())
     }
 
-    /// Takes back the last change.
+    /// Undoes the last change.
     pub fn undo(&mut self) {
         let former = self.undo.pop().map(|source| self.load(&source));
         self.redo.extend(former);
     }
 
-    /// Makes the last undone change again.
+    /// Redoes the last undone change.
     pub fn redo(&mut self) {
         let former = self.redo.pop().map(|source| self.load(&source));
         self.undo.extend(former);
     }
 
-    /// The stamps and colours.
+    /// Returns the figure's display options: timestamps and colour mode.
     pub fn view(&self) -> View {
         View::read(&self.source).unwrap_or(View { stamps: self.stamps, is_monochrome: false })
     }
 
-    /// Chooses stamps and colours.
+    /// Sets the figure's display options: timestamps and colour mode.
     pub fn set_view(&mut self, view: View) {
         if self.document.is_none() {
-            // A comment would stop a tool's output from being read.
+            // Do not write the option comment, which would make an external tool's output unparsable.
             self.stamps = view.stamps;
             return;
         }
@@ -196,7 +198,7 @@ impl Editor {
         self.selected = selected;
     }
 
-    /// Leaves only the lanes.
+    /// Removes everything from the figure except its lanes.
     pub fn clear(&mut self) {
         self.replace(&self.view().write(&sketch::empty(&self.shown.diagram.lanes)));
     }
@@ -211,7 +213,8 @@ impl Editor {
         self.apply(&Edit::NameAll(naming));
     }
 
-    /// Adds a straight cut after the selected event or else through the middle, and selects it.
+    /// Adds a straight cut after the selected event, or near the middle if none is selected, and selects the
+    /// cut.
     pub fn add_cut(&mut self) {
         let diagram = &self.shown.diagram;
         let cuts = diagram.cuts.len();
@@ -225,7 +228,8 @@ impl Editor {
         }
     }
 
-    /// Makes an edit or notes why not. If it is made, returns the event that it was about.
+    /// Applies an edit, or records why it was rejected and returns `None`. On success, the inner value is the
+    /// index of the affected event, if any.
     fn apply(&mut self, edit: &Edit) -> Option<Option<usize>> {
         let edited = self.document.as_ref()?.edited(edit);
         self.refusal = edited.as_ref().err().map(reason);
@@ -234,12 +238,12 @@ impl Editor {
         Some(subject)
     }
 
-    /// Whether a drag may begin at a place.
+    /// Returns whether a drag can start at `from`.
     pub fn can_drag(&self, from: Place) -> bool {
         self.document.is_some() && !matches!(from.target, None | Some(Target::Stamp(..)))
     }
 
-    /// Follows the pointer or the keys.
+    /// Handles a pointer or keyboard gesture.
     pub fn gesture(&mut self, gesture: Gesture) {
         match gesture {
             Gesture::Tap(place @ Place { target: Some(Target::Lane(_)), .. }) => {
@@ -272,7 +276,7 @@ fn reason(refusal: &Refusal) -> String {
         Refusal::NameTaken(name) => say!("draw.name-taken", name),
         Refusal::NoName => say!("draw.no-name").to_owned(),
         Refusal::LastLane => say!("draw.last-lane").to_owned(),
-        // The advice behind the semicolon is for those who type.
+        // Drop the advice after the semicolon, which applies only to editing the source text.
         Refusal::Impossible(why) => {
             say!("draw.impossible", why = why.rsplit_once("; ").map_or(why.as_str(), |(fact, _)| fact))
         }

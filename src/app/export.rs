@@ -1,6 +1,6 @@
-//! A session's run, or the log that lies over it, as a file: the same JSON that the command line prints.
+//! Exports a session's run or imported log to a file. The JSON format is the same as the command line's.
 //!
-//! Must not know where the file goes.
+//! Must not depend on where the file is written.
 
 use std::io::{self, Write as _};
 
@@ -12,10 +12,10 @@ use lightcone_words::controls::Escaping;
 
 use crate::{FORMAT, Model};
 
-/// The run up to where the session stands, or the log that is shown, as one line of JSON.
+/// Exports the run up to the current position, or the displayed log, as one line of JSON.
 pub fn json(model: &Model) -> String {
     let mut out = Vec::new();
-    // Memory never refuses to be written to.
+    // Writing to a `Vec` cannot fail.
     let _ = match model.record() {
         Some(record) => trace_json::write_record(&record, &mut out),
         None => write_json(&model.spec(), model.engine(), model.findings(), &mut out),
@@ -23,24 +23,25 @@ pub fn json(model: &Model) -> String {
     String::from_utf8(out).unwrap_or_default()
 }
 
-/// What is shown as a file that ShiViz reads.
+/// Exports the displayed trace in ShiViz's log format.
 pub fn shiviz(model: &Model) -> String {
     let mut out = Vec::new();
     let _ = shiviz_file::write(model.trace(), &mut out);
     String::from_utf8(out).unwrap_or_default()
 }
 
-/// What is shown as a sequence diagram for Mermaid.
+/// Exports the displayed trace as a Mermaid sequence diagram.
 pub fn mermaid(model: &Model) -> String {
     let mut out = Vec::new();
     let _ = mermaid::write(model.trace(), &mut out);
     String::from_utf8(out).unwrap_or_default()
 }
 
-/// Writes a run as one JSON object on one line: see [`trace_json`]. A run of the sandbox also has its text, as `"program"`.
+/// Writes a run as a single-line JSON object in the [`trace_json`] format. A sandbox run also includes its
+/// source code as `"program"`.
 ///
 /// # Errors
-/// What `out` gives.
+/// Returns any error from writing to `out`.
 pub fn write_json(
     spec: &RunSpec,
     engine: &Engine,
@@ -55,10 +56,11 @@ pub fn write_json(
     writeln!(Escaping(out), ",\"program\":{}}}", serde_json::Value::from(program))
 }
 
-/// [`write_json`] for the run of a link that no longer repeats what was shared: the object also has `"link_differs": true`.
+/// Like [`write_json`], but adds `"link_differs": true`. Use it for a link that no longer reproduces the run
+/// that was shared.
 ///
 /// # Errors
-/// What `out` gives.
+/// Returns any error from writing to `out`.
 pub fn write_changed_link_json(
     spec: &RunSpec,
     engine: &Engine,
@@ -100,10 +102,10 @@ fn with_run(
     write(&run)
 }
 
-/// Writes an execution of a log, or a figure, in the same form.
+/// Writes a log's execution or a figure in the same JSON format as a simulated run.
 ///
 /// # Errors
-/// What `out` gives.
+/// Returns any error from writing to `out`.
 pub fn write_log_json(execution: &Execution, out: impl io::Write) -> io::Result<()> {
     trace_json::write_record(&Record::of(FORMAT, execution), out)
 }

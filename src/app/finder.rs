@@ -1,6 +1,6 @@
-//! Searching the events of a run: what was asked, and going from match to match.
+//! Searches a run's events, and navigates between the matches.
 //!
-//! Only what the present view knows is found. Must not know how a search is entered.
+//! Only events visible to the current observer are found. Must not depend on how a query is entered.
 
 use std::cell::OnceCell;
 
@@ -14,49 +14,49 @@ use crate::model::Model;
 use crate::screen;
 use crate::view::Selection;
 
-/// Something to find.
+/// A command for the event search.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Find {
-    /// Look for this: see [`Query`].
+    /// Starts a search for this text. See [`Query`] for the syntax.
     Text(String),
-    /// Select the next match behind what is selected, and behind the last the first.
+    /// Selects the next match after the selection, wrapping around at the end.
     Next,
-    /// Select the match before what is selected, and before the first the last.
+    /// Selects the match before the selection, wrapping around at the start.
     Previous,
 }
 
-/// What was asked, and what has been worked out for it.
+/// The current search query and its cached results.
 #[derive(Debug, Default)]
 pub(crate) struct Finder {
     text: String,
     query: Query,
     problem: Option<String>,
     shapes: OnceCell<Shapes>,
-    /// The shape that was drawn, while it is what is looked for.
+    /// The pattern that the user drew, if that is the current query.
     drawn: Option<Pattern>,
     matches: OnceCell<Matches>,
 }
 
 impl Finder {
-    /// The run has moved.
+    /// Clears the cached search results after the run has changed.
     pub(crate) fn forget(&mut self) {
         self.shapes.take();
         self.matches.take();
     }
 }
 
-/// Where a search stands.
+/// The status of the event search, for display.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Found {
-    /// What was asked.
+    /// The query text.
     pub text: String,
-    /// Why it makes no sense, if it makes none.
+    /// The error message, if the query is invalid.
     pub problem: Option<String>,
-    /// How many matches there are.
+    /// The number of matches.
     pub count: usize,
-    /// Which of them is selected, counted from 1.
+    /// The 1-based number of the selected match, if a match is selected.
     pub at: Option<usize>,
-    /// The same in words: `3 of 17`.
+    /// The search status as text, such as `3 of 17`.
     pub says: String,
 }
 
@@ -78,7 +78,7 @@ impl Model {
         }
     }
 
-    /// Looks for a shape that was drawn: see [`Pattern`].
+    /// Searches for a pattern of events that the user drew. See [`Pattern`].
     pub fn find_drawn(&mut self, shape: &Trace) {
         self.finder.text.clear();
         self.finder.matches.take();
@@ -94,7 +94,7 @@ impl Model {
         Some(self.finder.matches.get_or_init(|| pattern.find(self.trace(), self.causality())))
     }
 
-    /// The events of a match that begins with this event, in words.
+    /// Describes the events of the pattern match that starts at `first`.
     fn match_says(&self, first: EventId) -> String {
         let Some(events) = self.matches().and_then(|matches| matches.events(first)) else {
             return String::new();
@@ -131,7 +131,7 @@ impl Model {
     }
 }
 
-/// The next match in one direction, from the other end on where there is none.
+/// Returns the next or previous visible match, wrapping around at the end of the trace.
 fn nearest(model: &Model, is_next: bool) -> Option<EventId> {
     let search = model.finder.query.on(model.trace(), model.shapes(), model.matches());
     let eyes = screen::Eyes::of(model);
@@ -143,7 +143,7 @@ fn nearest(model: &Model, is_next: bool) -> Option<EventId> {
     step(from).or_else(|| from.and_then(|_| step(None)))
 }
 
-/// Where the search stands.
+/// Returns the status of the current event search.
 pub fn found(model: &Model) -> Found {
     let Finder { text, query, problem, .. } = &model.finder;
     let mut found = Found { text: text.clone(), ..Found::default() };

@@ -1,6 +1,8 @@
-//! The hand-in: a learner's name, progress with its evidence, and programs, as one text. `docs/grading.md` has the format.
+//! The hand-in: a text file with a learner's name, progress, evidence of that progress, and programs.
+//! `docs/grading.md` describes the format.
 //!
-//! A hand-in is untrusted input. [`Gradebook`] checks it against the lessons and ignores its marks.
+//! A hand-in is untrusted input. [`Gradebook`] checks its evidence against the lessons, and ignores the
+//! results that it claims.
 
 #[doc(hidden)]
 pub mod added;
@@ -54,27 +56,28 @@ use self::courses::NamedCourse;
 pub use self::gradebook::{Gradebook, Mark, Outcome, Row, Task};
 use crate::Progress;
 
-/// How the name of a hand-in's file ends.
+/// The file name suffix of a hand-in.
 pub const EXTENSION: &str = ".hand-in.txt";
 
-/// The largest hand-in that is read, in bytes. The whole course takes a hundredth of it.
+/// The maximum size of a hand-in, in bytes. Work on the whole course needs about a hundredth of this.
 pub const MAX_BYTES: usize = 2 << 20;
 
-/// The longest name or student number, in characters.
+/// The maximum length of a name or student number, in characters.
 pub const MAX_NAME: usize = 100;
 
-/// The most steps in one lesson, and the most lessons.
+/// The maximum length of each list in a hand-in, such as its lessons or a lesson's steps.
 const MAX_ITEMS: usize = 1_000;
 
-/// The first word of a hand-in.
+/// The keyword that starts every hand-in file.
 #[doc(hidden)]
 pub const HEAD: &str = "lightcone-hand-in";
 
-/// The longest title of a course, in characters.
+/// The maximum length of a course title, in characters.
 const MAX_TITLE: usize = 200;
 
-/// Version 2 adds the student number and first answers, and 3 the course and editions. A file is written in the lowest
-/// version that holds it, for older graders.
+/// The supported format versions. Version 2 adds the student number and first answers; version 3 adds the
+/// course and lesson editions. Files use the lowest version that can represent them, so that older graders
+/// can read them.
 const VERSIONS: [&str; 3] = ["1", "2", "3"];
 const COURSE: &str = "course";
 const EDITION: &str = "edition";
@@ -91,7 +94,7 @@ const DRAFT: &str = "draft";
 const TEXT: &str = "text";
 const END: &str = "end";
 
-/// A learner's work.
+/// A learner's work, as submitted to a teacher.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct HandIn {
@@ -100,47 +103,47 @@ pub struct HandIn {
     /// The student number that the learner typed; may be empty.
     #[doc(hidden)]
     pub student_number: String,
-    /// Marks and evidence of all lessons.
+    /// The learner's results in all lessons, with the evidence needed to verify them.
     pub progress: Progress,
-    /// One for each exercise that was begun.
+    /// The learner's code for each exercise that was started.
     pub programs: Vec<Program>,
-    /// One for each challenge in which something was typed.
+    /// The editor contents of each challenge in which the learner typed something.
     #[doc(hidden)]
     pub drafts: Vec<Draft>,
-    /// The course that it was saved in.
+    /// The course in which the hand-in was saved, if recorded.
     #[doc(hidden)]
     pub course: Option<NamedCourse>,
-    /// The names on the hand-ins from which work was restored.
+    /// The learner names on other hand-ins from which work was restored.
     #[doc(hidden)]
     pub restored_from: Vec<String>,
-    /// The work that earns no points.
+    /// A backup of the learner's ungraded work.
     #[doc(hidden)]
     pub backup: Backup,
 }
 
-/// A learner's work on an exercise.
+/// A learner's work on one programming exercise.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Program {
     /// The exercise's id.
     pub exercise: String,
-    /// The last text that passed before any solution was shown; may be empty.
+    /// The last source code that passed before the solution was revealed. Empty if there is none.
     pub passed: String,
-    /// The text in the editor; empty if it is that one.
+    /// The source code in the editor. Empty if it equals `passed`.
     pub draft: String,
     /// Whether the page marked the exercise as solved.
     pub is_solved: bool,
-    /// Whether the page showed its solution.
+    /// Whether the page revealed the exercise's solution.
     pub is_shown: bool,
 }
 
-/// Whether a text begins as a hand-in does.
+/// Returns whether `text` starts with the header of a hand-in file.
 pub fn is_hand_in(text: &str) -> bool {
     text.trim_start().starts_with(HEAD)
 }
 
 impl HandIn {
-    /// The text of the file.
+    /// Serialises the hand-in to its file format.
     pub fn write(&self) -> String {
         let mut text = String::new();
         let mut line = |words: &[&str]| text += &(words.join(" ").trim_end().to_owned() + "\n");
@@ -149,7 +152,7 @@ impl HandIn {
         if is_second_version {
             line(&[NUMBER, &lightcone_words::controls::printable(self.student_number.trim())]);
         }
-        // In a lower version, this wrong answer would be read as forced.
+        // In an older format version, this wrong answer would be credited as one that the lesson forced.
         let mut is_third_version = self.course.is_some() || forced::place(&self.progress).is_some();
         for name in self.restored_from_others() {
             is_third_version = true;
@@ -162,7 +165,7 @@ impl HandIn {
         for lesson in self.progress.lessons() {
             let steps = self.progress.records(lesson);
             let first = |id: &str| self.progress.first_answer(lesson, id);
-            // A hint leaves its mark on a step that is not done.
+            // An unfinished step can still have evidence, which records that a hint was used.
             let is_blank = |id: &str| first(id).is_empty() && self.progress.evidence(lesson, id).is_empty();
             if steps.iter().all(|step| !step.is_done && is_blank(&step.id))
                 && self.progress.way(lesson).at == 0
@@ -207,7 +210,8 @@ impl HandIn {
         [HEAD, " ", VERSIONS[version], "\n", &text, &self.backup.write()].concat()
     }
 
-    /// Leaves out the work that does not belong to an assignment. Any other course keeps all.
+    /// Removes the work that is not part of `course`, if the course is an assignment. Otherwise, keeps
+    /// everything.
     #[doc(hidden)]
     pub fn keep_only(&mut self, course: Course) {
         let is_kept = |lesson: &str| !course.is_assignment() || course.find(lesson).is_some();
@@ -217,10 +221,11 @@ impl HandIn {
         self.backup.keep_only(course);
     }
 
-    /// Reads the text of a file. Text after `end` that is no backup, such as a mail signature, is ignored.
+    /// Parses a hand-in file. Text after `end` that is not a backup, such as an email signature, is ignored.
     ///
     /// # Errors
-    /// When it is no hand-in, is cut off or has a damaged line: the place and the way out, in a sentence without its end.
+    /// Fails if the text is not a hand-in, is truncated or has a damaged line. The message gives the location
+    /// and a suggestion, without a final full stop.
     pub fn read(text: &str) -> Result<Self, String> {
         let mut lines = (1_usize..).zip(text.lines().map(str::trim)).filter(|(_, line)| !line.is_empty());
         let version = match lines.next().map(|(_, line)| first_word(line)) {
@@ -233,7 +238,7 @@ impl HandIn {
         let (mut reader, mut rest) = (Reader::default(), Vec::new());
         for (number, line) in lines {
             rest.extend(reader.has_ended.then_some(line));
-            // After `end`, a second head or `end` means that work would be dropped.
+            // A second header or `end` after the first `end` means that some work would be silently dropped.
             let is_damaged = match reader.has_ended {
                 true => line == END || first_word(line).0 == HEAD,
                 false => reader.line(line).is_none(),
@@ -258,15 +263,15 @@ fn first_word(line: &str) -> (&str, &str) {
 #[derive(Default)]
 struct Reader<'t> {
     hand_in: HandIn,
-    /// The lesson that is being read, with the marked ids of its steps.
+    /// The ID of the lesson being parsed, and the IDs of its steps with their status markers.
     lesson: Option<(&'t str, Vec<&'t str>)>,
-    /// Which text of the last program or challenge is being read, and whether it has a line yet.
+    /// The keyword of the code block being parsed, and whether the block has any lines yet.
     code: Option<(&'t str, bool)>,
     has_ended: bool,
 }
 
 impl<'t> Reader<'t> {
-    /// Takes a line; `None` if it cannot stand here.
+    /// Parses one line. Returns `None` if the line is invalid at this position.
     fn line(&mut self, line: &'t str) -> Option<()> {
         let HandIn { name, student_number, progress, programs, drafts, course, restored_from, .. } =
             &mut self.hand_in;
@@ -287,7 +292,7 @@ impl<'t> Reader<'t> {
             let id = step.trim_matches(['>', '+', '!']);
             steps.push(step);
             let (evidence, first) = match evidence::kind(evidence) {
-                // A setting of a run may end in the same word.
+                // Do not split a run's evidence, since one of its settings may also end in `first`.
                 evidence::RUN => None,
                 _ => evidence.split_once(FIRST),
             }
@@ -349,7 +354,8 @@ impl<'t> Reader<'t> {
     }
 }
 
-/// Whether a word can be the id of a lesson or step. Ids become keys of the browser's storage.
+/// Returns whether `word` is a valid lesson or step ID. IDs are restricted because they become keys in the
+/// browser's storage.
 fn is_id(word: &str) -> bool {
     (1..=250).contains(&word.len()) && word.chars().all(|it| it.is_alphanumeric() || it == '-')
 }

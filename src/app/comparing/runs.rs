@@ -1,4 +1,4 @@
-//! The runs beside the present one: starts them, keeps them at its instant, and compares them with it.
+//! Starts the runs shown beside the current one, keeps them at its time, and compares them with it.
 
 use std::sync::Arc;
 
@@ -10,16 +10,17 @@ use super::{ComparedRun, ComparedRunSource, ComparedRunSpec};
 use crate::imported_log::ImportedLog;
 use crate::session::{Session, record};
 
-/// Turns that all runs together take at once while they catch up.
+/// The maximum number of turns per catch-up step, shared among all compared runs.
 const MAX_TURNS: u32 = 2_048;
 
-/// Runs with fewer events than this together are compared at once, in some milliseconds.
+/// If the runs have fewer events than this in total, they are compared immediately, which takes a few
+/// milliseconds.
 pub(super) const AT_ONCE: usize = 20_000;
 
-/// Events of longer runs that are compared in one tick, in about two milliseconds.
+/// The number of events of long runs compared per tick, which takes about two milliseconds.
 const SLICE: usize = 1 << 12;
 
-/// The compared runs, in the order of the view.
+/// The runs being compared with the current one, in display order.
 #[derive(Default)]
 pub(crate) struct ComparedRuns {
     runs: Vec<ComparedRun>,
@@ -30,7 +31,8 @@ impl ComparedRuns {
         &self.runs
     }
 
-    /// The comparison of the present trace with the run at a place; `None` while long runs are being compared.
+    /// Returns the comparison of the current trace `here` with the run at the given index, or `None` while an
+    /// incremental comparison is unfinished.
     pub(crate) fn comparison(&self, place: usize, here: &Trace) -> Option<&Comparison> {
         let run = self.runs.get(place)?;
         if run.comparison.get().is_none() && !self.are_short(here) {
@@ -39,24 +41,25 @@ impl ComparedRuns {
         Some(run.comparison.get_or_init(|| Comparison::of(here, run.trace())))
     }
 
-    /// Whether the runs are compared at once.
+    /// Returns whether the runs are short enough to be compared immediately.
     pub(crate) fn are_short(&self, here: &Trace) -> bool {
         here.len() + self.runs.iter().map(|run| run.trace().len()).sum::<usize>() < AT_ONCE
     }
 
-    /// Whether long runs have yet to be compared.
+    /// Returns whether an incremental comparison of long runs is still unfinished.
     pub(crate) fn is_pending(&self, here: &Trace) -> bool {
         self.runs.iter().any(|run| run.comparison.get().is_none()) && !self.are_short(here)
     }
 
-    /// Compares a slice of the first run that is pending. Returns whether that run is done.
+    /// Advances the first unfinished comparison by one slice. Returns whether that comparison is now
+    /// complete.
     pub(crate) fn compare_slice(&mut self, here: &Trace) -> bool {
         let pending = self.runs.iter_mut().find(|run| run.comparison.get().is_none());
         pending.is_none_or(|run| run.go_on_comparing(here, SLICE))
     }
 
-    /// Holds the runs of these specs, reusing those that are there. A spec that cannot be run is removed from the list.
-    /// Returns whether anything changed.
+    /// Replaces the compared runs with those in `specs`, reusing any that already exist. A spec that cannot
+    /// be run is removed from `specs`. Returns whether anything changed.
     pub(crate) fn set(
         &mut self,
         specs: &mut Vec<Arc<ComparedRunSpec>>,
@@ -84,7 +87,7 @@ impl ComparedRuns {
         true
     }
 
-    /// Drops all runs. Executions go back to their log.
+    /// Removes all compared runs, returning any traces taken from `log` to it.
     pub(crate) fn clear(&mut self, log: Option<&mut ImportedLog>) {
         let runs = std::mem::take(&mut self.runs);
         let Some(log) = log else { return };
@@ -95,7 +98,7 @@ impl ComparedRuns {
         }
     }
 
-    /// Selects an event that happened only in the run at a place.
+    /// Selects an event that occurs only in the run with the given index.
     pub(crate) fn select(&mut self, place: usize, event: EventId) {
         for (nth, run) in self.runs.iter_mut().enumerate() {
             run.chosen = (nth == place).then_some(event);
@@ -106,7 +109,7 @@ impl ComparedRuns {
         self.runs.iter_mut().for_each(|run| run.chosen = None);
     }
 
-    /// Moves all runs towards the session's instant.
+    /// Moves all compared runs towards the session's current time.
     pub(crate) fn keep_up(&mut self, session: &Session) {
         if self.runs.is_empty() {
             return;
@@ -114,20 +117,20 @@ impl ComparedRuns {
         let (engine, position) = (session.engine(), session.position());
         let held = engine.tape().actions().get(position.actions).filter(|_| session.has_action_here());
         let now = engine.now();
-        // Of the turns at this instant they take as many as the session, or all once it has.
+        // At the current instant, stop at the same turn as the session, or take all turns if the session has.
         let is_over = held.is_none() && engine.next_at().is_none_or(|next| next > now);
         let turn = if is_over { u64::MAX } else { position.turn };
         let max_turns = MAX_TURNS / self.runs.len() as u32;
         self.runs.iter_mut().for_each(|run| run.keep_up((now, turn), held, max_turns));
     }
 
-    /// Whether a run has not reached the session's instant yet.
+    /// Returns whether any compared run has yet to reach the session's current time.
     pub(crate) fn is_behind(&self) -> bool {
         self.runs.iter().any(|run| run.is_behind)
     }
 }
 
-/// The recording of a spec at its start; `None` if the scene or the log has no such run.
+/// Creates the initial recording for `spec`, or returns `None` if the scene or log has no such run.
 fn start(spec: &ComparedRunSpec, session: &Session, log: Option<&mut ImportedLog>) -> Option<Recording> {
     match &spec.of {
         ComparedRunSource::Scene { seed, settings, tape } => {

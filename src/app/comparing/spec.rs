@@ -1,7 +1,8 @@
-//! Which runs stand beside the present one: branches, seeds, links, the values of a dial, or executions of a log.
+//! Specifies the runs to compare with the current one: branches, other seeds, links, other dial values, or
+//! executions in a log.
 //!
-//! A spec is a value, settings, seed and tape, so that it is kept in a link as the present run is, and stays the same
-//! however its branch goes on. Must not know how far it has been run.
+//! A spec is a plain value of settings, seed and tape. It can therefore be stored in a link like the current
+//! run, and does not change when its branch continues. Must not depend on how far it has been run.
 
 use std::sync::Arc;
 
@@ -17,60 +18,60 @@ use crate::subject::Subject;
 use crate::titles;
 use crate::view::Axis;
 
-/// How many runs can stand beside the present one: six worlds are shown at most.
+/// The maximum number of runs compared with the current one, so that at most six are shown.
 pub const MAX_BESIDE: usize = 5;
 
-/// The runs that stand beside the present one.
+/// The runs being compared with the current one, and the axis to restore afterwards.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Beside {
-    /// Each of them, in the order in which they were chosen; at most [`MAX_BESIDE`].
+    /// The compared runs, in the order in which they were added. There are at most [`MAX_BESIDE`].
     pub rivals: Vec<Arc<ComparedRunSpec>>,
-    /// The axis that was looked along before, and is again when one run is shown.
+    /// The time axis that was selected before the comparison, and is restored when it ends.
     pub axis: Axis,
 }
 
-/// A run that stands beside the present one.
+/// The name and source of a run to compare with the current one.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ComparedRunSpec {
-    /// What it is called: `branch 2`. No two that stand beside one another have the same name.
+    /// The run's display name, such as `branch 2`. It is unique among the compared runs.
     pub name: String,
-    /// Which run it is.
+    /// The simulation or log execution that provides the run.
     pub of: ComparedRunSource,
 }
 
-/// Which run it is.
+/// The source of a compared run: a simulation, or an execution in an imported log.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ComparedRunSource {
-    /// A run of the present scene.
+    /// A simulated run of the current scene.
     Scene {
-        /// What chance grows from.
+        /// The random seed.
         seed: Seed,
-        /// What was set differently from the scene's own settings.
+        /// The overrides of the scene's default settings.
         settings: Settings,
-        /// What a hand does.
+        /// The user's recorded interventions.
         tape: Tape,
     },
-    /// An execution of the log that is shown, by its place.
+    /// The execution with this index in the imported log.
     Execution(usize),
 }
 
-/// What the present run is to be compared with.
+/// The user's choice of what to compare the current run with.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum CompareTarget {
-    /// A branch of the history.
+    /// Another branch of the session's history.
     Branch(BranchId),
-    /// The run of another seed, as the learner wrote it, or of a link of the same scene.
+    /// A seed or a link to the same scene, as entered by the learner.
     Written(String),
-    /// The next seeds, as many as there is room for.
+    /// Runs with the following seeds, up to the limit on compared runs.
     Seeds,
-    /// The other choices of one of the scene's own dials, `scene.dial`, as many as there is room for.
+    /// Runs with the other choices of the named dial (`scene.dial`), up to the limit on compared runs.
     Dial(String),
-    /// Another execution of the log, by its place.
+    /// The execution with this index in the imported log.
     Execution(usize),
 }
 
 impl ComparedRunSpec {
-    /// Whether it is the run of a branch, as far as that has come.
+    /// Returns whether this spec describes the same run as `branch` currently does.
     pub fn is_branch(&self, model: &Model, branch: &Branch) -> bool {
         match &self.of {
             ComparedRunSource::Scene { seed, settings, tape } => {
@@ -88,7 +89,8 @@ impl ComparedRunSource {
 }
 
 impl Model {
-    /// The runs that are meant, by what they are called; at least one. Links hold the names, so they are English.
+    /// Resolves `target` to one or more named runs. The names are not translated, because they are stored in
+    /// links.
     pub(super) fn sources_of(
         &self,
         target: &CompareTarget,
@@ -135,7 +137,8 @@ impl Model {
         Ok((in_english(|| say!("rival.the-links-run")).to_owned(), ComparedRunSource::of_spec(&link.spec)))
     }
 
-    /// The present run with each other choice of a dial, from the start and without a tape.
+    /// Returns a variant of the current run for each other choice of the dial `name`, without recorded
+    /// interventions.
     fn choices(&self, name: &str) -> Result<Vec<(String, ComparedRunSource)>, String> {
         let (owner, dial) = self.session.spec().find_dial(name).map_err(|bad| format!("{bad}."))?;
         if owner != self.scene().id || dial.unit != Unit::Choice {
@@ -155,7 +158,8 @@ impl Model {
 }
 
 impl Beside {
-    /// They came in a link: what was a branch is one of the session where it was made.
+    /// Renames compared branches after loading a link, because their numbers refer to the session that
+    /// created the link.
     pub(crate) fn of_elsewhere(&mut self) {
         for spec in &mut self.rivals {
             if spec.name.starts_with(&in_english(|| say!("rival.branch", id = ""))) {
@@ -164,7 +168,8 @@ impl Beside {
         }
     }
 
-    /// Adds a run under a name that no other has. Says whether there was room, and it did not stand there already.
+    /// Adds a run, making its name unique if necessary. Returns `false` if the list is full or already
+    /// contains the run.
     pub(super) fn add(&mut self, name: String, of: ComparedRunSource) -> bool {
         if self.rivals.len() >= MAX_BESIDE || self.rivals.iter().any(|spec| spec.of == of) {
             return false;
@@ -177,7 +182,8 @@ impl Beside {
     }
 }
 
-/// The run of another seed with these settings, and without a tape: what a hand did belongs to one seed.
+/// Returns a named run with `settings` and another seed. It has no recorded interventions, since those apply
+/// only to the original seed.
 fn of_seed(settings: &Settings, seed: u64) -> (String, ComparedRunSource) {
     let run =
         ComparedRunSource::Scene { seed: Seed(seed), settings: settings.clone(), tape: Tape::default() };

@@ -1,4 +1,4 @@
-//! What can be done with the selection.
+//! The menu actions for the figure editor's selection.
 
 use lightcone_analysis::lettered::crossing;
 use lightcone_diagram::lettered::{self, Place, Position, Target};
@@ -9,28 +9,28 @@ use lightcone_words::say;
 
 use super::{Editor, Shown, drag};
 
-/// An action of the selection's menu.
+/// An action in the menu of the figure editor's selected element.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Action {
-    /// Asks for a name.
+    /// Prompts for a new name for the selected element.
     Rename,
-    /// Asks for a label.
+    /// Prompts for a label for the selected event or message.
     Label,
-    /// Asks where a message from this event ends.
+    /// Prompts for the destination of a new message from the selected event.
     Send,
-    /// Asks where it goes.
+    /// Prompts for a new position for the selected element.
     Move,
-    /// Inserts an instant before an event.
+    /// Inserts an empty time slot before the selected event.
     MakeRoom,
-    /// Loses a message.
+    /// Marks the selected message as lost.
     Lose,
-    /// Lets a lost message arrive.
+    /// Makes the selected lost message arrive.
     Deliver,
-    /// Crashes the lane.
+    /// Adds a crash to the selected node.
     Crash,
-    /// Restarts a lane that is down for good.
+    /// Restarts a node that would otherwise stay crashed.
     Restart,
-    /// Deletes it.
+    /// Deletes the selected element.
     Delete,
 }
 
@@ -49,7 +49,7 @@ impl Action {
         Self::Delete,
     ];
 
-    /// Its button's text.
+    /// Returns the label of the action's button.
     pub fn title(self) -> &'static str {
         match self {
             Self::Rename => say!("draw.rename"),
@@ -65,7 +65,7 @@ impl Action {
         }
     }
 
-    /// Its keys, in lower case.
+    /// Returns the action's keyboard shortcuts, in lower case.
     pub const fn keys(self) -> &'static [&'static str] {
         match self {
             Self::Rename => &["r", "f2"],
@@ -81,7 +81,8 @@ impl Action {
 }
 
 impl Shown {
-    /// An arrow as the source knows it; `None` for one from or to the outside.
+    /// Converts an arrow's index to the reference used in source edits. Returns `None` for an arrow from or
+    /// to the outside of the figure.
     pub(super) fn arm(&self, arrow: usize) -> Option<Arm> {
         let arrow = self.diagram.arrows.get(arrow)?;
         match (arrow.from, arrow.to) {
@@ -91,7 +92,7 @@ impl Shown {
         }
     }
 
-    /// The event itself, or the first event of an arrow.
+    /// Returns the index of the targeted event, or of the first event of a targeted arrow.
     fn event_of(&self, target: Target) -> Option<usize> {
         match target {
             Target::Event(event) => Some(event),
@@ -116,7 +117,7 @@ impl Shown {
         self.diagram.events.iter().rposition(|dot| dot.lane == lane)
     }
 
-    /// The crash after which a lane stays down.
+    /// Returns the lane's last event if it is a crash, meaning that the node never restarts.
     fn final_crash(&self, lane: usize) -> Option<usize> {
         self.last_event(lane).filter(|&event| self.has_crashed(event))
     }
@@ -156,7 +157,7 @@ impl Shown {
 }
 
 impl Editor {
-    /// The actions for the selection.
+    /// Returns the actions available for the selected element.
     pub fn actions(&self) -> &'static [Action] {
         use Action::{Crash, Delete, Deliver, Label, Lose, MakeRoom, Move, Rename, Restart, Send};
         let shown = &self.shown;
@@ -182,7 +183,8 @@ impl Editor {
         }
     }
 
-    /// An action's text in the selection's menu. A send or a receive has no label but that of its message.
+    /// Returns an action's menu text for the current selection. On a send or receive event, `Label` refers to
+    /// the message, since the event has no label of its own.
     pub fn title(&self, action: Action) -> &'static str {
         let is_end = |event: usize| {
             let mut ends = self.shown.diagram.arrows.iter().flat_map(|arrow| [arrow.from, arrow.to]);
@@ -194,13 +196,13 @@ impl Editor {
         }
     }
 
-    /// The source's line of the selected event or message.
+    /// Returns the source line that defines the selected event or message.
     pub fn selected_line(&self) -> Option<u32> {
         let line = self.figure()?.trace.line(EventId(self.shown.event_of(self.selected?)? as u32))?;
         Some(self.chosen_diagram().map_or(line, |(_, diagram)| diagram.line_in_text(line)))
     }
 
-    /// The present text, if the action asks for one.
+    /// Returns the selection's current name or label, if `action` prompts for one.
     pub fn text(&self, action: Action) -> Option<&str> {
         let diagram = &self.shown.diagram;
         match (action, self.selected?) {
@@ -212,7 +214,8 @@ impl Editor {
         }
     }
 
-    /// Does an action, with its text if it asks for one. Says whether it was done.
+    /// Applies `action` to the selection, and returns whether it succeeded. `text` is the new name or label,
+    /// where one is needed.
     pub fn act(&mut self, action: Action, text: &str) -> bool {
         let edit = self.selected.and_then(|target| self.shown.edit_for(action, target, text.to_owned()));
         let restarts = self.shown.restarts();
@@ -228,7 +231,8 @@ impl Editor {
         true
     }
 
-    /// Restarts a lane that is down for good at this place, as one step of undo.
+    /// Adds a restart at the pointer's position as one undo step, if the node there has crashed and never
+    /// restarts.
     pub(super) fn restart_at(&mut self, place: Place) -> Option<()> {
         let is_earlier = |crash: &usize| self.shown.diagram.events[*crash].at < place.position.at;
         let crash = self.shown.final_crash(place.lane).filter(is_earlier)?;
@@ -239,7 +243,8 @@ impl Editor {
         Some(())
     }
 
-    /// Begins an action if it asks for a destination, and returns the place that it drags from.
+    /// Starts an action that needs a destination, and returns the position that its drag starts from. Returns
+    /// `None` for other actions.
     pub fn pick_up(&mut self, action: Action) -> Option<Place> {
         let (diagram, target) = (&self.shown.diagram, self.selected?);
         let position = match target {

@@ -1,4 +1,5 @@
-//! A source that is Mermaid or PlantUML. It is shown in translation, and stays as it is written until the figure is edited.
+//! Mermaid and PlantUML sources in the figure editor. They are converted for display, and stay unchanged
+//! until the figure is edited.
 
 use lightcone_formats::notation::sequence::{self, Diagram};
 use lightcone_words::say;
@@ -6,29 +7,31 @@ use lightcone_words::say;
 use super::{Editor, Stamps, View};
 
 impl Editor {
-    /// An editor that also reads sequence diagrams. Only Draw makes one, so that no other screen loads their readers.
+    /// Creates an editor that also parses Mermaid and PlantUML sequence diagrams. Only the Draw screen calls
+    /// this, so that other screens need not load those parsers.
     pub fn with_diagrams(source: &str, stamps: Stamps) -> Self {
         Self::with(source, stamps, sequence::read)
     }
 
-    /// The sequence diagrams of the source.
+    /// Returns the Mermaid and PlantUML sequence diagrams in the source.
     pub fn diagrams(&self) -> &[Diagram] {
         &self.diagrams
     }
 
-    /// The one that is shown, and its place among them.
+    /// Returns the displayed sequence diagram and its index, if the source has any.
     pub fn chosen_diagram(&self) -> Option<(usize, &Diagram)> {
         let place = self.chosen.min(self.diagrams.len().checked_sub(1)?);
         Some((place, &self.diagrams[place]))
     }
 
-    /// Shows another of them.
+    /// Displays the sequence diagram with the given index.
     pub fn choose_diagram(&mut self, place: usize) {
         self.chosen = place;
         self.load(&self.source.clone());
     }
 
-    /// The source in the figure notation.
+    /// Returns the source in Lightcone's figure notation, converting it from Mermaid or PlantUML if
+    /// necessary.
     pub fn figure_source(&self) -> String {
         match self.document.as_ref().filter(|_| !self.diagrams.is_empty()) {
             Some(document) => self.with_view(document.source()),
@@ -36,12 +39,13 @@ impl Editor {
         }
     }
 
-    /// Replaces a diagram by its translation.
+    /// Replaces a Mermaid or PlantUML source with the equivalent figure notation.
     pub fn rewrite_as_figure(&mut self) {
         self.rewrite(&self.figure_source());
     }
 
-    /// Takes the source of an edited figure.
+    /// Replaces the source after a graphical edit, and notifies the user if this converted it from Mermaid or
+    /// PlantUML.
     pub(super) fn rewrite(&mut self, source: &str) {
         if self.diagrams.is_empty() {
             return self.replace(source);
@@ -50,7 +54,7 @@ impl Editor {
         self.remark = Some(say!("draw.rewritten"));
     }
 
-    /// A translation with the view that the diagram's source chooses.
+    /// Copies the display options of the current source into the converted source `translation`.
     fn with_view(&self, translation: &str) -> String {
         View::read(&self.source).map_or_else(|| translation.to_owned(), |view| view.write(translation))
     }

@@ -1,4 +1,4 @@
-//! What a drag means, and the figure that it would give.
+//! Interprets a drag as an edit, and previews the resulting figure.
 
 use lightcone_diagram::lettered::{self, Arrow, Lettered, Place, Position, Span, Target};
 use lightcone_diagram::theme::Tone;
@@ -7,16 +7,16 @@ use lightcone_words::say;
 
 use super::{Action, Editor, Shown, reason};
 
-/// The pointer is on a lane within this share of the way to the next.
+/// The maximum distance at which the pointer counts as being on a lane, as a fraction of the lane spacing.
 const ON_LANE: f64 = 0.3;
 
-/// A drag under way.
+/// A drag in progress.
 pub(super) struct Draft {
     from: Place,
     to: Place,
-    /// What the pointer asks for.
+    /// The edit that corresponds to the current pointer position.
     edit: Option<Edit>,
-    /// What letting go would give.
+    /// The figure that would result from releasing the pointer.
     pub(super) preview: Option<Preview>,
 }
 
@@ -32,7 +32,7 @@ pub(super) fn slot(place: Place) -> Slot {
 }
 
 impl Shown {
-    /// The event under the pointer, or in its slot.
+    /// Returns the index of the event under the pointer, or in the same grid slot.
     pub(super) fn event_at(&self, place: Place) -> Option<usize> {
         match place.target {
             Some(Target::Event(event)) => Some(event),
@@ -44,7 +44,7 @@ impl Shown {
         let within = |limit: f64| {
             self.diagram.events.iter().position(|dot| dot.lane == lane && (dot.at - at).abs() <= limit)
         };
-        // Pinning a figure moves events by a quarter.
+        // Pinning a figure's events to fixed times can shift them by a quarter of a slot.
         within(0.0).or_else(|| within(0.26))
     }
 
@@ -52,13 +52,13 @@ impl Shown {
         self.event_at(place).map_or(End::Slot(slot(place)), End::Event)
     }
 
-    /// Whether the pointer is between two lanes.
+    /// Returns whether the pointer is between two lanes rather than on one.
     fn is_between(&self, place: Place) -> bool {
         let lane = place.position.lane.min(self.diagram.lanes.len() as f64 - 1.0).max(0.0);
         (lane - place.lane as f64).abs() > ON_LANE
     }
 
-    /// Whether the pointer is on a lane that is down or paused there.
+    /// Returns whether the pointer is on a part of a lane where the node is crashed or paused.
     fn is_down(&self, place: Place) -> bool {
         let at = f64::from(slot(place).instant);
         let covers =
@@ -67,7 +67,8 @@ impl Shown {
         !self.is_between(place) && outages.any(|span| span.lane == place.lane && covers(span))
     }
 
-    /// The head of a message from a lane. It is lost at a lane that is down, and between two lanes on its way to the further one.
+    /// Returns the endpoint of a message dragged from the lane `sender` to the pointer. The message is lost
+    /// if the node there is down. Between two lanes, it is lost on its way to the farther one.
     fn head(&self, sender: f64, place: Place) -> End {
         if self.is_down(place) {
             return End::Lost(slot(place));
@@ -77,7 +78,7 @@ impl Shown {
         if self.is_between(place) { End::Lost(Slot { lane, ..slot(place) }) } else { self.end(place) }
     }
 
-    /// The edit that a drag asks for.
+    /// Returns the edit that corresponds to dragging from `from` to `to`.
     fn edit(&self, from: Place, to: Place, pending: Option<Action>) -> Option<Edit> {
         let stays_on_lane = to.lane == from.lane && !self.is_between(to);
         let message = || Edit::Send(self.end(from), self.head(from.lane as f64, to));
@@ -90,7 +91,7 @@ impl Shown {
                     false => message(),
                 }
             }
-            // A tap that slips is still a tap.
+            // A drag that stays within one slot counts as a tap.
             Target::Lane(_) if stays_on_lane && slot(from) == slot(to) => Edit::Add(slot(to)),
             Target::Lane(_) => message(),
             Target::Arrow(index) => {
@@ -117,7 +118,8 @@ impl Shown {
         tail < 0.8 * head
     }
 
-    /// An arrow is held a little before its end, so a drag that stays about as far from the lane keeps that end on it.
+    /// Projects a drag of an arrow onto the lane of the dragged end, if the drag runs roughly parallel to
+    /// that lane. This is needed because an arrow is grabbed slightly before its end.
     fn along_lane(&self, from: Place, to: Place) -> Option<Place> {
         let Target::Arrow(index) = from.target? else { return None };
         let arrow = self.diagram.arrows.get(index)?;
@@ -145,7 +147,7 @@ impl Editor {
                     let selected = self.selection_in(&shown, from, edit.as_ref(), subject);
                     Preview { source: document.source().to_owned(), shown, selected, subject }
                 }),
-                // An event stops at the last place where it may be.
+                // A dragged event stays at its last valid position.
                 Err(_) => preview
                     .filter(|_| matches!((&edit, former), (Some(Edit::Move(..)), Some(Edit::Move(..))))),
             };
@@ -153,7 +155,8 @@ impl Editor {
         self.draft = Some(Draft { from, to, edit, preview });
     }
 
-    /// What is selected in a preview: what is dragged, unless the cones of another event are shown.
+    /// Returns the selection to show in a drag preview: the dragged element, unless another event was already
+    /// selected.
     fn selection_in(
         &self,
         shown: &Shown,
@@ -188,19 +191,20 @@ impl Editor {
 }
 
 impl Draft {
-    /// Whether it is only a tap on a lane that has slipped.
+    /// Returns whether the drag is short enough to count as a tap on a lane.
     pub(super) fn is_tap(&self) -> bool {
         matches!(self.edit, Some(Edit::Add(_)))
     }
 
-    /// The warning that letting go would lose a message, if it would.
+    /// Returns a warning if releasing the pointer would make a message lost.
     pub(super) fn warning(&self, shown: &Shown) -> Option<&'static str> {
         let loses = matches!(self.edit, Some(Edit::Send(_, End::Lost(_)) | Edit::Head(_, End::Lost(_))));
         loses
             .then(|| if shown.is_down(self.to) { say!("draw.lane-is-down") } else { say!("draw.would-lose") })
     }
 
-    /// Lets what is dragged follow the pointer exactly, and adds an arrow that is refused.
+    /// Moves the dragged element in `diagram` to the exact pointer position. If the edit was rejected, adds a
+    /// dashed arrow instead.
     pub(super) fn follow_pointer(&self, diagram: &mut Lettered) {
         let (pointer, subject) =
             (self.to.position, self.preview.as_ref().and_then(|preview| preview.subject));

@@ -1,4 +1,4 @@
-//! The editor's diagram, its caption, and the drawing for a file.
+//! The figure editor's diagram, its caption, and its drawing for export.
 
 use lightcone_analysis::{Causality, Frontier, Relation};
 use lightcone_diagram::lettered::{Arrow, CutLine, End, Lettered, Target, Viewport, monochrome};
@@ -11,13 +11,13 @@ use lightcone_words::say;
 
 use super::{Editor, Stamps};
 
-/// How many events a caption lists by name.
+/// The maximum number of events that a caption lists by name.
 const MAX_LISTED: usize = 9;
 
-/// A figure with what is derived from it.
+/// A figure, with its diagram and causal order.
 pub(super) struct Shown {
     pub(super) figure: Figure,
-    /// Without stamps and selection.
+    /// The figure's plain diagram, without timestamps or a selection.
     pub(super) diagram: Lettered,
     causality: Causality,
 }
@@ -41,12 +41,13 @@ impl Shown {
         shown
     }
 
-    /// The counts of a cut straight through a column.
+    /// Returns the number of events on each lane that lie before a straight cut at time `at`.
     pub(super) fn straight_cut(&self, at: f64) -> Vec<usize> {
         (0..self.diagram.lanes.len()).map(|lane| self.diagram.count_until(lane, at)).collect()
     }
 
-    /// The arrows that are received inside a cut and sent outside, each with its send and receive.
+    /// Returns the arrows that make a cut inconsistent by being received inside it but sent outside. Each is
+    /// `(arrow index, [send, receive])`.
     fn breaches(&self, cut: usize) -> Vec<(usize, [usize; 2])> {
         let frontier =
             Frontier::of_counts(self.diagram.cuts[cut].counts.iter().map(|&count| count as u32).collect());
@@ -84,7 +85,8 @@ impl Shown {
         diagram
     }
 
-    /// The events that stand so to one, by name or else by their number.
+    /// Lists the names of the events that have `relation` to `event`, or gives their count if they are
+    /// unnamed or too many.
     fn related(&self, event: usize, relation: Relation) -> String {
         let is_related =
             |other: u32| self.causality.relation(EventId(other), EventId(event as u32)) == relation;
@@ -125,18 +127,19 @@ impl Shown {
 }
 
 impl Editor {
-    /// What is on screen, which during a drag is its preview.
+    /// Returns the displayed figure and selection. During a drag, these come from its preview.
     fn on_screen(&self) -> (&Shown, Option<Target>) {
         let preview = self.draft.as_ref().and_then(|draft| draft.preview.as_ref());
         preview.map_or((&self.shown, self.selected), |preview| (&preview.shown, preview.selected))
     }
 
-    /// Whether the diagram is that of the source, and no preview or earlier figure.
+    /// Returns whether the displayed diagram matches the source, rather than being a drag preview or an
+    /// earlier valid figure.
     pub fn is_settled(&self) -> bool {
         self.draft.is_none() && self.document.is_some()
     }
 
-    /// The diagram to draw on.
+    /// Returns the diagram to display in the editor, including the grid, selection and any drag.
     pub fn diagram(&self) -> Lettered {
         let (shown, selected) = self.on_screen();
         let mut diagram = shown.on_grid(self.view().stamps, selected, self.has_cones);
@@ -146,7 +149,7 @@ impl Editor {
         diagram
     }
 
-    /// The sentence above the diagram, and whether it tells of something wrong.
+    /// Returns the caption shown above the diagram, and whether it reports a problem.
     pub fn caption(&self) -> (String, bool) {
         let (shown, selected) = self.on_screen();
         let warning = self.draft.as_ref().and_then(|draft| draft.warning(&self.shown));
@@ -165,7 +168,8 @@ impl Editor {
         (hint.to_owned(), false)
     }
 
-    /// The whole figure as a viewport of this size shows it, with the cones of a selected event.
+    /// Renders the whole figure for a viewport of the given size, including the causal past and future of a
+    /// selected event.
     pub fn drawing(&self, (width, height): (f64, f64)) -> Drawing {
         let selected = self.selected.filter(|target| matches!(target, Target::Event(_)));
         let diagram = self.shown.on_grid(self.view().stamps, selected, self.has_cones);

@@ -1,24 +1,25 @@
-//! How a figure is shown. The choice is a comment in the source, so that links and storage carry it.
+//! A figure's display options. They are stored as a comment in the source, so that links and saved figures
+//! keep them.
 
 const PREFIX: &str = "# view:";
 const MONOCHROME: &str = "black-and-white";
 
-/// The stamps at the events.
+/// The kind of timestamps shown next to a figure's events.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Stamps {
-    /// No stamps.
+    /// No timestamps.
     None,
-    /// Lamport's counter.
+    /// Lamport timestamps.
     Lamport,
-    /// Vector clocks.
+    /// Vector timestamps.
     Vector,
 }
 
 impl Stamps {
-    /// All choices.
+    /// All timestamp options.
     pub const ALL: [Self; 3] = [Self::None, Self::Lamport, Self::Vector];
 
-    /// The clock's id, or `none`.
+    /// Returns the clock's ID, or `"none"`.
     pub const fn id(self) -> &'static str {
         match self {
             Self::None => "none",
@@ -28,17 +29,17 @@ impl Stamps {
     }
 }
 
-/// Stamps and colours.
+/// A figure's display options: timestamps and colour mode.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct View {
-    /// The stamps.
+    /// The kind of timestamps to show.
     pub stamps: Stamps,
-    /// Whether it is in black and white.
+    /// Whether the figure is drawn in black and white.
     pub is_monochrome: bool,
 }
 
 impl View {
-    /// The view that a source chooses.
+    /// Parses the display options from the `# view:` comment in `source`, if there is one.
     pub(super) fn read(source: &str) -> Option<Self> {
         source.lines().find_map(|line| {
             let mut words = line.strip_prefix(PREFIX)?.split_whitespace();
@@ -50,7 +51,7 @@ impl View {
         })
     }
 
-    /// The same source with this view.
+    /// Returns `source` with its `# view:` comment set to these options.
     pub(super) fn write(self, source: &str) -> String {
         let choice = [PREFIX, self.stamps.id(), if self.is_monochrome { MONOCHROME } else { "" }].join(" ");
         let others = source.lines().filter(|line| Self::read(line).is_none());

@@ -1,4 +1,5 @@
-//! Lessons that joined the built-in course after a learner began it. They must not lower a result that the learner had.
+//! Lessons added to the built-in course after a learner started it. They must not lower the learner's
+//! existing result.
 
 use lightcone_course::lesson::{retired, syllabus};
 
@@ -6,9 +7,9 @@ use super::editions::Edition;
 use super::points::Tasks;
 use crate::Progress;
 
-/// The ids of those lessons.
+/// Returns the IDs of the lessons added to the built-in course since the learner started it.
 pub fn lessons(progress: &Progress) -> Vec<&'static str> {
-    // Work on a lesson that has not changed since may be of today.
+    // Work on an unchanged lesson could be recent, so it does not show when the learner started.
     let release_of = |lesson: &str| {
         let (oldest, (_, present)) = (progress.editions(lesson).last()?, Tasks::built_in(lesson)?);
         (oldest.fingerprint() != present).then_some(oldest.release)
@@ -17,7 +18,8 @@ pub fn lessons(progress: &Progress) -> Vec<&'static str> {
     syllabus::topics().map(|topic| topic.id).filter(|id| Edition::of_release(release, id).is_none()).collect()
 }
 
-/// Those of them that do not count yet, since the learner has attempted none of their tasks. A step that moved there is none.
+/// Returns the newly added lessons that do not count towards the result yet, because the learner has
+/// attempted none of their tasks. A step moved there from another lesson is not an attempt.
 pub fn uncounted(progress: &Progress) -> Vec<&'static str> {
     let is_attempted = |lesson: &str, step: &str| {
         !progress.evidence(lesson, step).is_empty() && retired::moves().all(|(_, to)| to != (lesson, step))

@@ -1,6 +1,6 @@
-//! The work in a hand-in that earns no points: Step's ladder, dares, practice, exams, figures and programs.
+//! The ungraded work in a hand-in: puzzle progress, dares, practice, exams, figures and programs.
 //!
-//! It is kept as the browser stores it, by key. [`keys`] says which keys these are.
+//! The backup holds the key-value pairs of the browser's storage. [`keys`] lists which keys are included.
 
 mod draft;
 pub mod keys;
@@ -17,28 +17,29 @@ use self::keys::{CARRIED, Carried, EARLIER_FIGURE};
 use super::{HandIn, MAX_BYTES};
 use crate::puzzle::marks;
 
-/// The browser's storage, by keys without `lightcone-`.
+/// Access to the browser's key-value storage. Keys omit the `lightcone-` prefix.
 pub trait Store {
-    /// The keys that begin with `prefix`, without it.
+    /// Returns the keys that start with `prefix`, with the prefix removed.
     fn names(&self, prefix: &str) -> Vec<String>;
-    /// The value of a key.
+    /// Returns the value stored under `key`.
     fn get(&self, key: &str) -> Option<String>;
     /// Stores a value.
     fn set(&mut self, key: &str, value: &str);
-    /// What precedes a lesson's step in a stored program. Empty outside a SCORM package.
+    /// Returns the prefix that identifies the current SCORM attempt in a stored program's location. Empty
+    /// outside a SCORM package.
     fn attempt(&self) -> String;
 }
 
-/// Stored items, by their keys.
+/// A backup of a learner's ungraded work, as key-value pairs from the browser's storage.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Backup {
     items: BTreeMap<String, String>,
-    /// Whether the file has items that could not be read: damaged ones, or those of a newer release.
+    /// Whether some of the file's items could not be read, because they are damaged or from a newer release.
     pub is_partial: bool,
 }
 
 impl Backup {
-    /// The items that a browser holds.
+    /// Collects the learner's ungraded work from the browser's storage.
     pub fn collect(store: &dyn Store) -> Self {
         let (mut items, attempt) = (BTreeMap::new(), store.attempt());
         let patterns = CARRIED.iter().filter(|(_, carried)| *carried != Carried::Graded);
@@ -71,12 +72,13 @@ impl Backup {
         self.items.iter().filter_map(|(key, value)| Some((key.as_str(), draft(key, value)?)))
     }
 
-    /// Leaves out the work on other lessons and exercises than an assignment's. Step's own cures belong to no lesson.
+    /// If `course` is an assignment, removes the work on all other lessons and exercises. Fixes written on
+    /// the Step screen belong to no lesson, and are kept.
     pub(super) fn keep_only(&mut self, course: Course) {
         let is_kept = |lesson: &str| !course.is_assignment() || course.find(lesson).is_some();
         self.items.retain(|key, value| match key.split_once('-') {
             Some(("write", rest)) => course.has_exercise(rest.trim_end_matches("-before")),
-            // A problem of Practice begins with its kind, and a step with its lesson.
+            // The key of a practice problem starts with its kind, and that of a step with its lesson.
             Some(("unfinished", rest)) => {
                 rest.split('/').next().is_some_and(|first| Kind::named(first).is_some() || is_kept(first))
             }
@@ -88,7 +90,7 @@ impl Backup {
     }
 }
 
-/// This key, or a longer one if it is taken.
+/// Returns `key` if it is unused, or else `key` with a numeric suffix that makes it unique.
 fn free_key(store: &dyn Store, key: &str) -> String {
     let mut keys = (0_u32..).map(|nth| if nth == 0 { key.to_owned() } else { format!("{key}-{nth}") });
     keys.find(|key| store.get(key).is_none()).unwrap_or_default()
@@ -99,8 +101,8 @@ fn draft<'t>(key: &str, value: &'t str) -> Option<Draft<'t>> {
 }
 
 impl HandIn {
-    /// Drops the backup's copies of a text, and what would make the file too large to be read: programs and figures first,
-    /// from the oldest. Returns how many items did not fit.
+    /// Removes duplicate drafts from the backup, and any items that would exceed the file size limit,
+    /// starting with the oldest programs and figures. Returns the number of items that did not fit.
     #[doc(hidden)]
     pub fn fit_backup(&mut self) -> usize {
         let all = std::mem::take(&mut self.backup.items);

@@ -1,19 +1,21 @@
-//! A stored program or figure: its time, its editor and its text, each from a new line.
+//! A stored program or figure. The format is a line with the timestamp, a line that identifies the editor,
+//! and then the source.
 
-/// The editor of figures.
+/// The editor ID of drafts from the figure editor.
 pub(super) const DRAW: &str = "draw";
 
 #[derive(Clone, Copy)]
 pub(super) struct Draft<'t> {
-    /// When it was changed last, in milliseconds since 1970.
+    /// The time of the last change, in milliseconds since the Unix epoch.
     pub at: u64,
-    /// `sandbox`, `draw`, `step/PUZZLE` or `LESSON/STEP`. In a SCORM package, the attempt precedes a step.
+    /// The editor that the draft belongs to: `sandbox`, `draw`, `step/PUZZLE` or `LESSON/STEP`. In a SCORM
+    /// package, a step is prefixed with the attempt.
     pub place: &'t str,
     pub text: &'t str,
 }
 
 impl<'t> Draft<'t> {
-    /// `None` also for one without a text.
+    /// Parses a stored draft. Returns `None` if it is malformed or its text is blank.
     pub fn read(stored: &'t str) -> Option<Self> {
         let (at, rest) = stored.split_once('\n')?;
         let (place, text) = rest.split_once('\n').filter(|(_, text)| !text.trim().is_empty())?;
@@ -24,12 +26,13 @@ impl<'t> Draft<'t> {
         format!("{}\n{}\n{}", self.at, self.place, self.text)
     }
 
-    /// The lesson that it was typed in.
+    /// Returns the ID of the lesson in which the draft was written, if any.
     pub fn lesson(self) -> Option<&'t str> {
         self.place.rsplit('/').nth(1)
     }
 
-    /// What is equal for two copies of it. A hand-in does not keep the blanks at the end of a line.
+    /// Returns a key for detecting duplicate drafts. It ignores trailing whitespace, which hand-ins do not
+    /// preserve.
     pub fn content(self) -> String {
         let lines = self.text.trim_end().lines().map(str::trim_end);
         Vec::from_iter([self.place].into_iter().chain(lines)).join("\n")

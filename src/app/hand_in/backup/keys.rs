@@ -1,32 +1,37 @@
-//! Every key in the browser's storage, without `lightcone-`: those that a hand-in carries, and those that it leaves out.
+//! Every key in the browser's storage (without the `lightcone-` prefix), divided into those that a hand-in
+//! includes and those that it omits.
 //!
-//! `*` stands for any text, and the first pattern that fits counts. A test fails for a stored key that is in neither list.
+//! `*` matches any text, and the first matching pattern applies. A test fails if a stored key is in neither
+//! list.
 
-/// How a hand-in carries a key. All but the first are items of the backup, and say how a restore merges them.
+/// How a stored key is exported to a hand-in and merged on restore. All variants except `Graded` are part of
+/// the backup.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Carried {
-    /// In the lines that a grader reads.
+    /// The value is exported in the graded part of the hand-in, not in the backup.
     Graded,
-    /// The browser's own value stays.
+    /// A single value. On restore, an existing value in the browser is kept.
     Single,
-    /// A list of words, which are united.
+    /// A list of words. Restoring takes the union of both lists.
     Words,
-    /// A list of problems, each behind the sign of its first try. The browser's own sign stays.
+    /// A list of problems, each prefixed with `+` or `-` for the result of its first attempt. On restore, the
+    /// browser's existing result wins.
     Tries,
-    /// A puzzle's best win. The better one stays.
+    /// The best result for a puzzle. Restoring keeps the better of the two.
     Win,
-    /// The moves of that win, which go with it.
+    /// The moves of a puzzle's best result, which are restored together with that result.
     Moves,
-    /// The answers to an exam.
+    /// The answers to an exam, which are merged on restore.
     Sitting,
-    /// A program or a figure. It is added beside the browser's own.
+    /// A program or figure. Restoring adds it alongside the browser's existing drafts.
     Draft,
 }
 
-/// The one figure of releases up to 0.5, which becomes a draft when Draw is opened.
+/// The key of the single figure stored by releases up to 0.5. It is converted to a draft when the Draw screen
+/// opens.
 pub(super) const EARLIER_FIGURE: &str = "figure";
 
-/// The learner's work.
+/// The storage key patterns of the learner's work, each with its merge policy.
 pub(super) const CARRIED: &[(&str, Carried)] = &[
     ("puzzle-*/moves", Carried::Moves),
     ("puzzle-*/patch", Carried::Single),
@@ -59,7 +64,8 @@ pub(super) const CARRIED: &[(&str, Carried)] = &[
     ("unforced", Carried::Graded),
 ];
 
-/// The dialog and `docs/grading.md` name these groups.
+/// The storage key patterns that a hand-in omits. The hand-in dialog and `docs/grading.md` list the same
+/// groups.
 const LEFT_OUT: &[&str] = &[
     // Settings.
     "theme",
@@ -82,7 +88,7 @@ const LEFT_OUT: &[&str] = &[
     "tools",
     "tab",
     "bug",
-    // What a SCORM package has yet to offer to its platform.
+    // Results that a SCORM package has not yet sent to its learning platform.
     "package-*",
     "unsent-*",
 ];
@@ -94,13 +100,13 @@ fn fits(pattern: &str, key: &str) -> bool {
     }
 }
 
-/// How an item of the backup is merged; `None` if the key is no such item.
+/// Returns the merge policy for `key`, or `None` if the key is not part of the backup.
 pub(super) fn item(key: &str) -> Option<Carried> {
     let (_, carried) = CARRIED.iter().find(|(pattern, _)| fits(pattern, key))?;
     Some(*carried).filter(|it| *it != Carried::Graded)
 }
 
-/// Whether a hand-in carries a key; `None` if it is in neither list.
+/// Returns whether a hand-in includes `key`, or `None` if the key is unknown.
 pub fn is_carried(key: &str) -> Option<bool> {
     let is_carried = CARRIED.iter().any(|(pattern, _)| fits(pattern, key));
     (is_carried || LEFT_OUT.iter().any(|pattern| fits(pattern, key))).then_some(is_carried)

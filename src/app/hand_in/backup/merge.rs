@@ -1,4 +1,4 @@
-//! Restores a backup beside the work that a browser has.
+//! Restores a backup by merging it with the work already in the browser.
 
 use std::collections::BTreeSet;
 
@@ -7,11 +7,11 @@ use super::keys::{self, Carried};
 use super::{Backup, Store, free_key};
 use crate::practice::exam::{Exam, Sitting};
 
-/// What follows a puzzle's key in that of its moves.
+/// The suffix appended to a puzzle's storage key to form the key of its moves.
 const MOVES: &str = "/moves";
 
 impl Backup {
-    /// Adds its items to a browser's. `now` is in milliseconds since 1970.
+    /// Merges the backup into the browser's storage. `now` is in milliseconds since the Unix epoch.
     pub fn restore(&self, store: &mut dyn Store, now: u64) {
         let own = Self::collect(store);
         let mut contents: BTreeSet<String> = own.drafts().map(|(_, draft)| draft.content()).collect();
@@ -39,7 +39,8 @@ impl Backup {
         }
     }
 
-    /// Orders the wins of a puzzle, best first: without a hint, by fewer moves, and with its moves stored.
+    /// Returns a sort key for a puzzle's result, where lower is better. It prefers no hint, then fewer moves,
+    /// then having the moves stored.
     fn rank(&self, puzzle: &str) -> Option<(bool, usize, bool)> {
         let win = self.get(puzzle);
         let unhelped = win.trim_end_matches("+hint");
@@ -51,14 +52,14 @@ impl Backup {
     }
 }
 
-/// Stores a draft under a key that is free, since both browsers may have changed the draft of this key.
+/// Stores a draft under an unused key, since both browsers may have changed the draft under `key`.
 fn add_draft(store: &mut dyn Store, key: &str, draft: Draft<'_>) {
     let free = free_key(store, key);
     let attempt = if draft.lesson().is_some() { store.attempt() } else { String::new() };
     store.set(&free, &Draft { place: &(attempt + draft.place), ..draft }.write());
 }
 
-/// The words of `own`, and then those of `theirs` that are about something else.
+/// Merges two word lists, keeping the first word for each `subject`. Words from `own` take precedence.
 fn united(own: &str, theirs: &str, subject: fn(&str) -> &str) -> String {
     let mut known = BTreeSet::new();
     let words = own.split_whitespace().chain(theirs.split_whitespace());
