@@ -1,25 +1,25 @@
-//! The glossary: the field's terms with a sentence each, and where they occur in a lesson's HTML.
+//! The glossary of technical terms, and the search for those terms in a lesson's HTML.
 
 use std::ops::Range;
 
-/// Terms and their explanations.
+/// A list of technical terms with their definitions.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Glossary {
     entries: Vec<Entry>,
 }
 
-/// A term.
+/// A glossary term with its definition.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Entry {
-    /// The term, then its other forms.
+    /// The term itself, followed by its alternative forms.
     pub forms: Vec<String>,
-    /// What it means, as plain text.
+    /// The term's definition, as plain text.
     pub meaning: String,
 }
 
 impl Glossary {
-    /// Reads the lines `- **term**, other form: Meaning.` of a Markdown file, and skips all others.
+    /// Parses the Markdown lines of the form `- **term**, other form: Meaning.`, and ignores all others.
     pub fn parse(text: &str) -> Self {
         let entry = |line: &str| {
             let (forms, meaning) = line.strip_prefix("- **")?.split_once(": ")?;
@@ -32,12 +32,13 @@ impl Glossary {
         Self { entries: text.lines().filter_map(entry).filter(|entry| !entry.forms.is_empty()).collect() }
     }
 
-    /// The terms, in the file's order.
+    /// Returns the glossary's entries in file order.
     pub fn entries(&self) -> &[Entry] {
         &self.entries
     }
 
-    /// Where each term first occurs in HTML, outside of code, links and labels. The longest form that fits counts.
+    /// Returns the byte range of each term's first occurrence in `html`, skipping code, links and `dt`
+    /// labels. The longest match wins.
     pub fn find(&self, html: &str) -> Vec<(Range<usize>, &Entry)> {
         let mut found: Vec<(Range<usize>, &Entry)> = Vec::new();
         let (mut at, mut is_in_word) = (0, false);
@@ -61,7 +62,8 @@ impl Glossary {
         found
     }
 
-    /// The same HTML with those terms as focusable elements of the class `term` that hold their meaning.
+    /// Wraps the first occurrence of each glossary term in a focusable element of class `term` that carries
+    /// its definition.
     pub fn mark(&self, html: &str) -> String {
         let (mut out, mut done) = (String::new(), 0);
         for (place, entry) in self.find(html) {
@@ -85,7 +87,8 @@ fn is_word(letter: char) -> bool {
     letter.is_alphanumeric() || letter == '-'
 }
 
-/// How many bytes at the start of a text are this form, or its plural in s. Its first letter may be a capital.
+/// Returns the length in bytes of the match if `text` starts with the whole word `form`. An initial capital
+/// and a plural "s" are allowed.
 fn length_of(form: &str, text: &str) -> Option<usize> {
     let mut rest = text;
     for (place, wanted) in form.chars().enumerate() {

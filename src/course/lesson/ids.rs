@@ -1,34 +1,36 @@
-//! The ids of a lesson's steps, and the step numbers of the release that had no ids.
+//! The IDs of a lesson's steps, and their mapping to the step numbers used by the release that had no IDs.
 
 use super::retired::{self, Address, Retired};
 
-/// A line for each lesson: its id, then the ids of its steps in the order of their released numbers. It never changes.
+/// The legacy step numbering, which must never change. Each line has a lesson's ID, followed by its step IDs
+/// in their originally released order.
 const RELEASED: &str = include_str!("released_steps.txt");
 
-/// In an address, the name of a lesson's first step.
+/// The name that refers to a lesson's first step in a URL.
 pub const FIRST_STEP: &str = "start";
 
-/// Words that mean something else in an address.
+/// Words that cannot be step IDs, because they have another meaning in a URL.
 const RESERVED: [&str; 2] = [FIRST_STEP, "show"];
 
-/// The longest id, in bytes.
+/// The maximum length of a step ID, in bytes.
 const MAX_LENGTH: usize = 40;
 
-/// The ids of a lesson's steps, in order. A step that names no id has its number, counted from 1.
+/// The IDs of a lesson's steps, in order. A step without an explicit ID uses its 1-based number.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct StepIds {
     own: Vec<String>,
-    /// The ids by released number; empty for a lesson that has none of them.
+    /// The step IDs in their originally released order. Empty if the lesson has none of those steps or their
+    /// successors.
     released: Vec<&'static str>,
-    /// The lesson's former goals, whose ids stand for their successors.
+    /// The lesson's retired goals, whose IDs now refer to the steps that replaced them.
     retired: Vec<&'static Retired>,
-    /// The ids of its retired and moved steps, each with the address to which it leads.
+    /// The IDs of the lesson's retired and moved steps, each with the address to which it redirects.
     gone: Vec<(&'static str, Address)>,
     lesson: String,
 }
 
 impl StepIds {
-    /// The ids of the steps of the lesson with this id.
+    /// Creates the ID table for the lesson `lesson`, whose current steps have the IDs in `own`.
     pub(super) fn new(lesson: &str, own: Vec<String>) -> Self {
         let mut released: Vec<&str> = released_ids(lesson).collect();
         let is_own = |id: &str| own.iter().any(|own| own == id);
@@ -36,31 +38,33 @@ impl StepIds {
         if !successors.any(|(_, (_, id))| is_own(id)) && !released.iter().any(|id| is_own(id)) {
             released.clear();
         }
-        // A teacher's copy of a released lesson still has these steps.
+        // Do not redirect a step that still exists, as it may in a teacher's copy of a released lesson.
         let is_gone = |(of, id): Address| of == lesson && own.iter().all(|own| own != id);
         let gone = retired::steps().chain(retired::moves()).filter(|(from, _)| is_gone(*from));
         let gone = gone.map(|((_, id), to)| (id, to)).collect();
         Self { own, released, retired: retired::of_lesson(lesson).collect(), gone, lesson: lesson.to_owned() }
     }
 
-    /// For so many steps without ids.
+    /// Creates the IDs `1`, `2` and so on for `steps` steps that have no explicit IDs.
     pub(super) fn numbered(steps: usize) -> Self {
         Self { own: (1..=steps).map(|number| number.to_string()).collect(), ..Self::default() }
     }
 
-    /// All ids, in the order of the steps.
+    /// Returns all step IDs, in order.
     pub fn all(&self) -> &[String] {
         &self.own
     }
 
-    /// The number of the step at this place: its released one, or for a step added since, one after all released numbers.
+    /// Returns the stable number of the step at the given index. Steps keep their originally released
+    /// numbers, and newer steps are numbered after those.
     pub fn number(&self, place: usize) -> usize {
         let released = |id: &String| self.released.iter().position(|known| known == id);
         let added = || self.own.iter().take(place).filter(|id| released(id).is_none()).count();
         1 + self.own.get(place).and_then(released).unwrap_or_else(|| self.released.len() + added())
     }
 
-    /// The place of the step with this id or [number](Self::number), if the lesson has it or its successor.
+    /// Returns the index of the step with the given ID or [number](Self::number). A retired goal's ID
+    /// resolves to its successor.
     pub fn place(&self, name: &str) -> Option<usize> {
         match name.parse::<usize>() {
             Ok(number) => (0..self.own.len()).find(|place| self.number(*place) == number),
@@ -71,7 +75,7 @@ impl StepIds {
         }
     }
 
-    /// The id that a released number stands for. Any other name is returned as it is.
+    /// Converts a legacy step number to the step's ID. Any other name is returned unchanged.
     #[doc(hidden)]
     pub fn id_of<'n>(&self, name: &'n str) -> &'n str {
         name.parse::<usize>()
@@ -80,7 +84,8 @@ impl StepIds {
             .unwrap_or(name)
     }
 
-    /// The present address of the step with this id or released number, if it has moved to another lesson.
+    /// Returns the new address of the step with the given ID or legacy number, if it has moved to another
+    /// lesson.
     #[doc(hidden)]
     pub fn moved_to(&self, name: &str) -> Option<Address> {
         self.leads_to(name).filter(|(lesson, _)| *lesson != self.lesson)
@@ -90,7 +95,8 @@ impl StepIds {
         self.gone.iter().find(|(id, _)| *id == self.id_of(name)).map(|(_, to)| *to)
     }
 
-    /// As [`place`](Self::place), and for a deleted step the place of the nearest one. `None` for a name that no step ever had.
+    /// Returns a step's index like [`place`](Self::place), but resolves a deleted step to the nearest
+    /// remaining one. Returns `None` for a name that no step ever had.
     pub fn nearest(&self, name: &str) -> Option<usize> {
         let successor = self.leads_to(name).filter(|(lesson, _)| *lesson == self.lesson);
         if let Some(place) = self.place(name).or_else(|| self.place(successor?.1)) {
@@ -104,25 +110,26 @@ impl StepIds {
             Err(_) if name == FIRST_STEP => return Some(0),
             Err(_) => self.released.iter().position(|id| *id == name)?,
         };
-        // As far behind the surviving step before it as it was, but not beyond the surviving step after it.
+        // Keep the original offset from the previous surviving step, but do not pass the next surviving one.
         let mut before = (0..gone).rev().filter_map(|nth| Some(self.place(self.released[nth])? + gone - nth));
         let after = self.released[gone..].iter().find_map(|id| self.place(id));
         Some(before.next().unwrap_or(gone).min(after.unwrap_or(last)))
     }
 }
 
-/// The ids of a lesson's steps in the order of their released numbers.
+/// Returns a lesson's step IDs in their originally released order.
 fn released_ids(lesson: &str) -> impl Iterator<Item = &'static str> {
     let line = RELEASED.lines().find_map(|line| line.strip_prefix(lesson)?.strip_prefix(' '));
     line.into_iter().flat_map(str::split_whitespace)
 }
 
-/// The released number of a step, if it has one.
+/// Returns the 1-based number that a step had when it was originally released, if any.
 pub(super) fn released_number((lesson, step): Address) -> Option<usize> {
     released_ids(lesson).position(|id| id == step).map(|place| place + 1)
 }
 
-/// Splits `Heading {#id}` into the heading and the id, which must differ from those `taken`.
+/// Splits `Heading {#id}` into the heading and the ID, which must not be in `taken`. Without an ID, the
+/// step's number is used.
 pub(super) fn split<'h>(heading: &'h str, taken: &[String]) -> Result<(&'h str, String), String> {
     let Some((words, id)) = heading.strip_suffix('}').and_then(|rest| rest.rsplit_once("{#")) else {
         return Ok((heading, (taken.len() + 1).to_string()));
@@ -148,7 +155,7 @@ mod tests {
         StepIds { gone: Vec::new(), ..StepIds::new("thruster", ids.split(' ').map(str::to_owned).collect()) }
     }
 
-    // Released: silence retry keys key-window write-order absolute summary.
+    // The released order is: silence, retry, keys, key-window, write-order, absolute, summary.
     #[test]
     fn a_released_number_follows_its_step_and_added_steps_are_numbered_after() {
         let ids = thruster("lose-one silence keys retry compare summary");

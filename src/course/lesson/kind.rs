@@ -1,46 +1,46 @@
-//! The kinds of step, and a step with all its parts in one value.
+//! The kinds of lesson step, and a type that bundles all parts of a step.
 
 use std::sync::Arc;
 
 use super::{Fact, Figure, StagedLesson, Staging, Step};
 
-/// What the learner does in a step.
+/// The kind of activity that a lesson step asks of the learner.
 #[doc(hidden)]
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum StepKind {
-    /// Reads. The step has no run, and keeps the picture of the step before.
+    /// The learner reads a text. The step has no run, and keeps the previous step's picture.
     #[default]
     Text,
-    /// Picks an answer or presses a button, if there is either, and watches the run.
+    /// The learner watches a run, after picking an answer or pressing a button if the step has one.
     Question,
-    /// Changes the run until it reaches the step's moment.
+    /// The learner changes the run until it meets the step's goal condition.
     Goal,
-    /// Edits the program until the run reaches the step's moment.
+    /// The learner edits the program until its run meets the step's goal condition.
     Mend,
-    /// Writes a program that passes a submission.
+    /// The learner writes a program that must pass a set of test runs.
     Challenge,
-    /// Acts on nodes and links while the run plays.
+    /// The learner manipulates nodes and links while the run plays.
     ByHand {
-        /// Whether there is a moment to reach.
+        /// Whether the learner has a goal condition to meet.
         is_goal: bool,
     },
-    /// Holds messages back between the beats of the run.
+    /// The learner advances the run one `beat` event at a time, and delays messages in between.
     Game {
-        /// Whether there is a moment to reach.
+        /// Whether the learner has a goal condition to meet.
         is_goal: bool,
     },
-    /// Has a search find a counterexample.
+    /// The learner runs a search that finds a counterexample.
     Search,
-    /// Looks at a figure from text, and picks an answer if there is one.
+    /// The learner studies a static diagram, and picks an answer if the step has any.
     Figure,
-    /// Solves a problem of the practice kinds.
+    /// The learner solves a practice problem.
     Problem,
-    /// Breaks a program by moves on a board.
+    /// The learner makes a program fail by playing its run move by move.
     Puzzle,
 }
 
 impl StepKind {
-    /// Where a step has the keys of several kinds, the first match wins.
+    /// Determines a step's kind from its contents. If several kinds apply, the first match wins.
     fn of(step: &Step, staging: &Staging, has_figure: bool) -> Self {
         if staging.problem.is_some() {
             return Self::Problem;
@@ -70,7 +70,8 @@ impl StepKind {
         }
     }
 
-    /// Whether the learner has to make the run reach a moment, or solve a problem or a puzzle.
+    /// Returns whether the learner must achieve something: meet a goal condition, or solve a challenge,
+    /// problem or puzzle.
     pub fn is_goal(self) -> bool {
         match self {
             Self::Goal | Self::Mend | Self::Challenge | Self::Problem | Self::Puzzle => true,
@@ -79,33 +80,34 @@ impl StepKind {
         }
     }
 
-    /// Whether the step is a game, in which each click runs to the next `beat` event.
+    /// Returns whether the step is a game, in which each click advances the run to the next `beat` event.
     pub fn is_game(self) -> bool {
         matches!(self, Self::Game { .. })
     }
 
-    /// Whether the step's text is about the run that the learner makes, and not about one run of its own.
+    /// Returns whether the step's text describes the run that the learner produces, rather than a fixed run.
     pub fn follows_learner(self) -> bool {
         self.is_goal() || self.is_game()
     }
 }
 
-/// A step with its kind, staging and figure.
+/// A lesson step together with its kind, display settings and figure.
 #[doc(hidden)]
 #[derive(Clone, Debug)]
 pub struct StagedStep {
-    /// What the learner does.
+    /// The kind of activity that the step asks of the learner.
     pub kind: StepKind,
-    /// Its texts and its run.
+    /// The step's texts and run.
     pub step: Step,
-    /// What it picks for the stage.
+    /// The step's additional display and interaction settings.
     pub staging: Staging,
-    /// Its picture, if that is a figure.
+    /// The static diagram that the step shows instead of a run, if any.
     pub figure: Option<Arc<Figure>>,
 }
 
 impl StagedLesson {
-    /// The kind of the step at this place. It is derived and not stored, since users may change the public lists.
+    /// Returns the kind of the step at the given index. It is computed on each call, because callers may
+    /// modify the lesson's public fields.
     #[doc(hidden)]
     pub fn kind(&self, place: usize) -> StepKind {
         let Some(step) = self.lesson.steps.get(place) else { return StepKind::Text };
@@ -113,7 +115,7 @@ impl StagedLesson {
         StepKind::of(step, self.staging.get(place).unwrap_or(&Staging::default()), has_figure)
     }
 
-    /// All steps, in order.
+    /// Returns all steps in order, each with its kind, display settings and figure.
     #[doc(hidden)]
     pub fn staged_steps(&self) -> Vec<StagedStep> {
         let staged = |(place, step): (usize, &Step)| StagedStep {

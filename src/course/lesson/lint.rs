@@ -1,4 +1,4 @@
-//! The linter: runs each step of a lesson, and compares what the text says with what the run shows.
+//! The lesson linter, which runs each step and checks its text against the run.
 
 mod aids;
 mod beats;
@@ -25,18 +25,20 @@ use super::{
 };
 use crate::scenes::{Evidence, RunSpec};
 
-/// The most words that a learner sees at once.
+/// The maximum number of words that a step should display at once.
 const MAX_WORDS: usize = 60;
 
-/// How many events are offered in place of one that a run lacks.
+/// The maximum number of alternatives suggested for an event that does not occur in a run.
 const MAX_OFFERED: usize = 12;
 
-/// Numbers as an answer spells them, by their values.
+/// The English words for the numbers 0 to 10, indexed by value. Alternatives are separated by spaces.
 const NUMBERS: [&str; 11] =
     ["zero", "one once", "two twice", "three", "four", "five", "six", "seven", "eight", "nine", "ten"];
 
-/// Checks a lesson's file. `is_drawn` says whether the picture of the goal at this place shows every message that its
-/// solution acts on, and `search` finds the counterexample of a step with `finds`. The lesson is returned if the page can show it.
+/// Checks a lesson file. Returns the report, and the lesson if it parsed without errors.
+///
+/// `is_drawn` must return whether the goal step at a given index displays every message that its solution
+/// acts on. `search` finds the counterexample for a step with a `finds` key.
 pub fn lint(
     name: &str,
     text: &str,
@@ -48,7 +50,8 @@ pub fn lint(
     (report, is_whole.then_some(staged))
 }
 
-/// The same with as much of the lesson as could be read, and whether that is all of it.
+/// Checks a lesson file like `lint`. Returns the report, the part of the lesson that could be parsed, and
+/// whether that is all of it.
 pub fn lint_readable(
     name: &str,
     text: &str,
@@ -112,12 +115,13 @@ pub fn lint_readable(
     (report, staged, is_whole)
 }
 
-/// The checks of one step.
+/// The context for linting one lesson step.
 struct Check<'a> {
     step: &'a Step,
     source: &'a StepSource,
     staging: &'a super::Staging,
-    /// The labels that no run has, which are reported already, and whether as errors.
+    /// The event labels already reported as occurring in no run, each with whether it was reported as an
+    /// error.
     unknown_labels: &'a BTreeMap<String, bool>,
     report: &'a mut Report,
 }
@@ -131,7 +135,7 @@ impl Check<'_> {
         self.report.add(Problem::warning(line, text.to_owned()));
     }
 
-    /// What needs no run.
+    /// Performs the structural checks, which do not execute the step's run.
     fn form(&mut self, staged: &StagedLesson, place: usize) {
         let (step, source) = (self.step, self.source);
         if staged.ids.all()[place].starts_with(|it: char| it.is_ascii_digit()) {
@@ -173,7 +177,8 @@ impl Check<'_> {
         }
     }
 
-    /// Whether a false fact is a mistake of its own, and does not follow from an error in its label.
+    /// Returns whether a false assertion deserves its own error, rather than following from an unknown label
+    /// that was already reported.
     fn is_founded(&self, stated: &Stated) -> bool {
         labels::of_fact(&stated.fact).iter().all(|label| self.unknown_labels.get(*label) != Some(&true))
     }
@@ -182,7 +187,8 @@ impl Check<'_> {
         self.step.choices.iter().position(|choice| choice.is_right)
     }
 
-    /// Runs the step. Returns whether it is a goal that is solved by acting on messages.
+    /// Executes and checks the step's run. Returns whether the step is a goal that is solved by dropping or
+    /// delaying messages.
     fn moment(&mut self, moment: &Moment) -> bool {
         let source = self.source;
         let asked = moment.reach_question();
@@ -253,7 +259,7 @@ impl Check<'_> {
             }
             return false;
         }
-        // In a game the learner holds messages back beat by beat.
+        // In a game step, the learner delays messages between `beat` events and needs no other controls.
         if moment.beat.is_some() {
             return false;
         }
@@ -286,7 +292,7 @@ impl Check<'_> {
         moment.solving_actions().iter().any(|action| matches!(action.act, Act::Drop(_) | Act::Delay(..)))
     }
 
-    /// The events that the picture points at must be in the run.
+    /// Warns if an event named by `ring`, `select` or `drag` never occurs in the run.
     fn pointers(&mut self, moment: &Moment, run: &RunSpec, trace: &Trace) {
         let rings = moment.look.rings.iter().map(|(pick, _)| pick).zip(self.source.lines("ring"));
         let dragged = moment.drag.iter().map(|(pick, _)| pick).zip(self.source.lines("drag"));
@@ -303,7 +309,7 @@ impl Check<'_> {
         }
     }
 
-    /// What the step says once it is answered.
+    /// Checks the step's marked answer, assertions and feedback texts against the run.
     fn answer(&mut self, evidence: &Evidence<'_>) {
         let (step, source) = (self.step, self.source);
         let replies = step.choices.iter().map(|choice| &choice.reply).zip(source.choices.iter().copied());
@@ -333,7 +339,7 @@ impl Check<'_> {
                 );
             }
         }
-        // A count of an unknown label is no reason to move the bold.
+        // Do not suggest marking a different answer on the basis of an unknown label.
         let is_known =
             |it: &Stated| labels::of_fact(&it.fact).iter().all(|it| !self.unknown_labels.contains_key(*it));
         let is_founded = source.legible == Legible::Task && source.facts.iter().all(is_known);
@@ -356,7 +362,8 @@ impl Check<'_> {
         }
     }
 
-    /// Where the answers are numbers: whether a `shows` line counts that of `other`, and none that of the marked answer.
+    /// Returns whether a `shows` line measures the number given in the answer `other`, while none supports
+    /// the answer `marked`. Applies only to numeric answers.
     fn counts_for(&self, other: usize, marked: usize, evidence: &Evidence<'_>) -> bool {
         let is_counted = |choice: &Choice| {
             let number = Value::Number(number(&choice.text)?);
@@ -374,7 +381,7 @@ impl Check<'_> {
 
     fn words(&mut self, evidence: Option<&Evidence<'_>>) {
         let step = self.step;
-        // The card at the end is read at leisure.
+        // The word limit does not apply to the final summary.
         if step.text.contains("<dl") {
             return;
         }
@@ -396,7 +403,7 @@ impl Check<'_> {
     }
 }
 
-/// Whether a run comes to the moment and then shows what the answer rests on.
+/// Returns whether `run` reaches the step's stopping point and satisfies all its assertions there.
 fn is_so(moment: &Moment, run: &RunSpec) -> bool {
     moment.until.reach(run).is_some_and(|reached| {
         let evidence = Evidence::new(&reached.engine, run, reached.is_over);
@@ -404,7 +411,7 @@ fn is_so(moment: &Moment, run: &RunSpec) -> bool {
     })
 }
 
-/// A false fact, with what was measured.
+/// Describes a false assertion, including the measured values.
 fn not_shown(stated: &Stated, evidence: &Evidence<'_>) -> String {
     let mut text = format!("`{}` is false", stated.text);
     if let Fact::Compare(one, _, other) = &stated.fact {
@@ -420,7 +427,7 @@ fn not_shown(stated: &Stated, evidence: &Evidence<'_>) -> String {
     text
 }
 
-/// Why a run does not come to a moment, as the rest of a sentence about the run.
+/// Explains why `run` never reaches `until`, as a phrase that follows "the run".
 fn never(until: &Until, run: &RunSpec) -> String {
     match (until, Until::End.reach(run)) {
         (Until::Claim { claim, holds }, _) => {
@@ -447,7 +454,7 @@ fn lacks(pick: &Pick, engine: &Engine, names: &Names) -> String {
             known.extend([(name.clone(), written), (name, word.to_owned())]);
         }
     }
-    // The number of `burned 7` is no part of the word.
+    // Strip the number from a label such as `burned 7`.
     let word = pick.label.trim_end_matches(|it: char| it.is_ascii_digit()).trim_end();
     let offered: Vec<&str> = known.iter().step_by(2).take(MAX_OFFERED).map(|it| it.0.as_str()).collect();
     let is_label = trace.events().any(|event| trace.label_word(event) == word);
@@ -457,7 +464,7 @@ fn lacks(pick: &Pick, engine: &Engine, names: &Names) -> String {
     format!("has no such event; {advice}")
 }
 
-/// The number that an answer consists of, as in `2`, `Twice` or `Two burns`.
+/// Parses an answer that consists of a number, such as `2`, `Twice` or `Two burns`.
 fn number(html: &str) -> Option<f64> {
     let text = html.trim_end_matches('.').to_lowercase();
     let (first, rest) = text.split_once(' ').unwrap_or((&text, ""));
@@ -465,7 +472,7 @@ fn number(html: &str) -> Option<f64> {
     spelt.or_else(|| first.parse().ok()).filter(|_| !rest.contains(' ')).map(|number| number as f64)
 }
 
-/// The number of words in HTML.
+/// Counts the words in `html`, ignoring tags.
 pub fn words(html: &str) -> usize {
     let texts = html.split('<').enumerate().map(|(nth, part)| match nth {
         0 => part,

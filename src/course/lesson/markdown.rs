@@ -1,4 +1,4 @@
-//! Takes blocks, sections and list items from parsed Markdown.
+//! Extracts blocks, sections and list items from parsed Markdown.
 
 use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, Tag};
 
@@ -8,7 +8,8 @@ pub(super) fn is_fenced(name: &str, (event, _): &Piece<'_>) -> bool {
     matches!(event, Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(info))) if info.eq_ignore_ascii_case(name))
 }
 
-/// The first block of code with this name, as its byte and text, and the section without it.
+/// Extracts the first fenced code block called `name`. Returns its byte offset and text, if found, and the
+/// section without it.
 pub(super) fn take_fenced<'t>(
     name: &str,
     section: &[Piece<'t>],
@@ -19,7 +20,7 @@ pub(super) fn take_fenced<'t>(
     (block, [before, after].concat())
 }
 
-/// Takes the first block, from its start to its end.
+/// Removes the first Markdown block from `rest` and returns it, including its start and end events.
 pub(super) fn take_block<'s, 't>(rest: &mut &'s [Piece<'t>]) -> &'s [Piece<'t>] {
     let (block, after) = rest.split_at(block_length(rest));
     *rest = after;
@@ -41,7 +42,7 @@ pub(super) fn block_length(pieces: &[Piece<'_>]) -> usize {
     pieces.len()
 }
 
-/// Takes everything up to the next heading of the first or second level.
+/// Removes and returns everything in `rest` before the next level-1 or level-2 heading.
 pub(super) fn take_section<'s, 't>(rest: &mut &'s [Piece<'t>]) -> &'s [Piece<'t>] {
     let is_next = |(event, _): &Piece<'_>| {
         matches!(event, Event::Start(Tag::Heading { level: HeadingLevel::H1 | HeadingLevel::H2, .. }))
@@ -52,7 +53,7 @@ pub(super) fn take_section<'s, 't>(rest: &mut &'s [Piece<'t>]) -> &'s [Piece<'t>
     section
 }
 
-/// The items of a list, without the list's own pieces.
+/// Returns the contents of each item of a Markdown list, without the enclosing list and item events.
 pub(super) fn items_of<'s, 't>(list: &'s [Piece<'t>]) -> Vec<&'s [Piece<'t>]> {
     let mut rest = list.get(1..list.len().max(2) - 1).unwrap_or_default();
     let mut items = Vec::new();

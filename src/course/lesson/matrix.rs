@@ -2,17 +2,17 @@
 
 use super::block::list;
 
-/// The headings around a question's answers, which fill the cells row by row. They are plain text.
+/// The plain-text headings of a table whose cells hold a question's answer choices, row by row.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AnswerMatrix {
-    /// From top to bottom.
+    /// The row headings, from top to bottom.
     pub rows: Vec<String>,
-    /// From left to right.
+    /// The column headings, from left to right.
     pub columns: Vec<String>,
 }
 
 impl AnswerMatrix {
-    /// Reads `ROW, ROW; COLUMN, COLUMN`.
+    /// Parses table headings of the form `ROW, ROW; COLUMN, COLUMN`.
     pub(super) fn read(text: &str) -> Result<Self, String> {
         let (rows, columns) = text.split_once(';').unwrap_or_default();
         let matrix = Self { rows: list(rows), columns: list(columns) };
@@ -22,7 +22,7 @@ impl AnswerMatrix {
         Ok(matrix)
     }
 
-    /// How many answers it holds.
+    /// Returns the number of cells, each of which holds one answer choice.
     pub fn cells(&self) -> usize {
         self.rows.len() * self.columns.len()
     }

@@ -1,6 +1,7 @@
-//! What a lesson reads from a run: events by their words, numbers in its texts, and facts that its answers rest on.
+//! The expressions that a lesson evaluates on a run: event selectors, measures for its texts, and the
+//! assertions (facts) on which its answers depend.
 //!
-//! Must not know which lesson asks.
+//! Must not depend on any particular lesson.
 
 use std::cmp::Ordering;
 
@@ -10,21 +11,22 @@ use lightcone_engine::sim::{EventKind, Trace};
 use crate::scenes::history::local_history;
 use crate::scenes::{Evidence, RunSpec, Verdict, figures};
 
-/// An event by what stands beside it in the picture, so that it is found again in another run.
+/// A selector that finds an event by label, kind, node and occurrence. Unlike an event ID, it also works in
+/// other runs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Pick {
-    /// The how-manieth of its like, counted from 1; `None` for the last one.
+    /// The 1-based position among the matching events, or `None` for the last match.
     pub nth: Option<u32>,
-    /// Its kind; any if there is none.
+    /// The event kind to match, or `None` for any kind.
     pub kind: Option<EventKind>,
-    /// Its word, or its whole label with the number; any if it is empty.
+    /// The event label to match, with or without its number. An empty string matches any label.
     pub label: String,
-    /// The node at which it happens; any if there is none.
+    /// The node to match, or `None` for any node.
     pub node: Option<NodeId>,
 }
 
 impl Pick {
-    /// Whether an event is of this kind, wherever it stands among its like.
+    /// Returns whether `event` matches this selector's kind, node and label, ignoring `nth`.
     pub fn is_like(&self, trace: &Trace, event: EventId) -> bool {
         self.kind.is_none_or(|kind| trace.kind(event) == kind)
             && self.node.is_none_or(|node| trace.node(event) == node)
@@ -33,7 +35,7 @@ impl Pick {
                 || trace.label(event) == self.label)
     }
 
-    /// The event in a run as far as it has come.
+    /// Returns the selected event, or `None` if it has not occurred in `trace`.
     pub fn find(&self, trace: &Trace) -> Option<EventId> {
         let mut like = trace.events().filter(|&event| self.is_like(trace, event));
         match self.nth {
@@ -43,33 +45,33 @@ impl Pick {
     }
 }
 
-/// Something in a run that can be counted or timed.
+/// An expression that extracts a value, such as a count or a duration, from a run.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Measure {
-    /// This number.
+    /// A constant number.
     Number(f64),
-    /// This length of time.
+    /// A constant duration.
     Length(Duration),
-    /// How many events of a kind there are, perhaps from one time to another.
+    /// The number of matching events, optionally within a half-open time range.
     Count(Pick, Option<(TrueTime, TrueTime)>),
-    /// When an event happened.
+    /// The time of the selected event.
     Time(Pick),
-    /// How long it took from one event to another.
+    /// The time from the first selected event to the second.
     Span(Pick, Pick),
-    /// A number or a word in a node's memory: the node, and the fields that lead there.
+    /// A value in a node's state, given by the node and a dot-separated field path.
     Memory(NodeId, String),
-    /// A number that the scene counts, by its name: see [`figures`].
+    /// A named metric that the scene computes. See [`figures`].
     Figure(&'static str),
 }
 
-/// What a measure says of a run.
+/// The result of evaluating a `Measure` on a run.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Value {
-    /// A number of something.
+    /// A number, such as a count of events.
     Number(f64),
-    /// A length of time.
+    /// A duration.
     Length(Duration),
-    /// A word.
+    /// A string from a node's state.
     Word(String),
 }
 
@@ -84,7 +86,7 @@ impl Measure {
         }
     }
 
-    /// Whether a node can count it for itself: all that it reads happens there.
+    /// Returns whether this measure depends only on information local to `node`.
     pub fn is_own(&self, node: NodeId) -> bool {
         let is_there = |pick: &Pick| pick.node == Some(node);
         match self {
@@ -96,7 +98,7 @@ impl Measure {
         }
     }
 
-    /// What it says of a run as far as it has come; `None` where an event or a field is not there.
+    /// Evaluates the measure on the run so far. Returns `None` if it refers to a missing event or field.
     pub fn read(&self, run: &Evidence<'_>) -> Option<Value> {
         let trace = run.trace();
         let at = |pick: &Pick| pick.find(trace).map(|event| trace.at(event));
@@ -129,7 +131,7 @@ impl Measure {
 }
 
 impl Value {
-    /// How it compares with another, if both are of one kind.
+    /// Compares two values. Returns `None` if they are of different kinds.
     pub(super) fn compare(&self, other: &Self) -> Option<Ordering> {
         match (self, other) {
             (Self::Number(a), Self::Number(b)) => a.partial_cmp(b),
@@ -150,7 +152,8 @@ impl std::fmt::Display for Value {
     }
 }
 
-/// Its first three digits, which is what a sentence can use. Pictures cut lengths short as well, and both may show the same one.
+/// Truncates a duration to three significant digits. Diagrams also truncate, so a sentence and a diagram show
+/// the same value.
 fn first_digits(length: Duration) -> Duration {
     let mut unit = 1;
     while length.0 / unit >= 1_000 {
@@ -159,34 +162,34 @@ fn first_digits(length: Duration) -> Duration {
     Duration(length.0 / unit * unit)
 }
 
-/// What a run must show for an answer to be right.
+/// An assertion about a run on which a lesson's answer depends.
 #[derive(Clone, Debug)]
 pub enum Fact {
-    /// A claim of the scene, by its id, holds or is broken.
+    /// The scene's claim with this ID holds (`true`) or is violated (`false`).
     Claim(&'static str, bool),
-    /// One measure compares with another in one of these ways.
+    /// Comparing the first measure with the second gives one of the listed orderings.
     Compare(Measure, &'static [Ordering], Measure),
-    /// A node has lived through the same, event for event, in another run of the same length: it can't tell the two
-    /// apart.
+    /// The node cannot distinguish this run from the given one: up to the current time, its local events are
+    /// identical in both.
     Alike(NodeId, Box<RunSpec>),
     /// Neither of two events happened before the other.
     Concurrent(Pick, Pick),
     /// The first of two events happened before the second.
     Before(Pick, Pick),
-    /// So it is at the end of another run, of the same program.
+    /// The inner assertion holds at the end of the given alternative run, executed with the current program.
     If(Box<RunSpec>, Box<Fact>),
-    /// So it is in the run's twin.
+    /// The inner assertion holds in the step's comparison run.
     #[doc(hidden)]
     InTwin(std::sync::Arc<super::aids::Twins>, Box<Fact>),
-    /// The run is this one with another text, which has kept its header and its checks.
+    /// The run differs from the given one only in its program, whose header and checks are unchanged.
     Mended(Box<RunSpec>),
-    /// The run's text may be submitted to this challenge.
+    /// The run's program is eligible for submission to this challenge.
     #[doc(hidden)]
     Challenge(Box<super::Challenge>),
 }
 
 impl Fact {
-    /// Whether it is so in a run as far as it has come.
+    /// Returns whether the assertion holds in the run so far.
     pub fn is_shown(&self, run: &Evidence<'_>) -> bool {
         match self {
             Self::Claim(claim, holds) => {
@@ -230,7 +233,8 @@ impl Fact {
 }
 
 impl Fact {
-    /// The events that it is about, as far as the run has them. Where many are counted, none of them says it.
+    /// Returns the specific events that the assertion refers to and that have occurred. Events that are only
+    /// counted are not included.
     pub fn events(&self, trace: &Trace) -> Vec<EventId> {
         let picks = match self {
             Self::Concurrent(one, other) | Self::Before(one, other) => vec![one, other],
@@ -250,26 +254,26 @@ fn both(trace: &Trace, one: &Pick, other: &Pick) -> Option<(EventId, EventId)> {
     one.find(trace).zip(other.find(trace))
 }
 
-/// A text with numbers that are taken from the run when it is shown.
+/// A text template whose placeholders are filled from a run.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Said(pub(super) Vec<Part>);
 
-/// A piece of such a text.
+/// A segment of a text template.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) enum Part {
-    /// HTML as it stands.
+    /// Literal HTML.
     Html(String),
-    /// A number.
+    /// A placeholder for a value measured in the run.
     Number(Measure),
 }
 
 impl Said {
-    /// Whether nothing is said.
+    /// Returns whether the template is empty.
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
     }
 
-    /// The text as HTML, with its numbers out of this run. What the run does not have is a dash.
+    /// Renders the template as HTML with values from `run`. An unavailable value is shown as a dash.
     pub fn html(&self, run: &Evidence<'_>) -> String {
         let part = |part: &Part| match part {
             Part::Html(html) => html.clone(),
@@ -281,7 +285,7 @@ impl Said {
         self.0.iter().map(part).collect()
     }
 
-    /// Whether the run has every number that the text names.
+    /// Returns whether every placeholder in the template has a value in `run`.
     pub fn is_known(&self, run: &Evidence<'_>) -> bool {
         self.0.iter().all(|part| match part {
             Part::Html(_) => true,

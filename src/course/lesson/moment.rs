@@ -1,4 +1,4 @@
-//! Reads a `run` block: what a step runs, where that stops, and what the learner may do.
+//! Parses a `run` block, which defines a step's run, its stopping point and the learner's controls.
 
 use lightcone_analysis::quiz::Kind;
 use lightcone_engine::sim::Act;
@@ -14,11 +14,12 @@ use super::source::Legible;
 use super::{AnswerMatrix, Look, Moment, Said, Staging, Until, acts, picture};
 use crate::scenes::{RunSpec, board, every_order};
 
-/// What can be changed beside a step's text.
+/// The maximum number of controls displayed next to a step's text.
 const MAX_CONTROLS: usize = 2;
 
-/// Reads the lines of a `run` block, except its facts, which may refer to the step's answers, and what is about its program.
-/// `own` is the lesson's run without settings. A line that cannot be read is left out, and its mistake goes to `bad`.
+/// Parses a `run` block, except for the lines about its program and its assertions, which may refer to the
+/// step's answers. `own` is the lesson's run before any settings are applied. An invalid line is skipped, and
+/// its error is appended to `bad`.
 pub(super) fn moment(
     own: RunSpec,
     lines: &[Line<'_>],
@@ -31,12 +32,13 @@ pub(super) fn moment(
         None => own,
     };
     let scene = own.scene;
-    // A line without a key, or with a wrong one, may be any that seems to be missing.
+    // Do not report a missing key if some line has no key or an unknown one, because that line may be the
+    // intended one.
     let has_keyless = !bad.is_empty();
     let is_unknown =
         |key: &str| !KEYS.split(", ").any(|it| it == key) && Legible::without(key) == Legible::Labels;
     let is_unsure = || has_keyless || lines.iter().any(|line| is_unknown(line.1));
-    // Everything else is read against the run that is set.
+    // Apply the `set` lines first, because all other lines are resolved against the resulting run.
     let mut sets: Vec<(usize, &str)> = lines
         .iter()
         .filter(|(_, key, _)| *key == "set")
@@ -174,14 +176,14 @@ pub(super) fn moment(
     Ok((moment, staging))
 }
 
-/// Whether the learner has to tap or drag an event or a message.
+/// Returns whether the learner has to tap or drag an event or a message.
 fn is_done_on_lanes(moment: &Moment) -> bool {
     let is_on_message =
         moment.solving_actions().iter().any(|action| matches!(action.act, Act::Drop(_) | Act::Delay(..)));
     is_on_message || !moment.picks.is_empty() || moment.drag.is_some() || moment.beat.is_some()
 }
 
-/// `relation 5, cut 3`: so many questions of each kind, one kind after the other.
+/// Parses a quiz specification such as `relation 5, cut 3` into a list with the kind of each question.
 fn quiz(text: &str) -> Result<Vec<Kind>, String> {
     let mut kinds = Vec::new();
     for part in list(text) {

@@ -1,4 +1,4 @@
-//! Checks that a step's fuses, outcomes and twins have something to show.
+//! Checks that a step's timeout bars, outcomes and comparison run have something to show.
 
 use lightcone_engine::base::TrueTime;
 
@@ -7,7 +7,7 @@ use crate::lesson::aids::Aids;
 use crate::lesson::{Measure, Moment, Until};
 use crate::scenes::{Evidence, RunSpec};
 
-/// The most characters of a twin's title that a phone shows.
+/// The maximum length of a compared run's title that fits on a phone, in characters.
 const MAX_TITLE: usize = 40;
 
 impl Check<'_> {
@@ -44,7 +44,7 @@ impl Check<'_> {
             }
         }
         let Some((twins, line)) = aids.twins.as_ref().zip(source.lines_of_aid("twin").next()) else { return };
-        // The hash leaves out labels, in which alone two runs may differ.
+        // Compare the labels too: the hash omits them, and they may be the only difference.
         let seen = |run: &RunSpec| {
             let reached = Until::End.reach(run)?;
             let trace = reached.engine.trace();

@@ -1,10 +1,11 @@
-//! Checks that each beat can be played, and that its sentence is short and true of its run.
+//! Checks that each of a step's introductory beats can be played, and that its sentence is short and agrees
+//! with its run.
 
 use super::{Check, never, not_shown};
 use crate::lesson::Until;
 use crate::lesson::beats::Beat;
 
-/// The longest sentence that fits above a phone's picture, in characters.
+/// The maximum length of a sentence that fits above the picture on a phone, in characters.
 const MAX_LENGTH: usize = 90;
 
 impl Check<'_> {
@@ -14,7 +15,7 @@ impl Check<'_> {
                 self.warn(beat.line, "nothing happens in this beat; indent `to:` or `appears:` below it");
             }
             if let Err(why) = self.beat(beat) {
-                // The next beat would begin where this one ends.
+                // Skip the remaining beats, because each starts where the previous one ends.
                 return self.error(beat.line, why);
             }
         }

@@ -1,4 +1,5 @@
-//! Warns of a block whose name is nearly one of a lesson's. Any unknown name is valid, and makes the block plain code.
+//! Warns about code blocks whose name looks like a misspelt lesson block. An unknown name is otherwise valid,
+//! and is shown as plain code.
 
 use pulldown_cmark::{CodeBlockKind, Event, Tag};
 
@@ -25,16 +26,17 @@ const BLOCKS: [&str; 16] = [
     "cheat",
 ];
 
-/// The one name that goes on, with a number. The reader reports a wrong number.
+/// The only block name that is followed by a number. The parser validates that number.
 const FOR_ANSWER: &str = "change for answer";
 
-/// Words that authors take for a block's name, each with that name.
+/// Names that authors commonly use by mistake, each with the correct block name.
 const SYNONYMS: [(&str, &str); 3] = [("fix", "mend"), ("exercise", "write"), ("fig", "figure")];
 
-/// Names that authors give to a problem's figure. The problem would then be generated. Elsewhere they can be plain code.
+/// Names that authors use by mistake for the `figure` block before a `problem`, which would then get a
+/// generated figure instead. Elsewhere they are valid as plain code.
 const GIVEN: [&str; 4] = ["log", "logs", "raft-logs", "history"];
 
-/// Languages that are one letter away from a block's name.
+/// Programming language names that resemble a lesson block's name, and must not be flagged as typos.
 const LANGUAGES: [&str; 7] = ["go", "chat", "bats", "ron", "rune", "curl", "cue"];
 
 pub(super) fn misspelt(text: &str) -> Vec<Problem> {
@@ -58,7 +60,8 @@ pub(super) fn misspelt(text: &str) -> Vec<Problem> {
     fences.iter().enumerate().filter_map(warning).collect()
 }
 
-/// The right name for a wrong one in lower case. Only its first word counts, as in `run:` or `{run}`.
+/// Suggests the block name that the lowercase `name` was probably meant to be. Only its first word is
+/// compared, so `run:` and `{run}` both give `run`.
 fn meant(name: &str) -> Option<String> {
     let word = name.split(|it: char| !it.is_alphabetic()).find(|word| !word.is_empty())?;
     if BLOCKS.contains(&name)

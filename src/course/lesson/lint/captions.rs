@@ -1,4 +1,4 @@
-//! Checks a step's captions: each can be shown, and fits above the picture.
+//! Checks that each of a step's captions can appear, and fits above the picture.
 
 use lightcone_engine::sim::Settings;
 
@@ -6,13 +6,14 @@ use super::Check;
 use crate::lesson::{Moment, StepCaption, Until};
 use crate::scenes::{Evidence, RunSpec};
 
-/// The most characters that the stage shows at every width.
+/// The maximum caption length that fits at every screen width, in characters.
 const MAX_CHARACTERS: usize = 90;
 
-/// At how many turns of a run a caption is tried, besides those at which the step stops.
+/// The number of points in a run at which a caption's conditions are tested, in addition to the step's
+/// stopping points.
 const SAMPLES: u64 = 64;
 
-/// Into how many parts the range of a step's dial is divided.
+/// The number of intervals into which an adjustable parameter's range is divided for sampling.
 const DIAL_PARTS: i64 = 8;
 
 impl Check<'_> {
@@ -35,7 +36,8 @@ impl Check<'_> {
     }
 }
 
-/// The runs that the step names, and its own with each of its controls at other positions.
+/// Returns the runs that a step defines, plus variants of its main run with each control set to sample
+/// values.
 pub(super) fn runs(moment: &Moment) -> Vec<RunSpec> {
     let named = moment.solution.iter().chain([&moment.run]).chain(&moment.before);
     let mut runs: Vec<RunSpec> = named.chain(moment.tried.iter().map(|(_, run)| run)).cloned().collect();
@@ -62,7 +64,8 @@ pub(super) fn runs(moment: &Moment) -> Vec<RunSpec> {
     runs
 }
 
-/// The caption where the step is answered, where it asks, or at the run's end.
+/// Returns the caption's text if it appears when the step is answered, when it is asked, or at the end of the
+/// run.
 fn at_stops(caption: &StepCaption, moment: &Moment, run: &RunSpec) -> Option<String> {
     [&moment.until].into_iter().chain(&moment.asked_at).chain([&Until::End]).find_map(|until| {
         let reached = until.reach(run)?;
@@ -70,7 +73,7 @@ fn at_stops(caption: &StepCaption, moment: &Moment, run: &RunSpec) -> Option<Str
     })
 }
 
-/// The caption at a turn to which the learner can step.
+/// Returns the caption's text if it appears at one of several evenly spaced turns of the run.
 fn on_the_way(caption: &StepCaption, run: &RunSpec) -> Option<String> {
     let stride = Until::End.reach(run)?.engine.turns().div_ceil(SAMPLES).max(1);
     let mut engine = run.start();

@@ -1,4 +1,5 @@
-//! Checks a challenge: its form, and by submitting them that its first text fails and its `mend` passes.
+//! Checks a challenge's structure, and verifies that its starter code fails and its reference solution
+//! (`mend`) passes.
 
 use super::Check;
 use crate::challenge::Outcome;
@@ -7,7 +8,7 @@ use crate::lesson::{Moment, Problem, Report, StagedLesson, Staging};
 use crate::scenes::RunSpec;
 
 impl Check<'_> {
-    /// What needs no submission.
+    /// Performs the checks of a challenge step that do not require submitting a program.
     pub(super) fn challenge(&mut self, moment: &Moment, staging: &Staging) {
         if staging.hints.is_empty() {
             self.warn(
@@ -21,7 +22,8 @@ impl Check<'_> {
     }
 }
 
-/// `submit` judges the text of a run as the page's *Submit* does.
+/// Checks that each challenge's starter code fails and its solution passes. `submit` must judge a run's
+/// program as the page's *Submit* button does.
 pub fn lint_challenges(staged: &StagedLesson, submit: &dyn Fn(&RunSpec) -> Outcome, report: &mut Report) {
     for (step, source) in staged.lesson.steps.iter().zip(&staged.sources) {
         let Some((moment, challenge)) = step.moment.as_ref().and_then(|it| Some((it, it.challenge()?)))

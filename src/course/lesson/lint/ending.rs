@@ -1,4 +1,5 @@
-//! Checks that a summary's `ends on` names an earlier step with a picture, and its `board` a table.
+//! Checks that a summary's `ends on` key names an earlier step with a picture, and that its `board` key names
+//! a table of that scene.
 
 use super::Check;
 use crate::lesson::StagedLesson;

@@ -1,4 +1,5 @@
-//! Finds the labels of a lesson that no event has. A count of such a label is 0, so a fact about it checks nothing.
+//! Finds labels that a lesson refers to but that no event has. Counting such a label always gives 0, so an
+//! assertion about it checks nothing.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -13,7 +14,8 @@ use crate::lesson::source::{Legible, StepSource};
 use crate::lesson::{Fact, Measure, Problem, Said, StagedLesson, Step, Until};
 use crate::scenes::RunSpec;
 
-/// The labels that no run has, each with whether that is an error, and a problem for each line that names one.
+/// Returns the event labels that occur in no run, each with whether that is an error, and a diagnostic for
+/// every line that uses one.
 pub(super) fn unknown(staged: &StagedLesson) -> (BTreeMap<String, bool>, Vec<Problem>) {
     let steps = || staged.lesson.steps.iter().zip(&staged.sources);
     let named = steps().flat_map(|(step, source)| of_step(step, source)).map(|(_, label)| label);
@@ -34,7 +36,8 @@ pub(super) fn unknown(staged: &StagedLesson) -> (BTreeMap<String, bool>, Vec<Pro
     }
     runs.iter().for_each(|run| search.run(run));
     let offered = search.seen.clone();
-    // That `wrote 30` never happens is a fact about a run in which `wrote 10` does.
+    // A lesson may rightly assert that `wrote 30` never happens, provided that a label such as `wrote 10`
+    // does.
     search.missing.retain(|label| catalogue_word(label).is_none_or(|word| !offered.contains_key(&word)));
     for run in &runs {
         if !search.missing.is_empty() {
@@ -50,7 +53,7 @@ pub(super) fn unknown(staged: &StagedLesson) -> (BTreeMap<String, bool>, Vec<Pro
         {
             let advice = as_chip(step, label).unwrap_or_else(|| advice(label, &offered));
             let text = format!("no event of this lesson is labelled {label:?}; {advice}");
-            // An edit of a program, or an act by hand, may still bring such an event.
+            // Editing the program or intervening manually may still produce such an event.
             let is_possible = has_program || catalogue_word(label).is_some();
             unknown.insert(label.to_owned(), !is_possible);
             problems.push(if is_possible {
@@ -63,8 +66,8 @@ pub(super) fn unknown(staged: &StagedLesson) -> (BTreeMap<String, bool>, Vec<Pro
     (unknown, problems)
 }
 
-/// Warns of each word of `without` that hides nothing, if it is near a label of the scene. It may also name a kind, a span or a
-/// caption.
+/// Warns about each entry of a step's `without` key that hides nothing and resembles one of the scene's
+/// labels. Other entries are accepted, because they may name an event kind, a span or a caption.
 fn misspelt_without(step: &Step, source: &StepSource) -> Vec<Problem> {
     let Some(moment) = step.moment.as_ref().filter(|it| !it.look.without.is_empty()) else {
         return Vec::new();
@@ -74,10 +77,10 @@ fn misspelt_without(step: &Step, source: &StepSource) -> Vec<Problem> {
     moment.look.without.iter().filter_map(warn).collect()
 }
 
-/// The labels that are still looked for, and the words met on the way.
+/// The state of a search through runs for the event labels that a lesson uses.
 struct Search {
     missing: BTreeSet<String>,
-    /// Each word of an event, as a lesson would write it.
+    /// The event labels seen so far, without their numbers, each mapped to its spelling in lessons.
     seen: BTreeMap<String, String>,
 }
 
@@ -95,7 +98,7 @@ impl Search {
         }
     }
 
-    /// Runs to the end, or until no label is missing.
+    /// Executes `run` until it ends or all missing labels have been found.
     fn run(&mut self, run: &RunSpec) {
         if self.missing.is_empty() {
             return;
@@ -130,12 +133,12 @@ fn runs_of(step: &Step, source: &StepSource) -> Vec<RunSpec> {
     runs
 }
 
-/// The run with one choice of a dial changed, or one switch.
+/// Returns the variants of `run` that differ in one multiple-choice parameter or one toggled fault.
 fn variants(run: &RunSpec) -> Vec<RunSpec> {
     let (all, mut changes) = (run.all_settings(), Vec::new());
     for (name, value) in &all.dials {
         let Ok((owner, dial)) = run.find_dial(name) else { continue };
-        // The dials of a fault that is off change nothing.
+        // The dials of a disabled fault have no effect.
         let choices = if all.assume.get(owner) == Some(&true) { 0 } else { dial.choices.len() as i64 };
         for choice in (0..choices).filter(|choice| choice != value) {
             changes.push(Settings { dials: [(name.clone(), choice)].into(), ..Settings::default() });
@@ -151,7 +154,8 @@ fn variants(run: &RunSpec) -> Vec<RunSpec> {
     changes.into_iter().filter_map(changed).collect()
 }
 
-/// Each label that a step reads, with its line. A wrong `until`, `asked at` or `pick` is reported when the step is run, if it can be.
+/// Returns each event label that a step refers to, with its line number. Labels in `until`, `asked at` and
+/// `pick` are included only if the step cannot be run, because running it checks those.
 fn of_step<'s>(step: &'s Step, source: &'s StepSource) -> Vec<(usize, &'s str)> {
     let mut all = Vec::new();
     let mut add =
@@ -178,7 +182,7 @@ fn of_step<'s>(step: &'s Step, source: &'s StepSource) -> Vec<(usize, &'s str)> 
         }
         add(source.line("cut"), look.cut.iter().map(String::as_str).collect());
         add(source.line("miss"), of_text(&moment.miss));
-        // A step without such a line has inherited its flips.
+        // A step without a `flip` line has inherited its flips from an earlier step.
         if let Some(line) = source.lines("flip").next() {
             moment.flips.iter().for_each(|(_, text)| add(line, of_text(text)));
         }
@@ -187,7 +191,7 @@ fn of_step<'s>(step: &'s Step, source: &'s StepSource) -> Vec<(usize, &'s str)> 
     all
 }
 
-/// The same for a step's marks and outcomes.
+/// Returns each event label in a step's `mark` and `outcome` lines, with its line number.
 fn of_aids<'s>(aids: &'s Aids, source: &StepSource) -> Vec<(usize, &'s str)> {
     let marks = aids.marks.iter().map(|(_, pick)| pick.label.as_str());
     let mut all: Vec<_> = source.lines_of_aid("mark").zip(marks).collect();
@@ -199,7 +203,7 @@ fn of_aids<'s>(aids: &'s Aids, source: &StepSource) -> Vec<(usize, &'s str)> {
     all
 }
 
-/// The labels that a fact reads.
+/// Returns the event labels that `fact` refers to.
 pub(super) fn of_fact(fact: &Fact) -> Vec<&str> {
     match fact {
         Fact::Compare(one, _, other) => [of_measure(one), of_measure(other)].concat(),
@@ -223,7 +227,8 @@ fn of_text(text: &Said) -> Vec<&str> {
     measures.flat_map(of_measure).collect()
 }
 
-/// The word of `labels.txt` that a label is, alone or with its number or node.
+/// Returns the entry of `labels.txt` that `label` matches, either exactly or with a number or node name
+/// filled in.
 fn catalogue_word(label: &str) -> Option<String> {
     let is_number = |text: &str| text.parse::<u32>().is_ok();
     let mut words =
@@ -239,13 +244,13 @@ fn catalogue_word(label: &str) -> Option<String> {
     })
 }
 
-/// The label that is meant, if an arrow of the step's run shows this text.
+/// Suggests the underlying event label if `text` is what a message arrow displays in the step's run.
 fn as_chip(step: &Step, text: &str) -> Option<String> {
     let run = &step.moment.as_ref()?.run;
     Names::of(run).advice_for_chip(&Until::End.reach(run)?.engine, text)
 }
 
-/// The words that may be meant: the nearest, or else the first of all.
+/// Suggests replacements for an unknown label: the most similar known ones, or else the first few.
 fn advice(label: &str, seen: &BTreeMap<String, String>) -> String {
     let words = seen.iter().filter(|(word, _)| !word.is_empty());
     let known: Vec<Known> = words.map(|(word, written)| (format!("{written:?}"), word.clone())).collect();

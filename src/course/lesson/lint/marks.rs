@@ -1,4 +1,4 @@
-//! Checks that the events of `about` and `harm` can be marked.
+//! Checks that the events named by a step's `about` and `harm` keys occur, so that they can be highlighted.
 
 use super::{Check, captions, never};
 use crate::lesson::{Moment, Staging, Until};
@@ -14,7 +14,7 @@ impl Check<'_> {
                 self.warn(source.line("about"), "an event of `about` has not happened when the step asks; set `asked at` later, or name its node");
             }
         }
-        // Acts by hand lead to runs that the step does not name.
+        // Skip steps with manual controls, which can lead to runs that the step does not define.
         for ((pick, _), line) in
             staging.harms.iter().zip(source.lines("harm")).filter(|_| staging.by_hand.is_empty())
         {

@@ -1,10 +1,12 @@
-//! Judges a `mend` block and its choices as a learner's fix is judged.
+//! Checks a lesson's reference fix (its `mend` block) and the offered alternatives in the same way as a
+//! learner's fix.
 
 use super::is_so;
 use crate::lesson::{Moment, Offer, Problem, Report, StagedLesson};
 use crate::scenes::{RunSpec, sandbox};
 
-/// `failure` searches the run of a mend, and says what goes wrong in the first run that fails.
+/// Checks each step's reference fix and offered alternatives. `failure` must test a run's program under
+/// random faults, and describe the first failure, if any.
 pub fn lint_mends(staged: &StagedLesson, failure: &dyn Fn(&RunSpec) -> Option<String>, report: &mut Report) {
     for ((step, source), staging) in staged.lesson.steps.iter().zip(&staged.sources).zip(&staged.staging) {
         let Some((moment, own)) = step.moment.as_ref().and_then(|it| Some((it, it.own_mend()?))) else {
@@ -28,7 +30,8 @@ pub fn lint_mends(staged: &StagedLesson, failure: &dyn Fn(&RunSpec) -> Option<St
     }
 }
 
-/// Why a line cannot be offered as it is marked.
+/// Returns an error message if an offered line of code does not compile, or is wrongly marked as correct or
+/// incorrect.
 fn mistake(moment: &Moment, offer: &Offer, survives: &dyn Fn(&RunSpec) -> bool) -> Option<String> {
     if let Err(mistake) = sandbox::check(&offer.program) {
         return Some(format!("with this line the program does not run: {}", mistake.what));

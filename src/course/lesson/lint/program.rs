@@ -1,11 +1,12 @@
-//! Checks that a lesson's program checks what the lesson says it does.
+//! Checks that a lesson's program has the assertions on which the lesson relies.
 
 use super::Check;
 use crate::lesson::{Fact, Moment, Until};
 use crate::scenes::sandbox::Review;
 
 impl Check<'_> {
-    /// `known` has the findings of earlier steps, which are not repeated.
+    /// Warns about problems and missing assertions in the step's program. Warnings in `known` were reported
+    /// for earlier steps, and are not repeated.
     pub(super) fn program(&mut self, moment: &Moment, known: &mut Vec<String>) {
         let source = self.source;
         let review = Review::of(moment.solution.as_ref().unwrap_or(&moment.run));

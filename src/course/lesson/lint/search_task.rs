@@ -1,10 +1,12 @@
-//! Checks a step with `finds`: runs its search, and holds the step's facts and text against the counterexample.
+//! Checks a step with a `finds` key by running its search, and comparing the step's assertions and text with
+//! the counterexample.
 
 use super::{Check, never};
 use crate::lesson::{Moment, Staging, Until};
 use crate::scenes::{Claim, Evidence, RunSpec};
 
-/// Searches a run's scene to the end: a counterexample, and the claim that it breaks.
+/// A function that searches a run's scene to completion, and returns a counterexample with the violated
+/// claim, if any.
 pub(super) type Search<'a> = &'a dyn Fn(&RunSpec) -> Option<(Box<RunSpec>, &'static Claim)>;
 
 impl Check<'_> {
