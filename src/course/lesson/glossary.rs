@@ -124,7 +124,7 @@ mod tests {
     }
 
     #[test]
-    fn a_meaning_stays_text() {
+    fn definitions_are_html_escaped() {
         let marked = "A <span class=\"term\" tabindex=\"0\" data-meaning=\"Tells &quot;time&quot; &lt;b>.\">clock</span>.";
         assert_eq!(Glossary::parse(TEXT).mark("A clock."), marked);
     }

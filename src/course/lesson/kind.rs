@@ -134,7 +134,7 @@ mod tests {
     use crate::scenes::find;
 
     #[test]
-    fn the_keys_of_a_step_give_its_kind() {
+    fn step_kind_is_derived_from_its_keys() {
         const ANSWERS: &str = "- a\n- **b**\n\n";
         let cases = [
             ("", "", StepKind::Question),
