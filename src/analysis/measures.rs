@@ -1,7 +1,8 @@
-//! What a run cost and achieved over time: messages, bytes, answers, queues, work, energy and money.
+//! Time series of a run's traffic and costs: messages, bytes, replies, queues, processor time, energy and
+//! money.
 //!
-//! Everything is counted from the trace, up to its mark, in one pass each. Must not know any fault or program; two
-//! words of fates are known, those under which queues tell their depth.
+//! Each series is computed in one pass over the trace, up to its current position. Must not depend on any
+//! fault or program, apart from the effect names under which queue depth and processor time are recorded.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -12,19 +13,20 @@ use lightcone_words::say;
 use crate::plots::{Axis, Form, Line, Plot, Quantity};
 use crate::trips::Trip;
 
-/// The words under which fates say how many bytes wait in a queue.
+/// The effect names under which the trace records a queue's depth in bytes.
 const QUEUE: [&str; 2] = ["queue", "left in queue"];
 
-/// The word for time of a processor.
+/// The effect name under which the trace records processor time.
 const PROCESSOR: &str = "processor";
 
-/// How many stretches of time there are at most.
+/// The maximum number of time intervals into which a run is divided.
 const STRETCHES: u64 = 40;
 
-/// How many queues have a line of their own.
+/// The maximum number of queues that are plotted.
 const QUEUES: usize = 4;
 
-/// The least of 1, 2 and 5 times a power of ten, in nanoseconds, that cuts a run into at most 40 stretches.
+/// Returns the shortest round duration (1, 2 or 5 times a power of ten) that divides `length` into at most 40
+/// intervals.
 pub fn stretch(length: Duration) -> Duration {
     let least = length.0.div_ceil(STRETCHES).max(1);
     let mut power = 1_u64;
@@ -39,36 +41,36 @@ pub fn stretch(length: Duration) -> Duration {
     }
 }
 
-/// What was counted in each stretch of time.
+/// Message and request counts for each time interval of a run.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Flows {
-    /// How long a stretch is.
+    /// The length of each time interval.
     pub stretch: Duration,
-    /// Messages sent.
+    /// The number of messages sent in each interval.
     pub sent: Vec<u64>,
-    /// Messages received for the first time.
+    /// The number of messages first received in each interval.
     pub arrived: Vec<u64>,
-    /// Messages of which the last copy was lost, by when it was.
+    /// The number of messages whose last copy was lost in each interval.
     pub lost: Vec<u64>,
-    /// Receives beyond the first of their message: duplicates.
+    /// The number of duplicates received in each interval.
     pub doubled: Vec<u64>,
-    /// Messages that say again what was not answered: retries.
+    /// The number of retries sent in each interval.
     pub repeated: Vec<u64>,
-    /// Bytes of payloads sent.
+    /// The payload bytes sent in each interval.
     pub bytes: Vec<u64>,
-    /// Bytes of payloads of messages received for the first time.
+    /// The payload bytes received in each interval, excluding duplicates.
     pub bytes_arrived: Vec<u64>,
-    /// Questions asked for the first time.
+    /// The number of new requests in each interval, excluding retries.
     pub asked: Vec<u64>,
-    /// Questions answered for the first time: goodput.
+    /// The number of requests that got their first reply in each interval (the goodput).
     pub answered: Vec<u64>,
 }
 
 impl Flows {
-    /// Counts a trace up to its mark, with the round trips that were found in it.
+    /// Computes the counts for a trace up to its current position, given the trace's round trips.
     pub fn of(trace: &Trace, trips: &[Trip]) -> Self {
         let stretch = stretch(trace.now().since_epoch());
-        // What happens at the very end belongs to the last stretch.
+        // Events at the very end belong to the last interval.
         let count = trace.now().0.div_ceil(stretch.0).max(1) as usize;
         let none = || vec![0; count];
         let mut flows = Self {
@@ -130,7 +132,8 @@ impl Flows {
         let mut answers: BTreeMap<_, TrueTime> = BTreeMap::new();
         for trip in trips {
             let Some(sent) = trace.sent(trip.question) else { continue };
-            // Attempts of one question bear its number; what bears none is a question of its own.
+            // Retries of a request share the number in its label. An unnumbered message counts as a separate
+            // request.
             let number = trace.label_number(sent).ok_or(trip.question);
             let key = (trip.asker, trace.receiver(trip.question), &trip.word, number);
             if asked.insert(key) {
@@ -148,7 +151,8 @@ impl Flows {
         }
     }
 
-    /// How many messages there were for each question that was answered, in hundredths; `None` where none was.
+    /// Returns the number of messages sent per answered request, in hundredths, or `None` if no request was
+    /// answered.
     pub fn messages_per_answer(&self) -> Option<u64> {
         let sum = |counts: &[u64]| counts.iter().sum::<u64>();
         (sum(&self.sent) * 100).checked_div(sum(&self.answered))
@@ -160,7 +164,7 @@ impl Flows {
     }
 }
 
-/// All measures over time that have something to show. `links` are those of the run, for their names.
+/// Returns all non-empty time series plots of a run. `links` is used to name the queues.
 pub fn plots(trace: &Trace, links: &[Link], flows: &Flows) -> Vec<Plot> {
     let end = trace.now().0;
     let plot =
@@ -242,7 +246,7 @@ pub fn plots(trace: &Trace, links: &[Link], flows: &Flows) -> Vec<Plot> {
     all
 }
 
-/// The depth of each queue each time that it changed, the longest first.
+/// Returns the depth over time of up to four link queues, ordered by peak depth, highest first.
 pub fn queues(trace: &Trace, links: &[Link]) -> Vec<Line> {
     let mut depths: BTreeMap<LinkId, Vec<(u64, u64)>> = BTreeMap::new();
     let is_depth = |effect: &str, unit: FateUnit| unit == FateUnit::Bytes && QUEUE.contains(&effect);
@@ -266,7 +270,7 @@ pub fn queues(trace: &Trace, links: &[Link]) -> Vec<Line> {
     lines.into_iter().map(line).collect()
 }
 
-/// How much was used up in all, each time that it grew.
+/// Returns the cumulative use of a resource, as `(time, total)` points.
 fn growth(trace: &Trace, counts: Quantity) -> Vec<(u64, u64)> {
     let mut sum = 0_u64;
     let mut points = vec![(0, 0)];
@@ -285,7 +289,7 @@ fn growth(trace: &Trace, counts: Quantity) -> Vec<(u64, u64)> {
     points
 }
 
-/// Adds a point; the last of one instant counts.
+/// Appends a point, or overwrites the last one if time has not advanced.
 fn put(points: &mut Vec<(u64, u64)>, at: TrueTime, value: u64) {
     match points.last_mut() {
         Some(last) if last.0 >= at.0 => last.1 = value,

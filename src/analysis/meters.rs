@@ -1,35 +1,35 @@
-//! Meters: what messages used up, and how much of something there was at each instant, as the trace's fates tell.
+//! Totals of the resources that messages consumed, computed from the trace's fate entries.
 //!
-//! Faults sign what they count, so that a meter is a sum over the trace and never more or less than what it holds.
-//! Must not know which faults count what.
+//! Faults record each amount in the trace, so a total is simply a sum over it. Must not depend on which
+//! faults record what.
 
 use std::collections::BTreeMap;
 
 use lightcone_engine::base::{LinkId, NodeId};
 use lightcone_engine::sim::{FateEntry, FateUnit, Trace};
 
-/// Where something was used up.
+/// The node or link at which a resource was consumed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Holder {
-    /// At a node: by its processor.
+    /// A node's processor.
     Node(NodeId),
-    /// On a link.
+    /// A network link.
     Link(LinkId),
 }
 
-/// The word for what a fault counted and what it counts it in.
+/// A kind of measurement, as `(effect name, unit)`.
 pub type Kind<'a> = (&'a str, FateUnit);
 
-/// What was used up in all, where and of what kind.
+/// Total resource consumption, by location and kind of measurement.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Meters<'a> {
     totals: BTreeMap<(Holder, &'a str, FateUnit), u64>,
 }
 
 impl<'a> Meters<'a> {
-    /// What one fault counted: the sums of the sizes that it signed, by place and word.
+    /// Sums the amounts that one fault recorded, by location and effect name.
     ///
-    /// Of words that say how much there is, and not how much was used up, the sum means nothing.
+    /// The sum is meaningless for effects that report a level, such as queue depth, rather than consumption.
     pub fn of(trace: &'a Trace, fault: &str) -> Self {
         let mut totals = BTreeMap::new();
         for entry in trace.fates().filter(|entry| entry.fault == fault && entry.unit != FateUnit::None) {
@@ -40,25 +40,27 @@ impl<'a> Meters<'a> {
         Self { totals }
     }
 
-    /// What was used up at one place.
+    /// Returns the total of one kind of measurement at a node or link.
     pub fn at(&self, holder: Holder, (effect, unit): Kind<'_>) -> u64 {
         self.totals.get(&(holder, effect, unit)).copied().unwrap_or(0)
     }
 
-    /// What was used up everywhere.
+    /// Returns the total of one kind of measurement over all nodes and links.
     pub fn total(&self, (effect, unit): Kind<'_>) -> u64 {
         let all = self.totals.iter().filter(|((_, e, u), _)| (*e, *u) == (effect, unit));
         all.fold(0, |sum, (_, size)| sum.saturating_add(*size))
     }
 
-    /// All of it, by place and then by word.
+    /// Iterates over all totals, sorted by location and then by effect name.
     pub fn iter(&self) -> impl Iterator<Item = (Holder, Kind<'a>, u64)> + '_ {
         self.totals.iter().map(|((holder, effect, unit), size)| (*holder, (*effect, *unit), *size))
     }
 }
 
-/// Where a line of fate was signed: on a link, or else at the node. At its own instant a send is its sender's; what is
-/// signed at a node later is the receiver's, since a hop takes time.
+/// Returns the link or node at which a fate entry was recorded.
+///
+/// An entry without a link belongs to the sender if it has the time of the send, and otherwise to the
+/// receiver, because every hop takes time.
 pub fn holder(trace: &Trace, entry: &FateEntry<'_>) -> Holder {
     if let Some(link) = entry.link {
         return Holder::Link(link);

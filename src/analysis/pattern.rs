@@ -1,22 +1,24 @@
-//! Finding a shape that was drawn: events of a trace that stand to one another as those of a small pattern do.
+//! Searches a trace for events with the same causal structure as a small drawn pattern.
 //!
 //! # What a match is
-//! The lanes of a pattern are variables. A match gives each lane a node of its own, each event an event on its lane's
-//! node, and each message a message of its own between those nodes, so that
-//! - a send is the send of its message, a receive is a receive of it, and a message that is lost in the pattern was lost;
-//! - happens-before among the chosen events is exactly that of the pattern: what is ordered there is ordered here in the
-//!   same way, and what is concurrent there is concurrent here. Other events may lie between;
-//! - where a send or an event of a lane has a text, the label of its event contains it, without regard to case. An
-//!   event of one lane alone may be any event of its node; other kinds must be the same.
+//! A pattern's lanes are variables. A match maps each lane to a distinct node, each event to an event on that
+//! node, and each message to a distinct message between the corresponding nodes, so that:
+//! - Sends and receives map to those of the matched message, and a lost message maps to a lost one.
+//! - Happened-before among the matched events is exactly that of the pattern, including which events
+//!   are concurrent. Other events may lie in between.
+//! - If a pattern event other than a receive has a text, the matched label contains it, ignoring case.
+//! - A local pattern event matches any event on its node. Other kinds must be equal.
 //!
-//! Logs often tell a receive and the send that follows it on one line, and several messages that arrive or leave at
-//! once. So receives of a lane and the sends behind them may be one event.
+//! Logs often put a receive and the following send, or several messages, on one line. So a lane's receives
+//! and the sends after them may all match one event.
 //!
-//! One match is kept for each event that can be the pattern's first. Must not know how a pattern is drawn.
+//! One match is reported for each event that can be the pattern's first. Must not depend on how a pattern is
+//! drawn.
 //!
 //! # Sources
-//! Beschastnikh, Liu, Xing, Wang, Brun and Ernst 2020, "Visualizing Distributed System Executions", the structured
-//! search of ShiViz, which matches the arrows alone; here what is concurrent is part of the shape.
+//! Beschastnikh, Liu, Xing, Wang, Brun and Ernst 2020, "Visualizing Distributed System Executions", describes
+//! ShiViz's structured search. That matches only the messages, whereas here concurrency is part of the
+//! pattern.
 
 mod hunt;
 
@@ -29,34 +31,35 @@ use lightcone_words::say;
 use crate::{Causality, Relation};
 use hunt::Hunt;
 
-/// How many events a pattern may have; a send to several counts for each.
+/// The maximum number of events in a pattern. A multicast counts once per message.
 const MAX_ROLES: usize = 16;
 
-/// How many lanes a pattern may have.
+/// The maximum number of lanes (nodes) in a pattern.
 const MAX_LANES: usize = 8;
 
-/// How many events are tried in all before the search gives up.
+/// The maximum number of candidate events to try before the search gives up.
 const MAX_STEPS: u64 = 20_000_000;
 
-/// A shape to be looked for.
+/// A small causal structure of events and messages to search for in a trace.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Pattern {
     lanes: usize,
     roles: Vec<Role>,
-    /// Per message, its ends as lanes, and whether it is lost.
+    /// The pattern's messages, as `(sender's lane, receiver's lane, is lost)`.
     messages: Vec<(usize, usize, bool)>,
-    /// How each role stands to each other; `None` where they are one event of the pattern.
+    /// The causal relation between each pair of roles, or `None` if both belong to the same pattern event.
     relations: Vec<Vec<Option<Relation>>>,
-    /// The roles in the order in which they are given events: the first of the pattern, then what hangs on it.
+    /// The order in which roles are matched: the pattern's first, followed by those connected to earlier
+    /// ones.
     order: Vec<usize>,
 }
 
-/// An event of a pattern, or its part in one message.
+/// One element of a pattern to be matched: an event, or an event's part in one message.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Role {
     lane: usize,
     what: What,
-    /// What the label holds, in lower case.
+    /// The text that the matched event's label must contain, in lower case.
     text: String,
 }
 
@@ -68,7 +71,7 @@ enum What {
     Receive(usize),
 }
 
-/// Why a pattern cannot be looked for, and the way out.
+/// The error for an unusable pattern. Its message says how to fix the pattern.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BadPattern(String);
 
@@ -83,35 +86,35 @@ impl std::error::Error for BadPattern {}
 /// The matches of a pattern.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Matches {
-    /// The first event of each and all of its events, in the order of the trace's events.
+    /// Each match as `(first event, all events)`, sorted by first event.
     found: Vec<(EventId, Vec<EventId>)>,
     is_cut_off: bool,
 }
 
 impl Matches {
-    /// The events that are the first of a match, in order.
+    /// Iterates over the first event of each match, in trace order.
     pub fn first_events(&self) -> impl Iterator<Item = EventId> + '_ {
         self.found.iter().map(|(first, _)| *first)
     }
 
-    /// All events of the match with this first event, in the order in which the pattern has them; an event that plays
-    /// several parts is listed for each.
+    /// Returns the events of the match that starts at `first`, in pattern order. An event that matches
+    /// several pattern elements is repeated.
     pub fn events(&self, first: EventId) -> Option<&[EventId]> {
         let place = self.found.binary_search_by_key(&first, |(first, _)| *first).ok()?;
         Some(&self.found[place].1)
     }
 
-    /// Whether the search gave up, so that there may be more.
+    /// Returns whether the search hit its step limit, so that there may be more matches.
     pub fn is_cut_off(&self) -> bool {
         self.is_cut_off
     }
 }
 
 impl Pattern {
-    /// The shape of a trace.
+    /// Builds a pattern from a small trace.
     ///
     /// # Errors
-    /// A trace without events, or one that is too large for a pattern.
+    /// Fails if the trace has no events, or too many events or nodes.
     pub fn of(shape: &Trace) -> Result<Self, BadPattern> {
         let messages = shape.message_ids().map(|message| {
             let is_lost = shape.state(message) == MessageState::Lost;
@@ -137,7 +140,7 @@ impl Pattern {
         let role = |(event, what): &(EventId, What)| Role {
             lane: shape.node(*event).index(),
             what: *what,
-            // A receive is called as its send is, and in a log it may have another text.
+            // Ignore a receive's label: in the pattern it repeats the send's, but in a log it may differ.
             text: if matches!(what, What::Receive(_)) {
                 String::new()
             } else {
@@ -160,7 +163,8 @@ impl Pattern {
         Hunt::new(self, trace, causality).run(MAX_STEPS)
     }
 
-    /// First what the first event leads to by messages, then what stands on the same lanes, then the rest.
+    /// Chooses the order in which roles are matched. It prefers the other ends of matched messages, then
+    /// roles on matched lanes, then the rest.
     fn order(&self) -> Vec<usize> {
         let mut order = vec![0];
         while order.len() < self.roles.len() {
@@ -180,7 +184,8 @@ impl Pattern {
         order
     }
 
-    /// Whether two roles of one lane, the first before the second in the pattern, may be played by one event.
+    /// Returns whether one event may match both of two roles, of which `first` precedes `second` in the
+    /// pattern.
     fn may_share(&self, first: usize, second: usize) -> bool {
         let (a, b) = (&self.roles[first], &self.roles[second]);
         a.lane == b.lane
@@ -190,7 +195,7 @@ impl Pattern {
             )
     }
 
-    /// Whether the events of two roles stand as the roles do, given how the events stand.
+    /// Returns whether two events with the causal relation `relation` can match the roles `one` and `other`.
     fn fits(&self, one: usize, other: usize, relation: Relation) -> bool {
         match self.relations[one][other] {
             None => true,
@@ -201,7 +206,8 @@ impl Pattern {
     }
 }
 
-/// What an event does: its part in each of its messages, or one part if it has none.
+/// Returns the pattern elements for an event: one per message that it receives or sends, or a single one if
+/// there is none.
 fn parts_of(trace: &Trace, event: EventId) -> Vec<What> {
     let received = trace.message(event).filter(|_| trace.kind(event) == EventKind::Receive);
     let received =

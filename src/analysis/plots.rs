@@ -1,17 +1,17 @@
-//! Plots as plain data: named lines of numbers over a measured axis, to be drawn, read as a table, or taken away.
+//! Plots as plain data, which can be drawn, shown as a table or exported.
 //!
-//! Whatever measures something gives a [`Plot`]; what is shown of it, and how, is others' affair. Numbers are whole,
-//! so that a table and a file say exactly what was counted. Must not know what was measured.
+//! Analyses return a [`Plot`], and leave its presentation to other code. All values are integers, so that
+//! tables and files are exact. Must not depend on what was measured.
 
 use lightcone_engine::base::{Duration, Sort};
 use lightcone_words::{say, translate, translate_formatted};
 
-/// What a number counts.
+/// The unit of the values on a plot's axis.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Quantity {
-    /// Things.
+    /// A plain count.
     Count,
-    /// Hundredths of things: means of whole numbers.
+    /// A count in hundredths, used for averages.
     Hundredths,
     /// Nanoseconds.
     Nanos,
@@ -23,60 +23,60 @@ pub enum Quantity {
     MicroEuros,
 }
 
-/// What runs along an axis.
+/// The title, unit and scale of a plot's axis.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Axis {
-    /// What it is.
+    /// The axis title.
     pub title: &'static str,
-    /// What its numbers count.
+    /// The unit of the values on this axis.
     pub counts: Quantity,
-    /// Whether equal ways are equal ratios.
+    /// Whether the scale is logarithmic rather than linear.
     pub is_logarithmic: bool,
 }
 
-/// How the points of a line belong together.
+/// How the points of a plotted series are drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Form {
-    /// A value holds from its point to the next.
+    /// A step function: each value holds until the next point.
     Steps,
-    /// The same, and the ground below is filled: how many fell between one point and the next.
+    /// A histogram: each value is a filled bar that extends to the next point.
     Bars,
-    /// From point to point; each is a measurement of its own.
+    /// A line that connects separate measurements.
     Curve,
 }
 
-/// A line of a plot.
+/// One named data series of a plot.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Line {
-    /// What it is called.
+    /// The name of the series.
     pub name: String,
-    /// Where it goes along both axes. Steps and bars rise along the first.
+    /// The `(x, y)` points. For steps and bars, they are sorted by `x`.
     pub points: Vec<(u64, u64)>,
 }
 
-/// Lines over a pair of axes.
+/// One or more data series on a shared pair of axes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Plot {
-    /// The name in files: `queues`.
+    /// The plot's name in files, such as `queues`.
     pub id: &'static str,
-    /// What it is called.
+    /// The plot's display title.
     pub title: &'static str,
-    /// What is counted, in a sentence.
+    /// A one-sentence description of what is plotted.
     pub says: &'static str,
-    /// From left to right.
+    /// The horizontal axis.
     pub x: Axis,
-    /// From the bottom up.
+    /// The vertical axis.
     pub y: Axis,
-    /// How points belong together.
+    /// Whether the series are drawn as steps, bars or curves.
     pub form: Form,
-    /// The lines, those that matter most first.
+    /// The data series, most important first.
     pub lines: Vec<Line>,
-    /// How far the first axis goes at least.
+    /// The value that the horizontal axis must at least extend to.
     pub end: u64,
 }
 
 impl Plot {
-    /// The same with its texts in the language in use.
+    /// Translates the plot's texts into the current language.
     #[must_use]
     pub fn translated(mut self) -> Self {
         for text in [&mut self.title, &mut self.says, &mut self.x.title, &mut self.y.title] {
@@ -90,17 +90,17 @@ impl Plot {
 }
 
 impl Axis {
-    /// True time.
+    /// A linear axis of simulated time.
     pub const TIME: Self = Self::linear(say!("flow.time"), Quantity::Nanos);
 
-    /// An axis with equal steps.
+    /// Creates an axis with a linear scale.
     pub const fn linear(title: &'static str, counts: Quantity) -> Self {
         Self { title, counts, is_logarithmic: false }
     }
 }
 
 impl Quantity {
-    /// A number with its unit, its first three digits alone where it has many: `1.5 kB`.
+    /// Formats `value` with its unit, shortening long numbers: `1.5 kB`.
     pub fn show(self, value: u64) -> String {
         match self {
             Self::Count => value.to_string(),
@@ -109,7 +109,7 @@ impl Quantity {
                 let digits = digits.trim_end_matches('0');
                 format!("{}{}{digits}", value / 100, if digits.is_empty() { "" } else { "." })
             }
-            // An axis that begins with "0 ns" and goes on in seconds says more than it knows.
+            // "0 ns" would suggest false precision on an axis that continues in seconds.
             Self::Nanos if value == 0 => "0".to_owned(),
             Self::Nanos => Duration(value).to_string(),
             Self::Bytes => scaled(value, &["B", "kB", "MB", "GB", "TB", "PB", "EB"]),
@@ -118,7 +118,7 @@ impl Quantity {
         }
     }
 
-    /// The unit in which a file has its numbers.
+    /// Returns the name of the unit used in exported files.
     pub const fn unit(self) -> &'static str {
         match self {
             Self::Count => "count",
@@ -131,7 +131,8 @@ impl Quantity {
     }
 }
 
-/// A number by thousands with its first three digits alone, rounded down.
+/// Formats `value` in the largest of `units` that fits, rounded down to three significant digits. Each unit
+/// is 1,000 times the previous one.
 fn scaled(value: u64, units: &[&str]) -> String {
     let (mut whole, mut rest, mut place) = (value, 0, 0);
     while whole >= 1_000 && place + 1 < units.len() {
@@ -146,17 +147,18 @@ fn scaled(value: u64, units: &[&str]) -> String {
     format!("{whole}{}{digits} {}", if digits.is_empty() { "" } else { "." }, units[place])
 }
 
-/// A plot as rows: a number along the first axis, and each line's there, where it has one.
+/// A plot in table form, with one row per `x` value and one column per series.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Rows {
-    /// What the columns are.
+    /// The column headings.
     pub head: Vec<String>,
-    /// The number along the first axis, and of each line in order.
+    /// The rows, each with an `x` value and the value of every series there, if it has one.
     pub rows: Vec<(u64, Vec<Option<u64>>)>,
 }
 
 impl Plot {
-    /// The plot as rows, in the order of the first axis. Steps and bars have a value wherever they have begun.
+    /// Converts the plot to a table sorted by `x`. A step or bar series has a value at every `x` from its
+    /// first point on.
     pub fn rows(&self) -> Rows {
         let mut places: Vec<u64> =
             self.lines.iter().flat_map(|line| &line.points).map(|point| point.0).collect();
@@ -178,8 +180,7 @@ impl Plot {
         }
     }
 
-    /// The plot as comma-separated values (RFC 4180): a line of names with their units, and a line for each row, its
-    /// numbers in full.
+    /// Exports the plot as CSV (RFC 4180), with a header of names and units, and unrounded values.
     pub fn csv(&self) -> String {
         let rows = self.rows();
         let units = std::iter::once(self.x.counts).chain(std::iter::repeat(self.y.counts));
@@ -196,13 +197,13 @@ impl Plot {
         out
     }
 
-    /// Whether there is anything to be seen.
+    /// Returns whether the plot has no non-zero values.
     pub fn is_empty(&self) -> bool {
         self.lines.iter().all(|line| line.points.iter().all(|point| point.1 == 0))
     }
 }
 
-/// A field as RFC 4180 has it: in quotes where a comma, a quote or a new line would be misread.
+/// Quotes a CSV field as RFC 4180 requires if it contains a comma, quote or line break.
 fn quoted(text: &str) -> String {
     match text.contains([',', '"', '\n', '\r']) {
         true => format!("\"{}\"", text.replace('"', "\"\"")),

@@ -1,6 +1,8 @@
-//! Problems that are generated from a seed or set on an author's figure, and mark themselves.
+//! Automatically graded practice problems, generated from a seed or based on an author's figure.
 //!
-//! Each kind's module holds its key, its marker and the test for its trap. Events and messages are indices into the [`Run`].
+//! Each kind's module has its answer key, its grader, and a test that a generated figure contains the kind's
+//! *trap*: a feature that provokes a common mistake. Events and messages are identified by their indices in
+//! the [`Run`].
 
 mod answer;
 mod arrows;
@@ -36,29 +38,29 @@ use self::stamps::Clock;
 pub use self::stamps::{explain_stamp, lamport_slip};
 use crate::lettered::Run;
 
-/// The most events of an author's figure.
+/// The maximum number of events in an author's figure.
 const MAX_EVENTS: usize = 100;
 
-/// What a problem practises.
+/// The topic of a practice problem.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
-    /// Lamport stamps.
+    /// Computing Lamport timestamps.
     Lamport,
-    /// Vector stamps.
+    /// Computing vector timestamps.
     Vector,
-    /// Happens-before.
+    /// Finding the events that are before, after or concurrent with a given one.
     Relation,
-    /// The messages behind given vectors.
+    /// Reconstructing the messages from given vector timestamps.
     Arrows,
-    /// Consistent cuts.
+    /// Recognising and repairing inconsistent cuts.
     Cut,
     /// The channel states of a Chandy–Lamport snapshot.
     Snapshot,
-    /// FIFO, causal and total order.
+    /// Deciding whether messages are delivered in FIFO, causal and total order.
     Delivery,
-    /// Drawing a run with a property.
+    /// Drawing a run that has a given property.
     Construct,
-    /// FIFO, causal and total order, where every message goes to all.
+    /// Deciding whether broadcasts are delivered in FIFO, causal and total order.
     Broadcast,
     /// The hold-back queue of causal multicast.
     Holdback,
@@ -69,7 +71,7 @@ pub enum Kind {
 }
 
 impl Kind {
-    /// The kinds of release 0.5. [`Self::KNOWN`] has the later ones too.
+    /// The problem kinds that existed in release 0.5. [`Self::KNOWN`] also includes the later ones.
     pub const ALL: [Self; 8] = [
         Self::Lamport,
         Self::Vector,
@@ -81,7 +83,7 @@ impl Kind {
         Self::Construct,
     ];
 
-    /// Every kind that has an address.
+    /// All problem kinds that a URL can name.
     pub const KNOWN: [Self; 12] = [
         Self::Lamport,
         Self::Vector,
@@ -97,12 +99,12 @@ impl Kind {
         Self::RaftLogs,
     ];
 
-    /// Whether its picture is a lettered figure. The [`Run`] of another kind has only lanes.
+    /// Returns whether problems of this kind show a space-time diagram. If not, their [`Run`] has only lanes.
     pub fn has_figure(self) -> bool {
         !matches!(self, Self::History | Self::RaftLogs)
     }
 
-    /// Its name in addresses, commands and lessons.
+    /// Returns the kind's name in URLs, commands and lessons.
     pub fn id(self) -> &'static str {
         match self {
             Self::Lamport => "lamport",
@@ -120,29 +122,29 @@ impl Kind {
         }
     }
 
-    /// The kind of this id.
+    /// Returns the problem kind with the given ID, if any.
     pub fn named(id: &str) -> Option<Self> {
         Self::KNOWN.into_iter().find(|kind| kind.id() == id)
     }
 }
 
-/// How large a generated figure is.
+/// The size of a generated problem.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Size {
-    /// For a first try.
+    /// A problem suitable for a first attempt.
     Small,
-    /// As in homework.
+    /// A problem of typical homework size.
     #[default]
     Medium,
-    /// As in an exam.
+    /// A problem of typical exam size.
     Large,
 }
 
 impl Size {
-    /// All sizes, ascending.
+    /// All problem sizes, smallest first.
     pub const ALL: [Self; 3] = [Self::Small, Self::Medium, Self::Large];
 
-    /// Its name in addresses, commands and lessons.
+    /// Returns the size's name in URLs, commands and lessons.
     pub fn id(self) -> &'static str {
         match self {
             Self::Small => "small",
@@ -151,55 +153,58 @@ impl Size {
         }
     }
 
-    /// The size of this id.
+    /// Returns the size with the given ID, if any.
     pub fn named(id: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|size| size.id() == id)
     }
 }
 
-/// A [`Kind`] with its parameters.
+/// What a problem asks the learner to do: a [`Kind`] with its parameters.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Task {
-    /// Give every event its Lamport stamp.
+    /// Give every event its Lamport timestamp.
     Lamport,
-    /// Give every event its vector.
+    /// Give every event its vector timestamp.
     Vector,
-    /// Find all events on one side of this event.
+    /// Find all events that have the given causal relation to the event with this index.
     Relation(Side, usize),
-    /// Find the run's messages, which are hidden.
+    /// Reconstruct the run's hidden messages from the vector timestamps.
     Arrows,
-    /// Judge and repair the cut with these counts.
+    /// Decide whether the cut with these per-lane event counts is consistent, and repair it if not.
     Cut(Vec<usize>),
-    /// Find the messages that are recorded in channels.
+    /// Find the messages that a snapshot records as in flight.
     Snapshot,
-    /// Judge the three orders of delivery.
+    /// Decide whether FIFO, causal and total delivery order hold.
     Delivery,
     /// Extend the run until it has this property.
     Construct(Property),
-    /// Judge the three orders of broadcast.
+    /// Decide whether the broadcasts satisfy FIFO, causal and total order.
     Broadcast,
-    /// Find the arrivals that wait, and until when.
+    /// Find the messages that causal multicast holds back, and when each is delivered.
     Holdback,
-    /// Judge these operations, and give an order or a read that refutes one.
+    /// Decide which consistency levels these operations satisfy, and give a valid ordering or a read that
+    /// rules one out.
     History(Vec<Operation>),
-    /// Find the possible winners and the safe entries of these logs, each a list of terms.
+    /// Find the servers that can win a Raft election, and the entries that can no longer be lost. Each log is
+    /// a list of terms.
     RaftLogs(Vec<Vec<u32>>),
 }
 
-/// A figure and what is asked about it.
+/// A practice problem: a figure and a task about it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Problem {
-    /// The figure, without cuts.
+    /// The run that the figure shows, without any cuts.
     pub run: Run,
-    /// What is asked.
+    /// What the learner is asked to do.
     pub task: Task,
 }
 
 impl Problem {
-    /// A problem on an author's figure. `ask` names the event of `relation`, the cut of `cut` or the property of `construct`.
+    /// Creates a problem from an author's figure. `ask` names the event for `relation`, the cut for `cut`, or
+    /// the property for `construct`.
     ///
     /// # Errors
-    /// Why the figure does not suit the kind, with the way out.
+    /// If the figure does not suit `kind`, returns a message that says why and how to fix it.
     pub fn on_figure(kind: Kind, mut run: Run, ask: &str) -> Result<Self, String> {
         let ask = ask.trim();
         if run.events.len() > MAX_EVENTS {
@@ -238,28 +243,29 @@ impl Problem {
         Ok(Self { run, task })
     }
 
-    /// A problem on an author's history, with the names of its processes.
+    /// Creates a problem from an author's history and the names of its processes.
     ///
     /// # Errors
-    /// If it is not sequential, and no single read is the reason.
+    /// Fails if the history is not sequentially consistent and no single read is the reason.
     pub fn on_history(names: Vec<String>, all: Vec<Operation>) -> Result<Self, String> {
         Ok(Self::on_lanes(names.into_iter(), history::task(all)?))
     }
 
-    /// A problem on an author's logs, of one to [`MAX_SERVERS`] servers with these names.
+    /// Creates a problem from an author's Raft logs, for one to [`MAX_SERVERS`] named servers.
     ///
     /// # Errors
-    /// If the next election alone does not decide which entries are safe.
+    /// Fails if the next election alone does not determine which entries are safe.
     pub fn on_logs(names: Vec<String>, logs: Vec<Vec<u32>>) -> Result<Self, String> {
         Ok(Self::on_lanes(names.into_iter(), raft_logs::task(logs)?))
     }
 
-    /// Whether it is a history without times, whose first question is not asked.
+    /// Returns whether this is a history problem without times, which omits the question about
+    /// linearizability.
     pub fn is_untimed(&self) -> bool {
         matches!(&self.task, Task::History(all) if !has_times(all))
     }
 
-    /// Its kind.
+    /// Returns the problem's kind.
     pub fn kind(&self) -> Kind {
         match self.task {
             Task::Lamport => Kind::Lamport,
@@ -277,7 +283,7 @@ impl Problem {
         }
     }
 
-    /// The answer that a learner starts from.
+    /// Returns the empty answer that a learner starts from.
     pub fn blank(&self) -> Answer {
         let stamps = |entries| Answer::Stamps(vec![vec![None; entries]; self.run.events.len()]);
         match &self.task {
@@ -297,7 +303,7 @@ impl Problem {
         }
     }
 
-    /// A right answer.
+    /// Returns a correct answer.
     pub fn key(&self) -> Answer {
         let figure = Figure::of(&self.run);
         match &self.task {
@@ -326,7 +332,8 @@ impl Problem {
         }
     }
 
-    /// Each event's vector. In `holdback` it counts the multicasts that its process has sent or delivered by then.
+    /// Returns each event's vector timestamp. In a `holdback` problem, it counts the multicasts that the
+    /// event's process has sent or delivered so far.
     pub fn vectors(&self) -> Vec<Vec<u32>> {
         let figure = Figure::of(&self.run);
         if self.task == Task::Holdback {
@@ -335,10 +342,10 @@ impl Problem {
         figure.events().map(|event| Clock::Vector.stamp(&figure, event)).collect()
     }
 
-    /// Marks an answer. Any right one passes.
+    /// Grades an answer. Any correct answer passes, even if it differs from the key.
     ///
     /// # Errors
-    /// The first mistake.
+    /// Returns the first mistake.
     pub fn mark(&self, answer: &Answer) -> Marking {
         let figure = Figure::of(&self.run);
         match (&self.task, Some(answer).filter(|answer| self.fits(answer))) {

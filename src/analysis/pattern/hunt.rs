@@ -1,7 +1,8 @@
-//! The search itself: roles are given events one after the other, and taken back where nothing fits.
+//! The backtracking search that assigns trace events to a pattern's roles.
 //!
-//! The other end of a message is looked up, and on a lane only what lies between its neighbours is tried, so that most
-//! branches end at once. A budget of steps bounds what is left. Must not know where a pattern came from.
+//! The other end of a matched message is looked up directly, and on a lane only the events between a role's
+//! neighbours are tried, so most branches end immediately. A step limit bounds the rest. Must not depend on
+//! where a pattern came from.
 
 use lightcone_engine::base::{EventId, MessageId, NodeId, Sort};
 use lightcone_engine::sim::{EventKind, MessageState, Trace};
@@ -9,12 +10,12 @@ use lightcone_engine::sim::{EventKind, MessageState, Trace};
 use super::{Matches, Pattern, Role, What};
 use crate::Causality;
 
-/// A search on its way.
+/// The state of a backtracking search for a pattern.
 pub(super) struct Hunt<'a> {
     pattern: &'a Pattern,
     trace: &'a Trace,
     causality: &'a Causality,
-    /// The messages that have a send, by their sends.
+    /// The `(send event, message)` pairs of the trace, sorted by event.
     sent: Vec<(EventId, MessageId)>,
     nodes: Vec<Option<NodeId>>,
     events: Vec<Option<EventId>>,
@@ -22,7 +23,7 @@ pub(super) struct Hunt<'a> {
     steps: u64,
 }
 
-/// An event for a role, and the message by which it plays it.
+/// A trace event that might match a role, with the message involved, if any.
 type Candidate = (EventId, Option<MessageId>);
 
 impl<'a> Hunt<'a> {
@@ -42,7 +43,7 @@ impl<'a> Hunt<'a> {
         }
     }
 
-    /// Tries every event as the first.
+    /// Collects the matches by trying every event as the pattern's first.
     pub(super) fn run(mut self, steps_most: u64) -> Matches {
         let mut matches = Matches::default();
         self.steps = steps_most;
@@ -66,8 +67,8 @@ impl<'a> Hunt<'a> {
         self.messages.fill(None);
     }
 
-    /// Gives the role at a place of the order an event if it fits, and all behind it theirs. What was given is kept if
-    /// that succeeds, and taken back otherwise.
+    /// Tries `candidate` for the role at the given position in the matching order, and then matches the
+    /// remaining roles. Keeps the assignments on success, and undoes them otherwise.
     fn take(&mut self, place: usize, candidate: Candidate) -> bool {
         self.steps = self.steps.saturating_sub(1);
         let pattern = self.pattern;
@@ -97,7 +98,7 @@ impl<'a> Hunt<'a> {
         }
     }
 
-    /// A lane is one node, and no two lanes are the same.
+    /// Binds a pattern lane to `node`. Returns `false` if either is already bound to something else.
     fn give_lane(&mut self, lane: usize, node: NodeId) -> bool {
         match self.nodes[lane] {
             Some(known) => known == node,
@@ -109,7 +110,8 @@ impl<'a> Hunt<'a> {
         }
     }
 
-    /// A message is one message between the nodes of its lanes, and no two are the same.
+    /// Binds a pattern message to a trace message, and its lanes to that message's nodes. Returns `false` on
+    /// a conflict.
     fn give_message(&mut self, what: What, message: Option<MessageId>) -> bool {
         let (What::Send(own) | What::Receive(own), Some(message)) = (what, message) else {
             return !matches!(what, What::Send(_) | What::Receive(_));
@@ -129,8 +131,8 @@ impl<'a> Hunt<'a> {
         fits
     }
 
-    /// Whether an event is of the kind and has the words of a role, and stands to the events of other roles as it
-    /// should.
+    /// Returns whether `event` has the role's kind and text, and the right causal relation to all events
+    /// matched so far.
     fn is_like(&self, role: usize, event: EventId) -> bool {
         let Role { what, text, .. } = &self.pattern.roles[role];
         let is_kind = match what {
@@ -145,7 +147,7 @@ impl<'a> Hunt<'a> {
             && (text.is_empty() || self.trace.spoken_label(event).to_lowercase().contains(text.as_str()))
     }
 
-    /// The events that may play a role, by what is known already.
+    /// Returns the events that could match `role`, given the current bindings.
     fn candidates(&self, role: usize) -> Vec<Candidate> {
         let Role { lane, what, .. } = &self.pattern.roles[role];
         let known = match what {
@@ -170,25 +172,27 @@ impl<'a> Hunt<'a> {
         }
     }
 
-    /// The events of a node that lie between those of a role's neighbours on its lane.
+    /// Iterates over the events of `node` that lie between the events matched by the role's neighbours on its
+    /// lane.
     fn between(&self, role: usize, node: NodeId) -> impl Iterator<Item = EventId> + '_ {
         let lane = self.pattern.roles[role].lane;
         let own = |other: usize| {
             let event = self.events[other].filter(|_| self.pattern.roles[other].lane == lane)?;
             Some(self.trace.own_count(event))
         };
-        // Roles of one lane stand in the order of the pattern's events, so that their places say which comes first.
+        // Roles are listed in the order of the pattern's events, so on one lane a smaller index comes first.
         let from = (0..role).filter_map(own).max().unwrap_or(1);
         let to = (role + 1..self.events.len()).filter_map(own).min();
         let to = to.unwrap_or_else(|| self.causality.lane_len(node));
-        // Parts of one event of the pattern have no order among them.
+        // Roles that belong to the same pattern event are unordered.
         let is_part = |other: usize| other != role && self.pattern.relations[role][other].is_none();
         let has_parts = (0..self.events.len()).any(is_part);
         let (from, to) = if has_parts { (1, self.causality.lane_len(node)) } else { (from, to) };
         (from..=to).filter_map(move |own| self.causality.event_at(node, own))
     }
 
-    /// The ways in which an event can play a role: by each of its messages, or as it is.
+    /// Returns the ways in which `event` can match `role`: one per message for a send or receive, and
+    /// otherwise the event alone.
     fn by_message(&self, event: EventId, role: &Role) -> Vec<Candidate> {
         match role.what {
             What::Any | What::Kind(_) => vec![(event, None)],

@@ -1,62 +1,69 @@
-//! A learner's answer, and its stored form: rows divided by commas, of numbers divided by dots. `_` is a blank, and `-` no rows.
+//! A learner's answer to a practice problem, and its serialised form.
+//!
+//! That form is a comma-separated list of rows, each a dot-separated list of numbers. `_` is a blank, and `-`
+//! means no rows.
 
 use super::builder::Builder;
 use super::figure::events_on;
 use super::{Problem, Task, has_times, is_marker, raft_logs};
 use crate::lettered::Run;
 
-/// The bounds of a drawn run, which keep the marking of a hand-in quick.
+/// The maximum number of lanes in a run that a learner draws. This and the following limits keep grading
+/// fast.
 const MAX_LANES: usize = 64;
 const MAX_EVENTS: usize = 200;
 const MAX_COLUMN: u32 = 1_000_000;
 
 type Rows = Vec<Vec<Option<u32>>>;
 
-/// An answer, which may be incomplete.
+/// A learner's answer to a practice problem, which may be incomplete.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Answer {
-    /// The entries of each event's stamp.
+    /// The entries of each event's timestamp. `None` is an entry left blank.
     Stamps(Vec<Vec<Option<u32>>>),
-    /// The chosen events; for a snapshot, the receives of the chosen messages.
+    /// The selected events. In a snapshot problem, these are the receives of the selected messages.
     Events(Vec<usize>),
-    /// The send and the receive of each arrow.
+    /// The drawn messages, as `(send, receive)` event indices.
     Arrows(Vec<(usize, usize)>),
     /// An answer about a cut.
     Cut {
-        /// The verdict on the given cut.
+        /// Whether the learner considers the given cut consistent, or `None` if unanswered.
         is_consistent: Option<bool>,
-        /// The learner's cut.
+        /// The learner's cut, as the number of events inside it on each lane.
         counts: Vec<usize>,
     },
-    /// An answer about delivery.
+    /// An answer about the order of message delivery.
     Delivery {
-        /// The verdicts on FIFO, causal and total order.
+        /// Whether the learner thinks that FIFO, causal and total order hold. `None` is unanswered.
         holds: [Option<bool>; 3],
-        /// The sends of up to two messages that break an order.
+        /// The send events of up to two messages that the learner chose as a counterexample.
         pair: Vec<usize>,
     },
-    /// A drawn run. Its stored form has no names or labels.
+    /// A run that the learner drew. Its serialised form omits names and labels.
     Run(Run),
-    /// Each arrival that waits, and the later arrival on its lane at which it is delivered.
+    /// The held-back messages, each as its arrival and the later arrival on that lane at which it is
+    /// delivered.
     Waits(Vec<(usize, usize)>),
-    /// An answer about a history.
+    /// An answer about a history's consistency.
     History {
-        /// The verdicts on linearizability, sequential and causal consistency.
+        /// Whether the learner considers the history linearizable, sequentially consistent and causally
+        /// consistent. `None` is unanswered.
         holds: [Option<bool>; 3],
-        /// An order of the operations, or if the history is not sequential, a read that refutes it.
+        /// A valid ordering of the operations or, if the history is not sequentially consistent, a read that
+        /// proves this.
         chosen: Vec<usize>,
     },
     /// An answer about Raft's logs.
     Logs {
         /// Whether each server can win an election.
         can_win: Vec<bool>,
-        /// The index, from 1, and the term of each entry that can no longer be lost.
+        /// The `(one-based index, term)` of each log entry that can no longer be lost.
         safe: Vec<(usize, u32)>,
     },
 }
 
 impl Answer {
-    /// The stored form, which is one word.
+    /// Serialises the answer to a string without spaces.
     pub fn to_text(&self) -> String {
         let row = |numbers: &[usize]| numbers.iter().map(|&number| Some(number as u32)).collect::<Vec<_>>();
         let judged = |verdicts: &[Option<bool>], numbers| {
@@ -97,7 +104,7 @@ impl Answer {
 }
 
 impl Problem {
-    /// Reads a stored answer, if it is one to this problem.
+    /// Parses a serialised answer. Returns `None` if it is malformed or does not fit this problem.
     pub fn read_answer(&self, text: &str) -> Option<Answer> {
         let cell = |cell: &str| if cell == "_" { Some(None) } else { cell.parse().ok().map(Some) };
         let rows = text.split(',').filter(|_| text != "-");
@@ -130,7 +137,8 @@ impl Problem {
         self.fits(&answer).then_some(answer)
     }
 
-    /// Whether an answer names only what the figure has, and what the learner can choose.
+    /// Returns whether `answer` is well formed for this problem: it refers only to things that exist and that
+    /// the learner can select.
     pub(super) fn fits(&self, answer: &Answer) -> bool {
         let Run { lanes, events, messages, .. } = &self.run;
         match (&self.task, answer) {
@@ -199,7 +207,8 @@ fn verdicts<const N: usize>(row: &[Option<u32>]) -> Option<[Option<bool>; N]> {
     Some(row.map(|cell| cell.map(|number| number == 1)))
 }
 
-/// Reads the number of lanes, and then each event's lane and column, and the send that it receives.
+/// Parses a drawn run. The first row is the number of lanes, and each further row has an event's lane, its
+/// column and, for a receive, its send.
 fn read_run(rows: &Rows) -> Option<Run> {
     let (head, events) = rows.split_first()?;
     let [lanes @ 0..=MAX_LANES] = numbers(head)?[..] else { return None };

@@ -1,4 +1,4 @@
-//! The kind `arrows`: which messages explain the given vectors.
+//! The `arrows` problem: reconstruct the messages from the given vector timestamps.
 
 use lightcone_words::{say, translated};
 
@@ -6,7 +6,8 @@ use super::figure::Figure;
 use super::stamps::Clock;
 use super::{Marking, Mistake, Row, Slip};
 
-/// Whether every message shows in the vectors, and one raises two entries, so that its sender is not obvious.
+/// Returns whether the figure makes a good problem: every message changes a vector, and one raises several
+/// entries, so that its sender is not obvious.
 pub(super) fn has_trap(figure: &Figure) -> bool {
     let mut raised = figure
         .run
@@ -16,7 +17,8 @@ pub(super) fn has_trap(figure: &Figure) -> bool {
     raised.clone().all(|entries| entries > 0) && raised.any(|entries| entries > 1)
 }
 
-/// If each vector follows from the given vectors of its direct causes, then by induction the arrows give them all.
+/// Grades the drawn messages. If each vector follows from the given vectors of its direct causes, then by
+/// induction the messages explain them all.
 pub(super) fn mark(figure: &Figure, drawn: &[(usize, usize)]) -> Marking {
     if drawn.is_empty() {
         return Mistake::unfinished(translated!("practice.arrows.unfinished"));

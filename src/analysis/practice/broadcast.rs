@@ -1,4 +1,5 @@
-//! The kind `broadcast`: the orders of `delivery`, where every message goes to all, its sender too.
+//! The `broadcast` problem: a variant of `delivery` in which every message goes to all processes, including
+//! its sender.
 
 use lightcone_words::{say, translated};
 
@@ -6,7 +7,8 @@ use super::figure::Figure;
 use super::{Marking, Order, Slip, Task, delivery};
 use crate::lettered::Run;
 
-/// The first send that misses a lane or reaches it twice, with that lane. Its own lane needs so many copies.
+/// Returns the first `(send, lane)` for which the lane does not receive the message exactly once. The
+/// sender's own lane must instead receive it `own_copies` times.
 pub(super) fn stray(figure: &Figure, own_copies: usize) -> Option<(usize, usize)> {
     let messages = &figure.run.messages;
     let is_stray = |&(send, lane): &(usize, usize)| {

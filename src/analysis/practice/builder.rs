@@ -1,20 +1,22 @@
-//! Builds a run event by event, and chooses columns in which no arrow runs through an event.
+//! Builds a run event by event, choosing columns so that no arrow passes through an event.
 
 use lightcone_engine::base::Sort;
 
 use crate::lettered::{Event, Message, Run};
 
-/// How many columns an event may give way.
+/// The maximum number of columns by which an event is shifted to avoid a collision.
 const MAX_SHIFT: u32 = 4;
 
-/// The most columns that an arrow may take for each lane that it crosses. A flatter one grazes its neighbours.
+/// The maximum number of columns that an arrow may span per lane crossed. A flatter arrow would graze
+/// neighbouring events.
 const MAX_SLOPE: u32 = 5;
 
-/// The most columns of a message to its own sender, whose bend has to clear the events between.
+/// The maximum number of columns spanned by a message to its own sender, whose arc must clear the events in
+/// between.
 const MAX_LOOP: u32 = 3;
 
 pub(super) struct Builder {
-    /// Its events are in the order in which they were added.
+    /// The run being built, with its events in insertion order.
     run: Run,
 }
 
@@ -24,7 +26,8 @@ impl Builder {
         Self { run: Run { lanes, events: Vec::new(), messages: Vec::new(), cuts: Vec::new() } }
     }
 
-    /// Adds an event at least `delay` columns later than it could be. It may receive a send's message, with a label.
+    /// Adds an event at least `delay` columns after its earliest possible one, and returns its index.
+    /// `receives` is the send and label of the message that it receives, if any.
     pub fn add(&mut self, lane: usize, receives: Option<(usize, &str)>, delay: u32) -> usize {
         let events = &self.run.events;
         let causes =
@@ -37,7 +40,7 @@ impl Builder {
         event
     }
 
-    /// Adds an event in a given column.
+    /// Adds an event in the column `at`, and returns its index.
     pub fn put(&mut self, lane: usize, at: u32, receives: Option<(usize, &str)>) -> usize {
         let to = self.run.events.len();
         self.run.events.push(Event { name: String::new(), lane, at });
@@ -45,14 +48,15 @@ impl Builder {
         to
     }
 
-    /// Whether an arrow crosses a lane less than a column from an event, or half a column if the arrow is steep.
+    /// Returns whether an arrow crosses a lane less than one column from an event, or half a column for a
+    /// steep arrow.
     fn has_collision(&self) -> bool {
         self.run.messages.iter().any(|message| {
             let (from, to) = (&self.run.events[message.from], &self.run.events[message.to]);
             let (lanes, columns) = (from.lane.abs_diff(to.lane) as u32, to.at - from.at);
             let crossed = from.lane.min(to.lane) + 1..from.lane.max(to.lane);
             self.run.events.iter().filter(|event| crossed.contains(&event.lane)).any(|event| {
-                // In columns times `lanes`, which keeps the crossing whole.
+                // Columns are scaled by `lanes` so that the crossing point is an integer.
                 let crossing = from.at * lanes + columns * from.lane.abs_diff(event.lane) as u32;
                 let distance = crossing.abs_diff(event.at * lanes);
                 if columns < lanes { 2 * distance < lanes } else { distance < lanes }
@@ -60,7 +64,8 @@ impl Builder {
         })
     }
 
-    /// The run, if it is easy to read, has a message on every lane, and fits into so many columns with none empty.
+    /// Returns the finished run if it is legible, has a message on every lane, and fits into `columns`
+    /// columns without gaps.
     pub fn finish_within(self, columns: u32) -> Option<Run> {
         let Run { lanes, events, messages, .. } = &self.run;
         let ends = || messages.iter().map(|message| (&events[message.from], &events[message.to]));
@@ -76,13 +81,13 @@ impl Builder {
         is_good.then(|| self.finish())
     }
 
-    /// The run, sorted by columns and lettered lane by lane.
+    /// Names the events lane by lane, sorts them by column, and returns the run.
     pub fn finish(self) -> Run {
         let mut run = self.run;
         let mut order: Vec<usize> = (0..run.events.len()).collect();
         order.order_by_key(|&event| (run.events[event].lane, event));
         for (place, &event) in order.iter().enumerate() {
-            // Without l and o, which look like digits.
+            // Skip l and o, which look like digits.
             run.events[event].name = name("abcdefghijkmnpqrstuvwxyz", place);
         }
         order.order_by_key(|&event| (run.events[event].at, event));
@@ -99,7 +104,7 @@ impl Builder {
     }
 }
 
-/// A letter, with a number once all are used.
+/// Returns the letter with the given index, adding a numeric suffix once `letters` is exhausted.
 fn name(letters: &str, place: usize) -> String {
     let (round, letter) = (place / letters.len(), &letters[place % letters.len()..][..1]);
     if round == 0 { letter.to_owned() } else { format!("{letter}{}", round + 1) }

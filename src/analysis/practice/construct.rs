@@ -1,4 +1,4 @@
-//! The kind `construct`: a ladder of properties, for each of which the learner draws a run.
+//! The `construct` problem: draw a run for each of a series of increasingly difficult properties.
 
 use lightcone_words::{say, translated};
 
@@ -7,28 +7,28 @@ use super::figure::{Figure, events_on, id};
 use super::{Kind, Marking, Mistake, Order, Slip, delivery, is_misleading};
 use crate::lettered::Run;
 
-/// What a drawn run has to show.
+/// A property that the learner's drawn run must have.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Property {
     /// An event is concurrent with both ends of a message.
     Concurrent,
     /// Two events are ordered only through two or more messages.
     Relay,
-    /// An event has a lower Lamport stamp than another, and is not before it.
+    /// An event has a lower Lamport timestamp than another, but did not happen before it.
     LowerStamp,
-    /// FIFO order is broken.
+    /// FIFO order is violated.
     NotFifo,
-    /// An event has the vector (2, 3, 2).
+    /// An event has the vector timestamp (2, 3, 2).
     Vector,
-    /// Three lanes have two events each, and no events are concurrent.
+    /// At least three lanes have two or more events each, and no two events are concurrent.
     OneChain,
     /// FIFO order holds and causal order does not.
     FifoNotCausal,
-    /// An event with the Lamport stamp 4 has at least seven events before it.
+    /// An event with Lamport timestamp 4 has at least seven events in its causal past.
     WidePast,
     /// Causal order holds and total order does not.
     CausalNotTotal,
-    /// FIFO and total order hold, and two processes receive the same pair against causal order.
+    /// FIFO and total order hold, and two processes both receive the same two messages out of causal order.
     TotalNotCausal,
 }
 
@@ -37,7 +37,7 @@ const WIDE_STAMP: u64 = 4;
 const WIDE_PAST: usize = 7;
 
 impl Property {
-    /// The ladder, easiest first.
+    /// All properties, easiest first.
     pub const ALL: [Self; 10] = [
         Self::Concurrent,
         Self::Relay,
@@ -51,7 +51,7 @@ impl Property {
         Self::TotalNotCausal,
     ];
 
-    /// Its name in lessons and JSON.
+    /// Returns the property's name in lessons and JSON.
     pub fn id(self) -> &'static str {
         match self {
             Self::Concurrent => "concurrent",
@@ -67,7 +67,8 @@ impl Property {
         }
     }
 
-    /// The seeds 1 to 10 climb the ladder, and the others repeat it.
+    /// Returns the property for a seed. Seeds 1 to 10 select them in order of difficulty, and the sequence
+    /// then repeats.
     pub fn of_seed(seed: u64) -> Self {
         Self::ALL[((seed % 10 + 9) % 10) as usize]
     }
@@ -77,7 +78,7 @@ impl Property {
         found.ok_or_else(|| say!("practice.figure.property", ids = Self::ALL.map(Self::id).join(", ")))
     }
 
-    /// The kind whose rule applies to it.
+    /// Returns the problem kind that teaches the rule behind this property.
     pub fn topic(self) -> Kind {
         match self {
             Self::Concurrent | Self::Relay | Self::OneChain => Kind::Relation,
@@ -89,14 +90,14 @@ impl Property {
         }
     }
 
-    /// Empty lanes, as many as it takes.
+    /// Returns the learner's starting figure: as many empty lanes as the property needs.
     pub(super) fn start(self) -> Run {
         Builder::new(self.example().lanes.len()).finish()
     }
 
-    /// A run that has it.
+    /// Returns an example run that has this property.
     pub(super) fn example(self) -> Run {
-        // Each event's lane, and the place in this list of the send that it receives.
+        // Each event's lane and, for a receive, the index of its send in this list.
         let events: &[(usize, Option<usize>)] = match self {
             Self::Concurrent => &[(0, None), (1, Some(0)), (2, None)],
             Self::Relay => &[(0, None), (1, Some(0)), (1, None), (2, Some(2))],
@@ -133,7 +134,8 @@ impl Property {
         builder.finish()
     }
 
-    /// The events by which a run has it, the chief one first. A chain through all events has none to single out.
+    /// Returns the events which show that `run` has this property, the most important first. Empty for
+    /// `OneChain`, which involves all events.
     #[doc(hidden)]
     pub fn witness(self, run: &Run) -> Vec<usize> {
         let figure = &Figure::of(run);
@@ -228,7 +230,7 @@ fn is_apart(figure: &Figure, one: usize, other: usize) -> bool {
     one != other && !figure.before(one, other) && !figure.before(other, one)
 }
 
-/// An event, and the send and receive with both of which it is concurrent.
+/// Finds an event that is concurrent with both ends of a message, and returns `[event, send, receive]`.
 fn bystander(figure: &Figure) -> Option<[usize; 3]> {
     figure.run.messages.iter().find_map(|message| {
         let (from, to) = (message.from, message.to);

@@ -1,4 +1,4 @@
-//! The kind `cut`: whether a cut is consistent, and the latest consistent one before it.
+//! The `cut` problem: decide whether a cut is consistent, and find the largest consistent cut within it.
 
 use lightcone_engine::base::EventId;
 use lightcone_engine::sim::Trace;
@@ -9,7 +9,7 @@ use super::{Marking, Mistake, Size, Slip, Task};
 use crate::lettered::Run;
 use crate::{Causality, Frontier};
 
-/// The task on the cut of this name, or on the first.
+/// Creates the task for the cut called `name`, or for the first cut if `name` is empty.
 pub(super) fn task(run: &Run, name: &str) -> Result<Task, String> {
     match run.cuts.iter().find(|cut| name.is_empty() || cut.name == name) {
         Some(cut) => {
@@ -32,12 +32,15 @@ pub(super) fn reduced(figure: &Figure, counts: &[usize]) -> Vec<usize> {
     frontier(counts).reduced(&figure.causality).counts().iter().map(|&count| count as usize).collect()
 }
 
-/// The ends of the first message that is sent inside and received outside.
+/// Returns the send and receive of the first message that is sent inside `cut` and received outside.
 fn in_flight(trace: &Trace, cut: &Frontier) -> Option<[EventId; 2]> {
     cut.in_flight(trace).find_map(|transit| Some([transit.sent, transit.received?]))
 }
 
-/// Whether a harmless message crosses the right cut. Except in a small figure, giving up the orphans must also make a new one.
+/// Returns whether the given cut makes a good problem with the wanted verdict `is_consistent`.
+///
+/// A message in flight must cross the correct cut. Except in a small figure, removing an inconsistent cut's
+/// orphans (receives whose send is outside) must also create a new orphan.
 pub(super) fn has_trap(figure: &Figure, given: &[usize], is_consistent: bool, size: Size) -> bool {
     let right = reduced(figure, given);
     let mut without_orphans = given.to_vec();
@@ -62,10 +65,12 @@ pub(super) fn mark(figure: &Figure, given: &[usize], verdict: Option<bool>, coun
     mark_moved(figure, given, counts)
 }
 
-/// Marks a verdict on a cut through any trace. `name` names a message by its send and receive.
+/// Grades a learner's claim that a cut through any trace is or is not consistent. `name` describes a message,
+/// given its send and receive.
 ///
 /// # Errors
-/// The message that refutes the verdict, or that probably led to it.
+/// Returns a mistake that points to the message which disproves the claim, or which probably misled the
+/// learner.
 pub fn mark_verdict(
     trace: &Trace,
     causality: &Causality,

@@ -1,4 +1,5 @@
-//! The kind `delivery`: FIFO, causal and total order. A receive is the delivery, and a multicast is known by its send.
+//! The `delivery` problem: decide whether FIFO, causal and total order hold. A receive counts as delivery,
+//! and a multicast is identified by its send event.
 
 use lightcone_words::{say, translated};
 
@@ -8,7 +9,7 @@ use super::{Answer, Marking, Mistake, Slip, Task};
 /// A guarantee about the order of delivery.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Order {
-    /// Messages of one sender arrive as they were sent.
+    /// Messages from the same sender arrive in the order in which they were sent.
     Fifo,
     /// No message arrives ahead of one whose send happened before its own.
     Causal,
@@ -39,7 +40,7 @@ pub(super) fn pairs(figure: &Figure) -> Vec<Pair> {
 }
 
 impl Pair {
-    /// The same messages at a process that receives them the other way round.
+    /// Finds another process that receives the same two messages in the opposite order.
     fn reversed(self, figure: &Figure, all: &[Self]) -> Option<Self> {
         all.iter().copied().find(|other| {
             other.sends == [self.sends[1], self.sends[0]]
@@ -47,7 +48,7 @@ impl Pair {
         })
     }
 
-    /// Whether the message that is drawn as sent later arrives first.
+    /// Returns whether the message whose send is in the later column arrives first.
     pub fn overtakes(self, figure: &Figure) -> bool {
         figure.run.events[self.sends[0]].at > figure.run.events[self.sends[1]].at
     }
@@ -58,10 +59,10 @@ impl Pair {
 }
 
 impl Order {
-    /// All, in the order of an answer's verdicts.
+    /// All delivery guarantees, in the order in which an answer lists them.
     pub const ALL: [Self; 3] = [Self::Fifo, Self::Causal, Self::Total];
 
-    /// The pairs that break it.
+    /// Returns the pairs of messages that violate this guarantee.
     pub(super) fn violations(self, figure: &Figure) -> Vec<Pair> {
         let all = pairs(figure);
         let breaks = |pair: &Pair| {
@@ -75,7 +76,7 @@ impl Order {
         all.iter().copied().filter(breaks).collect()
     }
 
-    /// Marks the claim that it holds, or that it does not.
+    /// Grades the learner's claim that this guarantee does or does not hold.
     pub(super) fn mark(self, figure: &Figure, holds: bool) -> Marking {
         match (holds, self.violations(figure).first()) {
             (true, Some(pair)) => Err(self.why_broken(figure, *pair)),
@@ -144,7 +145,8 @@ pub(super) fn task(figure: &Figure) -> Result<Task, String> {
     }
 }
 
-/// Whether exactly these orders hold, and a message overtakes another even if all do.
+/// Returns whether exactly the guarantees marked in `holds` are satisfied, and some message visibly overtakes
+/// another.
 pub(super) fn has_trap(figure: &Figure, holds: [bool; 3]) -> bool {
     Order::ALL.iter().zip(holds).all(|(order, holds)| order.violations(figure).is_empty() == holds)
         && pairs(figure).iter().any(|pair| pair.overtakes(figure))

@@ -1,4 +1,4 @@
-//! A lettered run with its happens-before, by the indices of its events.
+//! A problem's run together with its happened-before relation, addressed by event index.
 
 use std::ops::Range;
 
@@ -18,7 +18,7 @@ pub(super) fn id(event: usize) -> EventId {
     EventId(event as u32)
 }
 
-/// The events of a lane, in order.
+/// Iterates over the indices of a lane's events, in order.
 pub(super) fn events_on(run: &Run, lane: usize) -> impl Iterator<Item = usize> {
     (0..run.events.len()).filter(move |&event| run.events[event].lane == lane)
 }
@@ -41,7 +41,7 @@ impl<'a> Figure<'a> {
         &self.run.events[event].name
     }
 
-    /// The names of events, lane by lane.
+    /// Returns the names of `events` as a comma-separated list, sorted by lane.
     pub fn names(&self, events: &[usize]) -> String {
         let mut events = events.to_vec();
         events.order_by_key(|&event| (self.lane(event), event));
@@ -52,7 +52,7 @@ impl<'a> Figure<'a> {
         events.iter().map(|&event| self.name(event)).collect::<Vec<_>>().join(separator)
     }
 
-    /// Such as `a → e → f`.
+    /// Formats `events` as a path, such as `a → e → f`.
     pub fn path(&self, events: &[usize]) -> String {
         self.joined(events, "\u{a0}→\u{a0}")
     }
@@ -69,7 +69,7 @@ impl<'a> Figure<'a> {
         self.trace.previous(id(event)).map(EventId::index)
     }
 
-    /// The send of the message that an event receives.
+    /// Returns the matching send, if `event` is a receive.
     pub fn send_of(&self, event: usize) -> Option<usize> {
         self.run.messages.iter().find(|message| message.to == event).map(|message| message.from)
     }
@@ -78,7 +78,8 @@ impl<'a> Figure<'a> {
         self.causality.before(id(first), id(second))
     }
 
-    /// A shortest chain of causes between two events, in whichever direction it runs. Empty if they are concurrent.
+    /// Returns a shortest causal chain between two events, in whichever direction it runs. Empty if they are
+    /// concurrent.
     pub fn chain(&self, one: usize, other: usize) -> Vec<usize> {
         let chain = self.causality.chain(&self.trace, id(one.min(other)), id(one.max(other)));
         chain.into_iter().flatten().map(EventId::index).collect()
