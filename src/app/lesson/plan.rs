@@ -1,28 +1,29 @@
-//! Playback in event time: each event gets its moment, and what lies between two is never long.
+//! Plans event-paced playback, which shows each event for a moment and compresses the gaps between events.
 //!
-//! Must not know what time it is: how much has passed is an argument.
+//! Must not read a clock: the elapsed time is passed in.
 
 use lightcone_engine::base::{Duration, TrueTime};
 
-/// How long an event is seen at least before the next one comes.
+/// Minimum playback time for which an event is shown before the next one.
 const EVENT: Duration = Duration::millis(350);
-/// How much longer the longest stretch without events takes.
+/// Extra playback time for the longest gap between events. Shorter gaps get proportionally less.
 const IDLE: Duration = Duration::millis(250);
-/// In a whole playback, the time that is shared among the stretches by their true lengths.
+/// Playback time that `Plan::whole` divides among the gaps between events in proportion to their simulated
+/// length.
 const TO_SCALE: Duration = Duration::millis(1_500);
-/// How long the way to the last event takes at least.
+/// Minimum playback time of the interval that leads up to the last event.
 const DECISIVE: Duration = Duration::millis(1_100);
 
-/// When which instant of a run is shown.
+/// A mapping from elapsed playback time to simulation time.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Plan {
-    /// So long after the beginning this instant is shown; between two of them time runs evenly.
+    /// Pairs of (playback time, simulation time), between which the plan interpolates linearly.
     knots: Vec<(Duration, TrueTime)>,
 }
 
 impl Plan {
-    /// Plays what happens after `from`, up to `to`: `events` are the instants at which something happens, in order. Where
-    /// that takes longer than `most`, it begins later, with the last stretch that fits.
+    /// Plans the playback from `from` to `to`, given the sorted event times. If that would exceed the maximum
+    /// duration, only the final part is played.
     pub fn new(
         events: impl IntoIterator<Item = TrueTime>,
         from: TrueTime,
@@ -39,7 +40,7 @@ impl Plan {
         }
         let fitting = (most.0 / (EVENT.0 + IDLE.0)) as usize;
         let mut beats = beats.split_off(beats.len().saturating_sub(fitting));
-        // What lies behind the last event passes as a stretch without one.
+        // The time after the last event is played like a gap between events.
         if beats.last().is_some_and(|last| *last < to) {
             beats.push(to);
         }
@@ -49,7 +50,7 @@ impl Plan {
         for (place, beat) in beats.iter().enumerate() {
             if let Some(before) = place.checked_sub(1) {
                 let idle = u128::from(beat.since(beats[before]).0) * u128::from(IDLE.0) / u128::from(longest);
-                // Before the first event there is none that wants to be seen.
+                // Before the first event there is no event to linger on.
                 let is_first = before == 0 && beats[0] == from && !begins_at_event;
                 let event = if is_first { Duration::ZERO } else { EVENT };
                 at = at + event + Duration(idle as u64);
@@ -59,7 +60,8 @@ impl Plan {
         Self { knots }
     }
 
-    /// Plays all from `from` to `to`, in a time between `least` and `most`. The way to the last event takes longest.
+    /// Plans the playback of everything from `from` to `to` within the given minimum and maximum duration.
+    /// The interval before the last event gets the most time.
     pub fn whole(
         events: &[TrueTime],
         from: TrueTime,
@@ -97,28 +99,28 @@ impl Plan {
         Self { knots }
     }
 
-    /// The instant with which it ends.
+    /// Returns the simulation time at which playback ends.
     pub fn end(&self) -> TrueTime {
         self.instant(self.length())
     }
 
-    /// Time runs evenly from one instant to another.
+    /// Plans a playback from `from` to `to` at constant speed, lasting `length`.
     pub fn even(from: TrueTime, to: TrueTime, length: Duration) -> Self {
         let end = if from < to { length } else { Duration::ZERO };
         Self { knots: vec![(Duration::ZERO, from), (end, to)] }
     }
 
-    /// How long it takes.
+    /// Returns the total playback duration.
     pub fn length(&self) -> Duration {
         self.knots.last().map_or(Duration::ZERO, |(at, _)| *at)
     }
 
-    /// The instant with which it begins.
+    /// Returns the simulation time at which playback starts.
     pub fn start(&self) -> TrueTime {
         self.knots.first().map_or(TrueTime::ZERO, |(_, instant)| *instant)
     }
 
-    /// The instant that is shown after so much time.
+    /// Returns the simulation time to display after playing for `passed`.
     pub fn instant(&self, passed: Duration) -> TrueTime {
         let next = self.knots.partition_point(|(at, _)| *at <= passed);
         let (Some(before), Some(after)) = (next.checked_sub(1), self.knots.get(next)) else {

@@ -1,9 +1,11 @@
-//! *Make a problem*: what can be asked about a figure, and the lesson file that asks it.
+//! The *Make a problem* feature, which lists the questions that can be asked about a figure and generates a
+//! lesson file for one.
 
 use lightcone_analysis::lettered::Run;
 use lightcone_analysis::practice::{Kind, Problem, Property, Side, Task};
 
-/// The values of `ask` that a figure offers for a kind, each with its label. The first is the default.
+/// Returns the possible `ask` values for a problem of this kind on a figure, as (value, label) pairs. The
+/// first is the default.
 pub fn asks(kind: Kind, run: &Run) -> Vec<(String, String)> {
     match kind {
         Kind::Relation => relations(run),
@@ -28,7 +30,7 @@ fn relations(run: &Run) -> Vec<(String, String)> {
     all
 }
 
-/// A lesson of one step, which poses a problem on the figure with this source.
+/// Generates a one-step lesson file that poses `problem` on the figure with the given source.
 pub fn write(problem: &Problem, source: &str, ask: &str) -> String {
     let kind = problem.kind();
     let ticks = source.split(|sign| sign != '`').map(str::len).max().unwrap_or(0);

@@ -1,5 +1,5 @@
-//! How far a learner has come: which steps of which lessons are done, and what was answered. It outlives the visit as a
-//! short line for each lesson, which names the steps by their ids.
+//! A learner's progress: the completed steps of each lesson, and the answers given. It is persisted as one
+//! short line per lesson, which refers to steps by ID.
 
 mod evidence;
 mod first_answers;
@@ -11,60 +11,62 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use records::Record;
 
-/// In a lesson's line, the word before the retired steps.
+/// Separates the current steps from the retired ones in a lesson's stored progress.
 const RETIRED: &str = "|";
 
-/// In a lesson's line, what precedes the release in which the work began.
+/// Precedes the name of the release in which work began, in a lesson's stored progress.
 const ORIGIN: &str = " @";
 
-/// How far a learner has come in all lessons.
+/// A learner's progress in all lessons.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Progress {
     ways: BTreeMap<String, Way>,
-    /// The ids of the steps that a way counts by place. Without them its places are released step numbers.
+    /// The step IDs of each lesson, by step index. Without an entry, a lesson's indices refer to its released
+    /// step numbers.
     ids: BTreeMap<String, Vec<String>>,
-    /// The done steps that a lesson no longer has: the id of each, and whether its answer was wrong.
+    /// Completed steps that have since been removed from each lesson, as (step ID, whether the answer was
+    /// wrong).
     retired: BTreeMap<String, Vec<(String, bool)>>,
-    /// What the learner did, by `LESSON/STEP`.
+    /// The grading evidence of each step, keyed by `LESSON/STEP`.
     evidence: BTreeMap<String, String>,
-    /// The first answers, by the same keys.
+    /// The first answer given to each question, keyed by `LESSON/STEP`.
     first_answers: BTreeMap<String, String>,
-    /// The release in which the work on a lesson began, where its steps no longer tell.
+    /// The release in which work on each lesson began, if that cannot be inferred from the stored steps.
     origins: BTreeMap<String, usize>,
 }
 
-/// How far a learner has come in one lesson.
+/// The learner's progress through one lesson.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Way {
-    /// The step that was shown last.
+    /// The index of the most recently shown step.
     pub at: usize,
-    /// How many steps there are; 0 before the lesson was begun.
+    /// The number of steps in the lesson, or 0 if it has not been started.
     pub steps: usize,
-    /// The steps that are done.
+    /// The indices of the completed steps.
     pub done: BTreeSet<usize>,
-    /// Those of them whose last answer was wrong.
+    /// The indices of the completed steps whose most recent answer was wrong.
     pub missed: BTreeSet<usize>,
 }
 
 impl Way {
-    /// Whether all steps are done and no answer is wrong any more.
+    /// Returns whether all steps are completed and no wrong answers remain.
     pub fn is_passed(&self) -> bool {
         self.is_done() && self.missed.is_empty()
     }
 
-    /// Whether all steps are done.
+    /// Returns whether all steps are completed.
     pub fn is_done(&self) -> bool {
         self.steps > 0 && self.done.len() >= self.steps
     }
 }
 
 impl Progress {
-    /// How far the lesson about this scene is.
+    /// Returns the progress in the lesson whose ID is `scene`.
     pub fn way(&self, scene: &str) -> Way {
         self.ways.get(scene).cloned().unwrap_or_default()
     }
 
-    /// A lesson with so many steps is begun, or taken up. Where it has become shorter, what is gone is forgotten.
+    /// Starts or resumes a lesson with `steps` steps. Progress in steps beyond that count is discarded.
     pub fn begin(&mut self, scene: &str, steps: usize) {
         let way = self.ways.entry(scene.to_owned()).or_default();
         way.steps = steps;
@@ -72,8 +74,10 @@ impl Progress {
         way.missed.retain(|step| *step < steps);
     }
 
-    /// A lesson's line: the id of each step, with `>` before the one that was shown last, and behind it `+` if it is done or
-    /// `!` if its answer was wrong. Retired steps follow a `|`. `None` until the lesson is begun.
+    /// Serialises a lesson's progress as one line, or returns `None` if the lesson has not been started.
+    ///
+    /// The line lists the step IDs. A leading `>` marks the most recently shown step, a trailing `+` a
+    /// completed step, and a trailing `!` a wrong answer. Retired steps follow a `|`.
     pub fn store(&self, scene: &str) -> Option<String> {
         self.ids.get(scene)?;
         let records = self.records(scene);
@@ -86,7 +90,7 @@ impl Progress {
         Some(line)
     }
 
-    /// Takes up a line that [`Progress::store`] wrote.
+    /// Restores a lesson's progress from a line written by [`Progress::store`].
     pub fn restore(&mut self, scene: &str, line: &str) {
         let (line, release) = line.split_once(ORIGIN).unwrap_or((line, ""));
         self.set_stored_origin(scene, release);
@@ -98,12 +102,13 @@ impl Progress {
         );
     }
 
-    /// This step is shown.
+    /// Records `step` as the lesson's most recently shown step.
     pub fn at(&mut self, scene: &str, step: usize) {
         self.ways.entry(scene.to_owned()).or_default().at = step;
     }
 
-    /// A step is done; whether its answer was right, if it asked for one. The last answer counts.
+    /// Marks a step as completed. `is_right` is whether the answer was correct, or `None` if the step has no
+    /// question. Only the latest answer counts.
     pub fn done(&mut self, scene: &str, step: usize, is_right: Option<bool>) {
         let way = self.ways.entry(scene.to_owned()).or_default();
         way.done.insert(step);
@@ -114,15 +119,15 @@ impl Progress {
         };
     }
 
-    /// A lesson's line by places, as it was stored before steps had ids: where the learner is, how many steps there are, and
-    /// each step that is done, with a sign if its answer was wrong.
+    /// Serialises a lesson's progress in the legacy index-based format, such as `2/5 0! 1`. This gives the
+    /// current step, the step count and the completed steps, with `!` after a wrong answer.
     pub fn write(&self, scene: &str) -> String {
         let way = self.way(scene);
         let step = |step: &usize| format!(" {step}{}", if way.missed.contains(step) { "!" } else { "" });
         format!("{}/{}{}", way.at, way.steps, way.done.iter().map(step).collect::<String>())
     }
 
-    /// Takes up a line by places. What makes no sense is left out.
+    /// Restores a lesson's progress from the legacy index-based format, ignoring malformed parts.
     pub fn read(&mut self, scene: &str, line: &str) {
         let mut words = line.split_whitespace();
         let place = words.next().and_then(|word| word.split_once('/'));
@@ -132,7 +137,7 @@ impl Progress {
         };
         let mut way = Way { at, steps, ..Way::default() };
         for word in words {
-            // Earlier pages wrote the answer behind a `=`, and not whether it was right.
+            // Earlier releases stored the chosen answer after a `=`, but not whether it was correct.
             let step = word.split(['=', '!']).next().and_then(|step| step.parse().ok());
             let Some(step) = step.filter(|step| *step < steps) else { continue };
             way.done.insert(step);
@@ -185,7 +190,7 @@ mod tests {
     #[test]
     fn progress_follows_steps_that_were_moved_added_and_deleted() {
         let mut progress = Progress::default();
-        // Released: silence retry keys key-window write-order absolute summary.
+        // The released steps were: silence retry keys key-window write-order absolute summary.
         progress.read("thruster", "3/7 0! 1 2");
         assert_eq!(progress.store("thruster"), None);
         progress.follow("thruster", &thruster("tap silence keys evict summary"));

@@ -1,4 +1,4 @@
-//! Routes the quiz about the run on screen, and words its status.
+//! Handles quiz messages for the current run, and sets the status text.
 
 use lightcone_analysis::quiz::{Kind, Question};
 use lightcone_engine::base::EventId;
@@ -6,38 +6,39 @@ use lightcone_words::say;
 
 use crate::{Model, screen};
 
-/// What is asked about any run for which a lesson names nothing.
+/// The kinds of question asked when the lesson specifies none.
 const USUAL: [Kind; 5] = [Kind::Relation, Kind::Number, Kind::Cut, Kind::Relation, Kind::Relation];
 
-/// What a learner does in a quiz.
+/// A message that starts, answers or ends a quiz.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Quizzing {
-    /// Ask me, or ask the next question, about these events.
+    /// Starts a quiz about these events, or asks its next question.
     Ask(Vec<EventId>),
-    /// This answer, counted from 0.
+    /// Gives the answer with this zero-based index.
     Answer(usize),
-    /// Enough.
+    /// Ends the quiz.
     End,
 }
 
 impl Model {
-    /// What would be asked: what the lesson's step names, or the usual.
+    /// Returns the kinds of question to ask: those that the current step lists, or else the defaults when in
+    /// the Lab.
     pub fn quiz_kinds(&self) -> Vec<Kind> {
         let of_step = self.present_moment().map(|moment| moment.quiz.clone()).unwrap_or_default();
         if of_step.is_empty() && !self.guide().is_shown { USUAL.to_vec() } else { of_step }
     }
 
-    /// The question that is on screen, and what was answered.
+    /// Returns the current quiz question and the index of the learner's answer, if any.
     pub fn quiz(&self) -> Option<(&Question, Option<usize>)> {
         self.lesson.question()
     }
 
-    /// The question, while it is open.
+    /// Returns the current quiz question if it is unanswered.
     pub fn open_question(&self) -> Option<&Question> {
         self.quiz().filter(|(_, given)| given.is_none()).map(|(question, _)| question)
     }
 
-    /// Which question it is, of how many, and how many were answered well.
+    /// Returns the index of the current question, the number of questions and the number of correct answers.
     pub fn quiz_score(&self) -> (usize, usize, usize) {
         self.lesson.quiz_score()
     }

@@ -1,6 +1,7 @@
-//! A recap: its file, which holds prose and questions, and the picture and sentence with which each lesson ends.
+//! Recaps, which review several lessons with prose, questions, and each lesson's final picture and sentence.
 //!
-//! A block marked `pictures` has a line `LESSON: Question?` for each lesson. A file without one is plain Markdown.
+//! In a recap file, a `pictures` block has one `LESSON: Question?` line per lesson. The rest is plain
+//! Markdown.
 
 use lightcone_course::lesson::syllabus::{self, Topic};
 use lightcone_course::lesson::{FOLD, StagedLesson};
@@ -9,16 +10,16 @@ use lightcone_diagram::{Theme, svg};
 use crate::picture::PictureCache;
 use crate::{LessonMsg, Model, Msg, Panel, figure, screen};
 
-/// A stretch of a recap's file.
+/// A section of a recap file.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Section {
-    /// Markdown.
+    /// Markdown text.
     Prose(String),
-    /// Lessons, each with its question as plain text.
+    /// Lessons to illustrate, each with a review question in plain text.
     Pictures(Vec<(&'static Topic, String)>),
 }
 
-/// Reads a recap's file. A line of a block that names no built-in lesson is left out.
+/// Parses a recap file. Lines of a `pictures` block that do not name a built-in lesson are ignored.
 pub fn read(text: &str) -> Vec<Section> {
     let mut sections = vec![Section::Prose(String::new())];
     for line in text.lines() {
@@ -35,7 +36,7 @@ pub fn read(text: &str) -> Vec<Section> {
     sections
 }
 
-/// A lesson at its last step, in a model of its own, so that no progress changes.
+/// A lesson's last step, loaded in a separate model so that the learner's progress is unaffected.
 pub struct Ending(Model);
 
 impl Ending {
@@ -49,18 +50,19 @@ impl Ending {
         Self(model)
     }
 
-    /// Its sentence, as safe HTML. A lesson that folds no card gives the whole text of the step.
+    /// Returns the lesson's closing sentence as safe HTML. This is the text above the collapsed summary, or
+    /// the step's whole text if there is no summary.
     pub fn sentence(&self) -> &str {
         let text = self.0.guide().present().map_or("", |step| &step.text);
         text.split_once(FOLD).map_or(text, |(sentence, _)| sentence)
     }
 
-    /// Its picture in a box of so many pixels, as SVG in the colours of the page.
+    /// Draws the lesson's final picture as SVG, at `size` pixels and in the web page's colours.
     pub fn picture(&self, size: (f64, f64), is_vertical: bool) -> String {
         let model = &self.0;
         let drawing = match screen::charted(model) {
             _ if model.guide().figure().is_some() => None,
-            // A card has no room for the strip of lanes.
+            // A recap card has no space for the lanes below the instrument.
             _ if model.instrument().is_some() => {
                 PictureCache::still().instrument(model, size).and_then(Result::ok).map(|it| it.drawing)
             }

@@ -1,6 +1,7 @@
-//! After a tap, a switch or a remedy, plays the new run from where it leaves the old one. A drag shows its result at once.
+//! Replays a run from where it diverges after the learner taps a message, flips a switch or chooses a
+//! mitigation. A drag shows its result immediately instead.
 //!
-//! The change is judged and credited first. Only the verdict waits for the playback.
+//! The change is graded and recorded first. Only the display of the verdict waits for the playback.
 
 use lightcone_course::lesson::StepKind;
 use lightcone_engine::base::{Duration, EventId, NodeId, TrueTime};
@@ -10,23 +11,23 @@ use super::drag::Drag;
 use super::{Phase, Stop, Told, frame};
 use crate::{Model, Msg, NetworkMsg, Pace, Selection};
 
-/// How long a replay takes at least and at most.
+/// Minimum and maximum duration of a replay.
 const LENGTH: (Duration, Duration) = (Duration::ZERO, Duration::secs(5));
 
-/// What tells an event from its counterpart in another run.
+/// The time, node, kind and label of an event, used to compare events across runs.
 type Signature = (TrueTime, NodeId, EventKind, String);
 
-/// How far a change is.
+/// The state of the replay that follows a change to the run.
 #[derive(Default)]
 pub(super) enum Replay {
     #[default]
     None,
-    /// The run is being made again. These are the events of the old one.
+    /// The changed run is being computed. Holds the events of the previous run.
     Due(Vec<Signature>),
     Playing(Box<Verdict>),
 }
 
-/// What is shown again when the playback ends.
+/// The result state to restore when a replay ends.
 pub(super) struct Verdict {
     end: Stop,
     phase: Phase,
@@ -36,7 +37,7 @@ pub(super) struct Verdict {
 }
 
 impl Replay {
-    /// The instant at which the playback ends.
+    /// Returns the simulation time at which the replay ends, if one is playing.
     pub(super) fn end(&self) -> Option<TrueTime> {
         if let Self::Playing(verdict) = self { Some(verdict.end.now) } else { None }
     }
@@ -46,7 +47,7 @@ fn signature(trace: &Trace, event: EventId) -> Signature {
     (trace.at(event), trace.node(event), trace.kind(event), trace.label(event))
 }
 
-/// Whether changes are replayed now.
+/// Returns whether a change to the run would currently be replayed as an animation.
 pub(super) fn is_on(model: &Model) -> bool {
     let guide = model.guide();
     let is_free =
@@ -54,7 +55,8 @@ pub(super) fn is_on(model: &Model) -> bool {
     is_free && guide.is_shown && !model.lesson.is_calm() && guide.drag == Drag::None
 }
 
-/// Before a message: ends a playback, since the message is meant for its result, and notes the run if it is to be replayed.
+/// Prepares for handling `msg`. Finishes any replay in progress, since `msg` applies to its result, and saves
+/// the run's events if `msg` will cause a new replay.
 pub(crate) fn prepare(model: &mut Model, msg: &Msg) {
     if matches!(msg, Msg::Tick { .. }) {
         return;
@@ -81,7 +83,7 @@ pub(crate) fn prepare(model: &mut Model, msg: &Msg) {
         Replay::Due(trace.events().take(common).map(|event| signature(trace, event)).collect());
 }
 
-/// After a message: begins the playback once the new run stands at its result.
+/// Starts a pending replay once the changed run has been computed. Called after a message is handled.
 pub(crate) fn begin(model: &mut Model) {
     let (guide, trace) = (model.guide(), model.trace());
     let Replay::Due(old) = &guide.replay else { return };
@@ -89,9 +91,9 @@ pub(crate) fn begin(model: &mut Model) {
         return;
     }
     let common = trace.events().zip(old).take_while(|(event, old)| signature(trace, *event) == **old).count();
-    // Where the events are the same, the difference lies in what the nodes hold.
+    // If the events are identical, the runs differ only in node state, so replay from the start.
     let last = old[..common].last().filter(|_| common < trace.len());
-    // A message that arrives otherwise is shown from its send.
+    // If a message's arrival differs, replay from its send.
     let sent = trace.events_from(common).next().and_then(|event| trace.sent(trace.message(event)?));
     let from = last.map_or(TrueTime::ZERO, |last| sent.map_or(last.0, |sent| trace.at(sent).min(last.0)));
     let end = Stop {
@@ -111,7 +113,7 @@ pub(crate) fn begin(model: &mut Model) {
     frame::play_whole(model, from, end, LENGTH);
 }
 
-/// Shows the result of the change that is being played. Returns whether there is one.
+/// Skips to the result of the replay in progress. Returns `false` if there is none.
 pub(crate) fn finish(model: &mut Model) -> bool {
     let Replay::Playing(verdict) = std::mem::take(model.lesson.replay_mut()) else { return false };
     let Verdict { end, phase, told, selection, status } = *verdict;

@@ -1,4 +1,5 @@
-//! Which lesson is shown, and which scene a step of it runs. The lesson stays while the session changes under it.
+//! Tracks the current lesson and the scene that each of its steps runs. The lesson's state is kept when a
+//! step switches to another scene's session.
 
 use lightcone_course::lesson::puzzle::is_puzzle;
 use lightcone_course::lesson::syllabus::Course;
@@ -8,7 +9,7 @@ use crate::subject::Subject;
 use crate::{Model, Msg};
 
 impl Model {
-    /// The lesson's id, in addresses, progress and messages.
+    /// Returns the current lesson's ID, as used in URLs, stored progress and messages.
     pub fn lesson_id(&self) -> &'static str {
         self.lesson.id().unwrap_or_else(|| match Subject::of(self) {
             Subject::Sandbox { .. } => self.scene().id,
@@ -16,7 +17,8 @@ impl Model {
         })
     }
 
-    /// Goes to the lesson of this id, whose text is then asked for: see [`Model::begin_lesson`].
+    /// Switches to the lesson `id` and requests its source. Pass the loaded lesson to
+    /// [`Model::begin_lesson`].
     pub fn open_lesson(&mut self, id: &'static str) {
         if scenes::find(id).is_some_and(|scene| scene.lesson_id() == id) {
             return self.update(Msg::Scene(id.to_owned()));
@@ -26,44 +28,44 @@ impl Model {
         self.lesson.ask_for(id);
     }
 
-    /// Asks for the lesson's text again, after its file has changed.
+    /// Requests the lesson's source again after its file has changed.
     pub fn reload_lesson(&mut self) {
         self.lesson.ask_for(self.lesson_id());
     }
 
-    /// The course whose lessons the map shows and Next follows.
+    /// Returns the current course, which determines the lessons on the map and where *Next* leads.
     pub fn course(&self) -> Course {
         self.session().lesson.course()
     }
 
-    /// Takes another course.
+    /// Sets the current course.
     pub fn set_course(&mut self, course: Course) {
         self.suspended.as_deref_mut().map_or(&mut self.lesson, |it| &mut it.lesson).set_course(course);
     }
 
-    /// The lesson's own scene. It differs from [`Model::scene`] while a step runs another one.
+    /// Returns the lesson's main scene. This differs from [`Model::scene`] while a step runs another scene.
     pub fn lesson_scene(&self) -> &'static Scene {
         self.lesson.scene().unwrap_or_else(|| self.scene().lesson())
     }
 
-    /// Whether the text of the lesson has come.
+    /// Returns whether the lesson has been loaded.
     pub fn has_lesson(&self) -> bool {
         self.lesson.scene().is_some()
     }
 
-    /// The scene that a step runs. A step without a run keeps that of the step before.
+    /// Returns the scene that `step` runs. A step without a run uses the previous step's scene.
     pub(super) fn scene_of_step(&self, step: usize) -> &'static Scene {
         let has_puzzle =
             || self.guide().lesson(self.lesson_id()).is_some_and(|it| it.steps.iter().any(is_puzzle));
         match self.guide().moment_of(step) {
             Some(moment) => moment.run.scene,
-            // A puzzle's program runs on its board, so the sandbox would have another one.
+            // A puzzle's program runs on its own board, so the sandbox scene would load a different program.
             None if self.lesson_scene().id == sandbox::SCENE.id && has_puzzle() => scenes::OPENING,
             None => self.lesson_scene(),
         }
     }
 
-    /// Shows a scene's session as it was left, and keeps the lesson.
+    /// Switches to the saved session of `scene`, keeping the lesson's state.
     pub(super) fn switch_scene(&mut self, scene: &'static Scene) {
         if scene.id != self.scene().id {
             let lesson = std::mem::take(&mut self.lesson);
@@ -72,8 +74,8 @@ impl Model {
         }
     }
 
-    /// In the Lab no step is entered, but its text must be about the scene on screen. A step that an address names gets its
-    /// scene; otherwise the scene was chosen, and gets its first step.
+    /// Makes the lesson step match the scene in the Lab, where steps are not entered. If the URL names a
+    /// step, switches to that step's scene. Otherwise selects the first step that uses the current scene.
     pub(super) fn match_step_and_scene(&mut self, is_step_named: bool) {
         let (wanted, shown) = (self.scene_of_step(self.guide().step), self.scene().id);
         if wanted.id == shown {
@@ -83,7 +85,7 @@ impl Model {
         let steps = self.guide().lesson(id).map_or(0, |lesson| lesson.steps.len());
         match (0..steps).find(|step| !is_step_named && self.scene_of_step(*step).id == shown) {
             Some(step) => self.lesson.enter(id, step),
-            // A scene for the Lab alone has no step.
+            // A Lab-only scene has no step.
             None if !is_step_named && self.scene().lesson_id() == id => {}
             None => self.switch_scene(wanted),
         }

@@ -1,4 +1,4 @@
-//! The view-models of a lesson's step. [`crate::screen`] exports them.
+//! The view-models of a lesson step, re-exported by [`crate::screen`].
 
 pub(crate) mod guided;
 pub(crate) mod hand;

@@ -1,33 +1,34 @@
-//! What a learner did in each step, so that a grader can check it, and merging the progress of two browsers.
+//! Stores the evidence that lets a grader verify each step, and merges the progress of two browsers.
 
 use super::{Progress, Record};
 use crate::hand_in::Best;
 use crate::hand_in::evidence::{ANSWER, OTHER, RUN, SHOWN, SOLVED, kind};
 
 impl Progress {
-    /// The ids of all lessons that are begun.
+    /// Returns the IDs of all lessons that have been started.
     pub fn lessons(&self) -> impl Iterator<Item = &str> {
         self.ways.keys().map(String::as_str)
     }
 
-    /// Keeps only some of [`Progress::lessons`].
+    /// Retains only the [`Progress::lessons`] for which `is_kept` returns `true`.
     pub(crate) fn retain(&mut self, is_kept: &dyn Fn(&str) -> bool) {
         self.ways.retain(|lesson, _| is_kept(lesson));
     }
 
-    /// The ids of a lesson's steps by place, or their released numbers if it was stored without ids.
+    /// Returns a lesson's step IDs in order, or its step numbers if the progress was stored without IDs.
     pub fn steps(&self, lesson: &str) -> Vec<String> {
-        // The number of steps comes from the browser's storage.
+        // Cap the step count, because it comes from the browser's storage.
         let numbers = || (1..=self.way(lesson).steps.min(1_000)).map(|number| number.to_string()).collect();
         self.ids.get(lesson).cloned().unwrap_or_else(numbers)
     }
 
-    /// A step's evidence as one line; empty if there is none. `docs/grading.md` lists the forms.
+    /// Returns a step's grading evidence as one line, or an empty string if there is none. `docs/grading.md`
+    /// lists the formats.
     pub fn evidence(&self, lesson: &str, step: &str) -> &str {
         self.evidence.get(&[lesson, "/", step].concat()).map_or("", String::as_str)
     }
 
-    /// Sets a step's evidence; an empty one removes it.
+    /// Sets a step's grading evidence. An empty string removes it.
     pub fn set_evidence(&mut self, lesson: &str, step: &str, evidence: &str) {
         let key = [lesson, "/", step].concat();
         match evidence.is_empty() {
@@ -36,13 +37,15 @@ impl Progress {
         };
     }
 
-    /// Whether the page counts a point for a step. A grader checks the evidence instead.
+    /// Returns whether the page shows a step as having earned its point. A grader verifies the evidence
+    /// instead.
     pub fn has_point(&self, lesson: &str, step: &str) -> bool {
         let record = self.records(lesson).into_iter().find(|it| it.id == step && !it.is_retired);
         record.is_some_and(|record| self.rank(lesson, &record) >= Rank::Solved)
     }
 
-    /// Adds the progress of another browser. Each step keeps the better of its two results, and on a tie its own.
+    /// Merges in the progress from another browser. Each step keeps the better result, or the one in `self`
+    /// on a tie.
     pub fn merge(&mut self, other: &Self) {
         for lesson in other.lessons() {
             let mut records = self.records(lesson);
@@ -87,7 +90,7 @@ impl Progress {
     }
 }
 
-/// The results of a step, worst first.
+/// The possible results of a step, ordered from worst to best.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 enum Rank {
     Open,

@@ -1,19 +1,19 @@
-//! The first answer to each question. It gives no point, and later answers do not change it.
+//! Records the first answer to each question. It does not affect points, and later answers do not change it.
 //!
-//! A question that was answered without such a record has an unknown first answer, and keeps it.
+//! If a question was answered without such a record, its first answer stays unknown.
 
 use super::{Progress, Record};
 use crate::hand_in::evidence::{SHOWN, kind};
 
 impl Progress {
-    /// A question's first answer, counted from 1, or `shown` if a lecture revealed the answer before it. Empty if there is no
-    /// record.
+    /// Returns the one-based number of the first answer given to a question, or `shown` if a lecture revealed
+    /// the answer first. Returns an empty string if nothing is recorded.
     #[doc(hidden)]
     pub fn first_answer(&self, lesson: &str, step: &str) -> &str {
         self.first_answers.get(&[lesson, "/", step].concat()).map_or("", String::as_str)
     }
 
-    /// Sets that record; an empty one removes it, and a malformed one too.
+    /// Sets the recorded first answer to a question. An empty or malformed value removes the record.
     #[doc(hidden)]
     pub fn set_first_answer(&mut self, lesson: &str, step: &str, first: &str) {
         let key = [lesson, "/", step].concat();
@@ -23,7 +23,7 @@ impl Progress {
         };
     }
 
-    /// Records a choice, counted from 0, unless the question at this place was answered before.
+    /// Records the zero-based `choice` as a question's first answer, unless the question was answered before.
     pub(crate) fn offer_first_answer(&mut self, lesson: &str, place: usize, choice: usize) {
         let Some(step) = self.records(lesson).into_iter().nth(place) else { return };
         if self.first_if_answered(lesson, &step).is_none() {
@@ -33,7 +33,8 @@ impl Progress {
         }
     }
 
-    /// Takes a step's first answer from another browser. If the two disagree, it is unknown which came first.
+    /// Merges a step's first answer from another browser. If the two disagree, the first answer becomes
+    /// unknown.
     pub(super) fn merge_first_answer(&mut self, lesson: &str, own: &Record, other: &Self, theirs: &Record) {
         let first = match (self.first_if_answered(lesson, own), other.first_if_answered(lesson, theirs)) {
             (Some(own), Some(theirs)) if own != theirs => "",
@@ -44,12 +45,12 @@ impl Progress {
         self.set_first_answer(lesson, &own.id, &first);
     }
 
-    /// Forgets all first answers; `None` if there were none.
+    /// Clears all recorded first answers. Returns `None` if there were none.
     pub(crate) fn forget_first_answers(&mut self) -> Option<()> {
         (!std::mem::take(&mut self.first_answers).is_empty()).then_some(())
     }
 
-    /// `None` if the learner has not answered, and an empty text if the first answer is unknown.
+    /// Returns a step's first answer, an empty string if it is unknown, or `None` if the step is unanswered.
     fn first_if_answered(&self, lesson: &str, step: &Record) -> Option<&str> {
         let (first, evidence) = (self.first_answer(lesson, &step.id), kind(self.evidence(lesson, &step.id)));
         (!first.is_empty() || evidence != SHOWN && (step.is_done || !evidence.is_empty())).then_some(first)

@@ -1,13 +1,15 @@
-//! Progress that the first release stored: `BLOCK=CHOICE` for each prediction and `BLOCK.TASK` for each task.
+//! Imports progress from the first release, which stored `BLOCK=CHOICE` for each prediction and `BLOCK.TASK`
+//! for each task.
 //!
-//! Its lessons had blocks instead of steps. A prediction is carried over where a step still asks the same question.
+//! That release's lessons had blocks instead of steps. A prediction is imported if a step still asks the same
+//! question.
 
 use super::Progress;
 
-/// The block of a prediction, its right choice, and the step that asks the same. All count from 0.
+/// A question from the first release, as zero-based indices: (block, correct choice, step that now asks it).
 type Question = (usize, usize, usize);
 
-/// Scene, the number of steps in its lesson, and the questions that it has kept.
+/// The first release's lessons, as (scene ID, number of steps, questions that still exist).
 const LESSONS: [(&str, usize, &[Question]); 19] = [
     ("addresses", 4, &[(1, 1, 0), (3, 1, 1)]),
     ("batch", 4, &[(1, 2, 0)]),
@@ -31,7 +33,8 @@ const LESSONS: [(&str, usize, &[Question]); 19] = [
 ];
 
 impl Progress {
-    /// Adds the predictions in a line of the first release. A step that is already done keeps its answer.
+    /// Imports the answers from a progress line stored by the first release. Steps that are already completed
+    /// keep their answers.
     pub fn read_first_release(&mut self, scene: &str, line: &str) {
         let Some((_, steps, questions)) = LESSONS.iter().find(|(id, _, _)| *id == scene) else { return };
         let prediction = |word: &str| {

@@ -1,13 +1,15 @@
-//! The release in which work on a built-in lesson began. Each edition from then on may count for that work.
+//! Tracks the *origin* of a learner's work on a built-in lesson: the release in which it began. The work may
+//! be graded against any edition from that release onwards.
 //!
-//! Mostly the stored steps tell. Where following the present lesson would hide it, the release is stored beside them.
+//! The origin can usually be inferred from the stored step IDs. It is stored explicitly when migrating to the
+//! current lesson would lose that information.
 
 use lightcone_course::lesson::retired;
 
 use super::{Progress, Record, Way};
 use crate::hand_in::editions::{Edition, RELEASES};
 
-/// The origin of a lesson that was finished before steps had ids.
+/// The release index assumed for a lesson that was finished before steps had IDs.
 const FINISHED_BY_NUMBER: usize = 0;
 
 fn is_gone(lesson: &str, step: &str) -> bool {
@@ -15,7 +17,8 @@ fn is_gone(lesson: &str, step: &str) -> bool {
 }
 
 impl Progress {
-    /// [`Progress::way`], with all steps done if an earlier edition of the lesson was finished.
+    /// Like [`Progress::way`], but marks all steps as completed if the learner finished an earlier edition of
+    /// the lesson.
     #[doc(hidden)]
     pub fn credited_way(&self, lesson: &str) -> Way {
         let mut way = self.way(lesson);
@@ -31,25 +34,27 @@ impl Progress {
         way
     }
 
-    /// The released editions that may count for the work on a lesson, newest first.
+    /// Returns the released editions against which the work on `lesson` may be graded, newest first.
     pub(crate) fn editions(&self, lesson: &str) -> impl Iterator<Item = Edition> {
         let origin = self.origin(lesson).unwrap_or(usize::MAX);
         Edition::all(lesson).filter(move |edition| edition.release >= origin)
     }
 
-    /// Whether the stored steps are those of an edition. A hand-in lists retired steps after them.
+    /// Returns whether the stored step IDs match `edition`. Retired steps may follow them, as they do in a
+    /// hand-in.
     pub(crate) fn has_steps_of(&self, lesson: &str, edition: Edition) -> bool {
         let mut own = self.ids.get(lesson).into_iter().flatten();
         edition.steps().all(|id| own.next().is_some_and(|own| own == id)) && own.all(|id| is_gone(lesson, id))
     }
 
-    /// The record of a released step, or of the goal that has replaced it.
+    /// Returns the progress record of a released step, or of the goal that has replaced it.
     pub(crate) fn record_of(&self, lesson: &str, step: &str) -> Option<Record> {
         let replaces = |id: &str| retired::replaced_by(lesson, id).is_some_and(|goal| goal.id == step);
         self.records(lesson).into_iter().find(|record| record.id == step || replaces(&record.id))
     }
 
-    /// The place in [`RELEASES`]; `None` without work, or for work that began after the last release.
+    /// Returns the index in [`RELEASES`] of the release in which work on `lesson` began. Returns `None` if
+    /// there is no work, or it began after the latest release.
     pub(super) fn origin(&self, lesson: &str) -> Option<usize> {
         let (records, mut found) = (self.records(lesson), Vec::from_iter(self.origins.get(lesson).copied()));
         let done = || records.iter().filter(|record| record.is_done);
@@ -67,7 +72,7 @@ impl Progress {
         found.into_iter().min()
     }
 
-    /// Stores an origin, unless the steps still tell it or an earlier one.
+    /// Stores the release in which work began, unless that release or an earlier one can still be inferred.
     pub(super) fn keep_origin(&mut self, lesson: &str, origin: Option<usize>) {
         if let Some(origin) = origin.filter(|origin| self.origin(lesson).is_none_or(|known| *origin < known))
         {
@@ -75,12 +80,12 @@ impl Progress {
         }
     }
 
-    /// The name of the release that is stored beside a lesson's steps.
+    /// Returns the name of the release in which work on `lesson` began, if it is stored explicitly.
     pub(crate) fn stored_origin(&self, lesson: &str) -> Option<&'static str> {
         RELEASES.get(*self.origins.get(lesson)?).copied()
     }
 
-    /// Sets that release. An unknown name removes it.
+    /// Stores the release in which work on `lesson` began. An unknown release name clears it.
     pub(crate) fn set_stored_origin(&mut self, lesson: &str, release: &str) {
         match RELEASES.iter().position(|known| *known == release) {
             Some(origin) => self.origins.insert(lesson.to_owned(), origin),

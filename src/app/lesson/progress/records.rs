@@ -1,25 +1,26 @@
-//! A lesson's progress as a list of named steps, and how it follows a lesson whose steps were added, retired or moved.
+//! Represents a lesson's progress as one record per step, and migrates it when steps are added, retired or
+//! moved.
 
 use lightcone_course::lesson::{StepIds, retired};
 
 use super::{Progress, Way};
 
-/// The marks of one step.
+/// The learner's progress in one step.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Record {
-    /// The step's id, or its released number.
+    /// The step's ID, or its number if it was stored before steps had IDs.
     pub(crate) id: String,
     pub(crate) is_done: bool,
-    /// Whether its last answer was wrong.
+    /// Whether the most recent answer was wrong.
     pub(crate) is_missed: bool,
-    /// Whether it was shown last.
+    /// Whether this is the most recently shown step.
     pub(crate) is_current: bool,
-    /// Whether the lesson no longer has it.
+    /// Whether the step has been removed from the lesson.
     pub(crate) is_retired: bool,
 }
 
 impl Record {
-    /// The id with its marks, as [`Progress::store`] writes it.
+    /// Formats the step's ID and status markers for [`Progress::store`].
     pub(crate) fn word(&self) -> String {
         let sign = match (self.is_missed, self.is_done) {
             (true, _) => "!",
@@ -41,7 +42,7 @@ impl Record {
 }
 
 impl Progress {
-    /// A lesson's steps in order, then its retired ones.
+    /// Returns the records of a lesson's steps in order, followed by those of its retired steps.
     pub(crate) fn records(&self, lesson: &str) -> Vec<Record> {
         let way = self.way(lesson);
         let steps = self.steps(lesson).into_iter().enumerate().map(|(place, id)| Record {
@@ -82,20 +83,20 @@ impl Progress {
         };
     }
 
-    /// The ids of a lesson's steps, and of the retired ones that have work.
+    /// Returns the IDs of a lesson's steps, including retired steps that the learner has worked on.
     #[doc(hidden)]
     pub fn stored_steps(&self, lesson: &str) -> Vec<String> {
         self.records(lesson).into_iter().map(|record| record.id).collect()
     }
 
-    /// Whether a step of a lesson is done, be it a retired one.
+    /// Returns whether any step of `lesson` is completed, including retired steps.
     #[doc(hidden)]
     pub fn has_work(&self, lesson: &str) -> bool {
         self.records(lesson).iter().any(|record| record.is_done)
     }
 
-    /// The lesson has these steps now. The work on each goes to its present place, also from another lesson. That on a
-    /// deleted step is kept as retired.
+    /// Migrates a lesson's progress to the step list `ids`. Work follows a step that has moved, even from
+    /// another lesson. Work on a deleted step is kept as retired.
     pub(crate) fn follow(&mut self, lesson: &str, ids: &StepIds) {
         let (former, origin) = (self.records(lesson), self.origin(lesson));
         let at = former.iter().find(|record| record.is_current).and_then(|record| ids.nearest(&record.id));
@@ -127,7 +128,8 @@ impl Progress {
         self.keep_origin(lesson, origin);
     }
 
-    /// Gives a step the marks, evidence and first answer of its former self in the lesson `from`, where it has none of its own.
+    /// Copies the status, evidence and first answer of `former`, a step of the lesson `from`, to `step`.
+    /// Existing values are not overwritten.
     fn take_over(&mut self, lesson: &str, step: &mut Record, from: &str, former: &Record) {
         let (evidence, first) =
             (self.evidence(from, &former.id).to_owned(), self.first_answer(from, &former.id).to_owned());

@@ -1,6 +1,6 @@
-//! A lesson's step as it stands beside the picture, and how far all lessons are.
+//! View-models for the step panel next to the picture, and for progress in all lessons.
 //!
-//! Nothing that the run has not shown yet is in it. Must not know how it is laid out.
+//! They never reveal anything that the run has not shown yet. Must not depend on the layout.
 
 use std::sync::Arc;
 
@@ -15,70 +15,71 @@ use crate::lesson::{Phase, Way, plain, verdict};
 use crate::subject::Subject;
 use crate::{Model, titles};
 
-/// A step beside its picture. Texts are safe HTML.
+/// The view-model of a lesson step's text panel. Texts are safe HTML.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StepView {
     /// The lesson's title, as plain text.
     pub title: String,
-    /// Which step it is, counted from 0.
+    /// The zero-based index of the step.
     pub step: usize,
-    /// How many there are.
+    /// The number of steps in the lesson.
     pub steps: usize,
-    /// Which of them are done.
+    /// For each step of the lesson, whether it is completed.
     pub done: Vec<bool>,
-    /// How far this one is.
+    /// Whether the step is unanswered, playing or answered.
     pub phase: Phase,
-    /// The question, or what the run has shown.
+    /// The step's question, or its result once it is answered.
     pub heading: String,
-    /// What stands below it.
+    /// The body text below the heading.
     pub text: String,
-    /// The answers to choose from; none where there is nothing to choose, or no more.
+    /// The answers to choose from. Empty if the step has none or is already answered.
     pub choices: Vec<String>,
-    /// The one that was picked.
+    /// The index of the selected answer.
     pub chosen: Option<usize>,
-    /// What came of the answer, once the run has answered.
+    /// The feedback on the learner's answer, available once the run has played.
     pub outcome: Option<Outcome>,
-    /// The words of the button that runs the step. A question has none: its answers run it.
+    /// The label of the button that runs the step. `None` for a question, which runs when it is answered.
     pub button: Option<String>,
-    /// What can be changed: names as in messages.
+    /// The names of the dials and switches that the learner can change, as used in `Msg`.
     pub controls: Vec<String>,
-    /// The exercise that the step leads to, by its id.
+    /// The ID of the exercise that the step links to.
     pub exercise: Option<String>,
-    /// What comes next, as plain text: a step, or another lesson.
+    /// The step or lesson that follows, once the learner may continue. Its label is plain text.
     pub next: Option<Next>,
-    /// The same for whoever can't solve the step's task.
+    /// The step or lesson that a learner who cannot solve the task may skip to.
     pub way_around: Option<Next>,
-    /// Whether the answers are events of the picture.
+    /// Whether the question is answered by picking an event in the picture.
     pub is_picked: bool,
 }
 
-/// What came of a learner's answer. Texts are safe HTML.
+/// The feedback on a learner's answer. Texts are safe HTML.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Outcome {
-    /// The answer that was given.
+    /// The text of the learner's answer.
     pub said: String,
-    /// Whether it is the right one.
+    /// Whether the answer is correct.
     pub is_right: bool,
-    /// The lesson's reply to this answer; may be empty.
+    /// The lesson's explanation for this answer. May be empty.
     pub reply: String,
-    /// Whether it is right, in words.
+    /// A short text that states whether the answer is correct.
     pub verdict: String,
 }
 
-/// An assumption whose switch stands in sight.
+/// The view-model of a switch that holds or breaks an assumption in a lesson step.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FlipRow {
     /// The fault's id.
     pub id: &'static str,
-    /// The assumption: the switch's name.
+    /// The switch's label, which states the assumption.
     pub name: &'static str,
-    /// Whether it is held.
+    /// Whether the assumption holds, which means that its fault is disabled.
     pub is_held: bool,
-    /// What it has let in, as HTML; empty while it is held.
+    /// A description of the fault's effect, as HTML. Empty while the fault is disabled.
     pub says: String,
 }
 
-/// The controls in sight. A fuse's dial waits for the answer, since a shorter timeout would show it.
+/// Returns the controls to show. The dial of a timeout indicator is hidden while the question is open, since
+/// shortening the timeout would reveal the answer.
 fn offered(model: &Model, controls: &[String]) -> Vec<String> {
     let asking = model.guide().staging().filter(|_| model.has_open_question());
     let fuses = asking.map_or(&[][..], |staging| &staging.aids.fuses);
@@ -89,9 +90,9 @@ fn offered(model: &Model, controls: &[String]) -> Vec<String> {
         .collect()
 }
 
-/// The switches of the present step.
+/// Returns the fault switches of the current step.
 pub fn flips(model: &Model) -> Vec<FlipRow> {
-    // Where a question is open, a switch would answer it.
+    // While a question is open, a switch would reveal the answer.
     let asks = model.guide().phase != Phase::Answered
         && model.guide().present().is_some_and(|step| !step.choices.is_empty());
     let Some(moment) = model.present_moment().filter(|_| !asks && !model.guide().is_ending()) else {
@@ -110,17 +111,18 @@ pub fn flips(model: &Model) -> Vec<FlipRow> {
     moment.flips.iter().filter_map(row).collect()
 }
 
-/// What is said to whoever changed something and has not found it yet, as HTML; empty otherwise.
+/// Returns the feedback on the learner's failed attempt at a goal, as HTML. Empty if there is none.
 pub fn miss(model: &Model) -> String {
     let guide = model.guide();
     if guide.phase == Phase::Asked { guide.told.reply.clone() } else { String::new() }
 }
 
-/// Whether the step's result was told of a run with other settings than those that are shown now.
+/// Returns whether the step's result text is out of date, because the run's settings or acts have since
+/// changed.
 pub fn is_told_of_another_run(model: &Model) -> bool {
     model.guide().phase == Phase::Answered
         && model.present_moment().is_some_and(|moment| {
-            // A task is told anew with each change, and a table, a search or a comparison is about many runs.
+            // A task's result is updated on every change, and a table, search or comparison covers many runs.
             let is_searched =
                 model.guide().staging().is_some_and(|it| it.has_search || it.searches.is_some());
             let kind = model.guide().kind();
@@ -134,20 +136,20 @@ pub fn is_told_of_another_run(model: &Model) -> bool {
         })
 }
 
-/// The table above the picture.
+/// The view-model of the table of settings shown above the picture.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct BoardView {
-    /// The scene, by its id.
+    /// The ID of the table's scene.
     pub scene: &'static str,
-    /// The board, by its id.
+    /// The ID of the table.
     pub board: &'static str,
-    /// Whether it may be measured: not while the step asks what that will give.
+    /// Whether the table's cells may be computed. `false` while the step asks the learner to predict them.
     pub is_open: bool,
-    /// Whether it is measured without a further word: the learner has just answered.
+    /// Whether the cells are computed automatically, as they are after an answer or in a summary.
     pub is_asked_for: bool,
 }
 
-/// The table of the present step.
+/// Returns the current step's table of settings, if any.
 pub fn board(model: &Model) -> Option<BoardView> {
     let guide = model.guide();
     let board = crate::lesson::cell::present_board(model)?;
@@ -161,12 +163,12 @@ pub fn board(model: &Model) -> Option<BoardView> {
     })
 }
 
-/// A claim that can be searched for an order that breaks it, and the run whose programs are searched.
+/// The input to a search for an interleaving that violates a claim.
 #[derive(Clone, Debug)]
 pub struct Searched {
-    /// The claim.
+    /// The claim to check in every interleaving.
     pub claim: &'static EveryOrder,
-    /// The run, which is the same after an order that was found is shown.
+    /// The run whose programs are searched. It stays the same while a counterexample is shown.
     pub run: RunSpec,
 }
 
@@ -176,7 +178,8 @@ impl PartialEq for Searched {
     }
 }
 
-/// What the present step lets one search, once it asks nothing more; in the Lab whatever can be searched of the scene.
+/// Returns the available search over interleavings: the current step's once it is answered, or the scene's in
+/// the Lab.
 pub fn search(model: &Model) -> Option<Searched> {
     let (guide, scene) = (model.guide(), Subject::of(model).scene()?);
     let of_step = || model.present_moment()?.search.filter(|_| guide.phase == Phase::Answered);
@@ -184,20 +187,20 @@ pub fn search(model: &Model) -> Option<Searched> {
     Some(Searched { claim, run: claim.run(&model.spec()).ok()? })
 }
 
-/// What comes after a step.
+/// The destination that follows a lesson step.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Next {
-    /// Another step of the lesson, and its question.
+    /// Another step of the lesson, with its index and heading.
     Step(usize, String),
-    /// Another lesson: its id and its term.
+    /// Another lesson, with its ID and topic name.
     Lesson(&'static str, &'static str),
-    /// The course map: the lesson is the last of its course, or not in it.
+    /// The course map, if the lesson is the last of the course or does not belong to it.
     All,
-    /// A recap: this was the last lesson of a part, or the module's ending.
+    /// A recap, which follows the last lesson of a part or of the module.
     Recap(syllabus::Recap),
 }
 
-/// The step that is shown; `None` until the lesson's text has come.
+/// Returns the view-model of the current step, or `None` until the lesson has loaded.
 pub fn step(model: &Model) -> Option<StepView> {
     let (guide, id) = (model.guide(), model.lesson_id());
     let lesson = Arc::clone(guide.lesson(id)?);
@@ -209,7 +212,7 @@ pub fn step(model: &Model) -> Option<StepView> {
     let outcome = outcome.filter(|choice| is_answered && !(is_picked && choice.is_right));
     let reply = if outcome.is_none() { guide.told.reply.as_str() } else { "" };
     let is_corrected = guide.corrected.is_some() && guide.phase != Phase::Asked;
-    // The step's conclusion waits for the right answer's run, unless nothing else says what happened.
+    // Withhold the conclusion until the correct answer's run has played, unless there is no other feedback.
     let is_withheld = match is_answered {
         true => guide.is_right_run_due() && !guide.told.reply.is_empty(),
         false => is_corrected,
@@ -217,7 +220,7 @@ pub fn step(model: &Model) -> Option<StepView> {
     let text = match (is_withheld, has_run) {
         (true, _) => String::new(),
         (_, true) => [reply, &guide.told.answer].concat(),
-        // The prose that asked is not repeated below a wrong answer's reply.
+        // The question's text is not repeated below the feedback on a wrong answer.
         _ if outcome.is_some_and(|choice| !choice.is_right) && !guide.told.reply.is_empty() => String::new(),
         _ => step.text.clone(),
     };
@@ -226,9 +229,9 @@ pub fn step(model: &Model) -> Option<StepView> {
     let asks = guide.phase == Phase::Asked;
     let button = step.moment.as_ref().and_then(|moment| moment.button.clone());
     let next = next(model);
-    // What asks for an answer is answered by any; a task may be too hard.
+    // Any answer completes a question, but a task may be too hard and must be skippable.
     let is_task = guide.kind().is_goal();
-    // Who has solved it may go on, whatever was tried since.
+    // A learner who has solved the task may continue, whatever they have tried since.
     let is_solved = is_task && way.done.contains(&guide.step) && guide.replay.end().is_none();
     Some(StepView {
         title: lesson.title.clone(),
@@ -251,7 +254,7 @@ pub fn step(model: &Model) -> Option<StepView> {
             verdict: verdict(choice),
         }),
         button: match (asks, button, step.choices.is_empty()) {
-            // Who plays the network goes on as long as there is something to play.
+            // In a network game the button stays until the game is over, and then offers a restart.
             (_, Some(_), _) if model.is_played_out() => Some(words::say!("lesson.again").to_owned()),
             (_, Some(button), _) if model.beat().is_some() => Some(button),
             (true, Some(button), true) => Some(button),
@@ -265,7 +268,7 @@ pub fn step(model: &Model) -> Option<StepView> {
     })
 }
 
-/// What comes after the present step, whether or not that is done.
+/// Returns the destination that follows the current step, whether or not the step is completed.
 pub fn next(model: &Model) -> Next {
     let (guide, id) = (model.guide(), model.lesson_id());
     if let Some(after) = guide.lesson(id).and_then(|lesson| lesson.steps.get(guide.step + 1)) {
@@ -277,22 +280,22 @@ pub fn next(model: &Model) -> Next {
     model.course().following(id).map_or(Next::All, |topic| Next::Lesson(topic.id, titles::term(topic)))
 }
 
-/// A lesson on the map.
+/// A lesson's entry on the course map.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LessonRow {
     /// The scene's id.
     pub id: &'static str,
-    /// Its title.
+    /// The lesson's title.
     pub title: &'static str,
-    /// What it shows, in one line.
+    /// A one-line summary of what the lesson demonstrates.
     pub effect: &'static str,
-    /// How far the learner is.
+    /// The learner's progress in the lesson.
     pub way: Way,
-    /// Whether it is the one that is shown.
+    /// Whether this is the current lesson.
     pub is_here: bool,
 }
 
-/// All lessons under their questions, in teaching order.
+/// Returns all lessons in teaching order, grouped by topic.
 pub fn map(model: &Model) -> Vec<(&'static str, Vec<LessonRow>)> {
     let row = |scene: &'static Scene| LessonRow {
         id: scene.id,
@@ -310,7 +313,8 @@ pub fn map(model: &Model) -> Vec<(&'static str, Vec<LessonRow>)> {
     groups.filter(|(_, rows): &(_, Vec<LessonRow>)| !rows.is_empty()).collect()
 }
 
-/// What one can do after the course: the words, the lesson that tries it, and how far that is.
+/// Returns the course's learning outcomes, each as (description, scene of the lesson that tests it, progress
+/// in that lesson).
 pub fn abilities(model: &Model) -> Vec<(&'static str, &'static Scene, Way)> {
     let row = |outcome: &crate::next::path::Outcome| {
         let scene = scenes::find(model.course().find(outcome.lesson)?.id)?;
@@ -319,17 +323,17 @@ pub fn abilities(model: &Model) -> Vec<(&'static str, &'static Scene, Way)> {
     crate::next::path::OUTCOMES.iter().filter_map(row).collect()
 }
 
-/// What can be pointed at or moved in the picture: the events that are answers, each with its words, and the event that
-/// is dragged, with its dial.
+/// The interactive events in a step's picture: those that can be picked as answers, and one that can be
+/// dragged.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Handles {
-    /// Events that are answers.
+    /// The events that can be picked as answers, each with its label.
     pub picks: Vec<(EventId, String)>,
-    /// The event that is dragged, what it is called, its dial and where that stands.
+    /// The draggable event, as (event, description, name of the dial that it adjusts, dial value).
     pub drag: Option<(EventId, String, String, i64)>,
 }
 
-/// What can be pointed at or moved in the picture of the present step.
+/// Returns the events that can be picked or dragged in the current step's picture.
 pub fn handles(model: &Model) -> Handles {
     if !model.guide().is_shown {
         return Handles::default();

@@ -1,4 +1,4 @@
-//! The hand controls of a step: what can be done to the chosen node, and the state of its links.
+//! View-models of a step's manual controls: the actions on the selected node, and the state of its links.
 
 use lightcone_course::scenes::by_hand::{self, LinkChange};
 use lightcone_diagram::instruments::InstrumentKind;
@@ -8,15 +8,15 @@ use lightcone_words::{say, translate};
 
 use crate::{HandMsg, Model, Msg};
 
-/// A button of the hand controls.
+/// A button of the manual controls.
 #[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
 pub struct HandButton {
-    /// Its words.
+    /// The button's label.
     pub text: String,
-    /// What it does; nothing while that cannot be done.
+    /// The message that the button sends, or `None` if it is disabled.
     pub msg: Option<Msg>,
-    /// Of a link: whether it is cut in either direction.
+    /// Whether the button's link is cut in either direction. `None` if the button is not for a link.
     pub is_cut: Option<bool>,
 }
 
@@ -29,13 +29,14 @@ fn neighbours(model: &Model) -> impl Iterator<Item = NodeId> {
     NodeId::first(model.engine().setup().nodes.len()).filter(is_linked)
 }
 
-/// The node that the controls act on. In a goal there is none until the learner has chosen one.
+/// Returns the node on which the controls act. In a goal step, this is `None` until the learner selects one.
 #[doc(hidden)]
 pub fn acted_on(model: &Model) -> Option<NodeId> {
     model.chosen_node().or_else(|| (!model.guide().kind().is_goal()).then(|| model.hand_node()))
 }
 
-/// The button that a tap on a node presses: the step's only one, or the one that it names.
+/// Returns the action triggered by tapping a node: the step's only control, or the one that it designates for
+/// taps.
 #[doc(hidden)]
 pub fn tap_action(model: &Model) -> Option<HandButton> {
     if has_node_buttons(model) {
@@ -50,12 +51,12 @@ fn tap_word(model: &Model) -> Option<&String> {
     words.iter().find(|word| words.len() == 1 || Some(*word) == named)
 }
 
-/// A button that does nothing until a node is chosen.
+/// Disables `button` until a node is selected.
 fn once_chosen(model: &Model, button: HandButton) -> HandButton {
     HandButton { msg: acted_on(model).and(button.msg), ..button }
 }
 
-/// A button for each word of the step's `by hand`.
+/// Returns a button for each control listed in the step's `by hand` key.
 pub fn hand_actions(model: &Model) -> Vec<HandButton> {
     let (node, others) = (model.hand_node(), neighbours(model).collect::<Vec<_>>());
     let status = acted_on(model).map_or(NodeStatus::Up, |node| model.engine().status(node));
@@ -66,7 +67,7 @@ pub fn hand_actions(model: &Model) -> Vec<HandButton> {
     model.by_hand_controls().iter().map(|word| once_chosen(model, button(word))).collect()
 }
 
-/// The button that cuts a node off from others, or reconnects it.
+/// Returns the button that disconnects `node` from `others`, or reconnects it.
 fn isolation(model: &Model, node: NodeId, others: &[NodeId]) -> HandButton {
     let is_cut = by_hand::cut_links(model.engine());
     let cuts = !others.iter().all(|&other| is_cut(node, other) && is_cut(other, node));
@@ -74,7 +75,7 @@ fn isolation(model: &Model, node: NodeId, others: &[NodeId]) -> HandButton {
     HandButton { text, msg: Some(links(&[node], others, cuts, false)), is_cut: None }
 }
 
-/// The button of any other word.
+/// Returns the button for the control named `word`, which may be any control except `cut`.
 fn action(model: &Model, node: NodeId, status: NodeStatus, word: &str) -> HandButton {
     let (text, act) = match (word, status) {
         ("timeout", _) => (say!("hand.timeout"), Act::Timeout(node)),
@@ -97,13 +98,14 @@ fn action(model: &Model, node: NodeId, status: NodeStatus, word: &str) -> HandBu
     }
 }
 
-/// Whether the picture has a button on each node, in place of the controls below it.
+/// Returns whether the picture has a button on each node, instead of controls below it.
 #[doc(hidden)]
 pub fn has_node_buttons(model: &Model) -> bool {
     model.instrument().is_some_and(|spec| spec.kind == InstrumentKind::Cluster) && tap_word(model).is_some()
 }
 
-/// Such a button. A client's gives the step's order, unless the client is waiting; a server keeps its clients when it is cut off.
+/// Returns the button drawn on `node`. A client's button issues the step's command, unless the client is
+/// waiting. Isolating a server leaves its clients connected.
 fn node_button(model: &Model, node: NodeId) -> Option<HandButton> {
     let (nodes, status) = (&model.engine().setup().nodes, model.engine().status(node));
     let is_server = |node: &NodeId| nodes.get(node.index()).is_some_and(|spec| spec.role != Role::Client);
@@ -123,7 +125,7 @@ fn node_button(model: &Model, node: NodeId) -> Option<HandButton> {
     }
 }
 
-/// The words on those buttons.
+/// Returns the label of each enabled button that is drawn on a node.
 pub(crate) fn node_taps(model: &Model) -> Vec<(NodeId, String)> {
     let nodes = NodeId::first(model.engine().setup().nodes.len()).filter(|_| has_node_buttons(model));
     nodes
@@ -131,7 +133,8 @@ pub(crate) fn node_taps(model: &Model) -> Vec<(NodeId, String)> {
         .collect()
 }
 
-/// A button for each link of the chosen node, and one that heals all links. With `one_way` they are about what it sends.
+/// Returns a button for each link of the selected node, and one that heals all links. With `one_way`, the
+/// link buttons affect only outgoing messages.
 pub fn hand_links(model: &Model, one_way: bool) -> Vec<HandButton> {
     let (node, is_cut) = (model.hand_node(), by_hand::cut_links(model.engine()));
     let button = |other: NodeId| {
@@ -150,7 +153,8 @@ pub fn hand_links(model: &Model, one_way: bool) -> Vec<HandButton> {
     neighbours(model).filter(|_| acted_on(model).is_some()).map(button).chain([heal]).collect()
 }
 
-/// The free cluster's large controls. The first three act on the leader of the highest term.
+/// Returns the main buttons of the free-play cluster. The first three act on the leader with the highest
+/// term.
 #[doc(hidden)]
 pub fn cluster_actions(model: &Model) -> Vec<HandButton> {
     let (engine, is_cut) = (model.engine(), by_hand::cut_links(model.engine()));
@@ -173,7 +177,7 @@ pub fn cluster_actions(model: &Model) -> Vec<HandButton> {
     buttons.map(|(text, msg)| HandButton { text: text.to_owned(), msg, is_cut: None }).into()
 }
 
-/// The acts that let every running server time out, unless it leads.
+/// Returns the acts that fire the timeout of every running server that is not a leader.
 pub(crate) fn timeouts(model: &Model) -> Vec<Act> {
     let (engine, open) = (model.engine(), || model.trace().notes().filter(|note| note.to.is_none()));
     let follows = |node: &NodeId| {
@@ -185,7 +189,7 @@ pub(crate) fn timeouts(model: &Model) -> Vec<Act> {
     acts.filter(|act| engine.check(act).is_ok()).collect()
 }
 
-/// The acts that heal all links, and restart or resume all nodes.
+/// Returns the acts that heal all links, and restart or resume all nodes.
 pub(crate) fn repairs(model: &Model) -> Vec<Act> {
     let engine = model.engine();
     let mut acts = LinkChange { from: Vec::new(), to: Vec::new(), cuts: false, one_way: false }.acts(engine);

@@ -1,6 +1,6 @@
-//! What stands with the lanes beside a lesson's step, or before them: the chart of a rate, and the tally of a count.
+//! View-models of a step's chart and counters.
 //!
-//! Both are counted in the run on screen, up to now. Must not know how they are painted.
+//! Both are computed from the current run, up to the displayed time. Must not depend on how they are drawn.
 
 use lightcone_analysis::plots::{Line, Plot};
 use lightcone_course::scenes::{Evidence, plots};
@@ -11,22 +11,23 @@ use crate::Model;
 use crate::lesson::Phase;
 use crate::view::ViewAs;
 
-/// A chart that is the picture of a step.
+/// The view-model of a chart that is a step's main picture.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Charted {
-    /// Its lines so far.
+    /// The chart's data up to the current time.
     pub plot: Plot,
-    /// The same lines of the step's `before` run, once the step is answered.
+    /// The corresponding lines from the step's `before` run. Empty until the step is answered.
     pub before: Vec<Line>,
-    /// What was the case for a while.
+    /// Labelled time intervals to mark on the chart, such as outages.
     pub stretches: Vec<Stretch>,
-    /// The present.
+    /// The current simulation time, in nanoseconds.
     pub now: u64,
-    /// How far its second axis goes at least.
+    /// A value that the y-axis must reach, even if the data so far is lower.
     pub most: u64,
 }
 
-/// The chart of the present step, if it has one. No node can count what others do.
+/// Returns the current step's chart, if any. There is none in a single node's view, since a node cannot
+/// observe the others.
 pub fn charted(model: &Model) -> Option<Charted> {
     if !model.guide().is_shown || model.view.view_as != ViewAs::Outside {
         return None;
@@ -41,19 +42,19 @@ pub fn charted(model: &Model) -> Option<Charted> {
         before: before.map(|plot| plot.translated().lines).unwrap_or_default(),
         stretches: stretches(model.trace(), &look.without),
         now: model.shown_now().0,
-        // Before the answer the axis would tell how far it goes.
+        // Before the answer, the axis would reveal how high the lines rise.
         most: if model.guide().phase == Phase::Asked { 0 } else { model.guide().most },
         plot,
     })
 }
 
-/// Whether an open question asks how the chart's lines go on.
+/// Returns whether an unanswered question asks how the chart's lines continue.
 pub fn is_chart_asked(model: &Model) -> bool {
     model.guide().asks() && crate::picture::question::is_framed(model)
 }
 
 impl Charted {
-    /// The chart in a box of so many pixels.
+    /// Lays out the chart at the given size in pixels.
     pub fn chart(&self, width: f64, height: f64) -> Chart {
         let Self { plot, before, stretches, now, most } = self;
         chart(
@@ -62,7 +63,8 @@ impl Charted {
         )
     }
 
-    /// What it shows now, for speech: each line's last value and its highest, and what was the case.
+    /// Describes the chart for screen readers: each line's latest and highest values, and the marked
+    /// intervals.
     pub fn says(&self) -> String {
         let counts = self.plot.y.counts;
         let line = |line: &Line| {
@@ -91,7 +93,8 @@ impl Charted {
     }
 }
 
-/// What the present step counts below the lanes: names and numbers. What the eyes of a node can't count is a question mark.
+/// Returns the counters shown below the lanes, as (name, value) pairs. In a node's view, values that the node
+/// cannot know are shown as "?".
 pub fn tally(model: &Model) -> Vec<(String, String)> {
     let Some(moment) = model.pictured_moment().filter(|_| model.guide().is_shown) else { return Vec::new() };
     let spec = model.spec();

@@ -1,6 +1,7 @@
-//! Where the learner plays the network: whom each node is about to hear first, and what the run has come to.
+//! View-models for steps in which the learner acts as the network: each node's next incoming message, and the
+//! score.
 //!
-//! Must not know how a message is held back.
+//! Must not depend on how a message is delayed.
 
 use lightcone_course::scenes::scores;
 use lightcone_engine::base::{NodeId, Sort};
@@ -10,20 +11,20 @@ use lightcone_words::say;
 use crate::subject::Subject;
 use crate::{Model, Phase};
 
-/// What a node is about to hear first, and how the others are let pass it.
+/// The next message that a node will receive, and the act that lets other messages overtake it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct First {
-    /// Who will hear it.
+    /// The receiving node.
     pub node: NodeId,
-    /// What holds it back until the others have come.
+    /// The act that delays the message until the node's other messages have arrived.
     pub act: Act,
-    /// What stands beside the node.
+    /// The short label shown next to the node.
     pub text: String,
-    /// The same in full, and what can be done.
+    /// The full description of the message and of the available action.
     pub name: String,
 }
 
-/// What each node is about to hear first, where something else could come before it.
+/// Returns each node's next incoming message, if another message could overtake it.
 pub fn firsts(model: &Model) -> Vec<First> {
     if model.beat().is_none() || model.is_moving() || model.is_played_out() {
         return Vec::new();
@@ -52,19 +53,20 @@ pub fn firsts(model: &Model) -> Vec<First> {
     NodeId::first(trace.nodes()).filter_map(first).collect()
 }
 
-/// The claim whose odds the present step shows, once it is answered.
+/// Returns the ID of the claim whose probability the current step shows once it is answered.
 pub fn odds_asked(model: &Model) -> Option<&'static str> {
     let guide = model.guide();
     let moment = model.present_moment().filter(|_| guide.is_shown && guide.phase == Phase::Answered)?;
     moment.look.odds
 }
 
-/// Whether the cut in the picture is the present step's own, which lies right before certain events.
+/// Returns whether the cut in the picture is defined by the current step, which places it just before certain
+/// events.
 pub fn is_cut_of_step(model: &Model) -> bool {
     model.guide().is_shown && model.pictured_moment().is_some_and(|moment| moment.look.cut.is_some())
 }
 
-/// What the run has come to, in the scene's own count, where it has one.
+/// Returns the run's score, if the scene defines one.
 pub fn score(model: &Model) -> Option<String> {
     if model.is_moving() || (model.guide().is_shown && model.beat().is_none()) {
         return None;

@@ -1,6 +1,6 @@
-//! A question about the run in words, its answers, and what proves the right one.
+//! The view-model of a quiz: a question about the run, its answers, and the explanation of the correct one.
 //!
-//! Must not know where it is shown.
+//! Must not depend on where it is shown.
 
 use lightcone_analysis::practice::{Side, explain_concurrent, explain_stamp, lamport_slip, mark_verdict};
 use lightcone_analysis::quiz::Question;
@@ -11,26 +11,26 @@ use lightcone_words::say;
 use crate::Model;
 use crate::screen::{event_sentence, how_lamport, second};
 
-/// A question, open or answered.
+/// The view-model of a quiz question, before or after it is answered.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct QuizView {
-    /// Which one it is, counted from 1, and how many there are.
+    /// The question's one-based number, and the total number of questions.
     pub nth: (usize, usize),
-    /// How many were answered well so far.
+    /// The number of correct answers so far.
     pub right: usize,
-    /// The question.
+    /// The text of the question.
     pub asks: String,
-    /// The events that it names by a letter, each with what happened there.
+    /// The events that the question refers to, as (letter, description).
     pub events: Vec<(&'static str, String)>,
-    /// What can be answered.
+    /// The answers to choose from.
     pub answers: Vec<String>,
-    /// What was answered, and the place of the right answer; `None` while it is open.
+    /// The indices of the learner's answer and of the correct answer, or `None` while unanswered.
     pub given: Option<(usize, usize)>,
-    /// What proves the right answer, once there is one.
+    /// The explanation of the answer. Empty while the question is unanswered.
     pub says: String,
 }
 
-/// The letters that mark events of the question in the picture.
+/// Returns the letters with which the question's events are marked in the picture.
 pub fn quiz_marks(model: &Model) -> Vec<(EventId, &'static str)> {
     match model.quiz() {
         Some((Question::Relation(one, other), _)) => vec![(*one, "A"), (*other, "B")],
@@ -39,13 +39,13 @@ pub fn quiz_marks(model: &Model) -> Vec<(EventId, &'static str)> {
     }
 }
 
-/// The events whose stamps one needs for the question: they are written first.
+/// Returns the events whose timestamps are needed to answer the question. Their labels are placed first.
 pub fn quiz_needs(model: &Model) -> Vec<EventId> {
     let Some(Question::Number(event, _)) = model.open_question() else { return Vec::new() };
     [model.trace().previous(*event), model.trace().cause_elsewhere(*event)].into_iter().flatten().collect()
 }
 
-/// How A and B of a question stand to each other, and what shows it in the picture.
+/// Explains the causal relation between the question's events A and B, and how the picture shows it.
 fn proof(model: &Model, question: &Question) -> String {
     let (first, second_letter) = match question.right(model.causality()) {
         0 => ("A", "B"),
@@ -57,7 +57,8 @@ fn proof(model: &Model, question: &Question) -> String {
     say!("quiz.led", first, second = second_letter, steps)
 }
 
-/// The mistake in an answer as practice explains it, or else what proves the right one.
+/// Explains the mistake in the answer `given`, as the Practice screen would, or else justifies the correct
+/// answer.
 fn explanation(model: &Model, question: &Question, given: usize) -> String {
     let (trace, causality) = (model.trace(), model.causality());
     match *question {
@@ -91,7 +92,7 @@ fn explanation(model: &Model, question: &Question, given: usize) -> String {
     }
 }
 
-/// The question on screen.
+/// Returns the view-model of the current quiz question.
 pub fn quiz(model: &Model) -> Option<QuizView> {
     let (question, given) = model.quiz()?;
     let (at, of, right) = model.quiz_score();
