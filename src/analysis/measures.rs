@@ -304,7 +304,7 @@ mod tests {
     use crate::{Statistics, puppets};
 
     #[test]
-    fn stretches_are_round_and_few() {
+    fn interval_lengths_are_round_and_give_at_most_40_intervals() {
         for (length, expected) in [(0, 1), (39, 1), (41, 2), (1_000, 50), (80_000_000_000, 2_000_000_000)] {
             assert_eq!(stretch(Duration(length)), Duration(expected), "{length}");
         }
@@ -312,7 +312,7 @@ mod tests {
     }
 
     #[test]
-    fn stretches_add_up_to_what_there_is() {
+    fn per_interval_counts_sum_to_the_run_totals() {
         let trace = puppets::trace(3, &[], "0 a>b, 1 a>c lost, 2 b, 3 c>a twice, 4 c, 25 b>a");
         let flows = Flows::of(&trace, &trips(&trace));
         let counts = Statistics::of(&trace).messages;

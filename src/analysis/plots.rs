@@ -231,7 +231,7 @@ mod tests {
     }
 
     #[test]
-    fn steps_hold_their_value_and_curves_have_it_at_their_points_alone() {
+    fn table_fills_in_step_values_but_not_curve_values() {
         let values = |form| plot(form).rows().rows;
         let steps = [(0, vec![Some(10), None]), (10, vec![Some(10), Some(7)]), (20, vec![Some(0), Some(8)])];
         assert_eq!(values(Form::Steps), steps);
@@ -240,7 +240,7 @@ mod tests {
     }
 
     #[test]
-    fn a_file_quotes_what_would_be_misread_and_has_numbers_in_full() {
+    fn csv_quotes_special_characters_and_keeps_exact_numbers() {
         let csv = plot(Form::Curve).csv();
         let lines: Vec<&str> = csv.split("\r\n").collect();
         assert_eq!(lines[0], "true time [ns],\"a, b [bytes]\",\"say \"\"c\"\" [bytes]\"");
@@ -248,7 +248,7 @@ mod tests {
     }
 
     #[test]
-    fn numbers_are_short_and_have_their_unit() {
+    fn values_are_abbreviated_and_shown_with_units() {
         let bytes = [0, 999, 1_000, 1_050, 99_999, 1_000_000].map(|value| Quantity::Bytes.show(value));
         assert_eq!(bytes, ["0 B", "999 B", "1 kB", "1.05 kB", "99.9 kB", "1 MB"]);
         assert_eq!(
