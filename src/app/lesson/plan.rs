@@ -144,7 +144,7 @@ mod tests {
     }
 
     #[test]
-    fn every_event_has_its_moment_and_no_pause_is_long() {
+    fn time_between_events_stays_within_bounds() {
         let events = [10, 13, 50, 53, 9_000].map(at);
         let plan = Plan::new(events, TrueTime::ZERO, at(9_000), MAX);
         assert_eq!((plan.start(), plan.instant(plan.length())), (TrueTime::ZERO, at(9_000)));
@@ -158,7 +158,7 @@ mod tests {
     }
 
     #[test]
-    fn a_long_way_begins_late_and_ends_in_time() {
+    fn long_run_starts_late_to_fit_the_maximum_duration() {
         // An event with the pause before it takes at most 600 ms, and the pause at the end 250 ms: 19 fit into 12 s.
         for count in [1, 2, 19, 20, 5_000] {
             let events: Vec<TrueTime> = (1..=count).map(|nth| at(nth * nth)).collect();
@@ -183,7 +183,7 @@ mod tests {
     }
 
     #[test]
-    fn an_even_plan_shows_half_of_the_way_after_half_of_the_time() {
+    fn even_plan_plays_at_constant_speed() {
         let plan = Plan::even(at(2_000), at(10_000), Duration::secs(4));
         assert_eq!((plan.start(), plan.length()), (at(2_000), Duration::secs(4)));
         assert_eq!(plan.instant(Duration::secs(2)), at(6_000));
@@ -191,7 +191,7 @@ mod tests {
     }
 
     #[test]
-    fn nothing_to_play_takes_no_time() {
+    fn empty_plan_has_zero_duration() {
         let plan = Plan::new([], at(5), at(5), MAX);
         assert_eq!((plan.length(), plan.instant(Duration::secs(1))), (Duration::ZERO, at(5)));
     }

@@ -159,7 +159,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn progress_outlives_a_visit() {
+    fn progress_round_trips_through_its_stored_line() {
         let mut progress = Progress::default();
         progress.begin("thruster", 5);
         progress.done("thruster", 0, Some(true));
@@ -204,14 +204,14 @@ mod tests {
     }
 
     #[test]
-    fn a_new_learner_begins_at_the_first_step_whichever_was_released_first() {
+    fn new_learner_starts_at_the_first_step_regardless_of_released_order() {
         let mut progress = Progress::default();
         progress.follow("thruster", &thruster("tap silence"));
         assert_eq!(progress.store("thruster").as_deref(), Some(">tap silence"));
     }
 
     #[test]
-    fn a_line_that_makes_no_sense_is_no_progress() {
+    fn malformed_stored_progress_is_ignored() {
         for line in ["", "1=2 3.0", "x/5", "9"] {
             let mut progress = Progress::default();
             progress.read("a", line);
