@@ -1,6 +1,7 @@
-//! The evidence of a challenge: the best text that has passed, with its score, as `run score=80/91 par=met bytes=52 text=…`.
+//! The stored evidence for a challenge: the best passing program with its score, as in
+//! `run score=80/91 par=met bytes=52 text=…`.
 //!
-//! The score serves the learner's own page. A grader submits the text again.
+//! The stored score is used only by the learner's own page. A grader runs the program again.
 
 use lightcone_course::challenge::Score;
 use lightcone_course::lesson::{is_within, keeps_header};
@@ -11,22 +12,22 @@ const SCORE: &str = "score=";
 const BYTES: &str = "bytes=";
 const PAR_MET: &str = "par=met";
 
-/// A text that has passed a challenge.
+/// A learner's best passing program for a challenge, with its score.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Best {
-    /// The text.
+    /// The program's source code.
     pub text: String,
-    /// Its messages between nodes, in tenths.
+    /// The program's score for messages between nodes, in tenths of a message.
     pub tenths: u32,
-    /// Its median time.
+    /// The program's median latency, in milliseconds.
     pub ms: u32,
-    /// The bytes of its messages, which older evidence lacks.
+    /// The program's score for message size, in bytes. `None` in evidence from older releases.
     pub bytes: Option<u32>,
     is_within_par: bool,
 }
 
 impl Best {
-    /// Reads a step's evidence; `None` unless it is that of a passed challenge.
+    /// Parses a step's stored evidence. Returns `None` unless it records a passed challenge.
     pub fn read(evidence: &str) -> Option<Self> {
         let mut words = evidence.split_whitespace();
         let (tenths, ms) = words.find_map(|word| word.strip_prefix(SCORE))?.split_once('/')?;
@@ -36,7 +37,7 @@ impl Best {
         Some(Self { text: evidence::program(evidence)?, tenths, ms, bytes, is_within_par })
     }
 
-    /// The evidence of a pass.
+    /// Serialises a passing program and its score as a step's evidence.
     pub(crate) fn write(text: &str, score: Score, par: Option<Score>) -> String {
         let met =
             par.filter(|par| is_within(score, *par)).map_or_else(String::new, |_| format!(" {PAR_MET}"));
@@ -44,10 +45,11 @@ impl Best {
         format!("{RUN} {SCORE}{}/{}{met}{bytes} {}", score.tenths, score.ms, evidence::of_text(text))
     }
 
-    /// Whether one evidence has a better score than another, by another text for the same task.
+    /// Returns whether `evidence` has a better score than `other`, with a different program for the same
+    /// task.
     ///
-    /// A score within par beats one that is not. Then the lower product of time and messages wins, where the client's
-    /// own call counts as one message.
+    /// A score within par (the target score) beats one that is not. Otherwise, the lower product of latency
+    /// and messages wins, where the client's request counts as one message.
     pub fn beats(evidence: &str, other: &str) -> bool {
         let cost = |it: &Self| (!it.is_within_par, (u128::from(it.tenths) + 10) * u128::from(it.ms));
         Self::read(evidence).zip(Self::read(other)).is_some_and(|(one, other)| {

@@ -1,4 +1,5 @@
-//! Challenges in a hand-in: the texts in their editors, and grading them by submitting a text again.
+//! Challenges in a hand-in: the contents of their editors, and grading them by resubmitting the learner's
+//! program.
 
 use lightcone_course::challenge::{Score, passes};
 use lightcone_course::lesson::{Challenge, StagedLesson, messages_of, syllabus};
@@ -8,26 +9,27 @@ use lightcone_words::say;
 use super::evidence::{self, RUN, SHOWN};
 use super::{Gradebook, Mark, Outcome, Row, Task, is_id};
 
-/// The text that was typed last into the editor of a challenge.
+/// The latest contents of a challenge's code editor.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Draft {
     /// The id of the lesson.
     pub lesson: String,
     /// The id of the step.
     pub step: String,
-    /// When it was changed, in milliseconds since 1970. Of two texts, the editor opens the newer.
+    /// The time of the last change, in milliseconds since the Unix epoch. If there are two drafts, the editor
+    /// opens the newer one.
     pub at: u64,
-    /// The text.
+    /// The source code in the editor.
     pub text: String,
 }
 
 impl Draft {
-    /// What follows the first word of its line in a hand-in.
+    /// Formats the draft's header in a hand-in, as `LESSON/STEP TIME`.
     pub(super) fn head(&self) -> String {
         format!("{}/{} {}", self.lesson, self.step, self.at)
     }
 
-    /// Reads that, and has no text yet.
+    /// Parses a `LESSON/STEP TIME` header into a draft with an empty text.
     pub(super) fn of_head(head: &str) -> Option<Self> {
         let (place, at) = head.split_once(char::is_whitespace)?;
         let (lesson, step) = place.split_once('/').filter(|(lesson, step)| is_id(lesson) && is_id(step))?;
@@ -36,28 +38,28 @@ impl Draft {
     }
 }
 
-/// The result of a challenge that was attempted.
+/// The grading result of a challenge that the learner attempted.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Submission {
     /// The id of the lesson.
     pub lesson: &'static str,
     /// The id of the step.
     pub step: String,
-    /// The result.
+    /// The outcome of grading the challenge.
     pub outcome: Outcome,
-    /// The score that the grader measured, if the text passed.
+    /// The score that the grader measured, if the program passed.
     pub score: Option<Score>,
 }
 
-/// A lesson's challenges, each with the id of its step.
+/// Returns a lesson's challenges, each with the ID of its step.
 fn challenges(lesson: &StagedLesson) -> impl Iterator<Item = (&String, &Challenge)> {
     let steps = lesson.ids.all().iter().zip(&lesson.lesson.steps);
     steps.filter_map(|(id, step)| Some((id, step.moment.as_ref()?.challenge()?)))
 }
 
 impl Gradebook {
-    /// The built-in challenges that a file has work on and that are not graded yet. The built-in course has them judged, and
-    /// gives no point for them.
+    /// Returns the ungraded built-in challenges that any hand-in has work on. The built-in course evaluates
+    /// these, but awards no points for them.
     #[doc(hidden)]
     pub fn begun_challenges(&self) -> Vec<&'static str> {
         let is_begun = |id: &&str| {
@@ -72,13 +74,14 @@ impl Gradebook {
             .collect()
     }
 
-    /// Whether any challenge was graded.
+    /// Returns whether any challenge has been graded.
     #[doc(hidden)]
     pub fn has_challenges(&self) -> bool {
         !self.challenges.is_empty()
     }
 
-    /// The runs that [`Gradebook::grade_challenges`] submits for a lesson, without repeats.
+    /// Returns the distinct challenge submissions for a lesson, whose verdicts
+    /// [`Gradebook::grade_challenges`] expects.
     #[doc(hidden)]
     pub fn submissions(&self, lesson: &StagedLesson) -> Vec<RunSpec> {
         let mut all: Vec<RunSpec> = Vec::new();
@@ -92,8 +95,9 @@ impl Gradebook {
         all
     }
 
-    /// Takes the verdict on each of [`Gradebook::submissions`], in their order: its score, or `Some(None)` if it fails;
-    /// `None` if the judge gave no verdict. Points follow when the lesson is graded after this.
+    /// Records the verdicts for [`Gradebook::submissions`], given in the same order. Each is
+    /// `Some(Some(score))` for a pass, `Some(None)` for a failure, or `None` if the judge gave no verdict.
+    /// Points are awarded when the lesson is graded afterwards.
     #[doc(hidden)]
     pub fn grade_challenges(&mut self, lesson: &StagedLesson, verdicts: &[Option<Option<Score>>]) {
         let submitted = self.submissions(lesson);
@@ -116,7 +120,7 @@ impl Gradebook {
         self.note_titles(lesson);
     }
 
-    /// Submits a lesson's challenges on this machine, and gives no point.
+    /// Evaluates the submissions for a lesson's challenges locally, without awarding points.
     #[doc(hidden)]
     pub fn submit_challenges(&mut self, lesson: &StagedLesson) {
         let verdict = |run: &RunSpec| {
@@ -125,7 +129,7 @@ impl Gradebook {
         self.grade_challenges(lesson, &self.submissions(lesson).iter().map(verdict).collect::<Vec<_>>());
     }
 
-    /// Gives each file the mark of its submission for a step.
+    /// Adds each hand-in's result for the challenge at `step` to its marks.
     pub(super) fn mark_challenge(&mut self, lesson: &'static str, step: &str) {
         for row in self.rows.iter_mut().filter(|row| row.is_set(lesson)) {
             let outcome = row.submission(lesson, step).map(|it| it.outcome);
@@ -138,7 +142,7 @@ impl Gradebook {
         }
     }
 
-    /// Three columns of the CSV for each challenge that was graded.
+    /// Returns the CSV column names for the graded challenges, three per challenge.
     pub(super) fn challenge_columns(&self) -> Vec<String> {
         let three = |(lesson, step): &(&str, String)| {
             ["passed", "messages", "ms"].map(|figure| format!("challenge:{lesson}/{step}:{figure}"))
@@ -146,7 +150,7 @@ impl Gradebook {
         self.challenges.iter().flat_map(three).collect()
     }
 
-    /// A file's cells in those columns.
+    /// Returns a hand-in's CSV cells for the graded challenges, three per challenge.
     pub(super) fn challenge_cells(&self, row: &Row) -> Vec<String> {
         let three =
             |(lesson, step): &(&str, String)| match row.submission(lesson, step).and_then(|it| it.score) {
@@ -162,13 +166,13 @@ fn is_same_submission(one: &RunSpec, other: &RunSpec) -> bool {
 }
 
 impl Row {
-    /// Its result in a challenge, if it has attempted that.
+    /// Returns this hand-in's result for a challenge, if the learner attempted it.
     #[doc(hidden)]
     pub fn submission(&self, lesson: &str, step: &str) -> Option<&Submission> {
         self.submissions.iter().find(|it| it.lesson == lesson && it.step == step)
     }
 
-    /// The marks that are wanted in words, and then each challenge with its score.
+    /// Describes the marks selected by `is_wanted`, followed by each challenge with its score.
     #[doc(hidden)]
     pub fn results_in_words(&self, is_wanted: &dyn Fn(&Mark) -> bool) -> Vec<String> {
         let is_told = |mark: &&Mark| is_wanted(mark) && self.submission(mark.lesson, &mark.id).is_none();
@@ -187,9 +191,10 @@ impl Row {
             .collect()
     }
 
-    /// The run of the text that is judged, or else the result; `None` if the challenge was not attempted.
+    /// Returns the run to evaluate for a challenge, or `Err` with the outcome if there is nothing to run.
+    /// Returns `None` if the challenge was not attempted.
     ///
-    /// It is the best text that passed, or without one the editor's.
+    /// The run uses the learner's best passing program, or else the contents of the editor.
     fn attempt(
         &self,
         lesson: &StagedLesson,

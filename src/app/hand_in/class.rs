@@ -1,4 +1,4 @@
-//! How a class answered: the first answers of each learner and to each question.
+//! Statistics on a class's first answers, per learner and per question.
 
 use lightcone_course::lesson::StagedLesson;
 use lightcone_engine::base::Sort;
@@ -9,20 +9,20 @@ use super::{Gradebook, Mark, Outcome, Row, problems};
 use crate::Progress;
 use crate::lesson::plain;
 
-/// A learner's first answer to a question.
+/// The classification of a learner's first answer to a question.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum First {
-    /// The one that the lesson marks.
+    /// The first answer was correct.
     Right,
-    /// Another.
+    /// The first answer was incorrect.
     Wrong,
-    /// A lecture revealed the answer before.
+    /// The answer had already been revealed in a lecture.
     Shown,
-    /// The question was answered, and the file does not say how at first.
+    /// The question was answered, but the hand-in does not record the first answer.
     Unknown,
 }
 
-/// The first answers of a class to one question.
+/// Counts of a class's first answers to one question.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Tally {
     /// The id of the lesson.
@@ -31,43 +31,44 @@ pub struct Tally {
     pub id: String,
     /// The question, as plain text.
     pub heading: String,
-    /// Each answer as plain text, whether it is right, and how many gave it first.
+    /// For each choice: its plain text, whether it is correct, and how many learners chose it first.
     pub choices: Vec<(String, bool, usize)>,
     counts: [usize; 4],
 }
 
 impl Tally {
-    /// How many learners have such a first answer.
+    /// Returns the number of learners whose first answer is in the category `first`.
     pub fn count(&self, first: First) -> usize {
         self.counts[first as usize]
     }
 
-    /// The counts in words.
+    /// Formats the counts of first answers, as in "3 wrong, 5 right".
     pub fn says(&self) -> String {
         counts_in_words(&|first| self.count(first))
     }
 }
 
 impl Row {
-    /// How many questions have such a first answer.
+    /// Returns the number of this learner's first answers that are in the category `first`.
     #[doc(hidden)]
     pub fn count_first(&self, first: First) -> usize {
         self.firsts.iter().filter(|it| it.2 == first).count()
     }
 
-    /// The counts of its first answers in words; empty if no question was answered.
+    /// Formats the counts of this learner's first answers. The result is empty if no question was answered.
     #[doc(hidden)]
     pub fn firsts_in_words(&self) -> String {
         counts_in_words(&|first| self.count_first(first))
     }
 
-    /// The first answer behind a mark, if that is of a question.
+    /// Returns the category of the learner's first answer, if `mark` belongs to a question.
     #[doc(hidden)]
     pub fn first(&self, mark: &Mark) -> Option<First> {
         self.firsts.iter().find(|it| it.0 == mark.lesson && it.1 == mark.id).map(|it| it.2)
     }
 
-    /// [`Mark::says`], with a note on a right answer that is not known to be the first.
+    /// Describes a mark like [`Mark::says`], adding a note if a correct answer is not known to have been the
+    /// first attempt.
     #[doc(hidden)]
     pub fn says(&self, mark: &Mark) -> String {
         let is_it = |(lesson, step): (&str, String)| lesson == mark.lesson && step == mark.id;
@@ -85,12 +86,14 @@ impl Row {
 }
 
 impl Gradebook {
-    /// The questions that anyone answered, the one with most wrong first answers first. A single hand-in is no class, and has none.
+    /// Returns the statistics of each answered question, ordered by most wrong first answers. The list is
+    /// empty unless there are at least two valid hand-ins.
     #[doc(hidden)]
     pub fn tallies(&self) -> Vec<&Tally> {
         let is_class = self.rows.iter().filter(|row| row.hand_in.is_ok()).count() > 1;
         let mut all: Vec<&Tally> = self.tallies.iter().filter(|_| is_class).collect();
-        // By number and not by share, or a question that one learner has reached and missed would lead.
+        // Sort by count rather than by fraction, or a question that only one learner reached and got wrong
+        // would come first.
         all.order_by_key(|it| {
             let (wrong, right) = (it.count(First::Wrong), it.count(First::Right));
             (usize::MAX - wrong, wrong + right == 0, right)
@@ -98,7 +101,8 @@ impl Gradebook {
         all
     }
 
-    /// Counts the first answers to a lesson's questions. `works` has the progress of each row.
+    /// Counts the first answers to a lesson's questions. `works` contains the progress of each hand-in, in
+    /// row order.
     pub(super) fn tally(&mut self, lesson: &StagedLesson, works: &[Progress]) {
         for (place, (step, id)) in lesson.lesson.steps.iter().zip(lesson.ids.all()).enumerate() {
             let choices = step.choices.iter().map(|it| (plain(&it.text), it.is_right, 0)).collect();
@@ -126,7 +130,7 @@ impl Gradebook {
     }
 }
 
-/// Such as "3 wrong, 5 right". Counts of 0 are left out.
+/// Formats counts of first answers, as in "3 wrong, 5 right". Zero counts are omitted.
 fn counts_in_words(count: &dyn Fn(First) -> usize) -> String {
     let mut parts = Vec::new();
     for first in [First::Wrong, First::Right, First::Shown, First::Unknown] {

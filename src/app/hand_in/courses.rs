@@ -1,4 +1,4 @@
-//! Which course each hand-in is graded against: the one that it names, or the grader's.
+//! Selects the course that each hand-in is graded against: the one recorded in the file, or the grader's.
 
 use lightcone_course::lesson::{id_of, syllabus};
 use lightcone_words::controls::printable;
@@ -7,47 +7,51 @@ use lightcone_words::say;
 use super::editions::Edition;
 use super::{Gradebook, HandIn, Row};
 
-/// How many releases saved files that name no course. A later one with the same steps cannot be their origin.
+/// The number of early releases whose hand-ins did not record a course. Such a file cannot come from a later
+/// release, even one with the same steps.
 const UNNAMED_RELEASES: usize = 3;
 
-/// The course that a hand-in names.
+/// The course recorded in a hand-in file.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct NamedCourse {
-    /// Its title; empty unless it is an assignment.
+    /// The course's title. Empty unless the course is an assignment.
     pub title: String,
-    /// The id of each lesson, and the fingerprint of the edition that the page counted; empty if the lesson did not load.
+    /// Each lesson's ID, with the fingerprint of the edition (released version) that the page counted. The
+    /// fingerprint is empty if the lesson failed to load.
     pub lessons: Vec<(String, String)>,
 }
 
-/// A course to grade against.
+/// The course that a hand-in is graded against.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct GradedCourse {
-    /// Its title; empty unless it is an assignment.
+    /// The course's title. Empty unless the course is an assignment.
     pub title: String,
-    /// The ids of its lessons.
+    /// The IDs of the course's lessons.
     pub lessons: Vec<&'static str>,
 }
 
-/// Which hand-ins the grader's course applies to.
+/// Selects the hand-ins that are graded against the grader's course rather than their own.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Scope {
-    /// All: the teacher has given it.
+    /// The course applies to all hand-ins, because the teacher specified it.
     All,
-    /// Those that name no course.
+    /// The course applies only to hand-ins that record no course.
     Unnamed,
-    /// The same, without the lessons that came after a hand-in's release: it is the built-in course.
+    /// The built-in course applies to hand-ins that record no course, excluding lessons newer than each
+    /// hand-in's release.
     BuiltIn,
 }
 
 impl NamedCourse {
-    /// Whether it has other lessons than a course. A title may be translated or corrected.
+    /// Returns whether the recorded course has different lessons from `course`. Titles are ignored, since
+    /// they may be translated or corrected.
     pub fn differs_from(&self, course: &GradedCourse) -> bool {
         self.lessons.len() != course.lessons.len()
             || self.lessons.iter().any(|(id, _)| !course.lessons.contains(&id.as_str()))
     }
 }
 
-/// A course's title and length, in words.
+/// Describes a course by its title and its number of lessons, `n`.
 pub fn course_name(title: &str, n: usize) -> String {
     if title.is_empty() {
         say!("grade.untitled", n)
@@ -57,7 +61,8 @@ pub fn course_name(title: &str, n: usize) -> String {
 }
 
 impl HandIn {
-    /// For a file that names no course: the newest release whose steps all its built-in lessons have.
+    /// Infers which release saved a hand-in that records no course. Returns the newest one whose steps match
+    /// all the file's built-in lessons.
     pub(super) fn release(&self) -> Option<usize> {
         let built_in = || self.progress.lessons().filter(|id| syllabus::find(id).is_some());
         built_in().next().filter(|_| self.course.is_none())?;
@@ -69,13 +74,14 @@ impl HandIn {
 }
 
 impl Row {
-    /// The course that its file names.
+    /// Returns the course recorded in the hand-in file, if any.
     #[doc(hidden)]
     pub fn named_course(&self) -> Option<&NamedCourse> {
         self.hand_in.as_ref().ok()?.course.as_ref()
     }
 
-    /// The title of the course that it is graded against, for one line; may be empty.
+    /// Returns the title of the course that this hand-in is graded against, as a single printable line. May
+    /// be empty.
     #[doc(hidden)]
     pub fn course_title(&self) -> String {
         self.course.as_ref().map(|course| printable(&course.title).into_owned()).unwrap_or_default()
@@ -87,7 +93,8 @@ impl Row {
 }
 
 impl Gradebook {
-    /// Gives each file its course. Returns the lessons to grade: of those that only files name, the ones that are `at_hand`.
+    /// Assigns a course to each hand-in, and returns the lessons to grade. A lesson outside the grader's
+    /// `own` course is included only if `at_hand` reports it as available.
     #[doc(hidden)]
     pub fn assign(
         &mut self,
@@ -124,7 +131,7 @@ impl Gradebook {
         all
     }
 
-    /// The same files without their results.
+    /// Returns a copy of the gradebook with the same files but no results.
     #[doc(hidden)]
     pub fn ungraded(&self) -> Self {
         let rows = self.rows.iter().map(|row| Row::new(row.file.clone(), row.hand_in.clone())).collect();

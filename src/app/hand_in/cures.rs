@@ -1,4 +1,5 @@
-//! The evidence of a puzzle's cure, `run cure=N` or `run text=TEXT`, and a written cure as a teacher reads it.
+//! The stored evidence for a puzzle's fix (`run cure=N` or `run text=TEXT`), and the diff of a written fix
+//! that the teacher sees.
 
 use lightcone_course::lesson::StagedLesson;
 use lightcone_course::lesson::puzzle::{PuzzleSpec, StepRound};
@@ -12,45 +13,45 @@ use super::{Gradebook, Mark, Outcome, Row};
 
 const CURE: &str = "cure=";
 
-/// How many unchanged lines a diff shows on each side of a change.
+/// The number of unchanged lines that a diff shows on each side of a change.
 const CONTEXT: usize = 2;
 
-/// A cure that the grader has searched.
+/// A learner's fix for a puzzle, which the grader has checked by searching.
 #[derive(Clone, Debug)]
 pub(super) struct GradedCure {
-    /// `LESSON/STEP`.
+    /// The task's address, as `LESSON/STEP`.
     pub(super) task: String,
-    /// `None` if it is from the slots.
+    /// The details of a fix written as code, or `None` if the fix was assembled from the offered choices.
     pub(super) written: Option<Written>,
 }
 
 #[derive(Clone, Debug)]
 pub(super) struct Written {
-    /// The program without comments and spacing.
+    /// The program's source without comments and whitespace.
     pub(super) bare: String,
-    /// Whether one of the lesson's own cures is the same.
+    /// Whether the program is identical to one of the lesson's own fixes.
     pub(super) is_offered: bool,
     diff: Vec<String>,
 }
 
-/// The evidence of the cure with this index.
+/// Returns the evidence string for choosing the offered fix with index `cure`.
 pub(crate) fn of_slots(cure: usize) -> String {
     format!("{RUN} {CURE}{}", cure + 1)
 }
 
-/// The evidence of a written cure.
+/// Returns the evidence string for a fix written as source code.
 pub fn of_text(text: &str) -> String {
     format!("{RUN} {}", evidence::of_text(text))
 }
 
-/// The index of the cure in the evidence, if the slots give it.
+/// Returns the index of the fix recorded in `evidence`, if it can be assembled from the puzzle's choices.
 pub(crate) fn assembled(spec: &PuzzleSpec, evidence: &str) -> Option<usize> {
     let cure =
         evidence.strip_prefix(RUN)?.trim_start().strip_prefix(CURE)?.parse::<usize>().ok()?.checked_sub(1)?;
     (!spec.cures.get(cure)?.choice.is_empty()).then_some(cure)
 }
 
-/// The cure's program, if the evidence is of the kind that the step asks for.
+/// Returns the source of the fix recorded in `evidence`, if the evidence has the kind that the step requires.
 pub(crate) fn program(spec: &PuzzleSpec, evidence: &str) -> Option<String> {
     match spec.round? {
         StepRound::Break | StepRound::Patch => None,
@@ -72,7 +73,7 @@ impl GradedCure {
 }
 
 impl Gradebook {
-    /// The programs of the cures to search for the step at a place, without repeats.
+    /// Returns the distinct sources of the fixes that must be verified for the step with the given index.
     #[doc(hidden)]
     pub fn cures(&self, lesson: &StagedLesson, place: usize) -> Vec<String> {
         let mut all = Vec::new();
@@ -88,7 +89,7 @@ impl Gradebook {
 }
 
 impl Row {
-    /// Each written cure: a heading, and the lines of its diff against the puzzle's program.
+    /// Returns a heading for each fix that the learner wrote, with its diff against the puzzle's program.
     #[doc(hidden)]
     pub fn written_cures(&self) -> impl Iterator<Item = (String, &[String])> {
         self.cures.iter().filter_map(|cure| {
@@ -99,7 +100,7 @@ impl Row {
         })
     }
 
-    /// The result of a cure that was searched and gave no point, in words.
+    /// Describes why a checked fix earned no point, if `mark` belongs to one.
     pub(super) fn failed_cure(&self, mark: &Mark) -> Option<String> {
         let task = [mark.lesson, "/", &mark.id].concat();
         let why = match mark.outcome {
@@ -111,13 +112,14 @@ impl Row {
     }
 }
 
-/// The changed lines behind `-` and `+`, with their context. Indentation and empty lines are no change.
+/// Returns a line diff with `-` and `+` prefixes and context lines. Changes in indentation and blank lines
+/// are ignored.
 pub(crate) fn diff(old: &str, new: &str) -> Vec<String> {
     let [old, new] =
         [old, new].map(|text| Vec::from_iter(text.lines().filter(|line| !line.trim().is_empty())));
     let is_same =
         |from: usize, to: usize| old.get(from).map(|it| it.trim()) == new.get(to).map(|it| it.trim());
-    // The length of the longest common subsequence of each two tails.
+    // The length of the longest common subsequence of each pair of suffixes.
     let mut common = vec![vec![0_u32; new.len() + 1]; old.len() + 1];
     for from in (0..old.len()).rev() {
         for to in (0..new.len()).rev() {

@@ -1,4 +1,5 @@
-//! Built-in lessons without a file, whose text is derived from another's: further problem sets, and single puzzles.
+//! Built-in lessons that have no file, because their source is derived from another lesson: additional
+//! problem sets and single puzzles.
 
 use lightcone_course::lesson::puzzle::StepRound;
 use lightcone_course::lesson::syllabus;
@@ -7,17 +8,18 @@ use lightcone_words::say;
 
 use super::sets;
 
-/// The id of the lesson from which this one is derived.
+/// Returns the ID of the lesson from which the lesson `id` is derived, if any.
 pub fn source(id: &str) -> Option<&'static str> {
     sets::origin(id).map(|(first, _)| first.id).or_else(|| Some(SinglePuzzle::find(id)?.set.id))
 }
 
-/// Whether a lesson is built in, with a file or derived.
+/// Returns whether `id` names a built-in lesson, either with its own file or derived from another.
 pub fn is_built_in(id: &str) -> bool {
     syllabus::find(id).is_some() || source(id).is_some()
 }
 
-/// The text of a lesson, from that of its [`source`]; `None` if a teacher's copy of that lacks the puzzle.
+/// Generates a derived lesson from the text of its [`source`] lesson. Returns `None` if that text, such as a
+/// teacher's modified copy, lacks the puzzle.
 pub fn text(id: &str, source: &str) -> Option<String> {
     match sets::origin(id) {
         Some((_, n)) => Some(sets::text(source, n)),
@@ -25,7 +27,7 @@ pub fn text(id: &str, source: &str) -> Option<String> {
     }
 }
 
-/// What a round asks for.
+/// Returns the display name of a puzzle round.
 pub fn round_name(round: StepRound) -> &'static str {
     match round {
         StepRound::Break => say!("round.break"),
@@ -35,7 +37,7 @@ pub fn round_name(round: StepRound) -> &'static str {
     }
 }
 
-/// The puzzle's step in its set, and a step for each later round.
+/// Generates a single-puzzle lesson from the puzzle's step in `set`, adding a step for each later round.
 fn of_puzzle(single: SinglePuzzle, set: &str) -> Option<String> {
     let (mut lines, id) = (set.lines(), ["{#", single.puzzle, "}"].concat());
     let heading = lines.find_map(|line| line.trim_end().strip_suffix(id.as_str()))?;

@@ -1,7 +1,7 @@
-//! Grades work on an earlier edition of a built-in lesson.
+//! Grades work on an earlier edition (released version) of a built-in lesson.
 //!
-//! A task that the lesson still has keeps the present lesson's verdict, so a corrected judge applies to old work too. Only the
-//! others are graded against the edition's file.
+//! A task that still exists is graded by the current lesson, so that corrections to the judge also apply to
+//! old work. Only the removed tasks are graded against the edition's file.
 
 use lightcone_course::lesson::{StagedLesson, retired};
 
@@ -9,20 +9,21 @@ use super::editions::{self, Edition};
 use super::points::Tasks;
 use super::{Gradebook, HandIn, Mark, Outcome, Row};
 
-/// The files for which one earlier edition of a lesson counts.
+/// The hand-ins that must be graded against one earlier edition of a lesson.
 #[derive(Debug)]
 pub struct EarlierWork {
-    /// Their work on the tasks that the lesson no longer has. Grade it against [`EarlierWork::file`].
+    /// The hand-ins' work on tasks that the lesson no longer has. Grade it against [`EarlierWork::file`].
     pub book: Gradebook,
     edition: Edition,
-    /// Whether it only adds the marks of a [replaced goal](successor) to those of an older edition.
+    /// Whether this entry only adds the marks for a [replaced goal](successor) to those of an older edition.
     is_for_successor: bool,
-    /// The place of each of its rows in the whole gradebook.
+    /// For each row of `book`, its index in the main gradebook.
     places: Vec<usize>,
 }
 
 impl EarlierWork {
-    /// The path of the edition's file, below `www` and beside the page; `None` if no work needs it.
+    /// Returns the path of the edition's lesson file, relative to `www` or the page. Returns `None` if there
+    /// is no work to grade against it.
     pub fn file(&self) -> Option<String> {
         let mut works = self.book.rows.iter().flat_map(|row| &row.hand_in);
         works.any(|work| work.progress.lessons().next().is_some()).then(|| self.edition.file())
@@ -30,7 +31,8 @@ impl EarlierWork {
 }
 
 impl Gradebook {
-    /// After a lesson is graded: the work on its earlier editions. Notes the files whose edition cannot be had.
+    /// Collects the work on earlier editions of `lesson`, and flags the hand-ins whose edition is
+    /// unavailable. Call this after grading the lesson.
     #[doc(hidden)]
     pub fn earlier_work(&mut self, lesson: &StagedLesson) -> Vec<EarlierWork> {
         let (tasks, mut all) =
@@ -60,12 +62,13 @@ impl Gradebook {
                 add(later, true, &is_replaced);
             }
         }
-        // They add to an edition's marks, so they come after it.
+        // Entries for replaced goals add to an edition's marks, so they must come last.
         all.sort_by_key(|work| work.is_for_successor);
         all
     }
 
-    /// Makes the edition's tasks count for those files, in place of the lesson's.
+    /// Merges the graded `work` back, so that its hand-ins are scored on the earlier edition's tasks instead
+    /// of the current lesson's.
     #[doc(hidden)]
     pub fn count_earlier(&mut self, lesson: &StagedLesson, work: EarlierWork) {
         let EarlierWork { book, edition, is_for_successor, places } = work;
@@ -100,9 +103,10 @@ impl Gradebook {
     }
 }
 
-/// If a goal of an edition was replaced: the newest edition with its successor, and the ids of the two.
+/// If one of the goals of `edition` was later replaced, returns the newest edition with the replacement, and
+/// the old and new step IDs.
 ///
-/// Work on the goal may be stored under either id, and may answer either task.
+/// Work on that goal may be stored under either ID, and may solve either task.
 fn successor(lesson: &str, edition: Edition) -> Option<(Edition, [&'static str; 2])> {
     Edition::all(lesson).find_map(|later| {
         let pairs = later.steps().filter_map(|id| Some([retired::replaced_by(lesson, id)?.id, id]));
@@ -110,7 +114,7 @@ fn successor(lesson: &str, edition: Edition) -> Option<(Edition, [&'static str; 
     })
 }
 
-/// Whether a mark is of a retired step that never gave a point, and so needs no mention.
+/// Returns whether `mark` belongs to a removed step that never awarded a point, and so need not be reported.
 fn is_retired_without_task(mark: &Mark) -> bool {
     let has_no_task = |edition: Edition| {
         edition.steps().any(|id| id == mark.id) && edition.tasks().all(|(id, _)| id != mark.id)
@@ -119,7 +123,8 @@ fn is_retired_without_task(mark: &Mark) -> bool {
 }
 
 impl Row {
-    /// The earlier edition that counts: the one that the file names, or else the one that its steps tell.
+    /// Returns the earlier edition to grade this hand-in against, if any: the one recorded in the file, or
+    /// else the one inferred from its steps.
     fn choose_edition(&mut self, tasks: &Tasks) -> Option<Edition> {
         let (work, lesson) = (self.hand_in.as_ref().ok()?, tasks.lesson);
         let mut named = work.course.iter().flat_map(|course| &course.lessons);
@@ -139,7 +144,7 @@ impl Row {
 
     fn retired_work(&self, lesson: &StagedLesson, is_task: &dyn Fn(&str) -> bool) -> HandIn {
         let (own, mut work, mut steps) = (self.progress_in(lesson), HandIn::default(), Vec::new());
-        // A personal problem follows from these.
+        // Personalised problems are generated from the name and student number.
         if let Ok(whole) = &self.hand_in {
             work.name.clone_from(&whole.name);
             work.student_number.clone_from(&whole.student_number);

@@ -1,32 +1,35 @@
-//! Editions of lessons. An edition is a lesson's tasks: their ids and right answers, whatever their wording, language or order.
+//! Editions (released versions) of lessons. An edition is identified by its tasks' IDs and correct answers,
+//! regardless of wording, language or order.
 //!
-//! `editions.txt` indexes the released lessons in `www/editions`, whose files only a grader loads. A test writes it.
+//! `editions.txt` indexes the released lessons in `www/editions`, whose files are loaded only for grading. A
+//! test generates the index.
 
 use crc::{CRC_32_ISO_HDLC, Crc, NoTable};
 use lightcone_course::lesson::{Lesson, Moment, Step, StepIds, Until};
 
 use super::Task;
 
-/// The releases with lessons, oldest first. The first had no points, and so has no editions.
+/// The commit hashes of the releases that have lesson editions, oldest first. The very first release awarded
+/// no points, and so is not listed.
 pub const RELEASES: [&str; 6] = ["a87a7fd8", "9f2a4489", "448f7403", "d223fa9d", "9f7210a0", "2acc4a78"];
 
-/// Their version numbers, which people read. Files and tables keep the hashes.
+/// The version number of each entry in `RELEASES`, for display. Files and tables use the hashes.
 pub const VERSIONS: [&str; RELEASES.len()] = ["0.2", "0.3", "0.4", "0.5", "0.6", "0.7"];
 
-/// A line for each released lesson: the release, the lesson's id and its [`step_words`].
+/// One line per released lesson, with the release's hash, the lesson's ID and its [`step_words`].
 const INDEX: &str = include_str!("editions.txt");
 
-/// A built-in lesson as it was released.
+/// The version of a built-in lesson in one release.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Edition {
-    /// The place of its release in [`RELEASES`].
+    /// The index of the edition's release in [`RELEASES`].
     pub(crate) release: usize,
     lesson: &'static str,
     steps: &'static str,
 }
 
 impl Edition {
-    /// The editions of a lesson, newest first.
+    /// Returns the released editions of a lesson, newest first.
     pub(crate) fn all(lesson: &str) -> impl Iterator<Item = Self> {
         INDEX.lines().rev().filter_map(move |line| {
             let (release, rest) = line.split_once(' ')?;
@@ -39,17 +42,17 @@ impl Edition {
         Self::all(lesson).find(|edition| edition.release == release)
     }
 
-    /// The path of its file, below `www` and beside the page.
+    /// Returns the path of the edition's lesson file, relative to `www` or the page.
     pub(crate) fn file(self) -> String {
         ["editions/", RELEASES[self.release], "/", self.lesson, ".md"].concat()
     }
 
-    /// The ids of its steps.
+    /// Returns the IDs of the edition's steps.
     pub(crate) fn steps(self) -> impl Iterator<Item = &'static str> {
         self.steps.split(' ').filter_map(|word| word.split('=').next())
     }
 
-    /// The id of each task, and a question's right answer, counted from 0.
+    /// Returns each task's ID, with the 0-based index of the correct answer if the task is a question.
     pub(crate) fn tasks(self) -> impl Iterator<Item = (&'static str, Option<usize>)> {
         let tasks = self.steps.split(' ').filter_map(|word| word.split_once('='));
         tasks.map(|(id, right)| (id, right.parse::<usize>().ok().and_then(|nth| nth.checked_sub(1))))
@@ -60,7 +63,8 @@ impl Edition {
     }
 }
 
-/// A word for each step: `ID=2` for a question whose second answer is right, `ID=goal`, or `ID` without a task.
+/// Summarises a lesson with one token per step: `ID=2` for a question whose second answer is correct,
+/// `ID=goal` for a goal, or `ID` for an ungraded step.
 pub fn step_words(lesson: &Lesson, ids: &StepIds) -> String {
     let word = |(step, id): (&Step, &String)| match step.choices.iter().position(|choice| choice.is_right) {
         Some(right) => format!("{id}={}", right + 1),
@@ -70,12 +74,14 @@ pub fn step_words(lesson: &Lesson, ids: &StepIds) -> String {
     lesson.steps.iter().zip(ids.all()).map(word).collect::<Vec<_>>().join(" ")
 }
 
-/// The fingerprint of the tasks among [`step_words`]. Hand-ins store it, so the formula must not change.
+/// Hashes the graded steps in the output of [`step_words`]. Hand-ins store the result, so the formula must
+/// not change.
 pub fn fingerprint(steps: &str) -> String {
     checksum(&mut steps.split(' ').filter(|word| word.contains('=')).map(str::to_owned))
 }
 
-/// The second part of the fingerprint of a teacher's lesson, whose goals may change without a new id.
+/// Hashes the set-up of a lesson's goals. This is appended to the fingerprint of a teacher's lesson, whose
+/// goals may change without getting a new ID.
 pub(super) fn fingerprint_of_goals(lesson: &Lesson, ids: &StepIds) -> String {
     let goals = lesson.steps.iter().zip(ids.all()).filter(|(step, _)| Task::of(step) == Some(Task::Goal));
     checksum(&mut goals.filter_map(|(step, id)| match &step.moment {
@@ -84,7 +90,7 @@ pub(super) fn fingerprint_of_goals(lesson: &Lesson, ids: &StepIds) -> String {
     }))
 }
 
-/// Whether two fingerprints agree in the parts that both have.
+/// Returns whether two lesson fingerprints match, comparing only the parts that both have.
 pub(super) fn is_same(one: &str, other: &str) -> bool {
     one.split('-').zip(other.split('-')).all(|(one, other)| one == other)
 }
@@ -104,7 +110,7 @@ fn set_up(id: &str, goal: &Moment) -> String {
     }
 }
 
-/// A sum, so that the order does not matter.
+/// Sums the CRCs of `items`, so that the result does not depend on their order.
 fn checksum(items: &mut dyn Iterator<Item = String>) -> String {
     let crc = Crc::<u32, NoTable>::new(&CRC_32_ISO_HDLC);
     format!("{:08x}", items.fold(0_u32, |sum, item| sum.wrapping_add(crc.checksum(item.as_bytes()))))

@@ -1,6 +1,7 @@
-//! The evidence of a step as a line of text, and the replay that checks it.
+//! A step's *evidence*, which is a line of text that records how the learner completed it, and the replay
+//! that verifies it.
 //!
-//! A run is written as its difference from the step's own run, so it cannot name another scene or seed.
+//! A run is stored as its difference from the step's own run, so it cannot select another scene or seed.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -12,15 +13,15 @@ use lightcone_engine::sim::{Act, Action, Codec, Tape};
 
 use super::Outcome;
 
-/// `answer 2`: the choice or pick, counted from 1.
+/// The evidence keyword for an answer. It is followed by the 1-based number of the choice, as in `answer 2`.
 pub(crate) const ANSWER: &str = "answer";
-/// `run reliable=broken thruster.window=1 acts=…`: the run that reached a goal.
+/// The evidence keyword for a run that reached a goal, as in `run reliable=broken thruster.window=1 acts=…`.
 pub(crate) const RUN: &str = "run";
-/// The goal was reached, and its run did not fit into the storage.
+/// The evidence for a goal that was reached by a run too large to store.
 pub(crate) const SOLVED: &str = "solved";
-/// The page showed the solution first.
+/// The evidence for a step whose solution was revealed before the learner solved it.
 pub(crate) const SHOWN: &str = "shown";
-/// The goal was reached by a change that its step does not offer.
+/// The evidence for a goal that was reached by a change that the step does not offer.
 pub(crate) const OTHER: &str = "other";
 
 const ACTS: &str = "acts";
@@ -28,22 +29,22 @@ const TEXT: &str = "text";
 const HELD: &str = "held";
 const BROKEN: &str = "broken";
 
-/// The first word of a step's evidence.
+/// Returns the keyword that starts a step's evidence.
 pub(crate) fn kind(evidence: &str) -> &str {
     evidence.split_whitespace().next().unwrap_or_default()
 }
 
-/// The choice of an answer, counted from 0.
+/// Returns the 0-based index of the choice recorded in `answer N` evidence.
 pub(super) fn choice(evidence: &str) -> Option<usize> {
     evidence.strip_prefix(ANSWER)?.trim().parse::<usize>().ok()?.checked_sub(1)
 }
 
-/// Whether a text is empty or has one of the forms above.
+/// Returns whether `evidence` is empty or has one of the recognised forms.
 pub(super) fn is_well_formed(evidence: &str) -> bool {
     matches!(evidence, "" | SOLVED | SHOWN | OTHER) || kind(evidence) == RUN || choice(evidence).is_some()
 }
 
-/// The evidence of a run that has reached a goal.
+/// Serialises a run that reached `goal` as the step's evidence.
 pub(crate) fn of_run(goal: &Moment, run: &RunSpec) -> String {
     if !is_offered(goal, run) {
         return OTHER.to_owned();
@@ -59,15 +60,17 @@ pub(crate) fn of_run(goal: &Moment, run: &RunSpec) -> String {
     words.join(" ")
 }
 
-/// The word that holds a program.
+/// Encodes a program as a compressed `text=…` token.
 pub(super) fn of_text(text: &str) -> String {
     format!("{TEXT}={}", URL_SAFE_NO_PAD.encode(miniz_oxide::deflate::compress_to_vec(text.as_bytes(), 9)))
 }
 
-/// Whether the search passes a mended text; `None` if it gave no verdict.
+/// A callback that returns whether a fixed program passes the counterexample search, or `None` if there is no
+/// verdict.
 pub(super) type Passes<'a> = &'a dyn Fn(&str) -> Option<bool>;
 
-/// Runs the evidence of a goal. A mend for which the facts hold must also pass the search.
+/// Replays the run in `evidence` and checks that it reaches `goal`. A fixed program must also pass the
+/// counterexample search.
 pub(super) fn replay(goal: &Moment, evidence: &str, passes: Passes<'_>) -> Outcome {
     let Some(run) = read(goal, evidence).filter(|run| is_offered(goal, run)) else {
         return Outcome::Rejected;
@@ -78,7 +81,8 @@ pub(super) fn replay(goal: &Moment, evidence: &str, passes: Passes<'_>) -> Outco
         let lost = goal.lost_at.as_ref().and_then(|event| event.find(trace));
         lost.is_none_or(|event| trace.at(event) >= reached.engine.now())
     } else {
-        // Released pages passed a fix that is right only for the program's own nodes, and it keeps its point.
+        // Earlier releases accepted fixes that work only for the default number of nodes, so these keep their
+        // point.
         let has_more_nodes = |fact: &Fact| matches!(fact, Fact::If(other, _) if node_count::is_set(other));
         goal.shows.iter().all(|fact| has_more_nodes(fact) || fact.is_shown(&seen))
     };
@@ -86,7 +90,8 @@ pub(super) fn replay(goal: &Moment, evidence: &str, passes: Passes<'_>) -> Outco
     outcome(mended.map_or(Some(is_solved), passes))
 }
 
-/// The result of evidence that answers a goal which the step has replaced; `None` for any other evidence.
+/// Grades evidence that was written for `goal`, which the step has since replaced. Returns `None` for any
+/// other evidence.
 pub(super) fn replay_retired(goal: &Retired, evidence: &str) -> Option<Outcome> {
     let text = program(evidence).filter(|text| goal.is_answered_by(text))?;
     Some(outcome(Some(goal.is_solved_by(&text))))
@@ -100,7 +105,7 @@ pub(super) fn outcome(is_solved: Option<bool>) -> Outcome {
     }
 }
 
-/// The mended program in the evidence of a goal, if it has one.
+/// Decodes the program in a goal's evidence, if it contains one.
 pub(super) fn program(evidence: &str) -> Option<String> {
     let text = evidence.split_whitespace().find_map(|word| word.strip_prefix(TEXT)?.strip_prefix('='))?;
     let deflated = URL_SAFE_NO_PAD.decode(text).ok()?;
@@ -130,7 +135,7 @@ fn read(goal: &Moment, evidence: &str) -> Option<RunSpec> {
     Some(run)
 }
 
-/// The settings in force that differ from those of `base`, by name and value.
+/// Returns the effective settings of `run` that differ from `base`, as `(name, value)` pairs.
 fn changes(base: &RunSpec, run: &RunSpec) -> Vec<(String, String)> {
     let (before, after) = (base.all_settings(), run.all_settings());
     let mut changes = Vec::new();
@@ -149,10 +154,11 @@ fn changes(base: &RunSpec, run: &RunSpec) -> Vec<(String, String)> {
     changes
 }
 
-/// Whether a run differs from the goal's only by the step's controls and by what the picture lets a learner do.
+/// Returns whether `run` differs from the goal's run only in ways available to the learner: the step's
+/// controls and interventions in the diagram.
 fn is_offered(goal: &Moment, run: &RunSpec) -> bool {
     let Some(solution) = &goal.solution else { return false };
-    // The author's solution counts, even if it needs the drawer of assumptions.
+    // Always allow the settings in the author's solution, even if they need the assumptions drawer.
     let intended = changes(&goal.run, solution);
     let is_control = |name: &str| {
         goal.controls.iter().any(|control| control == name)

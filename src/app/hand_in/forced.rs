@@ -1,21 +1,23 @@
-//! The question whose right answer the pages up to release 0.4 did not offer. Either answer that they offered earns its point.
+//! Compensates for one question whose correct answer was not offered in releases up to 0.4. Both answers that
+//! were offered earn the point.
 
 use crate::Progress;
 
-/// The id of its lesson.
+/// The ID of the lesson with the question whose correct answer old releases did not offer.
 pub const LESSON: &str = "crossed-letters";
 
-/// The id of its step.
+/// The step ID of the question whose correct answer old releases did not offer.
 pub const STEP: &str = "which-first";
 
-/// Its number, from before steps had ids.
+/// The affected step's number, which identified it before steps had IDs.
 const NUMBER: &str = "1";
 
-/// The evidence of those answers. The oldest page kept none.
+/// The evidence strings of the answers that old releases offered. The oldest release stored no evidence.
 const OFFERED: [&str; 3] = ["answer 1", "answer 2", ""];
 const RIGHT: &str = "answer 3";
 
-/// The place of the step, if it has such an answer.
+/// Returns the index of the affected step, if the learner gave one of the wrong answers that old releases
+/// offered.
 pub(super) fn place(progress: &Progress) -> Option<usize> {
     progress.records(LESSON).iter().position(|step| {
         [STEP, NUMBER].contains(&step.id.as_str())
@@ -25,7 +27,8 @@ pub(super) fn place(progress: &Progress) -> Option<usize> {
     })
 }
 
-/// Makes that answer right in work from such a page, and says whether the evidence has changed. The first answer stays.
+/// Marks the forced wrong answer as correct in work from an old release. Returns whether the evidence
+/// changed. The recorded first answer is left as it is.
 pub fn credit(progress: &mut Progress) -> bool {
     let Some(place) = place(progress) else { return false };
     progress.done(LESSON, place, Some(true));

@@ -1,4 +1,5 @@
-//! Grades hand-ins: each answer against its lesson, each goal by a replay, and each program by a verdict of the judge.
+//! Grades hand-ins. Answers are compared with the lesson, goals are verified by replay, and programs are
+//! evaluated by the judge.
 
 use lightcone_course::explore::searcher::mend::MendSearch;
 use lightcone_course::lesson::{Moment, StagedLesson, Step, practice, puzzle, retired};
@@ -11,20 +12,20 @@ use super::evidence::{self, ANSWER, OTHER, RUN, SHOWN};
 use super::{First, HandIn, Program, Submission, Tally, pasted, problems, puzzles};
 use crate::Progress;
 
-/// What is graded.
+/// The kind of a graded task.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Task {
-    /// A step with answers.
+    /// A multiple-choice question.
     Question,
-    /// A step with `solved by`, a `mend`, a `challenge`, a `problem` or a `puzzle`.
+    /// A step with a goal to reach, declared by `solved by`, `mend`, `challenge`, `problem` or `puzzle`.
     Goal,
-    /// An exercise.
+    /// A programming exercise.
     Program,
 }
 
 impl Task {
-    /// The task of a step, if it has one.
+    /// Returns the kind of task in `step`, or `None` if the step is not graded.
     pub fn of(step: &Step) -> Option<Self> {
         let is_goal = practice::is_problem(step)
             || puzzle::is_puzzle(step)
@@ -33,80 +34,82 @@ impl Task {
     }
 }
 
-/// The result of a task that was attempted.
+/// The grading result of an attempted task.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Outcome {
-    /// The check succeeded.
+    /// The learner's work was verified as correct.
     Passed,
     /// The answer is wrong, the run misses the goal, or the program fails.
     Failed,
-    /// The evidence is not something that the step offers.
+    /// The submitted answer or run is not one that the step allows.
     Rejected,
-    /// The page showed the solution first.
+    /// The solution was revealed before the learner solved the task.
     Shown,
-    /// It is marked as done, with nothing to check.
+    /// The task is marked as done, but the grader could not verify it.
     Unverified,
-    /// The lesson no longer has the step.
+    /// The step has been removed from the lesson.
     Retired,
 }
 
-/// A task and its result.
+/// A graded task and its result.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Mark {
-    /// The id of the lesson; empty for a program.
+    /// The lesson's ID, or an empty string for a programming exercise.
     pub lesson: &'static str,
     /// The id of the step or exercise.
     pub id: String,
     /// The kind of task.
     pub task: Task,
-    /// The result.
+    /// The result of grading the task.
     pub outcome: Outcome,
 }
 
-/// A file and its marks.
+/// One row of the gradebook: a hand-in file and its results.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Row {
     /// The file's name.
     pub file: String,
-    /// What it holds, or why it cannot be read.
+    /// The parsed hand-in, or the reason why the file could not be read.
     pub hand_in: Result<HandIn, String>,
-    /// One for each task that was attempted.
+    /// The result of each attempted task.
     pub marks: Vec<Mark>,
-    /// One for each challenge that was attempted, whether or not it gives a point.
+    /// The result of each attempted challenge, whether or not it is worth a point.
     #[doc(hidden)]
     pub submissions: Vec<Submission>,
-    /// One for each cure of a puzzle that was searched.
+    /// The learner's puzzle fixes that the grader has checked.
     pub(super) cures: Vec<GradedCure>,
-    /// The first answer to each question that was answered, by lesson and step.
+    /// The category of the first answer to each answered question, as `(lesson ID, step ID, category)`.
     pub(super) firsts: Vec<(&'static str, String, First)>,
-    /// The address and title of each step with a result.
+    /// The address (`LESSON/STEP`) and title of each step that has a result.
     pub(super) titles: Vec<(String, String)>,
-    /// What it is graded against; `None` for every lesson that is graded.
+    /// The course that this hand-in is graded against. If `None`, every graded lesson counts.
     pub(super) course: Option<GradedCourse>,
-    /// The release that its steps tell, if it names no course.
+    /// The release inferred from the hand-in's steps, if the file records no course.
     pub(super) release: Option<usize>,
-    /// The points that its course offers, in the editions that count.
+    /// The maximum points for this hand-in, given its course and the lesson editions that apply.
     pub(super) tasks: usize,
-    /// The lessons of which an earlier edition counts, each with its release.
+    /// The lessons graded against an earlier edition, each with the index of that release.
     pub(super) earlier: Vec<(&'static str, usize)>,
-    /// The lessons that were graded against another edition than the file names.
+    /// The lessons that were graded against a different edition from the one recorded in the file.
     pub(super) mismatched: Vec<&'static str>,
 }
 
-/// The results of several hand-ins. Add the files, then grade each lesson of the course, then the programs.
+/// The grading results of a set of hand-ins. Add the files, then grade each lesson of the course, and then
+/// the programs.
 #[derive(Clone, Debug, Default)]
 pub struct Gradebook {
     pub(super) rows: Vec<Row>,
-    /// The lessons that were graded.
+    /// The IDs of the lessons graded so far.
     pub(super) lessons: Vec<&'static str>,
-    /// The challenges that were graded, by lesson and step.
+    /// The challenges graded so far, as `(lesson ID, step ID)`.
     pub(super) challenges: Vec<(&'static str, String)>,
-    /// The exercises that the graded lessons lead to.
+    /// The IDs of the programming exercises that the graded lessons link to.
     pub(super) exercises: Vec<String>,
-    /// Whether all courses are assignments, whose CSV leaves out the exercises that were neither set nor handed in.
+    /// Whether every hand-in's course is an assignment. If so, the CSV omits exercises that were neither
+    /// assigned nor handed in.
     pub(super) is_assignment: bool,
     pub(super) tasks: usize,
     pub(super) tallies: Vec<Tally>,
@@ -114,18 +117,18 @@ pub struct Gradebook {
 }
 
 impl Gradebook {
-    /// Adds a file by its text, or by the reason why it has none.
+    /// Adds a hand-in file, given its contents or the error from reading it.
     pub fn add(&mut self, file: String, text: Result<String, String>) {
         let hand_in = text.and_then(|text| HandIn::read(&pasted::from_html(&text).unwrap_or(text)));
         self.rows.push(Row::new(file, hand_in));
     }
 
-    /// The files, in the order in which they were added.
+    /// Returns one row per file, in the order in which the files were added.
     pub fn rows(&self) -> &[Row] {
         &self.rows
     }
 
-    /// Checks the questions and goals of a lesson in all files.
+    /// Grades the questions and goals of `lesson` in all hand-ins.
     pub fn grade_lesson(&mut self, lesson: &StagedLesson) {
         self.submit_challenges(lesson);
         let search = |step: &Step| step.moment.as_ref().and_then(Moment::own_mend).map(MendSearch::new);
@@ -140,7 +143,8 @@ impl Gradebook {
         });
     }
 
-    /// The same, where `passes` gives the search's verdict on a mend or cure of the step at a place, or `None` if there is none.
+    /// Grades a lesson using externally computed verdicts on fixes. `passes` takes a step's index and a fixed
+    /// program, and returns whether it passes the search, or `None` if there is no verdict.
     #[doc(hidden)]
     pub fn grade_lesson_with(&mut self, lesson: &StagedLesson, passes: &dyn Fn(usize, &str) -> Option<bool>) {
         self.lessons.push(lesson.id);
@@ -157,7 +161,7 @@ impl Gradebook {
                 self.mark_challenge(lesson.id, id);
                 continue;
             }
-            // Most of a class finds the same run.
+            // Cache the results, since most of a class submits the same run.
             let mut checked: Vec<(&str, Outcome)> = Vec::new();
             let problem = lesson.staging.get(place).and_then(|staging| staging.problem.as_ref());
             let puzzle = lesson.staging.get(place).and_then(|staging| staging.puzzle.as_deref());
@@ -168,7 +172,8 @@ impl Gradebook {
                     None if evidence.is_empty() && way.missed.contains(&place) => Outcome::Failed,
                     None if evidence.is_empty() && way.done.contains(&place) => Outcome::Unverified,
                     None if evidence.is_empty() => continue,
-                    // The same evidence may be right for one learner only, so it is not remembered.
+                    // A personalised problem's evidence may be correct for only one learner, so it is not
+                    // cached.
                     None if let (Some(spec), Ok(work)) = (problem, &*hand_in) => {
                         problems::check(spec, (lesson.id, id), work, evidence)
                     }
@@ -200,7 +205,7 @@ impl Gradebook {
         self.note_titles(lesson);
     }
 
-    /// The programs that grading a lesson will run: those with which its goals were mended.
+    /// Returns the programs that grading `lesson` will run, which are the learners' fixes for its goals.
     pub fn mended_texts(&self, lesson: &StagedLesson) -> Vec<String> {
         let mut all = Vec::new();
         for (place, text) in self.mends(lesson) {
@@ -211,7 +216,7 @@ impl Gradebook {
         all
     }
 
-    /// The mended texts of a lesson, each with the place of its step, without repeats.
+    /// Returns the distinct fixed programs submitted for `lesson`, each with the index of its step.
     #[doc(hidden)]
     pub fn mends(&self, lesson: &StagedLesson) -> Vec<(usize, String)> {
         let mut all = Vec::new();
@@ -224,7 +229,7 @@ impl Gradebook {
         all
     }
 
-    /// The exercise and text of each program to judge, without repeats.
+    /// Returns the distinct exercise solutions to evaluate, as `(exercise ID, source code)`.
     pub fn programs(&self) -> Vec<(String, String)> {
         let mut all = Vec::new();
         for program in self.rows.iter().flat_map(|row| &row.hand_in).flat_map(|it| &it.programs) {
@@ -238,7 +243,8 @@ impl Gradebook {
         all
     }
 
-    /// Takes whether each of [`Gradebook::programs`] passes, in their order; `None` if the judge gave no verdict.
+    /// Records whether each entry of [`Gradebook::programs`] passed, given in the same order. `None` means
+    /// that the judge gave no verdict.
     pub fn grade_programs(&mut self, verdicts: &[Option<bool>]) {
         let judged = self.programs();
         for Row { hand_in, marks, .. } in &mut self.rows {
@@ -281,7 +287,8 @@ impl Row {
         }
     }
 
-    /// Its progress, with that of a lesson under the present ids of its steps. A damaged file has none.
+    /// Returns the hand-in's progress, with the steps of `lesson` migrated to their current IDs. It is empty
+    /// for an unreadable file.
     pub(super) fn progress_in(&self, lesson: &StagedLesson) -> Progress {
         let mut progress = self.hand_in.as_ref().map(|it| it.progress.clone()).unwrap_or_default();
         progress.follow(lesson.id, &lesson.ids);
@@ -290,7 +297,8 @@ impl Row {
 }
 
 impl Program {
-    /// The texts that can earn the point. After a solution was shown, the editor's is no longer the learner's.
+    /// Returns the versions of the code that can earn the point. The editor's contents do not count once the
+    /// solution has been revealed.
     pub(super) fn candidates(&self) -> impl Iterator<Item = &str> {
         let draft = if self.is_shown { "" } else { &self.draft };
         [self.passed.as_str(), draft].into_iter().filter(|text| !text.is_empty())
@@ -298,7 +306,7 @@ impl Program {
 }
 
 impl Mark {
-    /// The task's address and its result, in words.
+    /// Formats the task's address and result, as `LESSON/STEP: RESULT`.
     pub fn says(&self) -> String {
         let result = match (self.outcome, self.task) {
             (Outcome::Passed, _) => say!("grade.passed"),

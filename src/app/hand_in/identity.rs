@@ -1,4 +1,4 @@
-//! A learner's name and student number, and when two spellings stand for the same one.
+//! A learner's name and student number, with matching that tolerates different spellings.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -7,32 +7,32 @@ use lightcone_words::controls::printable;
 
 use super::{HandIn, MAX_NAME};
 
-/// Each Latin letter, and then its forms with a mark.
+/// Comma-separated groups, each with a Latin letter followed by its accented forms.
 const MARKED: &str = "aàáâãäåāăąæạảấầẩẫậắằẳẵặ,cçćĉċč,dďđð,eèéêëēĕėęěẹẻẽếềểễệ,gĝğġģ,hĥħ,iìíîïĩīĭįıỉị,jĵ,kķ,lĺļľł,nñńņň,\
     oòóôõöøōŏőœơọỏốồổỗộớờởỡợ,rŕŗř,sśŝşšș,tţťț,uùúûüũūŭůűųưụủứừửữự,wŵ,yýÿŷỳỵỷỹ,zźżž";
 
-/// A name and a student number, as they were typed. Either may be empty.
+/// A learner's name and student number, as typed. Either may be empty.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Identity {
-    /// The name.
+    /// The learner's name.
     pub name: String,
-    /// The student number.
+    /// The learner's student number.
     pub number: String,
 }
 
 impl Identity {
-    /// The one on a hand-in.
+    /// Returns the name and student number on a hand-in.
     pub fn of(work: &HandIn) -> Self {
         Self { name: work.name.clone(), number: work.student_number.clone() }
     }
 
-    /// Both, for one line.
+    /// Formats the name and student number on one line.
     pub fn says(&self) -> String {
         let parts = [self.name.trim(), self.number.trim()].into_iter().filter(|part| !part.is_empty());
         printable(&Vec::from_iter(parts).join(", ")).into_owned()
     }
 
-    /// Encodes name and number as one token.
+    /// Encodes the name and student number as a single Base64 token.
     pub(super) fn write(&self) -> String {
         URL_SAFE_NO_PAD.encode([self.name.trim(), "\n", self.number.trim()].concat())
     }
@@ -44,12 +44,14 @@ impl Identity {
         Some(Self { name, number })
     }
 
-    /// Whether the names differ at most in case, punctuation, order, accents, `oe` for `ö`, and initials that one lacks.
+    /// Returns whether the two names match, ignoring case, punctuation, word order, accents, `oe` for `ö`,
+    /// and initials that only one has.
     pub(super) fn has_name_of(&self, other: &Self) -> bool {
         is_alike(&words(&self.name), &words(&other.name))
     }
 
-    /// Whether the numbers differ at most in case, punctuation, leading zeros, and leading letters that one lacks.
+    /// Returns whether the two student numbers match, ignoring case, punctuation, leading zeros, and a letter
+    /// prefix that only one has.
     pub(super) fn has_number_of(&self, other: &Self) -> bool {
         let parts = |number: &str| {
             let number = number.to_lowercase().replace(|sign: char| !sign.is_alphanumeric(), "");
@@ -60,14 +62,15 @@ impl Identity {
     }
 }
 
-/// Compares the main parts, and the optional ones where both have them.
+/// Compares two `[main, optional]` pairs. The main parts must be equal and non-empty; the optional parts must
+/// be equal if both are present.
 fn is_alike([main, optional]: &[String; 2], other: &[String; 2]) -> bool {
     !main.is_empty()
         && *main == other[0]
         && (optional.is_empty() || other[1].is_empty() || *optional == other[1])
 }
 
-/// A name's words and its initials, each without marks and in order.
+/// Normalises a name into its full words and its initials, each sorted and without accents.
 fn words(name: &str) -> [String; 2] {
     let bare = |letter: char| {
         let forms = MARKED.split(',').find(|forms| forms.contains(letter));

@@ -1,5 +1,5 @@
-//! A hand-in within a given number of ASCII characters, for a learning platform's `suspend_data`, and how such a record
-//! compares with the work that a browser holds.
+//! Compresses a hand-in into a limited number of ASCII characters for a learning platform's `suspend_data`,
+//! and compares such a record with the work in the browser.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -10,9 +10,10 @@ use super::{HandIn, MAX_BYTES, Program};
 use crate::Progress;
 
 impl HandIn {
-    /// The hand-in in at most `limit` characters. To fit, it leaves out the editors' texts, and then the longest runs,
-    /// whose goals stay solved, and last the first answers. `None` if the marks and answers alone are too long.
-    /// It never holds the work that earns no points.
+    /// Compresses the hand-in into at most `limit` characters. Ungraded work is never included.
+    ///
+    /// To fit, it omits the editors' contents, then the longest runs (whose goals stay marked as solved), and
+    /// finally the first answers. Returns `None` if the results and answers alone are too long.
     pub fn pack(mut self, limit: usize) -> Option<String> {
         self.backup = Backup::default();
         loop {
@@ -25,7 +26,7 @@ impl HandIn {
         }
     }
 
-    /// Reads what [`HandIn::pack`] wrote. The id of an attempt and a full stop may precede it.
+    /// Decodes the output of [`HandIn::pack`], optionally prefixed by an attempt ID and a full stop.
     pub fn unpack(packed: &str) -> Option<Self> {
         let packed = packed.split_once('.').map_or(packed, |(_, packed)| packed);
         let deflated = URL_SAFE_NO_PAD.decode(packed.trim()).ok()?;
@@ -33,7 +34,7 @@ impl HandIn {
         Self::read(&String::from_utf8(bytes).ok()?).ok()
     }
 
-    /// Takes from the browser's copy of the same attempt what [`HandIn::pack`] left out. No mark changes.
+    /// Restores what [`HandIn::pack`] omitted from the browser's copy of the same attempt. No results change.
     #[doc(hidden)]
     pub fn complete_from(&mut self, browser: &Self) {
         for lesson in browser.progress.lessons() {
@@ -62,8 +63,8 @@ impl HandIn {
         }
     }
 
-    /// The lessons and exercises in which it has something that `record` lacks; `None` if there are none. Only the lessons
-    /// that `is_wanted` are looked at.
+    /// Returns the lessons and exercises in which this hand-in has work that `record` lacks, or `None` if
+    /// there are none. Only lessons accepted by `is_wanted` are considered.
     #[doc(hidden)]
     pub fn beyond(&self, record: &Self, is_wanted: &dyn Fn(&str) -> bool) -> Option<Self> {
         let (mut merged, mut more) = (record.progress.clone(), Self::default());
@@ -99,9 +100,10 @@ impl HandIn {
         self.programs.iter().find(|program| program.exercise == exercise)
     }
 
-    /// Leaves out one text, one run, or the first answers; `None` if none is left.
+    /// Shrinks the hand-in by removing one program, one run, or the first answers. Returns `None` if nothing
+    /// more can be removed.
     fn shorten(&mut self) -> Option<()> {
-        // The oldest goes first.
+        // Remove the oldest draft first.
         if let Some(place) = (0..self.drafts.len()).min_by_key(|place| self.drafts[*place].at) {
             self.drafts.remove(place);
             return Some(());
@@ -126,7 +128,8 @@ impl HandIn {
     }
 }
 
-/// A hand-in does not keep the blanks at the end of a line.
+/// Compares two programs while ignoring differences in whitespace, since hand-ins do not preserve trailing
+/// spaces.
 fn is_same_code(one: &str, other: &str) -> bool {
     one.split_whitespace().eq(other.split_whitespace())
 }

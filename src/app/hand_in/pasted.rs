@@ -2,10 +2,10 @@
 
 use super::{HEAD, is_hand_in};
 
-/// The elements that begin or end a line.
+/// The HTML elements that are treated as line breaks.
 const BREAKS: [&str; 9] = ["br", "p", "div", "pre", "li", "tr", "h1", "h2", "body"];
 
-/// The hand-in in an HTML document, from its first line on; `None` for any other text.
+/// Extracts a hand-in from an HTML document, starting at its header line. Returns `None` for any other text.
 pub(super) fn from_html(html: &str) -> Option<String> {
     if !html.trim_start().starts_with('<') || !html.contains(HEAD) {
         return None;

@@ -1,6 +1,7 @@
-//! The learner's own view of the points: what each lesson offers, and which tasks have given none.
+//! The points as shown to the learner: how many each lesson offers, and which tasks have not earned one.
 //!
-//! It applies the grader's rules to the evidence, without replaying the runs that the page has seen reach their goals.
+//! This applies the grader's rules to the stored evidence, but does not replay runs, because the page has
+//! already seen them reach their goals.
 
 use lightcone_course::lesson::{Lesson, StepIds};
 
@@ -10,46 +11,47 @@ use super::{Outcome, Task};
 use crate::Progress;
 use crate::lesson::plain;
 
-/// The points and the fingerprint of each built-in lesson, so that a total needs no lesson that was never begun. A test writes it.
+/// The maximum points and fingerprint of each built-in lesson, so that totals can be computed without loading
+/// unstarted lessons. A test generates the file.
 const BUILT_IN: &str = include_str!("points.txt");
 
-/// The tasks of a lesson.
+/// The graded tasks of a lesson.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Tasks {
     /// The id of the lesson.
     pub lesson: &'static str,
     ids: StepIds,
-    /// The fingerprint of its edition.
+    /// The fingerprint that identifies this version of the lesson's tasks.
     pub fingerprint: String,
-    /// Whether they are those of the built-in lesson, which a teacher's file may replace.
+    /// Whether the tasks match the built-in lesson, rather than coming from a teacher's file.
     is_built_in: bool,
-    /// The place and heading of each, and a question's right answer.
+    /// For each task: its step index, its heading, and the index of the correct answer if it is a question.
     tasks: Vec<(usize, String, Option<usize>)>,
 }
 
-/// The points in an earlier edition of a lesson.
+/// A learner's score in an earlier edition of a lesson.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Earlier {
     pub(super) edition: Edition,
-    /// The learner's.
+    /// The points that the learner earned.
     pub points: usize,
-    /// Those that it offers.
+    /// The maximum points in that edition.
     pub of: usize,
 }
 
-/// A task without a point.
+/// A task for which the learner has not earned the point.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Missing {
     /// The id of the step.
     pub id: String,
-    /// Its heading, as plain text.
+    /// The step's heading, as plain text.
     pub heading: String,
-    /// The grader's result; `None` if it was not attempted.
+    /// The result that a grader would give, or `None` if the task was not attempted.
     pub outcome: Option<Outcome>,
 }
 
 impl Tasks {
-    /// The tasks of a lesson whose steps have these ids.
+    /// Collects the graded tasks of `lesson`, whose steps have the given `ids`.
     pub fn new(id: &'static str, lesson: &Lesson, ids: &StepIds) -> Self {
         let mut tasks = Vec::new();
         for (place, step) in lesson.steps.iter().enumerate().filter(|(_, step)| Task::of(step).is_some()) {
@@ -63,24 +65,25 @@ impl Tasks {
         Self { lesson: id, ids: ids.clone(), fingerprint, is_built_in, tasks }
     }
 
-    /// The points that a built-in lesson offers, and its fingerprint.
+    /// Returns a built-in lesson's maximum points and its fingerprint.
     pub fn built_in(id: &str) -> Option<(usize, &'static str)> {
         let line = BUILT_IN.lines().find_map(|line| line.strip_prefix(id)?.strip_prefix(' '))?;
         let (points, fingerprint) = line.split_once(' ')?;
         Some((points.parse().ok()?, fingerprint))
     }
 
-    /// The points that a built-in lesson offers.
+    /// Returns a built-in lesson's maximum points.
     pub fn built_in_points(id: &str) -> Option<usize> {
         Some(Self::built_in(id)?.0)
     }
 
-    /// Whether an edition is an earlier one of this lesson, with other tasks.
+    /// Returns whether this is the built-in lesson and its tasks differ from those of the earlier `edition`.
     pub(super) fn supersedes(&self, edition: Edition) -> bool {
         self.is_built_in && edition.fingerprint() != self.fingerprint
     }
 
-    /// The earlier edition that counts for a learner. The present one takes over once it was opened and is no worse.
+    /// Returns the learner's score in an earlier edition, if that edition still applies. The current edition
+    /// takes over once the learner has opened it and scores no worse in it.
     pub fn earlier(&self, progress: &Progress, counts_solved: bool) -> Option<Earlier> {
         let has_point = |(id, right): &(&str, Option<usize>)| {
             let step = progress.record_of(self.lesson, id);
@@ -99,18 +102,19 @@ impl Tasks {
             .then_some(best)
     }
 
-    /// The fingerprint of the edition that counts for a learner.
+    /// Returns the fingerprint of the lesson edition that applies to this learner.
     pub fn counted_fingerprint(&self, progress: &Progress) -> String {
         self.earlier(progress, false)
             .map_or_else(|| self.fingerprint.clone(), |earlier| earlier.edition.fingerprint())
     }
 
-    /// The points that the lesson offers.
+    /// Returns the lesson's maximum points.
     pub fn max_points(&self) -> usize {
         self.tasks.len()
     }
 
-    /// The tasks without a point. A platform's score `counts_solved` goals whose runs did not fit into its record.
+    /// Returns the tasks that have not earned a point. If `counts_solved` is true, as for a learning
+    /// platform's score, goals whose runs were too large to store count as earned.
     pub fn missing(&self, progress: &mut Progress, counts_solved: bool) -> Vec<Missing> {
         progress.follow(self.lesson, &self.ids);
         let (way, mut missing) = (progress.way(self.lesson), Vec::new());
@@ -133,19 +137,21 @@ impl Tasks {
 }
 
 impl Earlier {
-    /// Whether another result has fewer points or a smaller share. Only full marks beat full marks.
+    /// Returns whether this score has more points or a higher percentage than `points` out of `of`. A perfect
+    /// score can be beaten only by another perfect score.
     fn beats(self, points: usize, of: usize) -> bool {
         (points < of || self.points == self.of)
             && (self.points > points || self.points * of > points * self.of)
     }
 }
 
-/// Whether showing the solution would cost a goal with this evidence its point.
+/// Returns whether revealing the solution would forfeit the point of a goal that has this evidence.
 pub fn is_at_stake(evidence: &str) -> bool {
     !matches!(evidence::kind(evidence), RUN | SOLVED | ANSWER | SHOWN)
 }
 
-/// Whether evidence earns the point of a goal, or of a question with this right answer.
+/// Returns whether `evidence` earns a task's point. `right` is the correct answer of a question, or `None`
+/// for a goal.
 fn earns(evidence: &str, right: Option<usize>, counts_solved: bool) -> bool {
     match (evidence::kind(evidence), right) {
         (ANSWER, Some(_)) => evidence::choice(evidence) == right,

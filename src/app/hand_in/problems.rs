@@ -1,6 +1,7 @@
-//! Whose problem it is, and its evidence: `run for=LEARNER is=ANSWER as=IDENTITY`. A grader generates the problem again.
+//! Personalised practice problems and their evidence, `run for=LEARNER is=ANSWER as=IDENTITY`. A grader
+//! regenerates the problem to check the answer.
 //!
-//! Stored work depends on [`Learner`] and its seeds, so neither formula may change.
+//! Stored work depends on how [`Learner`] and its seeds are computed, so neither formula may change.
 
 use crc::{CRC_32_ISO_HDLC, Crc, NoTable};
 use lightcone_analysis::practice::{Answer, Problem, Size};
@@ -16,10 +17,12 @@ const FOR: &str = "for=";
 const IS: &str = "is=";
 const AS: &str = "as=";
 
-/// How many problems are tried for a sibling.
+/// The maximum number of candidates tried per size when looking for a similar problem with a different
+/// solution.
 const MAX_SIBLINGS: usize = 40;
 
-/// Whom a problem is generated for. The default is nobody, as in a lecture.
+/// A hash that identifies the learner for whom a problem is generated. The default value means nobody, as in
+/// a lecture.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Learner(u32);
 
@@ -28,8 +31,8 @@ fn checksum(text: &str) -> u32 {
 }
 
 impl Learner {
-    /// Who a name and a student number stand for. The first gets new problems; work for either counts.
-    /// Case, punctuation and the order of a name's words make no difference.
+    /// Returns the learner hashes derived from a student number and from a name. New problems use the first,
+    /// but work under either counts. Case, punctuation and the order of a name's words are ignored.
     pub fn all(name: &str, number: &str) -> Vec<Self> {
         let (name, number) = (name.to_lowercase(), number.to_lowercase());
         let is_separator = |sign: char| !sign.is_alphanumeric();
@@ -39,7 +42,8 @@ impl Learner {
         by_number.into_iter().chain(words.map(checksum).reduce(u32::wrapping_add)).map(Self).collect()
     }
 
-    /// Whose work counts for an identity: [`Learner::all`], and the one that the evidence names in another spelling.
+    /// Returns the learner hashes whose work counts for `identity`: those of [`Learner::all`], plus those of
+    /// a different spelling recorded in `evidence`.
     pub(crate) fn counted(identity: &Identity, evidence: &str) -> Vec<Self> {
         let mut all = Self::all(&identity.name, &identity.number);
         if let Some(dealt) = dealt_to(evidence) {
@@ -49,12 +53,12 @@ impl Learner {
         all
     }
 
-    /// Its checksum, as the evidence has it.
+    /// Formats the learner's hash in hexadecimal, as stored in evidence.
     pub(crate) fn tag(self) -> String {
         format!("{:08x}", self.0)
     }
 
-    /// The reader of a sheet's variant, counted from 0.
+    /// Returns the pseudo-learner used to generate the worksheet variant with this 0-based index.
     pub fn of_variant(variant: usize) -> Self {
         Self(checksum(&format!("@{variant}")))
     }
@@ -68,10 +72,11 @@ fn field<'e>(evidence: &'e str, key: &str) -> Option<&'e str> {
     evidence.split_whitespace().find_map(|word| word.strip_prefix(key))
 }
 
-/// The problem of a step for a learner. `address` is the ids of the lesson and the step.
+/// Generates a step's problem for `learner`. `address` contains the lesson ID and the step ID.
 ///
 /// # Errors
-/// Why the author's figure gives no problem, with the line in the figure, or 0.
+/// Fails if the author's figure does not define a valid problem. The error has the line in the figure (or 0)
+/// and the reason.
 pub fn pose(spec: &ProblemSpec, address: (&str, &str), learner: Learner) -> Result<Problem, (usize, String)> {
     match &spec.origin {
         Origin::Personal(size) => {
@@ -84,10 +89,10 @@ pub fn pose(spec: &ProblemSpec, address: (&str, &str), learner: Learner) -> Resu
     }
 }
 
-/// Another problem like a personal one, whose key does not solve that.
+/// Returns a problem similar to the personalised problem `own`, whose solution does not also solve `own`.
 pub fn sibling(spec: &ProblemSpec, own: &Problem) -> Option<Problem> {
     let Origin::Personal(size) = spec.origin else { return None };
-    // One task to construct may be part of the others of its size.
+    // Try other sizes too, since a construction task may be implied by all the others of its size.
     let sizes = [size, Size::Small, Size::Medium]
         .map(|size| ProblemSpec { origin: Origin::Personal(size), ..spec.clone() });
     let mut all = sizes.iter().flat_map(|spec| {
@@ -96,7 +101,7 @@ pub fn sibling(spec: &ProblemSpec, own: &Problem) -> Option<Problem> {
     all.find(|other| own.read_answer(&other.key().to_text()).is_none_or(|key| own.mark(&key).is_err()))
 }
 
-/// The evidence of a right answer.
+/// Serialises a correct answer to a problem as the step's evidence.
 pub(crate) fn evidence_of(
     spec: &ProblemSpec,
     learner: Learner,
@@ -108,33 +113,34 @@ pub(crate) fn evidence_of(
     format!("{RUN}{whose} {IS}{}{identity}", answer.to_text())
 }
 
-/// Whether the evidence is of a personal problem.
+/// Returns whether `evidence` belongs to a personalised problem.
 pub fn is_personal(evidence: &str) -> bool {
     field(evidence, FOR).is_some()
 }
 
-/// The name and number to which the evidence's problem was dealt. Evidence of release 0.5 does not say.
+/// Returns the name and student number for which the problem in `evidence` was generated. Release 0.5 did not
+/// record them.
 pub fn dealt_to(evidence: &str) -> Option<Identity> {
     let identity = Identity::read(field(evidence, AS)?)?;
     owner(evidence, &Learner::all(&identity.name, &identity.number)).map(|_| identity)
 }
 
-/// The one of `learners` whose problem the evidence is about.
+/// Returns the learner for whom the problem in `evidence` was generated, if that is one of `learners`.
 pub(crate) fn owner(evidence: &str, learners: &[Learner]) -> Option<Learner> {
     Learner::of_evidence(evidence).filter(|learner| learners.contains(learner))
 }
 
-/// Whether the evidence is about the problem of somebody else.
+/// Returns whether `evidence` belongs to a problem personalised for someone other than `learners`.
 pub(crate) fn is_foreign(evidence: &str, learners: &[Learner]) -> bool {
     is_personal(evidence) && owner(evidence, learners).is_none()
 }
 
-/// The answer in the evidence, if it fits the problem.
+/// Parses the answer in `evidence`. Returns `None` if it does not have the form that `problem` requires.
 pub(crate) fn answer(problem: &Problem, evidence: &str) -> Option<Answer> {
     problem.read_answer(field(evidence, IS)?)
 }
 
-/// Marks the evidence of a problem in a hand-in.
+/// Grades a hand-in's evidence for a practice problem.
 pub(super) fn check(spec: &ProblemSpec, address: (&str, &str), work: &HandIn, evidence: &str) -> Outcome {
     let is_right = || {
         let owner = owner(evidence, &Learner::counted(&Identity::of(work), evidence));
@@ -150,7 +156,7 @@ pub(super) fn check(spec: &ProblemSpec, address: (&str, &str), work: &HandIn, ev
     }
 }
 
-/// The lesson and step of each personal problem that is solved.
+/// Returns the lesson and step IDs of each solved personalised problem.
 fn solved(progress: &Progress) -> Vec<(&str, String)> {
     let mut all = Vec::new();
     for lesson in progress.lessons() {
@@ -160,7 +166,7 @@ fn solved(progress: &Progress) -> Vec<(&str, String)> {
     all
 }
 
-/// The lesson and step of each problem that was solved under another name or number.
+/// Returns the lesson and step IDs of each problem that was solved under a different name or student number.
 pub fn foreign(work: &HandIn) -> Vec<(&str, String)> {
     let (identity, mut all) = (Identity::of(work), solved(&work.progress));
     all.retain(|(lesson, step)| {
@@ -170,7 +176,8 @@ pub fn foreign(work: &HandIn) -> Vec<(&str, String)> {
     all
 }
 
-/// To whom a hand-in's problems were dealt, where they give no point or that is another name.
+/// Returns the other identities under which a hand-in's problems were solved: those with a different name, or
+/// whose problems earn no point.
 pub fn others(work: &HandIn) -> Vec<Identity> {
     let (own, mut all) = (Identity::of(work), Vec::new());
     for (lesson, step) in solved(&work.progress) {
@@ -184,7 +191,7 @@ pub fn others(work: &HandIn) -> Vec<Identity> {
     all
 }
 
-/// The progress as a grader counts it: without points for [`foreign`] problems.
+/// Returns the hand-in's progress as a grader counts it, without the points for [`foreign`] problems.
 pub fn counted(work: &HandIn) -> Progress {
     let mut progress = work.progress.clone();
     for (lesson, step) in foreign(work) {

@@ -1,4 +1,4 @@
-//! The evidence of a puzzle, `run moves=MOVES`, and the replay that checks it.
+//! The stored evidence for a puzzle, `run moves=MOVES`, and the replay that verifies it.
 
 use lightcone_course::board::{Board, Close, Move};
 use lightcone_course::explore::solver::Solver;
@@ -9,20 +9,21 @@ use super::{Outcome, cures};
 
 const MOVES: &str = "moves=";
 
-/// The evidence of a win.
+/// Serialises a winning sequence of moves as the step's evidence.
 pub(crate) fn evidence_of(moves: &[Move]) -> String {
     format!("{RUN} {MOVES}{}", Move::write(moves))
 }
 
-/// The moves in the evidence, if it holds nothing else.
+/// Parses the moves in `evidence`. Returns `None` if it contains anything else.
 pub(crate) fn moves(evidence: &str) -> Option<Vec<Move>> {
     Move::read(evidence.strip_prefix(RUN)?.trim_start().strip_prefix(MOVES)?)
 }
 
-/// Plays moves on the program that the step asks to break. They pass if each is offered and the last breaks it.
+/// Replays `moves` against the program that the learner had to break. They pass if all are legal and lead to
+/// a failure.
 pub(crate) fn replay(spec: &PuzzleSpec, moves: &[Move]) -> Outcome {
     let start = spec.board(spec.attacked());
-    // The program has a mistake, or the page lacks the interpreter.
+    // The program has an error, or the interpreter is not loaded.
     if start.harm().is_some() {
         return Outcome::Unverified;
     }
@@ -30,7 +31,8 @@ pub(crate) fn replay(spec: &PuzzleSpec, moves: &[Move]) -> Outcome {
     evidence::outcome(Some(game.harm().is_some() || spec.attacked().is_some() && fails_later(&start, &game)))
 }
 
-/// Whether the run goes on without faults to a failure that no moves reach. On the board that also breaks a patch.
+/// Returns whether continuing `game` without faults leads to a failure that moves alone cannot reach. The
+/// puzzle screen also counts that as breaking a patch.
 fn fails_later(start: &Board, game: &Board) -> bool {
     let run = Solver::new(start).ok().and_then(|solver| solver.continuation(game));
     run.is_some_and(|run| {
@@ -38,7 +40,7 @@ fn fails_later(start: &Board, game: &Board) -> bool {
     })
 }
 
-/// Marks the evidence of a puzzle in a hand-in. `holds` gives the verdict on a cure.
+/// Grades a hand-in's evidence for a puzzle. `holds` supplies the verdict on a fix.
 pub(super) fn check(spec: &PuzzleSpec, evidence: &str, holds: evidence::Passes<'_>) -> Outcome {
     match evidence::kind(evidence) {
         RUN if spec.asks_for_cure() => {

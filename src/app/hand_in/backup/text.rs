@@ -1,4 +1,5 @@
-//! The backup as text. It follows a hand-in's `end`, where older graders ignore it, and damage to it costs no points.
+//! The text format of the backup. It comes after a hand-in's `end` line, so older graders ignore it and
+//! damage to it costs no points.
 
 use super::{Backup, keys};
 use crate::hand_in::first_word;
@@ -8,10 +9,10 @@ const VERSION: &str = "1";
 const ITEM: &str = "item";
 const END: &str = "backup-end";
 
-/// The most bytes that the first and the last line take.
+/// The combined size of the backup's first and last line, in bytes.
 pub(super) const FRAME: usize = HEAD.len() + VERSION.len() + END.len() + 3;
 
-/// The lines of one item.
+/// Serialises one key-value pair of the backup.
 pub(super) fn item(key: &str, value: &str) -> String {
     let mut text = [ITEM, " ", key, "\n"].concat();
     for line in value.split('\n') {
@@ -22,7 +23,7 @@ pub(super) fn item(key: &str, value: &str) -> String {
 }
 
 impl Backup {
-    /// Its lines; none if it is empty.
+    /// Serialises the backup. An empty backup produces an empty string.
     pub(in crate::hand_in) fn write(&self) -> String {
         if self.items.is_empty() {
             return String::new();
@@ -31,7 +32,8 @@ impl Backup {
         [HEAD, " ", VERSION, "\n", &items, END, "\n"].concat()
     }
 
-    /// Reads the trimmed lines after a hand-in's `end`. It keeps each item that is whole.
+    /// Parses the backup from the trimmed lines after a hand-in's `end`. Every intact item is kept, even if
+    /// others are damaged.
     pub(in crate::hand_in) fn read(lines: &[&str]) -> Self {
         let mut backup = Self::default();
         match lines.first().map(|line| first_word(line)) {
@@ -58,7 +60,8 @@ impl Backup {
         Self { is_partial: true, ..backup }
     }
 
-    /// Adds an item, unless its key is none of a backup. A file must not set any other key of the storage.
+    /// Adds an item, and returns whether it was valid and new. Only backup keys are accepted, because a file
+    /// must not be able to set other keys in the browser's storage.
     fn add(&mut self, key: &str, value: &str) -> bool {
         let is_plain = key.chars().all(|sign| sign.is_alphanumeric() || "-/,".contains(sign));
         let is_item = is_plain && keys::item(key).is_some() && key != keys::EARLIER_FIGURE;
