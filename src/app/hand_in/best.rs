@@ -68,7 +68,7 @@ mod tests {
     }
 
     #[test]
-    fn par_comes_first_and_then_the_product_of_both_figures() {
+    fn scores_rank_by_par_then_by_messages_times_latency() {
         let ranked =
             [evidence("a", 60, 70), evidence("b", 85, 100), evidence("c", 0, 101), evidence("d", 86, 20)];
         for (place, one) in ranked.iter().enumerate() {
@@ -79,7 +79,7 @@ mod tests {
     }
 
     #[test]
-    fn a_stored_score_gives_way_to_a_new_one_of_its_text_or_of_a_changed_task() {
+    fn stored_score_does_not_beat_the_same_program_or_a_changed_task() {
         assert!(!Best::beats(&evidence("a", 1, 1), &evidence("a", 80, 90)));
         let other_task =
             Best::write("// workload: cas\n", Score { tenths: 99, ms: 999, ..Score::default() }, None);

@@ -143,7 +143,7 @@ mod tests {
     }
 
     #[test]
-    fn a_record_is_read_with_and_without_its_attempt() {
+    fn unpack_accepts_an_optional_attempt_prefix() {
         let own = work("lesson a\n- >one+ answer 1");
         let packed = own.clone().pack(200).expect("it fits");
         assert_eq!(HandIn::unpack(&format!("0a1b.{packed}")).as_ref(), Some(&own));
@@ -151,7 +151,7 @@ mod tests {
     }
 
     #[test]
-    fn the_browser_fills_in_what_did_not_fit_and_changes_no_mark() {
+    fn complete_from_restores_omitted_work_without_changing_results() {
         let browser = work(
             "lesson a\n- >one+ answer 1\n- two+ run x=held\n- three+ run y=held\n\
              program lamport solved\npassed\n| a\ndraft\n| b\nprogram vector solved\npassed\n| c",
@@ -163,7 +163,7 @@ mod tests {
     }
 
     #[test]
-    fn only_what_the_record_lacks_is_beyond_it() {
+    fn beyond_returns_only_work_missing_from_the_record() {
         let record = work(
             "lesson a\n- >one+ answer 1\n- two\nlesson b\n- >one! answer 2\nprogram lamport\ndraft\n| a",
         );
