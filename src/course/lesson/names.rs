@@ -1,8 +1,9 @@
-//! Turns the names that the page shows into ids: Carol into `C`, and "lookup" into `look up`.
+//! Resolves display names to IDs, such as Carol to `C` and "lookup" to `look up`.
 //!
-//! An id always means itself. Whether a text is an id depends on the scene, since "heartbeat" is one program's label and the
-//! shown text of another's. `names/by_scene.txt` therefore lists the labels of each scene, so that reading a lesson needs no
-//! run. A test writes it. Shown names are the English ones in every language.
+//! An ID always resolves to itself. Whether a string is an ID depends on the scene: "heartbeat" is one
+//! program's label, and the display text of another's. `names/by_scene.txt`, which a test generates,
+//! therefore lists each scene's labels, so that parsing a lesson needs no run. Lessons use the English
+//! display names in every language.
 
 mod chips;
 mod instrument;
@@ -17,19 +18,20 @@ use lightcone_words::in_english;
 use super::nearest::{self, Known};
 use crate::scenes::{self, RunSpec};
 
-/// A line for each scene: its id and its labels, separated by `|`. A state or belief has a `~` before it.
+/// The labels of every scene. Each line has a scene's ID and its labels, separated by `|`. A leading `~`
+/// marks a state or belief rather than an event.
 const WORDS: &str = include_str!("names/by_scene.txt");
 
-/// The places for a node, a node counted from 1, and a number.
+/// The placeholders in a label: for a node, for a node's 1-based number, and for a plain number.
 const HOLES: [&str; 3] = ["{}", "{nth}", "{n}"];
 
-/// Shown names of nodes that lesson files may still use, each with the present one.
+/// Old display names of nodes that lesson files may still use, each with the current name.
 const FORMER_NAMES: [(&str, &str); 1] = [("Record", "Storage")];
 
-/// The nodes and labels of a run.
+/// Maps between the display names and IDs of a run's nodes and labels.
 #[derive(Clone, Debug)]
 pub struct Names {
-    /// The shown name and the id of each node.
+    /// The display name and ID of each node.
     nodes: Vec<Known>,
     words: Vec<Word>,
 }
@@ -38,12 +40,12 @@ pub struct Names {
 struct Word {
     id: &'static str,
     shown: String,
-    /// Whether it names a state or belief, and not an event.
+    /// Whether the label names a node's state or belief rather than an event.
     is_state: bool,
 }
 
 impl Names {
-    /// The names of a run.
+    /// Collects the node names and labels of `run`.
     pub fn of(run: &RunSpec) -> Self {
         let cast = scenes::entry(run.scene.id).map_or(&[][..], |entry| entry.cast);
         let node = |id: String| {
@@ -62,7 +64,7 @@ impl Names {
         Self { nodes, words }
     }
 
-    /// A figure shows its own words.
+    /// Collects the node names of a hand-written figure, in which display names and IDs are identical.
     pub(super) fn of_figure(trace: &Trace) -> Self {
         Self { nodes: trace.names().iter().map(|id| (id.clone(), id.clone())).collect(), words: Vec::new() }
     }
@@ -73,10 +75,10 @@ impl Names {
         by_id.or_else(|| shown(name)).or_else(|| shown(FORMER_NAMES.iter().find(|it| it.0 == name)?.1))
     }
 
-    /// The node of this id or shown name, which may stand in quotes.
+    /// Finds a node by its ID or display name, which may be quoted.
     ///
     /// # Errors
-    /// When there is none, with the nearest names.
+    /// Fails if there is no such node. The message suggests similar names.
     pub fn node(&self, name: &str) -> Result<NodeId, String> {
         let bare = name.trim_matches(['"', '“', '”']);
         let place = self.place(name).or_else(|| self.place(bare));
@@ -85,38 +87,41 @@ impl Names {
         })
     }
 
-    /// The id of that node.
+    /// Resolves a node's ID or display name to its string ID.
     pub(super) fn node_id(&self, name: &str) -> Result<String, String> {
         Ok(self.nodes[self.node(name)?.index()].1.clone())
     }
 
-    /// How many of the first words are one node's name, as the two of `Host 1` are. At least one.
+    /// Returns how many leading `words` form one node name, such as 2 for `Host 1`. The result is at least 1.
     pub(super) fn length_of_node(&self, words: &[&str]) -> usize {
         let is_name = |count: &usize| self.place(words[..*count].join(" ").trim_matches('"')).is_some();
-        // A wrong `Host 4` is one mistake.
+        // Treat an unknown `Host 4` as one name, so that it causes only one error.
         let is_numbered = words.get(1).is_some_and(|it| it.parse::<u32>().is_ok())
             && self.nodes.iter().any(|it| it.0.split_once(' ').is_some_and(|it| it.0 == words[0]));
         (2..=words.len().min(3)).rev().find(is_name).unwrap_or(1 + usize::from(is_numbered))
     }
 
-    /// A node as a lesson would write it: its shown name, unless that names another node.
+    /// Returns the name that a lesson should use for a node: its display name, or its ID if the display name
+    /// resolves to another node.
     fn written_node(&self, place: usize) -> &str {
         let (shown, id) = &self.nodes[place];
         if self.place(shown) == Some(place) { shown } else { id }
     }
 
-    /// The program's label for an event's label as it is shown. Any other text stays as it is.
+    /// Resolves an event's displayed label to the label that the program uses. Any other text is returned
+    /// unchanged.
     pub fn label(&self, text: &str) -> String {
         self.resolve(text, false)
     }
 
-    /// The same for a word of `without`, which may name a state too, or have a kind or `idle` before it.
+    /// Resolves an entry of a lesson's `without` key to the program's label. The entry may also name a state,
+    /// or be prefixed with an event kind or `idle`.
     pub fn hidden(&self, text: &str) -> String {
         let is_id = self.is_id(text, true) || EventKind::named(text).is_some();
         let whole = if is_id { text.to_owned() } else { self.resolve(text, true) };
         match text.split_once(' ') {
             _ if is_id => whole,
-            // `without` names a state without the node before it.
+            // `without` names a state without its leading node placeholder.
             _ if whole != text => whole.strip_prefix("{} ").map_or(whole.clone(), str::to_owned),
             Some((first, rest)) if first == "idle" || EventKind::named(first).is_some() => {
                 format!("{first} {}", self.label(rest))
@@ -125,7 +130,8 @@ impl Names {
         }
     }
 
-    /// Why a word of `without` hides nothing, if it is a misspelt label.
+    /// Returns a warning if an entry of a lesson's `without` key hides nothing and looks like a misspelt
+    /// label.
     pub(super) fn why_not_hidden(&self, text: &str) -> Option<String> {
         let is_kind =
             |word: &str| EventKind::named(word).is_some() || SpanKind::ALL.iter().any(|it| it.name() == word);
@@ -171,7 +177,8 @@ impl Names {
                 false => format!("{} {number}", word.id),
             })
         };
-        // An id with a node's shown name is the label as it was shown before a scene reworded it.
+        // Also accept the label's ID with a node's display name filled in, which is how it was shown before
+        // the scene reworded it.
         let former = |word: &Word| {
             let (_, node) = filling(word.id, text).filter(|it| it.0 == "{}")?;
             Some(word.id.replace("{}", &self.nodes[self.place(node)?].1))
@@ -180,7 +187,8 @@ impl Names {
         found.or_else(|| self.words(has_states).find_map(former)).unwrap_or_else(|| text.to_owned())
     }
 
-    /// An event's word as a lesson would write it: as it is shown, unless that names another word.
+    /// Returns the text that a lesson should use for an event label: its display text, or its ID if the
+    /// display text resolves to another label.
     pub(super) fn written(&self, id: &str) -> String {
         self.written_among(id, false)
     }
@@ -190,13 +198,14 @@ impl Names {
         shown.filter(|shown| self.resolve(shown, has_states) == id).unwrap_or_else(|| id.to_owned())
     }
 
-    /// The scene's labels and states, as a lesson would write them and by their ids.
+    /// Returns the scene's event labels and states, each as its spelling in lessons and its ID.
     pub(super) fn known(&self) -> Vec<Known> {
         self.words.iter().map(|word| (self.written_among(word.id, true), word.id.to_owned())).collect()
     }
 }
 
-/// The hole of a pattern, and what a text has in its place. A pattern without a hole takes a number behind it.
+/// Matches `text` against a label pattern, and returns the placeholder with the text that fills it. A pattern
+/// without a placeholder is treated as ending in ` {n}`.
 fn filling<'t>(pattern: &str, text: &'t str) -> Option<(&'static str, &'t str)> {
     match HOLES.into_iter().find_map(|hole| Some((hole, pattern.split_once(hole)?))) {
         Some((hole, (before, after))) => Some((hole, text.strip_prefix(before)?.strip_suffix(after)?)),
@@ -204,7 +213,8 @@ fn filling<'t>(pattern: &str, text: &'t str) -> Option<(&'static str, &'t str)> 
     }
 }
 
-/// A pattern without its hole, which names the events of any number: `call failed`.
+/// Removes the placeholder from a label pattern. The result, such as `call failed`, matches events with any
+/// number.
 fn bare(pattern: &str) -> String {
     match HOLES.into_iter().find_map(|hole| pattern.split_once(hole)) {
         Some((before, "")) => before.trim_end_matches([' ', ':']).to_owned(),
@@ -213,13 +223,13 @@ fn bare(pattern: &str) -> String {
     }
 }
 
-/// The label of the row that a card shows under this text, or that has it for its label.
+/// Finds the state row in `labels` whose label or display text is `text`.
 pub(super) fn row<'r>(labels: &[&'r str], text: &str) -> Option<&'r str> {
     let by_id = labels.iter().find(|label| **label == text);
     by_id.or_else(|| labels.iter().find(|label| lightcone_engine::label(label) == text)).copied()
 }
 
-/// A card's rows, as a lesson would write them and by their labels.
+/// Returns the rows of a node's state panel, each as its spelling in lessons and its internal label.
 pub(super) fn known_rows(labels: &[&str], is_verbatim: bool) -> Vec<Known> {
     let known = |label: &&str| {
         let shown = lightcone_engine::label(label);

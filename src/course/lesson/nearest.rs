@@ -1,20 +1,22 @@
-//! Answers an unknown name with the nearest known ones.
+//! Suggests similar known names for an unknown one.
 
-/// How many near names are offered.
+/// The maximum number of similar names to suggest.
 const MAX_NEAR: usize = 3;
 
-/// Longer texts are no misspelt names, and comparing them takes quadratic time.
+/// The maximum length of a name for which suggestions are computed. Longer strings are not typos, and
+/// comparing them takes quadratic time.
 const MAX_LENGTH: usize = 80;
 
-/// A name as a lesson would write it, and another text by which an author may know it: its id, or its title.
+/// A name to suggest, and an alias to match against as well, such as its ID or title.
 pub(super) type Known = (String, String);
 
-/// Names that have no other text.
+/// Converts `names` to suggestion candidates without aliases.
 pub(super) fn plain(names: &[&str]) -> Vec<Known> {
     names.iter().map(|name| ((*name).to_owned(), String::new())).collect()
 }
 
-/// The known names that are near a wrong one, the nearest first. Misspellings hide names that only share a word.
+/// Returns the known names most similar to an unknown one, closest first. Names that only share a word are
+/// returned only if none looks like a typo.
 pub(super) fn near<'k>(wrong: &str, known: &'k [Known]) -> Vec<&'k str> {
     let mut found: Vec<(usize, &str)> = Vec::new();
     for (name, other) in known {
@@ -27,19 +29,19 @@ pub(super) fn near<'k>(wrong: &str, known: &'k [Known]) -> Vec<&'k str> {
     found.iter().filter(|it| it.0 <= limit).take(MAX_NEAR).map(|it| it.1).collect()
 }
 
-/// The first known name that differs only by typing mistakes.
+/// Returns the first known name that differs from the given one only by typos.
 pub(super) fn misspelt<'k>(wrong: &str, known: &'k [Known]) -> Option<&'k str> {
     let is_typo = |text: &str| distance(wrong, text).is_some_and(|it| it < MAX_LENGTH);
     known.iter().find(|(name, other)| is_typo(name) || is_typo(other)).map(|it| it.0.as_str())
 }
 
-/// `perhaps write A or B`, if any name is near.
+/// Returns a hint of the form `perhaps write A or B`, if any known name is similar.
 pub(super) fn guess(wrong: &str, known: &[Known]) -> Option<String> {
     let near = near(wrong, known);
     (!near.is_empty()).then(|| format!("perhaps write {}", near.join(" or ")))
 }
 
-/// The [`guess`], or else all names.
+/// Returns a hint for an unknown name: the similar names from [`guess`], or else a list of all names.
 pub(super) fn advice(wrong: &str, known: &[Known]) -> String {
     guess(wrong, known).unwrap_or_else(|| match known {
         [] => "there are none here, so leave the line out".to_owned(),
@@ -47,7 +49,8 @@ pub(super) fn advice(wrong: &str, known: &[Known]) -> String {
     })
 }
 
-/// The number of typing mistakes between two texts. If they only share a word, `MAX_LENGTH` more.
+/// Returns the edit distance between two similar strings, or `None` if they are unrelated. `MAX_LENGTH` is
+/// added if they merely share a word.
 fn distance(wrong: &str, known: &str) -> Option<usize> {
     let (wrong, known) = (wrong.to_lowercase(), known.trim_matches('"').to_lowercase());
     if wrong.len() > MAX_LENGTH || known.is_empty() {

@@ -1,28 +1,30 @@
-//! The block `mend choices`: lines that a learner can tap in place of typing a fix.
+//! The `mend choices` block, which lists lines of code that a learner can pick instead of typing a fix.
 
 use super::block::Bad;
 use super::program;
 
-/// The name of the block.
+/// The name of the fenced block that lists candidate fixes.
 pub(super) const BLOCK: &str = "mend choices";
 
-/// A phone has room for so many lines below the picture.
+/// The maximum number of candidate lines, which is as many as fit below the picture on a phone.
 const MAX_LINES: usize = 4;
 
-/// A line that a fix offers.
+/// A line of code that the learner can pick as a fix.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Offer {
-    /// The line, without indentation.
+    /// The line of code, without indentation.
     pub code: String,
-    /// The step's program with this line in place of the new line of the `mend` block.
+    /// The step's program with the reference fix applied, using this line instead of the fix's added line.
     pub program: String,
-    /// Whether the lesson marks it as passing. Only the linter reads this: a tap is judged by its program.
+    /// Whether the lesson marks this line as correct. Only the linter uses this, because a learner's pick is
+    /// judged by running its program.
     pub is_right: bool,
-    /// Its line in the file, counted from 1.
+    /// The 1-based line number in the lesson file.
     pub(super) line: usize,
 }
 
-/// Reads the block, which begins at `first_line`. `diff` is the step's `mend` block, which applies to the text `given`.
+/// Parses a `mend choices` block that starts at `first_line`. `diff` is the step's reference fix, which
+/// applies to the program `given`.
 pub(super) fn read(block: &str, first_line: usize, given: &str, diff: &str) -> Result<Vec<Offer>, Bad> {
     let new: Vec<&str> = diff.lines().filter(|line| line.starts_with('+')).collect();
     let [new] = new[..] else {

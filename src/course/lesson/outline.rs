@@ -1,4 +1,4 @@
-//! What a lesson's text says without being run: enough for the course map.
+//! Lesson metadata for the course map, extracted without running the lesson.
 
 use pulldown_cmark::{Event, HeadingLevel, Tag};
 
@@ -8,44 +8,45 @@ use super::sanitize::{Piece, marked};
 use super::{block, challenge};
 use crate::challenge::{Score, Workload};
 
-/// The outline of a lesson. Any text has one.
+/// Metadata extracted from a lesson's source without running it. Extraction never fails.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Outline {
-    /// Its title.
+    /// The lesson's title.
     pub title: String,
-    /// How many steps it has.
+    /// The number of steps in the lesson.
     pub steps: usize,
-    /// What it sets in italics.
+    /// The terms that the lesson sets in italics.
     pub terms: Vec<String>,
-    /// The texts of its `figure` blocks, except those of problems.
+    /// The source of each `figure` block, except those of practice problems.
     pub figures: Vec<String>,
-    /// The text of each `program` block, with all that later steps change and mend.
+    /// The source of each `program` block, with all later `change` and `mend` diffs applied.
     pub programs: Vec<String>,
-    /// The ids in its `write` blocks.
+    /// The exercise IDs in the lesson's `write` blocks.
     #[doc(hidden)]
     pub exercises: Vec<String>,
-    /// The first scene that it names, or nothing.
+    /// The ID of the first scene that the lesson names, or an empty string.
     #[doc(hidden)]
     pub scene: String,
-    /// Its challenges.
+    /// The lesson's programming challenges.
     #[doc(hidden)]
     pub challenges: Vec<OutlinedChallenge>,
 }
 
-/// A step with a `challenge` block.
+/// A summary of a lesson step that has a `challenge` block.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct OutlinedChallenge {
-    /// The step's id, or its number.
+    /// The step's ID, or its number if it has none.
     pub step: String,
-    /// The name of its workload.
+    /// The name of the challenge's workload.
     pub workload: &'static str,
-    /// Its par.
+    /// The score to beat, if the challenge sets one.
     pub par: Option<Score>,
 }
 
 impl OutlinedChallenge {
-    /// Reads the pieces of the step with this number, from its heading on.
+    /// Extracts the challenge of the step `number`, if it has one. `step` holds the Markdown events from the
+    /// step's heading onwards.
     fn of(number: usize, mut step: &[Piece<'_>]) -> Option<Self> {
         let heading = text_of(take_block(&mut step));
         let step = take_section(&mut step);
@@ -64,7 +65,7 @@ impl OutlinedChallenge {
 }
 
 impl Outline {
-    /// Reads a lesson's text.
+    /// Extracts the outline from a lesson's Markdown source.
     pub fn of(text: &str) -> Self {
         let text = with_plain_indents(text);
         let (pieces, mut outline) = (marked(&text), Self::default());

@@ -1,4 +1,4 @@
-//! What a lesson is made of, as plain data. Must not know how it was written down.
+//! The data types of a parsed lesson. Must not depend on the file format.
 
 use std::fmt;
 
@@ -10,165 +10,173 @@ use crate::scenes::RunSpec;
 use crate::scenes::board::Board;
 use crate::scenes::every_order::EveryOrder;
 
-/// The exercise of a step in which the learner draws a run by hand.
+/// The exercise ID of a step in which the learner draws a space-time diagram.
 pub const DRAWS: &str = "figure";
 
-/// A lesson: steps that are shown one at a time beside the picture of a run.
+/// A lesson: a sequence of steps, shown one at a time next to the picture of a run.
 #[derive(Clone, Debug)]
 pub struct Lesson {
-    /// Its title, as plain text.
+    /// The lesson's title, as plain text.
     pub title: String,
-    /// Its steps in order; there is at least one.
+    /// The lesson's steps, in order. There is at least one.
     pub steps: Vec<Step>,
 }
 
-/// A step: a question or a point, and the moment of a run that answers or shows it.
+/// One step of a lesson: a question or statement, with the run that answers or demonstrates it.
 #[derive(Clone, Debug)]
 pub struct Step {
-    /// The question or the point, as HTML without a paragraph around it.
+    /// The step's question or statement, as inline HTML.
     pub heading: String,
-    /// What stands under it, as HTML; may be empty.
+    /// The text below the heading, as HTML. May be empty.
     pub text: String,
-    /// What can be answered, exactly one of it right; none where the step asks nothing.
+    /// The answer choices, exactly one of which is correct. Empty if the step asks no question.
     pub choices: Vec<Choice>,
-    /// What is run and how it is looked at. A step without one goes on with the picture of the step before.
+    /// The step's run and view settings, or `None` to keep the previous step's picture.
     pub moment: Option<Moment>,
-    /// The exercise in which the learner writes what the step is about, by its id, or [`DRAWS`]. In a step with a
-    /// `problem` block it is `problem`, followed by a description.
+    /// The ID of the step's programming exercise, or [`DRAWS`] for a drawing exercise. For a step with a
+    /// `problem` block, this is `problem` followed by a description.
     pub exercise: Option<String>,
-    /// What takes the heading's place once the run has come to the moment; may be empty.
+    /// The text that replaces the heading once the run reaches its stopping point. May be empty.
     pub result: Said,
-    /// What is said then; may be empty.
+    /// The explanation shown once the run reaches its stopping point. May be empty.
     pub answer: Said,
 }
 
-/// An answer that can be chosen.
+/// One answer choice of a multiple-choice question.
 #[derive(Clone, Debug)]
 pub struct Choice {
-    /// The answer, as HTML without a paragraph around it.
+    /// The text of the answer choice, as inline HTML.
     pub text: String,
-    /// Whether it is the right one.
+    /// Whether this is the correct answer.
     pub is_right: bool,
-    /// What is said to whoever chose it, before the step's own answer; may be empty.
+    /// The feedback for a learner who picks this answer, shown before the step's explanation. May be empty.
     pub reply: Said,
 }
 
-/// The moment that a step is about: a run, how far it goes, and how it is looked at.
+/// A lesson step's run, stopping point and view settings.
 #[derive(Clone, Debug)]
 pub struct Moment {
-    /// The run from its start, with the scene's own settings where the step names no others.
+    /// The step's run. Settings that the step does not override have the scene's defaults.
     pub run: RunSpec,
-    /// Where the run stands while the step asks; `None` for its beginning.
+    /// The point at which the run is paused while the question is asked, or `None` for its start.
     pub asked_at: Option<Until>,
-    /// Another run, which is shown while the step asks: how it goes where nothing is amiss, or what is known so far.
+    /// A different run to show while the question is asked, such as a fault-free one or one that shows only
+    /// what is known so far.
     pub before: Option<RunSpec>,
-    /// What decides the step: the run goes on to here.
+    /// The stopping point to which the run advances to reveal the answer or meet the goal.
     pub until: Until,
-    /// How the run is looked at.
+    /// The view settings for displaying the run.
     pub look: Look,
-    /// The events by which the first choices can be given in the picture, in their order.
+    /// The events that the learner can click to give an answer. The n-th event selects the n-th answer
+    /// choice.
     pub picks: Vec<Pick>,
-    /// An event that can be dragged along its lane, and the dial that it turns.
+    /// An event that the learner can drag along its node's timeline, and the name of the parameter (dial)
+    /// that this adjusts.
     pub drag: Option<(Pick, String)>,
-    /// Where the learner has something to find out: a run that comes to `until`, which the step's own does not.
+    /// For a step with a goal, a reference solution: a run that reaches `until`, which the initial run does
+    /// not.
     pub solution: Option<RunSpec>,
-    /// The runs of answers that have one of their own, by the answers' places: whoever gives such an answer sees what it
-    /// says tried out.
+    /// The runs of the answer choices that have their own, each with the choice's index. A learner who picks
+    /// such a choice sees its run.
     pub tried: Vec<(usize, RunSpec)>,
-    /// What is said to whoever has changed something and not found it yet; may be empty.
+    /// The feedback shown after an attempt that does not meet the goal. May be empty.
     pub miss: Said,
-    /// The words of the button that runs it, where the step is a task and not a question.
+    /// The label of the button that starts the run, for a step that is a task rather than a question.
     pub button: Option<String>,
-    /// Where the learner plays the network: the button takes the run to the next event like this one, and in between
-    /// messages can be held back.
+    /// In a step where the learner plays the network, the events at which the run pauses. Each click advances
+    /// to the next one, and the learner can delay messages in between.
     pub beat: Option<Pick>,
-    /// The event at which whoever plays has lost, and begins again.
+    /// The event at which the learner loses the step's game and starts again, if any.
     pub lost_at: Option<Pick>,
-    /// What can be changed beside the text, at most two: an assumption (`reliable`) or a dial (`thruster.remedy`).
+    /// The names of up to two settings that the learner can change: assumptions such as `reliable`, or dials
+    /// such as `thruster.remedy`.
     pub controls: Vec<String>,
-    /// Assumptions whose switches stand in sight, with what is said of each when it is broken: what it lets in, and which
-    /// habit in code took the contrary for granted. Several can be broken at once.
+    /// The assumptions shown as independent switches, each with the text to display when it is broken. The
+    /// text describes the resulting fault, and the coding habit that ignores it.
     pub flips: Vec<(&'static str, Said)>,
-    /// The table that stands above the picture.
+    /// The table of measured results to show above the picture, if any.
     pub board: Option<&'static Board>,
-    /// The claim that can be searched for an order that breaks it.
+    /// The claim for which the learner can search for a violating interleaving, if any.
     pub search: Option<&'static EveryOrder>,
-    /// What is asked about the run once the step's moment has come, question after question.
+    /// The kinds of quiz question to ask, in order, once the run reaches its stopping point.
     pub quiz: Vec<Kind>,
-    /// What must be true at the moment for the marked answer to be right. Tests hold it.
+    /// The assertions that must hold at the stopping point for the marked answer to be correct. Tests verify
+    /// them.
     pub shows: Vec<Fact>,
 }
 
-/// How far a run goes.
+/// The condition at which a run stops.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Until {
-    /// Until a claim of the scene is decided.
+    /// Stop when a claim of the scene gets a given verdict.
     Claim {
-        /// Its id.
+        /// The claim's ID.
         claim: &'static str,
-        /// Whether it must hold; it must be broken otherwise.
+        /// `true` to stop when the claim holds, and `false` to stop when it is violated.
         holds: bool,
     },
-    /// Until an event.
+    /// Stop at the selected event.
     Event(Pick),
-    /// Until nothing is left to happen before this time.
+    /// Stop once everything due by this time has happened.
     Time(TrueTime),
-    /// To its end.
+    /// Stop at the end of the run.
     End,
 }
 
-/// What runs along the picture.
+/// The quantity shown on a diagram's time axis.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Along {
-    /// True time.
+    /// The simulator's true time.
     #[default]
     Time,
-    /// The longest chain of causes: equal steps, no times.
+    /// Causal depth: each event is placed by its longest chain of causes, in equal steps and without times.
     Causes,
-    /// What each node's wall clock showed.
+    /// The time on each node's own wall clock.
     WallClocks,
 }
 
-/// How the moment is looked at. What it leaves open is as the page finds best.
+/// The view settings of a lesson step. The page chooses defaults for anything left unset.
 #[derive(Clone, Debug, Default)]
 pub struct Look {
-    /// The node through whose eyes the question is asked. The answer shows the whole run again; a step that asks
-    /// nothing keeps the node's view.
+    /// The node from whose point of view the question is shown. Answering reveals the whole run, but a step
+    /// without a question keeps this view.
     pub view_as: Option<String>,
-    /// What runs along the picture.
+    /// The quantity shown on the time axis.
     pub along: Along,
-    /// From when to when; `None` frames the run up to the moment.
+    /// The start and end of the visible time range, or `None` to show the run up to its stopping point.
     pub window: Option<(TrueTime, TrueTime)>,
-    /// The lanes, in order, by the names of their nodes; those of the scene if there are none.
+    /// The names of the nodes to show, in order. If empty, the scene's default is used.
     pub lanes: Vec<String>,
-    /// Whether only what the lanes say to one another is shown, and what they decide: not their talks with nodes that
-    /// have no lane.
+    /// Whether to show only the visible nodes' decisions and their messages to each other, omitting their
+    /// messages to and from hidden nodes.
     pub only_conversation: bool,
-    /// The words of messages and events that are left out.
+    /// The labels of the messages and events to hide.
     pub without: Vec<String>,
-    /// Whether the proof that a history is not linearizable is left out, where the step is about something else.
+    /// Whether to hide the proof that a history is not linearizable, for steps about another topic.
     pub hides_proof: bool,
-    /// Whether the answer says at each lane how far its clock is off.
+    /// Whether each node's clock offset is shown once the step is answered.
     pub shows_skew: bool,
-    /// The event that is selected, with its causes and effects; none where this is `None`. The event that decides the
-    /// step is marked in any case.
+    /// The event to select, which highlights its causal past and future. The event at the stopping point is
+    /// marked even if this is `None`.
     pub select: Option<Pick>,
-    /// The events that are ringed once the step is answered, each with a few words.
+    /// The events to circle once the step is answered, each with a short caption.
     pub rings: Vec<(Pick, String)>,
-    /// A cut is drawn right before the turn in which each node first has an event of this word.
+    /// An event label that defines a cut to draw. The cut crosses each node just before the turn in which
+    /// that node first has this label.
     pub cut: Option<String>,
-    /// The clock whose stamps stand beside the events, by its id; `None` for no stamps.
+    /// The ID of the clock whose timestamps are shown next to events, or `None` for no timestamps.
     pub clock: Option<&'static str>,
-    /// The claim whose odds stand below the lanes once the step is answered, by its id.
+    /// The ID of the claim whose probability of violation is plotted below the diagram once the step is
+    /// answered.
     pub odds: Option<&'static str>,
-    /// The chart that is the picture where the point is a rate, by its id; what the nodes say to one another just now stands
-    /// below it.
+    /// The ID of a chart to use as the main picture, for a step about a rate. The nodes' current messages are
+    /// shown below it.
     pub chart: Option<String>,
-    /// What is counted below the picture, where the point is a count: names and measures.
+    /// The counters to show below the picture, each with its name and the measure that it displays.
     pub tally: Vec<(String, Measure)>,
 }
 
-/// Why a text is no lesson: place and way out in one sentence.
+/// An error from parsing a lesson. The message gives the location and suggests a correction.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BadLesson(pub String);
 

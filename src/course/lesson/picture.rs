@@ -1,4 +1,4 @@
-//! Reads the lines of a `run` block that say how the run is shown.
+//! Parses the lines of a `run` block that control how the run is displayed.
 
 use lightcone_engine::clocks;
 
@@ -8,7 +8,8 @@ use super::reader::Reader;
 use super::{Along, Look, Staging, StepCaption, beats, nearest, staging};
 use crate::scenes::{RunSpec, Scene, plots};
 
-/// Reads one line, and refuses any other key. Mistakes in the items of a list go to `bad`.
+/// Parses one display setting of a `run` block, and fails on an unknown key. Errors in individual list items
+/// are appended to `bad`.
 pub(super) fn read_line(
     run: &RunSpec,
     reader: &Reader,

@@ -1,48 +1,49 @@
-//! A step that is a problem of the practice kinds, as its `problem` block states it.
+//! Practice problems in lessons, as specified by a step's `problem` block.
 //!
-//! Must not know the notation: the author's figure stays source here.
+//! Must not depend on the figure notation: an author's figure is kept as source text.
 
 use lightcone_analysis::practice::{Kind, Size};
 
 use super::block::Bad;
 use super::{Step, nearest};
 
-/// What begins the `exercise` of such a step. Users build [`Step`], so it can get no field for this.
+/// The prefix of a step's `exercise` that marks it as a practice problem. [`Step`] cannot gain a field for
+/// this, because users construct it directly.
 const MARK: &str = "problem ";
 
 const KEYS: [&str; 4] = ["kind", "size", "seed", "ask"];
 
-/// A problem as its step states it.
+/// The specification of a practice problem in a lesson step.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ProblemSpec {
-    /// What the learner does.
+    /// The kind of practice problem.
     pub kind: Kind,
-    /// Where its figure comes from.
+    /// Whether the problem's diagram is generated or supplied by the author.
     pub origin: Origin,
-    /// The heading once it is solved, as HTML; may be empty.
+    /// The heading shown once the problem is solved, as HTML. May be empty.
     pub result: String,
-    /// What is said then, as HTML; may be empty.
+    /// The explanation shown once the problem is solved, as HTML. May be empty.
     pub answer: String,
 }
 
-/// Where a problem's figure comes from.
+/// The source of a practice problem's diagram.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Origin {
-    /// It is generated for each learner.
+    /// A different problem of this size is generated for each learner.
     Personal(Size),
-    /// It is generated from this seed.
+    /// The problem is generated with this size and seed.
     Seeded(Size, u64),
-    /// The author drew it.
+    /// The lesson's author supplies the diagram.
     Drawn {
-        /// The figure in its notation, or a history, or logs.
+        /// The source text of the diagram, operation history or logs.
         source: String,
-        /// What is asked about it; may be empty.
+        /// The question to ask about the author's diagram. May be empty.
         ask: String,
     },
 }
 
 impl ProblemSpec {
-    /// Reads a `problem` block, with the source of the step's figure if it has one.
+    /// Parses a `problem` block. `figure` is the source of the step's figure, if it has one.
     pub(super) fn read(block: &str, figure: Option<String>) -> Result<Self, Bad> {
         let (mut kind, mut size, mut seed, mut ask) = (None, Size::default(), None, String::new());
         let (kinds, mut seen) = (Kind::KNOWN.map(Kind::id), Vec::new());
@@ -99,12 +100,13 @@ impl ProblemSpec {
         Ok(Self { kind: kind.ok_or_else(no_kind)?, origin, result: String::new(), answer: String::new() })
     }
 
-    /// Whether each learner gets another one.
+    /// Returns whether each learner gets a different problem.
     pub fn is_personal(&self) -> bool {
         matches!(self.origin, Origin::Personal(_))
     }
 
-    /// The `exercise` of its step. Hand-ins store a checksum of it, so its form must not change.
+    /// Returns the string that identifies this problem in `Step::exercise`. Its format must not change,
+    /// because submitted work stores a checksum of it.
     pub(super) fn exercise(&self) -> String {
         let origin = match &self.origin {
             Origin::Personal(size) => size.id().to_owned(),
@@ -117,7 +119,7 @@ impl ProblemSpec {
     }
 }
 
-/// Whether a step is a problem. Its [`ProblemSpec`] is in its staging.
+/// Returns whether `step` is a practice problem. If so, its `Staging` holds the [`ProblemSpec`].
 pub fn is_problem(step: &Step) -> bool {
     step.exercise.as_ref().is_some_and(|exercise| exercise.starts_with(MARK))
 }

@@ -1,15 +1,16 @@
-//! The program of a lesson as text: diffs, marked lines, and the part that a learner must keep.
+//! Operations on the source of a lesson's program: applying diffs, finding quoted lines, and checking the
+//! parts that a learner must keep.
 //!
-//! Must not run it.
+//! Must not run the program.
 
 use super::block::Bad;
 use crate::scenes::sandbox;
 use crate::scenes::sandbox::code::{CHECKS, Code};
 
-/// The first and the last of some lines, counted from 1.
+/// An inclusive range of 1-based line numbers.
 pub(super) type Lines = (u32, u32);
 
-/// A text with a diff applied, and the lines that are new.
+/// Applies `diff` to `text`, and returns the result with the positions of the added lines.
 pub(super) fn changed(text: &str, diff: &str) -> Result<(String, Vec<Lines>), Bad> {
     let (mut lines, mut marked): (Vec<(&str, bool)>, _) =
         (text.lines().map(|line| (line, false)).collect(), Vec::new());
@@ -58,7 +59,8 @@ fn only(mut places: impl Iterator<Item = usize>, words: &str) -> Result<usize, S
     }
 }
 
-/// The lines that `PART OF A LINE` or `FIRST ... LAST` names.
+/// Finds the range of lines quoted by `named`, which is either part of one line or has the form
+/// `FIRST ... LAST`.
 pub(super) fn marked(text: &str, named: &str) -> Result<Lines, String> {
     let (first, last) = named.split_once(" ... ").unwrap_or((named, ""));
     let with = |words| text.lines().enumerate().filter(move |(_, line)| line.contains(words)).map(|it| it.0);
@@ -67,25 +69,26 @@ pub(super) fn marked(text: &str, named: &str) -> Result<Lines, String> {
     Ok((from as u32 + 1, to as u32 + 1))
 }
 
-/// The first line on which two texts differ.
+/// Returns the 1-based number of the first line on which two texts differ.
 pub(super) fn first_difference(one: &str, other: &str) -> u32 {
     one.lines().zip(other.lines()).take_while(|(one, other)| one == other).count() as u32 + 1
 }
 
-/// Whether `text` has the header of the lesson's program, and all that follows its first check or its traitor's `lie`.
+/// Returns whether the learner's program `text` preserves the locked parts of the lesson's program: its
+/// header, and everything from its first check function or a traitor's `lie` function onwards.
 pub fn keeps_checks(lesson: &str, text: &str) -> bool {
     let (given, own) = (Code::of(lesson), Code::of(text));
     let has_traitors = sandbox::header(lesson).iter().flatten().any(|(key, _)| key == "traitors");
     let functions = Vec::from_iter(CHECKS.into_iter().chain(has_traitors.then_some("lie")));
     let locked = given.items_from(&functions);
-    // A check inside `impl Node` cannot be locked without the handlers.
+    // A check inside `impl Node` cannot be locked without also locking the handlers.
     let mut heads = functions.iter().flat_map(|name| given.find(&format!("fn {name}(")));
     heads.all(|head| locked.iter().any(|item| item.contains(&head.start)))
         && locked.iter().all(|item| own.kept(&given, item).is_some())
         && super::keeps_header(lesson, text)
 }
 
-/// The program with handlers that do nothing.
+/// Returns the program with its handlers changed to return immediately.
 pub(super) fn idle(text: &str) -> String {
     let mut text = text.to_owned();
     for handler in ["fn start(", "fn timer(", "fn message("] {

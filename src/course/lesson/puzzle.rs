@@ -1,6 +1,7 @@
-//! A step that is a puzzle, as its blocks state it: a program to break by moves, and cures for it.
+//! The specification of a puzzle step: a program that the learner makes fail move by move, and the candidate
+//! fixes for it.
 //!
-//! Must not run it.
+//! Must not run the program.
 
 mod guards;
 pub(super) mod keys;
@@ -17,10 +18,11 @@ use crate::board::{Board, Budget, Move};
 use crate::scenes::sandbox::turns::Lines;
 use crate::scenes::{RunSpec, sandbox};
 
-/// What begins the `exercise` of such a step. Users build [`Step`], so it can get no field for this.
+/// The prefix of a step's `exercise` that marks it as a puzzle. [`Step`] cannot gain a field for this,
+/// because users construct it directly.
 const MARK: &str = "puzzle ";
 
-/// The pictures that a card may have.
+/// The names of the icons available for a puzzle's nodes.
 pub const ICONS: [&str; 17] = [
     "server",
     "woman",
@@ -41,159 +43,174 @@ pub const ICONS: [&str; 17] = [
     "photo",
 ];
 
-/// The large pictures of an outcome. Each has a form for the harm, and one for the good outcome.
+/// The names of the large illustrations for a puzzle's outcome. Each has one variant for failure and one for
+/// success.
 pub const PICTURES: [&str; 11] =
     ["oven", "bread", "door", "van", "photo", "chat", "payment", "transfer", "purse", "price", "crown"];
 
-/// A puzzle. Its goal is the step's heading, and the step's text introduces it. Texts are HTML unless stated.
+/// The specification of a puzzle. The step's heading states its goal, and the step's text introduces it. Text
+/// fields are HTML unless noted otherwise.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct PuzzleSpec {
-    /// Its short name, as plain text; may be empty.
+    /// The puzzle's short title, as plain text. May be empty.
     pub title: String,
-    /// The moves that it allows.
+    /// The number of moves of each kind that the player may make.
     pub budget: Budget,
-    /// The fewest moves that win. The linter checks it.
+    /// The smallest number of moves that wins the puzzle, which the linter verifies.
     pub par: Option<usize>,
-    /// If not empty, the puzzle opens with a healthy run, of which this is said.
+    /// The caption of a fault-free run to show at the start of the puzzle. If empty, no such run is shown.
     pub healthy: String,
-    /// The program to break.
+    /// The original, buggy program.
     pub given: Version,
-    /// The cures to choose from.
+    /// The candidate fixes that the player can choose from.
     pub cures: Vec<Cure>,
-    /// The bug's usual name, shown once it is found.
+    /// The bug's usual name, shown once the player has found it.
     pub result: String,
-    /// What is said then.
+    /// The explanation shown once the player has found the bug.
     pub answer: String,
-    /// A line that leads to it from the puzzle before; may be empty.
+    /// A sentence that links this puzzle to the previous one. May be empty.
     pub story: String,
-    /// The bug's lesson, as `ID` or `ID/STEP`; may be empty.
+    /// The lesson that teaches this bug, as `ID` or `ID/STEP`. May be empty.
     pub lesson: String,
-    /// The sentence from which a cure is assembled.
+    /// The fill-in-the-blanks sentence from which the player assembles a fix.
     pub slots: Slots,
-    /// What a cure must do besides keeping the assertions.
+    /// The requirements that a fix must meet in addition to passing the program's assertions.
     pub guards: Guards,
-    /// The one round that its step has. Without one it has all, and its point is for the first.
+    /// The single round of the puzzle that this step covers. With `None`, the step covers all rounds, and
+    /// only the first is graded.
     pub round: Option<StepRound>,
-    /// Whether the next step is a later round.
+    /// Whether the next lesson step is a later round of this puzzle.
     pub has_next_round: bool,
-    /// Labels of messages, each with the plain text that is shown for it. A word in braces stands for any word.
+    /// Pairs of a message label pattern and the plain text to display for it. A word in braces matches any
+    /// word.
     pub messages: Vec<(String, String)>,
-    /// One of [`PICTURES`]; `None` for that of its cards.
+    /// The outcome's illustration, from [`PICTURES`], or `None` to derive it from the nodes' icons.
     pub picture: Option<&'static str>,
-    /// For each of [`Guards::checks`], words of its assertion's message; may be empty.
+    /// For each entry of [`Guards::checks`], a part of its assertion's message that identifies it. May be
+    /// empty.
     pub check_words: Vec<String>,
-    /// What a written cure may not assume, as plain text, each with parts of lines that suggest that it does.
+    /// Assumptions that a learner's own fix must not make. Each pairs the code fragments that suggest the
+    /// assumption with a plain-text explanation.
     pub model: Vec<(Vec<String>, String)>,
 }
 
-/// A puzzle's program, or that of a cure, with how it is shown.
+/// The original or a fixed version of a puzzle's program, with its presentation settings.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Version {
-    /// The program.
+    /// The program's source code.
     pub text: String,
-    /// The same with the `cause` block applied, if it has one that fits.
+    /// The source code with the puzzle's `cause` diff applied, if there is one and it applies.
     pub noted: Option<String>,
-    /// Its rules in words.
+    /// The sentences that describe the program's behaviour to the player.
     pub rules: Vec<Rule>,
-    /// A card for each node.
+    /// The settings of each node's state panel.
     pub cards: Vec<Card>,
-    /// Words of an assertion's message, which may be empty, and the plain text that is drawn large for it.
+    /// Pairs of a fragment of an assertion's message and the plain-text headline to show when it fails. An
+    /// empty fragment matches any assertion.
     pub harms: Vec<(String, String)>,
-    /// The index of the rule that lets the harm happen.
+    /// The index in `rules` of the rule responsible for the bug.
     pub guilty: Option<usize>,
-    /// The first hint; may be empty.
+    /// The first hint for making this program fail. May be empty.
     pub idea: String,
-    /// The move that a cure's failure is blamed on.
+    /// The annotation for the move that causes a fix to fail.
     pub blame: Mark,
-    /// The later move at which that does harm. Without words there is none.
+    /// The annotation for the later move at which the bug does its damage. It is not shown if its text is
+    /// empty.
     pub effect: Mark,
-    /// The states that are drawn along the lanes.
+    /// The state values to draw along the nodes' timelines.
     pub bands: Vec<Band>,
-    /// The plain text that is drawn large once a cure holds; may be empty. See [`Self::good_with`].
+    /// The plain-text headline to show once a fix is verified. May be empty. [`Self::good_with`] fills in its
+    /// placeholders.
     pub good: String,
 }
 
-/// A sentence about the program.
+/// A sentence that describes part of a puzzle program's behaviour, linked to the code that implements it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Rule {
-    /// The sentence.
+    /// The description of the rule, as HTML.
     pub sentence: String,
-    /// Whether a cure has added or reworded it.
+    /// Whether a fix has added or reworded this rule.
     pub is_changed: bool,
-    /// Parts of lines that carry it out.
+    /// Fragments of the source lines that implement this rule.
     quotes: Vec<String>,
 }
 
-/// What a node's card shows.
+/// The settings of a node's state panel in a puzzle.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Card {
-    /// One of [`ICONS`]; `None` for that of its role.
+    /// The node's icon, from [`ICONS`], or `None` for the default of its role.
     pub icon: Option<&'static str>,
-    /// The labels of its rows; `None` for all.
+    /// The labels of the state rows to show, or `None` for all.
     pub rows: Option<Vec<String>>,
 }
 
-/// A change that is offered once the program is broken.
+/// A candidate fix, offered once the player has made the program fail.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Cure {
-    /// What it changes.
+    /// A sentence that describes the fix, as HTML.
     pub sentence: String,
-    /// Whether its author says that no order breaks it. The linter checks that, and the page searches.
+    /// Whether the author declares that no move sequence makes the fixed program fail. The linter verifies
+    /// this, and the page runs its own search.
     pub is_sound: bool,
-    /// Why it holds or fails.
+    /// The explanation of why the fix works or fails.
     pub why: String,
-    /// What replaces the step's heading while the cure is played; may be empty.
+    /// The text that replaces the step's heading while the player attacks this fix. May be empty.
     pub goal: String,
-    /// The changed program. Its last rule is the sentence, unless the cure rewords rules.
+    /// The program with this fix applied. `sentence` is appended to its rules, unless the fix adds or rewords
+    /// rules itself.
     pub version: Version,
-    /// The line of its block.
+    /// The line number of the fix's block in the lesson file.
     pub line: usize,
-    /// Its option in each slot; empty if the slots do not give it.
+    /// The option in each blank of the puzzle's sentence that selects this fix. Empty if the sentence cannot
+    /// produce it.
     pub choice: Vec<usize>,
-    /// Whether only an address leads to it.
+    /// Whether the fix is unlisted, and reachable only by URL.
     pub is_hidden: bool,
-    /// If not empty, it is round 2, which opens with this.
+    /// If not empty, this is the incomplete fix that the player attacks in round 2, and this text introduces
+    /// it.
     pub patch: String,
-    /// What the node at the guilty rule could not know, with `{node}` for its name; may be empty.
+    /// A sentence about what the node that ran the faulty rule could not know. `{node}` stands for its name.
+    /// May be empty.
     pub unknown: String,
-    /// What it costs although it holds; may be empty.
+    /// A description of the drawback that this fix has despite being correct. May be empty.
     pub price: String,
-    /// The moves that show this.
+    /// The moves that demonstrate the drawback described in `price`.
     pub price_run: Vec<Move>,
 }
 
 impl PuzzleSpec {
-    /// A new game on the given program, or on that of a cure.
+    /// Starts a game on the fix with the given index, or on the original program for `None`.
     pub fn board(&self, cure: Option<usize>) -> Board {
         self.board_of(&self.version(cure).text)
     }
 
-    /// The given program, or that of a cure.
+    /// Returns the program of the fix with the given index, or the original program for `None`.
     pub fn version(&self, cure: Option<usize>) -> &Version {
         cure.and_then(|cure| self.cures.get(cure)).map_or(&self.given, |cure| &cure.version)
     }
 
-    /// The cure that is round 2.
+    /// Returns the index of the incomplete fix that the player attacks in round 2, if there is one.
     pub fn patch(&self) -> Option<usize> {
         self.cures.iter().position(|cure| !cure.patch.is_empty())
     }
 
-    /// Whether its cures are assembled from slots.
+    /// Returns whether the player assembles fixes by filling in the blanks of a sentence.
     pub fn has_slots(&self) -> bool {
         !self.slots.slots.is_empty()
     }
 
-    /// Whether it can judge a learner's own cure.
+    /// Returns whether the puzzle has the goals or input variation needed to judge a learner's own fix.
     pub fn has_guards(&self) -> bool {
         !self.guards.goals.is_empty() || self.guards.variation.is_some()
     }
 
-    /// A new game on a learner's own cure.
+    /// Starts a game on the program `text`, such as a learner's own fix.
     pub fn board_of(&self, text: &str) -> Board {
         Board::new(&run_of(text), self.budget)
     }
 
-    /// The `exercise` of its step. Hand-ins store a checksum of it, so its form must not change.
+    /// Returns the string that identifies this puzzle in `Step::exercise`. Its format must not change,
+    /// because submitted work stores a checksum of it.
     pub(super) fn exercise(&self) -> String {
         let Budget { deliveries, rings, losses, copies, restarts, restartable } = self.budget;
         let program: String = self.given.text.split_whitespace().collect();
@@ -202,12 +219,13 @@ impl PuzzleSpec {
 }
 
 impl Version {
-    /// The places of the rules whose code ran.
+    /// Returns the indices of the rules whose code was executed according to `lines`.
     pub fn rules_that_ran(&self, lines: &Lines) -> Vec<usize> {
         (0..self.rules.len()).filter(|rule| self.has_run(&self.rules[*rule].quotes, lines)).collect()
     }
 
-    /// Whether the code ran that a mark quotes, or else the guilty rule.
+    /// Returns whether the code quoted by `mark` was executed. If it quotes none, checks the code of the
+    /// faulty rule instead.
     pub(crate) fn has_run_marked(&self, mark: &Mark, lines: &Lines) -> bool {
         let of_rule = self.guilty.map_or(&[][..], |rule| &self.rules[rule].quotes);
         self.has_run(if mark.quotes.is_empty() { of_rule } else { &mark.quotes }, lines)
@@ -218,7 +236,7 @@ impl Version {
         ran.any(|(number, line)| {
             let mut found = quotes.iter().flat_map(|quote| line.match_indices(quote.as_str()));
             found.any(|(at, quote)| {
-                // Of `if stale { return; }`, the condition runs either way. So the last word decides.
+                // In `if stale { return; }` the condition always runs, so check the quote's last word.
                 let words = line[..at + quote.len()].trim_end_matches(|it: char| !it.is_alphanumeric());
                 let column = words.chars().count() as u32;
                 !lines.skipped.iter().any(|it| it.line == number && it.columns.contains(&column))
@@ -226,7 +244,8 @@ impl Version {
         })
     }
 
-    /// The same for a learner's cure. Its one rule has no words, and is the new lines and the guilty ones.
+    /// Returns this version with the learner's program `text` substituted. It has a single unnamed rule,
+    /// which covers the new lines and those of the faulty rule.
     #[must_use]
     pub fn rewritten(&self, text: &str) -> Self {
         let is_new = |line: &&str| line.contains(char::is_alphanumeric) && !self.text.contains(line);
@@ -236,7 +255,7 @@ impl Version {
         Self { text: text.to_owned(), noted: None, rules, guilty: Some(0), ..self.clone() }
     }
 
-    /// The lines of a text that carry out the guilty rule.
+    /// Returns the 1-based numbers of the lines in `text` that implement the rule responsible for the bug.
     pub fn guilty_lines(&self, text: &str) -> Vec<u32> {
         let quotes = self.guilty.map_or(&[][..], |rule| &self.rules[rule].quotes);
         let lines =
@@ -244,26 +263,27 @@ impl Version {
         lines.map(|(number, _)| number).collect()
     }
 
-    /// The quotes of rules that stand on several lines, so that each of those lights the rule.
+    /// Returns the rules' code fragments that occur on several lines, any of which would highlight the rule.
     pub(crate) fn ambiguous_quotes(&self) -> impl Iterator<Item = &String> {
         let quotes = self.rules.iter().flat_map(|rule| &rule.quotes);
         quotes.filter(|quote| self.text.lines().filter(|line| line.contains(quote.as_str())).count() > 1)
     }
 
-    /// What is drawn large for the message of a failed assertion.
+    /// Returns the headline to display for a failed assertion's `message`, using the longest matching
+    /// fragment.
     pub fn large(&self, message: &str) -> Option<&str> {
         let fitting = self.harms.iter().filter(|(words, _)| message.contains(words.as_str()));
         fitting.max_by_key(|(words, _)| words.len()).map(|(_, large)| large.as_str())
     }
 }
 
-/// The run of a text whose header the reader has checked.
+/// Returns the sandbox run of the program `text`, whose header must already have been validated.
 pub(crate) fn run_of(text: &str) -> RunSpec {
     let own = RunSpec::of(&sandbox::SCENE);
     own.clone().with_program(text).unwrap_or(own)
 }
 
-/// Whether a step is a puzzle. Its [`PuzzleSpec`] is in its staging.
+/// Returns whether `step` is a puzzle. If so, its `Staging` holds the [`PuzzleSpec`].
 pub fn is_puzzle(step: &Step) -> bool {
     step.exercise.as_ref().is_some_and(|exercise| exercise.starts_with(MARK))
 }

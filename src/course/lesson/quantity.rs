@@ -1,11 +1,11 @@
-//! Reads times and the values of dials, as people write them.
+//! Parses times and dial values in human-readable notation.
 
 use lightcone_engine::base::{Duration, TrueTime};
 use lightcone_engine::sim::{Dial, Unit};
 
 use crate::scenes;
 
-/// Where a dial is to stand, as people write it: `4 ms`, `7 %`, `1.5`, the name of a choice.
+/// Parses a value for `dial`, such as `4 ms`, `7 %`, `1.5` or the name of a choice.
 pub(super) fn value_of(dial: &Dial, owner: &str, text: &str) -> Result<i64, String> {
     let scaled = match dial.unit {
         Unit::Nanos => {
@@ -20,7 +20,7 @@ pub(super) fn value_of(dial: &Dial, owner: &str, text: &str) -> Result<i64, Stri
     scenes::parse_dial(dial, owner, &text).map_err(|bad| bad.0)
 }
 
-/// A decimal number times `unit`, if that is whole.
+/// Parses a decimal number and multiplies it by `unit`. Returns `None` unless the result is an integer.
 pub(super) fn scaled(text: &str, unit: u64) -> Option<i64> {
     let (whole, part) = text.split_once('.').unwrap_or((text, ""));
     if whole.is_empty()
@@ -35,7 +35,7 @@ pub(super) fn scaled(text: &str, unit: u64) -> Option<i64> {
     (value % scale == 0).then(|| i64::try_from(value / scale).ok())?
 }
 
-/// A length of time such as `1.5 s`.
+/// Parses a duration such as `1.5 s`.
 pub(super) fn length_of(text: &str) -> Option<Duration> {
     let (number, unit) = text.split_at(text.find(|it: char| !it.is_ascii_digit() && it != '.')?);
     let unit = match unit.trim_start() {

@@ -1,19 +1,20 @@
-//! The part of a dial's range that a step offers: `range: two-clocks.ahead from 0 ms to 40 ms by 1 ms`.
+//! The `range` key, which restricts a dial's slider, as in
+//! `range: two-clocks.ahead from 0 ms to 40 ms by 1 ms`.
 
 use super::quantity::value_of;
 use super::settings::find_dial;
 use crate::scenes::RunSpec;
 
-/// The ends of a linear slider.
+/// The range and step size of a linear slider for a parameter (dial).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DialRange {
-    /// The dial's name, `owner.dial`.
+    /// The parameter's full name, in the form `owner.dial`.
     pub dial: String,
-    /// Its lowest value.
+    /// The slider's minimum value.
     pub least: i64,
-    /// Its highest value.
+    /// The slider's maximum value.
     pub most: i64,
-    /// The distance between two notches, if the step sets it.
+    /// The slider's step size, if the lesson sets one.
     pub notch: Option<i64>,
 }
 
@@ -28,7 +29,7 @@ impl DialRange {
         if least >= most || !dial.choices.is_empty() {
             return Err(why());
         }
-        // A notch may be smaller than the dial's lowest value.
+        // Validate the step size against its own range, because it may be below the dial's minimum.
         let notches = lightcone_engine::sim::Dial { least: 1, most: most - least, ..*dial };
         let notch = notch.map(|notch| value_of(&notches, owner, notch.trim())).transpose()?;
         Ok(Self { dial: name.to_owned(), least, most, notch })

@@ -1,4 +1,5 @@
-//! The texts that arrows show in place of their labels. They depend on a message's payload, so a lesson cannot name them.
+//! Chips: the texts that message arrows display instead of their labels. They depend on the payload, so a
+//! lesson cannot refer to them.
 
 use lightcone_engine::base::EventId;
 use lightcone_engine::sim::{Engine, EventKind};
@@ -6,7 +7,7 @@ use lightcone_words::in_english;
 
 use super::Names;
 
-/// The text on the arrow that an event sends, if that is not its label.
+/// Returns the text displayed on the arrow of a send event, if it differs from the event's label.
 pub(super) fn text(engine: &Engine, event: EventId) -> Option<String> {
     let trace = engine.trace();
     let message = trace.message(event).filter(|_| trace.kind(event) == EventKind::Send)?;
@@ -15,7 +16,7 @@ pub(super) fn text(engine: &Engine, event: EventId) -> Option<String> {
 }
 
 impl Names {
-    /// Advice for an author who took this text on an arrow for its label.
+    /// Returns a hint that names the real label, if an author mistook the arrow text `chip` for a label.
     pub(in crate::lesson) fn advice_for_chip(&self, engine: &Engine, chip: &str) -> Option<String> {
         let trace = engine.trace();
         let event = in_english(|| trace.events().find(|it| text(engine, *it).is_some_and(|it| it == chip)))?;

@@ -1,4 +1,5 @@
-//! Turns the shown names in an instrument's settings into ids. What is unknown stays, for the linter to report.
+//! Resolves the display names in an instrument's settings to IDs. Unknown names are left for the linter to
+//! report.
 
 use lightcone_analysis::instrument::{InstrumentKind, InstrumentSpec};
 use lightcone_engine::base::TrueTime;
@@ -7,7 +8,7 @@ use super::{Names, row};
 use crate::scenes::RunSpec;
 
 impl Names {
-    /// The mistake of each unknown node in an instrument's settings.
+    /// Returns an error message for each unknown node named in the options of `spec`.
     pub(in crate::lesson) fn unknown_nodes(&self, run: &RunSpec, spec: &InstrumentSpec) -> Vec<String> {
         let mut names = Vec::new();
         for (name, value) in &spec.options {
@@ -16,15 +17,15 @@ impl Names {
                 names.extend(value.split(',').map(str::trim).filter(|it| !it.is_empty()));
             }
         }
-        // An instrument can name a fault's agent too.
+        // An instrument may also name a node that a fault adds, such as an attacker.
         let is_agent = |name: &str| run.start().trace().names().iter().any(|id| id == name);
         names.into_iter().filter_map(|name| self.node(name).err().filter(|_| !is_agent(name))).collect()
     }
 
-    /// Rewrites the nodes, labels and rows of an instrument on this run.
+    /// Replaces the display names of nodes, labels and state rows in `spec` with their IDs.
     pub(in crate::lesson) fn resolve_instrument(&self, run: &RunSpec, spec: &mut InstrumentSpec) {
         use InstrumentKind::{Cluster, Cut, Logs, Queue, Roles};
-        // A program's words are shown as they are.
+        // A sandbox program's labels are displayed verbatim, so its rows need no resolving.
         let cards = if self.words.is_empty() { Vec::new() } else { run.start().cards(TrueTime::ZERO) };
         let rows: Vec<&str> = cards.iter().flat_map(|card| &card.rows).map(|it| it.label.as_str()).collect();
         let row = |text: &str| row(&rows, text).unwrap_or(text).to_owned();
@@ -63,14 +64,14 @@ impl Names {
     }
 }
 
-/// Whether an option's value is a list of nodes.
+/// Returns whether the value of `option` is a list of nodes.
 fn names_nodes(kind: InstrumentKind, option: &str) -> bool {
     option == "at" && kind != InstrumentKind::Cut
         || ["from", "to", "rulers", "exchange", "among", "stores", "threads", "by", "of", "seats", "eyes"]
             .contains(&option)
 }
 
-/// The node in the name of an option, as in `offset G1`.
+/// Returns the node that is part of an option's name, such as `G1` in `offset G1`.
 fn owner(option: &str) -> Option<&str> {
     let (key, node) = option.split_once(' ')?;
     ["offset", "since", "rate", "jump", "role", "end", "timeout"].contains(&key).then(|| node.trim())

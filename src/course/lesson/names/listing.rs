@@ -1,4 +1,5 @@
-//! All that a lesson can name in a run, as it would write it. `lightcone list SCENE` and the Lab show this.
+//! Lists everything in a run that a lesson can refer to, in lesson syntax. `lightcone list SCENE` and the Lab
+//! display this.
 
 use lightcone_engine::base::TrueTime;
 use lightcone_engine::sim::{Dial, Engine, EventKind};
@@ -9,36 +10,39 @@ use super::{Names, chips, known_rows};
 use crate::lesson::quantity::value_of;
 use crate::scenes::RunSpec;
 
-/// How many turns of the run are looked at.
+/// The maximum number of engine turns executed to collect a run's event labels.
 const MAX_TURNS: u64 = 20_000;
 
-/// A row of a listing.
+/// One item that a lesson can refer to, such as a node, an event or a parameter.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Name {
-    /// What a lesson writes.
+    /// The text to write in a lesson to refer to this item.
     pub written: String,
-    /// Other ways to write it, or other values.
+    /// Alternative spellings of the item, or its other possible values.
     pub also: Vec<String>,
-    /// What it is, in the language in use; may be empty.
+    /// A description of the item in the current language. May be empty.
     pub about: String,
 }
 
-/// The names of a run.
+/// Everything in a run that a lesson can refer to by name.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Listing {
-    /// The nodes, with their ids.
+    /// The nodes' display names, with their IDs as alternatives.
     pub nodes: Vec<Name>,
-    /// Each kind of event at its first node, with a whole label and the program's word. Arrivals are left out.
+    /// A selector for each distinct event other than receives, at the node where it first occurs. The
+    /// alternatives are a full example label and the program's own label.
     pub events: Vec<Name>,
-    /// The scene's labels that no event of this run has: states, and events under other settings.
+    /// The scene's labels that no event in this run has: those of states, and of events that need other
+    /// settings.
     pub labels: Vec<Name>,
-    /// The rows of each card, as for `cards`.
+    /// The rows of each node's state panel, in the syntax of the `cards` key.
     pub cards: Vec<Name>,
-    /// The dials of the scene and of the broken assumptions, as for `set`, with their choices or their ends.
+    /// The parameters (dials) of the scene and its enabled faults, in the syntax of the `set` key, with their
+    /// choices or ranges.
     pub dials: Vec<Name>,
-    /// The assumptions, as for `set`.
+    /// Each network assumption with its state (`held` or `broken`), in the syntax of the `set` key.
     pub assumptions: Vec<Name>,
-    /// The claims, as for `shows`.
+    /// The scene's claims, in the syntax of the `shows` key.
     pub claims: Vec<Name>,
 }
 
@@ -49,7 +53,7 @@ fn name(written: String, mut also: Vec<String>, about: &'static str) -> Name {
 }
 
 impl Listing {
-    /// Plays a run, and lists its names.
+    /// Executes `run`, and lists everything in it that a lesson can refer to.
     pub fn of(run: &RunSpec) -> Self {
         let (names, mut engine, mut all) = (Names::of(run), run.start(), Self::default());
         for (place, card) in in_english(|| engine.cards(TrueTime::ZERO)).iter().enumerate() {
@@ -99,12 +103,13 @@ impl Listing {
     }
 }
 
-/// The rows of events, each with the text on its arrow.
+/// Lists the distinct events in the trace, each with the text on its message arrow if that differs from its
+/// label.
 fn events(names: &Names, engine: &Engine) -> Vec<(Name, Option<String>)> {
     let (trace, mut seen, mut rows) = (engine.trace(), Vec::new(), Vec::new());
     for event in trace.events() {
         let (kind, word, node) = (trace.kind(event), trace.label_word(event), trace.node(event).index());
-        // A program may write a measured time into its word.
+        // Ignore numbers when deduplicating, because a label may contain a measured time.
         let key = (kind, numbers_as_placeholders(word).0);
         if kind == EventKind::Receive || node >= names.nodes.len() || seen.contains(&key) {
             continue;
@@ -123,7 +128,7 @@ fn events(names: &Names, engine: &Engine) -> Vec<(Name, Option<String>)> {
     rows
 }
 
-/// A dial's value with its unit, if a lesson reads that back exactly.
+/// Formats a parameter value with its unit if that parses back exactly, and in raw form otherwise.
 fn value(dial: &Dial, value: i64) -> String {
     let shown = dial.show(value);
     if dial.choices.is_empty() && value_of(dial, "", &shown) == Ok(value) { shown } else { dial.write(value) }

@@ -1,4 +1,5 @@
-//! What a cure must do besides keeping the assertions: the blocks `goal`, `variation` and `cheat`.
+//! The `goal`, `variation` and `cheat` blocks, which specify what a fix must achieve beyond passing the
+//! program's assertions.
 
 use super::PuzzleSpec;
 use super::keys::{keys_and_diff, node, nodes, quotes, split, unknown_key};
@@ -7,77 +8,78 @@ use crate::lesson::block::{Bad, list};
 
 const GOAL: [&str; 9] = ["say", "else", "reach", "ends", "always ends", "never", "after", "without", "moves"];
 
-/// The guards of a puzzle. Texts are plain.
+/// The requirements that a learner's fix for a puzzle must meet. All texts are plain text.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Guards {
-    /// The assertions in words.
+    /// Descriptions of the program's assertions.
     pub checks: Vec<String>,
-    /// Parts of lines that a cure must keep.
+    /// Code fragments that a fix must not remove.
     pub locked: Vec<String>,
-    /// The goals.
+    /// The conditions on reachable states that a fix must satisfy.
     pub goals: Vec<Goal>,
-    /// Other inputs, under which all is searched again.
+    /// Alternative inputs with which a fix is checked again, if any.
     pub variation: Option<Variation>,
-    /// Programs that must be refused, each with the line of its block.
+    /// Bogus fixes that must be rejected, each as its block's line number and its program.
     pub cheats: Vec<(usize, String)>,
 }
 
-/// A state that some run must reach, that every run must end in, or that none may reach.
+/// A requirement on a fix: a state that some run must reach, that every run must end in, or that no run may
+/// reach.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Goal {
-    /// Its line in the checklist.
+    /// The goal's description in the checklist shown to the learner.
     pub sentence: String,
-    /// What is said if it is missed.
+    /// The message shown if the goal is not met.
     pub missed: String,
-    /// What it demands of its condition.
+    /// The runs and states in which `condition` must, or must not, be true.
     pub demand: Demand,
-    /// An expression over `nodes`.
+    /// The goal's condition, as a Rust expression over the variable `nodes`.
     pub condition: String,
-    /// For [`Demand::Never`]: the condition counts only once this one has been true.
+    /// For [`Demand::Never`], an expression that must have been true before `condition` is checked.
     pub after: Option<String>,
-    /// The nodes that run no handler.
+    /// The indices of the nodes whose handlers are disabled while this goal is checked.
     pub without: Vec<usize>,
-    /// The moves of its search.
+    /// The move budget for the search that checks this goal.
     pub budget: Budget,
-    /// The line of its block.
+    /// The line number of the goal's block in the lesson file.
     pub line: usize,
 }
 
 impl Goal {
-    /// Its expressions over `nodes`.
+    /// Iterates over the goal's expressions: `after`, if present, and then `condition`.
     pub fn conditions(&self) -> impl Iterator<Item = &String> {
         self.after.iter().chain([&self.condition])
     }
 }
 
-/// When a goal's condition must be true.
+/// The runs and states in which a goal's condition must be true.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Demand {
-    /// In some state of some run.
+    /// The condition must be true in some state of some run.
     Reach,
-    /// At the end of some run.
+    /// The condition must be true at the end of some run.
     End,
-    /// In no run.
+    /// The condition must never be true in any run.
     Never,
-    /// At the end of every run.
+    /// The condition must be true at the end of every run.
     EveryEnd,
 }
 
 impl Demand {
-    /// Whether one run is enough to meet it. Otherwise one is enough to refute it.
+    /// Returns whether a single run can satisfy this requirement. Otherwise a single run can refute it.
     pub fn needs_one_run(self) -> bool {
         matches!(self, Self::Reach | Self::End)
     }
 }
 
-/// Other inputs.
+/// Text substitutions that give a puzzle's program different inputs, with which a fix is checked again.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Variation {
-    /// Its line in the checklist.
+    /// The variation's description in the checklist shown to the learner.
     pub sentence: String,
-    /// Parts of lines, and what replaces each.
+    /// Pairs of a code fragment and its replacement.
     pub replaced: Vec<(String, String)>,
-    /// The line of its block.
+    /// The line number of the variation's block in the lesson file.
     pub line: usize,
 }
 
@@ -90,7 +92,7 @@ fn each_key(block: &str, read: &mut dyn FnMut(&str, &str) -> Result<(), String>)
 }
 
 impl PuzzleSpec {
-    /// Reads a `goal` block at a line.
+    /// Parses a `goal` block that starts at `line`, and adds it to the puzzle.
     pub(in crate::lesson) fn add_goal(&mut self, block: &str, line: usize) -> Result<(), Bad> {
         let nodes = nodes(&self.given.text)?;
         let (mut sentence, mut missed) = (String::new(), String::new());
@@ -129,7 +131,7 @@ impl PuzzleSpec {
         Ok(())
     }
 
-    /// Reads a `variation` block at a line, after the goals.
+    /// Parses a `variation` block that starts at `line`. The goals must have been added first.
     pub(in crate::lesson) fn add_variation(&mut self, block: &str, line: usize) -> Result<(), Bad> {
         if self.guards.variation.is_some() {
             return Err((0, "a puzzle has one variation at most; merge the two blocks".to_owned()));
@@ -162,7 +164,8 @@ impl PuzzleSpec {
         Ok(())
     }
 
-    /// Reads a `cheat` block at a line. Its `say` is for the file's readers.
+    /// Parses a `cheat` block, which holds a bogus fix that must be rejected. Its `say` line is only a
+    /// comment.
     pub(in crate::lesson) fn add_cheat(&mut self, block: &str, line: usize) -> Result<(), Bad> {
         let (keys, text, _) = keys_and_diff(block, &self.given.text)?;
         each_key(&keys.join("\n"), &mut |key, _| {

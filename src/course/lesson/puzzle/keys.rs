@@ -1,4 +1,4 @@
-//! Reads the lines of the blocks `puzzle` and `cure`.
+//! Parses the lines of `puzzle` and `cure` blocks.
 
 use super::{Card, Cure, ICONS, PICTURES, PuzzleSpec, Rule, Slots, StepRound, Version};
 use crate::board::{Budget, Move};
@@ -34,7 +34,7 @@ const CURE: [&str; 19] = [
 ];
 
 impl PuzzleSpec {
-    /// Reads a `puzzle` block about a program.
+    /// Parses a `puzzle` block for the program `text`.
     pub(in crate::lesson) fn read(block: &str, text: &str) -> Result<Self, Bad> {
         let nodes = nodes(text)?;
         let given = Version {
@@ -60,7 +60,8 @@ impl PuzzleSpec {
             "lesson" => value.trim_start_matches('#').clone_into(&mut self.lesson),
             "slots" => self.slots = Slots::read(value)?,
             "check" => {
-                // A sentence that is wholly code has no words to find its assertion by.
+                // If the whole value is quoted code, use it as the description, with no fragment to identify
+                // its assertion.
                 let (words, sentence) = self.given.quoted(value).unwrap_or((Vec::new(), value));
                 self.check_words.push(words.concat());
                 self.guards.checks.push(sentence.to_owned());
@@ -99,7 +100,8 @@ impl PuzzleSpec {
         Ok(())
     }
 
-    /// Reads a `cure` block at a line: keys, an empty line, and a diff.
+    /// Parses and adds the candidate fix whose block starts at `line`. The block consists of keys, a blank
+    /// line and a diff.
     pub(in crate::lesson) fn add_cure(&mut self, block: &str, line: usize) -> Result<(), Bad> {
         let (keys, text, changed) = keys_and_diff(block, &self.given.text)?;
         let nodes = nodes(&text).map_err(|(_, why)| (keys.len(), why))?;
@@ -139,7 +141,7 @@ impl PuzzleSpec {
         Ok(())
     }
 
-    /// What a line `message` shows in place of a label, if one fits it.
+    /// Returns the display text for a message label, if one of the puzzle's `message` patterns matches it.
     pub fn reworded(&self, label: &str) -> Option<String> {
         self.messages.iter().find_map(|(pattern, shown)| {
             (pattern.split(' ').count() == label.split(' ').count()).then_some(())?;
@@ -153,7 +155,8 @@ impl PuzzleSpec {
         })
     }
 
-    /// Checks that each choice of the slots has its cure. `block` is the `puzzle` block.
+    /// Checks that every way to fill in the puzzle's `slots` sentence has a fix. `block` is the text of the
+    /// `puzzle` block.
     pub(in crate::lesson) fn check_slots(&self, block: &str) -> Result<(), Bad> {
         let is_open =
             |choice: &Vec<usize>| self.has_slots() && self.cures.iter().all(|cure| cure.choice != *choice);
@@ -206,7 +209,7 @@ impl Version {
         Ok(Rule { sentence: html(sentence), is_changed: false, quotes })
     }
 
-    /// Adds a cure's rule, or rewords the one of this number.
+    /// Replaces the rule with the given 1-based number, or adds a rule if `number` is empty.
     fn change_rule(&mut self, number: &str, value: &str) -> Result<(), String> {
         let (rule, count) = (Rule { is_changed: true, ..self.rule(value)? }, self.rules.len());
         match number.parse::<usize>().ok().and_then(|nth| self.rules.get_mut(nth.checked_sub(1)?)) {
@@ -224,7 +227,8 @@ impl Version {
         })
     }
 
-    /// Reads a key that both blocks have. `known` are the keys of the block.
+    /// Parses a presentation key that both puzzles and their fixes accept. `known` lists the block's valid
+    /// keys, for error messages.
     fn show(&mut self, key: &str, value: &str, nodes: &[String], known: &[&str]) -> Result<(), String> {
         match key {
             "idea" => self.idea = html(value),
@@ -257,7 +261,8 @@ impl Version {
         Ok(())
     }
 
-    /// The parts of the program in backticks with which a value begins, and the words behind them.
+    /// Splits `value` into its leading backtick-quoted code fragments and the remaining text. Fails if a
+    /// fragment is not in the program, or no text follows.
     pub(super) fn quoted<'v>(&self, value: &'v str) -> Result<(Vec<String>, &'v str), String> {
         let (quotes, value) = quotes(value);
         if let Some(quote) =
@@ -272,7 +277,8 @@ impl Version {
     }
 }
 
-/// The lines of a block's keys, the program with the block's diff applied, and its new lines.
+/// Parses a block of keys followed by a diff. Returns the key lines, the program `given` with the diff
+/// applied, and the positions of the added lines.
 pub(super) fn keys_and_diff<'b>(
     block: &'b str,
     given: &str,
@@ -290,7 +296,7 @@ pub(super) fn keys_and_diff<'b>(
     Ok((keys, text, changed))
 }
 
-/// The parts in backticks with which a value begins, and the rest.
+/// Splits `value` into its leading backtick-quoted fragments and the remaining text.
 pub(super) fn quotes(mut value: &str) -> (Vec<String>, &str) {
     let mut quotes = Vec::new();
     while let Some((quote, rest)) = value.strip_prefix('`').and_then(|it| it.split_once('`')) {

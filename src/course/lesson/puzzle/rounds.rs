@@ -1,24 +1,24 @@
-//! The key `round`, which makes one round of a puzzle a step with its own point.
+//! The `round` key, which turns one round of a puzzle into a separately graded step.
 
 use super::PuzzleSpec;
 use super::keys::split;
 use crate::lesson::block::Bad;
 
-/// The one round that a step asks for, in the order of play.
+/// The round of a puzzle that a lesson step covers. Variants are in the order of play.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum StepRound {
-    /// Break the given program.
+    /// Make the original program fail.
     Break,
-    /// Break its patch.
+    /// Make an incompletely fixed version of the program fail.
     Patch,
-    /// Assemble a cure from the slots.
+    /// Assemble a fix by filling in the blanks of a sentence.
     Fix,
-    /// Write a cure.
+    /// Write the code of a fix.
     Write,
 }
 
 impl StepRound {
-    /// Its name in a lesson's file and in ids.
+    /// Returns the round's name as used in lesson files and IDs.
     pub fn id(self) -> &'static str {
         match self {
             Self::Break => "break",
@@ -34,7 +34,7 @@ impl StepRound {
             .find(|it| it.id().eq_ignore_ascii_case(name))
     }
 
-    /// The round that a `puzzle` block names.
+    /// Parses the `round` key of a `puzzle` block, if it has one.
     pub(in crate::lesson) fn of_block(block: &str) -> Result<Option<Self>, Bad> {
         let line = block.lines().map(split).enumerate().find(|(_, (key, _))| key == "round");
         let Some((place, (_, name))) = line else { return Ok(None) };
@@ -44,22 +44,23 @@ impl StepRound {
 }
 
 impl PuzzleSpec {
-    /// Whether its step continues the puzzle of the step before.
+    /// Returns whether this step continues the previous step's puzzle.
     pub fn is_later_round(&self) -> bool {
         self.round > Some(StepRound::Break)
     }
 
-    /// Whether its step's point is for a cure, and not for moves.
+    /// Returns whether this step is graded on a fix, rather than on moves that cause a failure.
     pub fn asks_for_cure(&self) -> bool {
         self.round > Some(StepRound::Patch)
     }
 
-    /// The cure whose program its step asks to break; `None` for the given program.
+    /// Returns the index of the fix that this step asks the player to break, or `None` for the original
+    /// program.
     pub fn attacked(&self) -> Option<usize> {
         self.patch().filter(|_| self.round == Some(StepRound::Patch))
     }
 
-    /// The puzzle of the next step. `goal` is the heading of this one.
+    /// Derives the puzzle for the next step, which covers `round`. `goal` is the current step's heading.
     pub(in crate::lesson) fn continued(
         &mut self,
         round: StepRound,

@@ -1,19 +1,20 @@
-//! A sentence with slots, whose options together name a cure.
+//! A sentence with multiple-choice blanks (*slots*). Each combination of options selects one fix.
 
-/// How many cures the slots may give.
+/// The maximum number of ways to fill in a sentence's blanks, each of which is one fix.
 const MAX_CHOICES: usize = 12;
 
-/// Such a sentence, as plain text. By default it has no slot.
+/// A plain-text sentence with multiple-choice blanks, from which the player assembles a fix. The default has
+/// no blanks.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Slots {
-    /// The words before each slot, and its options.
+    /// For each blank, the text before it and its options.
     pub slots: Vec<(String, Vec<String>)>,
-    /// The words behind the last.
+    /// The text after the last blank.
     pub end: String,
 }
 
 impl Slots {
-    /// Reads `[Ann / The bank] numbers each [attempt / bill].`
+    /// Parses a sentence with blanks, such as `[Ann / The bank] numbers each [attempt / bill].`
     pub(super) fn read(mut text: &str) -> Result<Self, String> {
         let (mut slots, mut count) = (Vec::new(), 1);
         while let Some((before, rest)) = text.split_once('[') {
@@ -38,7 +39,7 @@ impl Slots {
         }
     }
 
-    /// Reads `Ann / bill` as the index of an option in each slot.
+    /// Parses a selection such as `Ann / bill` into the index of the chosen option for each blank.
     pub(super) fn choice(&self, text: &str) -> Result<Vec<usize>, String> {
         let (names, count) = (Vec::from_iter(text.split('/').map(str::trim)), self.slots.len());
         if names.len() != count {
@@ -53,14 +54,14 @@ impl Slots {
         names.iter().zip(&self.slots).map(index).collect()
     }
 
-    /// The sentence with a choice filled in.
+    /// Returns the sentence with its blanks filled by the options at the indices in `choice`.
     pub fn sentence(&self, choice: &[usize]) -> String {
         let parts =
             self.slots.iter().zip(choice).flat_map(|((before, options), nth)| [before, &options[*nth]]);
         parts.chain([&self.end]).map(String::as_str).collect()
     }
 
-    /// Every choice.
+    /// Returns every combination of option indices.
     pub(super) fn choices(&self) -> Vec<Vec<usize>> {
         self.slots.iter().fold(vec![Vec::new()], |all, (_, options)| {
             all.iter()

@@ -1,35 +1,37 @@
-//! The keys `band`, `blame`, `effect` and `good`, which say how the end of a game is drawn.
+//! The `band`, `blame`, `effect` and `good` keys, which control how the end of a game is drawn.
 
 use super::Version;
 use super::keys::node;
 use crate::lesson::block::list;
 
-/// A value of a card that is drawn along its node's lane while it lasts.
+/// A value from a node's state that is drawn as a band along the node's timeline for as long as it lasts.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Band {
-    /// The node.
+    /// The index of the node whose state is drawn.
     pub node: usize,
-    /// The label of the row.
+    /// The label of the state row that supplies the value.
     pub row: String,
-    /// The band's text, with that label in braces.
+    /// The band's text template, in which the row's label in braces stands for the value.
     words: String,
-    /// A value that has no band; may be empty.
+    /// A value for which no band is drawn. May be empty.
     except: String,
 }
 
-/// A mark on a move of a cure's failure. By default that is the last which ran the guilty rule.
+/// An annotation on one move of a game in which a fix fails. By default it is on the last move that ran the
+/// faulty rule.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Mark {
-    /// The node that made it.
+    /// The index of the node that must have made the annotated move, or `None` for any node.
     pub node: Option<usize>,
-    /// Its words, as plain text; may be empty.
+    /// The annotation's plain text. May be empty.
     pub words: String,
-    /// Parts of lines, of which it ran one.
+    /// Code fragments, at least one of which the annotated move must have executed.
     pub(super) quotes: Vec<String>,
 }
 
 impl Band {
-    /// Its text while the row has this value. An empty, false or zero value has no band, and a true one shows the row's label.
+    /// Returns the band's text for `value`, or `None` if the value is empty, false, zero or excluded. For
+    /// `true`, the text is the row's label.
     pub fn text(&self, value: &str) -> Option<String> {
         match value {
             "" | "false" | "0" => None,
@@ -40,14 +42,15 @@ impl Band {
     }
 }
 
-/// The text before the first braces, within them and behind them.
+/// Splits `text` into the parts before, inside and after its first pair of braces.
 fn braces(text: &str) -> Option<(&str, &str, &str)> {
     let (before, rest) = text.split_once('{')?;
     rest.split_once('}').map(|(name, after)| (before, name, after))
 }
 
 impl Version {
-    /// Reads `Vega, Lyra = vote for {voted} except nobody`. Without words, those nodes have no band.
+    /// Parses a `band` value such as `Vega, Lyra = vote for {voted} except nobody`. If nothing follows the
+    /// `=`, the nodes' bands are removed.
     pub(super) fn set_bands(&mut self, value: &str, nodes: &[String]) -> Result<(), String> {
         const FORM: &str = "write nodes, `=` and words with a row in braces, as in `Bank = key {keys}`";
         let (names, words) = value.split_once('=').ok_or(FORM)?;
@@ -64,7 +67,7 @@ impl Version {
         Ok(())
     }
 
-    /// Reads an optional node with `=`, optional quotes, and words.
+    /// Parses a move annotation: an optional `NODE =`, optional quoted code fragments, and the text.
     pub(super) fn mark(&self, value: &str, nodes: &[String]) -> Result<Mark, String> {
         let named = value.split_once(" = ").filter(|(name, _)| !name.contains('`'));
         let node = named.map(|(name, _)| node(name.trim(), nodes)).transpose()?;
@@ -72,7 +75,8 @@ impl Version {
         Ok(Mark { node, words: words.to_owned(), quotes })
     }
 
-    /// For a written cure: each node's band becomes the first of the added rows whose value changes there.
+    /// Chooses the values to draw for a learner's own fix. Each node's band shows the first state row in
+    /// `added` whose value changes on that node.
     pub fn band_first_change(&mut self, added: &[String], has_changed: &dyn Fn(usize, &str) -> bool) {
         for node in 0..self.cards.len() {
             if let Some(row) = added.iter().find(|row| has_changed(node, row)) {
@@ -87,7 +91,8 @@ impl Version {
         }
     }
 
-    /// The words of `good`, with each `{NODE.ROW}` replaced. `None` if `value` lacks one.
+    /// Returns the success headline with each `{NODE.ROW}` placeholder filled in by `value`, or `None` if a
+    /// value is missing.
     pub fn good_with(&self, value: &dyn Fn(&str, &str) -> Option<String>) -> Option<String> {
         let (mut filled, mut rest) = (String::new(), self.good.as_str());
         while let Some((before, name, after)) = braces(rest) {
