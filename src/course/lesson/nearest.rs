@@ -72,7 +72,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn misspellings_come_before_shared_words_and_strangers_get_the_whole_list() {
+    fn suggestions_prefer_typos_then_shared_words_then_list_all_names() {
         let known = [("Carol", "C"), ("Host 1", "R1"), ("Host 2", "R2"), ("Directory", "D")];
         let known = known.map(|(name, id)| (name.to_owned(), id.to_owned()));
         for (wrong, advised) in [
