@@ -1,8 +1,15 @@
-//! Traces for tests, written as text: who does what, and when.
+//! Builds test traces from a short textual script.
 //!
-//! Nodes are letters, and a message takes 10 ms. `1 a>b, 2 b, 15 b>a 30` says: at 1 ms a sends to b, at 2 ms b
-//! does something of its own, at 15 ms b sends to a what takes 30 ms. `3 a>b lost` loses the message, and
-//! `3 a>b twice` delivers it twice; `4 a begin 1` and `9 a end 1` have a word and a number. Must not know what is tested.
+//! Nodes are letters, times are in milliseconds, and a message takes 10 ms by default. Steps are separated by
+//! commas:
+//!
+//! - `1 a>b`: at 1 ms, a sends to b.
+//! - `2 b`: b has a local event.
+//! - `15 b>a 30`: the message takes 30 ms.
+//! - `3 a>b lost`, `3 a>b twice`: the message is lost, or delivered twice.
+//! - `4 a begin 1`, `9 a end 1`: a local event with a label and a number.
+//!
+//! Must not depend on what is being tested.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -15,7 +22,7 @@ use lightcone_engine::sim::{
 };
 use serde::Serialize;
 
-/// Does what the script says and nothing else.
+/// A test program that only executes the script's commands.
 #[derive(Clone, Serialize)]
 struct Puppet;
 
@@ -35,8 +42,8 @@ impl Program for Puppet {
     }
 }
 
-/// The run of `nodes` nodes that the text tells, at its start. The wall clock of node `n` is ahead by
-/// `ahead_ms[n]`; those without a number are right.
+/// Creates an engine with `nodes` nodes for the script `text`, without running it. Node `n`'s wall clock is
+/// ahead by `ahead_ms[n]`, or accurate if there is no such entry.
 pub(crate) fn engine(nodes: usize, ahead_ms: &[i64], text: &str) -> Engine {
     let mut script = Script::default();
     let mut sent = BTreeMap::new();
@@ -59,7 +66,7 @@ pub(crate) fn engine(nodes: usize, ahead_ms: &[i64], text: &str) -> Engine {
         let nth = sent.entry((from, to)).or_insert(0);
         let letter = MessageRef { from, to, nth: *nth, copy: 0 };
         *nth += 1;
-        // What happens at the same instant happens in the order of the script, and then the letter moves.
+        // Steps at the same instant run in script order, all before the message arrives.
         script.order(at, from, "send", to.0.into());
         let mut delay = 10_000;
         match word() {
@@ -89,7 +96,7 @@ pub(crate) fn engine(nodes: usize, ahead_ms: &[i64], text: &str) -> Engine {
     }))
 }
 
-/// The whole trace of such a run.
+/// Runs the script `text` to its end and returns the trace.
 pub(crate) fn trace(nodes: usize, ahead_ms: &[i64], text: &str) -> Trace {
     let mut engine = engine(nodes, ahead_ms, text);
     while engine.step().is_ok() {}

@@ -1,7 +1,9 @@
-//! Questions about a run that its own order of causes answers: the next number, before or after, could this cut have been.
+//! Generates quiz questions about a run's causal structure: Lamport timestamps, happened-before and
+//! consistent cuts.
 //!
-//! `practice` invents a run to suit its problem. A quiz has to take the run on screen, so this only picks events and cuts that can
-//! be seen there. `practice` says which events are traps, and explains the wrong answers.
+//! Whereas `practice` generates a run to suit its problem, a quiz must use the run on screen. So this module
+//! only selects visible events and cuts. It relies on `practice` to identify the tricky ones and to explain
+//! wrong answers.
 
 use lightcone_engine::base::{Cause, Chance, Draw, EventId, NodeId, Seed, Sort};
 use lightcone_engine::sim::{EventKind, Trace};
@@ -9,50 +11,50 @@ use lightcone_engine::sim::{EventKind, Trace};
 use crate::practice::{is_misleading, lamport_slip};
 use crate::{Causality, Frontier, Relation};
 
-/// What can be asked.
+/// The kind of a quiz question.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
-    /// Which number Lamport's clock gives an event.
+    /// Asks for an event's Lamport timestamp.
     Number,
-    /// How two events stand to each other.
+    /// Asks for the causal relation between two events.
     Relation,
-    /// Whether a cut is consistent.
+    /// Asks whether a cut is consistent.
     Cut,
 }
 
 impl Kind {
-    /// All kinds with their names in lessons.
+    /// All question kinds, with their names in lesson files.
     pub const ALL: [(Self, &'static str); 3] =
         [(Self::Number, "number"), (Self::Relation, "relation"), (Self::Cut, "cut")];
 
-    /// The kind of this name.
+    /// Returns the question kind with the given name, if any.
     pub fn named(name: &str) -> Option<Self> {
         Self::ALL.iter().find(|(_, known)| *known == name).map(|(kind, _)| *kind)
     }
 }
 
-/// A question.
+/// A multiple-choice question about a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Question {
-    /// Which of these numbers has the event?
+    /// Asks which of the listed numbers is the event's Lamport timestamp.
     Number(EventId, Vec<u64>),
-    /// Is the first event before the second, after it, or neither?
+    /// Asks whether the first event is before, after or concurrent with the second.
     Relation(EventId, EventId),
-    /// Could this have been what was there at one moment?
+    /// Asks whether this cut is consistent.
     Cut(Frontier),
 }
 
-/// So many cuts are drawn for a question at most, and how much room its line needs between two events: this part of what is in
-/// sight.
+/// The maximum number of random cuts to try for one question. A usable cut passes only between events that
+/// are at least `1 / ROOM` of the visible time range apart.
 const MAX_CUTS: usize = 40;
 const ROOM: u64 = 50;
 
-/// So many events are looked at; a question about more could not be seen anyway.
+/// The maximum number of events considered for a question. More could not be made out on screen anyway.
 const MAX_EVENTS: usize = 60;
 
 impl Question {
-    /// Draws a question of a kind about events that can be seen; `None` where they give none. The same `nth` gives the same
-    /// question about the same run.
+    /// Generates a random question about the visible events `seen`, or returns `None` if they allow none.
+    /// `nth` is the random seed.
     pub fn draw(
         kind: Kind,
         trace: &Trace,
@@ -76,7 +78,8 @@ impl Question {
         }
     }
 
-    /// Whether it asks the same, whichever event is named first.
+    /// Returns whether two questions ask the same thing, ignoring the order of their events and the choices
+    /// offered.
     pub fn is_same(&self, other: &Self) -> bool {
         match (self, other) {
             (Self::Relation(a, b), Self::Relation(c, d)) => (a, b) == (c, d) || (a, b) == (d, c),
@@ -85,7 +88,7 @@ impl Question {
         }
     }
 
-    /// How many answers there are.
+    /// Returns the number of answer choices.
     pub fn answers(&self) -> usize {
         match self {
             Self::Number(_, numbers) => numbers.len(),
@@ -94,7 +97,8 @@ impl Question {
         }
     }
 
-    /// The place of the right answer: among the numbers; before, after, neither; yes, no.
+    /// Returns the index of the correct choice. Depending on the question, the choices are its numbers,
+    /// `[before, after, neither]` or `[yes, no]`.
     pub fn right(&self, causality: &Causality) -> usize {
         match self {
             Self::Number(event, numbers) => {
@@ -115,13 +119,14 @@ fn pick<T: Clone>(all: &[T], draw: &mut Draw) -> Option<T> {
     all.get(draw.below(all.len() as u64) as usize).cloned()
 }
 
-/// The traps, or all if there is none.
+/// Returns the candidates that satisfy `is_trap`, or all of them if none does.
 fn traps<T: Copy>(all: &[T], is_trap: impl Fn(T) -> bool) -> Vec<T> {
     let traps: Vec<T> = all.iter().copied().filter(|&candidate| is_trap(candidate)).collect();
     if traps.is_empty() { all.to_vec() } else { traps }
 }
 
-/// An event at which one must take a maximum, if there is one, and four numbers in a row.
+/// Generates a Lamport timestamp question with four consecutive choices, preferring an event at which taking
+/// the maximum matters.
 fn number(trace: &Trace, causality: &Causality, seen: &[EventId], draw: &mut Draw) -> Option<Question> {
     let is_trap = |event: EventId| {
         let causes = [trace.previous(event), trace.cause_elsewhere(event)];
@@ -130,14 +135,15 @@ fn number(trace: &Trace, causality: &Causality, seen: &[EventId], draw: &mut Dra
             && counted_on.iter().any(|&number| lamport_slip(trace, causality, event, number).is_some())
     };
     let event = pick(&traps(seen, is_trap), draw)?;
-    // The mistakes lie nearby; where the right one stands among its neighbours is drawn.
+    // Typical wrong answers are close to the right one, whose position among the choices is random.
     let right = causality.lamport(event);
     let first = right - draw.below(right.min(4));
     let numbers = (first..first + 4).collect();
     Some(Question::Number(event, numbers))
 }
 
-/// Two events of different nodes; each relation in a third of the questions, where there are such pairs.
+/// Generates a question about two events on different nodes. Each relation is the answer a third of the time,
+/// if such pairs exist.
 fn relation(trace: &Trace, causality: &Causality, seen: &[EventId], draw: &mut Draw) -> Option<Question> {
     let pairs = seen.iter().enumerate().flat_map(|(place, &one)| {
         let others = seen[place + 1..].iter().map(move |&other| (one, other));
@@ -153,12 +159,12 @@ fn relation(trace: &Trace, causality: &Causality, seen: &[EventId], draw: &mut D
         _ => &chained,
     };
     let (one, other) = pick(from, draw)?;
-    // Which of them is named first says nothing.
+    // The order in which the events are named must not reveal the answer.
     let is_turned = if way == 0 { draw.below(2) == 0 } else { way == 1 };
     Some(if is_turned { Question::Relation(other, one) } else { Question::Relation(one, other) })
 }
 
-/// A cut that a message crosses: as it went, or received and not yet sent.
+/// Generates a question about a cut that a message crosses, either in flight or as received but not yet sent.
 fn cut(trace: &Trace, causality: &Causality, seen: &[EventId], draw: &mut Draw) -> Option<Question> {
     let ends = |&received: &EventId| {
         let sent = trace.cause_elsewhere(received).filter(|sent| seen.contains(sent))?;
@@ -171,7 +177,7 @@ fn cut(trace: &Trace, causality: &Causality, seen: &[EventId], draw: &mut Draw) 
     })
 }
 
-/// A cut that this message crosses.
+/// Returns a cut that the given message crosses, chosen at random to be consistent or inconsistent.
 fn crossed(
     trace: &Trace,
     causality: &Causality,
@@ -188,7 +194,8 @@ fn crossed(
     before.with(causality, to, arrived)
 }
 
-/// Whether a line can be told to lie between two events on every lane: at one moment there is no room between them.
+/// Returns whether the cut can be drawn unambiguously: on every lane, the events on either side of it are far
+/// enough apart.
 fn is_clear(trace: &Trace, causality: &Causality, cut: &Frontier, seen: &[EventId]) -> bool {
     let at = |event: EventId| trace.at(event).0;
     let span = seen.last().map_or(0, |last| at(*last)) - seen.first().map_or(0, |first| at(*first));
@@ -244,7 +251,8 @@ mod tests {
         }
     }
 
-    /// An answer leaves in the moment in which a message arrives: no line fits between the two.
+    /// A message is sent at the same instant as another arrives, so no cut can be drawn between the two
+    /// events.
     #[test]
     fn no_line_lies_on_two_events_at_once() {
         let trace = puppets::trace(3, &[], "0 a>b 20, 5 c>a, 20 b>c, 40 c>b, 45 a>b");

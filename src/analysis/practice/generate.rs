@@ -1,7 +1,9 @@
-//! Generates problems: draws random runs until one is easy to read and has its kind's trap.
+//! Generates problems by sampling random runs until one is legible and contains its kind's trap (a feature
+//! that provokes a common mistake).
 //!
-//! Grading generates a learner's problem again, so kind, size and seed must keep their problem for good. That freezes the draws
-//! here, the builder, and each kind's `has_trap` or `generate`.
+//! Grading regenerates the learner's problem, so a given kind, size and seed must always produce the same
+//! problem. The sequence of random draws here, the builder, and each kind's `has_trap` or `generate` must
+//! therefore never change.
 
 use std::collections::BTreeMap;
 
@@ -16,7 +18,8 @@ use super::{
 };
 use crate::lettered::Run;
 
-/// Whether FIFO, causal and total order hold. The last two need four lanes.
+/// The possible answers to a delivery problem: whether `[FIFO, causal, total]` order holds. The last two need
+/// four lanes.
 const VERDICTS: [[bool; 3]; 6] = [
     [true, true, true],
     [true, false, true],
@@ -26,19 +29,21 @@ const VERDICTS: [[bool; 3]; 6] = [
     [true, false, false],
 ];
 
-/// The same for broadcasts, where FIFO and total order give causal order.
+/// The possible `[FIFO, causal, total]` answers to a broadcast problem, in which FIFO and total order
+/// together imply causal order.
 const BROADCAST_VERDICTS: [[bool; 3]; 5] = [VERDICTS[0], VERDICTS[2], VERDICTS[3], VERDICTS[4], VERDICTS[5]];
 
-/// What a random run consists of.
+/// The parameters of a random run, such as its numbers of lanes and events.
 #[derive(Clone, Copy)]
 struct Shape {
     lanes: usize,
     sends: usize,
-    /// How many of the sends have two receivers.
+    /// The number of sends that have two receivers.
     multicasts: usize,
     locals: usize,
     columns: u32,
-    /// For broadcasts, whose senders get them too: whether to keep FIFO, causal and total order.
+    /// For a run of broadcasts, whether `[FIFO, causal, total]` order should hold. Senders then also receive
+    /// their own messages. `None` for other runs.
     broadcast: Option<[bool; 3]>,
 }
 
@@ -76,18 +81,21 @@ impl Dice {
         from.remove(self.below(from.len()))
     }
 
-    /// Now and then a column's delay, so that columns do not give the Lamport stamps away.
+    /// Returns a random delay of zero or one column, so that the columns do not reveal the Lamport
+    /// timestamps.
     fn delay(&mut self) -> u32 {
         u32::from(self.below(3) == 0)
     }
 }
 
 impl Problem {
-    /// The problem of a kind, size and seed, which is the same in every release and on every platform.
+    /// Generates the problem for a kind, size and seed. The result is the same in every release and on every
+    /// platform.
     pub fn generate(kind: Kind, size: Size, seed: u64) -> Self {
         let cause = Cause { from: NodeId(0), to: NodeId(0), nth: 0, copy: 0, hop: 0 };
         let mut dice = Dice(Chance::new(Seed(seed), kind.id()).draw(size.id(), cause));
-        // Drawn before the search, or the answers that are easiest to generate would be the most frequent.
+        // Choose the answer before searching. Otherwise, the answers that are easiest to generate would be
+        // the most frequent.
         let side = Side::ALL[dice.below(3)];
         let is_consistent = dice.below(4) == 0;
         let verdicts = match kind {
@@ -159,11 +167,13 @@ fn random_cut(run: &Run, dice: &mut Dice) -> Vec<usize> {
     (0..run.lanes.len()).map(|lane| 1 + dice.below(events_on(run, lane).count())).collect()
 }
 
-/// A run whose messages arrive in any order. With `is_chained`, receivers send next and the newest message tends to arrive
-/// first, since a run that breaks causal order alone is rare otherwise.
+/// Generates a run whose messages arrive in random order, or returns `None` if it is not legible.
+///
+/// If `is_chained`, the latest receiver sends next and the newest message tends to arrive first. Runs that
+/// violate only causal order are rare otherwise.
 fn random_run(shape: Shape, is_chained: bool, dice: &mut Dice) -> Option<Run> {
     let mut builder = Builder::new(shape.lanes);
-    // How many receivers each remaining event sends to.
+    // The number of receivers of each remaining event (0 for a local event).
     let mut planned =
         [vec![0; shape.locals], vec![1; shape.sends - shape.multicasts], vec![2; shape.multicasts]].concat();
     let (mut in_flight, mut next_sender) = (Vec::new(), None);
@@ -171,7 +181,7 @@ fn random_run(shape: Shape, is_chained: bool, dice: &mut Dice) -> Option<Run> {
     let [is_fifo, _, is_total] = shape.broadcast.unwrap_or_default();
     while !(planned.is_empty() && in_flight.is_empty()) {
         if planned.is_empty() || !in_flight.is_empty() && dice.below(2) == 0 {
-            // Few random runs of broadcasts keep these orders by chance.
+            // Enforce FIFO and total order where wanted, because few random broadcast runs satisfy them.
             let may_arrive = |&(send, lane): &(usize, usize)| {
                 let overtakes = |&(other, to): &(usize, usize)| {
                     to == lane && other < send && senders[&other] == senders[&send]
@@ -202,14 +212,15 @@ fn random_run(shape: Shape, is_chained: bool, dice: &mut Dice) -> Option<Run> {
     builder.finish_within(shape.columns)
 }
 
-/// A run of Chandy and Lamport's algorithm on FIFO channels, between all lanes or only between neighbours.
+/// Generates a run of the Chandy–Lamport algorithm. Its FIFO channels connect all lanes if `is_mesh`, and
+/// otherwise only adjacent ones.
 fn snapshot_run(shape: Shape, is_mesh: bool, dice: &mut Dice) -> Option<Run> {
     let peers = |lane: usize| {
         (0..shape.lanes).filter(move |&peer| peer != lane && (is_mesh || peer.abs_diff(lane) == 1))
     };
     let mut builder = Builder::new(shape.lanes);
     let mut has_recorded = vec![false; shape.lanes];
-    // Channel, send and label, oldest first.
+    // The messages in flight as `(channel, send event, label)`, oldest first.
     let mut in_flight: Vec<((usize, usize), usize, &str)> = Vec::new();
     let (mut sent, start) = (0, 1 + dice.below(shape.sends / 2));
     while sent < shape.sends || !in_flight.is_empty() {

@@ -1,6 +1,7 @@
-//! The kind `history`: which levels the reads and writes of a history keep. Registers start at 0, and no value is written twice.
+//! The `history` problem: decide which consistency levels a history of reads and writes satisfies. Registers
+//! start at 0, and no value is written twice.
 //!
-//! The verdicts are those of [`crate::history`]. A mistake's events are indices of operations.
+//! The verdicts come from [`crate::history`]. Here, a mistake's `events` are operation indices.
 
 use lightcone_engine::base::Sort;
 use lightcone_words::{say, translated};
@@ -9,45 +10,49 @@ use super::generate::Dice;
 use super::{Answer, Marking, Mistake, Size, Slip, Task};
 use crate::history::{Action, History, Level, Verdict};
 
-/// In the order of an answer's verdicts. Each implies the next.
+/// The levels that a problem asks about, in the order in which an answer lists them. Each implies the next.
 const LEVELS: [Level; 3] = [Level::Linearizable, Level::Sequential, Level::Causal];
 
-/// A read or a write. A history lists them by their starts, and no start is at the instant of an end.
+/// A read or write in a history problem. Operations are sorted by start time, and no start coincides with an
+/// end.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Operation {
-    /// The index of its lane.
+    /// The index of the calling process, which is also its lane.
     pub process: usize,
-    /// Whether it writes.
+    /// Whether the operation is a write rather than a read.
     pub is_write: bool,
-    /// What it writes or returns. In an author's history this is the number of the write, or 0.
+    /// The value written or returned. In an author's history, this is the number of the write, or 0 for the
+    /// initial value.
     pub value: u32,
-    /// When it is called.
+    /// The time at which the operation is called.
     pub start: u32,
-    /// When it returns.
+    /// The time at which the operation returns.
     pub end: u32,
-    /// How an author wrote it, unless it is generated.
+    /// The author's original names and value, or `None` for a generated operation.
     pub written: Option<Box<Written>>,
 }
 
-/// An operation in its author's words.
+/// The names and value of an operation as its author wrote them.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Written {
-    /// The name of its process.
+    /// The name of the calling process.
     pub process: String,
-    /// The name of its register.
+    /// The name of the accessed register.
     pub register: String,
-    /// Its value.
+    /// The value written or read, as text.
     pub value: String,
-    /// Whether it has times. If not, its start and end only place it in the picture.
+    /// Whether the author gave times. If not, the operation's start and end only position it in the picture.
     pub has_times: bool,
 }
 
-/// Whether a history has real times. Without them linearizability is not asked, and counts as broken.
+/// Returns whether a history has real times. Without them, linearizability is not asked about and counts as
+/// violated.
 pub fn has_times(all: &[Operation]) -> bool {
     all.iter().flat_map(|it| &it.written).all(|it| it.has_times)
 }
 
-/// The task on an author's history.
+/// Creates the task for an author's history. Fails if it is not sequentially consistent and no single read is
+/// the reason.
 pub(super) fn task(all: Vec<Operation>) -> Result<Task, String> {
     let (broken, _) = solve(&all);
     if broken >= 2 && !(0..all.len()).any(|read| refutes(&all, LEVELS[broken - 1], read)) {
@@ -73,23 +78,23 @@ impl Operation {
         self.written.as_ref().map_or_else(|| self.value.to_string(), |it| it.value.clone())
     }
 
-    /// As textbooks write it: `W(x)1`.
+    /// Formats the operation in textbook notation, such as `W(x)1`.
     pub fn notation(&self) -> String {
         format!("{}({}){}", if self.is_write { 'W' } else { 'R' }, self.register(), self.value_text())
     }
 
-    /// The same with its process.
+    /// Formats the operation in textbook notation, together with the name of its process.
     pub fn name(&self) -> String {
         say!("practice.history.operation", process = self.process_name(), operation = self.notation())
     }
 
-    /// Whether an order for this level must have it before another operation.
+    /// Returns whether `level` requires this operation to be ordered before `other`.
     fn precedes(&self, other: &Self, level: Level) -> bool {
         self.end < other.start && (level == Level::Linearizable || self.process == other.process)
     }
 }
 
-/// The checker's verdict on all writes and some reads.
+/// Checks `level` on all writes and on the reads selected by `has_read`.
 fn judge(all: &[Operation], level: Level, has_read: &dyn Fn(usize) -> bool) -> Verdict {
     let mut history = History::default();
     history.begin_with("0");
@@ -101,7 +106,7 @@ fn judge(all: &[Operation], level: Level, has_read: &dyn Fn(usize) -> bool) -> V
     history.judge(level)
 }
 
-/// How many levels are broken, and an order for the strongest of the others.
+/// Returns the number of violated levels, and a valid ordering for the strongest satisfied one.
 fn solve(all: &[Operation]) -> (usize, Vec<usize>) {
     let kept = |(broken, level): (usize, Level)| match judge(all, level, &|_| true) {
         Verdict::Kept(mut lines) => Some((broken, lines.pop()?.order)),
@@ -115,12 +120,13 @@ fn solve(all: &[Operation]) -> (usize, Vec<usize>) {
         .unwrap_or((LEVELS.len(), Vec::new()))
 }
 
-/// Whether a level would hold without this read.
+/// Returns whether removing the read with the index `read` would make the history satisfy `level`.
 fn refutes(all: &[Operation], level: Level, read: usize) -> bool {
     !all[read].is_write && judge(all, level, &|other| other != read).is_kept()
 }
 
-/// A shortest chain of causes, along processes and from writes to their reads.
+/// Returns a shortest causal chain between two operations, following program order and edges from writes to
+/// their reads.
 fn chain(all: &[Operation], from: usize, to: usize) -> Option<Vec<usize>> {
     let (mut chains, mut next) = (vec![vec![from]], 0);
     while let Some(known) = chains.get(next).cloned() {
@@ -140,10 +146,11 @@ fn chain(all: &[Operation], from: usize, to: usize) -> Option<Vec<usize>> {
     None
 }
 
-/// Operations that break a level in a way that one sentence explains. The last one is a read.
+/// Finds operations that violate `level` in a way that one sentence can explain. The last of them is a read.
 ///
-/// For causal consistency they are a chain from a value's write, through a later write, to a read of the old value. Textbooks'
-/// definitions agree on that case. Otherwise they are two pairs that put two values in both orders, or one that ends on 0.
+/// For causal consistency, they form a chain from a write, through a later write, to a read of the old value.
+/// All textbook definitions agree on that case. For other levels, they are two pairs that order two values in
+/// opposite ways, or one pair that ends in a read of the initial 0.
 fn clash(all: &[Operation], level: Level) -> Option<Vec<usize>> {
     let every = || (0..all.len()).flat_map(|one| (0..all.len()).map(move |other| [one, other]));
     let differ = || {
@@ -172,7 +179,7 @@ fn clash(all: &[Operation], level: Level) -> Option<Vec<usize>> {
     })
 }
 
-/// Why a history that keeps the next weaker level does not keep this one.
+/// Explains why a history violates `level`, given that it satisfies the next weaker one.
 fn why_broken(all: &[Operation], level: Level) -> Box<Mistake> {
     let clash = clash(all, level).unwrap_or_default();
     let (name, process) = (|nth: usize| all[nth].name(), |nth: usize| all[nth].process_name());
@@ -202,7 +209,7 @@ fn why_broken(all: &[Operation], level: Level) -> Box<Mistake> {
     Mistake::new(slip, says, &Vec::from_iter(clash.last().copied()), &clash)
 }
 
-/// Reads that break a level together, and of which none can be left out.
+/// Builds the fallback explanation: a minimal set of reads that together violate `level`.
 fn unexplained(all: &[Operation], level: Level) -> Box<Mistake> {
     let mut needed = Vec::from_iter((0..all.len()).filter(|&nth| !all[nth].is_write));
     for read in needed.clone() {
@@ -219,7 +226,7 @@ fn unexplained(all: &[Operation], level: Level) -> Box<Mistake> {
     Mistake::new(Slip::Other, says, &needed, &needed)
 }
 
-/// A history that breaks so many levels and has a trap, if the draws give one.
+/// Makes one random attempt to generate an instructive history that violates exactly `broken` levels.
 pub(super) fn generate(size: Size, broken: usize, dice: &mut Dice) -> Option<Vec<Operation>> {
     let (processes, count, writes, length) = match size {
         Size::Small => (3, 5, 2, 15),
@@ -229,7 +236,7 @@ pub(super) fn generate(size: Size, broken: usize, dice: &mut Dice) -> Option<Vec
     let (mut all, mut free) = (Vec::new(), vec![0; processes]);
     for nth in 0..count {
         let process = if nth < processes { nth } else { dice.below(processes) };
-        // Starts are even, and ends odd.
+        // Start times are even and end times odd, so they never coincide.
         let start = free[process] + 2 * dice.below(3) as u32;
         let end = start + 3 + 2 * dice.below(3) as u32;
         free[process] = end + 1;
@@ -258,7 +265,10 @@ pub(super) fn generate(size: Size, broken: usize, dice: &mut Dice) -> Option<Vec
     (all.iter().all(|it| copies(it) == 1 && is_read(it)) && has_trap(&all, size, broken)).then_some(all)
 }
 
-/// In a linearizable history neither the starts nor the ends give the order. Another has one plain reason, and no second.
+/// Returns whether a history makes a good problem with `broken` violated levels.
+///
+/// If it is linearizable, sorting by start or end time must not give a valid order. Otherwise, it must have a
+/// single, easily explained violation.
 fn has_trap(all: &[Operation], size: Size, broken: usize) -> bool {
     let Some(level) = broken.checked_sub(1).map(|weakest| LEVELS[weakest]) else {
         let fails = |key: fn(&Operation) -> u32| {
@@ -271,7 +281,7 @@ fn has_trap(all: &[Operation], size: Size, broken: usize) -> bool {
             && fails(|it| it.end)
             && solve(all).0 == 0;
     };
-    // The clashes spare most calls of the checker.
+    // The cheap `clash` tests avoid most calls to the checker.
     let Some(reason) = clash(all, level) else { return false };
     let is_plain = level == Level::Causal && reason.len() < if size == Size::Small { 3 } else { 4 };
     if is_plain
@@ -351,7 +361,7 @@ pub(super) fn mark(all: &[Operation], holds: [Option<bool>; 3], chosen: &[usize]
     }
 }
 
-/// Whether an order has all operations, and shows that their history is sequential.
+/// Returns whether `order` contains all operations and proves that the history is sequentially consistent.
 pub fn is_sequential_order(all: &[Operation], order: &[usize]) -> bool {
     mark_order(all, Level::Sequential, order).is_ok()
 }

@@ -1,4 +1,5 @@
-//! The kind `holdback`: causal multicast with vectors that count only sends. A receive is an arrival, whose delivery may wait.
+//! The `holdback` problem: causal multicast, with vectors that count only sends. A receive event is a
+//! message's arrival, and its delivery may be held back.
 
 use lightcone_engine::base::Sort;
 use lightcone_words::{say, translated};
@@ -7,11 +8,11 @@ use super::figure::Figure;
 use super::wording::stamp;
 use super::{Marking, Mistake, Size, Slip, Task, broadcast, delivery};
 
-/// What the algorithm does on a figure.
+/// The result of running the causal multicast algorithm on a figure.
 pub(super) struct Replay {
-    /// Each event's process's vector after it. That of a send goes with its message.
+    /// For each event, its process's vector after the event. A message carries the vector of its send.
     pub vectors: Vec<Vec<u32>>,
-    /// Each arrival that waits, and the arrival at which it is delivered, ascending.
+    /// The held-back messages as `(own arrival, arrival that releases it)`, in ascending order.
     pub waits: Vec<(usize, usize)>,
 }
 
@@ -40,7 +41,8 @@ impl Replay {
         figure.previous(event).map_or_else(|| vec![0; figure.lanes().len()], |it| self.vectors[it].clone())
     }
 
-    /// The first other send that a message's vector counts and a process's vector does not.
+    /// Returns the first send that the message from `send` depends on and that a process with `vector` has
+    /// not yet delivered.
     fn missing(&self, figure: &Figure, send: usize, vector: &[u32]) -> Option<usize> {
         (0..send).filter(|&other| is_send(figure, other)).find(|&other| {
             let lane = figure.lane(other);
@@ -57,7 +59,7 @@ fn until(waits: &[(usize, usize)], arrival: usize) -> Option<usize> {
     waits.iter().find(|wait| wait.0 == arrival).map(|wait| wait.1)
 }
 
-/// The arrivals that are ahead of a message which is drawn as sent earlier.
+/// Iterates over the arrivals that overtake a message sent in an earlier column.
 fn overtakers(figure: &Figure) -> impl Iterator<Item = usize> {
     delivery::pairs(figure).into_iter().filter(|pair| pair.overtakes(figure)).map(|pair| pair.receives[0])
 }
@@ -73,8 +75,8 @@ pub(super) fn task(figure: &Figure) -> Result<Task, String> {
     }
 }
 
-/// Whether one message overtakes and need not wait, and one waits for another sender's. From medium on, one also waits
-/// beyond the next arrival.
+/// Returns whether the figure makes a good problem: one message overtakes without having to wait, and another
+/// waits for a different sender's message. Above the small size, one must also wait beyond the next arrival.
 pub(super) fn has_trap(figure: &Figure, size: Size) -> bool {
     let waits = Replay::of(figure).waits;
     let sender = |arrival: usize| figure.send_of(arrival).map(|send| figure.lane(send));

@@ -1,57 +1,60 @@
-//! What a marker reports: the kind of a mistake, its place and its working.
+//! The result of grading an answer: the kind of mistake, its location and a worked calculation.
 
-/// Nothing for a right answer, or else its first mistake.
+/// The result of grading: `Ok` for a correct answer, or else the first mistake.
 pub type Marking = Result<(), Box<Mistake>>;
 
-/// A kind of mistake.
+/// The category of a learner's mistake.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Slip {
     /// Nothing is wrong so far, but the answer is incomplete.
     Unfinished,
-    /// The clock did not advance.
+    /// The learner did not increment the clock.
     NoTick,
-    /// A receive kept its own clock, or copied the message's.
+    /// At a receive, the learner used only the process's clock or only the message's, instead of their
+    /// maximum.
     NoMaximum,
-    /// A receive merged only the sender's own entry.
+    /// At a receive, the learner merged only the sender's own vector entry.
     SenderOnly,
-    /// A receive added the two clocks.
+    /// At a receive, the learner added the two clocks instead of taking their maximum.
     Sum,
-    /// Concurrent events were ordered by where they are drawn.
+    /// The learner ordered concurrent events by their position in the diagram.
     FurtherLeft,
-    /// A chain of causes was overlooked.
+    /// The learner overlooked a causal chain.
     MissedChain,
-    /// An arrow comes straight from a process of which the receiver only heard through another.
+    /// The learner drew a direct message from a process whose events the receiver learned of only indirectly.
     Hearsay,
-    /// A message that is received inside a cut and sent outside was accepted.
+    /// The learner accepted a cut that contains a message's receive but not its send.
     Orphan,
-    /// A message in flight was taken to break a cut, or was left out of a snapshot.
+    /// The learner thought that a message in flight makes a cut inconsistent, or left one out of a snapshot.
     InFlight,
-    /// A cut was moved further back than needed.
+    /// The learner moved a cut further back than necessary.
     TooEarly,
-    /// A message was recorded that is in its receiver's state already.
+    /// The learner recorded a message as in flight although the receiver's recorded state already includes
+    /// it.
     InState,
-    /// A message was recorded that follows its channel's marker.
+    /// The learner recorded a message that arrives after its channel's snapshot marker.
     BehindMarker,
-    /// An order was said to be broken by messages that it does not constrain.
+    /// The learner claimed that an ordering guarantee is violated by messages or operations that it does not
+    /// constrain.
     Unconstrained,
-    /// A sender's delivery of its own message was overlooked.
+    /// The learner overlooked a sender's delivery of its own broadcast.
     OwnCopy,
-    /// A held message was delivered while a cause of it was still missing.
+    /// The learner delivered a held-back message while one of its dependencies was still missing.
     StillMissing,
-    /// An operation was put before one that had ended when it began.
+    /// The learner ordered an operation before one that had ended by the time it began.
     RealTime,
-    /// Two processes that see two writes in different orders were overlooked.
+    /// The learner overlooked two processes that see two writes in different orders.
     TwoOrders,
-    /// Logs were compared by their lengths before their last terms.
+    /// The learner compared Raft logs by length first, instead of by last term.
     LongerLog,
-    /// An entry was taken to be safe because a majority has it.
+    /// The learner considered a Raft entry safe just because a majority stores it.
     CountedCopies,
-    /// None of the usual ones.
+    /// A mistake that fits no other category.
     Other,
 }
 
 impl Slip {
-    /// Its name for programs.
+    /// Returns the category's machine-readable name.
     pub fn id(self) -> &'static str {
         match self {
             Self::Unfinished => "unfinished",
@@ -79,29 +82,29 @@ impl Slip {
     }
 }
 
-/// The first mistake of an answer.
+/// The first mistake in a learner's answer, with its explanation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Mistake {
-    /// Its kind.
+    /// The category of the mistake.
     pub slip: Slip,
-    /// The explanation.
+    /// The explanation shown to the learner.
     pub says: String,
-    /// The events at which it is. A message is part of it if both ends are.
+    /// The events at which the mistake occurs. A message is included if both its ends are.
     pub events: Vec<usize>,
-    /// The events that show why, such as a chain of causes.
+    /// The events that support the explanation, such as a causal chain.
     pub evidence: Vec<usize>,
-    /// The calculation of the first event's stamp. The last row is the result.
+    /// The worked calculation of the timestamp of the first of `events`. The last row is the result.
     pub working: Vec<Row>,
-    /// The wrong entries of that stamp.
+    /// The indices of the timestamp's wrong entries.
     pub entries: Vec<usize>,
 }
 
-/// A row of the working.
+/// One row of a worked timestamp calculation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Row {
-    /// Where the numbers come from.
+    /// A description of where the row's numbers come from.
     pub label: String,
-    /// The numbers; `None` for one that the learner has to find.
+    /// The row's numbers. `None` is a blank for the learner to fill in.
     pub cells: Vec<Option<u32>>,
 }
 

@@ -1,24 +1,27 @@
-//! The kind `raft-logs`: who can win an election, and which entries can no longer be lost.
+//! The `raft-logs` problem: find the servers that can win an election, and the entries that can no longer be
+//! lost.
 //!
-//! A log is the terms of its entries, and an entry is known by its index, from 1, and its term. Nobody leads and no message is
-//! under way, so the logs alone decide what can follow. A mistake's events are [`log_part`]s.
+//! A log is a list of terms, and an entry is identified by its one-based index and its term. There is no
+//! leader and no message in flight, so the logs alone determine what can happen. Here, a mistake's `events`
+//! are [`log_part`] numbers.
 
 use lightcone_words::{say, translated};
 
 use super::generate::Dice;
 use super::{Answer, Marking, Mistake, Size, Slip, Task};
 
-/// The servers of a generated problem.
+/// The number of servers in a generated problem.
 const SERVERS: usize = 5;
 
-/// The most servers of an author's problem, as in figure 7 of the paper.
+/// The maximum number of servers in an author's problem, as in Figure 7 of the Raft paper.
 pub const MAX_SERVERS: usize = 7;
 
 fn majority(logs: &[Vec<u32>]) -> usize {
     logs.len() / 2 + 1
 }
 
-/// The number of an entry of a server's log in the picture, or with index 0 that of the server.
+/// Returns the number that identifies a server's log entry in the picture. An `index` of 0 identifies the
+/// server itself.
 pub const fn log_part(server: usize, index: usize) -> usize {
     index * MAX_SERVERS + server
 }
@@ -35,7 +38,7 @@ fn names(lanes: &[String], servers: &[usize]) -> String {
     Vec::from_iter(servers.iter().map(|&it| lanes[it].as_str())).join(", ")
 }
 
-/// How up to date a log is.
+/// Returns the `(last term, length)` by which Raft decides which log is more up to date.
 fn rank(log: &[u32]) -> (Option<&u32>, usize) {
     (log.last(), log.len())
 }
@@ -54,7 +57,7 @@ pub(super) fn holders(logs: &[Vec<u32>], (index, term): (usize, u32)) -> Vec<usi
     servers(logs, |server| logs[server].get(index.wrapping_sub(1)) == Some(&term))
 }
 
-/// The entries of all logs, some several times.
+/// Iterates over the `(index, term)` of every entry in every log, including duplicates.
 fn entries(logs: &[Vec<u32>]) -> impl Iterator<Item = (usize, u32)> {
     logs.iter().flat_map(|log| (1..).zip(log.iter().copied()))
 }
@@ -63,7 +66,8 @@ fn shared(one: &[u32], other: &[u32]) -> usize {
     one.iter().zip(other).take_while(|(one, other)| one == other).count()
 }
 
-/// The entries that all possible winners have. See [`is_settled`].
+/// Returns the entries that all possible winners of the next election have. See [`is_settled`] for later
+/// elections.
 fn safe(logs: &[Vec<u32>]) -> Vec<(usize, u32)> {
     let winners = winners(logs);
     let first = &logs[winners[0]];
@@ -73,8 +77,10 @@ fn safe(logs: &[Vec<u32>]) -> Vec<(usize, u32)> {
         .collect()
 }
 
-/// Whether no later election can be won without this entry either. A repair that stops halfway can lower a log's last term,
-/// and so win its vote for a server that lacks the entry.
+/// Returns whether `entry` is also safe in all later elections.
+///
+/// An interrupted log repair can lower a follower's last term, after which it may vote for a server that
+/// lacks the entry.
 fn is_settled(logs: &[Vec<u32>], entry: (usize, u32)) -> bool {
     let holders = holders(logs, entry);
     let best_without = servers(logs, |it| !holders.contains(&it)).into_iter().map(|it| rank(&logs[it])).max();
@@ -86,7 +92,8 @@ fn is_settled(logs: &[Vec<u32>], entry: (usize, u32)) -> bool {
     )
 }
 
-/// The task on an author's logs.
+/// Creates the task for an author's logs. Fails if an entry that survives the next election could still be
+/// lost later.
 pub(super) fn task(logs: Vec<Vec<u32>>) -> Result<Task, String> {
     match safe(&logs).pop().filter(|&last| !is_settled(&logs, last)) {
         Some((index, term)) => Err(say!("practice.given.unsettled", index, term)),
@@ -94,8 +101,11 @@ pub(super) fn task(logs: Vec<Vec<u32>>) -> Result<Task, String> {
     }
 }
 
-/// The logs after some terms of Raft, if they have a trap: their lengths alone give other winners. With `has_figure_8`, an
-/// entry on a majority can still be lost, as in figure 8 of Ongaro and Ousterhout's paper.
+/// Simulates a few Raft terms, and returns the logs if they make a good problem: comparing lengths alone must
+/// give the wrong winners.
+///
+/// `has_figure_8` selects whether an entry stored on a majority can still be lost, as in Figure 8 of Ongaro
+/// and Ousterhout's paper.
 pub(super) fn generate(size: Size, has_figure_8: bool, dice: &mut Dice) -> Option<Vec<Vec<u32>>> {
     let (terms, length) = match size {
         Size::Small => (3, 4),
@@ -111,7 +121,8 @@ pub(super) fn generate(size: Size, has_figure_8: bool, dice: &mut Dice) -> Optio
             return None;
         }
         for log in &mut logs {
-            // A follower gets the leader's log up to some entry, and drops its own only from a conflict on.
+            // A follower receives a prefix of the leader's log, and drops its own entries only from the first
+            // conflict on.
             let sent = if term == 1 || dice.below(3) == 0 { 1 + dice.below(own.len()) } else { 0 };
             if shared(log, &own) < sent {
                 *log = own[..sent].to_vec();
@@ -192,7 +203,7 @@ pub(super) fn mark(
     Err(Mistake::new(slip, says, &parts(holders, index), &parts(evidence, 0)))
 }
 
-/// Why a server can win or cannot. The evidence is the last entries of those who decide it.
+/// Explains why `candidate` can or cannot win an election, citing the last entries of the deciding voters.
 fn why_elected(lanes: &[String], logs: &[Vec<u32>], candidate: usize) -> Box<Mistake> {
     let (server, voters, length) = (&lanes[candidate], voters(logs, candidate), logs[candidate].len());
     let can_win = voters.len() >= majority(logs);

@@ -1,4 +1,5 @@
-//! The kind `relation`: all events before, after or concurrent with one, the pivot.
+//! The `relation` problem: find all events that are before, after or concurrent with a given event, the
+//! *pivot*.
 
 use std::cmp::Ordering;
 
@@ -10,22 +11,22 @@ use super::figure::{Figure, id};
 use super::{Marking, Mistake, Slip, Task};
 use crate::{Causality, Relation};
 
-/// Where an event stands to the pivot.
+/// The causal relation of an event to the one that a problem asks about (the pivot).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Side {
-    /// In its past.
+    /// The event is in the pivot event's causal past.
     Before,
-    /// In its future.
+    /// The event is in the pivot event's causal future.
     After,
-    /// In neither.
+    /// The event is concurrent with the pivot event.
     Concurrent,
 }
 
 impl Side {
-    /// All sides.
+    /// All three relations.
     pub const ALL: [Self; 3] = [Self::Before, Self::After, Self::Concurrent];
 
-    /// Its name in lessons and JSON.
+    /// Returns the relation's name in lessons and JSON.
     pub fn id(self) -> &'static str {
         match self {
             Self::Before => "before",
@@ -43,7 +44,7 @@ impl Side {
         }
     }
 
-    /// The side that the columns suggest.
+    /// Returns the relation that the events' positions in the diagram suggest, which may be wrong.
     fn as_drawn(figure: &Figure, event: usize, pivot: usize) -> Self {
         match figure.run.events[event].at.cmp(&figure.run.events[pivot].at) {
             Ordering::Less => Self::Before,
@@ -53,7 +54,8 @@ impl Side {
     }
 }
 
-/// Whether two events are concurrent though at different times, or ordered only through two or more messages.
+/// Returns whether the relation between two events is easy to misjudge: they are concurrent but at different
+/// times, or ordered only through two or more messages.
 pub fn is_misleading(trace: &Trace, causality: &Causality, one: EventId, other: EventId) -> bool {
     let (first, second) = match causality.relation(one, other) {
         Relation::Concurrent => return trace.at(one) != trace.at(other),
@@ -73,7 +75,8 @@ fn misleading(figure: &Figure, pivot: usize) -> impl Iterator<Item = usize> {
         .filter(move |&event| is_misleading(&figure.trace, &figure.causality, id(event), id(pivot)))
 }
 
-/// Reads `before e`, `after e` or `concurrent e`.
+/// Parses `ask` as `before e`, `after e` or `concurrent e`. If it is empty, picks the event with the most
+/// misleading relations.
 pub(super) fn task(figure: &Figure, ask: &str) -> Result<Task, String> {
     if ask.is_empty() {
         let pivot = figure.events().max_by_key(|&pivot| misleading(figure, pivot).count()).unwrap_or(0);
@@ -93,7 +96,8 @@ pub(super) fn key(figure: &Figure, side: Side, pivot: usize) -> Vec<usize> {
     figure.events().filter(|&event| Side::of(figure, event, pivot) == Some(side)).collect()
 }
 
-/// Whether both going by the columns and following only single messages give a wrong answer.
+/// Returns whether two naive strategies both give a wrong answer: going by position, and following only
+/// single messages.
 pub(super) fn has_trap(figure: &Figure, side: Side, pivot: usize) -> bool {
     let matters = |&event: &usize| side == Side::Concurrent || Side::as_drawn(figure, event, pivot) == side;
     let (concurrent, chained): (Vec<_>, Vec<_>) = misleading(figure, pivot)
@@ -102,7 +106,8 @@ pub(super) fn has_trap(figure: &Figure, side: Side, pivot: usize) -> bool {
     !concurrent.is_empty() && !chained.is_empty() && key(figure, side, pivot).len() > 1
 }
 
-/// Why `event` is concurrent with `pivot`, for a learner who erred about `side`. `drawn` compares their places in time.
+/// Explains why `event` is concurrent with `pivot`, to a learner who answered the question about `side`
+/// wrongly. `drawn` compares their positions on the time axis.
 pub fn explain_concurrent(event: &str, pivot: &str, drawn: Ordering, side: Side) -> (Slip, String) {
     match drawn {
         Ordering::Less if side != Side::After => {
@@ -125,7 +130,7 @@ pub(super) fn mark(figure: &Figure, side: Side, pivot: usize, chosen: &[usize]) 
     }
     let (chain, drawn) = (figure.chain(wrong, pivot), Side::as_drawn(figure, wrong, pivot));
     let (real, is_missed) = (Side::of(figure, wrong, pivot), right.contains(&wrong));
-    // With no path to show, the evidence is the event's cone that misses the pivot.
+    // With no chain to show, highlight the event's past or future cone, which does not contain the pivot.
     let in_cone = |&other: &usize| {
         if drawn == Side::After { figure.before(other, wrong) } else { figure.before(wrong, other) }
     };

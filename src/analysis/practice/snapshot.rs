@@ -1,4 +1,5 @@
-//! The kind `snapshot`: which messages Chandy and Lamport's algorithm records in the channels. An answer lists their receives.
+//! The `snapshot` problem: find the messages that the Chandy–Lamport algorithm records as channel state. An
+//! answer lists their receive events.
 
 use lightcone_words::{say, translated};
 
@@ -6,10 +7,10 @@ use super::figure::{Figure, events_on};
 use super::{Marking, Mistake, Slip, Task};
 use crate::lettered::{Message, Run};
 
-/// The label of a marker.
+/// The label of the snapshot algorithm's marker messages.
 pub(super) const MARKER: &str = "marker";
 
-/// Whether a message is one of the algorithm's own.
+/// Returns whether `message` is a snapshot marker rather than an application message.
 pub fn is_marker(message: &Message) -> bool {
     message.label.eq_ignore_ascii_case(MARKER)
 }
@@ -18,19 +19,19 @@ fn handles_marker(run: &Run, event: usize) -> bool {
     run.messages.iter().any(|message| is_marker(message) && [message.from, message.to].contains(&event))
 }
 
-/// How many events of each lane come before it records its state.
+/// Returns the snapshot's cut: for each lane, the number of events before its process records its state.
 pub fn recorded_cut(run: &Run) -> Vec<usize> {
     (0..run.lanes.len())
         .map(|lane| events_on(run, lane).take_while(|&event| !handles_marker(run, event)).count())
         .collect()
 }
 
-/// The event at which the process of a marker's end records its state.
+/// Returns the event at which a process records its state, given one of its marker sends or receives.
 fn recording(figure: &Figure, end: usize) -> usize {
     events_on(figure.run, figure.lane(end)).find(|&event| handles_marker(figure.run, event)).unwrap_or(end)
 }
 
-/// The markers on a message's channel.
+/// Returns the markers sent on the same channel as `message`.
 fn markers<'a>(figure: &Figure<'a>, message: &Message) -> Vec<&'a Message> {
     let channel = |message: &Message| (figure.lane(message.from), figure.lane(message.to));
     figure
@@ -41,7 +42,7 @@ fn markers<'a>(figure: &Figure<'a>, message: &Message) -> Vec<&'a Message> {
         .collect()
 }
 
-/// When a message arrives.
+/// When a message arrives, relative to the period in which its receiver records that channel.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Arrival {
     BeforeRecording,
@@ -49,7 +50,7 @@ enum Arrival {
     BehindMarker,
 }
 
-/// Each ordinary message, its channel's marker, and when it arrives.
+/// Returns each application message with its channel's marker and the phase in which it arrives.
 fn arrivals<'a>(figure: &Figure<'a>) -> Vec<(&'a Message, &'a Message, Arrival)> {
     let arrival = |message: &'a Message| {
         let marker = *markers(figure, message).first()?;
@@ -65,7 +66,7 @@ fn arrivals<'a>(figure: &Figure<'a>) -> Vec<(&'a Message, &'a Message, Arrival)>
     figure.run.messages.iter().filter(|message| !is_marker(message)).filter_map(arrival).collect()
 }
 
-/// Checks that a figure is a run of the algorithm.
+/// Creates the snapshot task, after checking that the figure is a valid run of the algorithm.
 pub(super) fn task(figure: &Figure) -> Result<Task, String> {
     for message in &figure.run.messages {
         let (from, to) = (figure.lane_name(message.from), figure.lane_name(message.to));
@@ -89,7 +90,8 @@ pub(super) fn key(figure: &Figure) -> Vec<usize> {
     recorded.map(|(message, ..)| message.to).collect()
 }
 
-/// Whether messages arrive in all three ways.
+/// Returns whether the figure has messages that arrive before, during and after the recording of their
+/// channel.
 pub(super) fn has_trap(figure: &Figure) -> bool {
     let arrivals = arrivals(figure);
     [Arrival::BeforeRecording, Arrival::WhileRecording, Arrival::BehindMarker]

@@ -1,4 +1,4 @@
-//! The kinds `lamport` and `vector`. A Lamport stamp is treated as a vector of one entry.
+//! The `lamport` and `vector` problems. A Lamport timestamp is treated as a vector with one entry.
 
 use lightcone_engine::base::EventId;
 use lightcone_engine::sim::Trace;
@@ -22,7 +22,8 @@ impl Clock {
         }
     }
 
-    /// The update at an event, if it receives from `send`.
+    /// Returns the inputs of the clock update at `event`, assuming that it receives a message from `send`, if
+    /// given.
     pub fn update(self, figure: &Figure, event: usize, send: Option<usize>) -> Update {
         let entry = |event| if self == Self::Vector { figure.lane(event) } else { 0 };
         let zero = vec![0; self.stamp(figure, event).len()];
@@ -37,17 +38,18 @@ impl Clock {
     }
 }
 
-/// The inputs of a clock's rule at one event.
+/// The inputs of a clock's update rule at one event.
 pub(super) struct Update {
     own: usize,
     sender: Option<usize>,
     had: Vec<u32>,
-    /// All zero without a message.
+    /// The timestamp of the received message, or all zeros if there is none.
     brought: Vec<u32>,
 }
 
 impl Update {
-    /// The stamp after `merge(entry, had, brought)` and a tick.
+    /// Returns the timestamp obtained by merging each entry with `merge(index, local, received)` and then
+    /// incrementing the process's own entry.
     fn ticked(&self, merge: &dyn Fn(usize, u32, u32) -> u32) -> Vec<u32> {
         let entries = self.had.iter().zip(&self.brought).enumerate();
         entries
@@ -59,7 +61,7 @@ impl Update {
         self.ticked(&|_, had, brought| had.max(brought))
     }
 
-    /// How many entries the message raises.
+    /// Returns the number of entries that the received message increases.
     pub fn raised(&self) -> usize {
         self.had.iter().zip(&self.brought).filter(|(had, brought)| brought > had).count()
     }
@@ -89,7 +91,8 @@ impl Update {
         })
     }
 
-    /// The rows of the working above its result.
+    /// Returns the input rows of the worked calculation: the previous timestamp, and the message's if there
+    /// is one.
     pub fn rows(&self, figure: &Figure, event: usize, send: Option<usize>) -> Vec<Row> {
         let lane = figure.lane_name(event);
         let had = match figure.previous(event) {
@@ -102,17 +105,19 @@ impl Update {
     }
 }
 
-/// The mistake in a Lamport stamp for an event of any trace, if it is wrong.
+/// Classifies the mistake in the Lamport timestamp `given` for an event of any trace. Returns `None` if it is
+/// correct.
 pub fn lamport_slip(trace: &Trace, causality: &Causality, event: EventId, given: u64) -> Option<Slip> {
     let stamp = |event: Option<EventId>| vec![event.map_or(0, |event| causality.lamport(event) as u32)];
     let send = trace.cause_elsewhere(event);
     let update =
         Update { own: 0, sender: send.map(|_| 0), had: stamp(trace.previous(event)), brought: stamp(send) };
-    // An event of a log may have more causes than these two.
+    // An event of an imported log may have more than these two direct causes.
     (given != causality.lamport(event)).then(|| update.slip(&[given as u32]).unwrap_or(Slip::Other))
 }
 
-/// Names a usual mistake with either clock. `place` begins the sentence.
+/// Explains a common mistake that applies to both Lamport and vector clocks, or returns `None` for other
+/// mistakes. `place` is the phrase that opens the sentence.
 pub fn explain_stamp(slip: Slip, place: &str, lane: &str) -> Option<String> {
     match slip {
         Slip::NoTick => Some(say!("practice.stamps.no-tick", place)),
@@ -128,7 +133,8 @@ pub(super) fn key(figure: &Figure, clock: Clock) -> Answer {
     )
 }
 
-/// Whether neither a receiver's clock nor the message's would do alone. All numbers have one digit, so that one key fills a box.
+/// Returns whether the figure makes a good problem, in which neither the receiver's clock nor the message's
+/// alone gives the right results. All numbers must have one digit, so that one key press fills a box.
 pub(super) fn has_trap(figure: &Figure, clock: Clock, size: Size) -> bool {
     let any = |test: &dyn Fn(Update) -> bool| {
         figure.run.messages.iter().any(|message| test(clock.update(figure, message.to, Some(message.from))))
@@ -137,7 +143,7 @@ pub(super) fn has_trap(figure: &Figure, clock: Clock, size: Size) -> bool {
         figure.lanes().any(|entry| entry != update.own && update.had[entry] > update.brought[entry])
     };
     let has_trap = match clock {
-        // At a distance of one, a missing maximum looks like a missing tick.
+        // If the clocks differ by one, a forgotten maximum is indistinguishable from a forgotten increment.
         Clock::Lamport => {
             any(&|update| update.brought[0] > update.had[0] + 1) && any(&|update| update.had > update.brought)
         }

@@ -1,4 +1,4 @@
-//! What a problem says: its titles, instructions, rule and hint, and its key in words.
+//! The texts of a practice problem: titles, instructions, rules, hints and the model answer.
 
 use lightcone_words::{say, translated};
 
@@ -6,7 +6,7 @@ use super::figure::{Figure, events_on};
 use super::{Answer, Kind, Order, Problem, Property, Side, Size, Task, history, raft_logs};
 
 impl Kind {
-    /// Its name for learners.
+    /// Returns the problem kind's display name.
     pub fn title(self) -> &'static str {
         match self {
             Self::Lamport => translated!("practice.lamport.title"),
@@ -24,7 +24,7 @@ impl Kind {
         }
     }
 
-    /// What it asks to judge with yes or no, if that is three things.
+    /// Returns the labels of this kind's three yes-or-no questions, or `None` if it has another form.
     pub fn questions(self) -> Option<[&'static str; 3]> {
         match self {
             Self::Delivery | Self::Broadcast => Some(Order::ALL.map(Order::title)),
@@ -39,7 +39,7 @@ impl Kind {
 }
 
 impl Size {
-    /// Its name for learners.
+    /// Returns the size's display name.
     pub fn title(self) -> &'static str {
         match self {
             Self::Small => translated!("practice.size.small"),
@@ -50,7 +50,7 @@ impl Size {
 }
 
 impl Order {
-    /// Its name for learners.
+    /// Returns the delivery guarantee's display name.
     pub fn title(self) -> &'static str {
         match self {
             Self::Fifo => translated!("practice.order.fifo"),
@@ -61,7 +61,7 @@ impl Order {
 }
 
 impl Property {
-    /// Its name for learners.
+    /// Returns the property's display name.
     pub fn title(self) -> &'static str {
         match self {
             Self::Concurrent => translated!("practice.construct.concurrent.title"),
@@ -109,7 +109,7 @@ impl Property {
 }
 
 impl Problem {
-    /// The question in a few words.
+    /// Returns a short heading that states the problem's question.
     pub fn heading(&self) -> String {
         match self.task {
             Task::Lamport => translated!("practice.lamport.heading").to_owned(),
@@ -129,7 +129,7 @@ impl Problem {
         }
     }
 
-    /// What to do on screen.
+    /// Returns the instructions for solving the problem on screen.
     pub fn instruction(&self) -> String {
         match self.task {
             Task::Lamport => translated!("practice.lamport.instruction").to_owned(),
@@ -148,7 +148,7 @@ impl Problem {
         }
     }
 
-    /// What to do on paper.
+    /// Returns the instructions for solving the problem on paper.
     pub fn paper_instruction(&self) -> String {
         match self.task {
             Task::Lamport => translated!("practice.lamport.on-paper").to_owned(),
@@ -168,7 +168,7 @@ impl Problem {
         }
     }
 
-    /// The conventions by which it is marked, on which textbooks differ.
+    /// Returns the conventions used for grading, which are stated because textbooks differ.
     pub fn rule(&self) -> &'static str {
         let topic = if let Task::Construct(property) = self.task { property.topic() } else { self.kind() };
         match topic {
@@ -187,7 +187,7 @@ impl Problem {
         }
     }
 
-    /// How to go about it.
+    /// Returns a hint on how to approach the problem.
     pub fn hint(&self) -> &'static str {
         match self.task {
             Task::Lamport => translated!("practice.lamport.hint"),
@@ -205,7 +205,7 @@ impl Problem {
         }
     }
 
-    /// What a right answer is told.
+    /// Returns the feedback for a correct answer.
     pub fn praise(&self) -> String {
         match self.kind() {
             Kind::Lamport => translated!("practice.lamport.praise"),
@@ -223,7 +223,7 @@ impl Problem {
         .to_owned()
     }
 
-    /// The key in words.
+    /// Returns the model answer as text.
     pub fn key_text(&self) -> String {
         let figure = Figure::of(&self.run);
         let or_none =
@@ -308,7 +308,7 @@ fn arrows(figure: &Figure) -> Vec<String> {
     figure.run.messages.iter().map(|message| figure.path(&[message.from, message.to])).collect()
 }
 
-/// Such as `3` or `(1, 0, 2)`.
+/// Formats a timestamp, such as `3` or `(1, 0, 2)`.
 pub(super) fn stamp(entries: &[u32]) -> String {
     let numbers = entries.iter().map(u32::to_string).collect::<Vec<_>>().join(", ");
     if entries.len() == 1 { numbers } else { format!("({numbers})") }
