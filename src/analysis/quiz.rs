@@ -218,7 +218,7 @@ mod tests {
     }
 
     #[test]
-    fn every_answer_is_right_now_and_then() {
+    fn correct_answers_are_spread_over_the_choices() {
         let (trace, causality, seen) = run();
         for (kind, name) in Kind::ALL {
             assert_eq!(Kind::named(name), Some(kind));
@@ -241,7 +241,7 @@ mod tests {
     }
 
     #[test]
-    fn a_cut_that_could_not_have_been_shows_why() {
+    fn every_inconsistent_cut_has_an_offending_message() {
         let (trace, causality, seen) = run();
         for nth in 0..100 {
             let Some(Question::Cut(cut)) = Question::draw(Kind::Cut, &trace, &causality, &seen, nth) else {
@@ -254,7 +254,7 @@ mod tests {
     /// A message is sent at the same instant as another arrives, so no cut can be drawn between the two
     /// events.
     #[test]
-    fn no_line_lies_on_two_events_at_once() {
+    fn cut_never_separates_simultaneous_events_on_a_node() {
         let trace = puppets::trace(3, &[], "0 a>b 20, 5 c>a, 20 b>c, 40 c>b, 45 a>b");
         let causality = Causality::of(&trace);
         let seen: Vec<EventId> = trace.events().collect();
@@ -273,7 +273,7 @@ mod tests {
     }
 
     #[test]
-    fn where_there_is_nothing_to_ask_nothing_is_asked() {
+    fn no_question_is_generated_without_enough_events() {
         let (trace, causality, _) = run();
         for (kind, _) in Kind::ALL {
             assert_eq!(Question::draw(kind, &trace, &causality, &[], 1), None);
