@@ -1,57 +1,59 @@
-//! The history tree: every branch that a learner has taken, and where two of them reach the same state.
+//! The history tree: every branch of a run that the learner has explored, and the points where two branches
+//! reach the same state.
 //!
-//! A branch is settings and a tape; its states are derived again when it is visited, so that it takes a few
-//! bytes. Must not know how a run is carried out.
+//! A branch stores only settings and a tape, and so takes a few bytes; its states are recomputed when it is
+//! visited. Must not depend on how a run is executed.
 
 use std::collections::BTreeMap;
 
 use lightcone_engine::sim::{Act, Action, Position, Settings, StateDigest, Tape};
 
-/// A branch: its place in the list, which only grows.
+/// Identifies a branch by its index in the history's append-only list.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct BranchId(pub u32);
 
-/// One way in which the run went.
+/// One version of a run, defined by its settings and the user's interventions.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Branch {
-    /// The settings that it started from.
+    /// The settings with which this branch's run starts.
     pub settings: Settings,
-    /// What a hand did.
+    /// The user's interventions in this branch.
     pub tape: Tape,
-    /// The branch that it left and where, unless it started anew.
+    /// The parent branch and the position at which this branch diverged from it. `None` for a root branch.
     pub parent: Option<(BranchId, Position)>,
-    /// How far it was followed.
+    /// The furthest position that the user has reached in this branch.
     pub furthest: Position,
 }
 
-/// All branches, and the one that is being followed.
+/// The tree of all branches of a run, and which of them is current.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct History {
     branches: Vec<Branch>,
     current: BranchId,
-    /// Where each state was first seen, as far as a learner stopped there.
+    /// The branch and position at which each state was first seen. Only states where the learner stopped are
+    /// recorded.
     seen: BTreeMap<StateDigest, (BranchId, Position)>,
-    /// Where a branch stopped in a state that another had reached.
+    /// The points at which a branch stopped in a state that another branch had already reached.
     meetings: Vec<Meeting>,
 }
 
-/// Two places in different branches with the same state.
+/// Two positions in different branches that have the same state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Meeting {
-    /// The branch that came later, and where.
+    /// The branch that reached the state later, and its position.
     pub here: (BranchId, Position),
-    /// The branch that was there before, and where.
+    /// The branch that reached the state first, and its position.
     pub there: (BranchId, Position),
 }
 
 impl History {
-    /// A history of one branch, at its start.
+    /// Creates a history with a single branch.
     pub fn new(settings: Settings, tape: Tape) -> Self {
         let root = Branch { settings, tape, parent: None, furthest: Position::default() };
         Self { branches: vec![root], current: BranchId(0), seen: BTreeMap::new(), meetings: Vec::new() }
     }
 
-    /// A history of these branches, which were kept elsewhere; `None` unless the parts fit together.
+    /// Restores a history from saved branches. Returns `None` if `current` or a parent reference is invalid.
     pub fn of(branches: Vec<Branch>, current: BranchId) -> Option<Self> {
         let has_parent_before = |(place, branch): (usize, &Branch)| {
             branch.parent.is_none_or(|(parent, _)| (parent.0 as usize) < place)
@@ -61,38 +63,39 @@ impl History {
         fits.then(|| Self { branches, current, seen: BTreeMap::new(), meetings: Vec::new() })
     }
 
-    /// All branches, oldest first.
+    /// Returns all branches with their IDs, oldest first.
     pub fn branches(&self) -> impl ExactSizeIterator<Item = (BranchId, &Branch)> {
         self.branches.iter().enumerate().map(|(place, branch)| (BranchId(place as u32), branch))
     }
 
-    /// The branch of this id.
+    /// Looks up a branch by ID.
     pub fn branch(&self, id: BranchId) -> Option<&Branch> {
         self.branches.get(id.0 as usize)
     }
 
-    /// The branch that is being followed.
+    /// Returns the ID of the current branch.
     pub fn current(&self) -> BranchId {
         self.current
     }
 
-    /// The tape and settings of the branch that is being followed.
+    /// Returns the current branch.
     pub fn current_branch(&self) -> &Branch {
         &self.branches[self.current.0 as usize]
     }
 
-    /// Where branches meet.
+    /// Returns the points at which two branches have reached the same state.
     pub fn meetings(&self) -> &[Meeting] {
         &self.meetings
     }
 
-    /// Notes how far the branch was followed.
+    /// Records that the current branch has been played up to `position`.
     pub fn reached(&mut self, position: Position) {
         let branch = &mut self.branches[self.current.0 as usize];
         branch.furthest = branch.furthest.max(position);
     }
 
-    /// Notes that a learner stopped in a state, and gives the other branch that had reached it, if one had.
+    /// Records that the learner stopped in `state`. If another branch has already reached that state, returns
+    /// both positions.
     pub fn stopped(&mut self, position: Position, state: StateDigest) -> Option<Meeting> {
         let here = (self.current, position);
         let there = *self.seen.entry(state).or_insert(here);
@@ -106,7 +109,7 @@ impl History {
         Some(meeting)
     }
 
-    /// Whether two places are one, because the branches had not parted there.
+    /// Returns whether `a` and `b` are the same point in the common prefix of two branches.
     fn is_shared(&self, a: (BranchId, Position), b: (BranchId, Position)) -> bool {
         let actions = |(id, position): (BranchId, Position)| {
             let branch = &self.branches[id.0 as usize];
@@ -115,10 +118,11 @@ impl History {
         a.1 == b.1 && actions(a) == actions(b)
     }
 
-    /// A hand acts at `position`: says which branch to follow. Redoing what a branch did here follows that
-    /// branch; acting at the tip goes on with the present one; anything else begins a new one.
+    /// Records a user intervention at `position`, and returns the new current branch if it changed.
     ///
-    /// `kept` is how far the present branch has been recorded.
+    /// Repeating an existing branch's action switches to that branch. Acting at the end of the current branch
+    /// extends it. Anything else creates a new branch. `kept` is the position up to which the current branch
+    /// has been recorded.
     pub fn act(&mut self, position: Position, kept: Position, act: &Act) -> Option<BranchId> {
         let action = Action { after_turn: position.turn, act: act.clone() };
         let present = self.current_branch();
@@ -157,7 +161,7 @@ impl History {
         branch.tape = with(branch.tape.clone(), action);
     }
 
-    /// Starts anew with other settings; follows the branch that did so before, if there is one.
+    /// Switches to a root branch with `settings`, creating it if none exists.
     pub fn start_anew(&mut self, settings: Settings) -> BranchId {
         let same = |branch: &Branch| branch.settings == settings && branch.parent.is_none();
         let found = self.branches().find(|(_, branch)| same(branch)).map(|(id, _)| id);
@@ -169,9 +173,11 @@ impl History {
         self.current
     }
 
-    /// The run was made again with other settings, and with what a hand did on its way. Follows the branch that is the
-    /// same run, if there is one. One that `replaces` the present branch, since only a dial was turned further, takes its
-    /// place, unless another left it.
+    /// Records a rerun with new settings and the given interventions, reusing an identical root branch if
+    /// there is one.
+    ///
+    /// Pass `replaces` if the user only kept adjusting the same dial. The rerun then overwrites the current
+    /// branch, provided that it is a root other than the first and has no children.
     pub fn made_again(&mut self, settings: Settings, tape: Tape, replaces: bool) {
         let is_same =
             |branch: &Branch| branch.parent.is_none() && branch.settings == settings && branch.tape == tape;
@@ -193,7 +199,7 @@ impl History {
         }
     }
 
-    /// Follows another branch.
+    /// Switches to the branch `id` and returns it, or returns `None` if it does not exist.
     pub fn go(&mut self, id: BranchId) -> Option<&Branch> {
         let branch = self.branches.get(id.0 as usize)?;
         self.current = id;

@@ -1,7 +1,7 @@
-//! Routes an imported log or figure, and what the page says of it.
+//! Handles an imported log or figure, and provides its view-model.
 //!
-//! A log is shown as a session whose run is over, so that everything which shows a run shows it. The former model is
-//! suspended, and comes back when the log is closed.
+//! A log is presented as a session whose run has ended, so that every view of a run also works for it. The
+//! previous model is suspended, and is resumed when the log is closed.
 
 mod state;
 
@@ -20,71 +20,72 @@ use crate::titles;
 use crate::update::Msg;
 use crate::view::View;
 
-/// A log that was read.
+/// A parsed log file.
 #[derive(Clone, Debug)]
 pub struct LogFile {
-    /// What it is called: the file's name, as a rule.
+    /// The log's title, which is usually its file name.
     pub title: String,
-    /// What its format is called.
+    /// The name of the log's format.
     pub format: String,
-    /// Its executions; at least one.
+    /// The executions recorded in the log. There is at least one.
     pub executions: Vec<Execution>,
 }
 
-/// What the page says of a log.
+/// The view-model of an imported log, with its executions and import diagnostics.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LogView {
-    /// What it is called.
+    /// The log's title.
     pub title: String,
-    /// What its format is called.
+    /// The name of the log's format.
     pub format: String,
-    /// The names of its executions.
+    /// The names of the log's executions.
     pub executions: Vec<String>,
-    /// Which of them is shown.
+    /// The index of the displayed execution.
     pub chosen: usize,
-    /// What is wrong, in the order of the file: the first errors.
+    /// The first errors found in the log, in file order.
     pub errors: Vec<ErrorRow>,
-    /// How many errors there are.
+    /// The total number of errors, including any that are not listed.
     pub error_count: usize,
-    /// Where the first lines are that belong to no event, and what is wrong with each if it looked like one.
+    /// The locations of the first lines that belong to no event. A line that resembled an event also has the
+    /// reason why it was rejected.
     pub unread: Vec<(String, Option<String>)>,
-    /// How many such lines there are.
+    /// The total number of lines that belong to no event.
     pub unread_count: usize,
-    /// Where the log first speaks of what it does not hold, and of what.
+    /// The first references to things that are missing from the log, as `(location, description)`.
     pub gaps: Vec<(String, Option<String>)>,
-    /// How many such places there are.
+    /// The total number of references to things that are missing from the log.
     pub gap_count: usize,
-    /// How many messages arrive before they were sent, by the hosts' own clocks.
+    /// The number of messages that arrive before they were sent, according to the hosts' clocks.
     pub early: usize,
 }
 
-/// An error in a log.
+/// An error in an imported log, prepared for display.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ErrorRow {
-    /// The line, counted on from one file to the next.
+    /// The error's line number, counted continuously across all files of the log.
     pub line: u32,
-    /// The same as a person finds it: `line 3`, or `line 3 of ben.log`.
+    /// The error's human-readable location, such as `line 3` or `line 3 of ben.log`.
     pub place: String,
-    /// What kind of error it is, in a word.
+    /// A short name for the kind of error.
     pub kind: &'static str,
-    /// What is wrong and what should have stood there.
+    /// The error message, which says what is wrong and what was expected.
     pub says: String,
-    /// The event that stands on that line.
+    /// The event on the erroneous line, if any.
     pub event: Option<EventId>,
 }
 
-/// How a log is looked at first.
+/// Returns the initial view settings for a log.
 fn view_of(log: &ImportedLog, trace: &Trace) -> View {
     let mut view = View { clock: "vector".to_owned(), axis: axis_of_log(trace), ..View::default() };
     if log.is_untimed() {
-        // The bands argue from times.
+        // The bands overlay is derived from timestamps.
         view.show_overlay("bands", false);
     }
     view
 }
 
 impl Model {
-    /// Shows a log. The session stays as it is until the log is put away.
+    /// Displays an imported log. The current session is suspended until the log is closed.
     pub fn open_log(&mut self, file: LogFile) {
         let serial = self.log.as_ref().map_or(0, ImportedLog::serial) + 1;
         let Some((log, trace)) = ImportedLog::open(file, serial) else { return };
@@ -104,7 +105,7 @@ impl Model {
         self.status = status;
     }
 
-    /// Closes the log, if there is one, and resumes the former model.
+    /// Closes the log, if one is open, and resumes the suspended model.
     pub(crate) fn close_log(&mut self) {
         if let Some(mut suspended) = self.suspended.take() {
             suspended.page = std::mem::take(&mut self.page);
@@ -112,7 +113,7 @@ impl Model {
         }
     }
 
-    /// Shows another execution of the log.
+    /// Displays the log's execution with the given index.
     pub(crate) fn choose_execution(&mut self, place: usize) {
         let Some(log) = self.log.as_mut().filter(|log| log.can_choose(place)) else { return };
         self.compared.clear(Some(log));
@@ -126,46 +127,46 @@ impl Model {
         self.follow_session(self.trace().nodes());
     }
 
-    /// The execution that is shown, for export.
+    /// Returns the displayed log execution in the form used for export, if a log is open.
     pub(crate) fn record(&self) -> Option<Record<'_>> {
         Some(self.log.as_ref()?.record(self.trace()))
     }
 
-    /// The session that is kept when the page is left: that below the log.
+    /// Returns the model to save when the page closes: the suspended one if a log is open, otherwise `self`.
     pub fn session(&self) -> &Self {
         self.suspended.as_deref().unwrap_or(self)
     }
 
-    /// The format of the log that is on screen, if one is.
+    /// Returns the format name of the displayed log, if a log is open.
     pub fn log_format(&self) -> Option<&str> {
         self.log.as_ref().map(ImportedLog::format)
     }
 
-    /// A number that is another for each run and each log: what was worked out for one does not hold for another.
+    /// Returns a cache key that changes whenever a different run or log is displayed.
     pub fn subject(&self) -> (usize, u32) {
         let run = std::sync::Arc::as_ptr(self.engine().setup()).addr();
         (run, self.log.as_ref().map_or(0, ImportedLog::serial))
     }
 
-    /// What is shown: the log's name or the scene's.
+    /// Returns the title of the displayed log or scene.
     pub fn title(&self) -> &str {
         self.log.as_ref().map_or(titles::scene(self.scene()), ImportedLog::title)
     }
 }
 
-/// What the page says of the log that is shown, if one is.
+/// Returns the view-model of the displayed log, if a log is open.
 pub fn log_view(model: &Model) -> Option<LogView> {
     Some(model.log.as_ref()?.view(model.trace()))
 }
 
-/// What is shown in numbers. It takes time with the events and the hosts.
+/// Computes summary statistics for the displayed trace. The cost grows with the number of events and hosts.
 pub fn log_counts(model: &Model) -> Counts {
-    // A lane on which nothing happens is counted as it is drawn.
+    // Count hosts without events too, since they are drawn.
     Counts { hosts: model.trace().nodes(), ..Counts::of(model.trace(), model.causality()) }
 }
 
 impl Msg {
-    /// Whether it is about a run that goes on, so that it means nothing for a log.
+    /// Returns whether this message controls a live simulation, and so does not apply to an imported log.
     #[expect(deprecated, reason = "it names a released message")]
     pub(crate) fn needs_run(&self) -> bool {
         match self {

@@ -1,4 +1,5 @@
-//! Which instrument is shown, which ones are offered, and the messages of their handles.
+//! Tracks which instrument (a specialised view of one kind of state) is shown and which are offered, and
+//! turns drags of their handles into messages.
 
 use std::collections::BTreeMap;
 
@@ -11,35 +12,35 @@ use lightcone_engine::sim::NodeCard;
 use crate::subject::Subject;
 use crate::{Model, Msg, NetworkMsg, Panel, ViewAs, titles};
 
-/// With more nodes than this no instrument reads the cards.
+/// The maximum number of nodes for which instruments read the nodes' state cards.
 const MAX_NODES: usize = 100;
 
-/// What a workload shows unless the learner has chosen otherwise.
+/// The default instrument for a program with a workload: the history of its clients' calls.
 static CALLS: InstrumentSpec = InstrumentSpec::of(InstrumentKind::History);
 
-/// A change of how an instrument is looked at. The run stays as it is.
+/// A message that changes an instrument (a specialised state view) without affecting the run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum InstrumentMsg {
-    /// Show this instrument, or the lanes alone.
+    /// Shows the given instrument, or only the space-time diagram if `None`.
     Show(Option<InstrumentKind>),
-    /// Move a handle that changes only the view.
+    /// Sets the value of the named drag handle, which affects only the view.
     Move(String, i64),
-    /// Point at something, which stops time, or let go of it.
+    /// Highlights an element and pauses time, or clears the highlight if `None`.
     Point(Option<Hit>),
 }
 
-/// The instrument's part of the page's state.
+/// The part of the page's state that concerns the displayed instrument.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct InstrumentState {
-    /// The instrument, and the subject for which it was chosen.
+    /// The selected instrument, with the name of the scene or other subject that it was selected for.
     chosen: Option<(InstrumentSpec, String)>,
-    /// Whether the learner has chosen the lanes alone.
+    /// Whether the learner explicitly chose to see only the space-time diagram.
     has_chosen_lanes: bool,
     pub(crate) positions: BTreeMap<String, i64>,
     pub(crate) pointed: Option<Hit>,
 }
 
-/// The message that gives a handle a value.
+/// Returns the message to send when a drag handle with this `effect` is set to `value`.
 pub fn message(effect: &Effect, value: i64) -> Msg {
     match effect {
         Effect::Dial(name) => Msg::Dial(name.clone(), value),
@@ -48,18 +49,19 @@ pub fn message(effect: &Effect, value: i64) -> Msg {
     }
 }
 
-/// Whether a message's fields are open. They offer to lose it.
+/// Returns whether the panel with a message's fields is open. The panel also lets the user drop the message.
 pub fn shows_fields(model: &Model) -> bool {
     matches!(model.page.instrument.pointed, Some(Hit::Message(..)))
 }
 
-/// Whether the free cluster is on screen in its own picture.
+/// Returns whether the free-play cluster is open and displayed in the cluster view.
 pub(crate) fn shows_free_cluster(model: &Model) -> bool {
     model.guide().is_cluster() && model.instrument().is_some_and(|spec| spec.kind == InstrumentKind::Cluster)
 }
 
 impl Model {
-    /// The instrument on screen. None is shown through a node's eyes, since it would tell what the node cannot know.
+    /// Returns the displayed instrument, if any. There is none in a node's view, because it would reveal what
+    /// that node cannot know.
     #[doc(hidden)]
     pub fn instrument(&self) -> Option<&InstrumentSpec> {
         let state = &self.page.instrument;
@@ -70,7 +72,8 @@ impl Model {
         (!is_covered && self.can_show_instruments()).then_some(spec)
     }
 
-    /// The instruments that can be chosen: beside a step its own, in the free cluster also the scene's, and in the Lab all that fit the run.
+    /// Returns the instruments that the user can select. A lesson step offers its own, the free-play cluster
+    /// adds the scene's, and the Lab offers all that suit the run.
     #[doc(hidden)]
     pub fn offered_instruments(&self) -> Vec<InstrumentSpec> {
         if !self.can_show_instruments() {
@@ -99,13 +102,14 @@ impl Model {
         InstrumentKind::ALL.into_iter().filter_map(offer).collect()
     }
 
-    /// Shows an instrument with its handles at their first places, or the lanes alone.
+    /// Shows an instrument with its handles reset, or only the space-time diagram if `spec` is `None`.
     pub(crate) fn show_instrument(&mut self, spec: Option<InstrumentSpec>) {
         let chosen = spec.map(|spec| (spec, Subject::of(self).name().to_owned()));
         self.page.instrument = InstrumentState { chosen, ..InstrumentState::default() };
     }
 
-    /// With the Lab's tools, a narrow link shows its queue. The next switch leads back to the lanes, where its own harm is.
+    /// Shows the queue instrument when the bandwidth fault is enabled in the Lab with its tools open. The
+    /// next fault switch returns to the space-time diagram, where that fault's effect is visible.
     pub(crate) fn follow_switch(&mut self, fault: &str, is_held: bool) {
         if self.is_guided() {
             return;
@@ -138,13 +142,14 @@ impl Model {
         }
     }
 
-    /// Every row that the programs declare at the present.
+    /// Returns the nodes' state cards at the displayed time, with every row that their programs declare.
     pub(crate) fn declared_cards(&self) -> Vec<NodeCard> {
         let engine = Subject::of(self).engine().filter(|_| self.trace().nodes() <= MAX_NODES);
         engine.map(|engine| engine.cards(self.shown_now())).unwrap_or_default()
     }
 
-    /// A dial of the run. Beside a step only its `controls` can be moved, so that a handle allows no more than the step does.
+    /// Returns the value and range of the dial `name`, for use by a drag handle. In a lesson step, only the
+    /// step's `controls` are movable, so that a handle cannot bypass its restrictions.
     pub(crate) fn dial_state(&self, name: &str) -> Option<DialState> {
         let spec = self.spec();
         let (owner, dial) = spec.find_dial(name).ok().filter(|_| Subject::of(self).can_run())?;
@@ -162,7 +167,7 @@ impl Model {
         })
     }
 
-    /// Whether a step's question, or one of a quiz, waits for its answer.
+    /// Returns whether a lesson or quiz question is waiting for an answer.
     pub(crate) fn has_open_question(&self) -> bool {
         self.is_asking() && self.guide().asks() || self.open_question().is_some()
     }

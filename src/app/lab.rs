@@ -1,4 +1,5 @@
-//! The Lab's own logic: its menu, its claims, its camera and pace, and changes to its run.
+//! The logic of the Lab, the page with all controls: its menu, claims, viewport and playback speed, and
+//! changes to its run.
 
 pub(crate) mod camera;
 pub mod claims;

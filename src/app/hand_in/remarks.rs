@@ -1,4 +1,5 @@
-//! What a teacher may want to know of a hand-in beside its points. A remark states a fact, and changes no point.
+//! Notes on a hand-in that a teacher may find useful, such as identical work. A note only states a fact, and
+//! never changes the points.
 
 use std::collections::BTreeMap;
 
@@ -8,23 +9,25 @@ use lightcone_words::say;
 use super::editions::VERSIONS;
 use super::{Gradebook, HandIn, Outcome, Row, Task, evidence, problems};
 
-/// Fewer results are too often equal by chance.
+/// The minimum number of results for two hand-ins to be reported as identical. Fewer results too often match
+/// by coincidence.
 const MIN_MARKS: usize = 5;
 
-/// How many other learners a remark names.
+/// The maximum number of other learners named in one note.
 const MAX_NAMED: usize = 3;
 
-/// Stands for a task where two files have the problems of one learner, since they share a name or a number.
+/// A pseudo task ID, used to detect hand-ins with the same personalised problems. This happens if they share
+/// a name or student number.
 const PROBLEMS: &str = "#";
 
 impl Gradebook {
-    /// The remarks on each file, in the order of the rows.
+    /// Returns the notes for the teacher on each hand-in, in row order.
     #[doc(hidden)]
     pub fn remarks(&self) -> Vec<Vec<String>> {
         self.remarks_naming(&VERSIONS)
     }
 
-    /// The same with these names for the releases.
+    /// Returns the notes for the teacher on each hand-in, using `releases` as the names of the releases.
     pub(super) fn remarks_naming(&self, releases: &[&str]) -> Vec<Vec<String>> {
         let mut all: Vec<Vec<String>> = self.rows.iter().map(|row| row.own_remarks(releases)).collect();
         let mut holders = BTreeMap::<(String, String), Vec<usize>>::new();
@@ -83,7 +86,9 @@ impl Row {
         }
     }
 
-    /// Each written cure and each program that passed, by its task, and all the work under an empty one. A lesson's fix is too short to compare.
+    /// Returns the `(task, content)` pairs used to detect identical work: each written puzzle fix, each
+    /// passing program, and the whole hand-in under an empty task. Fixes within lessons are too short to
+    /// compare.
     fn contents(&self) -> Vec<(String, String)> {
         let (Ok(work), mut all) = (&self.hand_in, Vec::new()) else { return Vec::new() };
         for passed in self.submissions.iter().filter(|submission| submission.outcome == Outcome::Passed) {
@@ -120,7 +125,7 @@ impl Row {
 }
 
 impl HandIn {
-    /// The names on the restored hand-ins, without the learner's own.
+    /// Returns the names on the hand-ins from which work was restored, excluding the learner's own.
     pub(super) fn restored_from_others(&self) -> impl Iterator<Item = &String> {
         self.restored_from.iter().filter(|name| !is_same_name(name, &self.name))
     }
@@ -130,7 +135,7 @@ fn is_same_name(one: &str, other: &str) -> bool {
     one.to_lowercase().split_whitespace().eq(other.to_lowercase().split_whitespace())
 }
 
-/// A program without line comments and white space.
+/// Strips line comments and whitespace from a program.
 pub(super) fn bare(program: &str) -> String {
     program.lines().filter_map(|line| line.split("//").next()).flat_map(str::split_whitespace).collect()
 }

@@ -1,4 +1,4 @@
-//! A gradebook's totals, problems and CSV.
+//! A gradebook's totals, grading warnings and CSV export.
 
 use lightcone_exercises::TITLES;
 use lightcone_words::controls::printable;
@@ -10,40 +10,40 @@ use super::{First, Gradebook, Mark, Outcome, Row, Task, added};
 
 /// The first columns of the CSV. Scripts rely on them, so they are not translated.
 const COLUMNS: &str = "file,name,points,of,answers,goals,programs,unverified,shown,rejected,problem";
-/// The columns after the exercises. No lesson's id has a colon.
+/// The CSV columns that follow the exercises. Their colons prevent clashes with lesson IDs.
 const LAST_COLUMNS: &str = "steps:retired,student:number,answers:first,answers:first-unknown";
-/// The columns after the challenges.
+/// The CSV columns that follow the challenges.
 const NOTE_COLUMNS: &str = "course:title,work:remarks";
 
 impl Row {
-    /// The learner's name for one line; empty for a damaged file.
+    /// Returns the learner's name as a single printable line, or an empty string if the file is unreadable.
     pub fn name(&self) -> String {
         self.hand_in.as_ref().map(|it| printable(&it.name).into_owned()).unwrap_or_default()
     }
 
-    /// The student number for one line; may be empty.
+    /// Returns the student number as a single printable line. May be empty.
     #[doc(hidden)]
     pub fn student_number(&self) -> String {
         self.hand_in.as_ref().map(|it| printable(&it.student_number).into_owned()).unwrap_or_default()
     }
 
-    /// How many tasks of a kind have passed.
+    /// Returns the number of passed tasks of the given kind.
     pub fn passed(&self, task: Task) -> usize {
         self.count(&|mark| mark.task == task && mark.outcome == Outcome::Passed)
     }
 
-    /// One point for each right answer and each solved goal.
+    /// Returns the learner's points: one for each correct answer and each solved goal.
     pub fn points(&self) -> usize {
         self.passed(Task::Question) + self.passed(Task::Goal)
     }
 
-    /// The points that its course offers, in the editions that count for it.
+    /// Returns the maximum points for this hand-in, given its course and the lesson editions that apply.
     #[doc(hidden)]
     pub fn max_points(&self) -> usize {
         self.tasks
     }
 
-    /// How many tasks have this outcome.
+    /// Returns the number of tasks with the given `outcome`.
     pub fn with(&self, outcome: Outcome) -> usize {
         self.count(&|mark| mark.outcome == outcome)
     }
@@ -54,12 +54,13 @@ impl Row {
 }
 
 impl Gradebook {
-    /// The points that the graded lessons offer.
+    /// Returns the maximum points of all graded lessons.
     pub fn max_points(&self) -> usize {
         self.tasks
     }
 
-    /// Why a file was not graded, or not all of it, or not against what it names; empty if it was.
+    /// Explains why a hand-in was not graded, was only partly graded, or was graded against a different
+    /// course or edition. Returns an empty string if there was no such problem.
     pub fn problem(&self, row: &Row) -> String {
         let progress = match &row.hand_in {
             Ok(hand_in) => &hand_in.progress,
@@ -99,19 +100,20 @@ impl Gradebook {
             || self.rows.iter().any(is_handed_in)
     }
 
-    /// A row for each file: the totals, then the points of each lesson and exercise.
+    /// Exports the gradebook as CSV. Each file gets a row with its totals, followed by its points per lesson
+    /// and exercise.
     pub fn csv(&self) -> String {
         let mut head = vec![COLUMNS.to_owned()];
         head.extend(self.lessons.iter().map(|id| text_cell(id)));
         let exercises = || TITLES.iter().map(|(id, _)| *id).filter(|id| self.has_column(id));
         head.extend(exercises().map(|id| format!("program:{id}")));
-        // Last, so that the released columns keep their places.
+        // Newer columns go last, so that the released columns keep their positions.
         head.push(LAST_COLUMNS.to_owned());
         head.extend(self.challenge_columns());
         head.push(NOTE_COLUMNS.to_owned());
         let mut csv = head.join(",") + "\n";
         for (row, remarks) in self.rows.iter().zip(self.remarks_naming(&RELEASES)) {
-            // A damaged file has no numbers, since a 0 would pass for a result.
+            // Leave the cells of an unreadable file empty, since 0 would look like a result.
             let number = |count: usize| if row.hand_in.is_ok() { count.to_string() } else { String::new() };
             let mut cells = vec![text_cell(&row.file), text_cell(&row.name())];
             cells.extend([row.points(), row.tasks].map(number));
@@ -141,16 +143,18 @@ impl Gradebook {
     }
 }
 
-/// A student number as it is, so that a gradebook can match it. No formula begins with a digit.
+/// Formats a student number as a CSV cell, unchanged where possible so that other systems can match it. A
+/// cell that starts with a digit is safe because it cannot be a formula.
 fn number_cell(text: &str) -> String {
     let is_kept = text.starts_with(|first: char| first.is_ascii_digit())
         && text.chars().all(|sign| sign.is_ascii_alphanumeric() || "-./ ".contains(sign));
     if is_kept { text.to_owned() } else { text_cell(text) }
 }
 
-/// A cell that a spreadsheet takes neither for a formula nor for a number.
+/// Escapes `text` as a CSV cell that spreadsheets treat as neither a formula nor a number.
 fn text_cell(text: &str) -> String {
-    // Where the separator is a semicolon, Excel would begin a new cell at one, even between these quotes.
+    // In locales that separate with semicolons, Excel would start a new cell at one, even inside these
+    // quotes.
     let text = printable(text).replace(';', ",").replace('"', "\"\"");
     match text.chars().next() {
         None => text,

@@ -1,4 +1,4 @@
-//! How the grading report names a task: by its title, and then by its address.
+//! Task names in the grading report, which consist of a title followed by an address such as `LESSON/STEP`.
 
 use lightcone_course::lesson::StagedLesson;
 use lightcone_exercises::TITLES;
@@ -10,7 +10,7 @@ use crate::lesson::plain;
 use crate::titles;
 
 impl Gradebook {
-    /// Gives each row the titles of the lesson's steps on which it has a result.
+    /// Records in each row the titles of the lesson's steps for which that row has a result.
     pub(super) fn note_titles(&mut self, lesson: &StagedLesson) {
         for (step, id) in lesson.lesson.steps.iter().zip(lesson.ids.all()) {
             let title = say!("grade.step-title", lesson = lesson.lesson.title, step = plain(&step.heading));
@@ -25,7 +25,8 @@ impl Gradebook {
 }
 
 impl Row {
-    /// A line that begins with the address of a step or exercise, behind that task's title. A retired step has none.
+    /// Prefixes `line`, which starts with the address of a step or exercise, with that task's title. A
+    /// removed step has no title.
     pub(super) fn titled(&self, line: String) -> String {
         let address = line.split_once(':').unwrap_or_default().0;
         let of_step = self.titles.iter().find(|it| it.0 == address).map(|it| it.1.as_str());

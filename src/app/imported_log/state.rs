@@ -1,6 +1,7 @@
-//! The executions of an imported log, and which of them is shown.
+//! The executions of an imported log, and which of them is displayed.
 //!
-//! A trace may be too large to hold twice, so it is moved to the session or to a compared run, and back.
+//! A trace may be too large to copy, so it is moved into the session or a compared run, and moved back
+//! afterwards.
 
 use lightcone_analysis::anomalies;
 use lightcone_engine::base::map_of;
@@ -13,36 +14,39 @@ use lightcone_words::say;
 use super::{ErrorRow, LogFile, LogView};
 use crate::FORMAT;
 
-/// How many errors are listed, and how many lines that belong to no event.
+/// The maximum number of entries in each list of diagnostics, such as errors or unparsed lines.
 const MAX_LISTED: usize = 200;
 
-/// A log that is on screen.
+/// The state of the currently open log.
 pub(crate) struct ImportedLog {
     title: String,
     format: String,
-    /// At least one.
+    /// The log's executions. There is at least one.
     executions: Vec<Held>,
     chosen: usize,
-    /// Messages of the chosen execution that arrive before they were sent, by the hosts' clocks.
+    /// The number of messages in the displayed execution that arrive before they were sent, according to the
+    /// hosts' clocks.
     early: usize,
-    /// Counts the logs and executions that were shown.
+    /// A counter that increases whenever a different log or execution is displayed.
     serial: u32,
 }
 
 struct Held {
     name: String,
-    /// `None` while the session or a compared run has it.
+    /// The execution's trace, or `None` while the session or a compared run owns it.
     trace: Option<Trace>,
     remarks: Remarks,
 }
 
-/// How many messages arrive before they were sent, by the hosts' own clocks: those differ by more than a message takes.
+/// Counts the messages that arrive before they were sent according to the hosts' clocks, which happens when
+/// clock skew exceeds latency.
 fn early(trace: &Trace) -> usize {
     if trace.states_walls() { anomalies::backward(trace).count() } else { 0 }
 }
 
 impl ImportedLog {
-    /// The log with the trace of its first execution; `None` if it has no execution.
+    /// Opens `file`, and returns the log together with the trace of its first execution. Returns `None` if it
+    /// has no executions.
     pub(crate) fn open(file: LogFile, serial: u32) -> Option<(Self, Trace)> {
         let LogFile { title, format, executions } = file;
         let mut executions: Vec<Held> = executions
@@ -73,12 +77,13 @@ impl ImportedLog {
         self.executions.get(place).map(|execution| execution.name.as_str())
     }
 
-    /// Whether there is an execution at this place that is not shown.
+    /// Returns whether the index refers to an existing execution other than the displayed one.
     pub(crate) fn can_choose(&self, place: usize) -> bool {
         place < self.executions.len() && place != self.chosen
     }
 
-    /// Chooses an execution: `swap` gets its trace and returns the one that was shown. Returns whether the trace was there.
+    /// Switches to another execution. `swap` receives its trace and must return the previously displayed one.
+    /// Returns `false` if the trace is unavailable.
     pub(crate) fn choose(&mut self, place: usize, swap: impl FnOnce(Trace) -> Trace) -> bool {
         let Some(trace) = self.executions.get_mut(place).and_then(|it| it.trace.take()) else { return false };
         self.early = early(&trace);
@@ -88,7 +93,8 @@ impl ImportedLog {
         true
     }
 
-    /// Lends the trace of an execution. That of the chosen one is a copy of `shown`.
+    /// Takes an execution's trace out for use in a comparison. For the displayed execution, returns a clone
+    /// of `shown`.
     pub(crate) fn lend(&mut self, place: usize, shown: &Trace) -> Option<Trace> {
         if place == self.chosen {
             return Some(shown.clone());
@@ -96,21 +102,22 @@ impl ImportedLog {
         self.executions.get_mut(place)?.trace.take()
     }
 
-    /// Takes back a trace that was lent.
+    /// Puts back a trace that `lend` took out.
     pub(crate) fn take_back(&mut self, place: usize, trace: Trace) {
         if let Some(execution) = self.executions.get_mut(place).filter(|_| place != self.chosen) {
             execution.trace = Some(trace);
         }
     }
 
-    /// The chosen execution for export. One without a name has that of the file.
+    /// Returns the displayed execution in the form used for export. An unnamed execution uses the log's
+    /// title.
     pub(crate) fn record<'a>(&'a self, trace: &'a Trace) -> Record<'a> {
         let held = &self.executions[self.chosen];
         let name = if held.name.is_empty() { &self.title } else { &held.name };
         Record { format: FORMAT, name, trace, remarks: &held.remarks }
     }
 
-    /// The status when the log or one of its executions is opened.
+    /// Returns the status message shown when the log or one of its executions is opened.
     pub(crate) fn summary(&self, trace: &Trace) -> String {
         let count =
             |count: usize, one: &str, many: &str| format!("{count} {}", if count == 1 { one } else { many });

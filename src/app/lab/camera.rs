@@ -1,4 +1,5 @@
-//! The Lab's picture of the long run `clock-sync`: one round of gossip at a time, and without *Tools* no bookkeeping.
+//! Frames the long `clock-sync` run in the Lab. It shows one gossip round at a time, and hides bookkeeping
+//! events unless *Tools* is open.
 
 use lightcone_diagram::{Staging, View, Window};
 use lightcone_engine::base::{Duration, TrueTime};
@@ -7,18 +8,19 @@ use lightcone_engine::sim::{EventKind, Widget};
 use crate::subject::Subject;
 use crate::{Axis, Model, Panel, ViewAs};
 
-/// The period of the gossip.
+/// The length of one gossip round.
 const ROUND: Duration = Duration::secs(1);
-/// How long before its round a window begins.
+/// How long before the start of a gossip round the visible window begins.
 const LEAD: Duration = Duration::millis(100);
-/// The round before stays in sight until this one has so many arrivals.
+/// The previous gossip round stays visible until the current one has this many receive events.
 const MIN_ARRIVALS: usize = 3;
 
 fn is_long_run(model: &Model) -> bool {
     !model.is_guided() && Subject::of(model).scene().is_some_and(|scene| scene.id == "clock-sync")
 }
 
-/// The round of the last event, at first with the one before it.
+/// Returns the time range of the latest gossip round. The previous round is included until the latest has
+/// enough receives.
 pub(crate) fn frame(model: &Model) -> Option<(TrueTime, TrueTime)> {
     let is_framed = is_long_run(model)
         && model.view.axis == Axis::TrueTime
@@ -34,17 +36,17 @@ pub(crate) fn frame(model: &Model) -> Option<(TrueTime, TrueTime)> {
     Some((start(first), start(round(last) + 1)))
 }
 
-/// The part of that frame which has happened, and fills the width.
+/// Returns the elapsed part of the framed time range, which is scaled to fill the diagram's width.
 pub(crate) fn window(model: &Model) -> Option<Window> {
     frame(model).map(|(from, _)| Window::new(from.0 as f64, model.shown_now().max(from + LEAD).0 as f64))
 }
 
-/// Whether timers, disk writes and the program's own vectors are left out.
+/// Returns whether to hide timers, disk writes and the program's own vector clocks.
 pub(crate) fn is_plain(model: &Model) -> bool {
     is_long_run(model) && !model.page().is_open(Panel::Tools)
 }
 
-/// Frames a view, and leaves out its timers and disk writes.
+/// Restricts `view` to the current gossip round, and hides timers and disk writes unless *Tools* is open.
 pub(crate) fn narrow(model: &Model, view: &mut View) {
     view.window = window(model).or(view.window);
     if is_plain(model) {
@@ -52,7 +54,7 @@ pub(crate) fn narrow(model: &Model, view: &mut View) {
     }
 }
 
-/// Leaves the stamps on the lanes as the only vectors.
+/// Hides the vectors on cards and messages unless *Tools* is open, leaving only the event timestamps.
 pub(crate) fn simplify(model: &Model, staging: &mut Staging<'_>) {
     if is_plain(model) {
         staging.has_plain_chips = true;

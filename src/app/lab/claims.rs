@@ -1,4 +1,4 @@
-//! The claims beside the Lab's stage: the harm that they tell of, and the way to a breach.
+//! The Lab's list of claims: captions for their failures, and navigation to a violation.
 
 use lightcone_course::scenes::{Finding, Verdict, harms};
 use lightcone_words::{say, translate};
@@ -8,15 +8,16 @@ use crate::session::after_turn;
 use crate::subject::Subject;
 use crate::{Model, Msg, Pace, PageMsg, Selection, ViewAs, titles};
 
-/// The claims of a longer run are not checked after each turn while it plays.
+/// The maximum number of events for which claims are rechecked after every turn during playback.
 const MAX_LIVE_EVENTS: usize = 300;
 
-/// Whether the Lab plays its run at a pace that can be followed.
+/// Returns whether the Lab is in normal playback, as opposed to paused or fast-forwarding.
 pub(crate) fn is_playing(model: &Model) -> bool {
     !model.is_guided() && matches!(model.pace, Pace::Playing(_))
 }
 
-/// The findings for a frame. While a long run moves, they are those that were last asked for.
+/// Returns the claim verdicts to display. While a long run is advancing, the most recently computed ones are
+/// reused.
 pub(crate) fn findings(model: &Model) -> &[Finding] {
     match model.pace != Pace::Still && model.trace().len() > MAX_LIVE_EVENTS {
         true => model.session.recent_findings(),
@@ -24,7 +25,8 @@ pub(crate) fn findings(model: &Model) -> &[Finding] {
     }
 }
 
-/// The harm done so far. At the end of a run without any, it says that the promises were kept.
+/// Returns a caption for the first failure in the run so far. If the run has ended without one, the caption
+/// says that all claims held.
 pub(crate) fn outcome(model: &Model) -> Option<Caption> {
     let (scene, findings) = (model.scene(), told_findings(model));
     let broken = || {
@@ -34,7 +36,7 @@ pub(crate) fn outcome(model: &Model) -> Option<Caption> {
         Some(failure(say!("drive.broken", says = titles::claim(scene.id, finding.claim))))
     };
     let kept = || {
-        // A program's claims hold even if it asserts nothing.
+        // Exclude sandbox programs, whose claims hold trivially if they assert nothing.
         let is_kept = model.session.is_over()
             && model.program().is_none()
             && findings.iter().any(|finding| harms::is_promise(scene, finding.claim.id))
@@ -44,7 +46,8 @@ pub(crate) fn outcome(model: &Model) -> Option<Caption> {
     findings.iter().find_map(|finding| harm(model, finding)).or_else(broken).or_else(kept)
 }
 
-/// The harm of the claim that was tapped, while its event is selected.
+/// Returns the failure caption of the claim that the user tapped, for as long as its violating event is
+/// selected.
 pub(crate) fn tapped(model: &Model) -> Option<Caption> {
     let id = model.page.shown_claim()?;
     let finding = told_findings(model).iter().find(|finding| finding.claim.id == id)?;
@@ -53,7 +56,8 @@ pub(crate) fn tapped(model: &Model) -> Option<Caption> {
         .filter(|_| model.view.selection == event.map_or(Selection::Nothing, Selection::Event))
 }
 
-/// A lesson has its own captions, and a node does not know the verdicts.
+/// Returns the claim verdicts that captions may mention. There are none in a lesson, which has its own
+/// captions, or in a node's view, since a node cannot know them.
 fn told_findings(model: &Model) -> &[Finding] {
     let is_told = !model.is_guided() && model.view.view_as == ViewAs::Outside && Subject::of(model).can_run();
     if is_told { findings(model) } else { &[] }
@@ -67,8 +71,8 @@ fn failure(text: String) -> Caption {
     Caption { text, is_failure: true }
 }
 
-/// Goes back to the turn that broke a claim, and selects the event to blame. That event may be much earlier, as is an
-/// order whose goods never come.
+/// Rewinds to the turn at which claim `id` became violated, and selects the offending event. That event may
+/// be much earlier, such as an order whose goods never arrive.
 pub fn show_breach(model: &mut Model, id: &'static str) {
     let verdict = |model: &Model| {
         model.findings().iter().find(|finding| finding.claim.id == id).map(|finding| finding.verdict)
@@ -84,7 +88,7 @@ pub fn show_breach(model: &mut Model, id: &'static str) {
     }
     model.update(Msg::Seek(high));
     if verdict(model) != broken {
-        // An act after the last turn broke it, or the end of the run did.
+        // The violation was caused by an act after the last turn, or by the end of the run.
         model.seek(here);
         if has_ended {
             model.step();

@@ -1,4 +1,4 @@
-//! The Lab's choice of the clock whose stamps are drawn.
+//! The Lab's selector for the clock whose timestamps are drawn.
 
 use lightcone_words::say;
 
@@ -7,7 +7,7 @@ use crate::{Model, Msg, Panel, ViewMsg};
 
 const STAMPS: &str = "stamps";
 
-/// The clocks, behind an empty value for no stamps.
+/// Returns the options of the clock selector. The first has an empty value, and hides timestamps.
 pub fn choices(model: &Model) -> Choices {
     let mut clocks = screen::header(model).clocks;
     clocks.options.insert(0, (String::new(), say!("lab.no-stamps").to_owned()));
@@ -17,7 +17,7 @@ pub fn choices(model: &Model) -> Choices {
     clocks
 }
 
-/// Draws the stamps of a value of [`choices`].
+/// Shows the timestamps for `value`, which is one of the options from [`choices`].
 pub fn choose(model: &mut Model, value: String) {
     if model.view.overlays.contains(&STAMPS) == value.is_empty() {
         model.update(Msg::Look(ViewMsg::Overlay(STAMPS, !value.is_empty())));
@@ -25,7 +25,8 @@ pub fn choose(model: &mut Model, value: String) {
     model.update(Msg::Clock(value));
 }
 
-/// Why stamps are missing or skip numbers. `is_crowded` says whether the picture lacked room for some.
+/// Returns a notice that explains why timestamps are missing or skip numbers, if they do. `is_crowded` means
+/// that some did not fit in the diagram.
 pub fn remark(model: &Model, is_crowded: bool) -> String {
     if !model.view.overlays.contains(&STAMPS) {
         return String::new();

@@ -1,4 +1,5 @@
-//! The picture that the Lab takes over from a lesson's step or from the shop. It lasts until the run is changed or goes on.
+//! The view that the Lab inherits from a lesson step or the shop playground. It lasts until the run is
+//! changed or advances.
 
 use lightcone_course::scenes::RunSpec;
 use lightcone_course::scenes::shop::{self, Ledger, Order, Outcome};
@@ -11,10 +12,11 @@ use crate::screen::{self, Caption};
 use crate::subject::Subject;
 use crate::{Model, Pace, Phase, Selection, ViewAs};
 
-/// A long link is opened in slices, but the order is needed at once. So many turns are taken for it.
+/// The maximum number of turns replayed immediately when the Lab opens from another screen. Long links
+/// normally open incrementally, but the selected shop order is needed at once.
 const MAX_TURNS: u32 = 20_000;
 
-/// What was on screen when the Lab was opened.
+/// The run and view that were on screen when the user switched to the Lab.
 pub(crate) struct Continued {
     run: RunSpec,
     position: Position,
@@ -23,13 +25,14 @@ pub(crate) struct Continued {
 }
 
 enum Origin {
-    /// A step, by its lesson and place. `drawn` are those of the `chosen` lanes that its picture had.
+    /// A lesson step, identified by its lesson ID and index. `drawn` is the subset of the `chosen` lanes that
+    /// its diagram showed.
     Step { step: (&'static str, usize), chosen: Vec<NodeId>, drawn: Vec<NodeId> },
-    /// The order that the shop had singled out, and the sentence about it.
+    /// The order that was selected in the shop playground, with the sentence that explains it.
     Order(Box<Order>, String),
 }
 
-/// Notes the picture of the step that is about to be left for the Lab.
+/// Saves the current lesson step's view just before the user switches to the Lab.
 pub(crate) fn leave_step(model: &mut Model) {
     let guide = model.guide();
     let is_pictured = Subject::of(model).has_steps()
@@ -45,7 +48,8 @@ pub(crate) fn leave_step(model: &mut Model) {
     });
 }
 
-/// Goes on from another screen's link, which has just been opened. The shop's link selects a message of its order.
+/// Adopts the view of another screen whose link has just been opened. A link from the shop identifies its
+/// order by selecting one of the order's messages.
 pub fn take_over(model: &mut Model) {
     if matches!(model.pace, Pace::Towards(_)) {
         model.tick(Duration::ZERO, MAX_TURNS);
@@ -72,7 +76,8 @@ fn of_order(model: &Model) -> Option<Continued> {
     })
 }
 
-/// The run for free play. A lesson's program takes the cast of its step along.
+/// Returns the current run for use outside the lesson. A lesson's program gets the step's node card settings
+/// written into its source.
 pub fn with_cast(model: &Model) -> RunSpec {
     let (run, cards) = (model.spec(), cast::of_step(model));
     let text =
@@ -98,12 +103,12 @@ fn current(model: &Model) -> Option<&Continued> {
     })
 }
 
-/// The stretch of time that was on screen.
+/// Returns the time range inherited from the previous screen, while that view still applies.
 pub(crate) fn frame(model: &Model) -> Option<(TrueTime, TrueTime)> {
     current(model)?.frame
 }
 
-/// The lanes of the step whose picture the Lab shows.
+/// Returns the lanes inherited from a lesson step, while the Lab still shows that step's view.
 pub(crate) fn lanes(model: &Model) -> Option<&[NodeId]> {
     match &current(model)?.origin {
         Origin::Step { drawn, .. } => Some(drawn),
@@ -111,24 +116,26 @@ pub(crate) fn lanes(model: &Model) -> Option<&[NodeId]> {
     }
 }
 
-/// Whether the picture is that of a step, beside it or in the Lab.
+/// Returns whether the diagram is a lesson step's, either in the lesson itself or inherited by the Lab.
 pub(crate) fn pictures_step(model: &Model) -> bool {
     model.guide().is_shown || lanes(model).is_some()
 }
 
-/// The nodes, rows and parts that such a picture leaves out.
+/// Returns the names of the nodes, card rows and other parts that the lesson step's diagram hides.
 pub(crate) fn absent(model: &Model) -> &[String] {
     model.guide().staging().filter(|_| pictures_step(model)).map_or(&[], |staging| &staging.absent)
 }
 
-/// Whether the Lab stands where the step was left, with nothing selected.
+/// Returns whether the Lab is still at the position where the user left the lesson step, with nothing
+/// selected.
 pub(crate) fn is_as_left(model: &Model) -> bool {
     lanes(model).is_some()
         && current(model).is_some_and(|it| it.position == model.position())
         && model.view.selection == Selection::Nothing
 }
 
-/// Whether the step's caption stands above the Lab's picture. That of twins is about two runs, and the Lab has one.
+/// Returns whether the Lab keeps showing the lesson step's caption. It does not for a step that compares two
+/// runs, since the Lab shows only one.
 pub(crate) fn keeps_caption(model: &Model) -> bool {
     let guide = model.guide();
     is_as_left(model)
@@ -145,14 +152,15 @@ fn order(model: &Model) -> Option<(&Order, &str)> {
     }
 }
 
-/// The shop's sentence about its order.
+/// Returns the caption that explains the order inherited from the shop playground.
 pub(crate) fn caption(model: &Model) -> Option<Caption> {
     let (order, sentence) = order(model)?;
     let is_failure = matches!(order.outcome, Outcome::Unserved | Outcome::NoGoods | Outcome::PaidTwice);
     Some(Caption { text: sentence.to_owned(), is_failure })
 }
 
-/// The harms of that order. A claim marks only the first order that breaks it.
+/// Returns the failure events of the order inherited from the shop. The claims cannot supply them, because
+/// each marks only the first order that violates it.
 pub(crate) fn harms(model: &Model) -> Option<Vec<Broken>> {
     let harms = order(model)?.0.marks.iter().filter(|mark| mark.kind.is_harm());
     let broken = |mark: &shop::Mark| Broken {
@@ -165,7 +173,7 @@ pub(crate) fn harms(model: &Model) -> Option<Vec<Broken>> {
     Some(harms.map(broken).collect())
 }
 
-/// Lights and labels that order's messages and marks.
+/// Returns a highlight with labels for the messages and notable events of the order inherited from the shop.
 pub(crate) fn light(model: &Model) -> Option<Spotlight> {
     let (order, _) = order(model)?;
     let marked = Vec::from_iter(order.marks.iter().map(|mark| mark.event));

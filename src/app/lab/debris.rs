@@ -1,6 +1,8 @@
-//! The Lab's first scene: its ticks, and what a flip, a step and an added message do in it.
+//! The interaction logic of the Lab's first scene, `debris`: toggling faults, stepping and adding messages.
+//! The learner earns a *tick* (a check mark) for each fault that they overcome.
 //!
-//! The run is the session's. With *Tools*, or after a change that only they can make, it is shown like any other scene's.
+//! The run belongs to the session. If *Tools* is open, or was used to change the run, it is displayed like
+//! any other scene.
 
 mod caption;
 mod card;
@@ -29,27 +31,27 @@ use super::undo::{self, Earlier};
 use crate::subject::Subject;
 use crate::{Model, Msg, Pace, Panel, Selection};
 
-/// The key of the ticks in the browser's storage.
+/// The browser storage key for the list of faults that the learner has overcome.
 pub const TICKS: &str = "rescues";
 
-/// The one fault that does not endanger Draco.
+/// The ID of the attacker fault, the only one that does not stop the debris warning.
 const SECURE: &str = "secure";
 const STAMPS: &str = "stamps";
 
-/// What the model holds for the scene.
+/// The model's state for the debris scene.
 #[derive(Default)]
 pub(crate) struct State {
     study: RefCell<Option<Arc<Study>>>,
-    /// The faults that have their tick.
+    /// The IDs of the faults that the learner has overcome.
     ticks: Vec<&'static str>,
-    /// What the learner did last, and in which run.
+    /// The learner's most recent action, and the run that it applies to.
     last: Option<(Deed, Arc<Study>)>,
     gesture: gesture::Gesture,
-    /// The learner's settings, while a counterexample of the harness is shown.
+    /// The learner's own settings, saved while a counterexample from the clock test is displayed.
     own: Settings,
 }
 
-/// A run, and the answers about it that take further runs.
+/// A debris run, with cached results that need additional simulations to compute.
 struct Study {
     run: Run,
     is_rescued: bool,
@@ -57,22 +59,22 @@ struct Study {
     has_rescue: bool,
 }
 
-/// Something that the caption remarks on.
+/// A learner's action that the caption comments on.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Deed {
     Stepped,
-    /// A flip left the verdict as it was.
+    /// The learner toggled a fault, but the outcome did not change.
     FlippedInVain,
-    /// A message earned a tick that the switch did not have.
+    /// The learner added a message that overcame a fault for the first time.
     Earned,
-    /// Any other message was added.
+    /// The learner added a message that did not overcome a new fault.
     Added,
-    /// A picture of the inquiry was opened.
+    /// The learner opened a page of the inquiry, which examines a failed run with different clocks.
     Inquired {
         has_arrows: bool,
     },
     FoundForgery,
-    /// A message was aimed beyond the sender's neighbour.
+    /// The learner aimed a message at a satellite that is not the sender's neighbour.
     Overreached,
 }
 
@@ -96,7 +98,7 @@ fn study(model: &Model) -> Option<Arc<Study>> {
     cached.clone()
 }
 
-/// Whether the Lab shows the scene's own picture and card.
+/// Returns whether the Lab shows the debris scene's custom diagram and side card.
 pub fn is_shown(model: &Model) -> bool {
     study(model).is_some()
 }
@@ -110,18 +112,19 @@ fn note(model: &mut Model, deed: Deed) {
     model.debris.last = study(model).map(|study| (deed, study));
 }
 
-/// Whether the verdict is shown, and not a step on the way to it.
+/// Returns whether the complete run and its outcome are shown, rather than an intermediate step.
 fn is_whole(model: &Model, run: &Run) -> bool {
     let is_stepping = last_deed(model) == Some(Deed::Stepped) && !undo::is_at_end(model);
     model.trace().len() >= run.events.len() && !is_stepping
 }
 
-/// Goes to the end of the run.
+/// Advances to the end of the run.
 pub fn show_whole(model: &mut Model) {
     undo::run_to_end(model);
 }
 
-/// [`Model::update`] for the page. In this scene a step is one event, and a flip or a reset shows the whole run.
+/// Wraps [`Model::update`] for the page. In the debris scene, a step advances by one event, and toggling a
+/// fault or resetting shows the complete run.
 pub fn update(model: &mut Model, msg: Msg) {
     match (study(model), msg) {
         (Some(study), Msg::Assume(fault, is_held)) => flip(model, &study, &fault, is_held),
@@ -154,7 +157,7 @@ pub fn update(model: &mut Model, msg: Msg) {
     }
 }
 
-/// Shows the whole of another run, as one change for *Undo*.
+/// Loads `spec` and advances to its end, as a single undo step.
 fn load(model: &mut Model, spec: &RunSpec) {
     let earlier = Earlier::of(model);
     (model.pace, model.effect, model.debris.gesture) = (Pace::Still, None, gesture::Gesture::default());
@@ -175,7 +178,8 @@ fn set(model: &mut Model, settings: Settings) {
     }
 }
 
-/// The settings to which a change applies: a counterexample is left first.
+/// Returns the learner's settings, to which changes apply. While a clock test counterexample is displayed,
+/// these are the saved ones.
 fn own_settings(model: &Model) -> Settings {
     let spec = model.session.spec();
     if is_of_harness(spec) { &model.debris.own } else { spec.settings() }.clone()
@@ -204,7 +208,7 @@ fn flip(model: &mut Model, before: &Study, fault: &str, is_held: bool) {
     }
 }
 
-/// Adds a message, which may earn a tick.
+/// Adds a message to the run. If this saves Draco, the active fault may be marked as overcome.
 pub fn add(model: &mut Model, added: Added) {
     let Some(before) = study(model) else { return };
     set_plan(model, &before.run.plan_with(added));
@@ -212,18 +216,19 @@ pub fn add(model: &mut Model, added: Added) {
     note(model, if has_earned { Deed::Earned } else { Deed::Added });
 }
 
-/// Puts up the partition, or takes it down.
+/// Adds the network partition, or removes it if present.
 pub fn toggle_partition(model: &mut Model) {
     let partition = (!has_partition(model)).then_some(Partition::FIRST);
     set_plan(model, &Plan { partition, ..Plan::of(&own_settings(model)) });
 }
 
-/// Whether the learner's partition is up.
+/// Returns whether the learner has added a partition.
 pub fn has_partition(model: &Model) -> bool {
     study(model).is_some_and(|it| it.run.plan.partition.is_some())
 }
 
-/// Selects an event or none. The first wrong vector earns the attacker's tick.
+/// Selects an event, or clears the selection. Selecting the first incorrect vector timestamp completes the
+/// attacker task.
 pub fn select(model: &mut Model, event: Option<EventId>) {
     (model.view.selection, model.view.second) = (event.map_or(Selection::Nothing, Selection::Event), None);
     if study(model).is_some_and(|it| asks_for_forgery(model, &it.run) && it.run.first_wrong_vector() == event)
@@ -241,14 +246,15 @@ fn selected(model: &Model) -> Option<EventId> {
     }
 }
 
-/// The selected event, if it is an answer to the attacker's task. It gets a ring, and the cone and the letters stay.
+/// Returns the selected event, if it is the learner's guess in the attacker task. A guess is circled, without
+/// changing the causal cone or the A and B labels.
 fn guess(model: &Model, run: &Run) -> Option<EventId> {
     let is_found =
         last_deed(model) == Some(Deed::FoundForgery) && selected(model) == run.first_wrong_vector();
     selected(model).filter(|_| is_found || asks_for_forgery(model, run))
 }
 
-/// The events A and B that the card compares.
+/// Returns the two events, A and B, that the side card compares.
 fn pair(model: &Model, run: &Run) -> (EventId, EventId) {
     let first = model.view.second.filter(|it| it.index() < run.events.len()).unwrap_or(run.sighting);
     let other = if first == run.meeting { run.sighting } else { run.meeting };
@@ -258,7 +264,8 @@ fn pair(model: &Model, run: &Run) -> (EventId, EventId) {
     )
 }
 
-/// Whether the task is to find the altered stamp, which the picture then does not give away.
+/// Returns whether the learner's task is to find the altered timestamp. If so, the diagram does not reveal
+/// it.
 fn asks_for_forgery(model: &Model, run: &Run) -> bool {
     run.faults() == [SECURE]
         && run.is_saved()
@@ -266,18 +273,19 @@ fn asks_for_forgery(model: &Model, run: &Run) -> bool {
         && last_deed(model) != Some(Deed::FoundForgery)
 }
 
-/// The clock whose stamps are shown.
+/// Returns the clock whose timestamps are shown, if any.
 pub fn clock(model: &Model) -> Option<Clock> {
     Clock::ALL.into_iter().find(|it| it.id() == model.view.clock && model.view.overlays.contains(&STAMPS))
 }
 
-/// Shows a clock's stamps, or none.
+/// Shows the timestamps of `clock`, or hides timestamps if it is `None`.
 pub fn choose_clock(model: &mut Model, clock: Option<Clock>) {
     model.view.show_overlay(STAMPS, clock.is_some());
     clock.map_or(SCENE.clock, Clock::id).clone_into(&mut model.view.clock);
 }
 
-/// Shows the harness's first counterexample to a law of this clock, up to its pair, which is marked.
+/// Shows the first test run that violates a property of `clock`, advanced to the violating pair of events,
+/// and marks that pair.
 pub fn open_counterexample(model: &mut Model, clock: Clock, breaches: Breaches, has_attacker: bool) {
     model.debris.own = own_settings(model);
     load(model, &harness::spec(breaches.seed, has_attacker));
@@ -286,17 +294,19 @@ pub fn open_counterexample(model: &mut Model, clock: Clock, breaches: Breaches, 
     (model.view.second, model.view.selection) = (Some(breaches.pair.0), Selection::Event(breaches.pair.1));
 }
 
-/// Whether the harness gets an attacker.
+/// Returns whether the attacker fault is enabled, in which case the clock test includes it too.
 pub fn has_attacker(model: &Model) -> bool {
     study(model).is_some_and(|it| it.run.faults().contains(&SECURE))
 }
 
-/// The first fault without a tick. The attacker comes last, since it needs the clocks.
+/// Returns the first fault that the learner has not overcome. The attacker comes last, because that task
+/// requires understanding clocks.
 fn next_fault(model: &Model) -> Option<&'static str> {
     fallacies().filter(|it| *it != SECURE).chain([SECURE]).find(|it| !model.debris.ticks.contains(it))
 }
 
-/// Follows the caption's button. But for the way back, it leads to a run with one fault or none, and without additions.
+/// Handles a click on the caption's button. Except for `OwnRun`, every target loads a run with at most one
+/// fault and no added messages or partition.
 pub fn go_on(model: &mut Model, to: Onward) {
     let (fault, clock) = match to {
         Onward::OwnRun => return set(model, own_settings(model)),
@@ -315,19 +325,19 @@ pub fn go_on(model: &mut Model, to: Onward) {
     }
 }
 
-/// Returns whether the tick is new.
+/// Marks `fault` as overcome. Returns whether it was not marked before.
 fn tick(model: &mut Model, fault: &'static str) -> bool {
     let is_new = !model.debris.ticks.contains(&fault);
     model.debris.ticks.extend(is_new.then_some(fault));
     is_new
 }
 
-/// The faults that have their tick.
+/// Returns the IDs of the faults that the learner has overcome.
 pub fn ticks(model: &Model) -> &[&'static str] {
     &model.debris.ticks
 }
 
-/// Adds stored ticks: the faults' ids, with spaces between them.
+/// Marks faults as overcome from a stored, space-separated list of fault IDs.
 pub fn restore_ticks(model: &mut Model, stored: &str) {
     for fault in fallacies().filter(|id| stored.split_whitespace().any(|it| it == *id)) {
         tick(model, fault);

@@ -1,4 +1,5 @@
-//! The words above the picture: what happened, a remark on the learner's last move, and the task.
+//! The caption above the debris diagram: what happened, feedback on the learner's last action, and the next
+//! task.
 
 use lightcone_course::scenes::debris::harness::{Clock, Law};
 use lightcone_course::scenes::debris::run::{Flight, Run, is_of_harness};
@@ -12,37 +13,37 @@ use super::{
 };
 use crate::Model;
 
-/// The words.
+/// The text shown above the debris scene's diagram.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Caption {
-    /// The verdict, or the event that was stepped to.
+    /// The run's outcome, or a description of the current event while stepping.
     pub headline: String,
-    /// Whether it is good news; `None` if it is neither good nor bad.
+    /// Whether the headline reports a success or a failure. `None` if it is neutral.
     pub is_good: Option<bool>,
-    /// Why a move missed, or the sum of a stamp.
+    /// An explanation below the headline, such as why an attempt failed or how a timestamp was computed.
     pub remark: String,
     /// Whether a link to the lesson on retries follows the remark.
     pub links_retries: bool,
-    /// What to do.
+    /// The instruction that tells the learner what to do next.
     pub task: String,
-    /// The button beside them.
+    /// The target of the button beside the caption, or `None` if there is no button.
     pub onward: Option<Onward>,
 }
 
-/// Where the caption's button leads.
+/// The destination of the button in the debris scene's caption.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Onward {
-    /// To the first fault without a tick.
+    /// Goes to the first fault that the learner has not overcome.
     NextFault,
-    /// To a picture of the inquiry.
+    /// Goes to a page of the inquiry, which examines a failed run with different clocks.
     Inquiry(Inquiry),
-    /// To the harness.
+    /// Goes to the test of clock properties over many runs.
     Harness,
-    /// From a counterexample to the learner's run.
+    /// Returns from a counterexample to the learner's own run.
     OwnRun,
 }
 
-/// The caption of what is on screen.
+/// Returns the caption for the debris scene, or `None` if its custom view is not shown.
 pub fn caption(model: &Model) -> Option<Caption> {
     let study = study(model)?;
     let run = &study.run;
@@ -149,7 +150,7 @@ fn forgery(run: &Run) -> Option<String> {
     Some(say!("debris.forgery", node, from, sent, to, got))
 }
 
-/// What the rescue from a fault shows.
+/// Returns the takeaway message shown after the learner overcomes `fault`.
 fn moral(fault: &str) -> &'static str {
     match fault {
         "reliable" => say!("debris.moral-reliable"),
@@ -162,13 +163,14 @@ fn moral(fault: &str) -> &'static str {
     }
 }
 
-/// Whether a message arrives although a wall rises on its link while it is under way.
+/// Returns whether a message arrives even though a partition or firewall starts on its link while it is in
+/// flight.
 fn outruns_wall(run: &Run, flight: &Flight) -> bool {
     let (link, way) = (flight.from.min(flight.to), flight.leaves..flight.comes);
     flight.received.is_some() && run.walls().any(|(_, wall)| wall.below == link && way.contains(&wall.from))
 }
 
-/// Why an event is not the first with a wrong vector.
+/// Explains why `event` is not the first one with an incorrect vector timestamp.
 fn wrong_guess(run: &Run, event: EventId) -> String {
     match run.has_wrong_vector(event) {
         true => say!("debris.inherits").to_owned(),
@@ -176,7 +178,8 @@ fn wrong_guess(run: &Run, event: EventId) -> String {
     }
 }
 
-/// With added messages the flipped bit may raise a count, and then the whole rule is needed.
+/// Returns the instruction for finding the altered timestamp. With added messages, the flipped bit may raise
+/// an entry instead of lowering it, so the learner must apply the full vector clock rule.
 fn forgery_task(model: &Model, run: &Run) -> &'static str {
     match run.first_wrong_vector().and_then(|event| sentences::altered_entry(run, run.flight_of(event)?)) {
         _ if clock(model) != Some(Clock::Vector) => say!("debris.task-vector"),
@@ -185,7 +188,8 @@ fn forgery_task(model: &Model, run: &Run) -> &'static str {
     }
 }
 
-/// Why Draco is hit in spite of the learner's newest message. If that does its part, the next hop that fails is named.
+/// Explains why the learner's latest message failed to save Draco. Returns `None` if that message did its
+/// job, so that the caption names the next failing hop instead.
 fn miss(run: &Run) -> Option<String> {
     let added = run.plan.messages.last().filter(|_| !run.is_saved())?;
     let why = match run.newest() {
@@ -195,7 +199,7 @@ fn miss(run: &Run) -> Option<String> {
     Some(sentences::joined(&[say!("debris.hit"), &why]))
 }
 
-/// That the newest message does its part, although Draco is hit.
+/// Returns a note that the learner's latest message advanced the warning, if Draco is nevertheless hit.
 fn progress(run: &Run) -> Option<String> {
     let flight = run.newest().filter(|it| !run.is_saved() && run.miss(it).is_none())?;
     Some(say!(

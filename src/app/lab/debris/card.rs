@@ -1,4 +1,5 @@
-//! The card beside the picture: how two events are related, and what one clock's stamps alone tell of that.
+//! The card beside the debris diagram. It shows how two events are causally related, and what one clock's
+//! timestamps alone reveal about that.
 
 use std::cmp::Ordering;
 
@@ -12,30 +13,31 @@ use super::sentences::{self, joined, node, seconds};
 use super::{Inquiry, clock, pair, study};
 use crate::Model;
 
-/// The card.
+/// The contents of the side card that compares two events, A and B.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Card {
-    /// Its heading.
+    /// The card's heading, phrased as a question.
     pub question: String,
-    /// The events A and B.
+    /// Descriptions of the two compared events, A and B.
     pub sides: [String; 2],
-    /// Yes or no.
+    /// The answer to the card's question, "yes" or "no". Empty while it is not revealed.
     pub answer: String,
-    /// What lanes and arrows say.
+    /// A description of the true causal relation between the two events.
     pub relation: String,
-    /// The stamps of A and B, or those of a step's sum, each with its name.
+    /// Labelled timestamps, split into cells: those of events A and B, or the inputs and result of the
+    /// current event's clock update.
     pub rows: Vec<(&'static str, Vec<String>)>,
-    /// The nodes of a vector's entries.
+    /// The node name for each entry of a vector timestamp.
     pub entries: Vec<String>,
-    /// The indices of the entries that decide.
+    /// The indices of the highlighted vector entries, which decide the comparison.
     pub lit: Vec<usize>,
-    /// What follows from the stamps.
+    /// An explanation of what can be concluded from the timestamps alone.
     pub reading: String,
-    /// That it contradicts the arrows, if it does.
+    /// A warning that the timestamps contradict the true causal order. Empty if they do not.
     pub warning: String,
 }
 
-/// The card of what is on screen.
+/// Returns the side card for the debris scene, or `None` if its custom view is not shown.
 pub fn card(model: &Model) -> Option<Card> {
     let study = study(model)?;
     let (run, (a, b)) = (&study.run, pair(model, &study.run));
@@ -103,7 +105,8 @@ fn cells(stamp: &str) -> Vec<String> {
     stamp.trim_matches(['[', ']']).split(' ').map(str::to_owned).collect()
 }
 
-/// What an event's node had, got, and has now.
+/// Returns the rows that explain an event's clock update: the node's previous timestamp, the received one,
+/// and the result.
 fn sum(run: &Run, event: EventId, clock: Clock) -> Vec<(&'static str, Vec<String>)> {
     let before = [(say!("debris.row-had"), Some(run.had(event))), (say!("debris.row-got"), run.got(event))];
     let before = before.into_iter().filter(|_| clock != Clock::Wall);
@@ -114,7 +117,7 @@ fn sum(run: &Run, event: EventId, clock: Clock) -> Vec<(&'static str, Vec<String
         .collect()
 }
 
-/// How A and B are related.
+/// Describes the causal relation between the events `a` and `b`.
 pub(super) fn relation(run: &Run, (a, b): (EventId, EventId)) -> &'static str {
     match (run.leads(a, b), run.leads(b, a)) {
         (true, _) if node(run, a) == node(run, b) => say!("debris.before-on-lane"),
@@ -145,7 +148,7 @@ fn of_wall(run: &Run, a: &Stamped, b: &Stamped) -> String {
     joined(&[&order, &skew])
 }
 
-/// Also lights the card's entries.
+/// Explains how the vector timestamps of `a` and `b` compare, and highlights the deciding entries on `card`.
 fn of_vectors(run: &Run, a: &Stamped, b: &Stamped, card: &mut Card) -> String {
     let (is_before, is_after) = (Clock::Vector.is_lower(a, b), Clock::Vector.is_lower(b, a));
     let mut told = String::new();
@@ -154,7 +157,7 @@ fn of_vectors(run: &Run, a: &Stamped, b: &Stamped, card: &mut Card) -> String {
     {
         let own = run.trace().node(one.event).index();
         let is_higher = |entry: &usize| one.stamp.vector[*entry] > other.stamp.vector[*entry];
-        // An event's own entry decides, unless a stamp was altered.
+        // The entry of the event's own node decides, unless a timestamp was altered.
         let entry = std::iter::once(own).chain(0..NODES).find(is_higher).unwrap_or(own);
         let (node, n, known) = (&card.entries[entry], one.stamp.vector[entry], other.stamp.vector[entry]);
         let says = match entry == own {
