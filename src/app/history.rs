@@ -227,7 +227,7 @@ mod tests {
     }
 
     #[test]
-    fn acting_at_the_tip_goes_on_and_acting_before_it_branches() {
+    fn acting_at_the_end_extends_and_acting_earlier_creates_a_branch() {
         let mut history = History::new(Settings::default(), Tape::default());
         assert_eq!(history.act(at(5, 0), at(5, 0), &crash(1)), None);
         assert_eq!(history.act(at(3, 0), at(9, 1), &crash(2)), Some(BranchId(1)));
@@ -240,7 +240,7 @@ mod tests {
     }
 
     #[test]
-    fn redoing_what_was_done_follows_it() {
+    fn repeating_an_action_reuses_its_branch() {
         let mut history = History::new(Settings::default(), Tape::default());
         history.act(at(5, 0), at(5, 0), &crash(1));
         history.act(at(5, 0), at(9, 1), &crash(2));
@@ -251,7 +251,7 @@ mod tests {
     }
 
     #[test]
-    fn new_settings_are_a_new_root_that_is_found_again() {
+    fn new_settings_create_a_root_branch_that_is_reused() {
         let mut history = History::new(Settings::default(), Tape::default());
         let mut settings = Settings::default();
         settings.assume.insert("latency".to_owned(), false);
