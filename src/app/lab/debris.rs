@@ -69,7 +69,7 @@ enum Deed {
     Earned,
     /// The learner added a message that did not overcome a new fault.
     Added,
-    /// The learner opened a page of the inquiry, which examines a failed run with different clocks.
+    /// The learner opened a slide of the tour that compares the three kinds of clock.
     Inquired {
         has_arrows: bool,
     },

@@ -35,7 +35,7 @@ pub struct Caption {
 pub enum Onward {
     /// Goes to the first fault that the learner has not overcome.
     NextFault,
-    /// Goes to a page of the inquiry, which examines a failed run with different clocks.
+    /// Goes to a slide of the tour that compares the three kinds of clock.
     Inquiry(Inquiry),
     /// Goes to the test of clock properties over many runs.
     Harness,
