@@ -1,9 +1,11 @@
-//! Links: an exact state in the part of an address behind `#`, and back.
+//! Encodes a run, position and view in a URL fragment, and decodes them.
 //!
-//! `#v2:` and then, in base64url without padding, the deflated fields and their CRC-32. What is written is a
-//! format of its own, so that a change inside cannot change old links by accident: fields and variants
-//! are only ever added at the end. A link is parsed into a valid run or refused with a reason; nothing of a
-//! hostile one is believed. Must not know where links are shown.
+//! A link is `#v2:` followed by a CRC-32 and the deflated fields, in base64url without padding. The wire
+//! format has its own types, so that internal changes cannot break old links by accident. Fields and variants
+//! may only be appended.
+//!
+//! Links are untrusted input: parsing yields either a valid run or an error with a reason. Must not depend on
+//! where links are shown.
 
 mod dial_value;
 mod first_defaults;
@@ -27,51 +29,51 @@ use lightcone_engine::base::{EventId, MessageId, NodeId, Seed};
 use lightcone_engine::sim::{Action, Codec, Position, Tape};
 use lightcone_words::say;
 
-/// How every link of this version begins.
+/// The prefix of every link in the current version.
 pub const PREFIX: &str = "#v2:";
 
-/// How links of the first version began. They are read for ever, and not written any more.
+/// The prefix of version 1 links, which remain readable but are no longer written.
 const FIRST: &str = "v1:";
 
-/// How long a link may be. Browsers and messengers cut longer ones.
+/// Maximum length of a link, in bytes. Browsers and messengers truncate longer ones.
 const MAX_LENGTH: usize = 64 * 1024;
 
-/// How large the fields may be when inflated, so that a small link cannot fill the memory.
+/// Maximum decompressed size of a link, in bytes, so that a small link cannot exhaust memory.
 const MAX_INFLATED: usize = 1 << 20;
 
-/// The last turn that a link may ask for: as many as the largest run has.
+/// Maximum turn number that a link may refer to, which matches the longest run.
 const MAX_TURN: u64 = 10_000_000;
 
-/// What stands for the hash in a link that was made without one, as by the card that a bug leaves.
+/// The placeholder hash of a link made without a trace hash, such as the one offered after a crash.
 pub const NO_HASH: &str = "00000000";
 
-/// What a link holds.
+/// The contents of a shareable link: a run, a position in it and a view.
 #[derive(Clone, Debug)]
 pub struct Link {
-    /// The run.
+    /// The specification of the run.
     pub spec: RunSpec,
-    /// Where it stands.
+    /// The position in the run.
     pub position: Position,
-    /// How it is looked at.
+    /// The view settings.
     pub view: View,
-    /// The format that the link was made with; see [`FORMAT`].
+    /// The format version with which the link was made. See [`FORMAT`].
     pub format: u16,
-    /// The first digits of the trace hash where it stood, or [`NO_HASH`].
+    /// The leading hex digits of the trace hash at `position`, or [`NO_HASH`].
     pub hash: String,
 }
 
-/// Why a link was refused: what is wrong, and the way out.
+/// An error from parsing a link. Its message explains the problem and what to do about it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum BadLink {
-    /// It does not begin as a link does.
+    /// The text does not start with a link prefix.
     Unknown(String),
-    /// It is of a version that this page does not know.
+    /// The link uses a newer version or feature than this page supports.
     Newer(String),
-    /// It is longer than any link that this page makes.
+    /// The link exceeds the maximum length.
     TooLong(usize),
-    /// Part of it is missing or changed.
+    /// The link is truncated or corrupted.
     Damaged(&'static str),
-    /// It names something that cannot be.
+    /// The link is well formed, but describes an invalid run or view.
     Impossible(String),
 }
 
@@ -93,16 +95,16 @@ impl fmt::Display for BadLink {
 impl std::error::Error for BadLink {}
 
 impl Link {
-    /// Writes the link down, prefix included.
+    /// Serialises the link, including its prefix.
     pub fn write(&self) -> String {
         let packed = pack_with_view::<_, Named>(&Fields::<Named>::of(self), &self.view, &self.spec);
         format!("{PREFIX}{}", URL_SAFE_NO_PAD.encode(packed))
     }
 
-    /// Reads a link: the part behind `#`, or a whole address that holds one.
+    /// Parses a link from a URL fragment or a full URL.
     ///
     /// # Errors
-    /// When it is none, or names what cannot be.
+    /// Fails if `text` is not a link, or describes an invalid run or view.
     pub fn parse(text: &str) -> Result<Self, BadLink> {
         let text = text.trim();
         if text.len() > MAX_LENGTH {
@@ -128,7 +130,7 @@ impl Link {
         let (fields, further) = unpack_with_view::<Fields<D>, D>(&packed)?;
         let mut link = fields.check()?;
         further.check(&mut link.view, &link.spec)?;
-        // A branch is one of the session in which the link was made, and not of the one that opens it.
+        // Compared branches belong to the session that created the link, not to the one that opens it.
         link.view.beside.of_elsewhere();
         Ok(link)
     }
@@ -142,8 +144,7 @@ fn is_version(text: &str) -> bool {
 /// CRC-32 of IEEE 802.3, as in gzip. Links are short, so it needs no table.
 const CHECKSUM: Crc<u32, NoTable> = Crc::<u32, NoTable>::new(&CRC_32_ISO_HDLC);
 
-/// Deflates a value and puts the checksum of what comes out in front, so that not a byte can be added, cut or
-/// changed.
+/// Serialises and deflates `value`, and prepends a checksum that detects added, removed or changed bytes.
 fn pack<T: Serialize>(value: &T) -> Vec<u8> {
     let mut fields = Vec::new();
     Codec::Compact.encode(value, &mut fields);
@@ -153,7 +154,7 @@ fn pack<T: Serialize>(value: &T) -> Vec<u8> {
     packed
 }
 
-/// The way back, for which nothing is taken on trust.
+/// Verifies, inflates and deserialises untrusted bytes produced by `pack`.
 fn unpack<T: serde::de::DeserializeOwned>(packed: &[u8]) -> Result<T, BadLink> {
     let (checksum, deflated) =
         packed.split_first_chunk::<4>().ok_or(BadLink::Damaged(say!("link.it-is-too-short")))?;
@@ -165,12 +166,12 @@ fn unpack<T: serde::de::DeserializeOwned>(packed: &[u8]) -> Result<T, BadLink> {
     Codec::Compact.decode(&fields).ok_or(BadLink::Damaged(say!("link.its-fields-make-no")))
 }
 
-/// The fields of a link. Only ever add at the end, with a new version of the prefix. `D` is what a version writes for the
-/// value of a dial.
+/// The serialised fields of a link. New fields must be appended, with a new version prefix. `D` is the
+/// version's representation of a dial value.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub(crate) struct Fields<D = i64> {
     format: u16,
-    /// The scene's id, and in the sandbox a line break and the program.
+    /// The scene's ID. For the sandbox, it is followed by a newline and the program's source.
     pub(crate) scene: String,
     seed: u64,
     set: Set<D>,
@@ -217,7 +218,7 @@ impl<D: DialValue> Fields<D> {
         }
     }
 
-    /// A valid link, or why there is none.
+    /// Validates the fields and converts them to a `Link`.
     pub(crate) fn check(self) -> Result<Link, BadLink> {
         if self.format > FORMAT {
             return Err(BadLink::Newer(say!("link.format", format = self.format)));

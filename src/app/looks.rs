@@ -1,7 +1,7 @@
-//! How lanes and axis are arranged and where the cut is, as the learner changes it, and the way back.
+//! Handles changes to the view (lanes, axis and cut), with undo and redo.
 //!
-//! Looking changes nothing of the run, so that what was looked at before is a list of views and no branch. Must not
-//! know how anything is drawn.
+//! View changes do not affect the run, so their history is a plain list of views and creates no branch. Must
+//! not depend on how anything is drawn.
 
 use lightcone_analysis::Frontier;
 use lightcone_diagram::{groups_by_name, overlays};
@@ -14,68 +14,70 @@ use crate::screen;
 use crate::update::Msg;
 use crate::view::{Selection, View};
 
-/// A change of how a run is looked at.
+/// A message that changes how a run is displayed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ViewMsg {
-    /// Fold stretches of the axis in which nothing happens, or not.
+    /// Sets whether idle periods on the time axis are folded.
     FoldIdle(bool),
-    /// Let time run down, or to the right.
+    /// Makes time run downwards if `true`, or to the right if `false`.
     Vertical(bool),
-    /// Draw runs of events that concern no other node as one block, or not.
+    /// Sets whether consecutive local events are drawn as one block.
     CollapseLocal(bool),
-    /// Show this node and those that it talks with alone, or all again.
+    /// Shows only this node and the nodes that it communicates with. `None` removes the filter.
     TalksWith(Option<NodeId>),
-    /// Draw lanes whose names differ in their digits alone as one band, or not.
+    /// Sets whether lanes whose names differ only in their digits are grouped.
     Group(bool),
-    /// Move a lane up or down by so many places.
+    /// Moves a lane down by this many positions, or up if negative.
     MoveLane(NodeId, i32),
-    /// Switch the overlay of this id on or off.
+    /// Turns the overlay with this ID on or off.
     Overlay(&'static str, bool),
-    /// Hold this event against the selected one, or none.
+    /// Compares this event with the selected one. `None` ends the comparison.
     Second(Option<EventId>),
-    /// Put a lane where another stands, as by dragging its name: the last of several in a row counts.
+    /// Drags the first lane to the position of the second. Consecutive drags of one lane count as one change
+    /// for undo.
     DragLane(NodeId, NodeId),
-    /// Draw two lanes close together, as one band.
+    /// Groups two lanes, which are then drawn close together.
     Join(NodeId, NodeId),
-    /// Draw a lane by itself.
+    /// Removes a lane from its group.
     Part(NodeId),
-    /// Cut the run where it is now, which is consistent.
+    /// Places a cut at the current position of the run. Such a cut is always consistent.
     CutNow,
-    /// The first consistent cut with an event inside.
+    /// Places the earliest consistent cut that includes this event.
     CutAt(EventId),
-    /// Move the cut along a lane by so many events.
+    /// Moves the cut along a lane by this many events.
     MoveCut(NodeId, i32),
-    /// So many of a lane's events are inside the cut.
+    /// Sets the number of a lane's events that are inside the cut.
     SetCut(NodeId, u32),
-    /// The first consistent cut from here on.
+    /// Extends the cut to the earliest consistent cut that contains it.
     ExtendCut,
-    /// No cut.
+    /// Removes the cut.
     NoCut,
-    /// Look at it as before the last change.
+    /// Undoes the last view change.
     Undo,
-    /// Look at it as after the change that was taken back last.
+    /// Redoes the most recently undone view change.
     Redo,
 }
 
-/// How many earlier views are kept.
+/// Maximum number of views in the undo history.
 const MAX_KEPT: usize = 100;
 
-/// The views before and after the present one.
+/// The undo and redo stacks of view changes.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct ViewHistory {
     back: Vec<View>,
     forth: Vec<View>,
-    /// The lane that was dragged last, or whose handle of the cut was: a drag is one change.
+    /// The lane whose name or cut handle was dragged last, used to merge a drag into one undo step.
     dragged: Option<NodeId>,
 }
 
 impl ViewHistory {
-    /// Whether there is a way back, and a way forth.
+    /// Returns whether undo is possible, and whether redo is possible.
     pub(crate) fn ways(&self) -> (bool, bool) {
         (!self.back.is_empty(), !self.forth.is_empty())
     }
 
-    /// Keeps what the run was looked at as before a change. What is selected does not count: it has its own ways.
+    /// Pushes `before` onto the undo stack if the view has changed. Selection changes are ignored, since they
+    /// are navigated separately.
     pub(crate) fn keep(&mut self, before: View, now: &View, dragged: Option<NodeId>) {
         if without_selection(&before) == without_selection(now) {
             return;
@@ -97,7 +99,7 @@ fn without_selection(view: &View) -> View {
 }
 
 impl Msg {
-    /// The lane whose place in the cut, or among the lanes, is set.
+    /// Returns the lane being dragged, if this message moves a lane or its cut handle.
     pub(crate) fn dragged(&self) -> Option<NodeId> {
         match self {
             Self::Look(ViewMsg::SetCut(node, _) | ViewMsg::DragLane(node, _)) => Some(*node),
@@ -105,7 +107,7 @@ impl Msg {
         }
     }
 
-    /// Whether it changes how the run is looked at and nothing else, so that it can be taken back.
+    /// Returns whether this message changes only the view, and so belongs in the view's undo history.
     pub(crate) fn is_looking(&self) -> bool {
         match self {
             Self::Look(ViewMsg::Undo | ViewMsg::Redo) => false,
@@ -122,7 +124,7 @@ impl Msg {
 }
 
 impl Model {
-    /// Whether a change of the view can be taken back, and whether one that was can be made again.
+    /// Returns whether a view change can be undone, and whether one can be redone.
     pub fn can_undo(&self) -> (bool, bool) {
         self.looks.ways()
     }
@@ -224,7 +226,7 @@ impl Model {
         }
     }
 
-    /// The cut as far as the run has come.
+    /// Returns the current cut, clamped to the events that have happened so far.
     fn present_cut(&self) -> Frontier {
         let counts = self.view.cut.as_ref().map_or(&[][..], Frontier::counts);
         Frontier::new(self.causality(), counts)
@@ -235,7 +237,7 @@ impl Model {
         self.status = screen::cut(self).map_or_else(String::new, |cut| cut.says);
     }
 
-    /// The lanes that were chosen, in their order.
+    /// Returns the selected lanes in display order, or all lanes if none are selected.
     fn chosen_lanes(&self) -> Vec<NodeId> {
         match self.view.lanes.as_slice() {
             [] => NodeId::first(self.trace().nodes()).collect(),
@@ -243,7 +245,7 @@ impl Model {
         }
     }
 
-    /// Shows or hides a lane. One stays, because a diagram without lanes shows nothing.
+    /// Shows or hides a lane. The last visible lane cannot be hidden.
     pub(crate) fn show_lane(&mut self, node: NodeId, is_shown: bool) {
         let mut lanes = self.chosen_lanes();
         if !is_shown && lanes == [node] {
@@ -252,7 +254,7 @@ impl Model {
         }
         lanes.retain(|lane| *lane != node);
         if is_shown {
-            // Where all stand in the run's order, so does it.
+            // If the lanes are in node order, keep them so.
             let place =
                 if lanes.is_sorted() { lanes.partition_point(|lane| *lane < node) } else { lanes.len() };
             lanes.insert(place, node);
@@ -292,7 +294,7 @@ impl Model {
     }
 }
 
-/// Takes a lane out of its band.
+/// Removes a lane from its group.
 fn part_lane(view: &mut View, node: NodeId) {
     let groups = &mut view.look.groups;
     groups.iter_mut().for_each(|group| group.retain(|other| *other != node));

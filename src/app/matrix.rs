@@ -1,6 +1,6 @@
-//! The fault matrix in words: what stands in a cell, what it is called, and the whole of it as a picture.
+//! Presents the fault matrix: the text and description of each cell, and the whole matrix as a grid.
 //!
-//! Must not know who counts, nor where the words go.
+//! Must not depend on how the results are computed or where they are displayed.
 
 mod board;
 mod measured;
@@ -19,7 +19,7 @@ use lightcone_engine::base::Ratio;
 use lightcone_faults as faults;
 use lightcone_words::say;
 
-/// How much of what should be kept was kept.
+/// Classifies a cell by the fraction of runs in which its claim held.
 pub fn level(tally: &Tally) -> Level {
     match tally.share() {
         None => Level::Unknown,
@@ -30,7 +30,7 @@ pub fn level(tally: &Tally) -> Level {
     }
 }
 
-/// A share as a percentage of at most three digits. Only all is 100 %, and only nothing is 0 %.
+/// Formats a ratio as a percentage with at most three digits. Never rounds to 0 % or 100 %.
 ///
 /// ```
 /// use lightcone_app::matrix::percent;
@@ -54,12 +54,12 @@ pub fn percent(share: Ratio) -> String {
     }
 }
 
-/// What stands in a cell.
+/// Returns a cell's text: the percentage of runs in which the claim held, or "…" before any run.
 pub fn text(tally: &Tally) -> String {
     tally.share().map_or_else(|| "…".to_owned(), |share| percent(share.kept))
 }
 
-/// What was counted in a cell, in a sentence.
+/// Describes a cell's results in one sentence.
 pub fn counts(tally: &Tally) -> String {
     if tally.runs() == 0 {
         return say!("matrix.no-run-has-been").to_owned();
@@ -75,7 +75,7 @@ pub fn counts(tally: &Tally) -> String {
     say!("matrix.kept-it", share = text(tally), interval = interval(tally), more)
 }
 
-/// A number with its thousands apart.
+/// Formats a number with commas as thousands separators.
 pub fn thousands(number: u64) -> String {
     let digits = number.to_string();
     let mut text = String::new();
@@ -88,7 +88,7 @@ pub fn thousands(number: u64) -> String {
     text
 }
 
-/// Between which shares the true one lies with a confidence of 95 %, and of how many runs.
+/// Describes a cell's 95 % confidence interval and its number of runs.
 pub fn interval(tally: &Tally) -> String {
     match tally.share() {
         None => say!("matrix.no-run-yet").to_owned(),
@@ -101,13 +101,13 @@ pub fn interval(tally: &Tally) -> String {
     }
 }
 
-/// The assumptions that a column breaks, in the words of the switches.
+/// Lists the assumptions that a column breaks, using the labels of their switches.
 pub fn broken(column: &Column) -> String {
     let name = |id: &&'static str| faults::find(id).map_or(*id, titles::fault);
     column.faults.iter().map(name).collect::<Vec<_>>().join("; ")
 }
 
-/// What a cell is called: where it stands, and what was counted there.
+/// Returns a cell's accessible name, which gives its row, column and results.
 pub fn name(matrix: &Matrix, cell: Cell, tally: &Tally) -> String {
     let (row, column) = (&matrix.rows[cell.row], &matrix.columns[cell.column]);
     let kept = tally
@@ -116,7 +116,7 @@ pub fn name(matrix: &Matrix, cell: Cell, tally: &Tally) -> String {
     say!("matrix.without", title = row.title, assumption = broken(column), kept, interval = interval(tally))
 }
 
-/// The whole matrix as a picture.
+/// Converts the matrix and its results to a drawable grid.
 pub fn grid(matrix: &Matrix, figures: &Figures) -> Grid {
     let cell = |cell: Cell| {
         let tally = figures.tally(cell);
@@ -145,7 +145,7 @@ pub fn grid(matrix: &Matrix, figures: &Figures) -> Grid {
     }
 }
 
-/// The heading of a column: the faults by their ids, a pair in two lines.
+/// Returns the lines of a column's heading, one fault ID per line.
 pub fn headings(column: &Column) -> Vec<String> {
     let line = |(nth, id): (usize, &&str)| if nth == 0 { (*id).to_owned() } else { format!("+ {id}") };
     column.faults.iter().enumerate().map(line).collect()

@@ -1,6 +1,6 @@
-//! The learner's state in a lesson: the step and its phase, the progress, and the quiz.
+//! The learner's state in a lesson: the current step and its phase, the progress, and the quiz.
 //!
-//! [`Guide`] has public fields for reading. Only [`LessonState`] changes them.
+//! The fields of [`Guide`] are public for reading. Only [`LessonState`] modifies them.
 
 mod flashback;
 mod interrupted;
@@ -29,34 +29,35 @@ use super::flow::Visits;
 use super::kinds::Kind;
 use super::replay::Replay;
 
-/// How far a step is.
+/// The phase of a lesson step.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Phase {
-    /// It asks.
+    /// The step is waiting for the learner's answer.
     #[default]
     Asked,
-    /// The run is on its way to the answer.
+    /// The run is playing up to the event that reveals the answer.
     Playing,
-    /// It has been answered.
+    /// The step has been answered.
     Answered,
 }
 
-/// A place in the step's run.
+/// A stopping point in a step's run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Stop {
     pub at: Position,
     pub now: TrueTime,
     pub event: Option<EventId>,
-    /// Whether nothing comes behind it.
+    /// Whether the run ends at this point.
     pub is_over: bool,
 }
 
 impl Stop {
-    /// The place at which a run has reached `until`. A time is kept exactly, even between two turns.
+    /// Returns the point at which a run satisfied `until`. If `until` is a time, that exact time is used,
+    /// even between two turns.
     pub(crate) fn exact(until: &Until, reached: &Reached) -> Self {
         let stop = Self::of(reached);
         let Until::Time(now) = *until else { return stop };
-        // A message that the last turn has sent may have been lost or delayed by then.
+        // Include drops and delays of the messages sent in the last turn.
         let is_done = |action: &&Action| {
             action.after_turn == stop.at.turn && matches!(action.act, Act::Drop(_) | Act::Delay(..))
         };
@@ -64,7 +65,7 @@ impl Stop {
         Self { now, at: Position { actions: stop.at.actions + done, ..stop.at }, ..stop }
     }
 
-    /// Where a step asks.
+    /// Returns the point in the run at which the step asks its question.
     pub(crate) fn of_question(moment: &Moment) -> Option<Self> {
         let reached = moment.reach_question()?;
         Some(
@@ -79,80 +80,81 @@ impl Stop {
     }
 }
 
-/// What is said of a run that has come to the moment, as HTML.
+/// A step's result and feedback texts, as HTML.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Told {
-    /// What takes the question's place; may be empty.
+    /// The heading that replaces the question. May be empty.
     pub result: String,
-    /// What is said of the chosen answer; may be empty.
+    /// The feedback on the chosen answer. May be empty.
     pub reply: String,
-    /// What is said to all; may be empty.
+    /// The explanation shown regardless of the chosen answer. May be empty.
     pub answer: String,
 }
 
-/// Where a learner is in a lesson.
+/// The learner's state in the current lesson.
 #[derive(Default)]
 pub struct Guide {
-    /// The lesson's id, from when it was asked for. Without one it is the lesson of the scene on screen.
+    /// The lesson's ID, set as soon as the lesson is requested. `None` means the lesson of the current scene.
     id: Option<&'static str>,
-    /// The lesson's scene, and the lesson as [`Guide::lesson`] hands it out.
+    /// The lesson's main scene and its content, or `None` until it has loaded. See [`Guide::lesson`].
     lesson: Option<(&'static Scene, Arc<Lesson>)>,
     steps: Vec<StagedStep>,
     course: Course,
     ids: StepIds,
     is_cluster: bool,
-    /// The step that is shown.
+    /// The index of the current step.
     pub step: usize,
-    /// How far it is.
+    /// The phase of the current step.
     pub phase: Phase,
-    /// The answer that was picked.
+    /// The index of the selected answer.
     pub chosen: Option<usize>,
-    /// The wrong answer that the right one has replaced in `chosen`.
+    /// The index of the learner's wrong answer, once `chosen` has been changed to the correct one.
     pub(super) corrected: Option<usize>,
-    /// Whether the right answer is recorded, while the wrong one in `chosen` is still shown.
+    /// Whether the correct answer has been recorded while the wrong one in `chosen` is still displayed.
     pub(super) is_credited: bool,
-    /// What is said, once it is answered.
+    /// The result and feedback texts, filled in once the step is answered.
     pub told: Told,
-    /// The stretch of true time that the picture shows.
+    /// The range of simulation time that the picture shows.
     pub frame: Option<(TrueTime, TrueTime)>,
-    /// What the camera knows of the step in advance.
+    /// Precomputed layout information for the current step.
     pub(crate) camera: super::frame::Camera,
-    /// The event that decides the step, once it has happened.
+    /// The event that decides the step's answer, once it has happened.
     pub decides: Option<EventId>,
-    /// Where the learner's last move went, if it was a step.
+    /// The position that the learner reached by single-stepping, or `None` if the run last moved in another
+    /// way.
     pub(crate) stepped_to: Option<Position>,
-    /// The promise that the run of a table's cell is held against.
+    /// The consistency level against which the run of a table cell is checked.
     pub(crate) level: Option<Level>,
-    /// Whether the guided form is shown.
+    /// Whether the lesson is shown instead of the Lab.
     pub is_shown: bool,
-    /// How far the learner has come in all lessons.
+    /// The learner's progress in all lessons.
     pub progress: Progress,
-    /// How far the step's chart rises up to the moment.
+    /// The maximum value that the step's chart reaches by its stopping point.
     pub(crate) most: u64,
-    /// The present step's moment with the run of the answer that was given, if that one has its own.
+    /// Overrides the step's `Moment`, for example when the chosen answer has its own run.
     tried: Option<Moment>,
-    /// What a counterexample has replaced, while one is shown.
+    /// The step's saved state while a counterexample is shown in its place.
     interrupted: Option<Box<Interrupted>>,
-    /// The run from a link with which the next step goes on.
+    /// The run and position from a link, from which the next step that is entered resumes.
     played: Option<(RunSpec, Position)>,
     pub(super) visits: Visits,
     pub(super) beat: BeatState,
     pub(super) replay: Replay,
     pub(super) drag: Drag,
-    /// Whether steps open with their beats.
+    /// Whether steps open with their beats (introductory animations).
     has_beats: bool,
     is_calm: bool,
-    /// Whether a pick only selects its event.
+    /// Whether picking an event only selects it, instead of answering the question.
     is_ungraded: bool,
     target: Option<Stop>,
 }
 
-/// The guide, the behaviour of its step, and the quiz.
+/// All lesson state: the `Guide`, the current step's behaviour, and the quiz.
 pub(crate) struct LessonState {
     guide: Guide,
     kind: Arc<dyn Kind>,
     quiz: Option<Quiz>,
-    /// How many quizzes have ended.
+    /// The number of quizzes that have ended.
     quizzes: u64,
 }
 
@@ -175,7 +177,7 @@ impl LessonState {
         self.kind = kind;
     }
 
-    /// Takes the behaviour of the present step, in its initial state.
+    /// Resets the current step's behaviour to its initial state.
     pub(super) fn reset_kind(&mut self) {
         self.kind = self.guide.behaviour();
     }
@@ -184,7 +186,7 @@ impl LessonState {
         &self.guide
     }
 
-    /// The scene that the lesson belongs to, once its text has come.
+    /// Returns the lesson's main scene, or `None` until the lesson has loaded.
     pub(crate) fn scene(&self) -> Option<&'static Scene> {
         self.guide.lesson.as_ref().map(|(scene, _)| *scene)
     }
@@ -193,7 +195,7 @@ impl LessonState {
         self.guide.id
     }
 
-    /// Leaves the lesson for another, whose text has yet to come.
+    /// Leaves the current lesson and waits for the lesson `id` to load.
     pub(crate) fn ask_for(&mut self, id: &'static str) {
         if self.guide.id == Some(id) {
             self.guide.visits.forget(id);
@@ -218,7 +220,8 @@ impl LessonState {
         self.guide.is_ungraded = true;
     }
 
-    /// The state for another session: without the quiz, and in another scene without the lesson.
+    /// Returns the state to carry into another session. The quiz is dropped, and so is the lesson unless the
+    /// scene stays the same.
     pub(crate) fn carried_over(self, is_same_scene: bool) -> Self {
         let guide = if is_same_scene {
             Guide { replay: Replay::None, ..self.guide }
@@ -229,12 +232,12 @@ impl LessonState {
         Self::of(guide)
     }
 
-    /// Where the step's run is decided, once the step was entered.
+    /// Returns the point in the run at which the step is decided. `None` until the step has been entered.
     pub(crate) fn target(&self) -> Option<Stop> {
         self.guide.target
     }
 
-    /// Whether animations are skipped.
+    /// Returns whether reduced motion is enabled, which skips animations.
     pub(crate) fn is_calm(&self) -> bool {
         self.guide.is_calm
     }
@@ -247,7 +250,7 @@ impl LessonState {
         self.guide.tried.as_ref().or_else(|| self.guide.present()?.moment.as_ref())
     }
 
-    /// The present moment, or else that of the last step that has one.
+    /// Returns the `Moment` of the current step, or else of the closest earlier step that has one.
     pub(crate) fn pictured_moment(&self) -> Option<&Moment> {
         if matches!(self.guide.kind(), StepKind::Figure | StepKind::Problem | StepKind::Puzzle) {
             return None;
@@ -255,7 +258,7 @@ impl LessonState {
         self.present_moment().or_else(|| self.guide.moment_of(self.guide.step))
     }
 
-    /// Whether every question of a lesson was answered.
+    /// Returns whether every question of the lesson `id` has been answered.
     pub(crate) fn is_answered(&self, id: &str) -> bool {
         let Some(lesson) = self.guide.lesson(id) else { return false };
         let way = self.guide.progress.way(id);
@@ -291,12 +294,13 @@ impl LessonState {
         self.guide.progress = progress;
     }
 
-    /// Takes a lesson's text. Returns the step to show: the one that is asked for, or the last one visited.
+    /// Installs a loaded lesson. Returns the index of the step to show: `step` if given, otherwise the one
+    /// visited last.
     pub(crate) fn begin(&mut self, staged: StagedLesson, step: Option<usize>) -> usize {
         let guide = &mut self.guide;
         guide.steps = staged.staged_steps();
         let StagedLesson { id, scene, lesson, ids, .. } = staged;
-        // A teacher's file of that name has other steps.
+        // A teacher's lesson with the same ID would have different steps.
         guide.is_cluster = id == super::CLUSTER && ids.all() == ["play"];
         (guide.id, guide.ids) = (Some(id), ids);
         if !guide.is_cluster() {
@@ -313,13 +317,14 @@ impl LessonState {
         self.guide.step
     }
 
-    /// Shows the guided form or the Lab. Returns whether the step has yet to be entered.
+    /// Shows the lesson if `is_shown`, or else the Lab. Returns whether the current step still needs to be
+    /// entered.
     pub(crate) fn show(&mut self, is_shown: bool) -> bool {
         let was_shown = std::mem::replace(&mut self.guide.is_shown, is_shown);
         is_shown && !was_shown && self.guide.target.is_none()
     }
 
-    /// Has the next step go on from a position of a run.
+    /// Makes the next step that is entered resume from position `at` of `run`.
     pub(crate) fn play_from(&mut self, run: RunSpec, at: Position) {
         self.guide.played = Some((run, at));
     }
@@ -328,12 +333,12 @@ impl LessonState {
         self.guide.played.is_some()
     }
 
-    /// Takes the run to go on from. One of another scene is dropped.
+    /// Takes the run and position to resume from. A run of a different scene is discarded.
     pub(crate) fn take_played(&mut self, scene: &str) -> Option<(RunSpec, Position)> {
         self.guide.played.take().filter(|(run, _)| run.scene.id == scene)
     }
 
-    /// Goes to a step, which then asks.
+    /// Switches to `step` and resets it to unanswered.
     pub(crate) fn enter(&mut self, id: &str, step: usize) {
         self.guide.step = step;
         (self.guide.chosen, self.guide.corrected, self.guide.is_credited) = (None, None, false);
@@ -348,7 +353,7 @@ impl LessonState {
         self.ask(String::new());
     }
 
-    /// Has the step ask, with a reply to the last attempt if there is one.
+    /// Marks the step as unanswered. `reply` is the feedback on the last attempt, and may be empty.
     pub(crate) fn ask(&mut self, reply: String) {
         self.guide.phase = Phase::Asked;
         self.guide.told = Told { reply, ..Told::default() };
@@ -357,37 +362,38 @@ impl LessonState {
         }
     }
 
-    /// Sets where the step is decided, which has not happened yet, and how far its chart rises until then.
+    /// Sets the step's stopping point and its chart's maximum up to that point, and clears the deciding
+    /// event.
     pub(crate) fn aim(&mut self, target: Option<Stop>, most: u64) {
         self.guide.target = target;
         self.guide.most = most;
         self.guide.decides = None;
     }
 
-    /// Runs a moment to find where it is decided.
+    /// Simulates the run of `moment` to find and store its stopping point.
     pub(crate) fn aim_at(&mut self, moment: &Moment) {
         self.guide.target = moment.reach().map(|reached| Stop::exact(&moment.until, &reached));
     }
 
-    /// Replaces the step's moment by that of the chosen answer.
+    /// Overrides the step's `Moment`, for example with that of the chosen answer.
     pub(crate) fn try_moment(&mut self, moment: Moment) {
         self.aim_at(&moment);
         self.guide.tried = Some(moment);
     }
 
-    /// Picks an answer, while the step asks.
+    /// Selects answer `nth`. Ignored unless the step is waiting for an answer.
     pub(crate) fn choose(&mut self, nth: usize) {
         if self.guide.phase == Phase::Asked {
             (self.guide.chosen, self.guide.corrected) = (Some(nth), None);
         }
     }
 
-    /// The run is on its way to the answer.
+    /// Marks the step as playing towards its answer.
     pub(crate) fn play(&mut self) {
         self.guide.phase = Phase::Playing;
     }
 
-    /// Ends the step.
+    /// Marks the step as answered. During a drag, recording the progress is deferred.
     pub(crate) fn answer(&mut self, id: &str) {
         self.guide.phase = Phase::Answered;
         match self.guide.drag {
@@ -396,7 +402,7 @@ impl LessonState {
         }
     }
 
-    /// Notes in the progress that the step is done, and whether the answer was right.
+    /// Records in the progress that the step is completed, and whether the answer was correct.
     pub(super) fn note_done(&mut self, id: &str) {
         let guide = &mut self.guide;
         let is_right =
@@ -406,14 +412,14 @@ impl LessonState {
         }
     }
 
-    /// Fills the step's texts with the numbers of a run.
+    /// Fills in the step's result and feedback texts with values from a run.
     pub(crate) fn tell(&mut self, evidence: &Evidence<'_>) {
         let guide = &self.guide;
         let Some(step) = guide.present() else { return };
         let reply = |nth: Option<usize>| {
             nth.and_then(|nth| step.choices.get(nth)).map(|it| it.reply.html(evidence)).unwrap_or_default()
         };
-        // After a wrong answer nobody chooses the right one, whose reply must still be read.
+        // After a wrong answer the learner never selects the correct one, so show its feedback too.
         let right = guide.wrong_choice().and(guide.right_choice()).filter(|_| !guide.is_right_run_due());
         self.guide.told = Told {
             result: step.result.html(evidence),
@@ -422,7 +428,7 @@ impl LessonState {
         };
     }
 
-    /// Replaces the step's texts, for a run that is not its own.
+    /// Replaces the step's result texts, for example to describe a run other than its own.
     pub(crate) fn tell_instead(&mut self, told: Told) {
         self.guide.told = told;
     }

@@ -1,4 +1,4 @@
-//! What a step says once its run is decided: beside the picture, and to a screen reader.
+//! The result texts of an answered step, for the text panel and for screen readers.
 
 use lightcone_course::lesson::Choice;
 use lightcone_course::scenes::Evidence;
@@ -8,13 +8,13 @@ use super::Phase;
 use crate::Model;
 
 impl Model {
-    /// Says what the run shows, with its numbers.
+    /// Fills in the step's result texts with values from the current run.
     pub(super) fn tell(&mut self) {
         let evidence = Evidence::new(self.session.engine(), self.session.spec(), self.session.is_over());
         self.lesson.tell(&evidence);
     }
 
-    /// Puts the step's heading or result into the status, which is read aloud.
+    /// Copies the step's heading or result to the status, which screen readers announce.
     pub(super) fn say_heading(&mut self) {
         let guide = self.guide();
         let Some(step) = guide.present() else { return };
@@ -30,7 +30,7 @@ impl Model {
     }
 }
 
-/// The right answer as HTML, once the run has refuted another.
+/// Returns an HTML sentence that states the correct answer, once the learner's answer has proved wrong.
 pub fn right_answer(model: &Model) -> Option<String> {
     let guide = model.guide();
     guide.corrected.or(guide.chosen.filter(|_| guide.is_refuted()))?;
@@ -42,12 +42,12 @@ pub fn right_answer(model: &Model) -> Option<String> {
     })
 }
 
-/// Whether an answer was right.
+/// Returns a short text that states whether `chosen` is correct.
 pub(crate) fn verdict(chosen: &Choice) -> String {
     if chosen.is_right { say!("lesson.right") } else { say!("lesson.not-right") }.to_owned()
 }
 
-/// HTML as it is read aloud.
+/// Converts HTML to plain text by removing tags and decoding entities.
 pub(crate) fn plain(html: &str) -> String {
     let mut text = String::new();
     let mut is_tag = false;

@@ -1,16 +1,16 @@
-//! Puts away what the screen before has left on the stage, so that a screen looks the same however it is reached.
+//! Resets view state left by the previous screen, so that a screen looks the same however it is reached.
 
 use crate::model::view_of;
 use crate::{Model, Panel};
 
-/// Closes what stands in place of the picture.
+/// Closes the panels that replace the picture.
 pub(super) fn uncover(model: &mut Model) {
     for panel in [Panel::Table, Panel::Measures] {
         model.page.set(panel, false);
     }
 }
 
-/// Looks at the run as when its scene is first opened.
+/// Resets the view to the scene's defaults.
 pub(crate) fn reset_view(model: &mut Model) {
     uncover(model);
     reset_stage(model);
@@ -20,7 +20,7 @@ pub(crate) fn reset_view(model: &mut Model) {
     model.session.set_ghost(None);
 }
 
-/// Takes back the switches of the stage, which a step may have set.
+/// Turns off the World and true-scale options, which a step may have enabled.
 pub(crate) fn reset_stage(model: &mut Model) {
     for panel in [Panel::World, Panel::TrueScale] {
         model.page.set(panel, false);

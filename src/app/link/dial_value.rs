@@ -1,6 +1,6 @@
-//! Where a dial stands, as links write it: by the name of the choice, and in links of the first version by its place.
+//! The encoding of dial values in links. A choice is stored by name, or by index in version 1.
 //!
-//! A choice that comes into the middle of a dial's list changes no link that has names.
+//! With names, inserting a choice in the middle of a dial's list does not affect existing links.
 
 use lightcone_course::scenes::RunSpec;
 use lightcone_engine::base::map_of;
@@ -10,11 +10,11 @@ use serde::{Deserialize, Serialize};
 
 use super::BadLink;
 
-/// The value of a dial in one version of links.
+/// The representation of a dial value in one version of the link format.
 pub(super) trait DialValue: Serialize + DeserializeOwned + Default {
-    /// How it is written that a dial of a run stands here.
+    /// Encodes `value` for the dial named `dial` in `spec`.
     fn write(spec: &RunSpec, dial: &str, value: i64) -> Self;
-    /// The value as [`lightcone_engine::sim::Dial::parse`] reads it.
+    /// Returns the value in the form that [`lightcone_engine::sim::Dial::parse`] accepts.
     fn text(&self) -> String;
 }
 
@@ -28,7 +28,7 @@ impl DialValue for i64 {
     }
 }
 
-/// A number, or the id of a choice.
+/// A dial value stored as text: a number, or the ID of a choice.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(transparent)]
 pub(crate) struct Named(String);
@@ -43,7 +43,7 @@ impl DialValue for Named {
     }
 }
 
-/// What was set differently, as fields of a link.
+/// The non-default assumptions and dial values, as stored in a link.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub(super) struct Set<D>(Vec<(String, bool)>, Vec<(String, D)>);
 
@@ -53,7 +53,7 @@ impl<D: DialValue> Set<D> {
         Self(settings.assume.clone().into_iter().collect(), settings.dials.iter().map(dial).collect())
     }
 
-    /// The settings for a run of this scene, or why there are none.
+    /// Validates the stored values against `scene` and converts them to `Settings`.
     pub(super) fn read(self, scene: &str) -> Result<Settings, BadLink> {
         let impossible = |bad: lightcone_engine::sim::BadSetting| BadLink::Impossible(format!("{bad}."));
         let spec = RunSpec::new(scene, None, Settings::default(), lightcone_engine::sim::Tape::default());

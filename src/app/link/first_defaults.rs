@@ -1,6 +1,7 @@
-//! The defaults of dials that have changed since the first release.
+//! Dial defaults that have changed since the first release.
 //!
-//! Links and sessions leave out a dial that stands at its default, so those of the first release mean its defaults.
+//! Links and saved sessions omit dials with default values, so those from the first release must be read with
+//! that release's defaults.
 
 use std::sync::Arc;
 
@@ -10,10 +11,10 @@ use lightcone_engine::sim::Settings;
 use crate::comparing::ComparedRunSource;
 use crate::view::View;
 
-/// Scene, dial, and its default in the first release.
+/// The changed defaults, as (scene ID, dial, default in the first release).
 const DEFAULTS: [(&str, &str, i64); 1] = [("cascade", "cascade.load", 10)];
 
-/// Sets these dials in a run and in the runs beside it, unless they are set already.
+/// Applies the first release's defaults to any unset dials of a run and of the runs compared with it.
 pub(crate) fn apply_first_defaults(spec: &mut RunSpec, view: &mut View) {
     for (_, dial, value) in DEFAULTS.into_iter().filter(|(scene, _, _)| *scene == spec.scene.id) {
         let first = Settings { dials: [(dial.to_owned(), value)].into(), ..Settings::default() };

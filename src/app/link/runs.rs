@@ -1,6 +1,7 @@
-//! What a link says of the runs that stand beside its own: each as a value, with what it is called.
+//! The part of a link that stores the comparison runs, each with its name and full specification.
 //!
-//! They are runs of the same scene, and each is checked as the link's own is. Must not know where they are run.
+//! They use the main run's scene and are validated in the same way. Must not depend on where they are
+//! simulated.
 
 use std::sync::Arc;
 
@@ -15,10 +16,10 @@ use super::{BadLink, MAX_TURN, axis_number, read_axis, read_tape};
 use crate::comparing::{Beside, ComparedRunSource, ComparedRunSpec, MAX_BESIDE};
 use crate::view::View;
 
-/// How long the name of a run may be, in characters.
+/// Maximum length of a run's name, in characters.
 const MAX_NAME: usize = 80;
 
-/// The runs, and the axis that comes back when one run is shown.
+/// The comparison runs stored in a link, and the axis to restore when the comparison ends.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub(super) struct Runs<D> {
     runs: Vec<Run<D>>,
@@ -34,7 +35,8 @@ struct Run<D> {
 }
 
 impl<D: DialValue> Runs<D> {
-    /// What a link says of them. Executions of a log are in no link, as the log is not.
+    /// Converts the comparison runs to their link form. Executions from a log are omitted, because links do
+    /// not contain logs.
     pub(super) fn of(beside: &Beside, spec: &RunSpec) -> Self {
         let run = |compared: &Arc<ComparedRunSpec>| match &compared.of {
             ComparedRunSource::Scene { seed, settings, tape } => Some(Run {
@@ -48,7 +50,7 @@ impl<D: DialValue> Runs<D> {
         Self { runs: beside.rivals.iter().filter_map(run).collect(), axis: axis_number(beside.axis) }
     }
 
-    /// Adds them to a view of a run, or tells why they cannot be.
+    /// Validates the comparison runs and adds them to `view`.
     pub(super) fn check(self, view: &mut View, spec: &RunSpec) -> Result<(), BadLink> {
         if self.runs.len() > MAX_BESIDE {
             let runs = self.runs.len();

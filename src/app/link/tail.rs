@@ -1,8 +1,8 @@
-//! What a link says of the view beyond its first version: the arrangement of lanes and axis, and the cut.
+//! Optional view settings that extend the first version of the link format.
 //!
-//! It stands behind the fields of version 1, and only where there is something to say, so that all other links stay
-//! as they were: first the arrangement, behind it the marks, which came later, and last the runs that stand beside the
-//! present one. Must not know the fields before it.
+//! Up to three sections follow the version 1 fields: the layout and cut, the overlays, and the comparison
+//! runs. Trailing sections with default values are omitted, so links that do not need them are unchanged.
+//! Must not depend on the preceding fields.
 
 use lightcone_analysis::Frontier;
 use lightcone_course::scenes::RunSpec;
@@ -17,14 +17,14 @@ use super::runs::Runs;
 use super::{BadLink, pack, unpack};
 use crate::view::{OVERLAYS, View};
 
-/// Idle stretches are folded.
+/// Flag: idle periods on the time axis are folded.
 const FOLDS: u8 = 1;
-/// Time runs down.
+/// Flag: the time axis is vertical.
 const VERTICAL: u8 = 2;
-/// Runs of local events are blocks.
+/// Flag: consecutive local events are collapsed into blocks.
 const COLLAPSES: u8 = 4;
 
-/// Writes down what a link or a kept session begins with, and what it says of the view beyond that.
+/// Serialises `value`, the main part of a link or saved session, followed by any optional view sections.
 #[expect(private_bounds, reason = "the versions are known to links alone")]
 pub(crate) fn pack_with_view<T: Serialize, D: DialValue>(value: &T, view: &View, spec: &RunSpec) -> Vec<u8> {
     let (tail, marks) = (Tail::of(view), Marks::of(view));
@@ -39,7 +39,8 @@ pub(crate) fn pack_with_view<T: Serialize, D: DialValue>(value: &T, view: &View,
     }
 }
 
-/// The way back. Each part is refused with something behind it, so that no form can be taken for another.
+/// Deserialises the output of `pack_with_view`. Decoding rejects trailing bytes, so the possible section
+/// layouts cannot be confused.
 #[expect(private_bounds, reason = "the versions are known to links alone")]
 pub(crate) fn unpack_with_view<T: DeserializeOwned, D: DialValue>(
     packed: &[u8],
@@ -58,13 +59,13 @@ pub(crate) fn unpack_with_view<T: DeserializeOwned, D: DialValue>(
     Ok((value, Further(tail, marks, runs)))
 }
 
-/// What a link or a kept session says of a view beyond version 1.
+/// The optional view sections that follow the version 1 fields of a link or saved session.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Further<D>(Tail, Marks, Runs<D>);
 
 #[expect(private_bounds, reason = "the versions are known to links alone")]
 impl<D: DialValue> Further<D> {
-    /// Adds it to a view of a run, or tells why it cannot be.
+    /// Validates the optional view sections and applies them to `view`.
     pub(crate) fn check(self, view: &mut View, spec: &RunSpec) -> Result<(), BadLink> {
         self.0.check(view, spec.setup().nodes_most())?;
         self.1.check(view)?;
@@ -72,7 +73,7 @@ impl<D: DialValue> Further<D> {
     }
 }
 
-/// What is drawn over the picture: the overlays that are not as usual, and a second event.
+/// The link section that stores non-default overlays and the second selected event.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 struct Marks {
     overlays: Vec<(String, bool)>,
@@ -101,7 +102,7 @@ impl Marks {
     }
 }
 
-/// The arrangement and the cut. Only ever add behind them, as these were.
+/// The link section that stores the layout options and the cut. New data must be appended after it.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 struct Tail {
     flags: u8,
@@ -122,7 +123,7 @@ impl Tail {
         }
     }
 
-    /// Adds what it says to a view of a run with so many nodes, or tells why it cannot.
+    /// Validates the layout and cut for a run with `nodes` nodes, and applies them to `view`.
     fn check(self, view: &mut View, nodes: usize) -> Result<(), BadLink> {
         let node = |id: u16| match usize::from(id) < nodes {
             true => Ok(NodeId(id)),

@@ -1,7 +1,8 @@
-//! Who counts what: hands out the work of a matrix, takes in what comes back, and hands out again what was lost.
+//! Schedules the runs of a fault matrix: assigns chunks to workers, collects their results, and reassigns
+//! lost chunks.
 //!
-//! What has been counted is always valid, and nothing of it is lost by stopping. Must not know what the workers are, nor
-//! the machine's clock: how long they worked is told to it.
+//! Partial results are always valid and survive a stop. Must not depend on the kind of worker or read a
+//! clock: the elapsed time is passed in.
 
 use std::collections::VecDeque;
 
@@ -12,31 +13,32 @@ use lightcone_words::say;
 
 use super::thousands;
 
-/// How often a piece of work may be lost before it is given up: it may be what stops the workers.
+/// Number of times a chunk of work may be lost before it is abandoned, since it may be what crashes the
+/// workers.
 const MAX_LOSSES: usize = 3;
 
-/// Before so much has been done nobody can tell how long the rest takes.
+/// Minimum elapsed time before the remaining time is estimated.
 const TELLING: Duration = Duration::secs(1);
 
-/// A matrix that is being counted.
+/// The work queue and partial results of a fault matrix that is being computed.
 #[derive(Clone, Debug)]
 pub struct Board {
     matrix: Matrix,
     figures: Figures,
-    /// What nobody has taken, the next in front.
+    /// The queue of unassigned chunks.
     waiting: VecDeque<Chunk>,
-    /// Who works on what.
+    /// The chunks in progress, each with the ID of its worker.
     taken: Vec<(u32, Chunk)>,
-    /// The cell and first seed of a chunk, once for each time that it was lost.
+    /// The cell and first seed of each chunk whose worker died, with one entry per failure.
     losses: Vec<(Cell, u64)>,
-    /// What was given up.
+    /// Chunks that were abandoned after repeated worker failures.
     given_up: Vec<Chunk>,
-    /// For how long it was worked on.
+    /// The total time spent computing.
     spent: Duration,
 }
 
 impl Board {
-    /// A matrix of which nothing has been counted.
+    /// Creates the work queue for `matrix`, with no results yet.
     pub fn new(matrix: Matrix) -> Self {
         let (figures, waiting) = (Figures::new(&matrix), matrix.chunks().into());
         Self {
@@ -50,17 +52,17 @@ impl Board {
         }
     }
 
-    /// What is counted.
+    /// Returns the matrix being computed.
     pub fn matrix(&self) -> &Matrix {
         &self.matrix
     }
 
-    /// What has been counted.
+    /// Returns the results so far.
     pub fn figures(&self) -> &Figures {
         &self.figures
     }
 
-    /// The next piece of work, which this worker does from now on; `None` if none is left.
+    /// Assigns the next chunk of work to `worker` and returns it, or returns `None` if none is left.
     pub fn take(&mut self, worker: u32) -> Option<Chunk> {
         let chunk = self.waiting.pop_front()?;
         self.release(worker);
@@ -68,21 +70,21 @@ impl Board {
         Some(chunk)
     }
 
-    /// A worker has done its work. What nobody was asked for is not counted.
+    /// Records a worker's result. Ignored if the worker has no assigned chunk.
     pub fn done(&mut self, worker: u32, tally: &Tally) {
         if let Some(chunk) = self.release(worker) {
             self.figures.add(chunk.cell, tally);
         }
     }
 
-    /// A worker was stopped on purpose: its work is the next to be done.
+    /// Returns the chunk of a deliberately stopped worker to the front of the queue.
     pub fn put_back(&mut self, worker: u32) {
         if let Some(chunk) = self.release(worker) {
             self.waiting.push_front(chunk);
         }
     }
 
-    /// A worker is no more. Its work is done again, unless it was lost too often.
+    /// Handles the death of a worker by requeuing its chunk, unless that chunk has been lost too often.
     pub fn lost(&mut self, worker: u32) {
         let Some(chunk) = self.release(worker) else { return };
         let lost = (chunk.cell, chunk.seeds.start);
@@ -94,30 +96,30 @@ impl Board {
         }
     }
 
-    /// Takes a worker's chunk from it.
+    /// Removes and returns the chunk assigned to `worker`.
     fn release(&mut self, worker: u32) -> Option<Chunk> {
         let place = self.taken.iter().position(|(own, _)| *own == worker)?;
         Some(self.taken.swap_remove(place).1)
     }
 
-    /// It was worked on for so long.
+    /// Adds `time` to the total time spent computing.
     pub fn spend(&mut self, time: Duration) {
         self.spent = self.spent + time;
     }
 
-    /// Whether nothing is left to be done or waited for.
+    /// Returns whether no work is queued or in progress.
     pub fn is_done(&self) -> bool {
         self.waiting.is_empty() && self.taken.is_empty()
     }
 
-    /// How many runs are to be counted in all, those that were given up left out.
+    /// Returns the total number of runs to compute, excluding abandoned ones.
     pub fn runs(&self) -> u64 {
         let lost: u64 = self.given_up.iter().map(|chunk| chunk.seeds.end - chunk.seeds.start).sum();
         self.matrix.runs() - lost
     }
 
-    /// Has each cell counted with so many runs. With more than before, what was counted stays; with fewer, all is
-    /// counted anew.
+    /// Sets the number of runs per cell. Increasing it keeps the existing results, and decreasing it starts
+    /// over.
     pub fn resize(&mut self, runs: u64) {
         let (start, end) = (self.matrix.seeds.start, self.matrix.seeds.end);
         let mut matrix = self.matrix.clone();
@@ -133,7 +135,7 @@ impl Board {
         self.matrix.seeds = start..start + runs;
     }
 
-    /// How far it is, in words, with so many workers at it.
+    /// Describes the progress, given the number of active workers.
     pub fn progress(&self, workers: usize) -> String {
         let (done, all) = (self.figures.runs(), self.runs());
         let mut says = say!("board.of-runs", done = thousands(done), all = thousands(all));
@@ -156,7 +158,7 @@ impl Board {
     }
 }
 
-/// A length of time as one says it of waiting.
+/// Formats a waiting time in whole seconds, or in minutes above 90 seconds.
 fn seconds(time: Duration) -> String {
     match time.0.div_ceil(1_000_000_000) {
         0..=90 => format!("{} s", time.0.div_ceil(1_000_000_000)),
@@ -179,7 +181,7 @@ mod tests {
         Matrix { rows: rows.expect("a row"), columns, seeds: 0..runs }
     }
 
-    /// Has worker 7 do all that is left.
+    /// Completes all remaining work with a single worker.
     fn finish(board: &mut Board) {
         let mut worker = Worker::default();
         while let Some(chunk) = board.take(7) {
@@ -204,7 +206,7 @@ mod tests {
         board.lost(1);
         board.put_back(2);
         assert!(!board.is_done());
-        // What a worker says that is thought lost does not count twice.
+        // A late result from a worker presumed dead must not be counted twice.
         let mut late = Tally::default();
         late.add(Seed(0), Verdict::Holds);
         board.done(1, &late);
@@ -218,7 +220,7 @@ mod tests {
     #[test]
     fn work_that_stops_every_worker_is_given_up_and_said() {
         let mut board = Board::new(matrix(4));
-        // The first figures come of two runs; those are what is tried three times.
+        // The first chunk has two runs, and is attempted three times.
         for worker in 0..3 {
             assert_eq!(
                 board.take(worker).map(|chunk| (chunk.cell, chunk.seeds)),

@@ -1,6 +1,7 @@
-//! The cells of a scene's board, as far as their runs have been counted.
+//! The cell contents of a scene's board (a table of settings), based on the runs completed so far.
 //!
-//! A tick is always the good outcome, and a count is always of failing runs. Must not know how a cell is drawn.
+//! A tick always means the good outcome, and a count always refers to failing runs. Must not depend on how a
+//! cell is drawn.
 
 use lightcone_course::explore::Tally;
 use lightcone_course::scenes::Evidence;
@@ -11,25 +12,26 @@ use lightcone_words::{say, translate};
 
 use super::{Board as Count, level};
 
-/// What a cell says.
+/// The contents of a cell in a table of settings.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Measured {
-    /// Its verdicts, each with a count where the runs differ: `("✗ disagree", "in 3 of 30 runs")`.
+    /// The cell's verdicts, each with a failure count if only some runs failed:
+    /// `("✗ disagree", "in 3 of 30 runs")`.
     pub figures: Vec<(String, String)>,
-    /// How much of what should be kept was kept, in the worst of its figures.
+    /// The pass-rate category of the cell's worst verdict.
     pub level: Level,
-    /// The first run that broke something.
+    /// The seed of the first run that violated a claim.
     pub broken: Option<Seed>,
 }
 
-/// What a cell of the board says, as far as its runs have been counted.
+/// Returns the contents of a table cell, based on the runs completed so far.
 pub fn measured(board: &Board, count: &Count, row: usize, column: usize) -> Measured {
     let mut cell = Measured::default();
     let counted = |column: usize, claim: &str| {
         let place = count.matrix().row_of(row, column, claim)?;
         Some(count.figures().tally(place)).filter(|tally| tally.runs() > 0)
     };
-    // The place of the last claim's figure, if that is a tick.
+    // The index of the most recent claim's verdict, if that verdict is a tick.
     let mut tick: Option<usize> = None;
     for ask in board.asks(column) {
         let tally = ask.claim(board).and_then(|claim| counted(column, claim.id));
@@ -56,9 +58,9 @@ pub fn measured(board: &Board, count: &Count, row: usize, column: usize) -> Meas
             }
             (Ask::Breaks(_, words) | Ask::Holds(_, words), Some(tally)) => {
                 let is_bad = matches!(ask, Ask::Breaks(..));
-                // A run that ends undecided has broken nothing, but has not achieved anything either.
+                // An undecided run has violated nothing, but has not achieved anything either.
                 let failed = tally.broken + if is_bad { 0 } else { tally.undecided };
-                // One run proves a cross, but an early tick could still turn into one.
+                // One failing run justifies a cross, but a tick must wait for all runs.
                 if failed == 0 && tally.runs() < board.runs && !count.is_done() {
                     continue;
                 }
@@ -74,7 +76,8 @@ pub fn measured(board: &Board, count: &Count, row: usize, column: usize) -> Meas
     cell
 }
 
-/// A sign and a word, and the count of failures if only some runs failed. `is_bad` says which outcome `words` names.
+/// Formats a tick or cross with its label, and a failure count if only some runs failed. `is_bad` is whether
+/// `words` names the failing outcome.
 fn verdict(words: &str, is_bad: bool, tally: &Tally) -> (String, String) {
     let (failed, runs) = (tally.broken, tally.runs());
     let said = match words {
@@ -93,7 +96,7 @@ fn verdict(words: &str, is_bad: bool, tally: &Tally) -> (String, String) {
     (format!("{} {said}", if failed == 0 { '✓' } else { '✗' }), count)
 }
 
-/// What the cell's run of the scene's own seed says at its end.
+/// Runs a cell once with the scene's default seed, and applies `read` to the finished run.
 fn read_once(board: &Board, row: usize, column: usize, read: fn(&Evidence<'_>) -> String) -> String {
     let Ok(spec) = board.run(row, column) else { return String::new() };
     let mut engine = spec.start();

@@ -1,10 +1,10 @@
-//! The state that an ending keeps while it plays an earlier step for that step's picture.
+//! Saves a summary step's state while it replays an earlier step to obtain that step's picture.
 
 use lightcone_course::lesson::Moment;
 
 use super::{LessonState, Progress, Told};
 
-/// The ending's own place, and what playing the earlier step must not change.
+/// The state to restore after a summary step has replayed an earlier step.
 pub(crate) struct Flashback {
     step: usize,
     progress: Progress,
@@ -13,7 +13,7 @@ pub(crate) struct Flashback {
 }
 
 impl LessonState {
-    /// From now on a step runs to its answer at once, also in the Lab.
+    /// Saves the current state, and makes steps run to their answers without animation, even in the Lab.
     pub(in crate::lesson) fn begin_flashback(&mut self) -> Flashback {
         let guide = &mut self.guide;
         Flashback {
@@ -24,7 +24,8 @@ impl LessonState {
         }
     }
 
-    /// Returns to the ending. The frame, the camera and the deciding event stay, and `moment` says how to look at the run.
+    /// Returns to the summary step, keeping the replayed step's time window, camera and deciding event.
+    /// `moment` provides the view settings.
     pub(in crate::lesson) fn end_flashback(&mut self, own: Flashback, moment: Option<Moment>) {
         let guide = &mut self.guide;
         Flashback {

@@ -8,14 +8,14 @@ use lightcone_engine::sim::Position;
 use super::{LessonState, Stop, Told};
 use crate::View;
 
-/// What was on screen before a counterexample.
+/// A step's state, saved while a counterexample is shown in its place.
 pub(crate) struct Interrupted {
     pub run: RunSpec,
     pub at: Position,
     pub view: View,
-    /// The counterexample.
+    /// The run of the counterexample.
     pub by: RunSpec,
-    /// Whether it is one that the step asks for.
+    /// Whether the counterexample solves the step's search task.
     pub solves_task: bool,
     told: Told,
     frame: Option<(TrueTime, TrueTime)>,
@@ -29,7 +29,7 @@ impl LessonState {
         self.guide.interrupted.as_deref()
     }
 
-    /// Keeps the step's state, with the run, position and view that it shows.
+    /// Saves the step's state, run, position and view before the counterexample `by` is shown.
     pub(crate) fn interrupt(&mut self, run: RunSpec, at: Position, view: View, by: RunSpec) {
         let guide = &mut self.guide;
         let (told, tried) = (guide.told.clone(), guide.tried.clone());
@@ -38,7 +38,7 @@ impl LessonState {
         guide.interrupted = Some(Box::new(kept));
     }
 
-    /// Tells the answer of a search task, with the numbers of the counterexample.
+    /// Marks the search task as solved, and fills in the step's result texts from the counterexample.
     pub(crate) fn solve_search(&mut self, evidence: &Evidence<'_>) {
         if let Some(interrupted) = &mut self.guide.interrupted {
             interrupted.solves_task = true;

@@ -1,4 +1,4 @@
-//! What [`Guide`] tells of the present step.
+//! Accessors of [`Guide`] for the current step.
 
 use std::sync::Arc;
 
@@ -9,7 +9,7 @@ use crate::lesson::beats::Beats;
 use crate::lesson::kinds::{self, Kind};
 
 impl Guide {
-    /// The present step, or the beat that stands in for it.
+    /// Returns the current step, or the introductory beat that is shown in its place.
     pub(super) fn shown(&self) -> Option<&StagedStep> {
         let beat = self.beat.place.and_then(|place| self.beats().get(place));
         beat.map(|beat| &beat.staged).or_else(|| self.steps.get(self.step))
@@ -19,18 +19,18 @@ impl Guide {
         if self.is_in_beats() { Arc::new(Beats) } else { kinds::of(self.shown()) }
     }
 
-    /// The step that is shown.
+    /// Returns the current step.
     pub fn present(&self) -> Option<&Step> {
         Some(&self.shown()?.step)
     }
 
-    /// The kind of the step that is shown.
+    /// Returns the kind of the current step.
     #[doc(hidden)]
     pub fn kind(&self) -> StepKind {
         self.shown().map_or(StepKind::Text, |step| step.kind)
     }
 
-    /// How the step that is shown is staged.
+    /// Returns the presentation options of the current step.
     pub fn staging(&self) -> Option<&Staging> {
         Some(&self.shown()?.staging)
     }
@@ -39,50 +39,52 @@ impl Guide {
         Some(&self.steps.get(step)?.staging)
     }
 
-    /// Whether the step that is shown is an ending on an earlier step's picture.
+    /// Returns whether the current step is a summary that reuses an earlier step's picture.
     #[doc(hidden)]
     pub fn is_ending(&self) -> bool {
         self.staging().is_some_and(|staging| staging.ends_on.is_some())
     }
 
-    /// The moment whose picture a step shows: its own, that of the step that it ends on, or the last one before it.
+    /// Returns the `Moment` that provides a step's picture: its own, that of its `ends on` step, or that of
+    /// the closest earlier step with one.
     pub(in crate::lesson) fn moment_of(&self, step: usize) -> Option<&Moment> {
         let last = self.steps.get(step).and_then(|it| it.staging.ends_on).unwrap_or(step);
         self.steps.iter().take(last + 1).rev().find_map(|staged| staged.step.moment.as_ref())
     }
 
-    /// The ids of the lesson's steps; none until its text has come.
+    /// Returns the IDs of the lesson's steps. Empty until the lesson has loaded.
     pub fn ids(&self) -> &StepIds {
         &self.ids
     }
 
-    /// The id of the step that is shown.
+    /// Returns the ID of the current step.
     pub fn step_id(&self) -> &str {
         self.ids.all().get(self.step).map_or(lightcone_course::lesson::FIRST_STEP, String::as_str)
     }
 
-    /// Whether this is the free cluster, and no lesson.
+    /// Returns whether this is the free-play cluster instead of an actual lesson.
     pub fn is_cluster(&self) -> bool {
         self.is_cluster
     }
 
-    /// Whether the step wants an answer.
+    /// Returns whether the current step is a multiple-choice question.
     pub fn asks(&self) -> bool {
         self.present().is_some_and(|step| !step.choices.is_empty())
     }
 
-    /// Whether the step is answered in the picture. If its right answer has no ring, the rings only select their events.
+    /// Returns whether the step is answered by picking an event in the picture. If the correct answer is not
+    /// an event, picking only selects.
     pub(crate) fn is_picked(&self) -> bool {
         let moment = self.present().and_then(|step| step.moment.as_ref());
         moment.is_some_and(|moment| self.right_choice().unwrap_or(0) < moment.picks.len())
     }
 
-    /// The lesson of this id, if its text has come.
+    /// Returns the lesson `id` if it is the current lesson and has loaded.
     pub fn lesson(&self, id: &str) -> Option<&Arc<Lesson>> {
         self.lesson.as_ref().filter(|_| self.id == Some(id)).map(|(_, lesson)| lesson)
     }
 
-    /// The figure that is the picture of the step that is shown, if one is.
+    /// Returns the current step's static figure, if it has one.
     pub fn figure(&self) -> Option<&Arc<Figure>> {
         self.shown()?.figure.as_ref()
     }

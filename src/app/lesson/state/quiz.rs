@@ -1,6 +1,7 @@
-//! A quiz about a run, judged by the trace's causal order.
+//! A quiz about a run, graded using the trace's causal order.
 //!
-//! While a question is open, the view hides what would answer it. The view is restored when the quiz ends.
+//! While a question is open, the view hides anything that would reveal the answer. The view is restored when
+//! the quiz ends.
 
 use lightcone_analysis::Causality;
 use lightcone_analysis::quiz::{Kind, Question};
@@ -10,41 +11,42 @@ use super::LessonState;
 use crate::session::Session;
 use crate::view::{Selection, View, ViewAs};
 
-/// How often another question is drawn in place of one that was asked already, and how far apart their numbers are.
+/// Maximum number of attempts to generate a question that has not been asked yet, and the seed offset between
+/// attempts.
 const TRIES: u64 = 30;
 const AGAIN: u64 = 1_000_003;
 
-/// A quiz that is under way.
+/// A quiz in progress.
 #[derive(Clone, Debug)]
 pub struct Quiz {
     kinds: Vec<Kind>,
-    /// Which of them is asked.
+    /// The index of the current question in `kinds`.
     at: usize,
-    /// Grows with each quiz, so that the next one asks something else.
+    /// The seed for generating questions. It increases with each quiz, so that quizzes differ.
     nth: u64,
     question: Question,
-    /// What was asked before it.
+    /// The questions already asked in this quiz.
     asked: Vec<Question>,
     given: Option<usize>,
-    /// How many answers were right.
+    /// The number of correct answers so far.
     right: usize,
-    /// How the run was looked at before.
+    /// The view to restore when the quiz ends.
     before: View,
 }
 
 impl LessonState {
-    /// The question on screen, and the answer that was given.
+    /// Returns the current quiz question and the index of the learner's answer, if any.
     pub(crate) fn question(&self) -> Option<(&Question, Option<usize>)> {
         self.quiz.as_ref().map(|quiz| (&quiz.question, quiz.given))
     }
 
-    /// The number of the question, how many there are, and how many answers were right.
+    /// Returns the index of the current question, the number of questions and the number of correct answers.
     pub(crate) fn quiz_score(&self) -> (usize, usize, usize) {
         self.quiz.as_ref().map_or((0, 0, 0), |quiz| (quiz.at, quiz.kinds.len(), quiz.right))
     }
 
-    /// Asks the next question, or begins a quiz of these kinds. With no question left, the quiz ends, and the error has the
-    /// numbers of right answers and of questions.
+    /// Asks the next question, starting a quiz with the given `kinds` if none is in progress. When no
+    /// question is left, ends the quiz and returns `Err((correct answers, questions))`.
     pub(crate) fn next_question(
         &mut self,
         kinds: Vec<Kind>,
@@ -58,7 +60,8 @@ impl LessonState {
                 (quiz.kinds, quiz.at + 1, quiz.nth, quiz.right, quiz.before, quiz.asked)
             }
             None => {
-                // A run may have no message that a cut could cross, or a single lane in sight.
+                // Skip kinds that do not apply: a run may have no message for a cut to cross, or only one
+                // visible lane.
                 let asks = |kind: &Kind| {
                     Question::draw(*kind, session.trace(), session.causality(), seen, 0).is_some()
                 };
@@ -72,7 +75,7 @@ impl LessonState {
                 let nth = nth + at as u64 + again * AGAIN;
                 Question::draw(kinds[at], session.trace(), session.causality(), seen, nth)
             };
-            // Nothing is asked twice, as long as there is something else.
+            // Avoid repeating a question if there is an alternative.
             let fresh = (0..TRIES).filter_map(draw).find(|it| !asked.iter().any(|other| it.is_same(other)));
             Some((at, fresh.or_else(|| draw(0))?))
         });
@@ -94,7 +97,8 @@ impl LessonState {
         Ok(())
     }
 
-    /// Gives an answer and selects its proof. Returns whether the answer was taken.
+    /// Records answer `nth` and selects the events that show the correct answer. Returns whether the answer
+    /// was accepted.
     pub(crate) fn answer_question(&mut self, nth: usize, causality: &Causality, view: &mut View) -> bool {
         let Some(quiz) = self.quiz.as_mut().filter(|quiz| quiz.given.is_none()) else { return false };
         if nth >= quiz.question.answers() {
@@ -113,7 +117,7 @@ impl LessonState {
         true
     }
 
-    /// Ends the quiz, if there is one: the run is looked at as before.
+    /// Ends the quiz, if there is one, and restores the previous view.
     pub(crate) fn end_quiz(&mut self, view: &mut View) {
         if let Some(quiz) = self.quiz.take() {
             self.quizzes += 1;

@@ -1,4 +1,4 @@
-//! What the lesson's file asks of the stage at present. In the Lab it asks nothing.
+//! The display options that the lesson file sets for the current step. They do not apply in the Lab.
 
 use lightcone_analysis::instrument::InstrumentKind;
 use lightcone_course::lesson::beats::Beat;
@@ -16,12 +16,12 @@ impl Guide {
         self.staging().filter(|_| self.is_shown)
     }
 
-    /// The beats of the present step.
+    /// Returns the current step's beats (introductory animations).
     pub fn beats(&self) -> &[Beat] {
         self.steps.get(self.step).map_or(&[], |step| &step.staging.beats)
     }
 
-    /// Whether a beat stands in for the step.
+    /// Returns whether an introductory beat is shown in place of the step.
     pub fn is_in_beats(&self) -> bool {
         self.beat.place.is_some()
     }
@@ -32,22 +32,23 @@ impl Guide {
             && self.steps.get(step).is_some_and(|step| !step.staging.beats.is_empty())
     }
 
-    /// The nodes, rows and parts that the picture leaves out, by their ids.
+    /// Returns the IDs of the nodes, card rows and other parts that are hidden from the picture.
     pub fn absent(&self) -> &[String] {
         self.guided_staging().map_or(&[], |staging| &staging.absent)
     }
 
-    /// Whether the lanes stand below an instrument or a chart.
+    /// Returns whether the lanes are shown below the step's instrument or chart.
     pub fn has_strip(&self) -> bool {
         self.guided_staging().is_none_or(|staging| staging.has_strip)
     }
 
-    /// The range to which the step narrows a dial.
+    /// Returns the range to which the current step restricts `dial`, if any.
     pub fn range(&self, dial: &str) -> Option<&DialRange> {
         self.guided_staging()?.ranges.iter().find(|range| range.dial == dial)
     }
 
-    /// While a result has yet to be shown, the message that shows it: a playback's at once, and the right answer's by its run.
+    /// Returns the message that shows a pending result, either by skipping playback or by playing the correct
+    /// answer's run. Returns `None` if no result is pending.
     pub fn skip_to_result(&self) -> Option<Msg> {
         let is_wrong = self.corrected.is_none() && self.wrong_choice().is_some();
         match self.phase {
@@ -60,7 +61,8 @@ impl Guide {
         }
     }
 
-    /// Whether all rulers of the lesson are in seconds, because a step's window or moment needs them.
+    /// Returns whether all of the lesson's time axes use seconds, which they do if any step extends to one
+    /// second or more.
     pub(crate) fn is_in_seconds(&self) -> bool {
         let end = |moment: &Moment| match (moment.look.window, &moment.until) {
             (Some((_, end)), _) | (None, &Until::Time(end)) => Some(end),
@@ -70,7 +72,8 @@ impl Guide {
         self.is_shown && ends.any(|end| end.since_epoch() >= Duration::secs(1))
     }
 
-    /// Whether time runs rightwards even on a phone, because it does so in another picture of the lesson.
+    /// Returns whether time runs left to right even on a phone, for consistency with another picture in the
+    /// lesson.
     pub fn is_time_rightwards(&self) -> bool {
         let is_rightwards = |staged: &StagedStep| {
             staged.staging.instrument.as_ref().is_some_and(|spec| {
@@ -79,7 +82,8 @@ impl Guide {
                 || staged.step.moment.as_ref().is_some_and(|moment| moment.look.chart.is_some())
         };
         let beats = self.steps.iter().flat_map(|step| step.staging.beats.iter()).map(|beat| &beat.staged);
-        // Lanes that the learner has chosen in place of the step's own picture take the direction with more room.
+        // If the learner switched from the step's own picture to the lanes, they use whichever direction has
+        // more space.
         let has_lanes =
             self.staging().is_some_and(|staging| staging.instrument.is_none() && !staging.is_world)
                 && self
