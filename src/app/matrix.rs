@@ -162,13 +162,13 @@ mod tests {
     }
 
     #[test]
-    fn nothing_is_rounded_to_all_or_to_nothing() {
+    fn percentages_never_round_to_zero_or_one_hundred() {
         assert_eq!([tally(9_999, 1), tally(1, 9_999)].map(|tally| text(&tally)), ["99.9 %", "0.1 %"]);
         assert_eq!([tally(9, 0), tally(0, 9), tally(0, 0)].map(|tally| text(&tally)), ["100 %", "0 %", "…"]);
     }
 
     #[test]
-    fn levels_go_by_the_share() {
+    fn level_depends_on_the_fraction_of_passing_runs() {
         let counts = [(0, 0), (5, 0), (99, 1), (90, 10), (89, 11), (1, 99), (0, 5)];
         let levels = counts.map(|(held, broken)| level(&tally(held, broken)));
         use Level::{All, Most, None, Part, Unknown};
@@ -176,7 +176,7 @@ mod tests {
     }
 
     #[test]
-    fn a_cell_is_called_by_its_place_and_what_was_counted() {
+    fn cell_name_gives_row_column_and_results() {
         let rows = Row::read("letters | Letters: answered | crossed-letters both-answered").expect("a row");
         let columns = vec![Column { faults: vec!["reliable", "crashes"] }];
         let matrix = Matrix { rows, columns, seeds: 0..100 };

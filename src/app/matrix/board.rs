@@ -218,7 +218,7 @@ mod tests {
     }
 
     #[test]
-    fn work_that_stops_every_worker_is_given_up_and_said() {
+    fn chunk_that_kills_every_worker_is_abandoned_and_reported() {
         let mut board = Board::new(matrix(4));
         // The first chunk has two runs, and is attempted three times.
         for worker in 0..3 {
@@ -235,7 +235,7 @@ mod tests {
     }
 
     #[test]
-    fn more_runs_go_on_from_what_was_counted_and_fewer_begin_anew() {
+    fn adding_runs_keeps_results_and_removing_runs_restarts() {
         let mut board = Board::new(matrix(30));
         finish(&mut board);
         board.resize(200);
@@ -251,7 +251,7 @@ mod tests {
     }
 
     #[test]
-    fn progress_is_said_with_an_estimate() {
+    fn progress_text_estimates_the_remaining_time() {
         let mut board = Board::new(matrix(1_000));
         assert_eq!(board.progress(0), "");
         assert_eq!(board.progress(2), "0 of 2,000 runs");

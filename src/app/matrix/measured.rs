@@ -112,7 +112,7 @@ mod tests {
     use lightcone_course::scenes::board;
 
     #[test]
-    fn a_tick_is_good_and_a_count_is_of_failures_whichever_outcome_is_named() {
+    fn tick_means_success_and_counts_refer_to_failures() {
         for (words, is_bad, broken, said, count) in [
             ("", true, 0, "✓ yes", ""),
             ("", false, 0, "✓ yes", ""),
