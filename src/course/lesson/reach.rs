@@ -1,4 +1,4 @@
-//! Runs a scene up to the moment that a lesson names. Must not know what the lesson says of it.
+//! Executes a run up to a lesson step's stopping point. Must not depend on the lesson's text.
 
 use lightcone_engine::base::{EventId, TrueTime};
 use lightcone_engine::sim::{Engine, Trace};
@@ -8,41 +8,42 @@ use super::{Fact, Moment, Until};
 use crate::scenes::by_hand::has_act_due;
 use crate::scenes::{Evidence, RunSpec, Verdict};
 
-/// A run that has come to a moment.
+/// A run that has reached a lesson step's stopping point.
 pub struct Reached {
-    /// The run, which stands right behind the deciding turn.
+    /// The engine, paused just after the turn that met the stopping condition.
     pub engine: Engine,
-    /// The event that decides, if one does.
+    /// The event that met the stopping condition, if there is a specific one.
     pub event: Option<EventId>,
-    /// Whether the run is over.
+    /// Whether the run has ended.
     pub is_over: bool,
 }
 
 impl Reached {
-    /// The run as claims and measures see it.
+    /// Returns the run in the form on which claims and measures are evaluated.
     pub fn evidence<'a>(&'a self, moment: &'a Moment) -> Evidence<'a> {
         Evidence::new(&self.engine, &moment.run, self.is_over)
     }
 }
 
 impl Moment {
-    /// The run at the moment that decides the step; `None` if it never comes there.
+    /// Executes the step's run up to its stopping point. Returns `None` if that point is never reached.
     pub fn reach(&self) -> Option<Reached> {
         self.until.reach(&self.run)
     }
 
-    /// The events that the answer rests on, as far as a run has them.
+    /// Returns the events in `trace` that the step's assertions refer to.
     pub fn named(&self, trace: &Trace) -> Vec<EventId> {
         self.shows.iter().flat_map(|fact| fact.events(trace)).collect()
     }
 
-    /// The step's run of the lesson's own mend, if the goal is to mend a program.
+    /// Returns the run of the lesson's reference fix, if the step's goal is to fix a program.
     #[doc(hidden)]
     pub fn own_mend(&self) -> Option<&RunSpec> {
         self.solution.as_ref().filter(|_| self.shows.iter().any(|fact| matches!(fact, Fact::Mended(_))))
     }
 
-    /// The first fact with `if` that is false for a text: its place among those facts, and its run of the text.
+    /// Finds the first conditional (`if`) assertion that the program `text` fails. Returns its index among
+    /// the conditional assertions, and the failing run.
     #[doc(hidden)]
     pub fn refuting_fact(&self, text: &str) -> Option<(usize, RunSpec)> {
         let of_other_runs = self.shows.iter().filter_map(|fact| match fact {
@@ -56,7 +57,7 @@ impl Moment {
         })
     }
 
-    /// The run where it stands while the step asks.
+    /// Executes the run up to the point shown while the step's question is asked.
     pub fn reach_question(&self) -> Option<Reached> {
         let run = self.before.as_ref().unwrap_or(&self.run);
         match &self.asked_at {
@@ -67,12 +68,13 @@ impl Moment {
 }
 
 impl Until {
-    /// Its instant in a run that has come there. A time may lie between two turns.
+    /// Returns the time of this stopping point in a run that has reached it. For `Until::Time`, it may lie
+    /// between two turns.
     pub(super) fn instant(&self, reached: &Reached) -> TrueTime {
         if let Self::Time(time) = self { *time } else { reached.engine.now() }
     }
 
-    /// A run of this that has just come so far; `None` if it never does.
+    /// Executes `run` up to this stopping point. Returns `None` if the point is never reached.
     pub fn reach(&self, run: &RunSpec) -> Option<Reached> {
         let mut engine = run.start();
         match self {
@@ -85,7 +87,8 @@ impl Until {
                 while !is_over && is_due(&mut engine, *time) {
                     is_over = engine.step().is_err();
                 }
-                // What was due was a hop, or a timer that had been called off, and the turn behind it comes too late.
+                // The entry that was due was a network hop or a cancelled timer, so the engine overshot.
+                // Replay without the last turn.
                 if !is_over && engine.now() > *time {
                     let turns = engine.turns() - 1;
                     engine = run.start();
@@ -100,7 +103,8 @@ impl Until {
     }
 }
 
-/// Carries out the timed acts that are due, and says whether anything else is by an instant.
+/// Applies the timed interventions that are due, and returns whether anything else is scheduled by the time
+/// `by`.
 pub(super) fn is_due(engine: &mut Engine, by: TrueTime) -> bool {
     while has_act_due(engine) && engine.follow_tape().is_ok() {}
     engine.next_at().is_some_and(|at| at <= by)
@@ -130,11 +134,11 @@ fn to_event(mut engine: Engine, pick: &Pick) -> Option<Reached> {
     }
 }
 
-/// A claim reads the whole run, so it is asked after many turns at a time, and after each only in the stretch in which
-/// it is decided.
+/// Runs until `claim` gets the wanted verdict. A check reads the whole trace, so the claim is checked in
+/// large strides, and turn by turn only within the deciding stride.
 fn to_verdict(mut engine: Engine, run: &RunSpec, claim: &str, holds: bool) -> Option<Reached> {
     const STRIDE: usize = 64;
-    // A copy of a long run costs as much as several strides.
+    // Checkpoint rarely, because cloning a long run costs as much as several strides.
     const COPIED_EVERY: usize = 16;
     let claim = run.scene.claim(claim)?;
     let decided = |engine: &Engine, is_over: bool| match (claim.check)(&Evidence::new(engine, run, is_over)) {
@@ -142,7 +146,8 @@ fn to_verdict(mut engine: Engine, run: &RunSpec, claim: &str, holds: bool) -> Op
         Verdict::Broken(event) if !holds => Some(event),
         Verdict::Holds | Verdict::Broken(_) | Verdict::Undecided => None,
     };
-    // What holds before anything has happened, such as "nobody pays twice", has held only when the run is over.
+    // A safety claim such as "nobody pays twice" holds trivially at the start, so it counts only at the end
+    // of the run.
     if holds && decided(&engine, false).is_some() {
         while engine.step().is_ok() {}
         let event = decided(&engine, true)?;
@@ -154,7 +159,7 @@ fn to_verdict(mut engine: Engine, run: &RunSpec, claim: &str, holds: bool) -> Op
         let is_over = (0..STRIDE).any(|_| ahead.step().is_err());
         if let Some(event) = decided(&ahead, is_over) {
             if is_over && decided(&ahead, false).is_none() {
-                // It is the end that decides it.
+                // The claim is decided only by the run ending.
                 return Some(Reached { engine: ahead, event, is_over });
             }
             while engine.turns() < undecided && engine.step().is_ok() {}

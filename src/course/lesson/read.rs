@@ -1,4 +1,4 @@
-//! Reads a lesson's Markdown into its steps.
+//! Parses a lesson's Markdown into steps.
 
 mod answers;
 mod challenge;
@@ -24,8 +24,9 @@ use super::{
 };
 use crate::scenes::{self, RunSpec, Scene, sandbox};
 
-/// Reads a lesson as far as it can be read, and lists its mistakes by line. A step may lack lines, or be left out. `scene` is given
-/// where the lesson is that scene's own, whatever its `name`.
+/// Parses as much of a lesson as possible, and returns it with its errors sorted by line. Invalid lines or
+/// whole steps may be omitted. If `scene` is given, the lesson takes that scene and its ID, regardless of the
+/// file's `name`.
 pub(super) fn lesson(
     name: &str,
     text: &str,
@@ -35,7 +36,8 @@ pub(super) fn lesson(
     let mut staged = StagedLesson::from(Lesson { title: String::new(), steps: Vec::new() });
     staged.id = scene.map_or_else(|| id_of(name), |scene| scene.id);
     let text = &with_plain_indents(text);
-    // `sandbox.md` has another id, and still runs the scene of its name.
+    // The name `sandbox` is reserved, so `sandbox.md` gets a different ID, but it still runs the sandbox
+    // scene.
     let own =
         || scenes::find(staged.id).or((staged.id == id_of(sandbox::SCENE.id)).then_some(&sandbox::SCENE));
     let mut source = Source { text, scene: scene.or_else(own), figures, mistakes: RefCell::default() };
@@ -46,18 +48,18 @@ pub(super) fn lesson(
 
 struct Source<'t> {
     text: &'t str,
-    /// `None` for a lesson of figures alone.
+    /// The lesson's default scene, or `None` for a lesson that has only figures.
     scene: Option<&'static Scene>,
     figures: ReadFigure<'t>,
     mistakes: RefCell<Vec<Problem>>,
 }
 
-/// What a step hands on to those that have no run or figure of their own.
+/// The state that a step passes on to later steps that have no run or figure of their own.
 struct Shown {
     reader: Reader,
     staging: Staging,
     figure: Option<Arc<Figure>>,
-    /// The sandbox's own run of the lesson's program, as it stands by now.
+    /// The default sandbox run of the lesson's program, with all changes so far applied.
     program: Option<RunSpec>,
 }
 
@@ -66,7 +68,7 @@ impl Source<'_> {
         Problem::error(self.line(at), what.to_owned())
     }
 
-    /// Keeps a mistake after which reading goes on.
+    /// Records an error from which parsing can recover.
     fn note(&self, mistake: Problem) {
         let mut all = self.mistakes.borrow_mut();
         let place = all.partition_point(|it| it.line <= mistake.line);
@@ -123,7 +125,7 @@ impl Source<'_> {
         }
         if self.scene.is_none() && is_whole && staged.staging.iter().all(|staging| staging.problem.is_none())
         {
-            // There is no run to show before the first figure.
+            // There is no run to show, so the steps before the first figure show that figure.
             let first = staged.figures.iter().flatten().next().ok_or_else(|| self.no_scene(0))?;
             let bare = Arc::new(Figure { clock: None, select: None, ..Figure::clone(first) });
             for figure in staged.figures.iter_mut().take_while(|figure| figure.is_none()) {
@@ -133,8 +135,8 @@ impl Source<'_> {
         Ok(())
     }
 
-    /// The lesson's scene is the one below its title, or else that of its id, or else the sandbox if it has a program, or else
-    /// the first that a step names.
+    /// Determines the lesson's scene. In order of priority, that is the scene named below the title, the one
+    /// matching the lesson's ID, the sandbox if there is a program, or the first that a step names.
     fn find_scene(&mut self, rest: &mut &[Piece<'_>]) -> Result<(), Problem> {
         let named = |text: &str| {
             let lines = block::lines(text).ok()?;
@@ -176,7 +178,7 @@ impl Source<'_> {
             let heading = inline(&heading[1..heading.len() - 1]);
             let mut source = StepSource { heading: self.line(at), ..StepSource::default() };
             let split = self.or_note(ids::split(&heading, &own_ids).map_err(|why| self.bad(at, &why)));
-            // A number would draw the linter's warning of a missing id too.
+            // A plain number as the fallback would also trigger the linter's warning about a missing ID.
             let (heading, id) = split.unwrap_or_else(|| (&heading, format!("step-{}", own_ids.len() + 1)));
             if section.iter().any(|piece| is_fenced("problem", piece)) {
                 if let Some((step, spec)) =
@@ -205,9 +207,10 @@ impl Source<'_> {
             else {
                 continue;
             };
-            // The switches stay in sight, and what is said of them until a later step says it otherwise.
+            // Later steps inherit each `flip` switch, and keep its text until one overrides it.
             if let Some(moment) = &mut step.moment {
-                // Their texts quote the nodes and numbers of one scene.
+                // The switches' texts refer to one scene's nodes and values, so discard them when the scene
+                // changes.
                 if std::mem::replace(&mut scene_of_flips, moment.run.scene.id) != moment.run.scene.id {
                     flips.clear();
                 }
@@ -224,7 +227,7 @@ impl Source<'_> {
             let ends_on =
                 source.ends_on.as_ref().filter(|_| step.moment.is_none() && step.choices.is_empty());
             let place = ends_on.and_then(|(_, id)| own_ids.iter().position(|own| own == id));
-            // With a wrong id the lesson still opens, and the linter reports it.
+            // Ignore an unknown ID, so that the lesson still opens. The linter reports it.
             if let Some(place) = place.filter(|place| staged.has_picture(*place)) {
                 (shown.staging, shown.figure) = (staged.ending_on(place), staged.figures[place].clone());
                 let named = staged.lesson.steps[place].moment.as_ref().zip(source.board.as_ref());
@@ -238,7 +241,7 @@ impl Source<'_> {
         staged.ids = StepIds::new(staged.id, own_ids);
     }
 
-    /// A mistake in the block of code that begins at this byte.
+    /// Converts an error in the code block at the byte offset `at` into a diagnostic with a file line number.
     fn in_block(&self, at: usize, (below, why): Bad) -> Problem {
         Problem::error(self.line(at) + 1 + below, why)
     }

@@ -1,6 +1,7 @@
-//! Reads what a lesson says of one run: events, measures, facts, and the numbers within its texts.
+//! Parses a lesson's expressions about a run: event selectors, measures, assertions (facts) and the
+//! placeholders in texts.
 //!
-//! Must not know Markdown.
+//! Must not depend on Markdown.
 
 use std::cmp::Ordering;
 
@@ -17,16 +18,16 @@ use super::sanitize::{inline, marked};
 use super::settings::{assumption, find_dial, run};
 use crate::scenes::{RunSpec, Scene, figures};
 
-/// Reads events, measures and facts of one run.
+/// A parser for event selectors, measures and assertions, which resolves names against one run.
 pub(super) struct Reader {
-    /// `None` for a figure.
+    /// The run that expressions refer to, or `None` if they refer to a static figure.
     run: Option<RunSpec>,
     pub(super) names: Names,
-    /// The step's twins, of which a `shows` line may speak.
+    /// The step's comparison run, which `in the twin` assertions refer to, if it has one.
     pub(super) twins: Option<std::sync::Arc<super::aids::Twins>>,
 }
 
-/// A word, or a text in quotes.
+/// A token of a lesson expression: a bare word or a quoted string.
 #[derive(Clone, Debug, PartialEq)]
 enum Token<'t> {
     Word(&'t str),
@@ -76,7 +77,8 @@ impl Reader {
         }
     }
 
-    /// `ID holds` or `ID breaks`.
+    /// Parses `ID holds` or `ID breaks` into the claim's ID and whether it holds. Returns `None` for text of
+    /// any other form.
     pub(super) fn verdict(&self, text: &str) -> Result<Option<(&'static str, bool)>, String> {
         match tokens(text)?[..] {
             [Token::Word(id), Token::Word("holds")] => Ok(Some((self.claim(id)?, true))),
@@ -93,7 +95,8 @@ impl Reader {
         if rest.is_empty() { Ok(pick) } else { Err(no_event(text)) }
     }
 
-    /// An event, such as `2nd send "burn 1" at G`. Without a number it is the first.
+    /// Consumes an event selector such as `2nd send "burn 1" at G` from `rest`. Without an ordinal, it
+    /// selects the first match.
     fn take_pick(&self, rest: &mut &[Token<'_>], text: &str) -> Result<Pick, String> {
         let mut pick = Pick { nth: Some(1), kind: None, label: String::new(), node: None };
         if let [Token::Word(word), after @ ..] = *rest
@@ -122,7 +125,7 @@ impl Reader {
         Ok(pick)
     }
 
-    /// `ASSUMPTION, what is said of it`.
+    /// Parses a `flip` value of the form `ASSUMPTION, explanation`.
     pub(super) fn flip(&self, text: &str) -> Result<(&'static str, Said), String> {
         let (id, says) = text.split_once(", ").ok_or_else(|| {
             format!("{text:?} says nothing of an assumption; write `reliable, a message is lost`")
@@ -130,12 +133,12 @@ impl Reader {
         Ok((assumption(id)?.id, self.sentence(says)?))
     }
 
-    /// A line of Markdown with numbers in it.
+    /// Parses a line of Markdown with `{measure}` placeholders into a template.
     pub(super) fn sentence(&self, text: &str) -> Result<Said, String> {
         self.said(&inline(&marked(text)))
     }
 
-    /// `NAME = MEASURE`.
+    /// Parses a named counter of the form `NAME = MEASURE`.
     pub(super) fn tally(&self, text: &str) -> Result<(String, Measure), String> {
         let (name, measure) = text
             .split_once(" = ")
@@ -143,7 +146,7 @@ impl Reader {
         Ok((name.trim().to_owned(), self.measure(measure.trim())?))
     }
 
-    /// `WORDS = EVENT`.
+    /// Parses an event annotation of the form `CAPTION = EVENT`.
     pub(super) fn ring(&self, text: &str) -> Result<(Pick, String), String> {
         let (says, event) = text.split_once(" = ").ok_or_else(|| {
             format!("{text:?} rings nothing; write `no second burn = 2nd receive \"burn 1\" at S`")
@@ -155,7 +158,7 @@ impl Reader {
         Ok((pick, says.trim().to_owned()))
     }
 
-    /// `EVENT turns DIAL`.
+    /// Parses a `drag` value of the form `EVENT turns DIAL`.
     pub(super) fn drag(&self, run: &RunSpec, text: &str) -> Result<(Pick, String), String> {
         let (event, dial) = text.split_once(" turns ").ok_or_else(|| {
             format!("{text:?} drags nothing; write `send at bob turns crossed-letters.later`")
@@ -261,13 +264,14 @@ impl Reader {
         Ok(Fact::Compare(self.measure(one)?, ways, self.measure(other)?))
     }
 
-    /// A text, already HTML, with measures in braces.
+    /// Parses HTML with `{measure}` placeholders into a template, failing at the first invalid placeholder.
     pub(super) fn said(&self, html: &str) -> Result<Said, String> {
         let (said, mistakes) = self.said_with_mistakes(html);
         mistakes.into_iter().next().map_or(Ok(said), Err)
     }
 
-    /// The text without the measures that cannot be read, and the mistake of each.
+    /// Parses HTML with `{measure}` placeholders. Returns the template without the invalid placeholders, and
+    /// an error for each of those.
     pub(super) fn said_with_mistakes(&self, html: &str) -> (Said, Vec<String>) {
         let (mut parts, mut mistakes) = (Vec::new(), Vec::new());
         let mut rest = html;
@@ -290,7 +294,7 @@ impl Reader {
     }
 }
 
-/// How two measures can compare, longest sign first.
+/// The comparison operators, longest first, each with the orderings that satisfy it.
 const WAYS: [(&str, &[Ordering]); 6] = [
     (" >= ", &[Ordering::Greater, Ordering::Equal]),
     (" <= ", &[Ordering::Less, Ordering::Equal]),
@@ -300,7 +304,7 @@ const WAYS: [(&str, &[Ordering]); 6] = [
     (" < ", &[Ordering::Less]),
 ];
 
-/// `1st`, `2nd` and so on, or `last`.
+/// Parses an ordinal such as `2nd` as `Some(Some(2))`, and `last` as `Some(None)`.
 fn ordinal(word: &str) -> Option<Option<u32>> {
     if word == "last" {
         return Some(None);

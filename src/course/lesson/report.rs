@@ -1,28 +1,28 @@
-//! What is wrong with a lesson's file, line by line. The command line and the page show the same report.
+//! Diagnostics for a lesson file. The command line and the page show the same report.
 
 use std::fmt;
 
 use super::BadLesson;
 
-/// Something wrong at a line.
+/// An error or warning about a line of a lesson file.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Problem {
-    /// The line, counted from 1; 0 for the whole file.
+    /// The 1-based line number, or 0 if the problem concerns the whole file.
     pub line: usize,
-    /// What is wrong, and the way out.
+    /// A message that describes the problem and how to correct it.
     pub text: String,
-    /// Whether a learner would be stopped or told something false. Otherwise it is a warning.
+    /// Whether this is an error, which would block or misinform a learner, rather than a warning.
     pub is_error: bool,
 }
 
 impl Problem {
-    /// An error.
+    /// Creates an error at `line`.
     pub const fn error(line: usize, text: String) -> Self {
         Self { line, text, is_error: true }
     }
 
-    /// A warning.
+    /// Creates a warning at `line`.
     pub const fn warning(line: usize, text: String) -> Self {
         Self { line, text, is_error: false }
     }
@@ -44,35 +44,35 @@ impl fmt::Display for Problem {
     }
 }
 
-/// The problems of a file.
+/// The errors and warnings found in one lesson file.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Report {
-    /// The file's name.
+    /// The name of the lesson file.
     pub name: String,
-    /// Its problems, in the order of their lines.
+    /// The errors and warnings, sorted by line.
     pub problems: Vec<Problem>,
 }
 
 impl Report {
-    /// A report without problems.
+    /// Creates an empty report for the file `name`.
     pub fn new(name: &str) -> Self {
         Self { name: name.to_owned(), problems: Vec::new() }
     }
 
-    /// Adds a problem at its place, unless it is there already.
+    /// Inserts a problem in line order, unless it is a duplicate.
     pub fn add(&mut self, problem: Problem) {
         if !self.problems.contains(&problem) {
             self.problems.insert(self.problems.partition_point(|it| it.line <= problem.line), problem);
         }
     }
 
-    /// Whether there is more than warnings.
+    /// Returns whether the report contains any errors, as opposed to only warnings.
     pub fn has_errors(&self) -> bool {
         self.problems.iter().any(|problem| problem.is_error)
     }
 
-    /// The name, with the numbers of errors and warnings.
+    /// Returns a one-line summary with the file name and the numbers of errors and warnings.
     pub fn summary(&self) -> String {
         let count = |is_error: bool, word: &str| {
             let count = self.problems.iter().filter(|problem| problem.is_error == is_error).count();

@@ -1,5 +1,5 @@
-//! Steps that the built-in lessons no longer have: retired ones, moved ones, and mend goals whose task has been replaced.
-//! Right answers to a replaced goal keep their points.
+//! Steps that the built-in lessons no longer have: retired steps, moved steps, and code-fixing goals whose
+//! task has been replaced. Correct answers to a replaced goal keep their points.
 
 use super::keeps_checks;
 use super::reader::Reader;
@@ -7,10 +7,11 @@ use crate::scenes::{Evidence, RunSpec, sandbox};
 
 const LIST: &str = include_str!("retired_steps.txt");
 
-/// The ids of a lesson and of one of its steps.
+/// A lesson ID and the ID of one of its steps.
 pub type Address = (&'static str, &'static str);
 
-/// The former and the present address of each step in the list's lines with this arrow.
+/// Returns the (old, new) step addresses from the lines of `retired_steps.txt` that use the separator
+/// `arrow`.
 fn listed(arrow: &'static str) -> impl Iterator<Item = (Address, Address)> {
     LIST.lines().filter(|line| !line.starts_with('#')).filter_map(move |line| {
         let (from, to) = line.split_once(arrow)?;
@@ -18,50 +19,54 @@ fn listed(arrow: &'static str) -> impl Iterator<Item = (Address, Address)> {
     })
 }
 
-/// The address of each retired step, and that of the step to which it leads.
+/// Returns the address of each retired step, with that of the step to which it redirects.
 #[doc(hidden)]
 pub fn steps() -> impl Iterator<Item = (Address, Address)> {
     listed(" -> ")
 }
 
-/// The former and the present address of each step that has moved to another lesson.
+/// Returns the old and new address of each step that has moved to another lesson.
 #[doc(hidden)]
 pub fn moves() -> impl Iterator<Item = (Address, Address)> {
     listed(" => ")
 }
 
-/// The address under which earlier work on a step is stored, if the step has moved or replaces a goal.
+/// Returns the address under which earlier work on a step is stored, if the step has moved or replaces a
+/// retired goal.
 #[doc(hidden)]
 pub fn former_address(lesson: &str, step: &str) -> Option<Address> {
     let moved = || moves().find(|(_, to)| *to == (lesson, step)).map(|(from, _)| from);
     replaced_by(lesson, step).map(|goal| (goal.lesson, goal.id)).or_else(moved)
 }
 
-/// The names under which progress may hold a step: its id and its released number.
+/// Returns the keys under which saved progress may refer to a step: its ID and its legacy number.
 #[doc(hidden)]
 pub fn names(step: Address) -> impl Iterator<Item = String> {
     std::iter::once(step.1.to_owned()).chain(super::ids::released_number(step).map(|it| it.to_string()))
 }
 
-/// A goal that no lesson has any more.
+/// A code-fixing goal that was removed from its lesson, kept so that old answers can still be graded.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Retired {
     lesson: &'static str,
-    /// Its id.
+    /// The retired step's ID.
     pub id: &'static str,
-    /// The id of the step that replaces it. Once that is retired too, the newest edition with it grades both.
+    /// The ID of the step that replaces this goal. If that step is also retired, the newest edition of the
+    /// lessons that contains it grades both.
     pub(super) successor: &'static str,
-    /// The header and the checks of its program.
+    /// The header and check functions that an answer's program must keep.
     kept: &'static str,
-    /// The facts that hold for a right answer.
+    /// The assertions that a correct answer must all satisfy.
     facts: &'static [&'static str],
-    /// An edit after which a right answer still shows one of `edited_facts`.
+    /// A text replacement, as (old, new), after which a correct answer must still satisfy one of
+    /// `edited_facts`.
     edit: (&'static str, &'static str),
     edited_facts: &'static [&'static str],
 }
 
 static ALL: [Retired; 1] = [
-    // The task was to remove the limit of rounds. No run outlasts a high limit, so the edit makes the count pass it at once.
+    // The task was to remove the limit on rounds. No run is long enough to reach a merely raised limit, so
+    // the edit makes the counter exceed it immediately.
     Retired {
         lesson: "gossip",
         id: "anti-entropy",
@@ -77,13 +82,13 @@ static ALL: [Retired; 1] = [
         edit: ("self.rounds += 1;", "self.rounds += 1_000_000_000_001;"),
         edited_facts: &[
             "count send from 3 s to 5 s > 0 if at 0 s isolate Vega",
-            // The pause may grow with the count.
+            // An answer's delay between rounds may grow with the counter, so also try forcing a timeout.
             "count send from 3 s to 5 s > 0 if at 0 s isolate Vega; at 4 s timeout Vega",
         ],
     },
 ];
 
-/// The goal that a step of a lesson has replaced, if it has.
+/// Returns the retired goal that the given step replaced, if any.
 pub fn replaced_by(lesson: &str, step: &str) -> Option<&'static Retired> {
     of_lesson(lesson).find(|goal| goal.successor == step)
 }
@@ -93,17 +98,17 @@ pub(super) fn of_lesson(lesson: &str) -> impl Iterator<Item = &'static Retired> 
 }
 
 impl Retired {
-    /// Whether a text is an answer to this goal, right or wrong.
+    /// Returns whether the program `text` is an attempt at this goal, whether correct or not.
     pub fn is_answered_by(&self, text: &str) -> bool {
         keeps_checks(self.kept, text)
     }
 
-    /// The second text that judging an answer runs.
+    /// Returns the modified copy of the program `text` that is also run during grading.
     pub fn edited(&self, text: &str) -> String {
         text.replace(self.edit.0, self.edit.1)
     }
 
-    /// Whether an answer is right.
+    /// Returns whether the program `text` correctly solves this goal.
     pub fn is_solved_by(&self, text: &str) -> bool {
         let edited = self.edited(text);
         self.facts.iter().all(|fact| shows(text, fact))
@@ -111,7 +116,8 @@ impl Retired {
     }
 }
 
-/// Whether a fact with `if` holds for a text. It does not if one of its acts is impossible.
+/// Returns whether the conditional assertion `fact` holds for the program `text`. It does not hold if one of
+/// its interventions is impossible.
 fn shows(text: &str, fact: &str) -> bool {
     RunSpec::of(&sandbox::SCENE).with_program(text).is_ok_and(|run| {
         let fact = Reader::new(&run).fact(fact);

@@ -1,26 +1,27 @@
-//! Makes Markdown from anyone safe to show, and writes it as HTML.
+//! Sanitises untrusted Markdown and renders it as HTML.
 //!
-//! What is let through is an element that the writer of Markdown names: no raw HTML, no address but `http`,
-//! `https` and names within the page. Must not know lessons.
+//! Only elements produced by Markdown syntax are allowed. Raw HTML is escaped, and links must be `http`,
+//! `https` or a named route within the page. Must not depend on lessons.
 
 use pulldown_cmark::{CodeBlockKind, CowStr, Event, Options, Parser, Tag, TagEnd, html};
 
-/// One event of the Markdown and the byte at which it begins.
+/// A Markdown event and its byte offset in the source.
 pub type Piece<'t> = (Event<'t>, usize);
 
-/// What Markdown says, made harmless.
+/// Parses Markdown into sanitised events.
 pub fn marked(text: &str) -> Vec<Piece<'_>> {
     marked_with(text, Options::empty())
 }
 
-/// The same with extensions of Markdown, which a lesson does not have.
+/// Parses Markdown into sanitised events, with the extensions in `options` enabled. Lessons use no
+/// extensions.
 #[doc(hidden)]
 pub fn marked_with(text: &str, options: Options) -> Vec<Piece<'_>> {
     harmless(Parser::new_ext(text, options).into_offset_iter().map(|(event, range)| (event, range.start)))
 }
 
-/// HTML becomes text, pictures their descriptions, and links that lead elsewhere than the web their text.
-/// Links within a task are looked at by the task.
+/// Replaces raw HTML with text, images with their descriptions, and links with their text unless they start
+/// with `http://`, `https://` or `#`. `render` checks the `#` links further.
 fn harmless<'t>(pieces: impl Iterator<Item = Piece<'t>>) -> Vec<Piece<'t>> {
     let mut links = Vec::new();
     pieces
@@ -32,7 +33,7 @@ fn harmless<'t>(pieces: impl Iterator<Item = Piece<'t>>) -> Vec<Piece<'t>> {
                         ["https://", "http://", "#"].iter().any(|scheme| dest_url.starts_with(scheme));
                     links.push(is_kept);
                     let blank = CowStr::Borrowed("");
-                    // What a goal's title asks for is read by the task, and shown nowhere.
+                    // Only links within the page keep their title.
                     let title = if dest_url.starts_with('#') { title } else { blank.clone() };
                     is_kept.then_some(Event::Start(Tag::Link { dest_url, link_type, title, id: blank }))?
                 }
@@ -47,14 +48,14 @@ fn harmless<'t>(pieces: impl Iterator<Item = Piece<'t>>) -> Vec<Piece<'t>> {
         .collect()
 }
 
-/// Whether an address within the page is a name, such as `#thruster/retry` or `#write=vector`, and holds neither a run nor
-/// a program.
+/// Returns whether a URL fragment is a plain name, such as `#thruster/retry` or `#write=vector`, that encodes
+/// neither a run nor a program.
 fn is_name(address: &str) -> bool {
     let name = address.strip_prefix("#write=").or_else(|| address.strip_prefix('#')).unwrap_or_default();
     !name.is_empty() && name.bytes().all(|it| matches!(it, b'a'..=b'z' | b'0'..=b'9' | b'-' | b'/'))
 }
 
-/// As HTML. A link within the page is kept only if it leads to a name.
+/// Renders Markdown events as HTML. A link within the page is kept only if its target is a plain name.
 pub fn render(pieces: &[Piece<'_>]) -> String {
     let mut out = String::new();
     let mut is_inside = false;
@@ -63,7 +64,8 @@ pub fn render(pieces: &[Piece<'_>]) -> String {
             is_inside = true;
             None
         }
-        // The name of a block would become an attribute, in which a measure's braces could begin.
+        // A block's name becomes an HTML attribute, so drop any name in which a `{measure}` placeholder could
+        // start.
         Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(name)))
             if !name.chars().all(char::is_alphanumeric) =>
         {
@@ -79,7 +81,7 @@ pub fn render(pieces: &[Piece<'_>]) -> String {
     out.trim().to_owned()
 }
 
-/// As HTML without the paragraph around it.
+/// Renders Markdown events as HTML, omitting the enclosing `<p>` if there is only one paragraph.
 pub fn inline(pieces: &[Piece<'_>]) -> String {
     let html = render(pieces);
     match html.strip_prefix("<p>").and_then(|inner| inner.strip_suffix("</p>")) {
@@ -88,7 +90,7 @@ pub fn inline(pieces: &[Piece<'_>]) -> String {
     }
 }
 
-/// The same HTML with each number kept on one line with its unit.
+/// Wraps each number and its unit in a span, so that no line break separates them.
 pub fn with_units_joined(html: &str) -> String {
     const UNITS: [&str; 7] = ["s", "ms", "µs", "ns", "kg", "ppm", "%"];
     let mut out = String::new();

@@ -1,4 +1,4 @@
-//! Makes a run from a scene's id and the settings of `set` lines.
+//! Builds a run from a scene ID and the settings in `set` lines.
 
 use lightcone_engine::base::Seed;
 use lightcone_engine::sim::{BadSetting, Dial, FaultEntry, Settings};
@@ -22,12 +22,12 @@ pub(super) fn scene_ids() -> String {
     scenes::HEADINGS.iter().map(|scene| scene.id).collect::<Vec<_>>().join(", ")
 }
 
-// Here, because a board's settings are written like a step's `set` lines.
+// This is defined here because a board's settings use the syntax of a step's `set` lines.
 impl Board {
-    /// The run of a cell, at the scene's own seed.
+    /// Returns the run for one cell of this settings table, with the scene's default seed.
     ///
     /// # Errors
-    /// When a setting does not fit the scene.
+    /// Fails if a setting is not valid for the scene.
     pub fn run(&self, row: usize, column: usize) -> Result<RunSpec, BadSetting> {
         let scene = scenes::find(self.scene)
             .ok_or_else(|| BadSetting(format!("there is no scene {:?}", self.scene)))?;
@@ -37,10 +37,11 @@ impl Board {
     }
 }
 
-/// The run of those `sets` that can be read. The others are removed, and their mistakes go to `bad`.
+/// Builds a run from the valid settings in `sets`. Invalid ones are removed from `sets`, and their errors are
+/// appended to `bad`.
 pub(super) fn run_of_readable(own: &RunSpec, sets: &mut Vec<(usize, &str)>, bad: &mut Vec<Bad>) -> RunSpec {
     sets.retain(|set| acts::is_act(set.1) || run(own, &[*set]).map_err(|it| bad.push(it)).is_ok());
-    // An act may depend on the others, so acts are tried together.
+    // An intervention may depend on the others, so they are validated together.
     while !sets.is_empty() {
         match run(own, sets) {
             Ok(run) => return run,
@@ -55,7 +56,7 @@ pub(super) fn run_of_readable(own: &RunSpec, sets: &mut Vec<(usize, &str)>, bad:
     own.anew()
 }
 
-/// The scene's run with these settings, and with what a hand does in it: see [`acts`].
+/// Builds a run of the scene of `own` with the given settings and interventions. See [`acts`] for the latter.
 pub(super) fn run(own: &RunSpec, sets: &[(usize, &str)]) -> Result<RunSpec, Bad> {
     let (mut settings, mut seed) = (Settings::default(), None);
     let mut done = Vec::new();
@@ -90,10 +91,11 @@ pub(super) fn run(own: &RunSpec, sets: &[(usize, &str)]) -> Result<RunSpec, Bad>
     Ok(run)
 }
 
-/// Adds a dial of `run` or an assumption to `settings`, written as in a `set` line.
+/// Parses the value of a dial or assumption in the syntax of a `set` line, and adds it to `settings`.
 ///
 /// # Errors
-/// When there is no such dial, or the value does not fit. [`RunSpec::set`] checks an assumption's name.
+/// Fails if `run` has no such dial, or the value is invalid. An assumption's name is checked later, by
+/// [`RunSpec::set`].
 pub fn read_setting(run: &RunSpec, name: &str, value: &str, settings: &mut Settings) -> Result<(), String> {
     if name.contains('.') {
         let (owner, dial) = run.find_dial(name).map_err(|bad| bad.0)?;
@@ -109,7 +111,8 @@ pub fn read_setting(run: &RunSpec, name: &str, value: &str, settings: &mut Setti
     Ok(())
 }
 
-/// The run with a line of further settings, `reliable = held; latency = broken`.
+/// Builds a run from `sets` plus one line of additional settings, such as
+/// `reliable = held; latency = broken`.
 pub(super) fn run_with(
     own: &RunSpec,
     sets: &[(usize, &str)],
@@ -129,7 +132,8 @@ fn known_assumptions() -> Vec<Known> {
     faults::ALL.iter().map(|fault| (fault.id.to_owned(), fault.assumption.to_owned())).collect()
 }
 
-/// Each dial by its name, with its own id and with its title.
+/// Returns the full name of every parameter (dial) as a suggestion candidate, with its short ID and its title
+/// as aliases.
 fn known_dials(run: &RunSpec) -> Vec<Known> {
     let of_faults = faults::ALL.iter().map(|fault| (fault.id, fault.dials));
     let mut known = Vec::new();
@@ -148,7 +152,7 @@ pub(super) fn find_dial(run: &RunSpec, name: &str) -> Result<&'static Dial, Stri
     })
 }
 
-/// Refuses a name that is neither a dial nor an assumption.
+/// Returns an error with suggestions unless `name` is a known parameter (dial) or assumption.
 pub(super) fn check_setting(run: &RunSpec, name: &str) -> Result<(), String> {
     if name.contains('.') {
         return find_dial(run, name).map(drop);

@@ -1,6 +1,7 @@
-//! Further set-ups in which a fix of a built-in lesson's program must work: no faults, other clocks and delays, more or crashed nodes.
+//! Additional configurations in which a fix for a built-in lesson's program must work: without faults, with
+//! other clocks and delays, or with more or crashed nodes.
 //!
-//! They are kept outside the lessons' files, so that they also judge work on an earlier edition.
+//! They are kept outside the lesson files, so that they also apply to work on an earlier edition.
 
 use lightcone_words::say;
 
@@ -12,12 +13,14 @@ use crate::scenes::sandbox::node_count;
 
 const LIST: &str = include_str!("setups.txt");
 
-/// How [`LIST`] writes a run without faults.
+/// The setting that denotes a fault-free run in [`LIST`].
 const NO_FAULTS: &str = "reliable = held";
 
-/// Adds the set-ups of the goal at `address`, as `ntp/filter`, to its facts with `if`. `stated` are the facts of its file.
+/// Adds the extra test configurations for the goal at `address`, such as `ntp/filter`, as conditional
+/// assertions. Those in `stated` are already in the lesson file, and are skipped.
 ///
-/// A teacher's file may have the same ids and another program, so a set-up counts only if the lesson's own fix passes it.
+/// A teacher's file may use the same IDs with a different program, so a configuration is added only if the
+/// lesson's reference fix passes it.
 pub(super) fn add(address: &str, stated: &[&str], moment: &mut Moment, staging: &mut Staging) {
     let (Some(solution), Some(demand)) = (moment.own_mend().cloned(), demand(address)) else { return };
     let (reader, engine) = (Reader::new(&solution), solution.start());
@@ -36,7 +39,7 @@ pub(super) fn add(address: &str, stated: &[&str], moment: &mut Moment, staging: 
     }
 }
 
-/// What the goal asks for in all of its set-ups.
+/// Returns a description of what the goal at `address` requires in all its test configurations.
 fn demand(address: &str) -> Option<&'static str> {
     Some(match address {
         "chain/confirm-last" => say!("fix.chain"),

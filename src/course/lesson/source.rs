@@ -1,38 +1,40 @@
-//! Where the parts of a step stand in its file, and the facts that it states. The linter reads this.
+//! The source locations of a step's parts and the assertions that it states, for use by the linter.
 
 use super::{Fact, aids, block, nearest};
 
-/// The lines of a step, counted from 1.
+/// The 1-based line numbers of a step's parts in the lesson file.
 #[derive(Clone, Debug, Default)]
 pub(super) struct StepSource {
     pub heading: usize,
     pub choices: Vec<usize>,
-    /// The first line behind the `run` block.
+    /// The number of the first line after the `run` block, where the step's explanation starts.
     pub answer: usize,
-    /// The keys of the `run` block, each with its line.
+    /// The keys of the `run` block, each with its line number.
     pub keys: Vec<(usize, String)>,
     pub facts: Vec<Stated>,
-    /// The id behind a summary's `ends on`, with its line.
+    /// The line number and step ID of the summary's `ends on` key, if present.
     pub ends_on: Option<(usize, String)>,
-    /// The line and the id of a summary's `board`.
+    /// The line number and table ID of the summary's `board` key, if present.
     pub board: Option<(usize, String)>,
     pub legible: Legible,
 }
 
-/// How much of a step with mistakes could be read. The linter checks no more, so that one mistake is reported once.
+/// How much of a step with errors could be parsed. The linter checks only that part, so that each error is
+/// reported once.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Legible {
-    /// Its labels.
+    /// Only the step's event labels can be checked.
     Labels,
-    /// Its run and where that stops, but not all that the learner is asked.
+    /// The step's run and stopping point were parsed, but not the learner's whole task.
     Run,
-    /// Its whole task; only lines about the picture and the text may be missing.
+    /// The learner's whole task was parsed. Only lines about the picture and the text may be missing.
     #[default]
     Task,
 }
 
 impl Legible {
-    /// What is left of a step without a line of this key, or of the key that was meant.
+    /// Returns how much of a step can still be checked if its `key` line is invalid. A misspelt key counts as
+    /// the most similar valid one.
     pub(super) fn without(key: &str) -> Self {
         let keys = block::keys();
         let word = key.split(' ').next().filter(|it| ["shows", "answer", "caption"].contains(it));
@@ -51,30 +53,30 @@ impl Legible {
     }
 }
 
-/// A `shows` line.
+/// An assertion from a `shows` line, with its source text and line number.
 #[derive(Clone, Debug)]
 pub(super) struct Stated {
     pub line: usize,
-    /// For `shows N`, the place of the answer that the fact would make right.
+    /// For `shows N`, the zero-based index of the answer that is correct if this assertion holds.
     pub choice: Option<usize>,
     pub text: String,
     pub fact: Fact,
 }
 
 impl StepSource {
-    /// Forgets a line of the `run` block that could not be read, with its key or without one.
+    /// Removes an invalid line of the `run` block, and reduces how much of the step counts as parsed.
     pub(super) fn forget(&mut self, line: usize) {
         let place = self.keys.iter().position(|it| it.0 == line);
         let key = place.map(|place| self.keys.remove(place).1);
         self.legible = self.legible.min(key.map_or(Legible::Labels, |key| Legible::without(&key)));
     }
 
-    /// The first line with this key, or else the heading's.
+    /// Returns the number of the first line with `key`, or that of the step's heading if there is none.
     pub(super) fn line(&self, key: &str) -> usize {
         self.lines(key).next().unwrap_or(self.heading)
     }
 
-    /// The lines of the aids whose key begins with this word.
+    /// Returns the numbers of the visual-aid lines whose key starts with `word`.
     pub(super) fn lines_of_aid(&self, word: &str) -> impl Iterator<Item = usize> {
         self.keys.iter().filter(move |(_, key)| aids::keyword(key) == Some(word)).map(|(line, _)| *line)
     }

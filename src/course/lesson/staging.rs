@@ -1,6 +1,8 @@
-//! What a step picks for the stage: the rows of cards, the world view, the scale of time, hints and searches.
+//! A step's additional display and interaction settings, such as card rows, the world view, the time scale,
+//! hints and searches.
 //!
-//! These are no fields of [`Step`](super::Step) or [`Look`](super::Look), because users build those structs.
+//! These cannot be added to [`Step`](super::Step) or [`Look`](super::Look), because users construct those
+//! structs directly.
 
 use std::sync::Arc;
 
@@ -17,124 +19,130 @@ use super::source::{Legible, StepSource};
 use super::{Figure, Lesson, Pick, StepCaption, StepIds};
 use crate::scenes::{self, RunSpec, Scene};
 
-/// The most rows that a card shows.
+/// The maximum number of rows shown in a node's state panel.
 const MAX_ROWS: usize = 4;
 
-/// How a step's run is staged.
+/// Additional display and interaction settings of a lesson step.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Staging {
-    /// Nodes by their ids, each with the labels of the rows that its card shows; without labels, its first three.
+    /// The state panels to show, each as a node ID and the labels of its rows. An empty list selects the
+    /// first three rows.
     pub cards: Vec<(String, Vec<String>)>,
-    /// The first and last lines of what is marked in the step's program, counted from 1.
+    /// The highlighted ranges of the step's program, as inclusive 1-based line numbers.
     pub lines: Vec<(u32, u32)>,
-    /// The changed lines instead, for each answer that has a program of its own, by the answer's place.
+    /// For each answer choice with its own program, the choice's index and the changed lines to highlight
+    /// instead of `lines`.
     #[doc(hidden)]
     pub answer_lines: Vec<(usize, Vec<(u32, u32)>)>,
-    /// The line to which the editor scrolls.
+    /// The 1-based line to which the code editor scrolls, if any.
     pub first_line: Option<u32>,
-    /// Whether the step opens on the world view.
+    /// Whether the step opens on the network map (the *World* view) instead of the space-time diagram.
     pub is_world: bool,
-    /// The instrument that the step opens on.
+    /// The specialised view, such as a log or queue view, that the step opens on, if any.
     #[doc(hidden)]
     pub instrument: Option<InstrumentSpec>,
-    /// The events that the step adds to the spotlight.
+    /// Additional events to emphasise in the diagram.
     #[doc(hidden)]
     pub spotlight: Vec<Pick>,
     /// The events that the step's question is about.
     #[doc(hidden)]
     pub asked_events: Vec<Pick>,
-    /// The nodes of which it asks what happens next.
+    /// The nodes whose next action the step's question asks about.
     #[doc(hidden)]
     pub asked_nodes: Vec<NodeId>,
-    /// The events at which harm lands, each with its words.
+    /// The events to mark as failures, each with its caption.
     #[doc(hidden)]
     pub harms: Vec<(Pick, String)>,
     /// The step's captions. The first whose conditions hold is shown.
     #[doc(hidden)]
     pub captions: Vec<StepCaption>,
-    /// Whether time is drawn to scale, and not stretched.
+    /// Whether the time axis is drawn to scale rather than stretched.
     pub is_true_scale: bool,
-    /// The fuses, marks, outcomes and twins.
+    /// The step's visual aids, such as timeout bars, icons, outcomes and a comparison run.
     #[doc(hidden)]
     pub aids: super::aids::Aids,
-    /// A goal's hints, as HTML, in the order in which they are given.
+    /// The hints for the step's goal, as HTML, in the order in which they are revealed.
     pub hints: Vec<String>,
-    /// For each fact with `if` of a mend goal, as HTML: its `otherwise` line, or else the fact itself.
+    /// For each conditional assertion of a code-fixing goal, the HTML feedback shown if it fails: its
+    /// `otherwise` line, or else the assertion itself.
     #[doc(hidden)]
     pub otherwise: Vec<String>,
-    /// The lines that a mend goal offers to tap.
+    /// The lines of code that the learner can pick instead of typing a fix.
     #[doc(hidden)]
     pub offers: Vec<super::Offer>,
-    /// The problem that takes the place of the step's run.
+    /// The practice problem that the step shows instead of a run, if any.
     #[doc(hidden)]
     pub problem: Option<super::practice::ProblemSpec>,
-    /// The puzzle that takes the place of the step's run.
+    /// The puzzle that the step shows instead of a run, if any.
     #[doc(hidden)]
     pub puzzle: Option<Arc<super::puzzle::PuzzleSpec>>,
     /// Whether the step offers a search for a counterexample.
     pub has_search: bool,
-    /// For a search task, settings with which the search finds what the step asks for.
+    /// For a search task, the settings with which the search finds the requested counterexample.
     pub finds: Option<Settings>,
-    /// The dial whose choices are the rows of a board of searches.
+    /// The name of a multiple-choice parameter (dial) for which a table offers one search per choice.
     pub searches: Option<String>,
-    /// The hand controls that the step offers: the words of orders, `timeout`, `crash`, `pause` and `cut`.
+    /// The manual controls that the step offers: the scene's command names, `timeout`, `crash`, `pause` or
+    /// `cut`.
     pub by_hand: Vec<String>,
-    /// The hand control that a tap on a node works, where there are several.
+    /// The manual control that tapping a node triggers, if the step offers several.
     #[doc(hidden)]
     pub tap: Option<String>,
-    /// The ranges of its sliders and handles, where they are narrower than the dials'.
+    /// The restricted ranges of the step's sliders and drag handles.
     #[doc(hidden)]
     pub ranges: Vec<DialRange>,
-    /// The beats with which the step opens.
+    /// The short animated segments that introduce the step.
     #[doc(hidden)]
     pub beats: Arc<[Beat]>,
-    /// The nodes, rows and parts that the picture leaves out, by their ids.
+    /// The IDs of the nodes, state rows and picture parts to hide.
     #[doc(hidden)]
     pub absent: Vec<String>,
-    /// Whether the lanes stand below an instrument or a chart.
+    /// Whether a small space-time diagram is shown below the step's specialised view or chart.
     #[doc(hidden)]
     pub has_strip: bool,
-    /// The headings of the table in which the answers stand.
+    /// The row and column headings, if the answer choices are laid out as a table.
     #[doc(hidden)]
     pub matrix: Option<super::AnswerMatrix>,
     pub(super) designs: Vec<DesignLine>,
-    /// For an ending, the place of the earlier step whose answered picture it shows.
+    /// For a closing summary, the index of the earlier step whose picture it shows in its answered state.
     #[doc(hidden)]
     pub ends_on: Option<usize>,
-    /// The id of the table that an ending shows above that picture.
+    /// The ID of the results table that a closing summary shows above its picture, if any.
     #[doc(hidden)]
     pub board: Option<&'static str>,
 }
 
-/// A lesson with the staging of its steps.
+/// A lesson together with its ID, its scene, and each step's display settings and figure.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct StagedLesson {
-    /// Its id in addresses, progress and messages to a host page. Empty for a bare [`Lesson`], which is taken to be the
-    /// lesson of the scene on screen.
+    /// The lesson's ID in URLs, saved progress and messages to a host page. Empty if converted from a bare
+    /// [`Lesson`], which is assumed to belong to the scene on screen.
     pub id: &'static str,
-    /// The scene that its steps run unless they name another.
+    /// The scene that the lesson's steps run unless they name another.
     pub scene: &'static Scene,
-    /// The lesson.
+    /// The lesson's title and steps.
     pub lesson: Lesson,
-    /// One for each step. A step without a run has that of the step before.
+    /// The display settings of each step. A step without a run inherits those of the previous step.
     pub staging: Vec<Staging>,
-    /// The ids of the steps.
+    /// The IDs of the lesson's steps.
     pub ids: StepIds,
-    /// For each step, the figure that is its picture, if one is. Such a step has no moment.
+    /// The static diagram that each step shows, if any. A step with one has no run.
     pub figures: Vec<Option<Arc<Figure>>>,
     pub(super) sources: Vec<StepSource>,
 }
 
 impl StagedLesson {
-    /// The line of a key in a step's `run` block, counted from 1; without that key, the line of the step's heading.
+    /// Returns the 1-based line number of `key` in a step's `run` block, or that of the step's heading if the
+    /// key is absent.
     #[doc(hidden)]
     pub fn line_of(&self, place: usize, key: &str) -> usize {
         self.sources.get(place).map_or(0, |source| source.line(key))
     }
 
-    /// Whether the step at this place can be played, although lines of it or other steps may have mistakes.
+    /// Returns whether the step at the given index was parsed completely enough to be played, even if the
+    /// lesson has errors.
     #[doc(hidden)]
     pub fn is_playable(&self, place: usize) -> bool {
         self.sources.get(place).is_none_or(|source| source.legible == Legible::Task)
@@ -153,12 +161,13 @@ impl StagedLesson {
         self.sources.push(source);
     }
 
-    /// Whether the step at this place has a run of its own, or a figure.
+    /// Returns whether the step at the given index has its own run, or shows a figure.
     pub(super) fn has_picture(&self, place: usize) -> bool {
         self.lesson.steps[place].moment.is_some() || self.figures[place].is_some()
     }
 
-    /// The staging of an ending on the step at this place: that step's picture, without what it lets the learner do.
+    /// Returns the display settings for a closing summary that reuses the given step's picture, without its
+    /// interactive controls.
     pub(super) fn ending_on(&self, place: usize) -> Staging {
         let Staging { cards, is_world, instrument, spotlight, captions, is_true_scale, .. } =
             self.staging[place].clone();
@@ -195,13 +204,13 @@ impl From<Lesson> for StagedLesson {
     }
 }
 
-/// Reads one card of `S burns, keys seen; G timeout`.
+/// Parses one entry of a `cards` value, such as `S burns, keys seen`, into a node ID and row labels.
 pub(super) fn card(run: &RunSpec, names: &Names, text: &str) -> Result<(String, Vec<String>), String> {
     let engine = run.start();
     let words: Vec<&str> = text.split(' ').collect();
     let (name, rows) = words.split_at(names.length_of_node(&words));
     let name = name.join(" ");
-    // A fault's agent has a card, although nothing else can name it.
+    // A node that a fault adds, such as an attacker, has a card but is unknown to `Names`.
     let ids = engine.trace().names();
     let place =
         ids.iter().position(|id| *id == name).map_or_else(|| names.node(&name).map(NodeId::index), Ok)?;
@@ -222,7 +231,8 @@ pub(super) fn card(run: &RunSpec, names: &Names, text: &str) -> Result<(String, 
     Ok((ids[place].clone(), rows))
 }
 
-/// Reads an instrument. Without settings it takes those that the scene declares for it.
+/// Parses the specification of an instrument (a specialised view). If it has no settings, those that the
+/// scene declares for that kind are used.
 pub(super) fn instrument(run: &RunSpec, names: &Names, text: &str) -> Result<InstrumentSpec, String> {
     let mut spec: InstrumentSpec = text.parse()?;
     names.resolve_instrument(run, &mut spec);

@@ -1,11 +1,12 @@
-//! Reads a `summary` block: the card to learn from, and the step on whose picture a lesson ends.
+//! Parses a `summary` block, which defines a lesson's summary card and the step whose picture the lesson ends
+//! on.
 
 use lightcone_words::{say, translated};
 
 use super::block::Bad;
 use super::sanitize::{inline, marked};
 
-/// The keys in the order in which they are shown, with their labels.
+/// The keys of a `summary` block with their labels, in display order.
 const ROWS: [(&str, &str); 4] = [
     ("claim", say!("summary.claim")),
     ("assumes", say!("summary.assumes")),
@@ -13,24 +14,25 @@ const ROWS: [(&str, &str); 4] = [
     ("source", say!("summary.sources")),
 ];
 
-/// The key that names the step whose picture is shown.
+/// The `summary` key that names the earlier step whose picture is shown.
 const ENDS_ON: &str = "ends on";
 
-/// How the folded card begins in a step's HTML. It is the last thing there, and the author's own HTML is escaped.
+/// The tag that starts the collapsed summary in a step's HTML. Splitting there is safe, because the summary
+/// comes last and authors' HTML is escaped.
 #[doc(hidden)]
 pub const FOLD: &str = "<details";
 
-/// A `summary` block.
+/// A parsed `summary` block.
 pub(super) struct Summary {
     card: String,
-    /// The id behind `ends on`, and its line in the block, counted from 0.
+    /// The zero-based line offset and step ID of the `ends on` key, if present.
     pub ends_on: Option<(usize, String)>,
-    /// The same for `board`.
+    /// The zero-based line offset and table ID of the `board` key, if present.
     pub board: Option<(usize, String)>,
 }
 
 impl Summary {
-    /// The step's HTML: its prose above the card. An ending folds the card.
+    /// Returns the step's HTML: `prose` followed by the summary, which is collapsed if `ends on` is set.
     pub(super) fn below(&self, prose: &str) -> String {
         if self.ends_on.is_none() {
             return [prose, &self.card].concat();
@@ -40,7 +42,7 @@ impl Summary {
     }
 }
 
-/// Reads a block. Each line is `key: Markdown`, and a key of the card may be repeated.
+/// Parses a `summary` block of `key: Markdown` lines. Keys other than `ends on` and `board` may be repeated.
 pub(super) fn read(block: &str) -> Result<Summary, Bad> {
     let mut values: [String; ROWS.len()] = Default::default();
     let (mut ends_on, mut board) = (None, None);
@@ -70,7 +72,7 @@ pub(super) fn read(block: &str) -> Result<Summary, Bad> {
                 ),
             )
         })?;
-        // A source opens beside the lesson.
+        // Open external links in a new tab, so that the lesson stays open.
         let value =
             inline(&marked(value)).replace("<a href=\"h", "<a target=\"_blank\" rel=\"noopener\" href=\"h");
         values[row].extend(["<dd>", &value, "</dd>"]);

@@ -1,4 +1,4 @@
-//! Reads a step's answers with their replies, and the facts that check them.
+//! Parses a step's answer choices, their feedback, and the assertions that verify them.
 
 use pulldown_cmark::{Event, Tag, TagEnd};
 
@@ -28,12 +28,12 @@ impl Source<'_> {
         choices
     }
 
-    /// A choice, with its feedback below it.
+    /// Parses a list item into an answer choice and the feedback below it.
     fn choice(&self, item: &[Piece<'_>], reader: &Reader) -> Choice {
         let is_paragraph = matches!(item.first(), Some((Event::Start(Tag::Paragraph), _)));
         let mut rest = item;
         let text = if is_paragraph { take_block(&mut rest) } else { std::mem::take(&mut rest) };
-        // The bold marks the right one for the author; shown, it would give the answer away.
+        // Bold marks the correct choice in the source. Remove it, or it would give the answer away.
         let is_strong =
             |event: &Event<'_>| matches!(event, Event::Start(Tag::Strong) | Event::End(TagEnd::Strong));
         let plain: Vec<Piece<'_>> = text.iter().filter(|(event, _)| !is_strong(event)).cloned().collect();
@@ -49,7 +49,8 @@ impl Source<'_> {
     }
 }
 
-/// A `shows` line, or with `nth` a `shows N` line.
+/// Parses the assertion in a `shows` line. For `shows N`, `nth` holds the answer's number, and is otherwise
+/// empty.
 pub(super) fn stated(
     line: usize,
     nth: &str,

@@ -1,4 +1,5 @@
-//! Reads what a step with a `challenge` block has beyond a program: its keys, its seed, its par and its solution.
+//! Parses the parts specific to a step with a `challenge` block: its keys, seed, target score (par) and
+//! solution.
 
 use lightcone_engine::base::Seed;
 use pulldown_cmark::{Event, Tag};
@@ -12,14 +13,15 @@ use crate::lesson::markdown::is_fenced;
 use crate::lesson::sanitize::Piece;
 use crate::lesson::{Fact, Moment, Problem};
 
-/// The keys that only a challenge has.
+/// The `run` block keys that only a challenge step accepts.
 const OWN_KEYS: [&str; 2] = ["par", "seed"];
 
-/// The keys that it shares with other steps. The workload decides the rest of its runs.
+/// The ordinary `run` block keys that a challenge step also accepts. Its workload determines everything else
+/// about its runs.
 const SHARED_KEYS: [&str; 3] = ["hint", "line", "cards"];
 
 impl Source<'_> {
-    /// Refuses what cannot stand beside a `challenge` block.
+    /// Rejects other program blocks and answer lists in a step that has a `challenge` block.
     pub(super) fn check_challenge(&self, section: &[Piece<'_>]) -> Result<(), Problem> {
         if !section.iter().any(|piece| is_fenced("challenge", piece)) {
             return Ok(());
@@ -39,7 +41,8 @@ impl Source<'_> {
         })
     }
 
-    /// The lines of a `run` block that describe the step's run: in a challenge, those that other steps have too.
+    /// Returns the lines of a `run` block that the general parser should handle. For a challenge, this
+    /// removes the challenge-specific keys and rejects unsupported ones.
     pub(super) fn lines_of_run<'t>(
         &self,
         program: &Program,
@@ -68,7 +71,7 @@ impl Source<'_> {
         Ok(kept)
     }
 
-    /// Makes a step's run the goal of the `challenge` block at this byte.
+    /// Adds the seed, target score and solution of the `challenge` block at the byte offset `at` to `moment`.
     pub(super) fn stage_challenge(
         &self,
         (at, program): (usize, &Program),

@@ -1,4 +1,4 @@
-//! Reads a step with a `problem` block. The prose behind that block is shown once the problem is solved.
+//! Parses a step with a `problem` block. The prose after the block is shown once the problem is solved.
 
 use pulldown_cmark::{Event, HeadingLevel, Tag};
 
@@ -9,7 +9,7 @@ use crate::lesson::sanitize::{Piece, inline, render};
 use crate::lesson::source::StepSource;
 use crate::lesson::{Problem, Said, Step};
 
-/// The blocks that would give the step a second task or picture.
+/// The blocks not allowed next to a `problem` block, because they would add a second task or picture.
 const EXCLUDED: [&str; 11] = [
     "problem",
     "puzzle",

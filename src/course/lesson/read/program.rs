@@ -1,4 +1,4 @@
-//! Reads the blocks `program`, `challenge`, `change`, `mend` and `mend choices` of a step, and its `line` keys.
+//! Parses a step's `program`, `challenge`, `change`, `mend` and `mend choices` blocks, and its `line` keys.
 
 use lightcone_words::say;
 use pulldown_cmark::{CodeBlockKind, Event, Tag};
@@ -13,33 +13,33 @@ use crate::lesson::sanitize::{Piece, inline, marked};
 use crate::lesson::{Fact, Moment, Problem, Staging};
 use crate::scenes::{RunSpec, sandbox};
 
-/// The names of the blocks, in the order in which they apply.
+/// The names of the blocks that define or modify a lesson's program, in the order in which they are applied.
 const BLOCKS: [&str; 4] = ["program", "challenge", "change", "mend"];
 
-/// How the name of a block begins that changes the program for one answer.
+/// The name prefix of a block that modifies the program for one answer choice.
 const FOR_ANSWER: &str = "change for answer";
 
-/// The name of such a block.
+/// Returns the block's lowercase name if this Markdown event starts a `change for answer N` block.
 fn answer_block((event, _): &Piece<'_>) -> Option<String> {
     let Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(name))) = event else { return None };
     Some(name.to_ascii_lowercase()).filter(|name| name.starts_with(FOR_ANSWER))
 }
 
-/// Whether a block holds a whole text, and no diff.
+/// Returns whether `piece` starts a block that holds a complete program rather than a diff.
 pub(super) fn is_whole_text(piece: &Piece<'_>) -> bool {
     is_fenced("program", piece) || is_fenced("challenge", piece)
 }
 
-/// What a step's blocks make of the lesson's program.
+/// The lesson's program as defined or modified by one step's blocks.
 #[derive(Default)]
 pub(super) struct Program {
-    /// The text that the step runs, in the sandbox's own run.
+    /// The default sandbox run of the step's program, if there is a program.
     pub run: Option<RunSpec>,
-    /// The byte at which the step's last block begins.
+    /// The byte offset of the step's last program-related block, if it has one.
     pub at: Option<usize>,
-    /// The text that solves the step's goal.
+    /// The source code with the reference fix applied, if the step has one.
     pub mended: Option<String>,
-    /// The byte at which the step's `challenge` block begins.
+    /// The byte offset of the step's `challenge` block, if it has one.
     pub challenge: Option<usize>,
     pub answers: Vec<AnswerProgram>,
     changed: Vec<Lines>,
@@ -47,14 +47,15 @@ pub(super) struct Program {
 }
 
 impl Program {
-    /// Whether the step is a goal that is solved in the editor.
+    /// Returns whether the learner solves this step by editing code.
     pub(super) fn is_goal(&self) -> bool {
         self.mended.is_some() || self.challenge.is_some()
     }
 }
 
 impl Source<'_> {
-    /// The step's program, and the section without its blocks. Later steps get the mended text.
+    /// Applies the step's program blocks, and returns the result and the section without those blocks. Later
+    /// steps inherit the program with the reference fix applied.
     pub(super) fn program<'t>(
         &self,
         section: &[Piece<'t>],
@@ -102,7 +103,8 @@ impl Source<'_> {
         Ok((program, section))
     }
 
-    /// The lines that a section offers in place of the new line of `diff`, and the section without their block.
+    /// Parses the candidate lines that the learner can pick instead of the line added by `diff`. Returns them
+    /// and the section without their block.
     fn offers<'t>(
         &self,
         section: &[Piece<'t>],
@@ -115,7 +117,8 @@ impl Source<'_> {
         Ok((offers.map_err(|bad| self.in_block(at, bad))?, rest))
     }
 
-    /// The run of the program that a block of this name makes of the one `before`, and its new lines.
+    /// Applies the block `name` to the program of the run `before`. Returns the new program's run and the
+    /// positions of the added lines.
     fn apply(
         &self,
         name: &str,
@@ -140,7 +143,8 @@ impl Source<'_> {
         Ok((run, changed))
     }
 
-    /// Adds to a step's run what is about its program: the marked lines, and the goal of a `mend` block.
+    /// Adds the program's highlighted lines to a step, and the goal defined by its `mend` or `challenge`
+    /// block.
     pub(super) fn stage_program(
         &self,
         program: &Program,
@@ -186,7 +190,7 @@ impl Source<'_> {
     }
 }
 
-/// For each fact with `if`, the reply to a text for which it is false.
+/// Returns, for each conditional (`if`) assertion, the HTML feedback for a program that fails it.
 fn otherwise(lines: &[Line<'_>]) -> Result<Vec<String>, Bad> {
     let (mut replies, mut follows_fact) = (Vec::new(), false);
     for &(place, key, value) in lines {

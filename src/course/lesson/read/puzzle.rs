@@ -1,4 +1,4 @@
-//! Reads a step with a `puzzle` block. The prose behind that block is shown once the puzzle is solved.
+//! Parses a step with a `puzzle` block. The prose after the block is shown once the puzzle is solved.
 
 use std::sync::Arc;
 
@@ -12,14 +12,14 @@ use crate::lesson::sanitize::{Piece, inline, render};
 use crate::lesson::source::StepSource;
 use crate::lesson::{Problem, Said, StagedLesson, Step, program};
 
-/// The blocks that would give the step a second task or picture.
+/// The blocks not allowed next to a `puzzle` block, because they would add a second task or picture.
 const EXCLUDED: [&str; 9] =
     ["puzzle", "cause", "figure", "run", "beats", "mend", "challenge", "write", "summary"];
 
-/// Adds a block, given with its line.
+/// A function that parses a block, given its text and line number, and adds it to a puzzle.
 type Add = fn(&mut PuzzleSpec, &str, usize) -> Result<(), Bad>;
 
-/// The blocks that add to the `puzzle` block, in the order in which they are read.
+/// The blocks that extend a `puzzle` block, each with its parser, in the order in which they are parsed.
 const PARTS: [(&str, Add); 4] = [
     ("cure", PuzzleSpec::add_cure),
     ("goal", PuzzleSpec::add_goal),
@@ -90,7 +90,7 @@ impl Source<'_> {
     }
 }
 
-/// The puzzle of the last step, for a later round. `rest` is the new step without its `puzzle` block.
+/// Derives a later round from the previous step's puzzle. `rest` is the new step without its `puzzle` block.
 fn later_round(
     round: StepRound,
     block: &str,

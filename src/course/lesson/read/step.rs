@@ -1,4 +1,4 @@
-//! Reads one step from its blocks and prose.
+//! Parses one lesson step from its blocks and prose.
 
 use std::sync::Arc;
 
@@ -34,7 +34,8 @@ impl Source<'_> {
         let (figure, section) = take_fenced("figure", &section);
         let is_run = |piece: &Piece<'_>| is_fenced("run", piece);
         let is_list = |(event, _): &Piece<'_>| matches!(event, Event::Start(Tag::List(_)));
-        // Beside a figure a question needs no `run` block, and what follows its answers is told with the answer.
+        // A question about a figure needs no `run` block. The text after its answer list is then the
+        // explanation.
         let behind_list = || section.iter().position(is_list).map(|it| it + block_length(&section[it..]));
         let place = section.iter().position(is_run).or_else(behind_list);
         let (before, mut after) = section.split_at(place.unwrap_or(section.len()));
@@ -160,7 +161,8 @@ impl Source<'_> {
         Ok(summary)
     }
 
-    /// Reads what a step shows: a figure, the figure before it, or a run, which is returned.
+    /// Parses what a step displays: a new figure, the previous figure, or a run. Returns `Some` only for a
+    /// run.
     fn picture(
         &self,
         figure: Option<(usize, String)>,
@@ -198,7 +200,7 @@ impl Source<'_> {
         Ok(None)
     }
 
-    /// The exercise that a block `write` names, and the section without that block.
+    /// Returns the exercise ID from the step's `write` block, if any, and the section without that block.
     fn exercise<'t>(&self, section: &[Piece<'t>]) -> (Option<String>, Vec<Piece<'t>>) {
         let (block, section) = take_fenced("write", section);
         let Some((at, id)) = block else { return (None, section) };
