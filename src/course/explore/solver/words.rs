@@ -25,8 +25,8 @@ pub(super) enum Doubt {
 }
 
 impl Doubt {
-    /// Returns whether the program uses a clock or randomness, neither of which the search varies, as the
-    /// corresponding reason.
+    /// Returns `Clock` or `Chance` if the program reads a clock or uses randomness, neither of which the
+    /// search varies.
     pub(super) fn of_inputs(games: &Games) -> Option<Self> {
         let (reads_clock, draws) = games.source.inputs();
         reads_clock.then_some(Self::Clock).or(draws.then_some(Self::Chance))
