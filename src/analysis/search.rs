@@ -1,22 +1,25 @@
-//! Finding events: by words in fields, and by the shape of what messages did.
+//! Searches a trace's events by their fields and by the message patterns that they belong to.
 //!
 //! # The language
-//! Words that are all to be met, `field:value` or a word alone: `kind:receive node:G2 label:ack`. A word alone is
-//! looked for in the label and the names of node and other end. Values are matched without regard to case; a kind
-//! and a node must be met whole, a label in part. `-label:ack` turns a word round, and `"two words"` keep together.
+//! A query is a list of terms that must all match, such as `kind:receive node:G2 label:ack`. A term without a
+//! field matches the label, the node, or the other end of the message. Matching ignores case. Kinds and nodes
+//! must match exactly, and labels by substring. `-label:ack` negates a term, and `"two words"` form one term.
 //!
-//! | field | what it looks at |
+//! | Field | Matches |
 //! |---|---|
-//! | `kind:` | `send`, `receive`, `local`, `timer`, `decide`, `write`, `crash`, `restart`, `pause`, `resume`, `clock-step` |
-//! | `node:` | the node's id or shown name |
-//! | `label:` | what stands beside the event |
-//! | `from:`, `to:` | the sender or the receiver of the event's message |
-//! | `message:` | the number of the event's message |
-//! | `fault:` | who signed the message's fate, such as `latency` |
-//! | `shape:` | what its message was part of; see [`Shape`] |
+//! | `kind:` | The kind of event (see below) |
+//! | `node:` | The node's ID or display name |
+//! | `label:` | The event's label |
+//! | `from:`, `to:` | The sender or receiver of the event's message |
+//! | `message:` | The number of the event's message |
+//! | `fault:` | A fault that affected the message, such as `latency` |
+//! | `shape:` | A message pattern that includes the event: see [`Shape`] |
 //!
-//! A search reads events one by one from where one stands, so that the first match is found without reading all.
-//! Shapes are found once for a trace and then asked. Must not know how a match is shown.
+//! The kinds are `send`, `receive`, `local`, `timer`, `decide`, `write`, `crash`, `restart`, `pause`,
+//! `resume` and `clock-step`.
+//!
+//! A search scans from a given event, so finding the next match does not read the whole trace. Shapes are
+//! computed once per trace. Must not depend on how a match is shown.
 
 use std::fmt;
 
@@ -27,7 +30,7 @@ use lightcone_words::say;
 use crate::pattern::Matches;
 use crate::shapes::{Shape, Shapes};
 
-/// What is looked for.
+/// A parsed query for finding events in a trace.
 ///
 /// # Example
 /// ```
@@ -42,11 +45,11 @@ pub struct Query {
     words: Vec<Word>,
 }
 
-/// One word of a query.
+/// One term of a query.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Word {
     test: Test,
-    /// Whether events are wanted that don't meet it.
+    /// Whether the term is negated.
     is_turned: bool,
 }
 
@@ -64,7 +67,7 @@ enum Test {
     Drawn,
 }
 
-/// Why a query makes no sense: what is wrong, and the way out.
+/// A query parse error. Its message says what is wrong and how to fix it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BadQuery(String);
 
@@ -77,31 +80,33 @@ impl fmt::Display for BadQuery {
 impl std::error::Error for BadQuery {}
 
 impl Query {
-    /// Reads a query. An empty one finds nothing.
+    /// Parses a query. An empty query matches nothing.
     ///
     /// # Errors
-    /// When a field does not exist or has a value that it cannot have.
+    /// Fails on an unknown field or an invalid value.
     pub fn parse(text: &str) -> Result<Self, BadQuery> {
         let words = pieces(text).into_iter().map(|piece| word(&piece)).collect::<Result<_, _>>()?;
         Ok(Self { words })
     }
 
-    /// Looks for the first events of what was drawn, which has to be [found](crate::Pattern::find) before.
+    /// Creates a query for the first event of each match of a drawn pattern. The matches must be
+    /// [found](crate::Pattern::find) beforehand.
     pub fn drawn() -> Self {
         Self { words: vec![Word { test: Test::Drawn, is_turned: false }] }
     }
 
-    /// Whether nothing is looked for.
+    /// Returns whether the query has no terms.
     pub fn is_empty(&self) -> bool {
         self.words.is_empty()
     }
 
-    /// Whether it asks for a shape, which has to be [found](Shapes::of) before.
+    /// Returns whether the query has a `shape:` term, for which the trace's shapes must be
+    /// [computed](Shapes::of) first.
     pub fn needs_shapes(&self) -> bool {
         self.words.iter().any(|word| matches!(word.test, Test::Shape(_)))
     }
 
-    /// The same for the nodes of one trace.
+    /// Prepares the query for searching `trace`, by resolving its node names.
     pub fn on<'a>(
         &self,
         trace: &'a Trace,
@@ -113,7 +118,7 @@ impl Query {
     }
 }
 
-/// A query on a trace.
+/// A query that has been prepared for one trace.
 pub struct Search<'a> {
     trace: &'a Trace,
     shapes: Option<&'a Shapes>,
@@ -121,7 +126,8 @@ pub struct Search<'a> {
     words: Vec<(Ready, bool)>,
 }
 
-/// A test with names looked up, so that an event takes a comparison and no text.
+/// A query term whose node names are resolved to per-node flags, so that matching a node needs no string
+/// comparison.
 enum Ready {
     Any(Vec<bool>, String),
     Kind(EventKind),
@@ -136,30 +142,30 @@ enum Ready {
 }
 
 impl Search<'_> {
-    /// Whether an event is one that is looked for.
+    /// Returns whether `event` matches the query.
     pub fn matches(&self, event: EventId) -> bool {
         !self.words.is_empty()
             && self.words.iter().all(|(test, is_turned)| self.meets(test, event) != *is_turned)
     }
 
-    /// The first match behind an event, or the first of all.
+    /// Returns the first match after the event `after`, or the very first match if `after` is `None`.
     pub fn next(&self, after: Option<EventId>) -> Option<EventId> {
         let first = after.map_or(0, |event| event.0.saturating_add(1));
         (first..self.trace.len() as u32).map(EventId).find(|event| self.matches(*event))
     }
 
-    /// The last match before an event, or the last of all.
+    /// Returns the last match before the event `before`, or the very last match if `before` is `None`.
     pub fn previous(&self, before: Option<EventId>) -> Option<EventId> {
         let end = before.map_or(u32::MAX, |event| event.0).min(self.trace.len() as u32);
         (0..end).rev().map(EventId).find(|event| self.matches(*event))
     }
 
-    /// The matches from one event on and below another, so that a long trace can be read in slices.
+    /// Iterates over the matches with IDs in `from..to`, so that a long trace can be searched in slices.
     pub fn within(&self, from: u32, to: u32) -> impl Iterator<Item = EventId> + '_ {
         (from..to.min(self.trace.len() as u32)).map(EventId).filter(|event| self.matches(*event))
     }
 
-    /// How many there are, and how many of them are not behind an event: `3 of 17`.
+    /// Returns the number of matches up to and including `at`, and the total number, as in "3 of 17".
     pub fn count(&self, at: Option<EventId>) -> (usize, usize) {
         let (mut before, mut all) = (0, 0);
         for event in self.within(0, u32::MAX) {
@@ -196,17 +202,18 @@ impl Search<'_> {
     }
 }
 
-/// Whether an event's label holds a text that is in lower case.
+/// Returns whether the display label of `event` contains `text`, ignoring ASCII case.
 fn holds(trace: &Trace, event: EventId, text: &str) -> bool {
     let word = trace.spoken(trace.label_word(event));
-    // Most labels are a word and a number; only where a text could lie in both is the label put together.
+    // Most labels are a word and a number. Format the whole label only if the text could extend into the
+    // number.
     if !trace.is_of_log() && !text.bytes().any(|byte| byte == b' ' || byte.is_ascii_digit()) {
         return holds_text(word, text);
     }
     holds_text(&trace.spoken_label(event), text)
 }
 
-/// Whether a text holds another that is in lower case, without regard to the case of ASCII letters.
+/// Returns whether `text` contains `part`, ignoring ASCII case.
 fn holds_text(text: &str, part: &str) -> bool {
     let (text, part) = (text.as_bytes(), part.as_bytes());
     part.is_empty() || text.windows(part.len()).any(|window| window.eq_ignore_ascii_case(part))
@@ -232,7 +239,7 @@ fn prepare(test: &Test, trace: &Trace) -> Ready {
     }
 }
 
-/// The words of a text; what stands in quotation marks stays together, and a mark that is not closed runs to the end.
+/// Splits a query at whitespace, except inside double quotes. An unclosed quote extends to the end.
 fn pieces(text: &str) -> Vec<String> {
     let (mut all, mut piece, mut is_quoted) = (Vec::new(), String::new(), false);
     for letter in text.chars() {

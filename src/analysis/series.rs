@@ -1,17 +1,18 @@
-//! Series: how often something happened in each stretch of time, and how long it took from one thing to another.
+//! Counts events per time interval, and measures the time between pairs of events.
 //!
-//! Goodput, retries and the like are counts of events by their words; nothing is counted that the trace does not hold.
-//! Must not know which words there are.
+//! Metrics such as goodput and retries are counts of events by label, so they come entirely from the trace.
+//! Must not depend on any particular label.
 
 use std::collections::BTreeMap;
 
 use lightcone_engine::base::{Duration, EventId, NodeId, Sort};
 use lightcone_engine::sim::Trace;
 
-/// How many of these events fell into each stretch of this length, from the start of the run to the last event.
+/// Counts the events that satisfy `is_it` in consecutive intervals of the given length, from the start of the
+/// run to its last event.
 ///
 /// # Panics
-/// When a stretch has no length, which is a mistake of whoever asks.
+/// Panics if the interval length is zero.
 pub fn counts(trace: &Trace, stretch: Duration, is_it: impl Fn(EventId) -> bool) -> Vec<u32> {
     assert!(stretch > Duration::ZERO, "a stretch of time has a length");
     let mut counts = Vec::new();
@@ -25,8 +26,8 @@ pub fn counts(trace: &Trace, stretch: Duration, is_it: impl Fn(EventId) -> bool)
     counts
 }
 
-/// How long it took a node from the first event with one word to the next with the other, by the number that stands
-/// beside both: of each that was begun, `None` where it did not come to that end.
+/// Measures the time from the first event labelled `begins` to the next labelled `ends`, for each pair of
+/// node and label number. A value is `None` if the end never came.
 pub fn times(trace: &Trace, begins: &str, ends: &str) -> BTreeMap<(NodeId, u32), Option<Duration>> {
     let mut times: BTreeMap<(NodeId, u32), Option<Duration>> = BTreeMap::new();
     let mut begun: BTreeMap<(NodeId, u32), EventId> = BTreeMap::new();
@@ -47,8 +48,10 @@ pub fn times(trace: &Trace, begins: &str, ends: &str) -> BTreeMap<(NodeId, u32),
     times
 }
 
-/// The value below or at which this share, in millionths, of all values lie: the nearest rank (Hyndman and Fan 1996, "Sample
-/// Quantiles in Statistical Packages", definition 1). `None` where there are no values.
+/// Returns the quantile `share_ppm / 1_000_000` of `values`, or `None` if there are no values.
+///
+/// Uses the nearest-rank method (Hyndman and Fan 1996, "Sample Quantiles in Statistical Packages", definition
+/// 1).
 pub fn quantile<T: Copy + Ord>(values: &[T], share_ppm: u32) -> Option<T> {
     let mut sorted = values.to_vec();
     sorted.order();
@@ -75,7 +78,7 @@ mod tests {
 
     #[test]
     fn a_time_runs_from_the_first_begin_to_the_first_end_behind_it() {
-        // An end before its begin ends nothing, a second begin or end changes nothing, and each number is its own.
+        // An end before its begin is ignored, as is a repeated begin or end. Each number is timed separately.
         let script =
             "0 a end 1, 1 a begin 1, 2 a begin 1, 3 b end 1, 5 a end 1, 8 a end 1, 9 a begin 2, 10 b begin 1";
         let trace = puppets::trace(2, &[], script);

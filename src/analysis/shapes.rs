@@ -1,9 +1,8 @@
-//! Shapes that messages make together: a request and its reply, a broadcast, a message that overtook another.
+//! Detects common message patterns (*shapes*), such as request and reply, broadcast, and overtaking.
 //!
-//! Each event that is part of a shape is noted once, so that a search asks a bit. Requests and replies are told by
-//! what happened and not by what messages were called: a reply is the first message that a node sends back to the
-//! sender of a request after receiving it and before hearing from that sender again. Must not know what the shapes
-//! are looked for.
+//! The result is one bit per event and shape, so a search only tests a bit. Replies are recognised by
+//! structure rather than by label: a reply is the first message that a node sends back after receiving a
+//! request, and before it hears from the requester again. Must not depend on what the shapes are used for.
 
 use lightcone_engine::base::{EventId, MessageId, NodeId, Sort};
 use lightcone_engine::sim::{EventKind, MessageState, Trace};
@@ -11,31 +10,32 @@ use lightcone_words::say;
 
 use crate::Causality;
 
-/// A shape that messages make.
+/// A common message pattern that an event can be part of.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[repr(u8)]
 pub enum Shape {
-    /// A message and the answer that came back: all four of their events.
+    /// A request and its delivered reply. Marks both sends and both receives.
     RequestReply,
-    /// Sends of one node to at least three others, with nothing heard in between: the sends.
+    /// A node sends to at least three others with no receive in between. Marks the sends.
     Broadcast,
-    /// Receives of one node from at least three others, with nothing sent in between: the receives.
+    /// A node receives from at least three others with no send in between. Marks the receives.
     Gather,
-    /// Two messages that two nodes sent each other before either heard of the other's: both sends and receives.
+    /// Two nodes send to each other concurrently, so that the messages cross. Marks both sends and both
+    /// receives.
     Crossing,
-    /// A message to a node that never answers, because every copy of it was lost: the send.
+    /// Every copy of a request was lost. Marks the send.
     LostRequest,
-    /// An answer of which every copy was lost: its send, and the request's send and receive.
+    /// Every copy of a reply was lost. Marks its send, and the request's send and receive.
     LostReply,
-    /// A message that was received more than once: its receives.
+    /// A message was received more than once. Marks the receives.
     Duplicate,
-    /// A message that arrived after another to the same node whose send it could have caused by its own: its
-    /// receive, and the receive of the first that overtook it.
+    /// A message arrived after one that causally depends on its send. Marks its receive, and that of the
+    /// first message to overtake it.
     CausalViolation,
 }
 
 impl Shape {
-    /// All shapes.
+    /// All message patterns.
     pub const ALL: [Self; 8] = [
         Self::RequestReply,
         Self::Broadcast,
@@ -47,7 +47,7 @@ impl Shape {
         Self::CausalViolation,
     ];
 
-    /// The name in queries.
+    /// Returns the pattern's name in search queries.
     pub const fn name(self) -> &'static str {
         match self {
             Self::RequestReply => "request-reply",
@@ -61,7 +61,7 @@ impl Shape {
         }
     }
 
-    /// The name in menus.
+    /// Returns the pattern's name in menus.
     pub const fn title(self) -> &'static str {
         match self {
             Self::RequestReply => say!("shape.request-reply"),
@@ -75,7 +75,7 @@ impl Shape {
         }
     }
 
-    /// The shape of this name.
+    /// Returns the pattern with the given query name, if any.
     pub fn named(name: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|shape| shape.name() == name)
     }
@@ -85,17 +85,17 @@ impl Shape {
     }
 }
 
-/// To or from how many others a node must send or receive for it to be a broadcast or a gather.
+/// The minimum number of distinct peers for a broadcast or gather pattern.
 const MANY: usize = 3;
 
-/// The shapes of a trace: one byte an event.
+/// The message patterns that each event of a trace belongs to, stored as one byte of flags per event.
 #[derive(Clone, Debug, Default)]
 pub struct Shapes {
     bits: Vec<u8>,
 }
 
 impl Shapes {
-    /// Finds the shapes of a trace up to its mark, in time with its length.
+    /// Detects the patterns in a trace up to its current position, in time proportional to its length.
     pub fn of(trace: &Trace, causality: &Causality) -> Self {
         let mut shapes = Self { bits: vec![0; trace.len()] };
         shapes.find_replies(trace);
@@ -107,17 +107,17 @@ impl Shapes {
         shapes
     }
 
-    /// Whether an event is part of a shape.
+    /// Returns whether `event` is part of an occurrence of `shape`.
     pub fn has(&self, shape: Shape, event: EventId) -> bool {
         self.bits.get(event.index()).is_some_and(|bits| bits & shape.bit() != 0)
     }
 
-    /// Whether they are those of a trace of this length.
+    /// Returns the number of events that were analysed.
     pub fn len(&self) -> usize {
         self.bits.len()
     }
 
-    /// Whether there are no events.
+    /// Returns whether no events were analysed.
     pub fn is_empty(&self) -> bool {
         self.bits.is_empty()
     }
@@ -128,10 +128,10 @@ impl Shapes {
         }
     }
 
-    /// Requests, their replies, and what became of either.
+    /// Marks request-reply pairs, lost requests and lost replies.
     fn find_replies(&mut self, trace: &Trace) {
         let nodes = trace.nodes();
-        // The message that a node received last from another and has not answered: by node, by other.
+        // The latest unanswered request and its receive event, indexed by `receiver * nodes + sender`.
         let mut open: Vec<Option<(MessageId, EventId)>> = vec![None; nodes * nodes];
         let mut is_reply = vec![false; trace.messages()];
         for event in trace.events() {
@@ -139,7 +139,7 @@ impl Shapes {
             let (from, to) = (trace.sender(message).index(), trace.receiver(message).index());
             match trace.kind(event) {
                 EventKind::Receive if trace.first_arrival(message) == Some(event) => {
-                    // An answer to an answer would make every talk a chain of requests.
+                    // A reply is never a request, or every conversation would become a chain of requests.
                     let is_request = trace.sent(message).is_some() && !is_reply[message.index()];
                     open[to * nodes + from] = is_request.then_some((message, event));
                 }
@@ -164,7 +164,7 @@ impl Shapes {
         }
     }
 
-    /// Broadcasts and gathers: stretches of a node's sends without a receive, and the other way round.
+    /// Marks a node's broadcasts (runs of sends with no receive) and gathers (runs of receives with no send).
     fn find_runs(&mut self, trace: &Trace, causality: &Causality, node: NodeId) {
         for (kind, ends, shape, other) in [
             (EventKind::Send, EventKind::Receive, Shape::Broadcast, Trace::receiver as fn(&Trace, _) -> _),
@@ -196,11 +196,11 @@ impl Shapes {
         }
     }
 
-    /// Pairs of messages in opposite directions whose sends are concurrent and that both arrived behind the
-    /// other's send.
+    /// Marks pairs of messages that cross: they travel in opposite directions, their sends are concurrent,
+    /// and each arrives after the other was sent.
     fn find_crossings(&mut self, trace: &Trace, causality: &Causality) {
         let nodes = trace.nodes();
-        // Of each pair of nodes, the messages of the one to the other that have not arrived yet, in order.
+        // For each ordered pair of nodes, the messages in flight, in sending order.
         let mut under_way: Vec<Vec<MessageId>> = vec![Vec::new(); nodes * nodes];
         for event in trace.events() {
             let Some(message) = trace.message(event) else { continue };
@@ -209,7 +209,7 @@ impl Shapes {
                 continue;
             }
             if trace.kind(event) == EventKind::Send {
-                // Only what arrives in the end can cross anything.
+                // Only messages that eventually arrive can cross.
                 if trace.first_arrival(message).is_some() {
                     for &other in &under_way[to * nodes + from] {
                         let Some(sent) = trace.sent(other).filter(|sent| !causality.before(*sent, event))
@@ -228,7 +228,8 @@ impl Shapes {
         }
     }
 
-    /// What was received again, and what arrived after an effect of its own send.
+    /// Marks duplicate receives, and messages that arrive after something that causally depends on their
+    /// send.
     fn find_doubles_and_violations(&mut self, trace: &Trace, causality: &Causality) {
         for event in trace.events().filter(|&event| trace.kind(event) == EventKind::Receive) {
             let Some(message) = trace.message(event) else { continue };
@@ -238,7 +239,8 @@ impl Shapes {
                 self.mark(Shape::Duplicate, event);
                 continue;
             }
-            // The receiver had heard of something that the send could have caused before the message itself came.
+            // Causal order is violated if the send was already in the receiver's past before this message
+            // arrived.
             let (Some(sent), Some(before)) = (trace.sent(message), trace.previous(event)) else { continue };
             if trace.node(sent) != trace.node(event) && causality.before(sent, before) {
                 let overtaking = causality.first_to_know(trace.node(event), sent);

@@ -1,19 +1,19 @@
-//! The stamps that the clocks give the events of a trace, for any event on demand.
+//! Computes every clock's timestamp for any event of a trace, on demand.
 //!
-//! They are the observer's fold over the trace: as if every node ran every clock from its first event on,
-//! ticked it once at each event, and sent its stamp with each message. They survive crashes, which a
+//! These are an outside observer's timestamps. They are computed as if every node had run every clock from
+//! its first event, ticked it at each event, and attached it to each message. They survive crashes, which a
 //! program's own clock may not.
 //!
-//! # How any stamp is found without keeping all
-//! Readings of the hardware follow from the trace. A vector stamp has as its entries how many events of each
-//! node are in the event's past, which is Mattern's theorem, and a Lamport stamp is the length of the
-//! longest chain of causes: [`Causality`] has both. A hybrid stamp depends on readings along the whole past,
-//! so it is kept wherever it can't be told from the event before: at a receive whose message raises it, and
-//! at every 16th event otherwise. From there the clock's own rule gives the events between.
+//! # Finding any timestamp without storing them all
+//! Hardware readings come from the trace. A vector timestamp counts each node's events in the causal past
+//! (Mattern's theorem), and a Lamport timestamp is the length of the longest causal chain. [`Causality`]
+//! provides both. A hybrid timestamp depends on readings throughout the past. It is stored at each receive
+//! whose message raises it, and otherwise at every 16th event. The clock's update rule recomputes those in
+//! between.
 //!
-//! Measured on 1,000,000 events: see the table in [`causality`](crate::causality).
+//! For measurements on 1,000,000 events, see the table in [`causality`](crate::causality).
 //!
-//! Must not know where a trace came from, nor what the stamps are used for.
+//! Must not depend on where a trace came from, or on what the timestamps are used for.
 
 use lightcone_engine::base::{Duration, EventId, MonotonicReading, NodeId, WallReading};
 use lightcone_engine::clocks::{
@@ -23,12 +23,12 @@ use lightcone_engine::sim::{Column, Trace};
 
 use crate::Causality;
 
-/// How many events of a node at most lie between two kept hybrid stamps.
+/// The maximum number of a node's events from one stored hybrid timestamp to the next.
 const SPACING: usize = 16;
 
-/// The fold of the hybrid clock over a trace, and through it all stamps of any event.
+/// An index that provides every clock's timestamp for any event of a trace.
 ///
-/// Made from a trace once and then [extended](Self::extend) as it grows, together with [`Causality`].
+/// It is built once and then [extended](Self::extend) as the trace grows, together with [`Causality`].
 ///
 /// # Example
 /// ```
@@ -47,22 +47,22 @@ const SPACING: usize = 16;
 #[derive(Clone, Debug)]
 pub struct Stamps {
     lanes: Vec<Lane>,
-    /// How many events were read.
+    /// The number of events indexed so far.
     length: usize,
-    /// How often the trace had forgotten a future when it was last read.
+    /// The value of `Trace::branch` at the last update.
     branch: u32,
     own: OwnClocks,
 }
 
 #[derive(Clone, Debug, Default)]
 struct Lane {
-    /// Events with their stamps, in order.
+    /// The node's stored hybrid timestamps, in event order.
     kept: Column<Kept>,
-    /// The latest event that was read.
+    /// The node's most recently indexed event, with its hybrid timestamp.
     latest: Option<Latest>,
 }
 
-/// 16 bytes, which the order of the fields sees to.
+/// A stored hybrid timestamp with its event. The field order keeps the size at 16 bytes.
 #[derive(Clone, Copy, Debug, Default)]
 struct Kept {
     wall: i64,
@@ -74,34 +74,34 @@ struct Kept {
 struct Latest {
     event: EventId,
     stamp: HybridStamp,
-    /// How many events there were since the last kept one.
+    /// The number of the node's events since its last stored timestamp.
     since: usize,
 }
 
-/// What all clocks of the catalogue say of one event.
+/// The timestamps of one event according to every clock in the catalogue.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct EventStamps {
-    /// Whose event it is.
+    /// The node at which the event occurred.
     pub node: NodeId,
-    /// What the node's wall clock showed.
+    /// The node's wall-clock reading.
     pub wall: WallReading,
-    /// What the node's monotonic clock showed.
+    /// The node's monotonic clock reading.
     pub monotonic: MonotonicReading,
-    /// How far the wall clock may be off, if the clocks were right to a millisecond at the start and have
-    /// strayed by at most 200 µs a second since: the default of the interval clock.
+    /// The assumed maximum error of the wall clock: 1 ms at the start, plus 200 µs per second since. These
+    /// are the interval clock's defaults.
     pub uncertainty: Duration,
-    /// Lamport's number.
+    /// The Lamport timestamp.
     pub lamport: LamportStamp,
-    /// The vector stamp.
+    /// The vector timestamp.
     pub vector: VectorStamp,
-    /// The hybrid stamp.
+    /// The hybrid logical clock's timestamp.
     pub hybrid: HybridStamp,
-    /// The stamps of clocks with a rule of their own, by the ids of these.
+    /// The timestamps of custom clocks, as `(clock ID, timestamp)` pairs.
     pub own: Box<[(&'static str, OwnStamp)]>,
 }
 
 impl EventStamps {
-    /// The same in the form that the clocks' labels and orders are made from.
+    /// Borrows the timestamps in the form that a clock's `label` and `order` functions take.
     pub fn as_clocks(&self) -> clocks::Stamps<'_> {
         clocks::Stamps {
             node: self.node,
@@ -116,7 +116,8 @@ impl EventStamps {
     }
 }
 
-/// Whether a trace tells what a clock reads: a log may state no times, and none states more than a time of day.
+/// Returns whether `trace` has the readings that `clock` needs. An imported log has at most wall-clock times,
+/// and may have none.
 pub fn can_be_told(clock: &ClockEntry, trace: &Trace) -> bool {
     match clock.reads {
         Reads::Events => true,
@@ -126,26 +127,26 @@ pub fn can_be_told(clock: &ClockEntry, trace: &Trace) -> bool {
 }
 
 impl Stamps {
-    /// Reads a trace up to its mark.
+    /// Builds the index for a trace, up to its current position.
     pub fn of(trace: &Trace) -> Self {
         let mut stamps = Self::unread(trace);
         stamps.extend(trace);
         stamps
     }
 
-    /// Of a trace of which nothing is read yet.
+    /// Creates an empty index for `trace`, without processing any events.
     pub fn unread(trace: &Trace) -> Self {
         let lanes = vec![Lane::default(); trace.nodes()];
         Self { lanes, length: 0, branch: trace.branch(), own: OwnClocks::default() }
     }
 
-    /// Whether the stamps of a clock depend on readings along the whole past, so that the trace must have been read up to an
-    /// event; those of the others are there at once.
+    /// Returns whether a clock's timestamps depend on the whole past, so that the trace must be indexed up to
+    /// an event first. Those of other clocks are available immediately.
     pub fn must_read_for(clock: &ClockEntry) -> bool {
         clock.id == "hybrid" || clock.rule.is_some()
     }
 
-    /// Reads what is new in the same trace since it was last read, and forgets what the trace has forgotten.
+    /// Updates the index from the same trace, adding new events and dropping those of discarded branches.
     pub fn extend(&mut self, trace: &Trace) {
         if self.lanes.len() != trace.nodes() {
             *self = Self::of(trace);
@@ -159,7 +160,7 @@ impl Stamps {
         self.read_on(trace, usize::MAX);
     }
 
-    /// Reads so many events of a trace at most; says whether it has read them all.
+    /// Indexes at most `events_most` more events, and returns whether the whole trace is now indexed.
     pub fn read_on(&mut self, trace: &Trace, events_most: usize) -> bool {
         for event in self.length..trace.len().min(self.length.saturating_add(events_most)) {
             self.append(trace, EventId(event as u32));
@@ -168,9 +169,9 @@ impl Stamps {
         self.length >= trace.len()
     }
 
-    /// All stamps of an event of the trace that both have read.
+    /// Returns all timestamps of `event`, which both `self` and `causality` must have indexed.
     pub fn at(&self, trace: &Trace, causality: &Causality, event: EventId) -> EventStamps {
-        // The numbers of a log are those that it states, even where events are missing from it.
+        // Prefer the timestamps that a log records, which may count events missing from the log.
         let stated = trace.stated_clocks(event);
         let lamport = stated.and_then(|stated| stated.lamport).map(u64::from);
         let vector = match stated.map_or(&[][..], |stated| stated.vector) {
@@ -193,7 +194,7 @@ impl Stamps {
         }
     }
 
-    /// The hybrid stamp of an event; [`HybridStamp::START`] of one that was not read.
+    /// Returns the hybrid timestamp of `event`, or [`HybridStamp::START`] if the event is not indexed.
     pub fn hybrid(&self, trace: &Trace, event: EventId) -> HybridStamp {
         if event.index() >= self.length {
             return HybridStamp::START;
@@ -209,14 +210,14 @@ impl Stamps {
         walls[..count].iter().rev().fold(stamp, |stamp, wall| stamp.next(*wall))
     }
 
-    /// The event whose wall reading is the first part of the hybrid stamp of an event: the latest reading that
-    /// the event has heard of.
+    /// Returns the event whose wall-clock reading became the wall part of the hybrid timestamp of `event`.
+    /// This is the highest reading that `event` knows of.
     pub fn source(&self, trace: &Trace, event: EventId) -> EventId {
         let reading = self.hybrid(trace, event).wall;
         let mut at = event;
         loop {
             at = self.first_with(trace, at, reading);
-            // Of several messages, one brought the reading.
+            // If several messages were received, find the one that carried the reading.
             let has_it = |sent: &EventId| self.hybrid(trace, *sent).wall == reading;
             let brought = match trace.more_causes(at).next() {
                 None => trace.cause_elsewhere(at),
@@ -229,10 +230,11 @@ impl Stamps {
         }
     }
 
-    /// The first event of the node whose stamp has the same reading as that of this event.
+    /// Returns the first event on the same node as `event` whose hybrid timestamp has the wall part
+    /// `reading`.
     fn first_with(&self, trace: &Trace, event: EventId, reading: WallReading) -> EventId {
         let lane = &self.lanes[trace.node(event).index()];
-        // The readings of a node's stamps never go back, so that those kept can be searched.
+        // A node's wall parts never decrease, so the stored ones can be binary-searched.
         let earlier = lane.kept.partition_point(|kept| kept.wall < reading.0);
         let kept = (earlier < lane.kept.len()).then(|| EventId(lane.kept.get(earlier).event));
         let mut first = kept.map_or(event, |kept| kept.min(event));
@@ -244,13 +246,13 @@ impl Stamps {
         first
     }
 
-    /// How many bytes of memory it takes.
+    /// Returns the index's memory use in bytes.
     pub fn memory(&self) -> usize {
         let own: usize = self.own.0.iter().map(|(_, _, stamps)| stamps.memory()).sum();
         self.lanes.iter().map(|lane| size_of::<Lane>() + lane.kept.memory()).sum::<usize>() + own
     }
 
-    /// The last kept stamp of a node up to an event.
+    /// Returns the node's last stored hybrid timestamp at or before `event`.
     fn kept_up_to(&self, node: NodeId, event: EventId) -> Option<Kept> {
         let lane = self.lanes.get(node.index())?;
         let place = lane.kept_before(event.0 + 1).checked_sub(1)?;
@@ -278,7 +280,8 @@ impl Stamps {
         }
     }
 
-    /// The stamp that a message carries: mostly its sender has done nothing since.
+    /// Returns the hybrid timestamp of a send. Usually it is the sender's latest event, whose timestamp is
+    /// cached.
     fn sent_stamp(&self, trace: &Trace, sent: EventId) -> HybridStamp {
         match self.lanes[trace.node(sent).index()].latest {
             Some(latest) if latest.event == sent => latest.stamp,
@@ -286,7 +289,7 @@ impl Stamps {
         }
     }
 
-    /// Forgets all events from `length` on.
+    /// Removes all events from index `length` on.
     fn truncate(&mut self, length: usize) {
         for lane in &mut self.lanes {
             lane.kept.truncate(lane.kept_before(length as u32));
@@ -297,7 +300,7 @@ impl Stamps {
     }
 }
 
-/// The clocks of the catalogue that have a rule of their own, and their stamps of all events.
+/// The custom clocks of the catalogue, each as `(ID, update rule, timestamps of all events)`.
 #[derive(Clone, Debug)]
 pub(crate) struct OwnClocks(Vec<(&'static str, Rule, Column<OwnStamp>)>);
 
@@ -309,7 +312,7 @@ impl Default for OwnClocks {
 }
 
 impl OwnClocks {
-    /// Stamps the next event.
+    /// Computes and stores each custom clock's timestamp for the next event.
     pub(crate) fn append(&mut self, trace: &Trace, event: EventId) {
         let (node, wall) = (trace.node(event), trace.wall(event));
         for (_, rule, stamps) in &mut self.0 {
@@ -320,7 +323,7 @@ impl OwnClocks {
         }
     }
 
-    /// The stamps of an event; zeros of one that was not read.
+    /// Returns each custom clock's timestamp for `event`, or zeros if the event is not indexed.
     pub(crate) fn at(&self, event: EventId) -> Box<[(&'static str, OwnStamp)]> {
         let at = |stamps: &Column<OwnStamp>| match event.index() < stamps.len() {
             true => stamps.get(event.index()),
@@ -334,7 +337,7 @@ impl OwnClocks {
     }
 }
 
-/// How far the wall clock may be off at an event: see [`EventStamps::uncertainty`].
+/// Returns the assumed maximum error of the wall clock at `event`: see [`EventStamps::uncertainty`].
 pub(crate) fn uncertainty(trace: &Trace, event: EventId) -> Duration {
     let mut interval = IntervalClock::default();
     let error_at_start = interval.uncertainty(MonotonicReading(0));
@@ -343,7 +346,7 @@ pub(crate) fn uncertainty(trace: &Trace, event: EventId) -> Duration {
 }
 
 impl Lane {
-    /// How many stamps are kept of events with smaller ids.
+    /// Returns the number of stored timestamps whose event IDs are below `event`.
     fn kept_before(&self, event: u32) -> usize {
         self.kept.partition_point(|kept| kept.event < event)
     }

@@ -1,56 +1,56 @@
-//! How much happened: events of each node and kind, and what became of the messages.
+//! Summary counts of a trace: events by node and kind, and messages by outcome.
 //!
-//! Must not know what the numbers are shown with.
+//! Must not depend on how the numbers are shown.
 
 use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::{EventKind, MessageState, Trace};
 
-/// The counts of a trace up to its mark.
+/// The event and message counts of a trace, up to its current position.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Statistics {
-    /// Of each node, in order.
+    /// The counts of each node, indexed by node ID.
     pub nodes: Vec<NodeCounts>,
-    /// Of all messages.
+    /// The counts over all messages.
     pub messages: MessageCounts,
 }
 
-/// The counts of one node.
+/// The event counts of one node.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct NodeCounts {
-    /// How many events it has, of any kind.
+    /// The node's total number of events.
     pub events: u32,
-    /// How many of each kind, in the order of [`EventKind::ALL`].
+    /// The number of events of each kind, in the order of [`EventKind::ALL`].
     pub kinds: [u32; EventKind::ALL.len()],
-    /// Of the messages that it sent, how many were lost.
+    /// The number of messages sent by this node that were lost.
     pub lost: u32,
 }
 
-/// The counts of messages. A message is one send to one receiver, however many copies it has.
+/// Counts of messages by outcome. A message is one send to one receiver, however many copies it has.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct MessageCounts {
-    /// How many there are.
+    /// The total number of messages.
     pub all: u32,
-    /// How many were received at least once.
+    /// The number of messages received at least once.
     pub arrived: u32,
-    /// How many of which every copy was lost.
+    /// The number of messages of which every copy was lost.
     pub lost: u32,
-    /// How many of which a copy may still arrive and none has.
+    /// The number of messages that have not arrived but still may.
     pub in_flight: u32,
-    /// How many receives there were beyond the first of each message.
+    /// The number of receive events beyond the first of each message.
     pub doubled: u32,
-    /// The bytes of all payloads, each counted once.
+    /// The total payload size in bytes, counting each message once.
     pub bytes: u64,
 }
 
 impl NodeCounts {
-    /// How many events of a kind it has.
+    /// Returns the node's number of events of the given kind.
     pub const fn of(&self, kind: EventKind) -> u32 {
         self.kinds[kind as usize]
     }
 }
 
 impl Statistics {
-    /// Counts a trace, in one pass over its events and messages.
+    /// Computes the counts in one pass over a trace's events and messages.
     pub fn of(trace: &Trace) -> Self {
         let mut nodes = vec![NodeCounts::default(); trace.nodes()];
         let mut receives = 0;
@@ -76,12 +76,12 @@ impl Statistics {
         Self { nodes, messages }
     }
 
-    /// The counts of one node.
+    /// Returns the counts of one node.
     pub fn node(&self, node: NodeId) -> &NodeCounts {
         &self.nodes[node.index()]
     }
 
-    /// How many events there are.
+    /// Returns the total number of events.
     pub fn events(&self) -> u64 {
         self.nodes.iter().map(|node| u64::from(node.events)).sum()
     }

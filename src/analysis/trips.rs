@@ -1,16 +1,15 @@
-//! Round trips: how long who asked waited for the answer, and what a timeout would have made of it.
+//! Round trips: how long each request waited for its reply, and how a given timeout would have classified it.
 //!
-//! A trace does not say which message answers which; it is read off who sent what to whom, when, and under which
-//! number:
-//! - an answer goes the other way, and is sent after the question has arrived;
-//! - of those it is the first that bears the question's number under another word, and otherwise the first that was
-//!   sent in the very turn in which the question arrived;
-//! - what answers is no question itself;
-//! - a question that nobody answered is one only if others under its word were answered: what nobody ever answers asks
-//!   nothing.
+//! A trace does not record which message answers which, so that is inferred from endpoints, order and label
+//! numbers:
+//! - A reply travels in the opposite direction, and is sent after the request has arrived.
+//! - Among such messages, the reply is the first with the request's number and a different label.
+//!   Failing that, it is the first sent in the turn in which the request arrived.
+//! - A reply is not itself a request.
+//! - An unanswered message counts as a request only if others with the same label were answered.
 //!
-//! So each attempt has the answer that came of itself, and Karn's ambiguity (Karn and Partridge 1987) is the asker's
-//! alone. Must not know any program.
+//! Each attempt is thus paired with its own reply, so Karn's ambiguity (Karn and Partridge 1987) affects only
+//! the requester and not this analysis. Must not depend on any program.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -20,42 +19,43 @@ use lightcone_words::say;
 
 use crate::plots::{Axis, Form, Line, Plot, Quantity};
 
-/// A question and what came of it.
+/// A request and its reply, if one arrived.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Trip {
-    /// The question.
+    /// The request message.
     pub question: MessageId,
-    /// Its word, without the number.
+    /// The request's label, without its number.
     pub word: String,
-    /// Who asked.
+    /// The node that sent the request.
     pub asker: NodeId,
-    /// When.
+    /// The time at which the request was sent.
     pub sent: TrueTime,
-    /// The answer, and when it first came to who asked; `None` if none has.
+    /// The reply and the time of its first arrival, or `None` if no reply has arrived.
     pub answer: Option<(MessageId, TrueTime)>,
 }
 
 impl Trip {
-    /// How long the answer took.
+    /// Returns the round-trip time, or `None` if no reply has arrived.
     pub fn took(&self) -> Option<Duration> {
         self.answer.map(|(_, at)| at.since(self.sent))
     }
 }
 
-/// What a timeout makes of trips.
+/// Counts of requests by their outcome under a given timeout.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Outcomes {
-    /// Answered in time.
+    /// The number of requests answered within the timeout.
     pub in_time: u64,
-    /// Given up although the answer came: false alarms.
+    /// The number of requests that timed out although a reply arrived later.
     pub false_alarms: u64,
-    /// Never answered, and given up.
+    /// The number of requests that timed out and have no reply.
     pub noticed: u64,
-    /// Never answered, and still waited for when the run was looked at: missed so far.
+    /// The number of unanswered requests whose timeout has not yet expired.
     pub missed: u64,
 }
 
-/// All round trips of a trace up to its mark, in the order in which they were asked.
+/// Returns all round trips of a trace up to its current position, in the order in which the requests were
+/// sent.
 pub fn trips(trace: &Trace) -> Vec<Trip> {
     let answers = Answers::of(trace);
     let mut answering: BTreeSet<MessageId> = BTreeSet::new();
@@ -70,16 +70,16 @@ pub fn trips(trace: &Trace) -> Vec<Trip> {
     }
     let asks: BTreeSet<String> =
         all.iter().filter(|(_, is_asked)| *is_asked).map(|(trip, _)| trip.word.clone()).collect();
-    // A message that was found to answer a later one than itself cannot be: answers come behind.
+    // A reply always follows its request, so no entry can later turn out to be a reply.
     all.into_iter().map(|(trip, _)| trip).filter(|trip| asks.contains(&trip.word)).collect()
 }
 
-/// The word of an event's label: what is left without its number.
+/// Returns an event's label without its trailing number.
 fn word(trace: &Trace, event: EventId) -> String {
     trace.label(event).trim_end_matches(|c: char| c.is_ascii_digit()).trim_end().to_owned()
 }
 
-/// The number of an event's label, also where a log gives it as text.
+/// Returns the number in an event's label. For a log event, it is parsed from the end of the text.
 fn number(trace: &Trace, event: EventId) -> Option<u32> {
     trace.label_number(event).or_else(|| {
         let label = trace.label(event);
@@ -88,9 +88,9 @@ fn number(trace: &Trace, event: EventId) -> Option<u32> {
     })
 }
 
-/// What could answer something, by who sent it to whom.
+/// An index of possible replies, by sender and receiver.
 struct Answers {
-    /// Under a number, in the order in which they were sent.
+    /// The numbered messages by `(sender, receiver, label number)`, in sending order.
     numbered: BTreeMap<(NodeId, NodeId, u32), Vec<(EventId, MessageId)>>,
     all: BTreeMap<(NodeId, NodeId), Vec<(EventId, MessageId)>>,
 }
@@ -127,7 +127,7 @@ impl Answers {
     }
 }
 
-/// What a timeout would have made of these trips by an instant.
+/// Classifies `trips` by how they would have fared under `timeout`, as of the time `now`.
 pub fn outcomes<'t>(trips: impl IntoIterator<Item = &'t Trip>, timeout: Duration, now: TrueTime) -> Outcomes {
     let mut found = Outcomes::default();
     for trip in trips {
@@ -142,18 +142,18 @@ pub fn outcomes<'t>(trips: impl IntoIterator<Item = &'t Trip>, timeout: Duration
     found
 }
 
-/// Eight steps of equal ratio to a power of ten, in hundredths: 10^(n/8), rounded.
+/// The eight logarithmically spaced bin edges within one decade, in hundredths: 10^(n/8), rounded.
 const STEPS: [u64; 8] = [100, 133, 178, 237, 316, 422, 562, 750];
 
-/// The least value of the bin at this place; there are eight to a power of ten.
+/// Returns the lower edge of the histogram bin with the given index. There are eight bins per decade.
 fn edge(place: usize) -> u64 {
     10_u64.saturating_pow((place / 8) as u32).saturating_mul(STEPS[place % 8]).div_ceil(100)
 }
 
-/// The place of the last bin: its edge is far beyond every run.
+/// The number of histogram bins. The last one starts far beyond the length of any run.
 const PLACES: usize = 8 * 17;
 
-/// How long answered trips took, by bins of equal ratio.
+/// Returns a histogram of the round-trip times of answered requests, with logarithmic bins.
 pub fn histogram<'t>(trips: impl IntoIterator<Item = &'t Trip>) -> Plot {
     let mut bins: BTreeMap<usize, u64> = BTreeMap::new();
     for took in trips.into_iter().filter_map(Trip::took) {

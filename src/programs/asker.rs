@@ -1,15 +1,16 @@
-//! Asks for one thing, waits a while, gives up, and asks again: the observer who has to judge by silence.
+//! A client that sends one request, times out and retries, without knowing why no reply came.
 //!
 //! # What it does
-//! Some time after the start it sends its request. What is not answered within the patience counts as given up; after
-//! a rest the request is sent again, with the same number, as often as the scene says. The first answer is taken; any
-//! further one is counted. An asker may also ask at other times, to be another's witness.
+//! After an initial delay, the client sends its request. If no reply arrives within the timeout, it gives up
+//! on that attempt. After a pause, it resends the request with the same ID, as often as the scene allows. It
+//! accepts the first reply, and only counts further ones. A second client can ask at different times, to
+//! serve as a witness for the first.
 //!
 //! # The assumption it breaks
-//! That silence has one meaning.
+//! That a missing reply has only one possible cause.
 //!
 //! # What to look for
-//! Up to its giving up an asker has nothing to judge by but its own request and its own timer.
+//! Until it gives up, the client has no evidence except its own request and its own timer.
 //!
 //! # Sources
 //! Kleppmann, *Designing Data-Intensive Applications* (2017), chapter 8, "Faults and partial failures".
@@ -20,7 +21,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::ProgramEntry;
 
-/// The line of the catalogue.
+/// This program's entry in the catalogue.
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "asker",
     title: "Asker",
@@ -28,62 +29,62 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("asker.rs"),
 };
 
-/// What stands beside a request.
+/// The label of a request.
 pub const REQUEST: &str = "request";
 
-/// What stands beside an answer.
+/// The label of a reply.
 pub const ANSWER: &str = "answer";
 
-/// What stands beside the giving up on a request; the number says on which, counted from 1.
+/// The label of the event at which an attempt times out. Its number is that of the attempt, starting at 1.
 pub const GAVE_UP: &str = "gave up";
 
-/// What stands beside the decision that it is done.
+/// The label of the event at which the client accepts its first reply.
 pub const ANSWERED: &str = "answered";
 
 const ASK: TimerId = TimerId::new("ask", 0);
 const TIMEOUT: TimerId = TimerId::new("timeout", 0);
 
-/// What askers and workers say to each other.
+/// A message between an `Asker` (the client) and a worker (the server).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Errand {
-    /// Please do this.
+    /// A request to perform a task.
     Request {
-        /// Which of the asker's errands it is: the same when it is asked for again.
+        /// The task's ID, which stays the same across retries.
         errand: u32,
     },
-    /// It is done.
+    /// A reply that confirms that the task is done.
     Answer {
-        /// Which errand.
+        /// The ID of the completed task.
         errand: u32,
     },
 }
 
-/// How an asker goes about it.
+/// The timeout and retry policy of an `Asker`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Patience {
-    /// When it asks first, after the start.
+    /// The delay from start-up to the first request.
     pub first: Duration,
-    /// How long it waits for an answer.
+    /// The timeout of each attempt.
     pub waits: Duration,
-    /// How long after giving up it asks again.
+    /// The pause between a timeout and the next attempt.
     pub rests: Duration,
-    /// How often it asks at most.
+    /// The maximum number of attempts.
     pub times: u32,
 }
 
-/// The program and its memory.
+/// A client that retries one request until it is answered or runs out of attempts.
 #[derive(Clone, Debug, Serialize)]
 pub struct Asker {
     of: NodeId,
     patience: Patience,
-    /// How often it has asked.
+    /// The number of requests sent.
     asked: u32,
-    /// How many answers came.
+    /// The number of replies received.
     answers: u32,
 }
 
 impl Asker {
-    /// One that asks `of` for something.
+    /// Creates a client that sends its request to the node `of`.
     pub fn new(of: NodeId, patience: Patience) -> Self {
         Self { of, patience, asked: 0, answers: 0 }
     }
@@ -120,7 +121,7 @@ impl Actor for Asker {
         }
     }
 
-    /// Lies about which errand it is about.
+    /// Falsifies the message's task ID.
     fn forge(&self, sent: &mut Errand, lie: &mut Draw) -> Option<()> {
         forged(sent, lie);
         Some(())
@@ -138,7 +139,7 @@ impl Actor for Asker {
     }
 }
 
-/// Another errand instead of the one that was meant.
+/// Replaces the message's task ID with a random wrong one.
 pub(crate) fn forged(sent: &mut Errand, lie: &mut Draw) {
     let (Errand::Request { errand } | Errand::Answer { errand }) = sent;
     *errand = lie.between(2, 1_000) as u32;

@@ -1,18 +1,19 @@
-//! A station that writes a record through the replica next to it, and trims what others wrote.
+//! A station that writes a record through its local replica, and corrects other stations' writes.
 //!
 //! # What it does
-//! An order `write` makes it write the record. An order `trim` makes it wait for the next write of somebody
-//! else, and correct that by half a degree: a write that has the other as its cause. Each write bears what the
-//! replicas tell versions by: a reading of the station's wall clock, a stamp of its hybrid clock, or the
-//! context of what it has read. The hybrid clock and what was read are kept on disk, since a clock that a
-//! crash sets back breaks its law.
+//! The `write` command makes the station write the record. The `trim` command makes it wait for another
+//! station's next write, and then correct that by half a degree, so that the second write causally depends on
+//! the first. Each write carries the version information that the replicas use: the station's wall-clock
+//! reading, its hybrid timestamp, or the causal context of its reads. The hybrid clock and the context are
+//! stored on disk, because a clock that a crash resets would violate the clock condition.
 //!
 //! # The assumption it breaks
-//! Clocks are accurate: who writes later has the later timestamp.
+//! That clocks are accurate, so that a later write has a later timestamp.
 //!
 //! # What to look for
-//! The trim comes after what it trims on any clock that respects causes. On the wall clocks of two stations it
-//! does so only while they differ by less than the time that the news took.
+//! On any clock that respects causality, the correction comes after the write that it corrects. Two stations'
+//! wall clocks guarantee this only while they differ by less than the time that the first write took to
+//! arrive.
 //!
 //! # Sources
 //! Incident MSS-17. Kulkarni, Demirbas, Madappa, Avva and Leone 2014, "Logical Physical Clocks and Consistent
@@ -26,7 +27,7 @@ use serde::{Deserialize, Serialize};
 use crate::ProgramEntry;
 use crate::replica::{Attitude, Record, Stamped, Store, Versions, Write, counts, forged};
 
-/// The line of the catalogue.
+/// This program's entry in the catalogue.
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "author",
     title: "Station that writes",
@@ -34,55 +35,55 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("author.rs"),
 };
 
-/// The order to write; its number is the write's.
+/// The command to write the record. Its argument is the write's number.
 pub const WRITE: &str = "write";
 
-/// The order to trim the next write of somebody else; its number is that of the trim.
+/// The command to correct another station's next write. Its argument is the number of the correcting write.
 pub const TRIM: &str = "trim";
 
-/// How long it takes to work out a trim.
+/// The time that a station takes to compute a correction.
 const THINKING: Duration = Duration::micros(100);
 
-/// What a trim adds to the roll, in thousandths of a degree.
+/// The amount that a correction adds to the roll angle, in thousandths of a degree.
 const HALF_A_DEGREE: i32 = 500;
 
-/// The program and its memory.
+/// A station that writes and corrects a replicated record.
 #[derive(Clone, Debug, Serialize)]
 pub struct Author {
     versions: Versions,
-    /// The replica next to it.
+    /// The replica through which this station reads and writes.
     replica: NodeId,
-    /// What it knows; also on the disk.
+    /// The station's persistent state, which is also stored on disk.
     known: Known,
-    /// The number of the trim that it was asked for.
+    /// The write number of the pending correction, or `None` if none is pending.
     trims: Option<u32>,
-    /// The write that it picks when it is shown several.
+    /// The write that the station chooses when it reads several concurrent ones, if any.
     #[serde(skip_serializing_if = "Option::is_none")]
     prefers: Option<u32>,
-    /// Its last write, and the stamp of that if it has one. Only the card reads it.
+    /// The number of the station's last write, and its timestamp if it has one. Used only for display.
     #[serde(skip)]
     wrote: Option<(u32, Option<HybridStamp>)>,
-    /// The writes that the replica showed last. Only the card reads it.
+    /// The writes that the replica last reported. Used only for display.
     #[serde(skip)]
     shown: Vec<u32>,
-    /// All replicas, in the order of their counts in a version vector. Only the card reads it.
+    /// All replicas, in the order of their entries in a version vector. Used only for display.
     #[serde(skip)]
     replicas: Vec<NodeId>,
 }
 
-/// What a station must not forget.
+/// The part of a station's state that must survive a crash.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 struct Known {
     clock: Hybrid,
     seen: Seen,
-    /// What the replica showed last.
+    /// The roll angle that the replica last reported, in thousandths of a degree.
     roll: i32,
-    /// The newest write that was seen or written.
+    /// The highest write number that the station has read or written.
     newest: u32,
 }
 
 impl Author {
-    /// A station that has read nothing yet.
+    /// Creates a station that writes through `replica` and has read nothing yet.
     pub fn new(versions: Versions, replica: NodeId) -> Self {
         let known = Known { clock: Hybrid::default(), seen: Seen::default(), roll: 0, newest: 0 };
         Self {
@@ -97,13 +98,13 @@ impl Author {
         }
     }
 
-    /// Names the replicas whose counts its card and its chips show as a version vector.
+    /// Sets the replicas whose counters are displayed as a version vector on the station and its messages.
     #[must_use]
     pub fn among(self, replicas: &[NodeId]) -> Self {
         Self { replicas: replicas.to_vec(), ..self }
     }
 
-    /// Makes it pick this write when it is shown several.
+    /// Sets the write that the station chooses when it reads several concurrent ones.
     #[doc(hidden)]
     #[must_use]
     pub fn preferring(self, prefers: Option<u32>) -> Self {
@@ -193,7 +194,7 @@ impl Actor for Author {
         let Ok(write) = u32::try_from(order.number) else { return };
         match order.what.as_str() {
             WRITE => {
-                // Whole degrees, so that a trim shows.
+                // Use whole degrees, so that a half-degree correction stands out.
                 let roll = i32::try_from(write).unwrap_or(0).saturating_mul(1_000);
                 self.write(Attitude { write, roll }, cx);
             }

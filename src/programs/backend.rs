@@ -1,19 +1,21 @@
-//! A server behind a front: one piece of work after the other, each for as long as it takes.
+//! A server behind a front-end proxy, which processes jobs one at a time.
 //!
 //! # What it does
-//! Work that comes while it is busy waits in a queue without an end. Each piece takes an exponential time with the mean
-//! that the scene says; the order `slow` makes all later ones take so many times as long, until another order. What is
-//! done is reported. Whether anybody still waits for it, it does not know.
+//! Jobs that arrive while the server is busy wait in an unbounded queue. Service times are exponentially
+//! distributed, with a mean that the scene sets. The `slow` command multiplies all later service times by a
+//! factor, until the next such command. The server reports each finished job, without knowing whether anyone
+//! is still waiting for it.
 //!
 //! # The assumption it breaks
-//! That a server is well or down. This one is up, answers, and is of no use.
+//! That a server is either healthy or down. This one is up and answering, but can be too slow to be useful.
 //!
 //! # What to look for
-//! The queue in its memory. It goes on growing while the server is slow, and when the server is well again it works
-//! off what nobody waits for any more.
+//! The server's queue. It keeps growing while the server is slow. Once the server recovers, it works through
+//! jobs that nobody is waiting for any more.
 //!
 //! # Sources
-//! Servers that limp without failing: P. Huang and others, HotOS 2017; T. Do and others, "Limplock", SoCC 2013.
+//! On servers that slow down without failing: P. Huang and others, HotOS 2017; T. Do and others, "Limplock",
+//! SoCC 2013.
 
 use std::collections::VecDeque;
 
@@ -23,7 +25,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::ProgramEntry;
 
-/// The line of the catalogue.
+/// This program's entry in the catalogue.
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "backend",
     title: "Backend",
@@ -31,70 +33,70 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("backend.rs"),
 };
 
-/// What stands beside a piece of work that is given to it.
+/// The label of a job sent to the backend.
 pub const WORK: &str = "work";
 
-/// What stands beside the word that a piece of work is done.
+/// The label of the reply that reports a finished job.
 pub const DONE: &str = "done";
 
-/// The order to take so many times as long from now on.
+/// The command to slow the backend down. Its argument is the factor by which service times are multiplied.
 pub const SLOW: &str = "slow";
 
-/// What stands beside the installation of a version.
+/// The label of a software version's installation, and the disk key under which the version is stored.
 pub const VERSION: &str = "version";
 
-/// The version with a mistake, and how many times as long everything takes in it.
+/// The software version with a performance bug, in which every job takes `MISTAKE` times as long.
 const BAD: u16 = 2;
 const MISTAKE: u64 = 40;
 
 const SERVICE: TimerId = TimerId::new("service", 0);
 
-/// What a front and a backend say to each other.
+/// A message to or from a backend server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Task {
-    /// Please do this.
+    /// A request to process a job.
     Work {
-        /// The front's number for it.
+        /// The ID that the front end assigned to the job.
         ticket: u32,
     },
-    /// It is done.
+    /// A reply that reports a finished job.
     Done {
-        /// Which piece.
+        /// The ID of the finished job.
         ticket: u32,
     },
-    /// Run this version from now on.
+    /// A command to switch to another software version.
     Install {
-        /// The version.
+        /// The version to install.
         version: u16,
     },
 }
 
-/// The program and its memory.
+/// A server that processes jobs one at a time from an unbounded queue.
 #[derive(Clone, Debug, Serialize)]
 pub struct Backend {
     mean: Duration,
-    /// How many times as long everything takes.
+    /// The factor by which the `slow` command has multiplied service times.
     slowness: u64,
     version: u16,
-    /// What waits, and in front what is being done.
+    /// The jobs as `(requester, job ID)`. The first is in progress, and the others are waiting.
     queue: VecDeque<(NodeId, u32)>,
     done: u32,
 }
 
 impl Backend {
-    /// One that takes so long for a piece of work, in the mean.
+    /// Creates a backend with the given mean service time.
     pub fn new(mean: Duration) -> Self {
         Self { mean, slowness: 1, version: 1, queue: VecDeque::new(), done: 0 }
     }
 
-    /// The first version is the usual state of things, and goes without saying.
+    /// Shows the software version as a span on the node's lane, unless it is the default version 1.
     fn say_version(version: u16, cx: &mut Context<'_>) {
         if version > 1 {
             cx.begin(VERSION, u32::from(version));
         }
     }
 
-    /// How many times as long as usual a piece of work takes.
+    /// Returns the total factor by which service times are currently multiplied.
     fn slowdown(&self) -> u64 {
         self.slowness.saturating_mul(if self.version == BAD { MISTAKE } else { 1 })
     }

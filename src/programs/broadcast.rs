@@ -1,17 +1,19 @@
-//! Tells everyone the news, and reads what others tell when its rule says that it may.
+//! Broadcasts announcements, and delivers those of other nodes in arrival, FIFO or causal order.
 //!
 //! # What it does
-//! Each piece of news goes to all others and bears how many pieces of each sender its author had read, itself included. Who
-//! gets it reads it at once, or when it is the next of its sender, or when besides nothing is missing that its author had
-//! read: the scene says which. What can't be read yet is held back, and who holds something back asks for what is missing
-//! once a second. On a new target some say `point`, and some point where they believe the target to be.
+//! Each announcement goes to all other nodes. It carries a vector that counts the announcements which its
+//! sender had delivered from each node, including this one. Depending on the scene, a receiver delivers
+//! ("reads") it immediately, once it is the next from its sender, or once everything that its sender had
+//! delivered has been delivered too. Until then the announcement is held back, and the receiver can request
+//! the missing ones once a second. Some nodes react to a new target by announcing `point`, and receivers then
+//! point at the target that they know.
 //!
 //! # The assumption it breaks
-//! That a line which keeps its order keeps the order of everything.
+//! That if every link preserves order, the whole system does.
 //!
 //! # What to look for
-//! A message that has arrived and has not been read. The numbers count pieces of news and not events: a program that counted
-//! its events would wait for a number that never comes.
+//! A message that has arrived but has not been delivered. The vectors count announcements, not events: a
+//! program that counted events would wait for a number that never arrives.
 //!
 //! # Sources
 //! K. Birman, A. Schiper, P. Stephenson, *Lightweight Causal and Atomic Group Multicast* (1991).
@@ -25,7 +27,7 @@ use serde::{Deserialize, Serialize};
 use crate::ProgramEntry;
 use crate::counts::spaced;
 
-/// The line of the catalogue.
+/// This program's entry in the catalogue.
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "herald",
     title: "Herald",
@@ -33,40 +35,41 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("broadcast.rs"),
 };
 
-/// The order on which it tells everyone a new target; its number is the target's. The word beside the message.
+/// The command to broadcast a new target, whose number is the argument. Also the label of that broadcast.
 pub const TARGET: &str = "target";
 
-/// The word beside the message that asks everyone to point.
+/// The label of the broadcast that tells all nodes to point at the target.
 pub const POINT: &str = "point";
 
-/// What stands beside the reading of a target.
+/// The label of the event that delivers a new target.
 pub const READS: &str = "reads target";
 
-/// What stands beside the reading of the request to point, with the target that the reader knows.
+/// The label of the event that delivers a `point` broadcast. Its number is the target that the receiver
+/// knows.
 pub const POINTS: &str = "points at target";
 
-/// How long it holds something back before it asks for what is missing, and asks again.
+/// The interval at which a node that holds messages back requests the missing ones.
 pub const ASKS_EVERY: Duration = Duration::secs(1);
 
 const MISSING: TimerId = TimerId::new("missing", 0);
 
-/// When a message is read.
+/// The rule that decides when a received broadcast is delivered.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Rule {
-    /// When it arrives.
+    /// No ordering: deliver each message on arrival.
     AsItComes,
-    /// When all that its sender said before it have been read.
+    /// FIFO order: deliver a message after all earlier ones from the same sender.
     EachSender,
-    /// When besides all that its sender had read have been read.
+    /// Causal order: deliver a message after everything that its sender had sent or delivered before it.
     CausesFirst,
 }
 
-/// What is told.
+/// The content of a broadcast.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum News {
-    /// This is the target from now on.
+    /// An announcement of the new target.
     Target(u32),
-    /// Point at the target.
+    /// An instruction to point at the current target.
     Point,
 }
 
@@ -79,53 +82,56 @@ impl News {
     }
 }
 
-/// What heralds say to each other.
+/// A message of the broadcast protocol.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Talk {
-    /// News, and how many pieces of each node's news its author had read when it said this, itself included.
+    /// A broadcast with its vector: the number of broadcasts that its sender had delivered from each node,
+    /// including this one.
     Say(Vec<u32>, News),
-    /// Tell me again what you said from this number on.
+    /// A request to resend all of the receiver's broadcasts from this sequence number on.
     Missing(u32),
 }
 
-/// What it does besides reading and telling.
+/// A node's role, which determines how it reacts to a new target.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Part {
-    /// Nothing.
+    /// The node only records the new target.
     Tells,
-    /// Says `point` when it reads a new target.
+    /// The node broadcasts `point` when it delivers a new target.
     Commands,
 }
 
-/// The program and its memory.
+/// A node that broadcasts announcements, and delivers those of others according to an ordering rule.
 #[derive(Clone, Debug, Serialize)]
 pub struct Herald {
     me: NodeId,
     rule: Rule,
     part: Part,
     asks: bool,
-    /// How many pieces of each node's news it has read; of its own, how many it has told.
+    /// The number of broadcasts delivered from each node. The node's own entry counts those that it sent.
     read: Vec<u32>,
-    /// What it has told, to tell it again.
+    /// The node's own broadcasts with their vectors, kept for retransmission.
     told: Vec<(Vec<u32>, News)>,
-    /// What has arrived and can't be read yet, with its sender.
+    /// The broadcasts that have arrived but cannot be delivered yet, as
+    /// `(sender, vector, content, message handle)`.
     held: BTreeSet<(NodeId, Vec<u32>, News, Received)>,
     target: u32,
 }
 
 impl Herald {
-    /// One of so many nodes that has read nothing and knows target 1. Whether it `asks` for what is missing.
+    /// Creates one of `nodes` nodes, with nothing delivered and target 1. If `asks` is set, it requests
+    /// missing broadcasts.
     pub fn new(me: NodeId, nodes: usize, (rule, part): (Rule, Part), asks: bool) -> Self {
         let (told, held) = (Vec::new(), BTreeSet::new());
         Self { me, rule, part, asks, read: vec![0; nodes], told, held, target: 1 }
     }
 
-    /// How many pieces of each node's news it has read.
+    /// Returns the number of broadcasts delivered from each node.
     pub fn read(&self) -> &[u32] {
         &self.read
     }
 
-    /// How many messages it holds back.
+    /// Returns the number of messages that are being held back.
     pub fn held(&self) -> usize {
         self.held.len()
     }
@@ -138,7 +144,8 @@ impl Herald {
         }
     }
 
-    /// Whether it has read this piece of news of a node, or a later one.
+    /// Returns whether the broadcast from `from` with the vector `counts`, or a later one, has been
+    /// delivered.
     fn has_read(&self, from: NodeId, counts: &[u32]) -> bool {
         counts.get(from.index()) <= self.read.get(from.index())
     }
@@ -153,7 +160,7 @@ impl Herald {
         }
     }
 
-    /// Reads what can be read, each of which may let another be read.
+    /// Delivers held-back broadcasts until none is deliverable. Each delivery may unblock others.
     fn read_on(&mut self, cx: &mut Context<'_>) {
         while let Some(next) =
             self.held.iter().find(|(from, counts, ..)| self.may_read(*from, counts)).cloned()
@@ -185,7 +192,7 @@ impl Herald {
         });
     }
 
-    /// Asks each node whose news is missing for them.
+    /// Requests the broadcasts that held-back messages are waiting for from their senders.
     fn ask(&self, cx: &mut Context<'_>) {
         let needed = |node: NodeId| {
             let of = |(from, counts, ..): &(NodeId, Vec<u32>, News, Received)| {

@@ -1,17 +1,19 @@
-//! A function behind a network: whoever asks has it run, as often as the question comes.
+//! A remote procedure call server, which runs its function once for every request that arrives.
 //!
 //! # What it does
-//! Each question that reaches it runs the function once, which is an event of its own, and is answered with the result.
+//! For each request, the server runs the function, which is recorded as a separate event, and replies with
+//! the result.
 //!
 //! # The assumption it breaks
-//! That a call runs its function once. Over a network a question may come twice, or not at all.
+//! That a call runs its function exactly once. Over a network, a request may arrive twice or not at all.
 //!
 //! # What to look for
-//! Between the run and the answer there is a moment in which it has run and nobody knows.
+//! The period between the execution and the reply, in which the function has run but the caller does not know
+//! it.
 //!
 //! # Sources
-//! A. Birrell and B. Nelson, *Implementing Remote Procedure Calls* (1984), section 2, on what a call may mean when it
-//! fails.
+//! A. Birrell and B. Nelson, *Implementing Remote Procedure Calls* (1984), section 2, on the semantics of a
+//! failed call.
 
 use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::{Actor, Card, Context, Item};
@@ -20,7 +22,7 @@ use serde::{Deserialize, Serialize};
 use crate::ProgramEntry;
 use crate::recent::Recent;
 
-/// The line of the catalogue.
+/// This program's entry in the catalogue.
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "callee",
     title: "Callee",
@@ -28,46 +30,48 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("callee.rs"),
 };
 
-/// What stands beside a run of the function for a caller on the same machine; its number is the call's.
+/// The label of the event at which the function runs for a local caller. Its number identifies the call.
 pub const RAN: &str = "ran";
 
-/// What stands beside a run of the function for a call from elsewhere; its number is the caller's node.
+/// Returns the label of the event at which the function runs for a remote call. The event's number must be
+/// the caller's node ID.
 pub fn ran_for(call: u32) -> String {
     format!("{RAN} {} for {{}}", nth(call))
 }
 
-/// Which of its caller's calls it is: numbers are unique among all callers, ten for each.
+/// Returns the number of a call among those of its caller. Call IDs are globally unique, and each caller has
+/// a block of ten.
 pub const fn nth(call: u32) -> u32 {
     call % 10
 }
 
-/// What caller and callee say to each other.
+/// A message of the remote procedure call protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Remote {
-    /// Run the function.
+    /// A request to run the function.
     Call {
-        /// Which call it is.
+        /// The call's ID.
         call: u32,
     },
-    /// It has run.
+    /// A reply that confirms that the function has run.
     Result {
-        /// Which call it was.
+        /// The ID of the completed call.
         call: u32,
     },
 }
 
-/// The program and its memory.
+/// A server that runs a function once for each request that it receives.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Callee {
-    /// How often the function ran.
+    /// The number of times that the function has run.
     runs: u32,
-    /// The callers that have a row, each with its calls that ran. Only the card reads it.
+    /// The callers shown on the node's card, each with its recently executed calls. Used only for display.
     #[serde(skip)]
     shown: Vec<(NodeId, Recent<u32>)>,
 }
 
 impl Callee {
-    /// The same with a row on its card for each of these callers.
+    /// Adds a row to the node's card (its state panel) for each of `callers`.
     #[must_use]
     pub fn showing(self, callers: &[NodeId]) -> Self {
         Self { shown: callers.iter().map(|&caller| (caller, Recent::default())).collect(), ..self }

@@ -1,15 +1,16 @@
-//! Calls a function: on its own machine, or on another one in one of three manners.
+//! A client that calls a function, either locally or remotely with one of three timeout policies.
 //!
 //! # What it does
-//! An order `call` makes it call. On its own machine the function runs and the call returns, at one go. On another one
-//! it sends a question; then it waits for ever, or gives up after its patience, or asks once more before it gives up.
+//! The `call` command starts a call. A local call runs the function and returns in a single step. A remote
+//! call sends a request, and then waits indefinitely, gives up after a timeout, or retries before it gives
+//! up.
 //!
 //! # The assumption it breaks
-//! That the two calls are the same thing because they are written the same way.
+//! That local and remote calls are the same because they are written the same way.
 //!
 //! # What to look for
-//! What the caller holds when it goes on: a result, an error that says nothing about the function, or nothing, since it
-//! never goes on.
+//! What the caller ends up with: a result, an error that does not say whether the function ran, or nothing,
+//! because the call never returns.
 //!
 //! # Sources
 //! J. Waldo, G. Wyant, A. Wollrath and S. Kendall, *A Note on Distributed Computing* (1994).
@@ -24,7 +25,7 @@ use crate::ProgramEntry;
 use crate::callee::{RAN, Remote, nth};
 use crate::recent::Recent;
 
-/// The line of the catalogue.
+/// This program's entry in the catalogue.
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "caller",
     title: "Caller",
@@ -32,47 +33,48 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("caller.rs"),
 };
 
-/// The order to call; its number is the call's.
+/// The command to make a call. Its argument is the call's ID.
 pub const CALL: &str = "call";
 
-/// What stands beside the end of a call that has a result.
+/// The label of the event at which a call returns a result.
 pub const RETURNED: &str = "returned";
 
-/// What stands beside the end of a call that has none.
+/// The label of the event at which the caller gives up on a call.
 pub const GAVE_UP: &str = "gave up";
 
-/// What a caller does until its call has ended.
+/// The label of the span during which the caller waits for a call to end.
 const WAITS: &str = "waits for call";
 
 const PATIENCE: &str = "timeout";
 
-/// How it calls.
+/// Where a caller sends its calls, and how long it waits for them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Manner {
-    /// On its own machine.
+    /// Calls the function on the caller's own machine.
     Local,
-    /// Elsewhere, and waits for the result for ever.
+    /// Calls the given node, and waits indefinitely for the result.
     Waits(NodeId),
-    /// Elsewhere, asks so often, and waits so long each time.
+    /// Calls a node with retries. The fields are the node, the maximum number of attempts, and the timeout
+    /// per attempt.
     Asks(NodeId, u32, Duration),
 }
 
-/// The program and its memory.
+/// A client that makes local or remote procedure calls.
 #[derive(Clone, Debug, Serialize)]
 pub struct Caller {
     manner: Manner,
-    /// How often it has asked for each call that has not ended.
+    /// The number of attempts made for each pending call, by call ID.
     open: BTreeMap<u32, u32>,
-    /// The calls that returned. Only the card reads it.
+    /// The recent calls that returned a result. Used only for display.
     #[serde(skip)]
     returned: Recent<u32>,
-    /// The calls on which it gave up. Only the card reads it.
+    /// The recent calls that the caller gave up on. Used only for display.
     #[serde(skip)]
     given_up: Recent<u32>,
 }
 
 impl Caller {
-    /// One that calls like this.
+    /// Creates a caller with the given calling policy.
     pub fn new(manner: Manner) -> Self {
         Self { manner, open: BTreeMap::new(), returned: Recent::default(), given_up: Recent::default() }
     }
@@ -108,7 +110,7 @@ impl Actor for Caller {
 
     fn timer(&mut self, timer: TimerId, cx: &mut Context<'_>) {
         let Manner::Asks(_, times, _) = self.manner else { return };
-        // One that ran out while the process was paused may come after the result.
+        // A timer that expired during a pause may be handled after the result.
         let found = self.open.iter().find(|(call, _)| nth(**call) == timer.nth);
         let Some((&call, &asked)) = found else { return };
         if asked < times {
@@ -126,7 +128,8 @@ impl Actor for Caller {
             return;
         }
         if self.manner == Manner::Local {
-            // Calling is no event of its own here: nothing can come between it and the run.
+            // A local call needs no separate event, because nothing can happen between the call and its
+            // execution.
             cx.local_nth(RAN, nth(call));
             self.returned.push(nth(call));
             return cx.decide_nth(RETURNED, nth(call));

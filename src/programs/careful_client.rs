@@ -1,23 +1,26 @@
-//! A client that calls as one calls over a network: with a limit for each step, and an error for each.
+//! A client designed for a real network, with a timeout and a distinct error for each step of a call.
 //!
 //! # What it does
-//! An order `fetch` makes it connect, for two seconds at most, and then send its request and read the answer, for five
-//! seconds at most in all. The answer's parts say how many they are, so that it knows when it has them all. Each
-//! call ends with a result or with an error that names the step. It does not retry.
+//! On the `fetch` command, the client connects within two seconds. It then has five seconds in total to send
+//! its request and read the reply. Each part of the reply states the number of parts, so the client knows
+//! when it has them all. Every call ends with a result, or with an error that names the failed step. The
+//! client does not retry.
 //!
 //! # The assumption it breaks
-//! None of the first and the second: it has stopped believing that an answer comes. It still believes that an address
-//! stays what it is, that whoever answers is who it says it is, and that a length that a stranger states may be
-//! believed.
+//! The client avoids the first two fallacies: it does not assume that a reply will come. It still assumes
+//! that addresses never change, that the peer is who it claims to be, and that a length sent by the peer can
+//! be trusted.
 //!
 //! # What to look for
-//! One budget for request and answer together: with one for each part, a relay that sends a part now and then would
-//! keep it waiting for ever. That a call timed out says that the client has stopped waiting; the relay may have
-//! done all of it. Whether to try again is for those to decide who know what a second time would do.
+//! The request and the reply share one deadline. With a separate timeout for each part, a relay that sends an
+//! occasional part could keep the client waiting indefinitely. A timeout means only that the client has
+//! stopped waiting: the relay may have done all the work. Retrying is left to the caller, who knows what a
+//! second execution would do.
 //!
 //! # Sources
-//! `timeout(CONNECT_TIMEOUT, …)` and `timeout(REQUEST_TIMEOUT, …)` of tokio, with a frame of `read_exact`. Why retries
-//! belong above: J. Saltzer, D. Reed and D. Clark, *End-to-End Arguments in System Design* (1984).
+//! tokio's `timeout(CONNECT_TIMEOUT, …)` and `timeout(REQUEST_TIMEOUT, …)`, with framing by `read_exact`. On
+//! why retries belong in a higher layer: J. Saltzer, D. Reed and D. Clark, *End-to-End Arguments in System
+//! Design* (1984).
 
 use lightcone_engine::base::{Duration, NodeId};
 use lightcone_engine::sim::{Actor, Card, Context, Item, Order, TimerId};
@@ -26,7 +29,7 @@ use serde::Serialize;
 use crate::ProgramEntry;
 use crate::relay::{CONNECT, Call, REQUEST};
 
-/// The line of the catalogue.
+/// This program's entry in the catalogue.
 pub const ENTRY: ProgramEntry = ProgramEntry {
     id: "careful-client",
     title: "Careful client",
@@ -34,69 +37,69 @@ pub const ENTRY: ProgramEntry = ProgramEntry {
     doc: lightcone_engine::module_doc!("careful_client.rs"),
 };
 
-/// The order to call the relay.
+/// The command that makes the client call the relay server.
 pub const FETCH: &str = "fetch";
 
-/// What stands beside a call's good end.
+/// The label of the event at which a call succeeds.
 pub const DONE: &str = "done";
 
-/// What stands beside the end of a call whose connection was not accepted in time.
+/// The label of the event at which a call fails because its connection was not accepted in time.
 pub const CONNECT_TIMED_OUT: &str = "connect timed out";
 
-/// What stands beside the end of a call that was refused.
+/// The label of the event at which a call fails because its connection was refused.
 pub const REFUSED: &str = "connection refused";
 
-/// What stands beside the end of a call that the relay did not know any more.
+/// The label of the event at which a call fails because the server no longer knows the connection.
 pub const RESET: &str = "connection reset";
 
-/// What stands beside the end of a call whose answer was not complete in time.
+/// The label of the event at which a call fails because its reply was not complete in time.
 pub const REPLY_TIMED_OUT: &str = "reply timed out";
 
-/// How long it waits for a connection.
+/// The timeout for establishing a connection.
 pub const CONNECT_WITHIN: Duration = Duration::secs(2);
 
-/// How long request and answer may take together.
+/// The combined timeout for sending the request and receiving the whole reply.
 pub const BUDGET: Duration = Duration::secs(5);
 
-/// What a client has from the beginning of a call to its end.
+/// The label of the span from the start of a call to its end.
 pub const OPEN: &str = "waits for call";
 
-/// The program and its memory.
+/// A client that applies a timeout to each step of a remote call.
 #[derive(Clone, Debug, Serialize)]
 pub struct CarefulClient {
     relay: NodeId,
     state: State,
-    /// How many calls were begun.
+    /// The number of calls started.
     calls: u32,
-    /// How many orders wait for the call that is open.
+    /// The number of `fetch` commands waiting for the current call to end.
     waiting: u32,
-    /// How many messages came for calls that had ended.
+    /// The number of unexpected messages, such as those for calls that had already ended.
     late: u32,
-    /// How the last call ended. Only the card reads it.
+    /// The label of the last call's outcome, if a call has ended. Used only for display.
     #[serde(skip)]
     ended: Option<&'static str>,
-    /// How many calls returned with a result. Only the card reads it.
+    /// The number of successful calls. Used only for display.
     #[serde(skip)]
     done: u32,
-    /// How many parts the answer to this call says it has. Only the card reads it.
+    /// The number of parts that the current reply claims to have, once known. Used only for display.
     #[serde(skip)]
     expected: Option<u16>,
-    /// Whether its chips name the line of the client's code. Only they read it.
+    /// Whether message labels show the corresponding line of the client's code. Used only for display.
     #[serde(skip)]
     shows_lines: bool,
 }
 
-/// The step of its call.
+/// The phase of the client's current call.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 enum State {
     Idle,
     Connecting,
-    /// The parts that are there.
+    /// The client is reading the reply, and has received the parts with these numbers.
     Reading(Vec<u16>),
 }
 
 impl CarefulClient {
-    /// A client of this relay.
+    /// Creates a client of the server `relay`.
     pub fn new(relay: NodeId) -> Self {
         Self {
             relay,
@@ -111,7 +114,7 @@ impl CarefulClient {
         }
     }
 
-    /// The same with the line of the client's code on its chips, if `shows_lines`.
+    /// Sets whether message labels show the corresponding line of the client's code.
     #[must_use]
     pub fn showing_lines(self, shows_lines: bool) -> Self {
         Self { shows_lines, ..self }
@@ -133,7 +136,7 @@ impl CarefulClient {
         cx.set_timer(TimerId::new("budget", self.calls), BUDGET);
     }
 
-    /// The call returns.
+    /// Ends the current call with the outcome label `how`, and starts the next queued call, if any.
     fn end(&mut self, how: &'static str, cx: &mut Context<'_>) {
         cx.cancel_timer(TimerId::new(CONNECT, self.calls));
         cx.cancel_timer(TimerId::new("budget", self.calls));
@@ -167,14 +170,14 @@ impl Actor for CarefulClient {
                     self.end(DONE, cx);
                 }
             }
-            // Its answer is complete without it.
+            // The part count delimits the reply, so the client does not need the close.
             (Call::Closed { .. }, _) => {}
             _ => self.late += 1,
         }
     }
 
     fn timer(&mut self, timer: TimerId, cx: &mut Context<'_>) {
-        // One that ran out while the process was paused may come after what would have cancelled it.
+        // A timer that expired during a pause may be handled after the message that would have cancelled it.
         match &self.state {
             _ if timer.nth != self.calls => {}
             State::Connecting if timer.name == CONNECT => self.end(CONNECT_TIMED_OUT, cx),

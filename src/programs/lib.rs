@@ -1,10 +1,35 @@
-//! The catalogue of the programs that nodes run, one file each.
+//! The programs that simulated nodes run, one per module.
 //!
-//! A program implements [`Actor`](lightcone_engine::sim::Actor) or [`Program`](lightcone_engine::sim::Program). It sees its own
-//! clocks and the inputs that reach it, and neither true time nor faults. [`detectors`], [`round`] and [`seal`] are shared
-//! parts: failure detectors, quorums and authenticated messages.
+//! A program implements [`Actor`](lightcone_engine::sim::Actor) or
+//! [`Program`](lightcone_engine::sim::Program). It sees its own clocks and inputs, but neither true time nor
+//! faults. [`ALL`] lists a [`ProgramEntry`] for each program, and [`find`] looks one up by ID.
 //!
-//! A new program is a file, a `mod` line and an entry in [`ALL`].
+//! | Topic | Modules |
+//! |---|---|
+//! | Requests and timeouts | [`station`], [`satellite`], [`asker`], [`worker`] |
+//! | Remote calls | [`caller`], [`callee`], [`naive_client`], [`careful_client`], [`relay`] |
+//! | Batching | [`reader`], [`sensors`] |
+//! | Retries and duplicates | [`commander`], [`thruster`] |
+//! | Transport | [`tcp`], [`datagrams`], [`stream`], [`sink`], [`multiplexer`] |
+//! | Service discovery | [`seeker`], [`directory`] |
+//! | Versions and deployment | [`impulses`], [`deployer`] |
+//! | Overload | [`crowd`], [`front`], [`backend`], `overload` |
+//! | Online shops | [`trade`], `shop` |
+//! | Physical clocks | [`stopwatch`], [`committer`] |
+//! | Causality and logical clocks | [`letters`], [`informant`], [`timekeeper`], [`broadcast`], `lookout` |
+//! | Snapshots | [`ledger`] |
+//! | Failure detection | [`watcher`], [`watched`] |
+//! | Leases and failover | [`lease`], [`fenced_store`], [`pair`], `standby` |
+//! | Replication | [`replica`], [`author`], [`store`], [`customer`] |
+//! | Transactions | [`commit`], `roster` |
+//! | Agreement | [`general`], [`flood`], [`vote`], [`oral`], [`raft`] |
+//! | Shared parts | [`detectors`] (failure detectors), [`round`] (quorums), [`seal`] (authentication) |
+//! | Legacy | [`channel`], [`consumer`], [`gossip`], [`log_broker`], [`producer`], [`visitor`], [`voter`] |
+//!
+//! Modules without a link are hidden from the public API. No lesson uses the legacy programs, which are kept
+//! for compatibility.
+//!
+//! To add a program, create a file, a `mod` line and an entry in [`ALL`], and list it in this table.
 
 // The tests of this package are native. Those for WebAssembly are in `tests/web`.
 #![cfg(not(all(any(test, doctest), target_arch = "wasm32")))]
@@ -76,21 +101,21 @@ pub mod worker;
 
 pub use legacy::{channel, consumer, gossip, log_broker, producer, visitor, voter};
 
-/// The texts of this package, for `say!`.
+/// The UI strings of this package, which `say!` looks up.
 #[doc(hidden)]
 pub const WORDS: lightcone_words::Catalogue = lightcone_words::catalogue!(include_str!("words.txt"));
 use lightcone_words::english as plain_text;
 
-/// A line of the catalogue of programs.
+/// An entry in the catalogue of programs.
 #[derive(Clone, Copy, Debug)]
 pub struct ProgramEntry {
-    /// The name in commands: `letters`.
+    /// The program's name in commands, such as `letters`.
     pub id: &'static str,
-    /// The name in the command line's list.
+    /// The program's display name in the command-line listing.
     pub title: &'static str,
-    /// What it does, in one line.
+    /// A one-line description of what the program does.
     pub effect: &'static str,
-    /// The opening comment of its file: see [`lightcone_engine::module_doc!`].
+    /// The module comment of the program's source file: see [`lightcone_engine::module_doc!`].
     pub doc: &'static str,
 }
 
@@ -158,7 +183,7 @@ pub static ALL: &[ProgramEntry] = &[
     raft::client::ENTRY,
 ];
 
-/// The program of this id.
+/// Returns the program with the given ID, if any.
 pub fn find(id: &str) -> Option<&'static ProgramEntry> {
     ALL.iter().find(|entry| entry.id == id)
 }
