@@ -65,7 +65,7 @@ mod tests {
     use crate::puppets;
 
     #[test]
-    fn stretches_hold_what_fell_into_them_and_empty_ones_count() {
+    fn events_are_counted_per_interval_including_empty_intervals() {
         let trace = puppets::trace(2, &[], "0 a, 1 a, 2 b, 9 a, 10 b");
         let unit = trace.at(EventId(1)).since(trace.at(EventId(0)));
         let all = counts(&trace, unit.times(2).expect("short"), |_| true);
@@ -77,7 +77,7 @@ mod tests {
     }
 
     #[test]
-    fn a_time_runs_from_the_first_begin_to_the_first_end_behind_it() {
+    fn duration_runs_from_the_first_begin_to_the_next_end() {
         // An end before its begin is ignored, as is a repeated begin or end. Each number is timed separately.
         let script =
             "0 a end 1, 1 a begin 1, 2 a begin 1, 3 b end 1, 5 a end 1, 8 a end 1, 9 a begin 2, 10 b begin 1";
@@ -89,7 +89,7 @@ mod tests {
     }
 
     #[test]
-    fn quantiles_are_values_that_were_seen() {
+    fn quantiles_use_the_nearest_rank() {
         let values = [30, 10, 20, 40];
         let of = |share| quantile(&values, share);
         assert_eq!([of(0), of(250_000), of(250_001), of(500_000)], [Some(10), Some(10), Some(20), Some(20)]);

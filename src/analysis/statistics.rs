@@ -93,7 +93,7 @@ mod tests {
     use crate::puppets;
 
     #[test]
-    fn everything_is_counted_once() {
+    fn each_event_and_message_is_counted_once() {
         let trace = puppets::trace(3, &[], "0 a>b, 1 a>c lost, 2 b, 3 c>a twice, 4 c");
         let counts = Statistics::of(&trace);
         assert_eq!(counts.events(), trace.len() as u64);
@@ -105,7 +105,7 @@ mod tests {
     }
 
     #[test]
-    fn a_message_under_way_is_neither_here_nor_there() {
+    fn message_in_flight_counts_as_neither_arrived_nor_lost() {
         let mut engine = puppets::engine(2, &[], "0 a>b");
         while engine.trace().messages() == 0 {
             engine.step().expect("a sends");

@@ -191,7 +191,7 @@ mod tests {
     }
 
     #[test]
-    fn a_timeout_is_right_wrong_or_not_yet_out() {
+    fn outcomes_classify_requests_by_timeout() {
         let trips =
             [trip(0, Some(50)), trip(0, Some(51)), trip(0, Some(500)), trip(10, None), trip(960, None)];
         let at = |timeout| outcomes(&trips, Duration(timeout), TrueTime(1_000));
@@ -202,7 +202,7 @@ mod tests {
     }
 
     #[test]
-    fn edges_rise_by_a_third_and_every_trip_has_its_bin() {
+    fn histogram_bins_are_logarithmic_and_cover_every_trip() {
         assert_eq!((edge(0), edge(8), edge(16)), (1, 10, 100));
         assert_eq!((edge(17), edge(20), edge(23), edge(24)), (133, 316, 750, 1_000));
         assert!((0..PLACES).all(|place| edge(place) <= edge(place + 1)));

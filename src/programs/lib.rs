@@ -194,7 +194,7 @@ mod tests {
     use lightcone_engine::base::Doc;
 
     #[test]
-    fn every_entry_says_what_it_does_under_the_fixed_headings() {
+    fn every_program_has_complete_documentation_and_a_unique_id() {
         for entry in ALL {
             assert!(Doc::parse(entry.doc).is_whole(), "{}", entry.id);
             assert_eq!(find(entry.id).map(|found| found.title), Some(entry.title), "ids differ");
