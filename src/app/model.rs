@@ -1,4 +1,5 @@
-//! The model holds the parts (session, lesson, compared runs, imported log, page state) and the view, and routes between them.
+//! The `Model`, which owns and coordinates the session, lesson, compared runs, imported log, page state and
+//! view.
 
 use std::collections::BTreeMap;
 
@@ -25,91 +26,93 @@ use crate::submission::Submission;
 use crate::view::View;
 use crate::{FORMAT, Link, restore, save, titles};
 
-/// Something that the learner should be told and can put away.
+/// A dismissible notification for the learner.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Notice {
-    /// What it says.
+    /// The text of the notification.
     pub text: String,
 }
 
-/// What lies over the page.
+/// A modal dialog shown over the page.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Dialog {
-    /// The link to what is on screen.
+    /// Shows a shareable link to the current state.
     Share,
-    /// What can be exported.
+    /// Lists the export formats.
     Export,
-    /// The keys.
+    /// Lists the keyboard shortcuts.
     Help,
-    /// What to run until.
+    /// Asks for a condition at which to stop running.
     Until,
-    /// A log is opened.
+    /// Lets the user import a log.
     Log,
-    /// A figure is written.
+    /// Lets the user write a figure in the figure notation.
     Figure,
-    /// A link was refused; the text says why.
+    /// Reports that a link is invalid, with the reason.
     BadLink(String),
-    /// Work is handed in, restored or graded.
+    /// Lets the user hand in, restore or grade work.
     HandIn,
 }
 
-/// Everything that the page shows.
+/// The state from which the page renders lessons, the Lab, the sandbox and imported logs.
 pub struct Model {
     pub(crate) session: Session,
     pub(crate) lesson: LessonState,
     pub(crate) compared: ComparedRuns,
     pub(crate) page: PageState,
-    /// The log that is shown instead of a run.
+    /// The imported log shown instead of a simulated run, if any.
     pub(crate) log: Option<ImportedLog>,
-    /// The model that comes back when the log is closed.
+    /// The model to restore when the imported log is closed.
     pub(crate) suspended: Option<Box<Self>>,
-    /// How it is looked at.
+    /// The settings that determine how the run is displayed.
     pub view: View,
-    /// Whether and how it is playing.
+    /// The playback state.
     pub pace: Pace,
-    /// The speed that was chosen.
+    /// The selected playback speed.
     pub speed: Speed,
-    /// Whether the learner picks what happens next. Sessions keep it, but the page ignores it.
+    /// Whether the learner picks the next event. Stored in saved sessions, but ignored by the page.
     pub is_adversary: bool,
-    /// Whether switches and dials act from the present instant on, and not on the whole run.
+    /// Whether changes to switches and dials apply from the current time onwards, instead of to the whole
+    /// run.
     pub is_from_now_on: bool,
-    /// What lies over the page.
+    /// The open dialog, if any.
     pub dialog: Option<Dialog>,
-    /// What the learner should be told, oldest first.
+    /// Notifications for the learner, oldest first.
     pub notices: Vec<Notice>,
-    /// What happened last, in a sentence that is read aloud.
+    /// A sentence about the latest change, which screen readers announce.
     pub status: String,
-    /// Why the last change of settings made no difference, and what could not be done again after it; often empty.
+    /// A warning about the last settings change: why it had no effect, or which acts could not be repeated.
+    /// Usually empty.
     pub caveat: String,
-    /// What the run was looked at as before.
+    /// The undo and redo history of the view.
     pub(crate) looks: ViewHistory,
     pub(crate) finder: Finder,
-    /// The run that the last edit of a program began with, and the run that it made.
+    /// The runs before and after the most recent program edit.
     pub(crate) edited: Option<(RunSpec, RunSpec)>,
     pub(crate) submission: Submission,
     pub(crate) debugger: Debugger,
     pub(crate) continued: Option<crate::lab::continued::Continued>,
     pub(crate) debris: crate::lab::debris::State,
-    /// The Lab's runs before its changes, oldest first.
+    /// The Lab's undo stack, oldest entry first.
     pub(crate) undo: Vec<Earlier>,
     pub(crate) effect: Option<crate::lab::effect::Effect>,
-    /// The sessions of scenes that were left, as they would be saved.
+    /// The serialised sessions of previously visited scenes, by scene ID.
     pub(crate) left: BTreeMap<String, String>,
 }
 
 impl Model {
-    /// A session at the start of a scene's own run.
+    /// Creates a model at the start of the scene's default run.
     pub fn new(scene: &'static Scene) -> Self {
         Self::of(RunSpec::of(scene), view_of(scene))
     }
 
-    /// A session at the start of a run.
+    /// Creates a model at the start of the run `spec`.
     pub(crate) fn of(spec: RunSpec, view: View) -> Self {
         let run = record(&spec);
         Self::with(Session::new(spec, run), view)
     }
 
-    /// A model around a session.
+    /// Creates a model for an existing session.
     pub(crate) fn with(session: Session, view: View) -> Self {
         let length = session.engine().setup().horizon.since_epoch();
         let mut model = Self {
@@ -144,62 +147,62 @@ impl Model {
         model
     }
 
-    /// What is open, shown or chosen on the page.
+    /// Returns the state of the page's panels and tabs.
     pub fn page(&self) -> &PageState {
         &self.page
     }
 
-    /// Whether the page has the layout of the guided form, and not of the Lab.
+    /// Returns whether the page uses the lesson layout instead of the Lab layout.
     pub fn is_guided(&self) -> bool {
         self.guide().is_shown || self.page.is_embedded()
     }
 
-    /// What was run.
+    /// Returns the current scene.
     pub fn scene(&self) -> &'static Scene {
         self.session.spec().scene
     }
 
-    /// The run as a function of which it is the value, with the present branch's tape.
+    /// Returns the specification that reproduces the current run, including the current branch's tape.
     pub fn spec(&self) -> RunSpec {
         self.session.current_spec()
     }
 
-    /// The run.
+    /// Returns the engine that simulates the current run.
     pub fn engine(&self) -> &Engine {
         self.session.engine()
     }
 
-    /// What was recorded, up to where the session stands.
+    /// Returns the trace up to the current position.
     pub fn trace(&self) -> &Trace {
         self.session.trace()
     }
 
-    /// What follows from the trace's edges.
+    /// Returns the happened-before relation of the trace.
     pub fn causality(&self) -> &Causality {
         self.session.causality()
     }
 
-    /// Every branch that was taken.
+    /// Returns the history of all branches explored in this session.
     pub fn history(&self) -> &History {
         self.session.history()
     }
 
-    /// Where the session stands.
+    /// Returns the current position in the run.
     pub fn position(&self) -> Position {
         self.session.position()
     }
 
-    /// The name under which a node is shown.
+    /// Returns the display name of `node`.
     pub fn shown_name(&self, node: NodeId) -> &str {
         self.trace().shown_name(node)
     }
 
-    /// The id of a node, as links, lessons and JSON write it.
+    /// Returns the identifier of `node`, as used in links, lessons and JSON.
     pub fn name(&self, node: NodeId) -> &str {
         self.trace().name(node)
     }
 
-    /// The instant that is shown: between turns while the run is playing.
+    /// Returns the displayed simulation time, which may lie between two turns.
     pub fn shown_now(&self) -> TrueTime {
         match &self.pace {
             Pace::Playing(shown) => (*shown).max(self.engine().now()),
@@ -209,14 +212,15 @@ impl Model {
         }
     }
 
-    /// When a run is over that had more to do, if a step shows that instant: what was still under way then comes too late.
+    /// Returns the run's time limit if the run was cut off there and the step's window includes it, and zero
+    /// otherwise. Messages still in flight are then shown as too late.
     fn closes(&self) -> TrueTime {
         let end = self.engine().setup().horizon;
         let is_shown = self.guide().is_shown && self.guide().frame.is_some_and(|(_, to)| end <= to);
         if is_shown && self.engine().ended() == Some(&Ended::Horizon) { end } else { TrueTime::ZERO }
     }
 
-    /// What the run says of the scene's claims.
+    /// Returns the verdicts on the scene's claims for the current run.
     pub fn findings(&self) -> &[Finding] {
         match Subject::of(self) {
             Subject::Scene { .. } | Subject::Sandbox { .. } => self.session.findings(),
@@ -224,13 +228,13 @@ impl Model {
         }
     }
 
-    /// The link to what is on screen.
+    /// Returns a link to the current run, position and view.
     pub fn link(&self) -> Link {
         Link { hash: self.session().trace().hash().short(), ..self.link_unhashed() }
     }
 
-    /// The same without the hash, for which the whole trace is walked. It is put by after each message, so that
-    /// there is a link when a bug leaves nothing else.
+    /// Returns a link without the trace hash, which takes a pass over the whole trace to compute. The page
+    /// saves one after each message, so that it can offer a link after a crash.
     pub fn link_unhashed(&self) -> Link {
         let session = self.session();
         Link {
@@ -242,19 +246,20 @@ impl Model {
         }
     }
 
-    /// The settings in force at the start of the present branch.
+    /// Returns the settings in effect at the start of the current branch.
     pub fn settings(&self) -> Settings {
         self.session.spec().all_settings()
     }
 
-    /// Tells the learner something.
+    /// Shows a notification, unless an identical one is already shown.
     pub fn notice(&mut self, text: String) {
         if self.notices.iter().all(|notice| notice.text != text) {
             self.notices.push(Notice { text });
         }
     }
 
-    /// Shows another session. What belongs to the learner and not to a run goes along.
+    /// Replaces this model with `next`, keeping state that is independent of the run, such as progress and
+    /// open panels.
     pub fn become_another(&mut self, mut next: Self) {
         next.left = std::mem::take(&mut self.left);
         let is_same_scene = next.scene().id == self.scene().id;
@@ -265,7 +270,7 @@ impl Model {
         *self = next;
     }
 
-    /// Shows another scene's session as it was left, and keeps the present one for later.
+    /// Saves the current session and switches to `scene`, restoring its saved session if there is one.
     pub(crate) fn resume(&mut self, scene: &'static Scene) {
         let left = std::mem::take(&mut self.left);
         let own = save(self);
@@ -279,7 +284,7 @@ impl Model {
         }
     }
 
-    /// Changes the session's run, and has the other parts follow.
+    /// Applies `change` to the session, then updates the state that depends on it.
     pub(crate) fn change_session<T>(&mut self, change: impl FnOnce(&mut Session) -> T) -> T {
         let nodes = self.causality().nodes();
         let done = change(&mut self.session);
@@ -287,39 +292,41 @@ impl Model {
         done
     }
 
-    /// Updates the view, the search and the compared runs after a change to a run that had so many nodes.
+    /// Updates the view, the search and the compared runs after the run has changed. `nodes_before` is the
+    /// previous node count.
     pub(crate) fn follow_session(&mut self, nodes_before: usize) {
         self.view.follow_nodes(nodes_before, self.session.trace().nodes());
         self.finder.forget();
         self.keep_up();
     }
 
-    /// Moves the recording along its branch, and has the other parts follow.
+    /// Calls `by` to move the recording within its branch, then updates the state that depends on it.
     pub(crate) fn wind<T>(&mut self, by: impl FnOnce(&mut Recording) -> T) -> T {
         self.change_session(|session| session.wind(by))
     }
 
-    /// Goes to a position of the current branch.
+    /// Seeks to a position in the current branch.
     pub(crate) fn seek(&mut self, to: Position) {
         if let Err(ended) = self.wind(|run| run.seek(to)) {
             self.status = ended.to_string();
         }
     }
 
-    /// Takes one turn, or carries out the tape's next action if that comes first.
+    /// Executes one turn, or applies the tape's next action if that comes first.
     pub(crate) fn advance(&mut self) -> Result<(), Ended> {
         self.wind(
             |run| if run.has_action_here() { run.follow_tape().map(|_| ()) } else { run.step().map(|_| ()) },
         )
     }
 
-    /// Carries out an act and puts it on the tape, or says in a sentence why it cannot be done.
+    /// Applies `act` and records it on the tape. Returns an error message if it cannot be applied.
     pub(crate) fn act(&mut self, act: &Act) -> Result<(), String> {
         self.engine().check(act)?;
         self.change_session(|session| session.act(act))
     }
 
-    /// Notes that the run stops here, and says so if another branch had the same state.
+    /// Records that the run has stopped here, and reports in the status if another branch reached the same
+    /// state.
     pub(crate) fn note_stop(&mut self) {
         if let Some(meeting) = self.session.note_stop() {
             let (branch, there) = meeting.there;
@@ -328,7 +335,7 @@ impl Model {
     }
 }
 
-/// How a scene is looked at when it is opened.
+/// Returns the initial view of `scene`.
 pub(crate) fn view_of(scene: &'static Scene) -> View {
     let lanes = scene.lanes.iter().filter_map(|name| scene.node_named(name)).collect();
     View::first(scene, lanes)

@@ -1,6 +1,7 @@
-//! The learner as the network: losing a message, bringing it back and delaying it, wherever in the run it was sent.
+//! Lets the learner act as the network by dropping, restoring or delaying any message of the run.
 //!
-//! The run is made again with the changed tape, and the run before stays as a ghost.
+//! The run is recomputed with the changed tape. The previous run is kept as a *ghost*, which is drawn faintly
+//! for comparison.
 
 use lightcone_diagram::is_left_out;
 use lightcone_engine::base::{Duration, EventId, MessageId, TrueTime};
@@ -12,23 +13,25 @@ use crate::session::Change;
 use crate::subject::Subject;
 use crate::{Model, Pace, Phase, Selection, ViewAs, screen};
 
-/// A step's frame grows by so many events at most to show what follows from a change.
+/// Maximum number of events by which a step's time window grows to show the consequences of a change.
 const MAX_FOLLOWING: usize = 20;
-/// How many turns are taken to find them, and how long a run may be to stay as a ghost.
+/// Maximum number of turns simulated to find a change's consequences. Also the maximum event count of a run
+/// kept as a ghost.
 const MAX_TURNS: usize = 4_000;
 
-/// What the learner does to a message in the picture.
+/// A learner's intervention on a message in the picture.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum NetworkMsg {
-    /// Lose it, or bring it back if it was lost by hand.
+    /// Drops the message, or restores it if the learner had dropped it.
     Toggle(MessageRef),
-    /// Hold it back by this much in all.
+    /// Sets the total manual delay of the message.
     Delay(MessageRef, Duration),
 }
 
 impl Model {
-    /// Whether messages can be lost and delayed. They cannot while a question is open, since the answer sets the run.
+    /// Returns whether the learner can drop and delay messages. This is disabled while a question is open,
+    /// since the answer determines the run.
     pub fn is_network(&self) -> bool {
         let is_playing = self.guide().is_shown && self.guide().phase == Phase::Playing;
         Subject::of(self).can_run()
@@ -38,12 +41,12 @@ impl Model {
             && !self.guide().is_in_beats()
     }
 
-    /// Whether a message was lost by hand.
+    /// Returns whether the message was dropped manually.
     pub fn is_dropped(&self, name: MessageRef) -> bool {
         self.done().any(|act| *act == Act::Drop(name))
     }
 
-    /// How long a message was held back by hand.
+    /// Returns the total delay that was added to the message manually.
     pub fn delay_of(&self, name: MessageRef) -> Duration {
         let delay = |act: &Act| match act {
             Act::Delay(own, by) if *own == name => by.0,
@@ -71,7 +74,7 @@ impl Model {
         };
         let says =
             act.as_ref().map_or_else(|| say!("network.restored").to_owned(), |act| screen::done(self, act));
-        // The moves of one drag are one change.
+        // All movements of one drag count as a single change.
         let dial = matches!(what, NetworkMsg::Delay(..)).then(|| name.to_string());
         let is_drag = dial.is_some();
         let arrival = self.trace().first_arrival(message).map(|event| self.trace().at(event));
@@ -90,14 +93,14 @@ impl Model {
         }
     }
 
-    /// Keeps the recorded future as a ghost, before an act by hand replaces it.
+    /// Keeps the recorded future as a ghost (a faint comparison run) before a manual act replaces it.
     pub(crate) fn keep_future_as_ghost(&mut self) {
         let (here, kept) = (self.position(), self.trace().kept_turns());
         if kept > here.turn && self.trace().kept_events() <= MAX_TURNS {
             let end = Position { turn: kept, actions: self.engine().tape().actions().len() };
             let future = self.wind(|run| {
                 let future = run.seek(end).ok().map(|()| run.engine().trace().clone());
-                // The run has been there.
+                // Cannot fail, because the run has been at this position.
                 let _ = run.seek(here);
                 future
             });
@@ -105,7 +108,8 @@ impl Model {
         }
     }
 
-    /// Runs an answered step on to the end of its frame. If the frame `may_grow`, it takes in the rest of a short run.
+    /// Advances an answered step to the end of its time window. With `may_grow`, the window is extended to
+    /// the end of the run if few events remain.
     pub(crate) fn show_what_follows(&mut self, may_grow: bool) {
         let is_free = !self.guide().kind().follows_learner();
         let is_answered = self.guide().is_shown && self.guide().phase == Phase::Answered;
@@ -130,7 +134,8 @@ impl Model {
     }
 }
 
-/// Whether a tap on a message loses it. It does in a goal that is solved by losses; elsewhere it selects the message.
+/// Returns whether tapping a message drops it instead of selecting it. This is the case in goals that are
+/// solved by dropping messages.
 pub fn tap_loses(model: &Model) -> bool {
     let is_loss = |action: &&Action| matches!(action.act, Act::Drop(_));
     let moment = model.present_moment().filter(|it| it.own_mend().is_none() && it.beat.is_none());
@@ -140,7 +145,7 @@ pub fn tap_loses(model: &Model) -> bool {
         && moment.is_some_and(|moment| moment.solving_actions().iter().any(is_loss))
 }
 
-/// The badge of a message of the session. One that the network has lost has none.
+/// Returns the drop or restore badge to show on a message. A message that the network itself lost has none.
 pub fn badge_of(model: &Model, name: MessageRef) -> Option<Badge> {
     if !tap_loses(model) {
         return None;
@@ -152,7 +157,7 @@ pub fn badge_of(model: &Model, name: MessageRef) -> Option<Badge> {
     (model.trace().state(message) != MessageState::Lost).then_some(Badge::Lose)
 }
 
-/// The latest message of this name.
+/// Returns the most recent message that matches `name`.
 pub fn message_named(trace: &Trace, name: MessageRef) -> Option<MessageId> {
     trace.message_ids().rev().find(|&message| trace.message_ref(message, name.copy) == name)
 }

@@ -1,6 +1,8 @@
-//! The next thing to do, from the stored progress and the path: `next.txt`, or a teacher's list of lessons.
+//! Chooses the learner's next activity from the stored progress and the learning path, which is `next.txt` or
+//! a teacher's list of lessons.
 //!
-//! The front page calls this before the session is loaded, so it must not reach `Model`, the scenes or a lesson's text.
+//! The front page calls this before the session code is loaded, so it must not refer to `Model`, the scenes
+//! or lesson texts.
 
 pub mod path;
 
@@ -12,37 +14,38 @@ use crate::lab::debris::TICKS;
 use crate::route::{Form, LessonRoute, OwnLessons, PlayRoute, Route};
 use crate::{Progress, practice, puzzle};
 
-/// The setting that holds the id of the lesson that was shown last. It is empty if the session has shown no lesson yet.
+/// The storage key for the ID of the most recently shown lesson. Its value is empty if no lesson has been
+/// shown yet.
 pub const LAST_LESSON: &str = "last-lesson";
 
-/// How many ticks complete the Lab: one for each fallacy.
+/// Number of solved tasks that complete the Lab, one per fallacy.
 const RESCUES: usize = 8;
 
-/// An entry of the path, or the end of one of its parts.
+/// An activity on the learning path, or the page that ends one of its parts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Thing {
-    /// A dare of the playground.
+    /// A dare, which is a short task in the playground.
     Dare(Dare),
-    /// The puzzle of this id.
+    /// The puzzle with this ID.
     Puzzle(&'static str),
-    /// One problem of this kind.
+    /// One practice problem of this kind.
     Problem(Kind),
-    /// The lesson of this id.
+    /// The lesson with this ID.
     Lesson(&'static str),
-    /// The rescues in the Lab's first scene.
+    /// The rescue tasks in the Lab's first scene.
     Lab,
-    /// The page on which a part of the module ends.
+    /// The recap page that ends a part of the teaching module.
     Recap(Recap),
-    /// The course map, when nothing is left.
+    /// The course map, suggested when everything is done.
     Map,
 }
 
-/// What the next thing depends on.
+/// The stored progress and course from which a learner's next activity is chosen.
 #[derive(Clone, Copy)]
 pub struct Learner<'a> {
     /// Reads a stored setting by its name.
     pub stored: &'a dyn Fn(&str) -> Option<String>,
-    /// The lessons of a teacher's course; none for the built-in one.
+    /// The lesson IDs of a teacher's course. Empty for the built-in course.
     pub listed: &'a [&'static str],
     /// Looks up a lesson that is not built in.
     pub own: OwnLessons<'a>,
@@ -60,7 +63,8 @@ impl Thing {
         }
     }
 
-    /// Its address. A lesson opens at the step where it was left, and the playground at its first open dare.
+    /// Returns the route to this activity. A lesson opens at the step last visited, and the playground at its
+    /// first unsolved dare.
     pub fn route(self) -> Route {
         match self {
             Self::Dare(_) => Route::Play(PlayRoute::default()),
@@ -78,7 +82,7 @@ impl Thing {
 }
 
 impl Learner<'_> {
-    /// The path, in order.
+    /// Returns the activities of the learning path, in order.
     pub fn path(&self) -> Vec<Thing> {
         self.things_of(path::parts())
     }
@@ -90,21 +94,24 @@ impl Learner<'_> {
         }
     }
 
-    /// How many things of the module or of a teacher's course are done, and how many it has.
+    /// Returns the number of completed activities and the total, in the built-in module or the teacher's
+    /// course.
     pub fn how_far(&self) -> (usize, usize) {
         let things = self.things_of(path::module());
         (things.iter().filter(|thing| self.is_done(**thing)).count(), things.len())
     }
 
-    /// The next thing: after one that has just `ended`, or else for a learner who comes back.
+    /// Returns the activity that follows `ended`, or the one to suggest to a returning learner if `ended` is
+    /// `None`.
     ///
-    /// What is done is skipped. What the learner has passed over comes up only when nothing is left ahead.
+    /// Completed activities are skipped. Those that the learner passed over are suggested only when none
+    /// remain ahead.
     pub fn next(&self, ended: Option<Thing>) -> Thing {
         let (path, last) = (self.path(), self.last_lesson());
         if let Some(under_way) = last.filter(|last| ended.is_none() && !self.is_done(*last)) {
             return under_way;
         }
-        // The dares are a way in, which a learner with a finished lesson no longer needs.
+        // The dares are an introduction, which a learner who has finished a lesson no longer needs.
         let wants_dares = || {
             matches!(ended, Some(Thing::Dare(_)))
                 || !syllabus::topics().any(|topic| self.is_done(Thing::Lesson(topic.id)))
@@ -127,9 +134,10 @@ impl Learner<'_> {
         path[from..].iter().chain(&path[..from]).copied().find(is_open).unwrap_or(Thing::Map)
     }
 
-    /// The index in the path of the `last` lesson, or else of the furthest that is done.
+    /// Returns the index in `path` of the `last` lesson, or else of the furthest completed lesson.
     ///
-    /// *Going further* counts only after the ending, so that one of its lessons does not skip the module.
+    /// Lessons in *Going further* count only after the module's final lesson, so that trying one does not
+    /// skip the module.
     fn place_of_return(&self, path: &[Thing], last: Option<Thing>) -> Option<usize> {
         let ending = Thing::Lesson(syllabus::ENDING.id);
         let module =
@@ -141,7 +149,8 @@ impl Learner<'_> {
         path.iter().position(|it| Some(*it) == last).or_else(|| path.iter().rposition(is_passed))
     }
 
-    /// The address of a thing. That of a begun lesson names the step at which this learner resumes it.
+    /// Returns the route to an activity. For a lesson in progress, the route leads to the step at which the
+    /// learner should resume.
     pub fn route(&self, thing: Thing) -> Route {
         let Thing::Lesson(id) = thing else { return thing.route() };
         let progress = self.progress(id);
@@ -151,19 +160,21 @@ impl Learner<'_> {
         step.map_or_else(|| thing.route(), |step| Route::step(id, step, Form::Guided))
     }
 
-    /// Whether anything on the path is done, or a lesson was opened.
+    /// Returns whether the learner has opened a lesson or completed any activity on the path.
     pub fn has_begun(&self) -> bool {
         self.last_lesson().is_some() || self.how_far().0 > 0
     }
 
-    /// The first open step from where a lesson was left, counted from 1, and its number of steps; `None` at its start.
+    /// Returns the one-based number of the first unfinished step from where the learner left `lesson`, and
+    /// the step count. Returns `None` at the start of the lesson.
     pub fn place_in(&self, lesson: &str) -> Option<(usize, usize)> {
         let way = self.progress(lesson).way(lesson);
         let at = (way.at..way.steps).find(|step| !way.done.contains(step)).unwrap_or(way.at);
         (at > 0).then_some((at + 1, way.steps))
     }
 
-    /// Whether it is done. A lesson also is once its summary was reached, whatever was skipped on the way.
+    /// Returns whether an activity is completed. Reaching a lesson's summary completes it, even if steps were
+    /// skipped.
     pub fn is_done(&self, thing: Thing) -> bool {
         let stored = |parts: [&str; 2]| (self.stored)(&parts.concat()).unwrap_or_default();
         match thing {
@@ -181,7 +192,7 @@ impl Learner<'_> {
         }
     }
 
-    /// In a teacher's course only a listed lesson counts.
+    /// Returns the most recently shown lesson. In a teacher's course, only listed lessons count.
     fn last_lesson(&self) -> Option<Thing> {
         let id = (self.stored)(LAST_LESSON)?;
         let known = match self.listed {

@@ -1,9 +1,9 @@
-//! What is open, shown or chosen on the page, apart from the run.
+//! UI state that is independent of the run, such as open panels and the selected tab.
 //!
-//! None of it is in a link or a stored session, and changing it leaves playback alone. A [`crate::Dialog`] is different: it
-//! pauses the run, and only one is open at a time.
+//! It is not stored in links or saved sessions, and changing it does not affect playback. By contrast, a
+//! [`crate::Dialog`] pauses the run, and only one can be open at a time.
 
-/// The tabs beside the Lab's stage.
+/// A tab of the Lab's side panel.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Tab {
     /// The assumptions and their dials.
@@ -11,41 +11,40 @@ pub enum Tab {
     Switches,
     /// The scene's dials, the seed, the presets and the fault matrix.
     Setup,
-    /// The lesson and the claims, or what is known of a log.
+    /// The lesson and its claims, or information about an imported log.
     Lesson,
 }
 
-/// What the inspector's panel shows.
+/// A page of the inspector panel.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Drawer {
-    /// What is selected.
+    /// Details of the current selection.
     #[default]
     Details,
-    /// The branches.
+    /// The branches of the session's history.
     History,
-    /// The page shows the details for it.
+    /// Deprecated: displayed as `Details`.
     #[deprecated]
     Next,
 }
 
-/// A part of the page that is open or closed.
+/// A part of the page that can be shown or hidden.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Panel {
-    /// The inspector.
+    /// The inspector, which shows details of the selection and the history.
     Inspector,
-    /// The Lab's tools for looking at a run and for moving through it.
+    /// The Lab's tools for viewing and navigating a run.
     Tools,
     /// The table of events, in place of the diagram.
     Table,
-    /// The measures, in place of the events.
+    /// The run's metrics, shown in place of the events.
     Measures,
-    /// The guided form's drawer of assumptions.
+    /// The drawer of assumption switches in a lesson.
     Assumptions,
-    /// The course map, in place of the lesson or the Lab.
-    /// It has no effect: the model does not choose the screen.
+    /// The course map. Deprecated and without effect, because the model does not choose the screen.
     #[deprecated]
     Map,
-    /// The presets.
+    /// The list of presets.
     Presets,
     /// The command palette.
     Palette,
@@ -53,50 +52,50 @@ pub enum Panel {
     Matrix,
     /// The world view, in place of the lanes.
     World,
-    /// Time to scale, in place of stretched time.
+    /// Draws the time axis to scale instead of stretching it around events.
     TrueScale,
-    /// The front page, in place of the lesson or the Lab.
-    /// It has no effect: the model does not choose the screen.
+    /// The front page. Deprecated and without effect, because the model does not choose the screen.
     #[deprecated]
     Front,
-    /// Lecture mode: the stage of the guided form alone.
-    /// It has no effect: the model does not choose the screen.
+    /// Lecture mode, which shows only a lesson's picture. Deprecated and without effect, because the model
+    /// does not choose the screen.
     #[deprecated]
     Lecture,
-    /// The heartbeats, in the picture of the free cluster.
+    /// Shows heartbeat messages in the picture of the free-play cluster.
     Heartbeats,
 }
 
-/// A change of the [`PageState`].
+/// A message that changes the [`PageState`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum PageMsg {
-    /// Open a panel.
+    /// Opens a panel.
     Open(Panel),
-    /// Close a panel.
+    /// Closes a panel.
     Close(Panel),
-    /// Close a panel if it is open, and else open it.
+    /// Toggles a panel.
     Toggle(Panel),
-    /// Show a tab.
+    /// Selects a tab.
     Tab(Tab),
-    /// Open the inspector on one of its pages.
+    /// Opens the inspector at the given page.
     Drawer(Drawer),
-    /// Choose the inspector's page without opening it.
+    /// Selects the inspector's page without opening the inspector.
     DrawerPage(Drawer),
-    /// Show the text of a fault, by its id, or none.
+    /// Shows the description of the fault with this ID. `None` hides it.
     About(Option<&'static str>),
-    /// Show the odds of a claim, or hide them if they are shown.
+    /// Toggles the display of how likely a claim is to hold.
     ToggleOdds(&'static str),
-    /// Mark a claim's breach or order in the diagram.
+    /// Highlights a claim's violation or event ordering in the diagram.
     ShowClaim(&'static str),
-    /// The same, or remove the mark if it is there.
+    /// Toggles the highlighting of a claim in the diagram.
     ToggleClaim(&'static str),
-    /// Open an exercise by its id, with the text of a link if there is one, or close it.
+    /// Opens an exercise, given its ID and optional source code from a link. `None` closes it.
     Exercise(Option<(String, Option<String>)>),
-    /// Keep the guided layout until a form is chosen: an embedded page shows a link in it, without entering a step.
+    /// Uses the lesson layout until the lesson or the Lab is chosen. An embedded page uses this to show a
+    /// link without entering a step.
     Embed,
 }
 
-/// What is open, shown or chosen on the page. It stays when the session is replaced.
+/// The state of the page's panels and tabs, which is kept when the session is replaced.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct PageState {
     /// A bit for each open [`Panel`].
@@ -108,45 +107,45 @@ pub struct PageState {
     shown_claim: Option<&'static str>,
     exercise: Option<(String, Option<String>)>,
     is_embedded: bool,
-    /// Present while the Lab plays event by event.
+    /// The progress of event-by-event playback in the Lab, or `None` if the Lab plays at constant speed.
     pub(crate) pacing: Option<crate::lab::pacing::Pacing>,
-    /// The lesson that was chosen in the Lab's menu, until it is loaded.
+    /// The ID of the lesson chosen in the Lab's menu, while it is loading.
     pub(crate) opening: Option<&'static str>,
     pub(crate) instrument: crate::instrument::InstrumentState,
 }
 
 impl PageState {
-    /// Whether a panel is open.
+    /// Returns whether `panel` is open.
     pub fn is_open(&self, panel: Panel) -> bool {
         self.open & bit(panel) != 0
     }
 
-    /// The tab that is shown beside the Lab's stage.
+    /// Returns the selected tab of the Lab's side panel.
     pub fn tab(&self) -> Tab {
         self.tab
     }
 
-    /// What the inspector shows.
+    /// Returns the selected page of the inspector.
     pub fn drawer(&self) -> Drawer {
         self.drawer
     }
 
-    /// The id of the fault whose text is shown.
+    /// Returns the ID of the fault whose description is shown.
     pub fn about(&self) -> Option<&'static str> {
         self.about
     }
 
-    /// The id of the claim whose odds are shown below the lanes.
+    /// Returns the ID of the claim whose probability is shown below the lanes.
     pub fn odds(&self) -> Option<&'static str> {
         self.odds
     }
 
-    /// The id of the claim that is marked in the diagram.
+    /// Returns the ID of the claim that is highlighted in the diagram.
     pub fn shown_claim(&self) -> Option<&'static str> {
         self.shown_claim
     }
 
-    /// The id of the open exercise, and the text that a link brought for it.
+    /// Returns the ID of the open exercise, and any source code supplied by a link.
     pub fn exercise(&self) -> Option<&(String, Option<String>)> {
         self.exercise.as_ref()
     }
@@ -155,7 +154,7 @@ impl PageState {
         self.is_embedded
     }
 
-    /// A form was chosen, which ends [`PageMsg::Embed`].
+    /// Cancels [`PageMsg::Embed`] once the lesson or the Lab has been chosen.
     pub(crate) fn end_embedding(&mut self) {
         self.is_embedded = false;
     }

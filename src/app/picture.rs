@@ -1,6 +1,7 @@
-//! The way from a model to its picture: [`PictureCache::stage`]. The page, printed sheets, the linter and the tests call it.
+//! Builds the picture of a model. The page, printed sheets, the linter and the tests all use
+//! [`PictureCache::stage`].
 //!
-//! A picture of a bare run or trace gets its [`Source`] here too.
+//! Also builds the [`Source`] for drawing a run or trace that has no model.
 
 mod badges;
 pub(crate) mod cast;
@@ -33,44 +34,47 @@ pub use self::kind::PictureKind;
 pub(crate) use self::view::hides_line_numbers;
 use crate::{Axis, Model, StagingCache, aids, screen, titles};
 
-/// Identifies a ghost: the run that replaced it, its length, and its last instant.
+/// The cache key of a ghost (the previous run, drawn faintly): the address of the current run's setup, and
+/// the ghost's event count and end time.
 type GhostKey = (usize, usize, TrueTime);
 
-/// The indices and the staging that are cached from one picture of a model to the next.
+/// Builds pictures of a model, caching indices and layout between frames.
 #[derive(Default)]
 pub struct PictureCache {
     index: Index,
-    /// The run that the index belongs to.
+    /// The setup of the run for which `index` was built.
     setup: Option<Arc<Setup>>,
     ghost: Option<(GhostKey, Index)>,
     staging: StagingCache,
     fuses: aids::FuseCache,
     rest: aids::RestCache,
     twin: Option<twins::TwinRun>,
-    /// Whether nobody can tap the pictures, so that twins cannot take turns and messages wear no badges.
+    /// Whether the pictures are non-interactive. Messages then have no badges, and the user cannot switch
+    /// between comparison runs.
     is_still: bool,
     timers: spotlight::TimerCache,
-    /// That of the last picture.
+    /// The highlighted messages and events of the most recent picture.
     spotlight: Option<Spotlight>,
-    /// A workload's run at its end, while the model stands before that.
+    /// The current workload run simulated to its end, cached while the model shows an earlier position.
     ended: Option<(RunSpec, Engine)>,
     pointed: (Option<MessageId>, Option<EventId>),
-    /// Where the labels of the lanes stood, and those of the two twins.
+    /// The previous label positions in the main diagram and in the two comparison runs.
     labels: [LabelMemory; 3],
 }
 
 impl PictureCache {
-    /// A cache for pictures that nobody can tap.
+    /// Creates a cache for non-interactive pictures.
     pub(crate) fn still() -> Self {
         Self { is_still: true, ..Self::default() }
     }
 
-    /// The picture of a model. `cones_closed` is the share by which opening cones are still closed.
+    /// Lays out the picture of `model`. `cones_closed` animates the causal cones, from 1 (closed) to 0 (fully
+    /// open).
     pub fn stage(&mut self, model: &Model, view: &View, cones_closed: f64) -> Stage {
         self.follow(model, view);
         let mut staging = self.staging.staging(model, view);
         staging.cones_closed = cones_closed;
-        // A low frame shrinks its picture instead.
+        // In a short, wide view the picture is scaled down instead of docking the cards.
         staging.docks_cards =
             view.is_brief && view.width < 1.4 * view.height && model.guide().is_time_rightwards();
         if let Some(aids) = aids::of(model).filter(|aids| aids.are_on_lanes()) {
@@ -102,20 +106,21 @@ impl PictureCache {
         stage
     }
 
-    /// The spotlight of the last picture, if it had one.
+    /// Returns the highlighted messages and events of the most recent picture, if any.
     #[doc(hidden)]
     pub fn spotlight(&self) -> Option<&Spotlight> {
         self.spotlight.as_ref()
     }
 
-    /// Sets the message and the event that the next pictures label although they are outside the spotlight.
+    /// Sets the message and event under the pointer, which later pictures label even if they are not
+    /// highlighted.
     #[doc(hidden)]
     pub fn point_at(&mut self, message: Option<MessageId>, event: Option<EventId>) {
         self.pointed = (message, event);
     }
 
-    /// The pictures of the model's run and of those that it is compared with, its own first. `name` is what its own is
-    /// called, and `others` has the index and the view of each compared run.
+    /// Lays out the model's run, titled `name`, followed by the runs that it is compared with. `others` has
+    /// the index and view of each compared run.
     pub fn compared(
         &mut self,
         model: &Model,
@@ -150,19 +155,19 @@ impl PictureCache {
         })
     }
 
-    /// The index of the run that was followed last.
+    /// Returns the event index of the run most recently passed to `follow`.
     pub fn index(&self) -> &Index {
         &self.index
     }
 
-    /// Brings the indices of the model's run and of its ghost up to date, along the view's axis.
+    /// Updates the event indices of the current run and its ghost (the previous run) for the view's axis.
     pub fn follow(&mut self, model: &Model, view: &View) {
         let setup = model.engine().setup();
         if !self.setup.as_ref().is_some_and(|known| Arc::ptr_eq(known, setup)) {
             (self.setup, self.index) = (Some(Arc::clone(setup)), Index::new());
         }
         self.index.follow(model.trace(), view.drawn_axis());
-        // In a lesson all that is drawn has happened.
+        // Lessons draw only what actually happened, so they show no ghost.
         self.ghost = model.ghost().filter(|_| !model.guide().is_shown).map(|(trace, _)| {
             let key = (Arc::as_ptr(setup).addr(), trace.len(), trace.now());
             let cached = self.ghost.take().filter(|(known, _)| *known == key);
@@ -186,14 +191,15 @@ impl PictureCache {
     }
 }
 
-/// Calls `draw` with the source of a trace that has no engine, such as a log.
+/// Calls `draw` with a diagram source for a trace that has no engine, such as an imported log.
 pub(crate) fn with_trace<T>(trace: &Trace, axis: Axis, draw: impl FnOnce(&Source<'_>) -> T) -> T {
     let mut index = Index::new();
     index.follow(trace, axis);
     draw(&Source::new(trace, &index, &Causality::of(trace)))
 }
 
-/// Calls `draw` with the source of a run that has no model, with the stamps of the clock of this id.
+/// Calls `draw` with a diagram source for a run that has no model. `clock` is the ID of the clock whose
+/// timestamps are shown.
 pub(crate) fn with_run<T>(
     engine: &Engine,
     clock: &str,

@@ -1,7 +1,7 @@
-//! Work on a cell as it travels to whoever does it: the row as its line, the column by its name, and the seeds.
+//! A self-contained unit of work on a fault matrix cell: the serialised row, the column's ID and the seeds.
 //!
-//! Whoever does it needs nothing else, so that it can be another thread with memory of its own, and who hands it out has
-//! next to nothing to do. Must not know how a task gets there and back.
+//! A worker needs nothing else, so it can run in a thread with separate memory, and the scheduler has almost
+//! nothing to do. Must not depend on how tasks and results are transported.
 
 use std::ops::Range;
 
@@ -17,34 +17,34 @@ use crate::link::{Link, NO_HASH};
 use crate::model::view_of;
 use crate::view::Selection;
 
-/// Some seeds of a cell.
+/// A request to run one cell of the fault matrix with a range of seeds.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Task {
-    /// The row: see [`Row::write`].
+    /// The matrix row, as serialised by [`Row::write`].
     pub row: String,
-    /// The column: see [`Column::id`].
+    /// The matrix column, as identified by [`Column::id`].
     pub column: String,
-    /// The seeds.
+    /// The random seeds to run.
     pub seeds: Range<u64>,
 }
 
 /// The smallest failing run found.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Smallest {
-    /// The link to where it breaks the claim.
+    /// A link to the point in the run at which the claim is violated.
     pub link: String,
-    /// How many effects of faults are left.
+    /// The number of fault effects that remain after shrinking.
     pub left: usize,
-    /// How many there were.
+    /// The number of fault effects before shrinking.
     pub of: usize,
-    /// How many runs were tried.
+    /// The number of runs tried while shrinking.
     pub tries: u32,
-    /// Whether nothing of what is left can be left out.
+    /// Whether the run is minimal, so that none of its remaining fault effects can be removed.
     pub is_least: bool,
 }
 
 impl Smallest {
-    /// What was found, in words.
+    /// Describes the result of shrinking in one sentence.
     pub fn says(&self) -> String {
         let Self { left, of, tries, is_least, .. } = self;
         let [count, all, runs] = [*left as u64, *of as u64, u64::from(*tries)].map(thousands);
@@ -69,7 +69,7 @@ impl Smallest {
 }
 
 impl Task {
-    /// These seeds of a cell.
+    /// Creates a task that runs `cell` with the given seeds.
     pub fn new(matrix: &Matrix, cell: Cell, seeds: Range<u64>) -> Self {
         let (row, column) = (matrix.rows[cell.row].write(), matrix.columns[cell.column].id());
         Self { row, column, seeds }
@@ -82,10 +82,10 @@ impl Task {
         Ok((row, spec))
     }
 
-    /// Looks for the smallest failing run with one of the seeds; `None` if all keep the claim.
+    /// Searches the task's seeds for the smallest failing run. Returns `None` if no seed violates the claim.
     ///
     /// # Errors
-    /// When the task names what does not exist.
+    /// Fails if the task's row or column is invalid.
     pub fn smallest(&self) -> Result<Option<Smallest>, BadSetting> {
         let (row, spec) = self.read()?;
         let seeds = self.seeds.clone().map(Seed);
@@ -101,18 +101,17 @@ impl Task {
     }
 }
 
-/// Counts task after task. The runs of a cell are made in the memory of the one before, for as long as the tasks are of
-/// one cell.
+/// Executes fault matrix tasks. Consecutive tasks for the same cell reuse the simulator's memory.
 #[derive(Default)]
 pub struct Counter {
     last: Option<(Task, Sweep)>,
 }
 
 impl Counter {
-    /// What the runs with the task's seeds say of the claim.
+    /// Runs the task's seeds and counts the verdicts on its claim.
     ///
     /// # Errors
-    /// When the task names what does not exist.
+    /// Fails if the task's row or column is invalid.
     pub fn count(&mut self, task: &Task) -> Result<Tally, BadSetting> {
         let is_same = |last: &Task| last.row == task.row && last.column == task.column;
         let mut sweep = match self.last.take() {

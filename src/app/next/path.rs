@@ -1,4 +1,4 @@
-//! The built-in path in its parts, as `next.txt` lists them, and the module's outcomes.
+//! The parts of the built-in learning path, parsed from `next.txt`, and the module's learning outcomes.
 
 use lightcone_course::lesson::StagedLesson;
 use lightcone_course::lesson::syllabus::single_puzzles::SinglePuzzle;
@@ -13,36 +13,36 @@ const PATH: &str = include_str!("../next.txt");
 const PROJECT: &str = "project";
 const FURTHER: &str = "further";
 
-/// Estimates in minutes, for what has no entry in the syllabus.
+/// Estimated durations, in minutes, of activities that have no syllabus entry.
 const DARE_MINUTES: usize = 1;
 const PROBLEM_MINUTES: usize = 4;
 const LAB_MINUTES: usize = 15;
 
-/// One of the module's three parts, its project, or *Going further*.
+/// A part of the learning path: one of the module's three parts, its project, or *Going further*.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PathPart {
-    /// Its id. That of a numbered part is the id of its part of the syllabus.
+    /// The part's ID. A numbered part has the same ID as in the syllabus.
     pub id: &'static str,
-    /// The lesson and the step of its incident.
+    /// The lesson ID and step ID of the incident that the part features, if any.
     pub incident: Option<(&'static str, &'static str)>,
-    /// What it holds, in order.
+    /// The part's activities, in order.
     pub things: Vec<Thing>,
 }
 
-/// What a learner can do after the module.
+/// A learning outcome: a skill that the module teaches and tests.
 #[derive(Debug)]
 pub struct Outcome {
-    /// The outcome in English.
+    /// The English description of the outcome.
     pub says: &'static str,
-    /// The step of the ending that tests it.
+    /// The ID of the step in the final lesson that tests this outcome.
     pub question: &'static str,
-    /// The lesson that teaches it.
+    /// The ID of the lesson that teaches this outcome.
     pub lesson: &'static str,
-    /// The step there to revisit after a wrong answer.
+    /// The ID of the step in `lesson` to revisit after a wrong answer.
     pub step: &'static str,
 }
 
-/// The module's outcomes.
+/// The module's learning outcomes.
 pub static OUTCOMES: [Outcome; 5] = [
     Outcome { says: english!("ability.code"), question: "fallacy", lesson: "code-review", step: "unwrap" },
     Outcome {
@@ -56,7 +56,7 @@ pub static OUTCOMES: [Outcome; 5] = [
     Outcome { says: english!("ability.vendor"), question: "claim", lesson: "vendor", step: "write-skew" },
 ];
 
-/// All parts, in order.
+/// Returns all parts of the learning path, in order.
 pub fn parts() -> Vec<PathPart> {
     let mut parts: Vec<PathPart> = Vec::new();
     for line in PATH.lines() {
@@ -70,12 +70,13 @@ pub fn parts() -> Vec<PathPart> {
     parts
 }
 
-/// The module's parts: all but *Going further*.
+/// Returns the parts of the core module, which are all except *Going further*.
 pub fn module() -> Vec<PathPart> {
     parts().into_iter().filter(|part| part.id != FURTHER).collect()
 }
 
-/// The module and each of its parts as a teacher's course: the title, and the text of its `course.txt`.
+/// Returns ready-made courses for teachers, one for the whole module and one per part, as (title, contents of
+/// `course.txt`).
 pub fn ready_courses() -> Vec<(String, String)> {
     let course = |title: &str, parts: &[PathPart]| {
         let mut text = ["title: ", title, "\n"].concat();
@@ -90,7 +91,8 @@ pub fn ready_courses() -> Vec<(String, String)> {
     [course(say!("path.module"), &module)].into_iter().chain(each).collect()
 }
 
-/// The lesson that stands for a thing in a teacher's course. Dares and the Lab give no points, and have none.
+/// Returns the lesson ID that represents an activity in a teacher's course. Dares and the Lab earn no points
+/// and have none.
 fn listed_id(thing: Thing) -> Option<String> {
     match thing {
         Thing::Lesson(id) => Some(id.to_owned()),
@@ -100,12 +102,13 @@ fn listed_id(thing: Thing) -> Option<String> {
     }
 }
 
-/// A puzzle up to its fix by slots, if it has that round.
+/// Returns the lesson form of a puzzle, including the round in which a fix is assembled from options if it
+/// has one.
 fn single(id: &str) -> Option<SinglePuzzle> {
     ["-fix", "-break"].into_iter().find_map(|round| SinglePuzzle::find(&["puzzle-", id, round].concat()))
 }
 
-/// An estimate of how long a thing takes, in minutes.
+/// Returns the estimated duration of an activity, in minutes.
 pub fn minutes(thing: Thing) -> usize {
     match thing {
         Thing::Lesson(id) => syllabus::minutes(syllabus::find(id)),
@@ -118,9 +121,10 @@ pub fn minutes(thing: Thing) -> usize {
 }
 
 impl Outcome {
-    /// Whether the first answer to its question in the `ending` was right; `None` without an answer.
+    /// Returns whether the learner's first answer to this outcome's question was correct, or `None` if there
+    /// is no answer.
     ///
-    /// Later answers prove nothing, since the run has shown the right one.
+    /// Later answers prove nothing, since the run has revealed the correct one.
     pub fn is_met(&self, progress: &Progress, ending: &StagedLesson) -> Option<bool> {
         let step = ending.lesson.steps.get(ending.ids.place(self.question)?)?;
         let first =
@@ -131,7 +135,7 @@ impl Outcome {
 }
 
 impl PathPart {
-    /// Its title.
+    /// Returns the part's title.
     pub fn title(&self) -> &'static str {
         match self.recap().map(Recap::part) {
             Some(Some(part)) => titles::part(part),
@@ -140,12 +144,12 @@ impl PathPart {
         }
     }
 
-    /// The page on which it ends.
+    /// Returns the recap page that ends this part, if any.
     pub fn recap(&self) -> Option<Recap> {
         if self.id == PROJECT { Some(Recap::ENDING) } else { Recap::all().find(|it| it.id() == self.id) }
     }
 
-    /// An estimate of how long it takes, in minutes.
+    /// Returns the estimated duration of this part, in minutes.
     pub fn minutes(&self) -> usize {
         self.things.iter().copied().map(minutes).sum()
     }

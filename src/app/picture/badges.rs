@@ -1,4 +1,4 @@
-//! Which messages wear a badge in a model's picture.
+//! Chooses the messages that get a drop or restore badge in a model's picture.
 
 use std::collections::BTreeMap;
 
@@ -9,7 +9,8 @@ use lightcone_engine::base::MessageId;
 use crate::badge::Badge;
 use crate::{Model, Phase, badge_of, message_named, tap_loses};
 
-/// The sign of each. Once the goal is reached only the way back is offered, since dimmed arrows would be hard to tell apart.
+/// Returns the badge symbol of each message. Once the goal is reached only restore badges remain, since
+/// dimmed arrows would be hard to tell apart.
 pub(super) fn signs(model: &Model) -> BTreeMap<MessageId, &'static str> {
     let (trace, mut signs) = (model.trace(), BTreeMap::new());
     if tap_loses(model) {
@@ -23,7 +24,7 @@ pub(super) fn signs(model: &Model) -> BTreeMap<MessageId, &'static str> {
     signs
 }
 
-/// Puts them on an instrument's targets.
+/// Draws drop and restore badges on an instrument's tappable messages.
 pub(super) fn add(model: &Model, Instrument { drawing, targets, .. }: &mut Instrument) {
     let (signs, mut all) = (signs(model), Vec::new());
     for target in targets.iter_mut().filter(|_| !signs.is_empty()) {

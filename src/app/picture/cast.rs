@@ -1,7 +1,8 @@
-//! A puzzle's cast in other screens. It travels as comments at the end of the program, so that links and reloads keep it.
+//! Carries a puzzle's node icons and card rows to other screens. They are stored as comments at the end of
+//! the program, so that links and reloads preserve them.
 //!
-//! Each line is `// card: NAME (ICON) = ROW, ROW`, in the order of the nodes. The icon and the rows may be missing.
-//! A line `// harm: WORDS` has the few words that the board draws for the failure.
+//! Each node, in order, has a line `// card: NAME (ICON) = ROW, ROW`. The icon and rows are optional. A line
+//! `// harm: WORDS` holds the short label that the puzzle draws for the failure.
 
 use lightcone_course::lesson::puzzle::{Card, ICONS};
 use lightcone_course::scenes::sandbox;
@@ -15,7 +16,8 @@ use crate::subject::Subject;
 const CARD: &str = "// card: ";
 const HARM: &str = "// harm: ";
 
-/// A program with the cards of the nodes in a trace, and with the words for its harm.
+/// Appends a `// card:` comment for each node to `program`, and a `// harm:` comment if there is a failure
+/// label.
 pub(crate) fn write(program: &str, cards: &[Card], harm: Option<&str>, trace: &Trace) -> String {
     let mut text = [program.trim_end(), "\n\n"].concat();
     for (node, card) in NodeId::first(trace.nodes()).zip(cards) {
@@ -28,7 +30,7 @@ pub(crate) fn write(program: &str, cards: &[Card], harm: Option<&str>, trace: &T
     text
 }
 
-/// The cards in a program; none if it did not come from a puzzle.
+/// Parses a program's `// card:` comments. Only programs that came from a puzzle have any.
 pub(crate) fn read(program: &str) -> Vec<Card> {
     let card = |line: &str| {
         let (who, rows) = line.split_once('=').map_or((line, None), |(who, rows)| (who, Some(rows)));
@@ -38,12 +40,13 @@ pub(crate) fn read(program: &str) -> Vec<Card> {
     program.lines().filter_map(|line| line.strip_prefix(CARD)).map(card).collect()
 }
 
-/// The cards in a model's own program.
+/// Returns the node cards declared in the sandbox's current program.
 pub(crate) fn of(model: &Model) -> Vec<Card> {
     model.program().filter(|_| Subject::of(model).own_program().is_some()).map_or_else(Vec::new, read)
 }
 
-/// In the Lab and a step's lanes, the icons and rows that a step's `cluster` gives to the nodes of the lesson's program.
+/// Returns the node icons and rows from the step's `cluster` instrument, for use when the lesson's program is
+/// shown in the Lab or as lanes.
 pub(crate) fn of_step(model: &Model) -> Vec<Card> {
     let is_elsewhere = !model.is_guided() || model.instrument().is_none();
     let is_of_lesson = is_elsewhere && model.program().is_some() && Subject::of(model).has_steps();
@@ -63,31 +66,33 @@ pub(crate) fn of_step(model: &Model) -> Vec<Card> {
     NodeId::first(model.trace().nodes()).map(card).collect()
 }
 
-/// Whether the Lab shows a puzzle's run. There is no editor then, to which a line's number could point.
+/// Returns whether the Lab shows a puzzle's run. In that case there is no editor for line numbers to refer
+/// to.
 pub(crate) fn is_in_lab(model: &Model) -> bool {
     !model.is_guided() && !of(model).is_empty()
 }
 
-/// The board's words for the failure, while the Lab shows the game's own run. Another run may fail differently.
+/// Returns the puzzle's failure label while the Lab shows the unmodified run from the game. Another run may
+/// fail differently.
 pub(crate) fn harm(model: &Model) -> Option<&str> {
     let is_own_run = !model.is_guided() && model.history().branches().len() == 1;
     model.program().filter(|_| is_own_run)?.lines().find_map(|line| line.strip_prefix(HARM))
 }
 
-/// What a failed assertion says, without its line.
+/// Returns the message of the failed assertion, without its line number.
 pub(crate) fn failure(engine: &Engine) -> Option<String> {
     let (_, halt) = engine.halt()?;
     let says = sandbox::own_words(&halt.label);
     Some(says.split_once(&format!(" {}: ", halt.line)).map_or(says.as_str(), |(_, what)| what).to_owned())
 }
 
-/// The rows that the cards pick, by the names of the nodes.
+/// Returns the card rows to show, by node name.
 pub(super) fn rows(cards: &[Card], trace: &Trace) -> Vec<(String, Vec<String>)> {
     let named = NodeId::first(trace.nodes()).zip(cards);
     named.filter_map(|(node, card)| Some((trace.name(node).to_owned(), card.rows.clone()?))).collect()
 }
 
-/// Gives the cards their icons, and puts a harm on its victims.
+/// Adds the puzzle's icons to the node cards, and marks the nodes affected by the failure.
 pub(super) fn dress(staging: &mut Staging<'_>, cards: &[Card], engine: &Engine) {
     for (view, card) in staging.cards.iter_mut().zip(cards) {
         card.icon.into_iter().for_each(|icon| view.set_emblem(icon));
@@ -97,7 +102,7 @@ pub(super) fn dress(staging: &mut Staging<'_>, cards: &[Card], engine: &Engine) 
     }
 }
 
-/// The nodes that a failed assertion names, in its order, or else the node that acted last.
+/// Returns the nodes mentioned by the failed assertion in order, or else the node that acted last.
 fn victims(engine: &Engine) -> Vec<NodeId> {
     let (trace, Some((failure, halt))) = (engine.trace(), engine.halt()) else { return Vec::new() };
     let mut named = named_in(&halt.label, trace);
@@ -107,7 +112,7 @@ fn victims(engine: &Engine) -> Vec<NodeId> {
     named
 }
 
-/// The nodes that a sentence names, in its order.
+/// Returns the nodes mentioned in `sentence`, ordered by their last mention.
 pub(crate) fn named_in(sentence: &str, trace: &Trace) -> Vec<NodeId> {
     let words =
         |text: &str| format!(" {} ", text.to_lowercase().replace(|it: char| !it.is_alphanumeric(), " "));
@@ -119,7 +124,8 @@ pub(crate) fn named_in(sentence: &str, trace: &Trace) -> Vec<NodeId> {
     named.into_iter().map(|(_, node)| node).collect()
 }
 
-/// Lights and labels every message of a failed game, as its board does, and the notes that mark the cause.
+/// Highlights and labels every message of a failed puzzle run, as the puzzle screen does, along with the
+/// local events that show the cause.
 pub(super) fn light(engine: &Engine) -> Option<Spotlight> {
     let (trace, (failure, _)) = (engine.trace(), engine.halt()?);
     let events = || trace.events().filter(|event| *event != failure);

@@ -1,6 +1,6 @@
-//! A run as a figure for a file or a terminal: the diagram of the page, for slides and for whoever has no page.
+//! Exports a run's diagram as SVG or text, for slides, files and the terminal.
 //!
-//! Must not know where the figure goes.
+//! Must not depend on where the output goes.
 
 use lightcone_course::scenes::{Finding, Scene, breaches, sandbox};
 use lightcone_diagram as diagram;
@@ -13,26 +13,25 @@ use lightcone_engine::sim::Engine;
 use crate::picture::{PictureCache, with_run};
 use crate::{Model, Phase, View};
 
-/// How wide a figure is if nobody says otherwise, in pixels: a slide's width with room beside it.
+/// Default width of an exported figure, in pixels. It fits a slide with margins.
 pub const WIDTH: f64 = 1_200.0;
 
-/// What a figure has above and below its lanes, in pixels.
+/// Total space above and below a figure's lanes, in pixels.
 const MARGINS: f64 = 100.0;
 
-/// How far apart lanes stand at most on the page, in pixels.
+/// Maximum lane spacing on the page, in pixels.
 pub(crate) const MAX_GAP: f64 = 330.0;
 
-/// How a scene is looked at first, in a run of it.
+/// Returns the initial view for a run of `scene`.
 pub fn first_view(scene: &Scene, engine: &Engine) -> View {
     let names = engine.trace().names();
     let lane = |lane: &&str| names.iter().position(|name| name == lane).map(|place| NodeId(place as u16));
     View::first(scene, scene.lanes.iter().filter_map(lane).collect())
 }
 
-/// The whole run up to where it stands as an SVG document of this title, which stands alone.
+/// Renders the run up to its current position as a standalone SVG document.
 ///
-/// It is `width` pixels wide and painted as the theme says. The same run, view, title and form give the same
-/// document.
+/// The document is `width` pixels wide and uses the colours of `theme`. The output is deterministic.
 pub fn svg(
     title: &str,
     engine: &Engine,
@@ -43,14 +42,14 @@ pub fn svg(
     svg::write(&drawing(title, engine, view, broken, width), theme)
 }
 
-/// The events that break a claim, as the picture takes them.
+/// Returns diagram highlights for the events that violate a claim.
 pub fn broken(scene: &Scene, findings: &[Finding], engine: &Engine) -> Vec<Broken> {
     let all = breaches::broken(scene, findings, engine.trace());
     all.into_iter()
         .map(|(event, against, says)| Broken {
             event,
             against,
-            // A failed assertion has a sentence of its own.
+            // A failed assertion has its own message.
             says: engine
                 .halt()
                 .filter(|(at, _)| *at == event)
@@ -61,11 +60,11 @@ pub fn broken(scene: &Scene, findings: &[Finding], engine: &Engine) -> Vec<Broke
         .collect()
 }
 
-/// The same before it becomes a document, for whoever paints it otherwise.
+/// Like `svg`, but returns the shapes for use with another renderer.
 pub fn drawing(title: &str, engine: &Engine, view: &View, broken: &[Broken], width: f64) -> Drawing {
     let lanes = if view.lanes.is_empty() { engine.trace().nodes() } else { view.lanes.len() };
     let across = height(lanes);
-    // Where time runs down, it takes as much room as it would to the right.
+    // In the vertical layout, the time axis is as long as it would be horizontally.
     let (width, height) = if view.look.is_vertical { (across, width) } else { (width, across) };
     let seen = diagram::View {
         lanes: view.lanes.clone(),
@@ -89,7 +88,8 @@ pub fn drawing(title: &str, engine: &Engine, view: &View, broken: &[Broken], wid
     })
 }
 
-/// What a lesson's picture shows in a box of so many pixels, with its backdrop, in the colours of the page around it.
+/// Renders the current step's picture and backdrop as SVG, at `size` pixels and in the surrounding page's
+/// colours.
 pub fn of_lesson(model: &Model, size: (f64, f64), is_vertical: bool) -> String {
     if let Some(figure) = model.guide().figure() {
         return crate::log_figure::of_step(figure, size, is_vertical, model.guide().phase == Phase::Answered);
@@ -103,24 +103,25 @@ pub fn of_lesson(model: &Model, size: (f64, f64), is_vertical: bool) -> String {
     svg::write(&drawing, Theme::Page)
 }
 
-/// The stage of a step that runs a scene.
+/// Lays out the picture of a lesson step that runs a scene.
 pub(crate) fn lesson_stage(model: &Model, size: (f64, f64), is_vertical: bool) -> diagram::Stage {
     PictureCache::still().stage(model, &model.lesson_view(size, is_vertical), 0.0)
 }
 
-/// The whole run up to where it stands as lines of text, one an event, the lanes as columns.
+/// Renders the run up to its current position as text, with one line per event and one column per lane.
 pub fn text(engine: &Engine, view: &View) -> String {
     let seen = diagram::View::new(WIDTH, WIDTH);
     let columns = TextView { lanes: view.lanes.clone(), view_as: view.view_as, ..TextView::default() };
     with_run(engine, &view.clock, seen.drawn_axis(), |source| text::write(source, &columns))
 }
 
-/// How high a figure with so many lanes is, in pixels.
+/// Returns the height in pixels of a figure with `lanes` lanes.
 pub(crate) fn height(lanes: usize) -> f64 {
     MARGINS + gap(lanes) * lanes as f64
 }
 
-/// How far apart so many lanes stand, in pixels: a few have room for words, and many still fit a screen.
+/// Returns the lane spacing in pixels. It leaves space for labels when there are few lanes, and shrinks so
+/// that many fit on a screen.
 fn gap(lanes: usize) -> f64 {
     match lanes {
         0..=6 => 124.0,

@@ -1,4 +1,4 @@
-//! The way from a model to its instrument: [`PictureCache::instrument`].
+//! Draws a model's instrument, a specialised view of one kind of state. See [`PictureCache::instrument`].
 
 use lightcone_diagram::instruments::{self, Input, Instrument, InstrumentKind};
 use lightcone_diagram::shape::Drawing;
@@ -10,7 +10,8 @@ use crate::lab::continued;
 use crate::subject::Subject;
 
 impl PictureCache {
-    /// The instrument of a model in a box of so many pixels, if one is shown; an error if its settings do not fit the run.
+    /// Draws the model's instrument at `size` pixels. Returns `None` if no instrument is shown, and an error
+    /// if its options are invalid for the run.
     pub fn instrument(&mut self, model: &Model, size: (f64, f64)) -> Option<Result<Instrument, String>> {
         let mut drawn = self.twins(model, size).or_else(|| self.single(model, size))?;
         if let Some(drawn) = drawn.as_mut().ok().filter(|_| !self.is_still) {
@@ -57,7 +58,8 @@ impl PictureCache {
         }))
     }
 
-    /// A workload's picture is laid out for the whole run, so that it keeps still while the run plays.
+    /// Draws a workload's client calls. The layout covers the whole run, so that it does not shift during
+    /// playback.
     fn calls(&mut self, model: &Model, mut view: View) -> Instrument {
         let is_over = model.session.is_over() || model.engine().halt().is_some();
         let ended = if is_over {
@@ -75,7 +77,7 @@ impl PictureCache {
         instruments::calls::draw(ended, &model.pictured_calls(ended), &view)
     }
 
-    /// The instrument with its strip of lanes as one drawing of this size, for paper and files.
+    /// Draws the instrument and the lanes below it as one picture of the given size, for printing and export.
     pub fn instrument_with_strip(&mut self, model: &Model, (width, height): (f64, f64)) -> Option<Drawing> {
         let whole = self.instrument(model, (width, height))?.ok()?;
         if whole.strip <= 0.0 {

@@ -1,4 +1,4 @@
-//! What the judge of learners' code found, as a figure and as a link.
+//! Draws the runs reported by the exercise judge, and encodes a learner's code in links.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -14,25 +14,26 @@ use lightcone_words::say;
 use crate::figure;
 use crate::picture::with_trace;
 
-/// From one step of a run to the next, in nanoseconds.
+/// Simulated time between two steps of a judged run, in nanoseconds.
 const STEP: u64 = 10_000_000;
 
-/// Where a picture is narrower than this, time runs down: how much room its lanes' names take, and each step, in pixels.
+/// Pictures narrower than `NARROW` use a vertical layout, with `LANES_TOP` for the lane names and
+/// `STEP_HEIGHT` per step. All are in pixels.
 const NARROW: f64 = 500.0;
 const LANES_TOP: f64 = 170.0;
 const STEP_HEIGHT: f64 = 34.0;
 
-/// How high a wide picture is at most, so that it fits beside the editor.
+/// Maximum height of a horizontal picture in pixels, so that it fits next to the editor.
 const MAX_HEIGHT: f64 = 440.0;
 
-/// Up to so many nodes have cards.
+/// Maximum number of nodes for which state cards are drawn.
 const MAX_CARDS: usize = 3;
 
-/// The run as a trace, in which each step is the event of the same place.
+/// Converts a judged run to a trace. Each step becomes the event with the same index.
 #[must_use]
 pub fn trace(run: &Run) -> Trace {
     let mut trace = Trace::of_log(run.nodes.clone());
-    // Which messages left in a step, and for whom.
+    // For each step, the messages sent and their receivers.
     let mut sent: Vec<Vec<(usize, MessageId)>> = vec![Vec::new(); run.steps.len()];
     let mut nth = vec![0; run.nodes.len() * run.nodes.len()];
     for (place, step) in run.steps.iter().enumerate() {
@@ -82,7 +83,8 @@ pub fn trace(run: &Run) -> Trace {
     trace
 }
 
-/// Adds what a partition does in one step of a node: it may begin there, and it may lose the messages sent.
+/// Records a partition's effects at one step: its start, if it begins there, and the loss of any messages
+/// that it blocks.
 fn add_partition(
     trace: &mut Trace,
     partition: &Partition,
@@ -115,21 +117,23 @@ fn add_partition(
     }
 }
 
-/// The smallest run up to so many of its steps as an SVG document that stands alone, the learner's stamps beside the
-/// events. The picture has the same scale at every step. In a narrow one time runs down.
+/// Renders the first `steps` steps of the smallest failing run as a standalone SVG document, with the
+/// learner's timestamps next to the events.
+///
+/// The scale does not depend on `steps`. A narrow picture uses a vertical layout.
 #[must_use]
 pub fn svg(broken: &Broken, steps: usize, look: (f64, Theme)) -> String {
     run_svg(&broken.run, &format!("{} {}", broken.claim, broken.why), steps, look)
 }
 
-/// The same for any run; `title` is the picture's accessible name.
+/// Renders the first `steps` steps of any judged run as SVG. `title` is the picture's accessible name.
 #[doc(hidden)]
 #[must_use]
 pub fn run_svg(run: &Run, title: &str, steps: usize, (width, theme): (f64, Theme)) -> String {
     let whole = run.steps.len();
     let run = &Run { steps: run.steps[..steps.min(whole)].to_vec(), ..run.clone() };
     let trace = trace(run);
-    // At the end the events that are wrong, on the way there the present one.
+    // Highlight the offending events at the end of the run, and the latest event before that.
     let is_shown = |place: &usize| {
         if steps < whole { place + 1 == run.steps.len() } else { run.steps[*place].is_marked }
     };
@@ -156,7 +160,7 @@ pub fn run_svg(run: &Run, title: &str, steps: usize, (width, theme): (f64, Theme
     seen.overlays.extend(["letters", "stamps"]);
     let stamp =
         |event: EventId| run.steps.get(event.index()).map_or_else(String::new, |step| step.stamp.clone());
-    // Cards only repeat the names, and the long stamps of many nodes need their room.
+    // Cards would only repeat the names, and with many nodes the long timestamps need the space.
     let staging = if run.nodes.len() > MAX_CARDS {
         diagram::Staging::default()
     } else {
@@ -170,29 +174,31 @@ pub fn run_svg(run: &Run, title: &str, steps: usize, (width, theme): (f64, Theme
     svg::write(&stage.draw(), theme)
 }
 
-/// How the part of an address begins that opens the page with an exercise and a text.
+/// The prefix of a URL fragment that opens an exercise with given source code.
 pub(crate) const PREFIX: &str = "#write=";
 
-/// How long a text may be that a link brings, in bytes.
+/// Maximum size of the source code in a link, in bytes.
 const MAX_TEXT: usize = 1 << 16;
 
-/// The part of an address that opens this text in its exercise: `#write=lamport.` and the deflated text in base64url.
+/// Returns a URL fragment that opens `text` in an exercise, such as `#write=lamport.` followed by the
+/// deflated text in base64url.
 #[must_use]
 pub fn link(exercise: &str, text: &str) -> String {
     format!("{PREFIX}{exercise}.{}", URL_SAFE_NO_PAD.encode(packed(text)))
 }
 
-/// A text as it travels in links.
+/// Compresses text for use in a link.
 pub(crate) fn packed(text: &str) -> Vec<u8> {
     miniz_oxide::deflate::compress_to_vec(text.as_bytes(), 9)
 }
 
-/// The text that was packed so, unless it is far too long.
+/// Decompresses text from a link. Returns `None` if it is invalid or too long.
 pub(crate) fn unpacked(packed: &[u8]) -> Option<String> {
     String::from_utf8(miniz_oxide::inflate::decompress_to_vec_with_limit(packed, MAX_TEXT).ok()?).ok()
 }
 
-/// The exercise's id and the text of such a link, or nothing if it is none. Without a text it opens the exercise alone.
+/// Parses an exercise link into the exercise's ID and optional source code. Returns `None` if it is not a
+/// valid exercise link.
 #[must_use]
 pub fn read_link(link: &str) -> Option<(String, Option<String>)> {
     let (_, rest) = link.split_once(PREFIX)?;

@@ -1,14 +1,14 @@
-//! Which picture a step shows, and its drawing: [`PictureCache::lesson_drawing`].
+//! Determines which kind of picture a step shows, and draws it with [`PictureCache::lesson_drawing`].
 
 use lightcone_diagram::Drawing;
 
 use super::PictureCache;
 use crate::{Model, Panel, aids, screen};
 
-/// The kinds of a step's picture.
+/// The kind of picture that a lesson step shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PictureKind {
-    /// An instrument, or twins.
+    /// A specialised view of one kind of state, or two runs side by side.
     Instrument,
     /// A chart.
     Chart,
@@ -19,7 +19,7 @@ pub enum PictureKind {
 }
 
 impl PictureKind {
-    /// The kind that a model shows now.
+    /// Returns the kind of picture that `model` currently shows.
     pub fn of(model: &Model) -> Self {
         if model.instrument().is_some() || aids::twins(model).is_some() {
             Self::Instrument
@@ -34,7 +34,7 @@ impl PictureKind {
 }
 
 impl PictureCache {
-    /// A step's picture of whatever kind in a box of so many pixels, without stars and Earth.
+    /// Draws the current step's picture at `size` pixels, without the backdrop of stars and Earth.
     #[doc(hidden)]
     pub fn lesson_drawing(&mut self, model: &Model, size: (f64, f64), is_vertical: bool) -> Drawing {
         let drawing = match PictureKind::of(model) {

@@ -1,6 +1,6 @@
-//! A trace without a run behind it as a figure: an imported log, or what was written in the notation for figures.
+//! Draws traces that were not simulated: imported logs, and figures written in the figure notation.
 //!
-//! Must not know where the figure goes.
+//! Must not depend on where the output goes.
 
 use lightcone_analysis::lettered::is_lettered;
 use lightcone_analysis::{Causality, Stamps};
@@ -20,43 +20,43 @@ use lightcone_words::say;
 use crate::picture::with_trace;
 use crate::{figure, titles};
 
-/// How a figure is drawn.
+/// Options for drawing a figure.
 #[derive(Clone, Copy, Debug)]
 pub struct Form {
-    /// How wide it is, in pixels.
+    /// The figure's width, in pixels.
     pub width: f64,
-    /// Its colours.
+    /// The colour theme.
     pub theme: Theme,
-    /// What runs along it.
+    /// The quantity shown on the time axis.
     pub axis: Axis,
-    /// The clock whose stamp stands at every event, if any.
+    /// The clock whose timestamps label the events, if any.
     pub clock: Option<&'static ClockEntry>,
-    /// Whether time runs down.
+    /// Whether the time axis is vertical.
     pub is_vertical: bool,
-    /// The stretch that is shown; all of it if there is none.
+    /// The visible range of the axis, or `None` for the whole trace.
     pub window: Option<Window>,
-    /// An event whose causes and effects are shown, and one that it is compared with.
+    /// The event whose causes and effects are highlighted, and a second event to compare it with.
     pub chosen: (Option<EventId>, Option<EventId>),
 }
 
 impl Form {
-    /// To the right, without stamps.
+    /// Creates options for a horizontal figure without timestamps.
     pub fn new(width: f64, theme: Theme, axis: Axis) -> Self {
         Self { width, theme, axis, clock: None, is_vertical: false, window: None, chosen: (None, None) }
     }
 }
 
-/// The whole trace as an SVG document of this title, which stands alone.
+/// Renders the trace as a standalone SVG document with the given title.
 pub fn svg(title: &str, trace: &Trace, form: &Form) -> String {
     let height = if form.is_vertical { form.width } else { LETTERED_GAP * trace.nodes() as f64 };
     let drawing = lettered(title, trace, form, height).unwrap_or_else(|| stage(title, trace, form).draw());
     svg::write(&drawing, form.theme)
 }
 
-/// How far apart the lanes of a lettered figure stand, in pixels.
+/// Lane spacing in a figure with named events, in pixels.
 const LETTERED_GAP: f64 = 170.0;
 
-/// A figure with named events or cuts, as Draw shows it; `None` for any other trace.
+/// Draws a trace with named events or cuts as the Draw screen does. Returns `None` for any other trace.
 fn lettered(title: &str, trace: &Trace, form: &Form, height: f64) -> Option<diagram::Drawing> {
     let mut figure =
         is_lettered(trace).then(|| Lettered { title: title.to_owned(), ..Lettered::of_trace(trace) })?;
@@ -78,8 +78,8 @@ fn lettered(title: &str, trace: &Trace, form: &Form, height: f64) -> Option<diag
     )
 }
 
-/// The figure of a lesson's step in a box of so many pixels, in the colours of the page. Its stamps and its selection
-/// belong to the answer.
+/// Renders a lesson step's figure as SVG, at the given size in pixels and in the page's colours. Timestamps
+/// and the selection appear only if `is_answered`.
 pub fn of_step(figure: &Figure, (width, height): (f64, f64), is_vertical: bool, is_answered: bool) -> String {
     let mut form = Form { is_vertical, ..Form::new(width, Theme::Page, Axis::TrueTime) };
     if is_answered {
@@ -90,22 +90,22 @@ pub fn of_step(figure: &Figure, (width, height): (f64, f64), is_vertical: bool, 
     svg::write(&drawing.unwrap_or_else(|| in_view("", &figure.trace, &form, view).draw()), Theme::Page)
 }
 
-/// How far apart the lanes of a step's figure stand at most, in pixels.
+/// Maximum lane spacing in a lesson step's figure, in pixels.
 const STEP_GAP: f64 = 200.0;
 
-/// The same as [`svg()`] before it becomes a document, for callers that need to know what is where.
+/// Like [`svg()`], but returns the layout, for callers that need the positions of its elements.
 pub fn picture(title: &str, trace: &Trace, form: &Form) -> Picture {
     stage(title, trace, form).picture
 }
 
 fn stage(title: &str, trace: &Trace, form: &Form) -> diagram::Stage {
     let across = figure::height(trace.nodes());
-    // Where time runs down, it takes as much room as the events need.
+    // In the vertical layout, the height depends on the number of events.
     let along = (trace.len() as f64 * EVENT_HEIGHT).clamp(across, form.width.max(across));
     in_view(title, trace, form, diagram::View::new(form.width, if form.is_vertical { along } else { across }))
 }
 
-/// The same in the size and with the lane distance of a view.
+/// Lays out a trace with the size and lane spacing of `view`.
 pub(crate) fn in_view(title: &str, trace: &Trace, form: &Form, view: diagram::View) -> diagram::Stage {
     let axis = form.axis;
     let mut seen = diagram::View { axis, stamps_first: true, ..view };
@@ -113,11 +113,11 @@ pub(crate) fn in_view(title: &str, trace: &Trace, form: &Form, view: diagram::Vi
     seen.window = form.window;
     seen.selection = form.chosen.0.map_or(Selection::Nothing, Selection::Event);
     seen.second = form.chosen.1;
-    // What is over has no present.
+    // A finished trace has no current time to mark.
     seen.overlays.retain(|id| *id != "now");
     seen.overlays.extend(["letters", "stamps"]);
     let (causality, stamps) = (Causality::of(trace), Stamps::of(trace));
-    // What the author wrote beside the lane's clock, and the stamp of the clock that was chosen.
+    // Label each event with the clock reading that the author wrote, and the selected clock's timestamp.
     let stamp = |event: EventId| {
         let reading = trace.fields(event).find(|(name, _)| *name == READING && !trace.states_walls());
         let reading = reading.map_or("", |(_, text)| text);
@@ -138,9 +138,10 @@ pub(crate) fn in_view(title: &str, trace: &Trace, form: &Form, view: diagram::Vi
     })
 }
 
-/// The same form, widened until every stamp finds room, and every word if possible; `None` if no width is enough.
+/// Widens `form` until every timestamp fits, and every label if possible. Returns `None` if the timestamps do
+/// not fit at any width tried.
 pub fn widened(trace: &Trace, form: &Form) -> Option<Form> {
-    // A lettered figure grows by itself.
+    // A figure with named events grows automatically.
     if is_lettered(trace) {
         return Some(*form);
     }
@@ -157,10 +158,10 @@ pub fn widened(trace: &Trace, form: &Form) -> Option<Form> {
     stamped
 }
 
-/// How far apart events are where time runs down, in pixels.
+/// Height per event in the vertical layout, in pixels.
 const EVENT_HEIGHT: f64 = 34.0;
 
-/// The whole trace as lines of text, one an event, the lanes as columns.
+/// Renders the trace as text, with one line per event and one column per lane.
 pub fn text(trace: &Trace, axis: Axis) -> String {
     let mut lines = with_trace(trace, axis, |source| text::write(source, &TextView::default()));
     if is_lettered(trace) {
@@ -175,11 +176,11 @@ pub fn text(trace: &Trace, axis: Axis) -> String {
     lines
 }
 
-/// How many events are looked at to see whether times are those of something.
+/// Number of events inspected to decide whether a log has meaningful times.
 const EVENTS_TRIED: usize = 64;
 
-/// The axis on which a log reads best: times if it states some or was drawn to scale, and causes if each event merely
-/// stands one step behind its last cause.
+/// Chooses the best axis for a log: time if it has timestamps or is drawn to scale, and causal order if each
+/// event is just one step after its latest cause.
 pub fn axis_of_log(trace: &Trace) -> Axis {
     let is_behind_cause = |event| {
         let last = trace.causes(event).map(|cause| trace.at(cause).0).max();

@@ -1,4 +1,5 @@
-//! The note that tells the overlay's vector stamps from a program's own vectors, where the two differ.
+//! Adds an explanatory note when the diagram's vector timestamps differ from the vectors that the program
+//! itself maintains.
 
 use lightcone_diagram::shape::{Anchor, Font, Point};
 use lightcone_diagram::{CardView, Label, Picture, Tone, View};
@@ -7,11 +8,12 @@ use lightcone_words::say;
 
 use crate::Model;
 
-/// The height of a line of the note, and of the whole note.
+/// Height of one line of the note, and of the whole note, in pixels.
 const LINE: f64 = 15.0;
 const ROOM: f64 = 2.0 * LINE + 4.0;
 
-/// Whether vector stamps are drawn, and a card shows vectors of which none is its node's latest stamp.
+/// Returns whether vector timestamps are drawn while some node's card shows only vectors that differ from its
+/// latest timestamp.
 pub(super) fn differ(model: &Model, view: &View) -> bool {
     let differs = |card: &CardView| {
         let Some(last) = model.trace().last_of(card.node) else { return false };
@@ -28,12 +30,12 @@ pub(super) fn differ(model: &Model, view: &View) -> bool {
         && model.staging().cards.iter().any(differs)
 }
 
-/// The part of a view that lies above the note.
+/// Returns `view` with its height reduced to leave space for the note.
 pub(super) fn above(view: &View) -> View {
     View { height: view.height - view.below - ROOM, below: 0.0, ..view.clone() }
 }
 
-/// Extends a picture of [`above`] to the whole view, and writes the note there.
+/// Extends a picture laid out with [`above`] to the full view, and draws the note in the added space.
 pub(super) fn write(picture: &mut Picture, view: &View) {
     let (frame, added) = (&mut picture.frame, view.below + ROOM);
     if frame.is_vertical {

@@ -1,4 +1,4 @@
-//! What an open question is about, for the pictures that have no lanes.
+//! Highlights the nodes that an open question refers to, in pictures without lanes.
 
 use lightcone_diagram::aids::names;
 use lightcone_diagram::instruments::Instrument;
@@ -7,7 +7,8 @@ use lightcone_engine::sim::{MessageState, Trace};
 
 use crate::{Model, Phase};
 
-/// Whether the step's `about` lines are marked now.
+/// Returns whether the subjects of the question, listed in the step's `about` lines, are currently
+/// highlighted.
 pub(crate) fn is_framed(model: &Model) -> bool {
     model.is_asking()
         && model.guide().phase == Phase::Asked
@@ -15,7 +16,8 @@ pub(crate) fn is_framed(model: &Model) -> bool {
         && model.present_moment().is_some()
 }
 
-/// The nodes that `about` names. An event stands for its node, and a send under way for its receiver.
+/// Returns the nodes that the step's `about` lines refer to. An event maps to its node, and the send of an
+/// in-flight message to its receiver.
 pub(crate) fn asked_nodes(model: &Model, trace: &Trace) -> Vec<NodeId> {
     let Some(staging) = model.guide().staging().filter(|_| is_framed(model)) else { return Vec::new() };
     let of_events = staging.asked_events.iter().filter_map(|pick| pick.find(trace)).map(|event| {
@@ -26,7 +28,7 @@ pub(crate) fn asked_nodes(model: &Model, trace: &Trace) -> Vec<NodeId> {
     NodeId::first(trace.nodes()).filter(|node| asked.contains(node)).collect()
 }
 
-/// The instrument with those nodes marked.
+/// Highlights the nodes that the open question refers to in `instrument`.
 pub(super) fn framed(model: &Model, trace: &Trace, mut instrument: Instrument) -> Instrument {
     for node in asked_nodes(model, trace) {
         names::mark_asked(&mut instrument.drawing, trace.shown_name(node));
