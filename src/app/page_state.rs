@@ -247,7 +247,7 @@ mod tests {
     }
 
     #[test]
-    fn a_second_toggle_takes_back_the_first() {
+    fn toggling_twice_restores_the_initial_state() {
         for msg in [PageMsg::Toggle(Panel::Table), PageMsg::ToggleOdds("a"), PageMsg::ToggleClaim("a")] {
             assert_ne!(*model_after([msg.clone()]).page(), PageState::default());
             assert_eq!(*model_after([msg.clone(), msg]).page(), PageState::default());
@@ -259,7 +259,7 @@ mod tests {
     }
 
     #[test]
-    fn it_outlasts_another_seed_and_a_log() {
+    fn page_state_survives_a_new_seed_and_an_imported_log() {
         let mut model = model_after([PageMsg::Open(Panel::Table)]);
         model.update(Msg::Seed("12345".to_owned()));
         let trace = Trace::of_log(vec!["a".to_owned()]);

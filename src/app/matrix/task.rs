@@ -145,7 +145,7 @@ mod tests {
     }
 
     #[test]
-    fn a_task_counts_what_its_chunk_counts() {
+    fn task_gives_the_same_tally_as_its_chunk() {
         let matrix = matrix();
         let (mut counter, mut worker) = (Counter::default(), Worker::default());
         for chunk in matrix.chunks() {
@@ -176,7 +176,7 @@ mod tests {
     }
 
     #[test]
-    fn a_task_of_what_does_not_exist_is_refused() {
+    fn task_with_unknown_row_or_column_is_rejected() {
         let task = Task::new(&matrix(), Cell::default(), 0..1);
         for (row, column, part) in [
             ("letters | Letters | crossed-letters 99", "reliable", "\"99\" is no claim"),
@@ -190,7 +190,7 @@ mod tests {
     }
 
     #[test]
-    fn what_was_found_is_said_with_what_was_not_tried() {
+    fn shrink_summary_says_whether_the_run_is_minimal() {
         let says =
             |left, of, is_least| Smallest { link: String::new(), left, of, tries: 4_321, is_least }.says();
         assert_eq!(
