@@ -1,29 +1,31 @@
-//! The table from a syllabus's topics and a book's chapters to lessons, read from `www/topics.txt`.
+//! Maps syllabus topics and book chapters to lessons, as listed in `www/topics.txt`.
 
 use lightcone_course::lesson::syllabus::{self, Topic};
 
-/// A row of the table.
+/// A syllabus topic with its book chapter and lessons.
 #[derive(Debug)]
 #[non_exhaustive]
 pub struct Row<'t> {
-    /// The topic, as a syllabus names it.
+    /// The topic's name, as it would appear in a syllabus.
     pub topic: &'t str,
-    /// The chapter's number and title in the book's second edition; empty if the book has none on it.
+    /// The number and title of the chapter in the book's second edition. Empty if the book does not cover the
+    /// topic.
     pub chapter: &'t str,
-    /// The chapter's number in the first edition, or empty.
+    /// The chapter number in the book's first edition. Empty if there is none.
     pub first_edition: &'t str,
-    /// The lessons, in order.
+    /// The lessons that cover the topic, in order.
     pub lessons: Vec<&'static Topic>,
 }
 
 impl Row<'_> {
-    /// The sum of its lessons' minutes, each rounded as on the course map.
+    /// Returns the total duration of the topic's lessons in minutes, each rounded as on the course map.
     pub fn minutes(&self) -> usize {
         self.lessons.iter().map(|lesson| syllabus::minutes([*lesson])).sum()
     }
 }
 
-/// Reads lines of `topic | chapter | first edition | ids`. Comments, other lines and unknown ids are left out.
+/// Parses lines of the form `topic | chapter | first edition | ids`. Ignores comments, malformed lines and
+/// unknown lesson IDs.
 pub fn rows(text: &str) -> impl Iterator<Item = Row<'_>> {
     text.lines().filter(|line| !line.starts_with('#')).filter_map(|line| {
         let mut cells = line.split('|').map(str::trim);

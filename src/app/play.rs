@@ -1,17 +1,17 @@
-//! The playground: the scene `shop`, played in real time while its switches are flipped.
+//! The playground, which plays the `shop` scene continuously while the visitor toggles faults and defences.
 //!
-//! | module | job |
+//! | Module | Responsibility |
 //! |---|---|
-//! | `round` | one run, addressed by true time |
-//! | `replay` | the same orders without a flip, and what differs |
-//! | `tally` | the tiles, and their outcomes without the last flip |
-//! | `caption` | which order the sentence is about, and its wording |
-//! | `saved` | the orders that the idempotency key saved |
-//! | `view` | what the stage shows of the order in focus |
+//! | `round` | one run, addressed by simulation time |
+//! | `replay` | reruns the same orders without a switch change, and finds the differences |
+//! | `tally` | one tile per order, and its outcome without the last switch change |
+//! | `caption` | chooses the order that the caption describes, and words it |
+//! | `saved` | the orders that the idempotency key saved from a double charge |
+//! | `view` | what the picture shows of the focused order |
 //! | `lanes` | one order as a space-time diagram |
-//! | `dares` | the dare in sight, and those that were met |
-//! | `hurry` | fast-forwarding to the order that meets a dare |
-//! | `day` | the last dare: a fixed run with a score |
+//! | `dares` | the current dare (a short task) and the completed ones |
+//! | `hurry` | fast-forwards to the order that completes a dare |
+//! | `day` | the last dare, a fixed run with a score |
 //! | `labels` | the names of switches and outcomes |
 
 mod caption;
@@ -38,53 +38,53 @@ pub use self::round::Round;
 pub use self::tally::{FlipLabel, Tile, Tiles};
 use crate::{Link, Selection};
 
-/// The first sight has seven served orders, and the eighth on the wire.
+/// The simulation time at which the playground opens, with seven orders served and the eighth in flight.
 const OPENING: Duration = Duration::millis(12_050);
-/// True time per real time at normal speed, in per cent.
+/// Simulation time per unit of real time at normal speed, in per cent.
 const PACE: u64 = 70;
-/// The speeds on offer, in per cent of the normal one.
+/// The available playback speeds, in per cent of normal speed.
 pub const SPEEDS: [u64; 5] = [25, 50, 100, 200, 400];
 
-/// What a visitor does, or the passing of time.
+/// An input to the playground: a visitor's action or a clock tick.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum PlayMsg {
     /// This much real time has passed.
     Tick(Duration),
-    /// Play or pause.
+    /// Toggles between playing and paused.
     Toggle,
-    /// Go to the next event.
+    /// Steps to the next event.
     Step,
-    /// Go to the previous event.
+    /// Steps back to the previous event.
     StepBack,
-    /// Go to an instant that has been played.
+    /// Seeks to a time that has already been played.
     Seek(TrueTime),
-    /// Set one of [`SPEEDS`].
+    /// Sets the playback speed to one of [`SPEEDS`].
     Speed(u64),
-    /// Flip a switch, from now on.
+    /// Changes a switch from the current time onwards.
     Flip(Flip),
-    /// Lose a message that is drawn in flight.
+    /// Drops a message that is drawn in flight.
     Lose(MessageId),
-    /// Open the diagram of the order of this number.
+    /// Opens the space-time diagram of the customer order with this number.
     Open(u32),
-    /// Return to the world.
+    /// Closes the order's diagram and returns to the World view.
     Close,
-    /// Show or hide the cones of an event of the open order.
+    /// Toggles the causal cones of an event in the open order's diagram.
     Select(EventId),
-    /// Replay the open order with a defence.
+    /// Replays the open order with this defence enabled.
     Again(Defence),
-    /// Start again with a healthy, undefended shop.
+    /// Restarts the shop with no faults and no defences.
     Reset,
-    /// Show the next dare.
+    /// Shows the next dare.
     NextDare,
-    /// Show the dare at this place in [`Dares::list`].
+    /// Shows the dare with this index in [`Dares::list`].
     ShowDare(usize),
-    /// Go to the beginning of the day. From a link, it comes with the score there.
+    /// Starts the scored day, which is the last dare. Holds the score to beat if it comes from a link.
     BeginDay(Option<i32>),
-    /// Skip to the end of the day.
+    /// Skips to the end of the scored day.
     EndDay,
 }
 
-/// The order whose diagram fills the stage.
+/// The customer order whose space-time diagram is open.
 #[derive(Clone, Copy)]
 struct Opened {
     number: u32,
@@ -92,24 +92,24 @@ struct Opened {
     resumes: bool,
 }
 
-/// The state of the playground's screen.
+/// The state of the playground screen.
 pub struct Playground {
     round: Round,
     is_playing: bool,
     speed: u64,
     opened: Option<Opened>,
     topic: Topic,
-    /// The real time for which the topic has been shown with its present outcome.
+    /// How long the caption has shown its current topic with the same outcome, in real time.
     topic_age: Duration,
     is_touched: bool,
-    /// The real time that is left for fast-forwarding.
+    /// The remaining real-time budget for fast-forwarding.
     hurry: Duration,
     dares: Dares,
     day: Option<Day>,
 }
 
 impl Playground {
-    /// A healthy shop that has been running for a while.
+    /// Creates a playground whose shop has been running without faults for a while.
     pub fn new(dares: Dares, is_playing: bool) -> Self {
         let mut round = Round::new(shop::round(shop::SCENE.seed.0, Switches::default()));
         round.seek(TrueTime::ZERO + OPENING);
@@ -127,7 +127,8 @@ impl Playground {
         }
     }
 
-    /// Shows the run of a link, paused. Returns false and changes nothing if only the Lab can show it.
+    /// Opens the run in `link`, paused. Returns `false` and changes nothing if only the Lab can show that
+    /// run.
     pub fn open_link(&mut self, link: &Link) -> bool {
         let Some(round) = Round::of_link(link) else { return false };
         let parcel = match link.view.selection {
@@ -140,12 +141,12 @@ impl Playground {
         true
     }
 
-    /// The run on screen, with the open order.
+    /// Returns a link to the current run and the open order.
     pub fn link(&self) -> Link {
         self.link_with(self.open_order())
     }
 
-    /// The same with the order that the sentence is about, which the Lab then singles out.
+    /// Returns a link to the current run in which the Lab highlights the order that the caption describes.
     pub fn lab_link(&self) -> Link {
         self.link_with(self.topic_order().and_then(|number| find_order(self.ledger(), number)))
     }
@@ -226,7 +227,8 @@ impl Playground {
                 self.set_topic(
                     Topic::proof(dare, self.ledger()).unwrap_or_else(|| Topic::latest(&self.round)),
                 );
-                // Only the diagram shows that the retry left before the goods, and a short window has no room for it below.
+                // Only the diagram shows that the retry was sent before the goods, and a short window has no
+                // space for it below.
                 if let Some(number) = self.topic.order().filter(|_| dare == shop::Dare::PayTwice) {
                     self.open(number);
                 }
@@ -242,7 +244,7 @@ impl Playground {
             self.update(PlayMsg::Reset);
             self.is_touched = true;
         }
-        // The faults that have met one dare would be in the way of the next.
+        // Disable the faults used for the previous dare, which would interfere with the next.
         if self.dares.choose(place) {
             self.close();
             for (fault, _) in
@@ -260,7 +262,8 @@ impl Playground {
         self.renew_topic();
     }
 
-    /// Defences hold for the whole day, so another choice begins it again.
+    /// Handles a switch change during the scored day. Defences apply to the whole day, so changing one
+    /// restarts it.
     fn choose(&mut self, flip: Flip) {
         let mut switches = self.ledger().switches();
         switches.apply(flip);
@@ -289,7 +292,7 @@ impl Playground {
         }
     }
 
-    /// Bounds the memory: a run that has ended gives way to another with the same switches.
+    /// Replaces a finished run with a new one that has the same switches, which bounds memory use.
     fn renew_round(&mut self) {
         if !self.is_day() && self.round.is_over() {
             (self.round, self.opened) = (self.round.next(), None);
@@ -324,7 +327,8 @@ impl Playground {
         }
     }
 
-    /// An order that is still under way plays on to its end.
+    /// Opens the diagram of order `number`. If the order is still in progress, playback continues until it
+    /// ends.
     fn open(&mut self, number: u32) {
         let Some(order) = find_order(self.round.ledger(), number) else { return };
         let resumes = self.opened.map_or(self.is_playing, |opened| opened.resumes);
@@ -333,7 +337,7 @@ impl Playground {
         self.set_topic(Topic::Order(number));
     }
 
-    /// The order stays the topic for the time that it takes to read.
+    /// Closes the order's diagram. The caption stays on that order long enough to be read.
     fn close(&mut self) {
         if let Some(opened) = self.opened.take() {
             self.is_playing = opened.resumes;
@@ -357,65 +361,66 @@ impl Playground {
         (self.topic, self.topic_age) = (topic, Duration::ZERO);
     }
 
-    /// The run.
+    /// Returns the current run.
     pub fn round(&self) -> &Round {
         &self.round
     }
 
-    /// The orders and switches up to the instant shown.
+    /// Returns the record of orders and switch changes up to the displayed time.
     pub fn ledger(&self) -> &Ledger {
         self.round.ledger()
     }
 
-    /// Whether time passes.
+    /// Returns whether the simulation is playing.
     pub fn is_playing(&self) -> bool {
         self.is_playing
     }
 
-    /// One of [`SPEEDS`].
+    /// Returns the playback speed, which is one of [`SPEEDS`].
     pub fn speed(&self) -> u64 {
         self.speed
     }
 
-    /// Whether the visitor has changed the run, or opened another.
+    /// Returns whether the visitor has changed the run or opened a different one.
     pub fn is_touched(&self) -> bool {
         self.is_touched
     }
 
-    /// Adds what [`Dares::store`] wrote elsewhere.
+    /// Merges in dare progress that [`Dares::store`] serialised elsewhere.
     pub fn merge_dares(&mut self, stored: &str) {
         self.dares.merge(stored);
     }
 
-    /// The dares.
+    /// Returns the visitor's progress in the dares.
     pub fn dares(&self) -> &Dares {
         &self.dares
     }
 
-    /// Whether the run is the day of the last dare.
+    /// Returns whether the current run is the scored day, which is the last dare.
     pub fn is_day(&self) -> bool {
         self.day.is_some()
     }
 
-    /// The score so far, while the day is under way.
+    /// Returns the score so far, if the scored day is in progress.
     pub fn running_score(&self) -> Option<i32> {
         let is_under_way = self.is_day() && !self.round.is_over() && !self.ledger().orders().is_empty();
         is_under_way.then(|| day::score(self.ledger()))
     }
 
-    /// The scores, if the run is the day and stands at its end.
+    /// Returns the final scores, if the scored day has ended.
     pub fn ending(&self) -> Option<Ending> {
         let Day { to_beat, .. } = self.day.filter(|_| self.round.is_over())?;
         let score = day::score(self.ledger());
         Some(Ending { score, record: self.dares.record().unwrap_or(score), to_beat })
     }
 
-    /// What a friend's link asks, in place of the dare's own text, until the day's score has met it.
+    /// Returns the challenge text from a friend's link. It replaces the dare's own text until the challenge
+    /// is met.
     pub fn challenge(&self) -> Option<String> {
         self.day?.challenge(self.ending().map(|ending| ending.score))
     }
 
-    /// The order whose diagram fills the stage.
+    /// Returns the customer order whose diagram is open, if any.
     pub fn open_order(&self) -> Option<&Order> {
         find_order(self.ledger(), self.opened?.number)
     }

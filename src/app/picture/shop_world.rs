@@ -1,4 +1,5 @@
-//! The scene `shop` in the large world: its parcels, defences and harms, read from the ledger.
+//! Draws the `shop` scene in the large World view, with the parcels, defences and failures recorded in its
+//! ledger.
 
 use lightcone_course::scenes::shop::{
     self, ANN, BANK, Defence, Kind, Ledger, MarkKind, Order, Outcome, Parcel, SHOP, THINK,
@@ -13,15 +14,15 @@ use lightcone_words::say;
 
 use crate::badge::Badge;
 
-/// How long a popup stays, and how long the bank takes to its new place.
+/// How long a popup is shown, and how long the bank takes to move to a new address.
 const POPUP: Duration = Duration::millis(1_200);
 const MOVE: Duration = Duration::millis(250);
-/// The opacity of the messages of orders that are not in focus.
+/// Opacity of messages that do not belong to the focused order.
 const FAINT: f64 = 0.35;
-/// So many of the last orders are searched for news.
+/// Number of recent orders that are checked for popups.
 const RECENT: usize = 64;
 
-/// Which node wears which defence.
+/// The badge of each defence, as (defence, node that displays it, icon).
 const BADGES: [(Defence, NodeId, Glyph); 8] = [
     (Defence::Retry, ANN, Glyph::Again),
     (Defence::Backoff, ANN, Glyph::Hourglass),
@@ -33,31 +34,34 @@ const BADGES: [(Defence, NodeId, Glyph); 8] = [
     (Defence::Sign, BANK, Glyph::Seal),
 ];
 
-/// A frame of the shop.
+/// One animation frame of the shop scene.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct ShopWorld {
     /// The picture, without a background.
     pub drawing: Drawing,
-    /// The messages that are drawn under way. The engine may already have delivered or lost them.
+    /// The messages drawn in flight, with their positions. The engine may already have delivered or lost
+    /// them.
     pub messages: Vec<(MessageId, Point)>,
 }
 
-/// The order of which the popups speak.
+/// The customer order that the popups describe.
 #[derive(Clone, Copy)]
 pub(crate) struct Focus<'a> {
     pub order: &'a Order,
-    /// Whether its popups stay, and the messages of other orders are faint.
+    /// Whether this order's popups stay on screen while the messages of other orders are faded.
     pub is_held: bool,
-    /// Whether Ann's popup says that she paid once, and not that it is late.
+    /// Whether the customer's popup says that she paid only once, instead of that the order is late.
     pub is_saved: bool,
 }
 
-/// The shop at an instant between the last turn and the next. `mood` is Ann's face: -1, 0 or 1.
+/// Draws the shop at `now`, a time between the last turn and the next. `mood` sets the customer's face: -1
+/// (sad), 0 or 1 (happy).
 pub fn shop_world(engine: &Engine, ledger: &Ledger, now: TrueTime, size: (f64, f64), mood: i8) -> ShopWorld {
     played(engine, ledger, now, size, mood, None, false)
 }
 
-/// The same with an order in focus, and with scissors on the messages if a tap `can_lose` them.
+/// Draws the shop with an optional focused order. With `can_lose`, messages get a scissors badge to show that
+/// a tap drops them.
 pub(crate) fn played(
     engine: &Engine,
     ledger: &Ledger,
@@ -85,7 +89,7 @@ pub(crate) fn played(
     world
 }
 
-/// A shape of another order's. A box still hides what lies below it, and a text stays legible.
+/// Fades a shape that belongs to an unfocused order. Filled shapes stay opaque, and text stays legible.
 fn faint((shape, style): (Shape, Style)) -> Vec<(Shape, Style)> {
     let pale = style.faint(FAINT * style.opacity);
     match shape {
@@ -111,7 +115,7 @@ fn frame(world: &World) -> ShopWorld {
     ShopWorld { drawing: world.draw(), messages: world.picture.packets.iter().filter_map(message).collect() }
 }
 
-/// The same for a session, where Ann's face tells of the last outcome.
+/// Lays out the shop for a lesson or the Lab. The customer's face reflects the most recent order outcome.
 pub(crate) fn in_session(engine: &Engine, now: TrueTime, view: &WorldView) -> World {
     let ledger = Ledger::of(engine);
     let decided = ledger.orders().iter().filter(|order| order.outcome != Outcome::Open);
@@ -180,14 +184,14 @@ fn cargo(parcel: &Parcel) -> Cargo {
 fn mover(engine: &Engine, ledger: &Ledger, now: TrueTime) -> Option<Mover> {
     let address = shop::bank_address(engine, ledger, now)?;
     let new = if address.moves.is_multiple_of(2) { 1.0 } else { -1.0 };
-    // The first move is whole at once, so that a flip shows in a paused run.
+    // The first move is not animated, so that flipping the switch has a visible effect in a paused run.
     let done =
         if address.moves == 1 { 1.0 } else { (now.since(address.moved).0 as f64 / MOVE.0 as f64).min(1.0) };
     let place = new * (2.0 * done - 1.0);
     Some(Mover { node: BANK, place, believed: if address.is_known { place } else { -new } })
 }
 
-/// How long the shop will keep the bank's old address unless it looks it up.
+/// Returns a popup that counts down until the shop's stale address for the bank expires.
 fn stale_address(engine: &Engine, ledger: &Ledger, now: TrueTime) -> Option<Popup> {
     let address = shop::bank_address(engine, ledger, now).filter(|address| !address.is_known)?;
     let dial = lightcone_faults::find("topology")?.dials.iter().position(|dial| dial.id == "ttl")?;
@@ -202,7 +206,7 @@ fn stale_address(engine: &Engine, ledger: &Ledger, now: TrueTime) -> Option<Popu
     })
 }
 
-/// Ann's timeouts, those that run out first at the top.
+/// Returns indicators for the customer's retry timeouts, earliest deadline first.
 fn fuses(engine: &Engine, ledger: &Ledger, now: TrueTime) -> Vec<Fuse> {
     let mut waits = shop::waits(engine, ledger);
     waits.retain(|wait| wait.is_retry);
@@ -216,7 +220,7 @@ fn fuses(engine: &Engine, ledger: &Ledger, now: TrueTime) -> Vec<Fuse> {
     waits.iter().map(fuse).collect()
 }
 
-/// The recent harms and defences, the newest first.
+/// Returns popups for recent failures and defence actions, newest first.
 fn popups(ledger: &Ledger, now: TrueTime, focus: Option<Focus<'_>>) -> Vec<Popup> {
     let is_held = focus.is_some_and(|focus| focus.is_held);
     let is_saved = focus.is_some_and(|focus| focus.is_saved);
@@ -237,7 +241,7 @@ fn popups(ledger: &Ledger, now: TrueTime, focus: Option<Focus<'_>>) -> Vec<Popup
             let popup = |glyph| Popup { node: mark.node, text, glyph, tone, age };
             popups.extend(glyph(mark.kind).map(popup));
         }
-        // Late goods are still drawn crossing when they arrive.
+        // Late goods are still drawn in transit when they arrive, so delay their popup.
         let at = if order.outcome == Outcome::Late { order.changed + THINK } else { order.changed };
         popups.extend(age(at).and_then(|age| outcome(order, is_saved, age)));
     }
@@ -246,7 +250,7 @@ fn popups(ledger: &Ledger, now: TrueTime, focus: Option<Focus<'_>>) -> Vec<Popup
     popups
 }
 
-/// The symbol of a mark that gets a popup.
+/// Returns the popup icon for this kind of mark, or `None` if it has no popup.
 const fn glyph(kind: MarkKind) -> Option<Glyph> {
     Some(match kind {
         MarkKind::ChargedAgain => Glyph::Money,
@@ -259,7 +263,7 @@ const fn glyph(kind: MarkKind) -> Option<Glyph> {
     })
 }
 
-/// What an order's outcome does to Ann.
+/// Returns the popup that shows an order's outcome next to the customer, if it needs one.
 fn outcome(order: &Order, is_saved: bool, age: f64) -> Option<Popup> {
     let (text, glyph, tone) = match order.outcome {
         _ if is_saved => (say!("world.paid-once"), Glyph::Money, Tone::Stage(Colour::Green)),

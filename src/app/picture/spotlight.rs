@@ -1,13 +1,14 @@
-//! Chooses the subjects of a model's picture, and lights what triggered them.
+//! Chooses the spotlight: the events that a picture is about (its *subjects*) and their causes, which are
+//! highlighted.
 //!
-//! | picture | subjects |
+//! | Picture | Subjects |
 //! |---|---|
-//! | an answered step | its breaches and rings, or else the event that decides it; the events of its facts |
-//! | an open question or goal, a playing run | the present |
-//! | a counterexample | its failure; of a program, what its story tells |
-//! | the Lab, a log | the selection, and what the screen before had lit |
+//! | an answered step | its violations and ringed events, or else its deciding event; its facts' events |
+//! | an open question or goal, a playing run | the most recent events |
+//! | a counterexample | its failure; for a sandbox program, the events in its narration |
+//! | the Lab, a log | the selection, and whatever the previous screen highlighted |
 //!
-//! In a step, the messages of acts and all that its text, facts and caption name are lit as well.
+//! A step also highlights messages affected by acts, and everything that its text, facts and caption mention.
 
 pub(crate) mod story;
 mod timers;
@@ -27,20 +28,23 @@ use crate::sandbox::counterexample::{is_choice, is_shrunk};
 use crate::subject::Subject;
 use crate::{Model, debugger, screen};
 
-/// So many messages are lit at least, the latest first, where a step has a subject or names something.
+/// Minimum number of highlighted messages in a step that refers to specific events. The most recent are added
+/// first.
 const MIN_LIT: usize = 3;
-/// The same where it has only the present.
+/// Minimum number of highlighted messages in a step that refers to no specific event.
 const MIN_LIT_PRESENT: usize = 6;
-/// A fact that counts more events than this is about their number: they are lit, and get no labels before others.
+/// If a fact counts more events than this, they are highlighted but their labels get no priority.
 const MAX_COUNTED: usize = 6;
-/// In a step with so few messages, all are lit.
+/// If a step shows at most this many messages, all of them are highlighted.
 const MAX_ALL_LIT: usize = 12;
-/// If a quotation fits more messages or events than this, all are lit and only the latest is labelled first.
+/// If a quoted label matches more events than this, all are highlighted but only the latest gets label
+/// priority.
 const MAX_QUOTED: usize = 3;
-/// Chips are compared with quotations only in a picture with so few messages, since a program has to make each.
+/// Maximum number of visible messages for which chip texts are matched against quotations. Each chip takes a
+/// call to the program.
 const MAX_CHIPS: usize = 80;
 
-/// The spotlight of a model's picture, if it has one.
+/// Returns the events and messages to highlight in the model's picture, if any.
 pub(super) fn of(
     model: &Model,
     view: &View,
@@ -80,7 +84,7 @@ pub(super) fn of(
     let visible = Visible::of(trace, view);
     let mut walk = Walk::new(trace, &visible, Subject::of(model).engine().map(|engine| (engine, timers)));
     let is_sparse = Subject::of(model).can_run() && (moment.is_some() || is_counterexample);
-    // What triggered an event, and what was lost, may be more than a node knows.
+    // In a node's view, highlighting causes and losses could reveal more than the node knows.
     let is_outside = view.view_as == ViewAs::Outside;
     if is_outside {
         selected.into_iter().for_each(|event| walk.subject(event));
@@ -103,7 +107,8 @@ pub(super) fn of(
     Some(Spotlight { dims, is_sparse, awaits_drag, ..walk.finish() })
 }
 
-/// The spotlight of a run without a model, if a search chose its order or its faults and it fails.
+/// Returns the highlights for a run without a model, if the run fails and a search chose its interleaving or
+/// faults.
 pub(crate) fn of_counterexample(engine: &Engine, view: &View, broken: &[Broken]) -> Option<Spotlight> {
     let is_chosen = |action: &Action| is_choice(&action.act) || is_shrunk(&action.act);
     if !engine.tape().actions().iter().any(is_chosen) || !broken.iter().any(Broken::is_failure) {
@@ -119,7 +124,7 @@ pub(crate) fn of_counterexample(engine: &Engine, view: &View, broken: &[Broken])
     Some(Spotlight { dims: view.view_as == ViewAs::Outside, is_sparse: true, ..walk.finish() })
 }
 
-/// The selected event, or the send of the selected message.
+/// Returns the selected event, or the send event of the selected message.
 fn selected(trace: &Trace, view: &View) -> Option<EventId> {
     let event = match view.selection {
         Selection::Event(event) => event,
@@ -129,7 +134,8 @@ fn selected(trace: &Trace, view: &View) -> Option<EventId> {
     (event.index() < trace.len()).then_some(event)
 }
 
-/// Whether the learner has yet to choose a message to lose or delay. Dimming would say which ones to pass over.
+/// Returns whether the learner still has to pick a message to drop or delay. Dimming other messages would
+/// give away the answer.
 fn is_tap_goal(model: &Model, moment: &Moment) -> bool {
     let solution = moment.solution.iter().flat_map(|run| run.tape.actions());
     let is_new = |action: &&Action| moment.run.tape.actions().iter().all(|own| own.act != action.act);
@@ -150,7 +156,7 @@ fn light_step(walk: &mut Walk<'_>, model: &Model, moment: &Moment, broken: &[Bro
     for message in acted_on(trace, walk.visible, done).into_iter().rev() {
         walk.light(message);
     }
-    // A switch that loses messages shows in the first of them.
+    // For each fault switch, highlight the first message that its fault lost.
     for (fault, _) in &moment.flips {
         let is_lost = |message: &MessageId| {
             trace.fate(*message).iter().any(|entry| entry.fault == *fault && entry.outcome == Outcome::Lost)
@@ -174,7 +180,7 @@ fn light_step(walk: &mut Walk<'_>, model: &Model, moment: &Moment, broken: &[Bro
     walk.follow();
     if !model.shows_search_result() {
         name_picks(walk, model, moment);
-        // The Lab's own captions quote the last turn, whatever the step is about.
+        // Skip the Lab's own captions, which quote the last turn regardless of the step.
         if model.guide().is_shown || continued::keeps_caption(model) {
             name_quoted(walk, model, &[&screen::caption(model).text]);
         }
@@ -189,7 +195,7 @@ fn light_step(walk: &mut Walk<'_>, model: &Model, moment: &Moment, broken: &[Bro
     }
 }
 
-/// Notes what the step is `about`, while its question stands.
+/// Highlights the events and nodes in the step's `about` lines while its question is open.
 fn frame_question(walk: &mut Walk<'_>, model: &Model) {
     let Some(staging) = model.guide().staging().filter(|_| model.present_moment().is_some()) else { return };
     walk.light.has_question_room = !staging.asked_nodes.is_empty()
@@ -205,7 +211,8 @@ fn frame_question(walk: &mut Walk<'_>, model: &Model) {
     }
 }
 
-/// Lights breaches and rings. A failed assertion is about the state of all nodes, so the last deed of each is lit too.
+/// Highlights violations and ringed events. A failed assertion concerns all nodes, so each node's last local
+/// event is highlighted too.
 fn light_marks(walk: &mut Walk<'_>, engine: &Engine, broken: &[Broken]) {
     let trace = engine.trace();
     let (failures, others): (Vec<&Broken>, Vec<&Broken>) =
@@ -238,7 +245,7 @@ fn light_marks(walk: &mut Walk<'_>, engine: &Engine, broken: &[Broken]) {
     }
 }
 
-/// The visible messages that these actions lose, delay or duplicate.
+/// Returns the visible messages that `actions` drop, delay or duplicate.
 fn acted_on(trace: &Trace, visible: &Visible, actions: &[Action]) -> Vec<MessageId> {
     let message = |action: &Action| match action.act {
         Act::Drop(name) | Act::Delay(name, _) | Act::Duplicate(name) => {
@@ -249,7 +256,7 @@ fn acted_on(trace: &Trace, visible: &Visible, actions: &[Action]) -> Vec<Message
     actions.iter().filter_map(message).collect()
 }
 
-/// The visible events that a fact counts.
+/// Returns the visible events that `fact` counts.
 fn counted(trace: &Trace, visible: &Visible, fact: &Fact) -> Vec<EventId> {
     let Fact::Compare(one, _, other) = fact else { return Vec::new() };
     let events = |measure: &Measure| {
@@ -263,7 +270,8 @@ fn counted(trace: &Trace, visible: &Visible, fact: &Fact) -> Vec<EventId> {
     [one, other].into_iter().filter_map(events).flatten().collect()
 }
 
-/// Names the events of `spotlight`, `pick` and `drag`, and the messages that a goal needs tapped or dragged.
+/// Gives label priority to the step's `spotlight`, `pick` and `drag` events, and to the messages that must be
+/// tapped or dragged to solve its goal.
 fn name_picks(walk: &mut Walk<'_>, model: &Model, moment: &Moment) {
     let trace = model.trace();
     let own = model.guide().staging().map_or(&[][..], |staging| &staging.spotlight);
@@ -275,7 +283,7 @@ fn name_picks(walk: &mut Walk<'_>, model: &Model, moment: &Moment) {
     }
 }
 
-/// The texts beside the picture, as HTML.
+/// Returns the step texts that are shown next to the picture, as HTML.
 fn texts(model: &Model, with_hints: bool) -> Vec<&String> {
     let guide = model.guide();
     let Some(step) = guide.present() else { return Vec::new() };
@@ -286,7 +294,7 @@ fn texts(model: &Model, with_hints: bool) -> Vec<&String> {
     }
 }
 
-/// What a text has in quotation marks outside its tags, in small letters.
+/// Extracts the quoted phrases from HTML, ignoring tags, and converts them to lower case.
 fn quotations(html: &str) -> Vec<String> {
     let plain: String = html.split('<').map(|part| part.split_once('>').map_or(part, |it| it.1)).collect();
     let plain = plain.replace("&quot;", "\"").replace('\n', " ").to_lowercase();
@@ -294,7 +302,8 @@ fn quotations(html: &str) -> Vec<String> {
     quoted.map(|it| it.trim_end_matches(['.', ',']).to_owned()).filter(|it| !it.is_empty()).collect()
 }
 
-/// Names the messages and deeds whose labels the texts quote. Of many alike, those that are lit already are meant.
+/// Highlights and labels the messages and local events that `texts` quote. If many match, those already
+/// highlighted are preferred.
 fn name_quoted(walk: &mut Walk<'_>, model: &Model, texts: &[&String]) {
     let quotes: Vec<String> = texts.iter().flat_map(|html| quotations(html)).collect();
     if quotes.is_empty() {
@@ -335,7 +344,7 @@ fn name_quoted(walk: &mut Walk<'_>, model: &Model, texts: &[&String]) {
     quoted.into_iter().filter_map(|event| trace.message(event)).for_each(|message| walk.light(message));
 }
 
-/// The stretch of true time that a view shows, in nanoseconds.
+/// Returns the range of simulation time that `view` shows, in nanoseconds.
 fn shown_time(view: &View) -> (f64, f64) {
     let window = view.window.filter(|_| view.drawn_axis() == Axis::TrueTime);
     window.map_or((0.0, f64::MAX), |window| (window.from, window.to))

@@ -1,4 +1,5 @@
-//! What the stage shows of a model beyond its trace: cards, flames, lit rows and the stretched scale.
+//! Computes what a model's picture shows in addition to the trace: node cards, flame icons, highlighted rows
+//! and the stretched time scale.
 
 use lightcone_course::lesson::Until;
 use lightcone_course::scenes::RunSpec;
@@ -11,15 +12,16 @@ use crate::lab::{camera, continued};
 use crate::subject::Subject;
 use crate::{Axis, Model, Panel, Phase};
 
-/// A run with more events than this is not previewed: its time is drawn to scale.
+/// Maximum number of events simulated ahead for layout. A longer run is drawn with a linear time axis.
 pub(crate) const MAX_PREVIEWED: usize = 4_000;
-/// The most times that a preview is halved to get few enough instants for stretching.
+/// Maximum number of times a run is halved to find a prefix with few enough events for a stretched time
+/// scale.
 const MAX_HALVINGS: usize = 5;
-/// The share of the window over which a changed row fades.
+/// Fraction of the time window over which the highlight on a changed card row fades.
 const FADE: f64 = 0.12;
 
 impl Model {
-    /// The cards of the run on screen, with the rows that the step picks.
+    /// Returns the node cards of the current run, with the rows that the lesson step selects.
     pub fn staging(&self) -> Staging<'_> {
         match Subject::of(self).engine() {
             Some(engine) => picking(self, engine, self.shown_now()),
@@ -39,7 +41,8 @@ impl Model {
     }
 }
 
-/// The cards of a run with the rows that the step picks, and without what is absent.
+/// Returns the node cards of `engine` at time `at`, with the rows that the step selects and without the parts
+/// that it hides.
 pub(crate) fn picking<'a>(model: &Model, engine: &'a Engine, at: TrueTime) -> Staging<'a> {
     let cards = cast::of(model);
     let own = cast::rows(&cards, engine.trace());
@@ -53,33 +56,36 @@ pub(crate) fn picking<'a>(model: &Model, engine: &'a Engine, at: TrueTime) -> St
     staging
 }
 
-/// What the scale depends on. The tape is not part of it, so that the scale stays while the learner loses messages,
-/// unless it squeezes what follows from them.
-/// With hand controls and in beats its length is.
+/// The cache key of the stretched time scale.
+///
+/// It omits the tape, so dropping a message keeps the scale unless the consequences would be too cramped.
+/// With manual controls and in beats, it includes the tape's length.
 type ScaleKey = (String, Seed, Settings, Vec<NodeId>, Vec<String>, Option<(Window, usize, usize)>);
 
-/// An instant, the step, and whether it picks the rows.
+/// The cache key for node cards: the time, the step index, and whether the step selects the rows.
 type CardsKey = (TrueTime, usize, bool);
 
-/// What is kept from one picture of a model to the next.
+/// Caches a model's time scale and card state between frames.
 #[derive(Default)]
 pub struct StagingCache {
     scale: Option<(ScaleKey, Option<Folds>)>,
-    /// The acts of the run for which it was last checked.
+    /// The tape for which the cached time scale was last checked.
     tape: Tape,
-    /// If the run is too busy for a stretched scale, the instant up to which its beginning has one, and that scale.
+    /// If the run has too many events for a stretched scale, the end time of a prefix that can be stretched,
+    /// and its scale.
     beginning: Option<(f64, Folds)>,
-    /// The instants at which flames rose, and the run and branch for which they were found.
+    /// A run, and each node and time at which a flame counter increased in it.
     flames: Option<(RunSpec, Vec<(NodeId, TrueTime)>)>,
-    /// Each card's labels and widgets as they were last shown, with the instant at which each changed.
+    /// Each card's rows as last shown, as (label, widget, time of the last change).
     rows: Vec<Vec<(String, Widget, Option<TrueTime>)>>,
     shown: TrueTime,
-    /// The cards of an instant before the present, with their run and step.
+    /// Cached cards for a time in the past, with their run and cache key.
     earlier: Option<(RunSpec, CardsKey, Vec<CardView>)>,
 }
 
 impl StagingCache {
-    /// [`Model::staging`] with the stretched scale, the flames, and the rows lit that have just changed.
+    /// Like [`Model::staging`], but adds the stretched time scale, flame icons and highlights on recently
+    /// changed rows.
     pub fn staging<'a>(&mut self, model: &'a Model, view: &View) -> Staging<'a> {
         let mut staging = model.staging();
         if !Subject::of(model).can_run() {
@@ -105,7 +111,7 @@ impl StagingCache {
         }
         let end =
             view.window.filter(|_| view.drawn_axis() == Axis::TrueTime).map(|it| TrueTime(it.to as u64));
-        // A long run is not repeated for each frame of a pan.
+        // Avoid replaying a long run on every frame while panning.
         let can_repeat = model.guide().is_shown || model.trace().len() <= MAX_PREVIEWED;
         let end = end.filter(|end| *end < model.shown_now() && can_repeat && model.instrument().is_none());
         if let Some(end) = end {
@@ -115,7 +121,7 @@ impl StagingCache {
         crate::debugger::light_changes(model, &mut staging.cards);
         let is_asked = model.guide().is_shown && model.guide().asks() && model.guide().phase == Phase::Asked;
         if is_asked {
-            // Cards that grew with the answer would shorten the axis.
+            // Reserve space for rows that appear with the answer, since growing cards would shorten the axis.
             let mut answered = staging.cards.clone();
             model.drop_empty_rows(&mut answered, false);
             let shown =
@@ -127,7 +133,8 @@ impl StagingCache {
         staging
     }
 
-    /// The cards at the instant at which the lanes end, where the present lies beyond it.
+    /// Returns the node cards at the past time `at`, for use when the visible window ends before the current
+    /// time.
     fn cards_at(&mut self, model: &Model, at: TrueTime) -> Vec<CardView> {
         let cards = |engine: &Engine| picking(model, engine, at).cards;
         if model.engine().now() <= at {
@@ -142,7 +149,7 @@ impl StagingCache {
         self.earlier.as_ref().map(|(_, _, cards)| cards.clone()).unwrap_or_default()
     }
 
-    /// The scale of the step's frame, or in the Lab of the whole run.
+    /// Returns the stretched time scale for the step's window, or for the whole run in the Lab.
     fn scale(&mut self, model: &Model, view: &View) -> Option<Folds> {
         let frame =
             model.frame().or_else(|| camera::frame(model).filter(|_| view.window == camera::window(model)));
@@ -153,7 +160,7 @@ impl StagingCache {
         } else {
             0
         };
-        // Before the interpreter is loaded, a program halts at no line.
+        // Until the interpreter has loaded, a program halts with line number 0.
         let program = spec.program().filter(|_| model.engine().halt().is_none_or(|(_, halt)| halt.line > 0));
         let key = (
             program.unwrap_or(spec.scene.id).to_owned(),
@@ -178,7 +185,7 @@ impl StagingCache {
                 while engine.trace().len() < MAX_PREVIEWED && is_inside(&engine) && engine.step().is_ok() {}
                 engine
             };
-            // What a tap will set off needs room too, since the scale stays.
+            // The scale stays fixed, so it must also leave space for the solution's events.
             let solution = frame.and(model.present_moment()).and_then(|moment| moment.solution.as_ref());
             let solved = solution.filter(|run| run.all_settings() == spec.all_settings()).map(preview);
             let engine = preview(&model.spec());
@@ -213,7 +220,7 @@ impl StagingCache {
         self.flames.as_ref().map(|(_, found)| found.clone()).unwrap_or_default()
     }
 
-    /// Lights the rows that changed while the run went forward. They fade as the present moves on.
+    /// Highlights card rows that changed as the run advanced. The highlights fade as simulation time passes.
     fn light(&mut self, staging: &mut Staging<'_>, now: TrueTime, view: &View) {
         if now < std::mem::replace(&mut self.shown, now) {
             self.rows.clear();
@@ -222,7 +229,7 @@ impl StagingCache {
         let scale = staging.stretch.unwrap_or_default();
         let length = view.window.map_or(now.0 as f64, |window| scale.length(window)).max(1.0);
         for (card, known) in staging.cards.iter_mut().zip(&mut self.rows) {
-            // Another row in the same place is no change of a value.
+            // A different row at the same index does not count as a changed value.
             let kept =
                 known.iter().zip(&card.rows).take_while(|((label, ..), row)| *label == row.label).count();
             known.truncate(kept);
@@ -242,7 +249,7 @@ impl StagingCache {
     }
 }
 
-/// Whether a scale leaves some flight less than a third of the room that a better one gives it.
+/// Returns whether `scale` gives any message less than a third of the width that `better` gives it.
 fn squeezes(scale: &Folds, better: &Folds, trace: &Trace) -> bool {
     let flight = |message| {
         let [sent, received] =
@@ -252,7 +259,8 @@ fn squeezes(scale: &Folds, better: &Folds, trace: &Trace) -> bool {
     trace.message_ids().filter_map(flight).any(|it| 3.0 * scale.length(it) < better.length(it))
 }
 
-/// The stretched scale of the first half of a trace's events, or else of the first quarter and so on, and where it ends.
+/// Finds a prefix of the trace that can be stretched, trying half of the events, then a quarter and so on.
+/// Returns its end time and scale.
 fn beginning(trace: &Trace, view: &View) -> Option<(f64, Folds)> {
     (1..=MAX_HALVINGS).find_map(|halvings| {
         let end = trace.at(trace.events().nth(trace.len() >> halvings)?).0 as f64;

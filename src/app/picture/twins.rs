@@ -1,4 +1,5 @@
-//! The way from a model to its twins: keeps the second run at the first one's instant, and draws both alike.
+//! Draws a step's run next to its *twin*, a comparison run that is kept at the same time and drawn in the
+//! same way.
 
 use std::sync::Arc;
 
@@ -19,12 +20,12 @@ use crate::comparing::rewind;
 use crate::session::record;
 use crate::{Model, figure, titles};
 
-/// With more messages, a label beside an arrow could be taken for another's.
+/// Maximum number of messages for which every arrow is labelled. With more, labels become ambiguous.
 const MAX_NAMED: usize = 12;
 
-/// The second run.
+/// The comparison run shown next to a step's own run.
 pub(super) struct TwinRun {
-    /// The setup and tape of the run that it follows from, and the step's lines.
+    /// The cache key: the main run's setup and tape, and the step's visual aids.
     key: (Arc<Setup>, Tape, Aids),
     spec: RunSpec,
     run: Recording,
@@ -47,7 +48,7 @@ impl TwinRun {
         Arc::ptr_eq(setup, model.engine().setup()) && tape == model.engine().tape() && lines == aids
     }
 
-    /// Stands behind all turns up to an instant.
+    /// Seeks to just after the last turn at or before `instant`.
     fn go_to(&mut self, instant: TrueTime, view: &View) {
         let run = &mut self.run;
         let is_due = |run: &mut Recording| {
@@ -65,18 +66,19 @@ impl TwinRun {
 }
 
 impl PictureCache {
-    /// The model's twins in a box of so many pixels, if they are shown.
+    /// Draws the step's run and its comparison run at `size` pixels. Returns `None` if the step shows no
+    /// comparison.
     pub(super) fn twins(&mut self, model: &Model, size: (f64, f64)) -> Option<Result<Instrument, String>> {
         let (aids, twins) = (aids::of(model)?, aids::twins(model)?);
         let mut panel = Panel::new(size, aids.outcome_count());
-        // In a beat a tap goes on.
+        // During a beat, a tap advances the lesson instead of switching runs.
         if !self.is_still && !model.guide().is_in_beats() {
             let chosen = model.page().instrument.positions.get(twins::OPEN);
             panel = panel.taking_turns(usize::from(chosen.map_or(!twins.is_own_first, |nth| *nth > 0)));
         }
         let mut view = View { speaks: !model.is_moving(), ..model.lesson_view(panel.picture_size(), false) };
         let is_final = self.rest.is_at_rest(model);
-        // The twin may have more to do than the step's own run.
+        // The comparison run may last longer than the step's own run.
         let is_over = is_final && model.session.is_over();
         let instant = match model.pictured_moment()?.until {
             Until::Time(at) if is_over => at.max(model.shown_now()),
@@ -106,7 +108,7 @@ impl PictureCache {
         lane_aids.fuses.iter_mut().for_each(|set| set.dial = None);
         let (flights, broken) = (engine.in_flight(), breaches(model, &runs[1]));
         let source = Source { broken: &broken, ..of_engine(engine, &twin.index, &twin.causality, &flights) };
-        // Events of the step's own run mean nothing in the other.
+        // Event IDs from the step's own run are meaningless in the comparison run.
         let view = View { selection: Selection::Nothing, second: None, named: Vec::new(), cut: None, ..view };
         let other = Side { model, run: &runs[1], is_own: false, is_still: self.is_still, named: &[] };
         let other = other.draw(&source, &view, lane_aids, &mut self.labels[2]);
@@ -126,7 +128,8 @@ impl PictureCache {
     }
 }
 
-/// The second run's harms, or else its breaches of claims once the step is answered.
+/// Returns the failures to mark in the comparison run: the step's `harm` events, or else claim violations
+/// once the step is answered.
 fn breaches(model: &Model, run: &Evidence<'_>) -> Vec<Broken> {
     let harms = super::view::harms(model, run.trace());
     if !harms.is_empty() || model.is_asking() || model.is_advancing() {
@@ -135,14 +138,14 @@ fn breaches(model: &Model, run: &Evidence<'_>) -> Vec<Broken> {
     figure::broken(model.scene(), &run.spec.findings(run.engine, run.is_over), run.engine)
 }
 
-/// One of the two runs, as it is drawn.
+/// The inputs for drawing one side of a two-run comparison.
 struct Side<'a> {
     model: &'a Model,
     run: &'a Evidence<'a>,
-    /// Whether it is the step's own, on which the learner acts.
+    /// Whether this is the step's own run, on which the learner acts.
     is_own: bool,
     is_still: bool,
-    /// The events that the step's sentences name.
+    /// The events that the step's text mentions.
     named: &'a [EventId],
 }
 
@@ -215,7 +218,7 @@ impl Side<'_> {
             light.asked_nodes.extend(step.asked_nodes.iter().filter(|node| node.index() < cast.len()));
         }
         staging.spotlight = Some(light);
-        // Outcomes say what the scene's own bursts would, and cover nothing.
+        // Outcome labels convey the same as the failure markers, without covering the diagram.
         let keeps_bursts = model
             .guide()
             .staging()

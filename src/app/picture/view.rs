@@ -1,4 +1,4 @@
-//! What a model's picture shows: the view in the Lab and beside a step, and the events that are marked.
+//! Derives the diagram's view settings for the Lab and for lesson steps, and chooses the events to mark.
 
 use lightcone_analysis::history::Level;
 use lightcone_course::lesson::{Fact, Pick, Until};
@@ -14,11 +14,12 @@ use crate::subject::Subject;
 use crate::{Axis, Model, Phase, Selection, ViewAs, screen};
 
 impl Model {
-    /// How the run is looked at in a picture of this width and height, in pixels.
+    /// Returns the Lab's diagram settings for a picture of the given size in pixels.
     pub fn lab_view(&self, (width, height): (f64, f64)) -> diagram::View {
         let frame = self.frame().filter(|_| !self.guide().is_shown && self.view.axis == Axis::TrueTime);
         let frame = frame.filter(|_| self.view.view_as == ViewAs::Outside);
-        // The event of a sentence gets a ring and no cones, which would cover the story's chain.
+        // A narrated event gets a ring instead of causal cones, which would cover the narrated chain of
+        // events.
         let story = screen::story(self);
         let chosen = screen::chosen_sentence(self).map(|place| story[place].1.event);
         let chosen = chosen.or_else(|| crate::debugger::ringed(self));
@@ -48,7 +49,7 @@ impl Model {
         if let Some(lanes) = continued::lanes(self) {
             view.lanes = lanes.to_vec();
             narrow_to_step(self, &mut view);
-            // The step's harms stand for the failed assertion, whose label has a line's number.
+            // The step's `harm` labels replace the failed assertion, whose label includes a line number.
             let marks = harms(self, self.trace());
             let halt = self.engine().halt().map(|(event, _)| event).filter(|_| !marks.is_empty());
             let unmarked = halt.filter(|event| marks.iter().all(|mark| mark.event != *event));
@@ -57,14 +58,15 @@ impl Model {
         view
     }
 
-    /// The same beside a lesson's step, which frames it and leaves out what it is not about.
+    /// Returns the diagram settings for a lesson step, which sets the time window and hides irrelevant lanes
+    /// and events.
     pub fn lesson_view(&self, (width, height): (f64, f64), is_vertical: bool) -> diagram::View {
         let mut view = self.lab_view((width, height));
         view.overlays = self.lesson_overlays();
         view.is_brief = true;
         view.lanes = self.needed_lanes();
         view.level = self.lesson_level();
-        // Time runs rightwards in an instrument, and so in the strip below it.
+        // Time runs left to right in an instrument, so it must in the lanes below too.
         let is_vertical = is_vertical && self.instrument().is_none();
         view.look.is_vertical = is_vertical && !self.guide().is_time_rightwards();
         narrow_to_step(self, &mut view);
@@ -81,8 +83,10 @@ impl Model {
         view
     }
 
-    /// The events that break a claim, for the picture: while a lesson plays, only its `harm`. Before a lesson's question is answered
-    /// they would give it away; where the step asks to mend a claim, that one's breach is what is to be mended.
+    /// Returns the claim violations and other events to mark in the picture.
+    ///
+    /// While a lesson plays, only its `harm` events are marked. Violations are hidden while a question is
+    /// open, since they would reveal the answer, except for a claim that the step asks the learner to fix.
     pub fn broken(&self) -> Vec<Broken> {
         if !Subject::of(self).can_run() || self.is_advancing() && !claims::is_playing(self) {
             return harms(self, self.trace());
@@ -111,7 +115,8 @@ impl Model {
         all
     }
 
-    /// The events that an answered step points at. Its words are about the run that answers it, and about no other.
+    /// Returns the events that an answered step marks with rings. Empty if the run differs from the one that
+    /// their labels were written for.
     fn ringed(&self) -> Vec<Broken> {
         let is_told = continued::pictures_step(self) && !is_unanswered(self);
         let Some(moment) = self.pictured_moment().filter(|it| is_told && !it.look.rings.is_empty()) else {
@@ -146,7 +151,8 @@ impl Model {
         broken(self.scene(), &to_mend, self.engine())
     }
 
-    /// The overlays of a lesson's picture. While it asks, what a single record would have held would answer for the learner.
+    /// Returns the IDs of the overlays in a lesson's picture. The `bands` overlay, which shows what a single
+    /// copy of the data would have held, is hidden while a question is open.
     pub fn lesson_overlays(&self) -> Vec<&'static str> {
         let is_task = self.guide().kind().is_goal();
         let is_shown = |id: &&str| *id != "bands" || is_task || !self.is_asking();
@@ -157,7 +163,8 @@ impl Model {
         shown.chain(has_skew.then_some("skew")).collect()
     }
 
-    /// The promise that a lesson's operations are held against: the one whose breach its step is about.
+    /// Returns the consistency level against which a lesson's operations are checked: the one whose violation
+    /// the step demonstrates, or else linearizability.
     pub fn lesson_level(&self) -> Level {
         let facts = self.pictured_moment().map_or(&[][..], |moment| &moment.shows);
         let broken = facts.iter().filter_map(|fact| match fact {
@@ -167,31 +174,33 @@ impl Model {
         self.guide().level.or_else(|| broken.into_iter().next()).unwrap_or(Level::Linearizable)
     }
 
-    /// Whether a lesson's question is open.
+    /// Returns whether a lesson step is shown and not yet answered.
     pub fn is_asking(&self) -> bool {
         let is_open = self.guide().is_shown && self.guide().phase != Phase::Answered;
         is_open && !self.guide().is_in_beats() && Subject::of(self).has_steps() && !self.shows_search_result()
     }
 }
 
-/// Leaves out what the step is not about, and keeps the events that it names apart.
+/// Hides events that are irrelevant to the step, and keeps the events that it names from being merged with
+/// others.
 fn narrow_to_step(model: &Model, view: &mut diagram::View) {
     if let Some(moment) = model.pictured_moment() {
         view.only_conversation = moment.look.only_conversation;
         view.colours_faults = !moment.flips.is_empty();
         view.without = model.left_out().to_vec();
         view.named.splice(..0, moment.named(model.trace()));
-        // The event that decides a step is never counted with others.
+        // The step's deciding event is never merged with others.
         view.named.extend(model.guide().decides.filter(|event| event.index() < model.trace().len()));
     }
 }
 
-/// Whether the step has yet to be answered, in the Lab too.
+/// Returns whether the current step is unanswered, even while the Lab is shown.
 pub(super) fn is_unanswered(model: &Model) -> bool {
     model.is_asking() || !model.guide().is_shown && model.guide().phase != Phase::Answered
 }
 
-/// Whether a failure is told without its line: a step shows only an excerpt of a program, unless the learner edits it.
+/// Returns whether failure messages omit their line number. A step shows only an excerpt of the program,
+/// unless the learner is editing it.
 pub(crate) fn hides_line_numbers(model: &Model) -> bool {
     model.guide().is_shown && Subject::of(model).has_steps() && model.text_to_mend().is_none()
         || !model.is_guided() && Subject::of(model).has_steps() && model.workload().is_none()
@@ -199,7 +208,7 @@ pub(crate) fn hides_line_numbers(model: &Model) -> bool {
         || super::cast::is_in_lab(model)
 }
 
-/// The events of the step's `harm` lines that have happened.
+/// Returns failure marks for the events in the step's `harm` lines that have happened so far.
 pub(super) fn harms(model: &Model, trace: &lightcone_engine::sim::Trace) -> Vec<Broken> {
     let guide = model.guide();
     let is_open = guide.asks() && guide.phase == Phase::Asked;
@@ -220,7 +229,8 @@ pub(super) fn harms(model: &Model, trace: &lightcone_engine::sim::Trace) -> Vec<
         .collect()
 }
 
-/// What was done by hand in a run, apart from when and from the length of a delay, which no drag hits exactly.
+/// Returns a run's acts for comparison, ignoring their timing and the length of delays, which a drag never
+/// matches exactly.
 fn acts(run: &RunSpec) -> Vec<Act> {
     let plain = |action: &Action| match &action.act {
         Act::Delay(name, _) => Act::Delay(*name, Duration::ZERO),

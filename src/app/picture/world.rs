@@ -1,4 +1,4 @@
-//! The world view of the run on screen, for the Lab and for a lesson's step.
+//! Builds the World view of the current run, for the Lab and for lesson steps.
 
 use lightcone_course::scenes::shop;
 use lightcone_diagram::network::{self, Agency, NetworkState, NetworkView, World, WorldView};
@@ -9,12 +9,12 @@ use crate::lab::{claims, continued};
 use crate::subject::Subject;
 use crate::{Model, Pace, Selection, ViewAs, screen, shop_world};
 
-/// A picture narrower than so many pixels has room for the rows of so many cards.
+/// A picture narrower than `NARROW` pixels has space for the rows of at most `MAX_NARROW_CARDS` cards.
 const NARROW: f64 = 480.0;
 const MAX_NARROW_CARDS: usize = 5;
 
 impl Model {
-    /// How the world is looked at in a picture of this width and height, in pixels.
+    /// Returns the World view's settings for a picture of the given size in pixels.
     pub fn world_view(&self, (width, height): (f64, f64)) -> WorldView {
         let mut view = WorldView::new(NetworkView {
             selection: self.view.selection,
@@ -30,7 +30,7 @@ impl Model {
                 }
                 _ => None,
             });
-            // A map names no satellite, so the caption's would not be found.
+            // The map does not label satellites by default, so label those that the caption mentions.
             if self.engine().topology().constellation.is_some() && view.named.is_empty() {
                 let caption = screen::caption(self);
                 if caption.is_failure {
@@ -53,9 +53,9 @@ impl Model {
         view
     }
 
-    /// The world at the instant that is shown.
+    /// Lays out the World view at the displayed time.
     pub fn world(&self, view: &WorldView) -> World {
-        // With reduced motion, chips stay where the last turn left them until the run stands still.
+        // With reduced motion, messages are not moved between turns until playback stops.
         let glides = !self.lesson.is_calm() || self.pace == Pace::Still;
         let tells_all = view.network.view_as == ViewAs::Outside && view.network.asked_of.is_none();
         if tells_all && Subject::of(self).scene().is_some_and(|scene| scene.id == shop::SCENE.id) {
@@ -75,7 +75,7 @@ impl Model {
         state.agencies = screen::agencies(self).into_iter().map(agency).collect();
         if glides {
             let ahead = self.shown_now().since(self.engine().now());
-            // A loss at a node that is down is no turn, so the engine still has the packet.
+            // A loss at a crashed node takes no turn, so the engine still has the packet.
             state.in_flight.retain(|packet| {
                 !has_landed(packet, ahead) || self.engine().status(packet.name.to) != NodeStatus::Down
             });
@@ -83,7 +83,7 @@ impl Model {
         }
         let mut staging = self.staging();
         let mut marks = self.broken();
-        // A switch harms its victim whether or not that solves the goal.
+        // Show the failure caused by a switch, whether or not it solves the goal.
         if self.is_asking() && self.guide().kind().is_goal() && self.names_faults() && !self.is_advancing() {
             marks.extend(crate::figure::broken(self.scene(), claims::findings(self), self.engine()));
         }
@@ -106,12 +106,12 @@ impl Model {
     }
 }
 
-/// Whether a packet has reached its receiver in the time since the last turn.
+/// Returns whether `packet` reaches its receiver within `ahead` of the last turn.
 pub(crate) fn has_landed(packet: &InFlight, ahead: Duration) -> bool {
     packet.is_last_hop && packet.held_by.is_none() && packet.remaining < ahead
 }
 
-/// Moves a packet on by the time since the last turn.
+/// Advances a packet's drawn position by `ahead`, the time since the last turn.
 fn glide(packet: &mut InFlight, ahead: Duration) {
     let (left, passed) = (packet.remaining.0, ahead.0.min(packet.remaining.0));
     let rest = u128::from(1_000_u16.saturating_sub(packet.progress));

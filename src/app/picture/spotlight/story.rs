@@ -1,18 +1,21 @@
-//! Lights what the story of a program's counterexample tells, and labels its short form.
+//! Highlights the events in the narration of a program's counterexample, and labels those of its main
+//! sentences.
 
 use lightcone_course::scenes::sandbox::Sentence;
 use lightcone_diagram::Spotlight;
 use lightcone_engine::base::EventId;
 use lightcone_engine::sim::Trace;
 
-/// Of a story with more sentences than this only the short form is lit, and the chosen sentence.
+/// If a narration has more sentences than this, only its main sentences and the selected one are highlighted.
 const MAX_WHOLE: usize = 12;
 
-/// A cut may stop dozens of messages. Of a fault with more than `MAX_MESSAGES`, only `EXAMPLES` are lit.
+/// A cut link may block dozens of messages. If a fault affects more than `MAX_MESSAGES`, only `EXAMPLES` of
+/// them are highlighted.
 const MAX_MESSAGES: usize = 6;
 const EXAMPLES: usize = 2;
 
-/// The spotlight on a story, as far as the trace has come. The `chosen` sentence gets its labels first.
+/// Highlights the narrated events that have happened so far. The labels of the `chosen` sentence are placed
+/// first.
 pub(crate) fn light(trace: &Trace, story: &[&Sentence], chosen: Option<usize>) -> Spotlight {
     let mut light = Spotlight { dims: true, is_sparse: true, labels_all: true, ..Spotlight::default() };
     let chosen = chosen.map(|place| story[place]);
@@ -42,10 +45,11 @@ pub(crate) fn light(trace: &Trace, story: &[&Sentence], chosen: Option<usize>) -
     light
 }
 
-/// Adapts the labels of changes to the debugger, which is at the event `ringed` and shows its `change`.
+/// Adjusts the state-change labels for the debugger, which is stopped at the event `ringed` and shows its
+/// `change`.
 ///
-/// A phone's picture is then low, and keeps no other event's. A label at the same dot would pass for this event's, which
-/// therefore gets its own.
+/// On a phone the picture is then short, so all other labels are removed. If another event at the same
+/// position has a label, `ringed` gets one too, to avoid confusion.
 pub(super) fn adapt_to_debugger(
     light: &mut Spotlight,
     trace: &Trace,

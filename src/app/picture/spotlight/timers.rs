@@ -1,4 +1,5 @@
-//! Finds the handler that set a timer. A trace does not record it, so a replay watches the nodes' timers.
+//! Finds the handler that set a timer. The trace does not record this, so the run is replayed while the
+//! nodes' timers are observed.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -6,30 +7,30 @@ use std::sync::Arc;
 use lightcone_engine::base::{EventId, NodeId, TrueTime};
 use lightcone_engine::sim::{Engine, EventKind};
 
-/// No more events than these are replayed. A chain of triggers ends at a later timer.
+/// Maximum number of events to replay. Timers that fire later are not traced back to their cause.
 const MAX_REPLAYED: usize = 4_000;
 
-/// A timer as it was last set.
+/// The most recent setting of a timer.
 struct Setting {
     name: String,
     nth: u32,
     due: TrueTime,
-    /// The last event of the handler that set it; `None` if that recorded none.
+    /// The last event of the handler that set the timer, or `None` if that handler recorded no events.
     by: Option<EventId>,
 }
 
-/// The replay of one run, as far as it was needed.
+/// An on-demand replay of a run that records which handler set each timer.
 #[derive(Default)]
 pub(crate) struct TimerCache {
     replay: Option<Engine>,
-    /// By node.
+    /// The timers that each node has set, indexed by node.
     settings: Vec<Vec<Setting>>,
     /// For each timer event, the last event of the handler that set the timer.
     setters: BTreeMap<EventId, EventId>,
 }
 
 impl TimerCache {
-    /// Forgets the replay if it is of another run.
+    /// Clears the cache if it belongs to a different run from `engine`.
     pub(super) fn follow(&mut self, engine: &Engine) {
         let is_same = |own: &Engine| Arc::ptr_eq(own.setup(), engine.setup()) && own.tape() == engine.tape();
         if !self.replay.as_ref().is_some_and(is_same) {
@@ -37,7 +38,7 @@ impl TimerCache {
         }
     }
 
-    /// The last event of the handler that set the timer of this timer event.
+    /// Returns the last event of the handler that set the timer that fired in the event `timer`.
     pub(super) fn setter(&mut self, engine: &Engine, timer: EventId) -> Option<EventId> {
         if timer.index() >= MAX_REPLAYED {
             return None;
@@ -58,7 +59,7 @@ impl TimerCache {
         self.setters.get(&timer).copied()
     }
 
-    /// Notes the timers that ran out and those that were set, since the trace had `known` events.
+    /// Records the timers that have fired or been set since the trace had `known` events.
     fn note(&mut self, replay: &Engine, known: usize) {
         let trace = replay.trace();
         self.settings.resize_with(trace.nodes(), Vec::new);

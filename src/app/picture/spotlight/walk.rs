@@ -1,6 +1,8 @@
-//! Follows triggers backwards: a message is sent by a handler, which ran for a message or a timer, which a handler set.
+//! Walks backwards through causes: a message was sent by a handler, which ran because of a message or a
+//! timer, which came from an earlier handler.
 //!
-//! The walk is breadth first, so that the messages nearest to the subjects get the labels. It ends at the window's edge.
+//! The walk is breadth-first, so the messages closest to its starting events are labelled first. It stops at
+//! the edge of the time window.
 
 use std::collections::{BTreeSet, VecDeque};
 use std::iter::successors;
@@ -11,20 +13,21 @@ use lightcone_engine::sim::{Engine, EventKind, MessageState, Trace};
 
 use super::TimerCache;
 
-/// Only so many events at the end of the window are looked at, and as many handlers visited.
+/// Maximum number of events considered, counted from the end of the window. Also limits the number of
+/// handlers visited.
 const MAX_EVENTS: usize = 1_500;
-/// Once so many messages are lit, no more quorums and losses are added.
+/// Number of highlighted messages at which no more quorum replies or lost messages are added for context.
 const MAX_CONTEXT: usize = 12;
-/// How many messages away from a waiting handler a loss is still put down to it.
+/// Maximum length of the message chain through which a loss is attributed to a waiting handler.
 const MAX_HOPS: usize = 6;
-/// How far back along a lane a quorum or an earlier try is looked for, in events.
+/// Maximum number of events to search back along a lane for quorum replies or an earlier attempt.
 const MAX_BACK: usize = 60;
 
-/// The events and messages that a view shows, each in the order of the trace.
+/// The events and messages visible in a view, in trace order.
 pub(super) struct Visible {
     pub(super) events: Vec<EventId>,
     pub(super) messages: BTreeSet<MessageId>,
-    /// The first event that is not before the window.
+    /// The first event at or after the start of the time window.
     first: EventId,
 }
 
@@ -46,7 +49,7 @@ impl Visible {
     }
 }
 
-/// How many of a trace's first events have times that pass a test.
+/// Counts the leading events whose time satisfies `passes`, using binary search.
 fn count_while(trace: &Trace, passes: &dyn Fn(f64) -> bool) -> usize {
     let (mut low, mut high) = (0, trace.len());
     while low < high {
@@ -59,13 +62,13 @@ fn count_while(trace: &Trace, passes: &dyn Fn(f64) -> bool) -> usize {
 pub(super) struct Walk<'a> {
     trace: &'a Trace,
     pub(super) visible: &'a Visible,
-    /// `None` for a log, which has no timers.
+    /// The engine and timer cache, or `None` for an imported log, which has no timers.
     run: Option<(&'a Engine, &'a mut TimerCache)>,
-    /// The visible messages that were lost or held back.
+    /// The visible messages that were lost or delayed.
     troubled: Vec<MessageId>,
     /// Events whose handlers are still to be visited.
     queue: VecDeque<EventId>,
-    /// The first events of the handlers that were visited.
+    /// The first event of each handler that has been visited.
     visited: BTreeSet<EventId>,
     lit: BTreeSet<MessageId>,
     pub(super) light: Spotlight,
@@ -94,7 +97,7 @@ impl<'a> Walk<'a> {
         self.light
     }
 
-    /// Lights an event, what triggered it, and what its handler sent.
+    /// Highlights `event`, its causes, and the messages that its handler sent.
     pub(super) fn subject(&mut self, event: EventId) {
         let trace = self.trace;
         self.light.subjects.push(event);
@@ -105,7 +108,8 @@ impl<'a> Walk<'a> {
         }
     }
 
-    /// The same with the message that its node received before, which left the state that the handler met.
+    /// Like `subject`, but also highlights the node's previously received message, which produced the state
+    /// that the handler saw.
     pub(super) fn subject_with_context(&mut self, event: EventId) {
         let trace = self.trace;
         self.subject(event);
@@ -117,7 +121,7 @@ impl<'a> Walk<'a> {
         self.queue.extend(before);
     }
 
-    /// Lights an event or its message because the text names it.
+    /// Highlights and labels an event, or its message, that the step's text mentions.
     pub(super) fn name(&mut self, event: EventId) {
         let trace = self.trace;
         let is_end = matches!(trace.kind(event), EventKind::Send | EventKind::Receive);
@@ -131,7 +135,7 @@ impl<'a> Walk<'a> {
         self.queue.push_back(event);
     }
 
-    /// Lights a message, and in their turn its triggers.
+    /// Highlights `message` and queues its causes for highlighting.
     pub(super) fn light(&mut self, message: MessageId) {
         if self.lit.insert(message) {
             self.light.messages.push(message);
@@ -147,7 +151,7 @@ impl<'a> Walk<'a> {
         }
     }
 
-    /// Lights the latest messages that were lost or held back.
+    /// Highlights the most recent messages that were lost or delayed.
     pub(super) fn light_troubled(&mut self) {
         self.light_troubled_if(&|_| true);
     }
@@ -163,12 +167,13 @@ impl<'a> Walk<'a> {
         }
     }
 
-    /// How many lit messages are visible.
+    /// Returns the number of visible highlighted messages, up to `MAX_CONTEXT`.
     fn shown(&self) -> usize {
         self.lit.intersection(&self.visible.messages).take(MAX_CONTEXT).count()
     }
 
-    /// Makes the latest events subjects until `least` visible messages are lit; with `is_wanted`, one in any case.
+    /// Highlights recent events until the given minimum of visible messages is highlighted. With `is_wanted`,
+    /// the latest event is always included.
     pub(super) fn follow_present(&mut self, mut is_wanted: bool, least: usize) {
         self.follow();
         let before = self.light.messages.len();
@@ -184,14 +189,14 @@ impl<'a> Walk<'a> {
                 self.subject(event);
                 self.follow();
             }
-            // What is under way is what happens next, so its labels come first.
+            // Messages in flight determine what happens next, so label them first.
             if std::mem::take(&mut is_wanted) {
                 self.light.messages.rotate_left(before);
             }
         }
     }
 
-    /// Visits the handlers that wait in the queue.
+    /// Visits queued handlers until the queue is empty.
     pub(super) fn follow(&mut self) {
         while let Some(event) = self.queue.pop_front() {
             self.visit(event);
@@ -205,7 +210,7 @@ impl<'a> Walk<'a> {
         }
         let setter = self.run.as_mut().filter(|_| trace.kind(start) == EventKind::Timer);
         let setter = setter.and_then(|(engine, timers)| timers.setter(engine, start));
-        // Of a periodic timer's earlier rounds only the sends that lead here are lit.
+        // For earlier rounds of a periodic timer, highlight only the sends that lead to the subject.
         let is_idle_round = trace.kind(start) == EventKind::Timer
             && !self.light.events.contains(&event)
             && handler(trace, start).all(|own| trace.kind(own) != EventKind::Decide);
@@ -237,7 +242,8 @@ impl<'a> Walk<'a> {
         }
     }
 
-    /// Lights the messages of the same word that a node collected from others, since it last sent, before this one.
+    /// Highlights the quorum that `received` belongs to: messages with the same label that the node received
+    /// from other senders since its last send.
     fn light_quorum(&mut self, received: EventId) {
         let trace = self.trace;
         let mut senders = Vec::from_iter(trace.message(received).map(|message| trace.sender(message)));
@@ -252,7 +258,8 @@ impl<'a> Walk<'a> {
         }
     }
 
-    /// Lights what was lost or held back while a timer ran: messages to its node, and those that its setter set off.
+    /// Highlights messages lost or delayed while a timer was running, if they were addressed to its node or
+    /// caused by the handler that set it.
     fn light_awaited(&mut self, setter: EventId, timer: EventId) {
         let trace = self.trace;
         let trigger = |&start: &EventId| trace.cause_elsewhere(start).map(|sent| start_of(trace, sent));
@@ -271,13 +278,13 @@ fn is_alike(trace: &Trace, one: EventId, other: EventId) -> bool {
     (trace.label_word(one), trace.label_number(one)) == (trace.label_word(other), trace.label_number(other))
 }
 
-/// The events before this one on its node, the latest first.
+/// Iterates backwards over at most `MAX_BACK` events that precede `event` on its node.
 fn earlier(trace: &Trace, event: EventId) -> impl Iterator<Item = EventId> + '_ {
     successors(trace.previous(event), |&event| trace.previous(event)).take(MAX_BACK)
 }
 
-/// Whether an event belongs to the same call of a handler as the one before it on its node. A log has no turns, so there a
-/// call lasts from one receive to the next.
+/// Returns whether `event` belongs to the same handler call as the previous event on its node. In an imported
+/// log, a call lasts from one receive to the next.
 fn continues(trace: &Trace, event: EventId) -> bool {
     let is_output = matches!(
         trace.kind(event),
@@ -289,13 +296,13 @@ fn continues(trace: &Trace, event: EventId) -> bool {
             .is_some_and(|before| trace.is_of_log() || trace.turn_of(before) == trace.turn_of(event))
 }
 
-/// The first event of the handler that recorded this one.
+/// Returns the first event of the handler call that recorded `event`.
 fn start_of(trace: &Trace, event: EventId) -> EventId {
     let back = |&event: &EventId| trace.previous(event).filter(|_| continues(trace, event));
     successors(Some(event), back).take(MAX_EVENTS).last().unwrap_or(event)
 }
 
-/// The events of the handler that recorded this one.
+/// Returns all events of the handler call that recorded `event`.
 fn handler(trace: &Trace, event: EventId) -> impl Iterator<Item = EventId> + '_ {
     let next = |&event: &EventId| {
         let next = EventId(event.0 + 1);
