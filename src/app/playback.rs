@@ -1,6 +1,6 @@
-//! Playing a run: so much simulated time for so much time of the learner's.
+//! Playback state and speed, which map elapsed real time to simulation time.
 //!
-//! Must not know what time it is: how much has passed is an argument.
+//! Must not read a clock: the elapsed time is passed in.
 
 use lightcone_engine::base::{Duration, TrueTime};
 use lightcone_words::say;
@@ -8,7 +8,7 @@ use lightcone_words::say;
 use crate::lesson::Playing;
 use crate::{Journey, Until};
 
-/// How much simulated time passes in a second of the learner's.
+/// A playback speed, as simulation time per second of real time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Speed(pub Duration);
 
@@ -32,37 +32,37 @@ impl Speed {
         Self(Duration::secs(100)),
     ];
 
-    /// The speed at which a run of this length takes about half a minute, or up to twice that and a bit: a lesson
-    /// that says "run on" must not ask for minutes of patience.
+    /// Returns a speed at which a run of this length takes about 30 to 75 seconds, so that a lesson never
+    /// makes the learner wait for minutes.
     pub fn fitting(length: Duration) -> Self {
         let wanted = Duration(length.0 / 30);
         Self::ALL.into_iter().rev().find(|speed| speed.0 <= wanted).unwrap_or(Self::ALL[0])
     }
 
-    /// The speed in words: `1 ms a second`.
+    /// Formats the speed, for example as `1 ms a second`.
     pub fn says(self) -> String {
         say!("transport.per-second", time = self.0)
     }
 }
 
-/// Whether and how the run is playing.
+/// The playback state of a run.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub enum Pace {
-    /// It stands.
+    /// Paused.
     #[default]
     Still,
-    /// It plays at the chosen speed. What is shown has come to this instant, between turns as a rule.
+    /// Playing at the selected speed. Holds the displayed time, which usually lies between turns.
     Playing(TrueTime),
-    /// It runs as fast as it can until something.
+    /// Running as fast as possible until a condition is met.
     Until(Until),
-    /// It plays in event time, as the guided form does.
+    /// Playing according to an event-paced plan, as lessons do.
     Planned(Playing),
-    /// It goes as fast as it can to a far place.
+    /// Seeking as fast as possible to a distant position.
     Towards(Journey),
 }
 
 impl Pace {
-    /// The instant to which a playing run has come after so much more time of the learner's.
+    /// Returns the simulation time reached by playing from `shown` at `speed` for `passed` of real time.
     pub(crate) fn after(shown: TrueTime, passed: Duration, speed: Speed) -> TrueTime {
         let simulated = u128::from(passed.0) * u128::from(speed.0.0) / 1_000_000_000;
         shown

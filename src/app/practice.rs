@@ -1,4 +1,5 @@
-//! Practice: a problem's address, a learner's attempt at it, and its pictures for screen and paper.
+//! The Practice screen: the address of a generated problem, a learner's attempt at it, and its pictures for
+//! screen and paper.
 
 mod attempt;
 pub mod authored;
@@ -18,7 +19,8 @@ pub use self::attempt::{Attempt, Feedback};
 pub use self::picture::{paper, paper_without_boxes};
 pub use self::working::working_box;
 
-/// A text, and behind it why FIFO and total order do not give causal order, if the problem's answer says so.
+/// Appends to `text` an explanation of why FIFO and total order do not imply causal order, if the problem's
+/// answer is such a case.
 pub fn with_remark(problem: &Problem, text: &str) -> String {
     let is_needed = match problem.task {
         Task::Construct(property) => property == Property::TotalNotCausal,
@@ -30,7 +32,8 @@ pub fn with_remark(problem: &Problem, text: &str) -> String {
     if is_needed { format!("{text} {}", say!("practice.delivery.no-broadcast")) } else { text.to_owned() }
 }
 
-/// The seed of a graded problem. That of a construction is its task, so the size picks tasks of like difficulty.
+/// Returns the seed for a graded problem. A construction problem's seed selects its task, so it is mapped to
+/// tasks whose difficulty matches `size`.
 pub(crate) fn graded_seed(kind: Kind, size: Size, seed: u64) -> u64 {
     match (kind, size) {
         (Kind::Construct, Size::Small) => 1 + seed % 3,
@@ -40,19 +43,19 @@ pub(crate) fn graded_seed(kind: Kind, size: Size, seed: u64) -> u64 {
     }
 }
 
-/// What identifies a generated problem.
+/// Identifies a generated practice problem.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Address {
-    /// Its kind.
+    /// The kind of problem.
     pub kind: Kind,
-    /// Its size.
+    /// The size of the problem.
     pub size: Size,
-    /// Its seed.
+    /// The seed from which the problem is generated.
     pub seed: u64,
 }
 
 impl Address {
-    /// Reads `KIND[/SEED[/SIZE]]`.
+    /// Parses the path segments `KIND[/SEED[/SIZE]]`.
     pub(crate) fn parse(parts: &[&str]) -> Option<Self> {
         let kind = Kind::named(parts.first().filter(|_| parts.len() <= 3)?)?;
         let seed = parts.get(1).map_or(Some(1), |seed| seed.parse().ok())?;
@@ -60,13 +63,13 @@ impl Address {
         Some(Self { kind, size, seed })
     }
 
-    /// The part of the fragment behind `#practice/`.
+    /// Returns the part of the URL fragment after `#practice/`.
     pub fn path(self) -> String {
         let path = format!("{}/{}", self.kind.id(), self.seed);
         if self.size == Size::default() { path } else { format!("{path}/{}", self.size.id()) }
     }
 
-    /// Its problem.
+    /// Generates the problem that this address identifies.
     pub fn problem(self) -> Problem {
         Problem::generate(self.kind, self.size, self.seed)
     }

@@ -1,5 +1,7 @@
-//! The sentence above the picture. It holds the first harmed order since the last flip, until another kind of harm takes over or harm ends.
-//! An order that the key saved goes before one that is only late.
+//! The caption above the playground's picture.
+//!
+//! It stays on the first failed order since the last switch change, until another kind of failure takes over
+//! or the failures stop. An order saved by the idempotency key takes precedence over one that is merely late.
 
 use std::cmp::Reverse;
 
@@ -14,63 +16,64 @@ use super::replay::Effect;
 use super::tally::{compare, comparisons, current, decided, is_harmed};
 use super::{Round, find_order, labels, lanes, saved};
 
-/// Success is claimed after so many good orders in a row.
+/// Number of consecutive successful orders after which the caption reports success.
 const STREAK: usize = 5;
-/// The least real time for which an order stays the topic after its outcome has changed.
+/// Minimum real time for which the caption stays on an order after its outcome has changed.
 const READING_TIME: Duration = Duration::secs(5);
 
-/// A longer sentence does not fit a phone.
+/// Maximum caption length, in characters, that fits on a phone.
 const MAX_LETTERS: usize = 105;
-/// The true time after its send at which a lost message is seen to fall.
+/// Simulation time after which a lost message is seen to fall, measured from its send.
 pub(super) const FALL: Duration = Duration::millis(400);
 
-/// The colour of the sentence, and Ann's face; from best to worst.
+/// How well the shop is doing, from best to worst. Sets the caption's colour and the customer's face.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Mood {
-    /// Paid once, and served on time or saved by the key.
+    /// The order was paid once, and either served on time or saved by the idempotency key.
     Good,
-    /// Too early to tell.
+    /// The outcome is not known yet.
     #[default]
     Neutral,
-    /// Late, costly or in danger.
+    /// The order is late, costly or at risk.
     Warning,
-    /// Not served, or paid twice.
+    /// The order was not served, or was paid twice.
     Bad,
 }
 
-/// The sentence, and what can be done about it.
+/// The playground's caption, and the actions offered with it.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Caption {
-    /// The sentence.
+    /// The caption's text.
     pub text: String,
-    /// Its colour.
+    /// The severity, which determines the caption's colour.
     pub mood: Mood,
-    /// The order that it is about.
+    /// The number of the customer order that the caption describes.
     pub order: Option<u32>,
-    /// A defence to replay that order with.
+    /// A defence with which the visitor is invited to replay the order.
     pub remedy: Option<Defence>,
-    /// Whether there is such a defence, but the visitor is to find it.
+    /// Whether a suitable defence exists but is withheld for the visitor to find.
     pub hides_remedy: bool,
-    /// The id of the lesson on the cause.
+    /// The ID of the lesson that explains the cause.
     pub lesson: Option<&'static str>,
-    /// The message that the last step sent, if it can be lost.
+    /// The message sent in the last step, if the visitor can still drop it.
     pub sent: Option<MessageId>,
 }
 
-/// What the sentence is about.
+/// The subject of the playground's caption.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Topic {
-    /// All orders since the last flip.
+    /// All orders since the last switch change.
     Summary,
     Order(u32),
-    /// The order and event of the last step.
+    /// The order and event that the visitor has just stepped to.
     Event(u32, EventId),
-    /// The first and the last of the served orders that have met a dare, and one of them that the key saved.
+    /// A streak of served orders that completed a dare: the first, the last, and optionally one that the
+    /// idempotency key saved.
     Streak(u32, u32, Option<u32>),
 }
 
 impl Topic {
-    /// The first order with the worst of the latest news.
+    /// Chooses the earliest recent order with the worst outcome, or the summary if no order is notable.
     pub(super) fn latest(round: &Round) -> Self {
         let ledger = round.ledger();
         let orders = current(ledger);
@@ -91,13 +94,14 @@ impl Topic {
         worst.map_or(Self::Summary, |order| Self::Order(order.number))
     }
 
-    /// Looks ahead, so that such an order is in focus before its repeat reaches the bank.
+    /// Returns whether the idempotency key will save this topic's order. Looks ahead, so that the order is
+    /// focused before its retry reaches the bank.
     fn ends_saved(self, round: &Round) -> bool {
         let ledger = round.preview().1;
         self.order().and_then(|number| saved::cause(ledger, find_order(ledger, number)?)).is_some()
     }
 
-    /// The orders that have just met a dare.
+    /// Returns a topic for the orders that have just completed `dare`.
     pub(super) fn proof(dare: Dare, ledger: &Ledger) -> Option<Self> {
         let outcome = match dare {
             Dare::PayForNothing => Outcome::NoGoods,
@@ -109,7 +113,7 @@ impl Topic {
     }
 
     fn streak(dare: Dare, ledger: &Ledger) -> Option<Self> {
-        // One of its steps is the storm itself.
+        // In the retry storm dare, the storm itself counts as one step of progress.
         let length = dare.progress(ledger).1 as usize - usize::from(dare == Dare::EndStorm);
         let fails =
             |order: &Order| !order.is_settled || !matches!(order.outcome, Outcome::OnTime | Outcome::Late);
@@ -120,7 +124,7 @@ impl Topic {
         Some(Self::Streak(row.first()?.number, row.last()?.number, saved.map(|order| order.number)))
     }
 
-    /// The topic to show when this one has been shown for `age`.
+    /// Returns the topic to show next, given that this one has been shown for `age`.
     pub(super) fn after(self, age: Duration, round: &Round) -> Self {
         let latest = Self::latest(round);
         let harm = |topic: Self| {
@@ -130,7 +134,8 @@ impl Topic {
         let is_held = match (self, harm(self), harm(latest)) {
             (Self::Summary | Self::Event(..), ..) => false,
             (Self::Streak(..), ..) => age < READING_TIME + READING_TIME,
-            // An order from before the last flip has met a dare, and is in no later news.
+            // This order predates the last switch change and completed a dare, so `latest` will never choose
+            // it.
             (Self::Order(number), Some(_), Some(_))
                 if current(round.ledger()).iter().all(|it| it.number != number) =>
             {
@@ -197,7 +202,7 @@ impl Topic {
     }
 }
 
-/// Credits a defence only if the order ends worse without it.
+/// Explains an order's outcome, crediting a defence only if the order ends worse in a replay without it.
 fn explain(round: &Round, order: &Order) -> Explanation {
     let has_helped = |defence| {
         let replayed = round.compare(order.number, round.without(defence, order));
@@ -206,7 +211,7 @@ fn explain(round: &Round, order: &Order) -> Explanation {
     shop::explain_crediting(round.ledger(), round.engine().trace(), order, &has_helped)
 }
 
-/// The name of the defence that the last flip switched on, if it did.
+/// Returns the name of the defence that the last switch change enabled, if any.
 fn on_trial(ledger: &Ledger) -> Option<&'static str> {
     match ledger.flips().last()? {
         &(_, Flip::Defence(defence, true)) => Some(labels::defence(defence).0),
@@ -214,7 +219,7 @@ fn on_trial(ledger: &Ledger) -> Option<&'static str> {
     }
 }
 
-/// Says what that defence did to an order that is harmed or billed.
+/// Adds the effect of the newly enabled defence to the explanation of a failed or costly order.
 fn with_verdict(round: &Round, order: &Order, why: &Explanation) -> String {
     let verdict = || {
         let name = on_trial(round.ledger()).filter(|_| mood(round, order) > Mood::Neutral)?;
@@ -235,7 +240,7 @@ fn with_verdict(round: &Round, order: &Order, why: &Explanation) -> String {
     verdict().filter(|text| text.chars().count() <= MAX_LETTERS).unwrap_or_else(|| why.sentence.clone())
 }
 
-/// Says whether a row of punctual orders is owed to that defence.
+/// Describes whether a series of on-time orders is due to the newly enabled defence.
 fn verdict_on_all(round: &Round, sentence: &str) -> Option<String> {
     let name = on_trial(round.ledger())?;
     let compared: Vec<_> = comparisons(round).collect();
@@ -265,7 +270,8 @@ fn mood(round: &Round, order: &Order) -> Mood {
     }
 }
 
-/// Names a fault that is on, but has touched none of these orders. Their success then proves nothing.
+/// Describes a fault that is enabled but has affected none of `orders`, whose success therefore proves
+/// nothing.
 fn lull(ledger: &Ledger, orders: &[Order]) -> Option<&'static str> {
     let has_missed = |fault: &str, is_hit: fn(&Parcel) -> bool| {
         ledger.switches().is_broken(fault)

@@ -1,4 +1,4 @@
-//! The dare in sight, and those that the visitor has met.
+//! Tracks the playground's dares, which are short tasks such as making the customer pay twice.
 
 use lightcone_course::scenes::shop::{Dare, Defence, FALLACIES, Ledger, MarkKind, Order, Outcome};
 use lightcone_words::say;
@@ -6,43 +6,44 @@ use lightcone_words::say;
 use super::tally::{current, is_harmed};
 use super::{day, labels, saved};
 
-/// The place of the day, after the scene's own dares, and its id.
+/// The index and ID of the last dare, the scored day, which follows the scene's own dares.
 const DAY: (usize, &str) = (Dare::ALL.len(), "best-day");
 
-/// The visitor's way through the dares.
+/// The visitor's progress in the dares, the playground's short tasks.
 #[derive(Clone, Debug)]
 pub struct Dares {
-    /// Ids and the day's record scores, including what another version of the page stored.
+    /// The IDs of completed dares and the high scores, including entries stored by other versions of the
+    /// page.
     met: Vec<String>,
     shown: usize,
-    /// Whether the visitor has asked for the dare in sight, and so is likely to be at it.
+    /// Whether the visitor explicitly selected the current dare, and so is probably attempting it.
     is_chosen: bool,
-    /// The first two choices of defences with which an order failed during the dare in sight.
+    /// The first two combinations of defences with which an order failed during the current dare.
     failures: Vec<[bool; 8]>,
 }
 
-/// The dare in sight.
+/// The view-model of the current dare.
 #[derive(Clone, Debug, PartialEq)]
 pub struct DareCard {
-    /// The dare; `None` for the day.
+    /// The dare, or `None` for the final scored day.
     pub dare: Option<Dare>,
-    /// Its place, from 1.
+    /// The dare's one-based number.
     pub number: usize,
-    /// Whether it was met.
+    /// Whether this dare has been completed.
     pub is_met: bool,
-    /// Whether all were.
+    /// Whether all dares have been completed.
     pub are_all_met: bool,
-    /// How much is done of how much.
+    /// The progress in this dare, as (done, total).
     pub progress: (u32, u32),
 }
 
 impl DareCard {
-    /// What it asks.
+    /// Returns the dare's task description.
     pub fn text(&self) -> String {
         text(self.dare)
     }
 
-    /// A nudge towards its solution.
+    /// Returns a hint for solving the dare.
     pub fn hint(&self) -> String {
         self.dare.map_or_else(|| say!("playground.day.hint").to_owned(), Dare::hint)
     }
@@ -53,10 +54,10 @@ fn text(dare: Option<Dare>) -> String {
 }
 
 impl Dares {
-    /// How many there are.
+    /// The total number of dares.
     pub const COUNT: usize = DAY.0 + 1;
 
-    /// Reads what [`Self::store`] wrote, and shows the first open dare.
+    /// Parses the output of [`Self::store`], and selects the first dare that is not completed.
     pub fn restore(stored: &str) -> Self {
         let met = stored.split_whitespace().map(str::to_owned).collect();
         let mut dares = Self { met, shown: DAY.0, is_chosen: false, failures: Vec::new() };
@@ -64,12 +65,12 @@ impl Dares {
         dares
     }
 
-    /// The ids of the dares that were met, and the record scores.
+    /// Serialises the IDs of the completed dares and the high scores.
     pub fn store(&self) -> String {
         self.met.join(" ")
     }
 
-    /// Adds the dares and scores of another browser, and moves on if they meet the dare in sight.
+    /// Merges in another browser's dares and scores, and advances if that completes the current dare.
     pub(super) fn merge(&mut self, stored: &str) {
         let was_open = !self.is_met(self.shown);
         for id in stored.split_whitespace() {
@@ -82,7 +83,7 @@ impl Dares {
         }
     }
 
-    /// The dare in sight.
+    /// Returns the view-model of the current dare.
     pub fn card(&self, ledger: &Ledger) -> DareCard {
         let dare = Dare::ALL.get(self.shown).copied();
         let of_day = || (self.record().unwrap_or(0).max(0) as u32, day::BEST as u32);
@@ -95,18 +96,20 @@ impl Dares {
         }
     }
 
-    /// What each dare asks, and whether it was met.
+    /// Returns each dare's description and whether it has been completed.
     pub fn list(&self) -> Vec<(String, bool)> {
         (0..Self::COUNT).map(|place| (text(Dare::ALL.get(place).copied()), self.is_met(place))).collect()
     }
 
-    /// The best score of a day so far.
+    /// Returns the visitor's best score in the final dare, if any.
     pub fn record(&self) -> Option<i32> {
         self.met.iter().filter_map(|id| day::read(id)?).max()
     }
 
-    /// Whether the cure for an order may be named: once other defences have failed too, or no dare is left to spoil. It never is
-    /// where the chosen dare asks for that outcome, or accepts it.
+    /// Returns whether the caption may suggest a defence against `outcome`.
+    ///
+    /// It may once two combinations of defences have failed, or when no dare is left to spoil. It never does
+    /// if the selected dare asks for or accepts that outcome.
     pub(super) fn names_cure_for(&self, outcome: Option<Outcome>) -> bool {
         let leads_away = match self.pursued() {
             Some(Dare::PayTwice) => true,
@@ -120,12 +123,12 @@ impl Dares {
         Dare::ALL.get(self.shown).copied().filter(|_| !self.is_met(self.shown))
     }
 
-    /// The dare that the visitor has chosen and not yet met.
+    /// Returns the dare that the visitor has selected but not yet completed.
     pub(super) fn pursued(&self) -> Option<Dare> {
         self.open().filter(|_| self.is_chosen)
     }
 
-    /// Names a switch that keeps the open dare from being met.
+    /// Describes a switch setting that prevents the current dare from being completed.
     pub(super) fn obstacle(&self, ledger: &Ledger) -> Option<String> {
         let (faults, must_be_broken): (&[&str], bool) = match self.open()? {
             Dare::PayForNothing => return None,
@@ -145,7 +148,8 @@ impl Dares {
         })
     }
 
-    /// Why the count of a dare that asks for a row of orders stays one short, or what it counts after a storm.
+    /// Explains why a dare that needs consecutive orders is stuck one short, or what it counts after a retry
+    /// storm.
     pub(super) fn last_step(&self, ledger: &Ledger) -> Option<String> {
         let dare = self.open()?;
         let (fault, lack) = match dare {
@@ -173,7 +177,8 @@ impl Dares {
         Some(say!("playground.dare-waits", number))
     }
 
-    /// Says that the third dare needs only patience, and how far it is.
+    /// Describes the progress in the message loss dare, if the switches are right and the visitor only has to
+    /// wait.
     pub(super) fn under_way(&self, ledger: &Ledger) -> Option<String> {
         let (dare, switches) = (self.open().filter(|&dare| dare == Dare::SurviveLoss)?, ledger.switches());
         let is_only_lossy = FALLACIES.iter().all(|&fault| switches.is_broken(fault) == (fault == "reliable"));
@@ -194,7 +199,7 @@ impl Dares {
         (self.shown, self.is_chosen, self.failures) = (place, false, Vec::new());
     }
 
-    /// Shows a dare that the visitor has asked for. Returns whether the one before it was met.
+    /// Shows the dare that the visitor has selected. Returns whether the previously shown dare was completed.
     pub(super) fn choose(&mut self, place: usize) -> bool {
         let was_met = self.is_met(self.shown);
         self.show(place);
@@ -214,7 +219,7 @@ impl Dares {
         self.show(DAY.0);
     }
 
-    /// Returns the dare in sight if the run has just met it.
+    /// Checks the current dare against `ledger`, and returns it if it has just been completed.
     pub(super) fn judge(&mut self, ledger: &Ledger) -> Option<Dare> {
         let defences = ledger.switches().defences;
         let is_new = self.failures.len() < 2 && !self.failures.contains(&defences);

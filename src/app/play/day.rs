@@ -1,54 +1,56 @@
-//! The last dare: a fixed day on a bad network, with few defences.
+//! The last dare: a scored day of orders on a faulty network, with a limited number of defences.
 //!
-//! Links and stored scores refer to this day, so its seed, faults and scoring must stay.
+//! Links and stored scores refer to this run, so its seed, faults and scoring must not change.
 
 use lightcone_course::scenes::shop::{self, Ledger, Order, Outcome, Switches};
 use lightcone_words::say;
 
 use super::{Caption, Mood, Round, labels};
 
-/// How many orders the day has.
+/// Number of customer orders in the scored day.
 pub const ORDERS: usize = 20;
-/// How many defences may be on.
+/// Maximum number of defences that may be enabled during the scored day.
 pub const MAX_DEFENCES: usize = 3;
-/// The best score of all choices. A test plays each.
+/// The highest achievable score, verified by a test that plays every combination of defences.
 pub const BEST: i32 = 26;
 
-/// The points for an order that is paid for nothing, or twice.
+/// Points for an order that is paid but not delivered, or paid twice.
 const HARM: i32 = -2;
-/// On this day the best choice harms nobody.
+/// The day's random seed, with which the best combination of defences harms no customer.
 const SEED: u64 = 7;
-/// Loss, latency and the attacker, by [`shop::FALLACIES`]. Together they call for four defences.
+/// The enabled faults, indexed like [`shop::FALLACIES`]: loss, latency and the attacker. Countering all of
+/// them would take four defences.
 const BROKEN: [bool; 8] = [true, true, false, true, false, false, false, false];
-/// What stands before a score, in an address and in storage.
+/// The prefix of a score in URLs and in storage.
 const PREFIX: &str = "day:";
 
-/// The day in progress.
+/// The state of the scored day while it is being played.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Day {
-    /// The score in the link that led here.
+    /// The score to beat, if the visitor came from a friend's link.
     pub(super) to_beat: Option<i32>,
-    /// Why the last flip was not made.
+    /// The reason why the last switch change was rejected, if it was.
     pub(super) refusal: Option<&'static str>,
 }
 
-/// The scores at the end of the day.
+/// The scores shown at the end of the scored day.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Ending {
-    /// Of this run.
+    /// The score of this run.
     pub score: i32,
-    /// The visitor's best.
+    /// The visitor's best score.
     pub record: i32,
-    /// That in the link that led here.
+    /// The score to beat, if the visitor came from a friend's link.
     pub to_beat: Option<i32>,
 }
 
-/// A score as an address and the storage hold it.
+/// Formats an optional score for a URL or for storage.
 pub fn write(score: Option<i32>) -> String {
     score.map_or_else(|| PREFIX.to_owned(), |score| format!("{PREFIX}{score}"))
 }
 
-/// `None` unless the text names the day; then its score, if it has a possible one.
+/// Parses `day:SCORE`. Returns `None` if the prefix is missing, and `Some(None)` if the score is missing or
+/// impossible.
 pub fn read(text: &str) -> Option<Option<i32>> {
     let possible = HARM * ORDERS as i32..=BEST;
     Some(text.strip_prefix(PREFIX)?.parse().ok().filter(|score| possible.contains(score)))
@@ -70,7 +72,8 @@ pub(super) fn score(ledger: &Ledger) -> i32 {
 }
 
 impl Day {
-    /// The dare, if a link has brought a score that the `score` at the day's end has not met.
+    /// Returns the text that asks to beat a friend's score, unless the final `score` has already met that
+    /// challenge.
     pub(super) fn challenge(self, score: Option<i32>) -> Option<String> {
         Some(match self.to_beat.filter(|&friend| score < Some(BEST.min(friend + 1)))? {
             BEST => say!("playground.day.match", friend = BEST),
@@ -78,7 +81,7 @@ impl Day {
         })
     }
 
-    /// The sentence at a refusal, before the first order and after the last.
+    /// Returns the caption for a rejected switch change, or for the start or end of the day.
     pub(super) fn caption(self, round: &Round) -> Option<Caption> {
         let (text, mood) = match self.refusal {
             Some(refusal) => (refusal.to_owned(), Mood::Warning),

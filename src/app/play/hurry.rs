@@ -1,5 +1,5 @@
-//! Fast-forwarding: with the right switches, one of the first two dares waits only for a suitable order, which may be far off.
-//! The run stays the same, and only passes sooner.
+//! Fast-forwards the playground. With the right switches, the first two dares only need a suitable order to
+//! occur, which may take a long time. Fast-forwarding does not change the run.
 
 use lightcone_course::scenes::shop::{Dare, Defence, Switches};
 use lightcone_engine::base::Duration;
@@ -7,12 +7,13 @@ use lightcone_engine::base::Duration;
 use super::round::PREVIEW;
 use super::{PACE, Playground};
 
-/// The real time after a flip within which that order comes into sight.
+/// Real time after a switch change within which fast-forwarding reaches the order that completes the dare.
 pub(super) const HURRY: Duration = Duration::secs(8);
-/// So much of the order's end plays at the normal speed: all of one on which Ann gives up.
+/// Duration of the final part of the awaited order that plays at normal speed. It covers a whole order on
+/// which the customer gives up.
 const WATCHED: Duration = Duration::secs(4);
 
-/// Whether these switches meet a dare with a single order, sooner or later.
+/// Returns whether, with these switches, a single order will eventually complete `dare`.
 fn is_set(dare: Dare, switches: Switches) -> bool {
     let breaks = |faults: &[&str]| faults.iter().any(|fault| switches.is_broken(fault));
     let retries = switches.has(Defence::Retry) && !switches.has(Defence::Key);
@@ -26,7 +27,8 @@ fn is_set(dare: Dare, switches: Switches) -> bool {
 }
 
 impl Playground {
-    /// The true time to get through in the rest of the hurry, if the normal speed is too slow for that.
+    /// Returns the simulation time that fast-forwarding must still cover, or `None` if normal speed is
+    /// enough.
     pub(super) fn to_skip(&self) -> Option<Duration> {
         let is_free = self.is_playing && self.opened.is_none() && self.speed >= 100 && !self.is_day();
         let dare = self.dares.open().filter(|_| is_free && self.hurry > Duration::ZERO)?;
@@ -44,7 +46,7 @@ impl Playground {
         Duration(real.0 * PACE / 100 * self.speed / 100)
     }
 
-    /// The true time that passes in this real time, which the hurry then has less.
+    /// Converts elapsed real time to simulation time, and deducts it from the fast-forward budget.
     pub(super) fn spend(&mut self, real: Duration) -> Duration {
         let hurried = real.min(self.hurry);
         let passed = match self.to_skip() {

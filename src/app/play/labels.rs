@@ -6,12 +6,12 @@ use lightcone_words::say;
 
 use crate::titles;
 
-/// The fallacy at this place.
+/// Returns the wording of the fallacy with index `fault`.
 pub fn assumption(fault: usize) -> &'static str {
     lightcone_faults::find(FALLACIES[fault]).map_or("", titles::fault)
 }
 
-/// A defence's name, and what it does.
+/// Returns a defence's name and a description of its effect.
 pub fn defence(defence: Defence) -> (&'static str, &'static str) {
     match defence {
         Defence::Retry => (say!("playground.defence.retry"), say!("playground.defence.retry.effect")),
@@ -29,7 +29,7 @@ pub fn defence(defence: Defence) -> (&'static str, &'static str) {
     }
 }
 
-/// An outcome's name.
+/// Returns the display name of an order's outcome.
 pub fn outcome(outcome: Outcome) -> &'static str {
     match outcome {
         Outcome::Open => say!("playground.outcome.under-way"),
@@ -41,13 +41,13 @@ pub fn outcome(outcome: Outcome) -> &'static str {
     }
 }
 
-/// A time to a tenth of a second.
+/// Formats a duration in seconds with one decimal place.
 pub fn seconds(time: Duration) -> String {
     let tenths = (time.0 + 50_000_000) / 100_000_000;
     say!("playground.seconds", whole = tenths / 10, tenths = tenths % 10)
 }
 
-/// A fault in a word or two.
+/// Returns the short name of the fault with this index.
 pub(super) fn fault(fault: usize) -> &'static str {
     let faults = [
         say!("playground.fault.loss"),
@@ -62,7 +62,7 @@ pub(super) fn fault(fault: usize) -> &'static str {
     faults[fault]
 }
 
-/// A flip in a word or two.
+/// Returns a short label for a switch change, such as "+ Retry".
 pub(super) fn flip(flip: Flip) -> String {
     let (name, is_added) = match flip {
         Flip::Fault(place, is_broken) => (fault(place), is_broken),

@@ -1,4 +1,5 @@
-//! The events of one order, as the input of its space-time diagram. The strip below the tiles folds all tries but two.
+//! Collects the events of one customer order for its space-time diagram. The small diagram below the tiles
+//! shows two attempts and collapses the rest.
 
 use std::collections::BTreeSet;
 
@@ -13,11 +14,11 @@ use lightcone_words::say;
 
 use super::{Opened, Round, find_order, labels, saved};
 
-/// The time that fills the strip.
+/// The time span of the small order diagram below the tiles.
 const SPAN: Duration = Duration::millis(3_600);
-/// The same for an open order. Without retries, Ann gives up at its end.
+/// The time span of an order's full-size diagram. Without retries, the customer gives up after this long.
 const OPEN_SPAN: Duration = Duration::secs(4);
-/// So many tries are drawn in the strip.
+/// Maximum number of attempts drawn in the small order diagram.
 const TRIES: usize = 2;
 
 pub(super) fn exchange(round: &Round, number: u32, opened: Option<Opened>) -> Option<Exchange> {
@@ -33,7 +34,8 @@ pub(super) fn exchange(round: &Round, number: u32, opened: Option<Opened>) -> Op
     taps.retain(|tap| messages.iter().any(|message| message.sent == tap.sent));
     messages.extend(taps);
     let folds = folds(round, order, &is_drawn);
-    // Of the marks that repeat with each try, the strip has the first. A fold stands for the timeouts.
+    // The small diagram shows a mark that repeats on each attempt only once. The note for collapsed attempts
+    // replaces the timeouts.
     let is_noted = |mark: &Mark| match mark.about {
         _ if mark.kind == MarkKind::TimedOut && !folds.is_empty() => false,
         Some(message) => is_drawn(message),
@@ -61,19 +63,21 @@ pub(super) fn exchange(round: &Round, number: u32, opened: Option<Opened>) -> Op
         now: round.now(),
         selected: opened.and_then(|opened| opened.selected),
     };
-    // A finished order stays equal from frame to frame, and is not painted again.
+    // Clamp the time so that a finished order compares equal between frames and is not repainted.
     exchange.now = exchange.now.min(*exchange.instants().last()?);
     Some(exchange)
 }
 
-/// While an order is open, its last lost message so far. The sentence names that.
+/// Returns the most recently lost message of an unfinished order, which the caption mentions.
 fn latest_loss(round: &Round, number: u32) -> Option<MessageId> {
     let order = find_order(round.ledger(), number).filter(|order| order.outcome == Outcome::Open)?;
     round.ledger().parcels(order).rfind(|(_, parcel)| parcel.loss.is_some()).map(|(id, _)| id)
 }
 
-/// The try of a `named` message, and those that explain an order's outcome: any whose charge was wrong or repeated, the one that
-/// ended it, one that the key stopped, and the first.
+/// Chooses the attempts that explain an order's outcome.
+///
+/// In order of priority, these are the attempt of the `named` message, those with a repeated or wrongful
+/// charge, the one that ended the order, one that the idempotency key stopped, and the first.
 fn decisive_tries(trace: &Trace, ledger: &Ledger, order: &Order, named: Option<MessageId>) -> Vec<u8> {
     let stopped = saved::stopped_charge(ledger, order);
     let charge =
@@ -98,12 +102,12 @@ fn decisive_tries(trace: &Trace, ledger: &Ledger, order: &Order, named: Option<M
     tries
 }
 
-/// Ann's messages, one for each try.
+/// Returns the customer's requests for `order`, one per attempt.
 fn buys<'a>(trace: &'a Trace, order: &'a Order) -> impl Iterator<Item = MessageId> + 'a {
     order.messages.iter().copied().filter(|&id| trace.sender(id) == ANN)
 }
 
-/// A note for each row of tries that are not drawn. It counts those that Ann has made so far.
+/// Returns a note for each sequence of hidden attempts, which counts those made so far.
 fn folds(round: &Round, order: &Order, is_drawn: &dyn Fn(MessageId) -> bool) -> Vec<Note> {
     let trace = round.preview().0;
     let fold = |row: &[MessageId]| {
@@ -122,7 +126,8 @@ fn folds(round: &Round, order: &Order, is_drawn: &dyn Fn(MessageId) -> bool) -> 
     Vec::from_iter(buys(trace, order)).split(|&id| is_drawn(id)).filter_map(fold).collect()
 }
 
-/// One scale for all orders, with a line at the deadline and at each second.
+/// Builds the time axis, which has the same scale for all orders and ticks at the deadline and at each
+/// second.
 fn axis(order: &Order, span: Duration) -> Axis {
     let deadline = (PUNCTUAL, labels::outcome(Outcome::Late).to_owned(), Tone::Stage(Colour::Yellow));
     let second = |whole| (Duration::secs(whole), say!("playground.whole-seconds", whole), Tone::Dim);
@@ -145,7 +150,8 @@ fn message(trace: &Trace, ledger: &Ledger, id: MessageId) -> Option<Message> {
     Some(Message { sent, to: trace.receiver(id), end, label: label(parcel), tone })
 }
 
-/// The attacker's taps on an order's charges, without which the attack would have no cause in the picture.
+/// Returns arrows for the attacker's eavesdropping on an order's charges, so that the attack has a visible
+/// cause.
 fn overheard(trace: &Trace, order: &Order) -> Vec<Message> {
     let mut sends = order.messages.iter().filter_map(|&message| trace.sent(message));
     let attack = sends.find(|&sent| trace.node(sent) > BANK).map(|sent| trace.label_word(sent));
@@ -212,7 +218,7 @@ fn label(parcel: &Parcel) -> String {
     }
 }
 
-/// An event of an order in a few words.
+/// Describes one of an order's events in a few words.
 pub(super) fn describe(trace: &Trace, ledger: &Ledger, order: &Order, event: EventId) -> String {
     let node = name(trace, trace.node(event));
     let is_traffic = matches!(trace.kind(event), EventKind::Send | EventKind::Receive);

@@ -1,4 +1,5 @@
-//! The same orders without one flip or defence. The page credits or blames a switch only for what differs there.
+//! Replays the same orders without one switch change or defence. The playground attributes an outcome to a
+//! switch only if the replay differs.
 
 use lightcone_course::scenes::shop::{Flip, Kind, Ledger, Loss, Order, Outcome, Parcel};
 use lightcone_engine::base::{Duration, TrueTime};
@@ -6,26 +7,26 @@ use lightcone_engine::sim::{Act, Engine, InFlight};
 
 use super::find_order;
 
-/// A smaller difference between two late orders may be jitter.
+/// Minimum difference in duration between two late orders that is not treated as jitter.
 const NOTICEABLE: Duration = Duration::millis(300);
 
-/// What a switch did to an order.
+/// The effect of a switch on a customer order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Effect {
     Better,
     Same,
     Worse,
-    /// It ended otherwise, but by luck, or just as badly.
+    /// The outcome differed, but by chance or in an equally bad way.
     Unclear,
 }
 
-/// How an order ends in the run and in the replay, in that order.
+/// An order's results in the actual run (index 0) and in the replay (index 1).
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Comparison {
     pub outcomes: [Outcome; 2],
     pub cents: [u64; 2],
     pub effect: Effect,
-    /// Whether it ended otherwise and met other losses or attacks.
+    /// Whether the result differed but the order also suffered different random losses or attacks.
     pub is_luck: bool,
 }
 
@@ -56,7 +57,10 @@ impl Comparison {
     }
 }
 
-/// Draws are keyed by a message's place on its link. So a switch that adds or saves messages moves losses and attacks to other orders.
+/// Returns whether an order suffers the same losses and attacks in both runs.
+///
+/// Random draws depend on a message's index on its link, so a switch that adds or removes messages shifts
+/// them to other orders.
 fn has_same_luck(both: [(&Ledger, &Order); 2]) -> bool {
     let [tries, other_tries] = both
         .map(|(ledger, order)| ledger.parcels(order).filter(|(_, parcel)| parcel.kind == Kind::Buy).count());
@@ -73,19 +77,20 @@ fn has_same_luck(both: [(&Ledger, &Order); 2]) -> bool {
     luck.eq(other_luck)
 }
 
-/// What identifies a message of an order in another run.
+/// Returns a key that identifies one of an order's messages across runs.
 fn role(parcel: &Parcel) -> impl PartialEq + use<> {
     (parcel.order, parcel.attempt, parcel.kind, parcel.attack, parcel.answers_attack)
 }
 
-/// A message that the visitor lost.
+/// A message that the visitor dropped.
 struct Dropped {
     parcel: Parcel,
     sent: TrueTime,
     at: TrueTime,
 }
 
-/// A run that has parted from the visitor's, and in which the visitor's later flips and losses are repeated.
+/// An alternative run that diverges from the visitor's, and repeats the visitor's later switch changes and
+/// drops.
 pub(super) struct Replay {
     engine: Engine,
     ledger: Ledger,
@@ -94,7 +99,8 @@ pub(super) struct Replay {
 }
 
 impl Replay {
-    /// `engine` stands where it parts from the `actual` run, whose flips from `first_flip` on are still to come.
+    /// Creates a replay from `engine`, which is at the point of divergence from the `actual` run. The switch
+    /// changes from index `first_flip` onwards will be repeated.
     pub(super) fn new(mut engine: Engine, actual: (&Engine, &Ledger), first_flip: usize) -> Self {
         let (trace, ledger) = (actual.0.trace(), actual.1);
         let parcels = ledger.orders().iter().flat_map(|order| ledger.parcels(order));
@@ -112,10 +118,10 @@ impl Replay {
         Self { ledger: Ledger::of(&engine), engine, flips, drops }
     }
 
-    /// Plays until an order is settled.
+    /// Simulates until order `number` has finished, and returns it with the ledger.
     pub(super) fn order(&mut self, number: u32) -> Option<(&Ledger, &Order)> {
         while !find_order(&self.ledger, number).is_some_and(|order| order.is_settled) {
-            // Reading the ledger costs more than a turn.
+            // Take turns in batches, because updating the ledger costs more than a turn.
             let goes_on = (0..32).all(|_| self.step());
             self.ledger.sync(&self.engine);
             if !goes_on {
@@ -144,7 +150,8 @@ impl Replay {
         self.engine.step().is_ok()
     }
 
-    /// A message is lost at the same instant if the runs agree on it so far, and else at once.
+    /// Returns whether `packet` should be dropped now. It is dropped at the original time if the runs still
+    /// agree on it, and otherwise immediately.
     fn is_due(&self, dropped: &Dropped, packet: &InFlight) -> bool {
         let (trace, now) = (self.engine.trace(), self.engine.now());
         let can_wait = now < dropped.at

@@ -1,7 +1,8 @@
-//! One run of the shop, addressed by true time.
+//! One run of the shop, addressed by simulation time.
 //!
-//! The engine cannot tell when its next turn is without taking it. So a second copy of the run, the preview, follows the same
-//! tape some way ahead. It also lets an order's diagram keep its axis while the order plays.
+//! The engine cannot report the time of its next turn without executing it, so a second copy of the run, the
+//! *preview*, follows the same tape further ahead. The preview also keeps the axis of an order's diagram
+//! fixed while the order plays.
 
 use std::cell::RefCell;
 use std::sync::Arc;
@@ -16,21 +17,22 @@ use super::find_order;
 use super::replay::{Comparison, Replay};
 use crate::{FORMAT, Link};
 
-/// Longer than an order with backoff takes at the default timeout.
+/// How far ahead the run is simulated. This exceeds the duration of an order with backoff at the default
+/// timeout.
 pub(super) const PREVIEW: Duration = Duration::secs(30);
-/// One replay for each defence, and one for the last flip.
+/// Maximum number of cached replays: one per defence, and one for the last switch change.
 const MAX_REPLAYS: usize = Defence::ALL.len() + 1;
 
-/// What a replay leaves out.
+/// The change that a comparison replay omits.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Without {
-    /// The flip at this place in the ledger.
+    /// The switch change with this index in the ledger.
     Flip(usize),
-    /// A defence that the round began with.
+    /// A defence that was enabled from the start of the run.
     Setting(Defence),
 }
 
-/// A run with its ledger.
+/// A recording of the shop and its ledger of orders.
 struct Run {
     recording: Recording,
     ledger: Ledger,
@@ -46,10 +48,10 @@ impl Run {
         self.recording.engine().trace()
     }
 
-    /// Goes to a turn, and carries out the tape's acts there.
+    /// Seeks to `turn` and applies the acts recorded there.
     fn seek(&mut self, turn: u64) {
         let is_back = turn < self.recording.position().turn;
-        // A run that ends earlier stands at its end.
+        // If the run ends before `turn`, it stops at its end.
         let _ = self.recording.seek(Position { turn, actions: usize::MAX });
         if is_back {
             self.ledger = Ledger::of(self.recording.engine());
@@ -59,20 +61,20 @@ impl Run {
     }
 }
 
-/// What the visitor did during an order, to be done again in its replay.
+/// A visitor's action during an order, which is repeated when the order is replayed.
 enum Intervention {
     Flip(Flip),
     Loss(Parcel),
 }
 
-/// A run of the shop at an instant.
+/// A run of the shop, and the time at which it is displayed.
 pub struct Round {
     spec: RunSpec,
     shown: Run,
     preview: Run,
     now: TrueTime,
     furthest: TrueTime,
-    /// Made when first asked for, so that a flip does not wait for them.
+    /// Cached comparison replays, created lazily so that they do not delay a switch change.
     replays: RefCell<Vec<(Without, Replay)>>,
 }
 
@@ -85,7 +87,8 @@ impl Round {
         round
     }
 
-    /// `None` for a run with settings or acts that the playground's switches cannot show.
+    /// Restores a run from a link. Returns `None` if it has settings or acts that the playground's switches
+    /// cannot show.
     pub(super) fn of_link(link: &Link) -> Option<Self> {
         let spec = &link.spec;
         let is_own = |act: &Act| match act {
@@ -101,7 +104,7 @@ impl Round {
         }
         let mut round = Self::new(spec.clone());
         round.shown.recording.seek(link.position).ok()?;
-        // The Lab explains a run that has changed since its link was made.
+        // If the run has changed since the link was made, leave it to the Lab, which explains that.
         if round.shown.trace().hash().short() != link.hash {
             return None;
         }
@@ -121,12 +124,12 @@ impl Round {
         }
     }
 
-    /// The following round, which starts with the present switches.
+    /// Creates the next run, which starts with the current switch settings.
     pub(super) fn next(&self) -> Self {
         Self::new(shop::round(self.spec.seed.0.wrapping_add(1), self.ledger().switches()))
     }
 
-    /// The engine after the last turn up to [`Self::now`].
+    /// Returns the engine after the last turn at or before [`Self::now`].
     pub fn engine(&self) -> &Engine {
         self.shown.recording.engine()
     }
@@ -135,12 +138,12 @@ impl Round {
         &self.shown.ledger
     }
 
-    /// The run as it will go on if nothing is changed.
+    /// Returns the trace and ledger of the run simulated ahead, assuming no further changes.
     pub(super) fn preview(&self) -> (&Trace, &Ledger) {
         (self.preview.trace(), &self.preview.ledger)
     }
 
-    /// How an order ends here and in a replay.
+    /// Compares the outcome of order `number` with a replay that omits `without`.
     pub(super) fn compare(&self, number: u32, without: Without) -> Option<Comparison> {
         let mut replays = self.replays.borrow_mut();
         if replays.iter().all(|(other, _)| *other != without) {
@@ -152,7 +155,7 @@ impl Round {
         Some(Comparison::of([actual, replay.order(number)?]))
     }
 
-    /// What to leave out so that an order runs without one of its defences.
+    /// Returns the change to omit so that `order` is replayed without `defence`.
     pub(super) fn without(&self, defence: Defence, order: &Order) -> Without {
         let mut flips = self.ledger().flips().iter().take(order.flips_before);
         flips
@@ -190,17 +193,17 @@ impl Round {
         Some(Replay::new(engine, (actual, ledger), first_flip))
     }
 
-    /// The instant shown.
+    /// Returns the displayed simulation time.
     pub fn now(&self) -> TrueTime {
         self.now
     }
 
-    /// The latest instant that has been shown of this branch.
+    /// Returns the latest simulation time that has been displayed on this branch.
     pub fn furthest(&self) -> TrueTime {
         self.furthest
     }
 
-    /// Whether every order has begun and is settled, or the run cannot go on.
+    /// Returns whether all orders have finished, or the run cannot continue.
     pub(super) fn is_over(&self) -> bool {
         let orders = self.ledger().orders();
         self.shown.trace().turns() == self.preview.trace().turns()
@@ -227,13 +230,13 @@ impl Round {
         (self.now, self.furthest) = (to, self.furthest.max(to));
     }
 
-    /// Goes to the next or previous instant at which something happens to an order, or to `only` that order. Returns the order and
-    /// the event.
+    /// Steps to the next or previous time at which an order has an event, considering only the order `only`
+    /// if given. Returns the order's number and the event.
     pub(super) fn step(&mut self, is_forwards: bool, only: Option<u32>) -> Option<(u32, EventId)> {
         let (trace, ledger) = self.preview();
         let mut events = std::collections::BTreeMap::new();
         for order in ledger.orders().iter().filter(|order| only.is_none_or(|only| only == order.number)) {
-            // Of the events of one instant, a send says most.
+            // Among simultaneous events, a send is the most informative, so it is inserted last.
             let arrivals = order.messages.iter().filter_map(|&message| trace.first_arrival(message));
             let sends = order.messages.iter().filter_map(|&message| trace.sent(message));
             for event in arrivals.chain(order.marks.iter().map(|mark| mark.event)).chain(sends) {
@@ -245,7 +248,7 @@ impl Round {
         let after = |at: TrueTime| events.range(TrueTime(at.0 + 1)..).next();
         let (&at, &found) =
             if is_forwards { after(self.now) } else { events.range(..=self.now).nth_back(1) }?;
-        // A moment later, so that a message just sent is seen on the wire.
+        // Stop slightly later, so that a message that was just sent is seen in flight.
         let gap = after(at).map_or(THINK, |(next, _)| next.since(at).min(THINK));
         self.seek(at + Duration(gap.0 / 2));
         Some(found)
@@ -255,13 +258,13 @@ impl Round {
         self.act_now(&flip.acts());
     }
 
-    /// Says whether the message could be lost.
+    /// Drops `message`. Returns whether that was possible.
     pub(super) fn lose(&mut self, message: MessageId) -> bool {
         let trace = self.shown.trace();
         let drop = [Act::Drop(trace.message_ref(message, 0))];
         match (trace.state(message), trace.sent(message)) {
             (MessageState::InFlight, _) => self.act_now(&drop),
-            // A message without latency is drawn crossing after it has arrived.
+            // A message without latency is still drawn in flight after it has arrived.
             (MessageState::Arrived, Some(sent)) => {
                 let flips = self.ledger().flips().to_vec();
                 self.shown.seek(trace.turn_of(sent));
@@ -276,7 +279,8 @@ impl Round {
         }
     }
 
-    /// Goes back to the start of an order with one more defence. What the visitor did during that order stays on the tape.
+    /// Rewinds to the start of order `number` and enables `defence`. The visitor's actions during that order
+    /// are repeated.
     pub(super) fn replay(&mut self, number: u32, defence: Defence) {
         let Some(order) = find_order(self.ledger(), number).cloned() else { return };
         let until = if order.is_settled { order.changed } else { self.now };
@@ -314,7 +318,7 @@ impl Round {
         self.furthest = self.now;
     }
 
-    /// The next message of a parcel's order and kind, and when it will be sent.
+    /// Returns the next message with the same order and kind as `parcel`, and its send time.
     fn next_like(&self, parcel: &Parcel) -> Option<(MessageId, TrueTime)> {
         let (trace, ledger) = self.preview();
         find_order(ledger, parcel.order)?.messages.iter().find_map(|&message| {
@@ -324,7 +328,7 @@ impl Round {
         })
     }
 
-    /// Acts at the instant shown, which may lie between two turns.
+    /// Applies `acts` at the displayed time, which may lie between two turns.
     fn act_now(&mut self, acts: &[Act]) -> bool {
         if self.engine().now() < self.now && self.shown.recording.act(&Act::Idle(self.now)).is_ok() {
             let _ = self.shown.recording.step();
@@ -332,7 +336,7 @@ impl Round {
         self.act(acts)
     }
 
-    /// Puts acts on the tape in place of its future, and says whether the engine took them.
+    /// Applies `acts`, discarding the rest of the tape. Returns whether the engine accepted all of them.
     fn act(&mut self, acts: &[Act]) -> bool {
         let is_done = acts.iter().all(|act| self.shown.recording.act(act).is_ok());
         self.preview.recording.take_up(self.engine().tape().clone());

@@ -1,10 +1,11 @@
-//! The orders that the idempotency key saved: Ann retried after the bank had charged, got the goods, and paid once.
+//! Detects orders saved by the idempotency key: the customer retried after the bank had charged her, received
+//! the goods, and paid only once.
 
 use lightcone_course::scenes::shop::{Defence, Flip, Kind, Ledger, Loss, MarkKind, Order, Outcome};
 use lightcone_engine::base::MessageId;
 use lightcone_words::say;
 
-/// Why Ann retried an order that was already charged.
+/// The reason why the customer retried an order that had already been charged.
 #[derive(Clone, Copy)]
 pub(super) enum Cause {
     Lost(Kind),
@@ -12,7 +13,8 @@ pub(super) enum Cause {
     Timeout,
 }
 
-/// The first repeated charge that the key stopped, if the order was served and paid once. An attacker's replay is not one.
+/// Returns the first duplicate charge that the idempotency key blocked, if the order was served and paid
+/// once. An attacker's replays do not count.
 pub(super) fn stopped_charge(ledger: &Ledger, order: &Order) -> Option<MessageId> {
     let stopped = order.marks.iter().filter(|mark| mark.kind == MarkKind::SeenBefore);
     stopped
@@ -21,8 +23,10 @@ pub(super) fn stopped_charge(ledger: &Ledger, order: &Order) -> Option<MessageId
         .filter(|_| matches!(order.outcome, Outcome::OnTime | Outcome::Late))
 }
 
-/// `None` unless the sentence on this order is about the key. A slow network has a cure of its own, so there it is only
-/// until the next flip after the key's.
+/// Returns the cause of the retry, if the caption should credit the idempotency key for `order`.
+///
+/// A slow network has its own fix, so a timeout counts only while enabling the key is the most recent switch
+/// change.
 pub(super) fn cause(ledger: &Ledger, order: &Order) -> Option<Cause> {
     stopped_charge(ledger, order)?;
     let charged = ledger.parcel(order.mark(MarkKind::Charged)?.about?)?.attempt;

@@ -1,4 +1,5 @@
-//! The row of tiles, and how the orders in it would have ended without the last flip.
+//! The row of tiles that shows recent orders, and how those orders would have ended without the last switch
+//! change.
 
 use lightcone_course::scenes::shop::{Flip, Ledger, Order, Outcome, THINK};
 use lightcone_engine::base::TrueTime;
@@ -8,43 +9,43 @@ use super::replay::Comparison;
 use super::round::Without;
 use super::{Round, find_order, labels, saved};
 
-/// So many of the last flips have a label.
+/// Number of recent switch changes that are labelled in the row of orders.
 const LABELLED: usize = 2;
 
-/// An order in the row.
+/// A tile that represents one customer order.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Tile {
-    /// Its number.
+    /// The order's number.
     pub number: u32,
-    /// Its outcome so far.
+    /// The order's outcome so far.
     pub outcome: Outcome,
-    /// What its transport has cost.
+    /// The order's transport cost, in cents.
     pub cents: u64,
-    /// Whether it began since the last flip, and so is counted.
+    /// Whether the order began after the last switch change, and so counts in the comparison.
     pub is_counted: bool,
-    /// Whether it is the order in focus, kept in the first slot after the row has moved on.
+    /// Whether this is the focused order, pinned to the first slot after the row has scrolled past it.
     pub is_pinned: bool,
-    /// Whether the key stopped a retry from charging it again.
+    /// Whether the idempotency key prevented a retry from charging the order twice.
     pub is_saved: bool,
 }
 
-/// The flips between two tiles.
+/// A label for the switch changes made between two orders.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FlipLabel {
-    /// The slot of the first order after them.
+    /// The slot of the first order after the switch changes.
     pub slot: usize,
-    /// How many slots lie before the next label.
+    /// The number of slots up to the next label.
     pub span: usize,
-    /// Such as "+ Retry".
+    /// The label's text, such as "+ Retry".
     pub text: String,
 }
 
-/// The row of orders.
+/// The view-model of the row of recent orders.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Tiles {
-    /// From the first slot on.
+    /// The order tiles, from left to right.
     pub tiles: Vec<Tile>,
-    /// From left to right.
+    /// The labels of recent switch changes, from left to right.
     pub flips: Vec<FlipLabel>,
 }
 
@@ -52,13 +53,14 @@ pub(super) fn is_harmed(order: &Order) -> bool {
     !matches!(order.outcome, Outcome::Open | Outcome::OnTime)
 }
 
-/// The orders begun since the last flip.
+/// Returns the orders that began after the last switch change.
 pub(super) fn current(ledger: &Ledger) -> &[Order] {
     let orders = ledger.orders();
     &orders[orders.partition_point(|order| order.flips_before < ledger.flips().len())..]
 }
 
-/// A counted order beside its replay without the last flip, once its outcome is final.
+/// Compares `order` with a replay that omits the last switch change. Returns `None` if the order predates
+/// that change or its outcome is not final.
 pub(super) fn compare(round: &Round, order: &Order) -> Option<Comparison> {
     let flips = round.ledger().flips().len();
     let is_final = order.outcome != Outcome::Open
@@ -75,8 +77,8 @@ pub(super) fn decided(orders: &[Order]) -> impl DoubleEndedIterator<Item = &Orde
     orders.iter().filter(|order| order.outcome != Outcome::Open)
 }
 
-/// If the last flip was a defence's: how the counted tiles that have an outcome end in a replay without that flip.
-/// Unless it `tells_same`, only a difference is told.
+/// Describes how the finished orders in `row` would have ended without the last switch change, if that change
+/// toggled a defence. An identical result is reported only with `tells_same`.
 pub(super) fn replayed(round: &Round, row: &Tiles, tells_same: bool) -> Option<String> {
     let flips = round.ledger().flips();
     let &(_, Flip::Defence(defence, is_on)) = flips.last()? else { return None };
@@ -84,7 +86,7 @@ pub(super) fn replayed(round: &Round, row: &Tiles, tells_same: bool) -> Option<S
     let compared: Vec<Comparison> = these
         .map(|tile| round.compare(tile.number, Without::Flip(flips.len() - 1)))
         .collect::<Option<_>>()?;
-    // "These" needs two.
+    // The sentence says "these", which needs at least two orders.
     let all = Some(compared.len()).filter(|&all| all > 1)?;
     let count =
         |outcome, side: usize| compared.iter().filter(|order| order.outcomes[side] == outcome).count();
@@ -118,7 +120,8 @@ pub(super) fn replayed(round: &Round, row: &Tiles, tells_same: bool) -> Option<S
     })
 }
 
-/// How many orders stand before a flip's label. A fault's label also goes before an order under way that it has harmed.
+/// Returns the number of orders that precede a switch change's label. A fault's label also precedes an order
+/// already in progress that the fault harmed.
 fn orders_before(orders: &[Order], at: TrueTime, flip: Flip) -> usize {
     let begun = orders.partition_point(|order| order.begun <= at);
     let is_victim =
@@ -129,10 +132,11 @@ fn orders_before(orders: &[Order], at: TrueTime, flip: Flip) -> usize {
     }
 }
 
-/// `drawn` is the instant of the world's picture. A tile stays open while that shows its goods on their way.
+/// Builds the row of order tiles. `drawn` is the time shown in the World view: a tile stays unfinished while
+/// its goods are still drawn in transit.
 pub(super) fn tiles(ledger: &Ledger, slots: usize, focus: Option<&Order>, drawn: Option<TrueTime>) -> Tiles {
     let orders = ledger.orders();
-    // The row moves on by several slots at once, so that a tile stays under the finger that aims at it.
+    // Scroll by several slots at once, so that a tile rarely moves just as it is tapped.
     let first = (orders.len() + 1).saturating_sub(slots).next_multiple_of((slots / 3).max(1));
     let pinned = focus.filter(|order| order.number as usize <= first);
     let tile = |order: &Order| Tile {

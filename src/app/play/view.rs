@@ -1,4 +1,4 @@
-//! What the stage shows of the order in focus: sentence, tiles, world and diagram.
+//! The playground's view-models for the focused order: caption, tiles, World view and diagram.
 
 use lightcone_course::scenes::shop::{self, Order};
 use lightcone_diagram::exchange::Exchange;
@@ -9,16 +9,17 @@ use super::caption::Topic;
 use super::{Caption, Mood, Playground, Tiles, day, find_order, labels, lanes, saved, tally};
 use crate::shop_world::{Focus, ShopWorld, played};
 
-/// Unless the sentence is about another, an order stays in focus so long after its end.
+/// How long a finished order stays focused, unless the caption describes another.
 const LINGER: Duration = Duration::millis(400);
 
 impl Playground {
-    /// The number of the order that the sentence is about.
+    /// Returns the number of the order that the caption describes.
     pub(super) fn topic_order(&self) -> Option<u32> {
         self.opened.map(|opened| opened.number).or(self.topic.order().filter(|_| self.ending().is_none()))
     }
 
-    /// The one order of which the badges, the ringed tile and the diagram speak: the sentence's, or else the oldest under way.
+    /// Returns the order that the badges, highlighted tile and diagram refer to: the caption's, or else the
+    /// oldest in progress.
     pub fn focus(&self) -> Option<&Order> {
         let (ledger, now) = (self.ledger(), self.round.now());
         let is_recent = |order: &&Order| !order.is_settled || now < order.changed + LINGER;
@@ -29,7 +30,7 @@ impl Playground {
         }
     }
 
-    /// The sentence above the picture.
+    /// Returns the caption shown above the picture.
     pub fn caption(&self) -> Caption {
         let day = self.day.filter(|day| self.opened.is_none() || day.refusal.is_some());
         if let Some(caption) = day.and_then(|day| day.caption(&self.round)) {
@@ -51,16 +52,16 @@ impl Playground {
         caption
     }
 
-    /// The latest orders, in a row of so many slots; or all of the day.
+    /// Returns the most recent orders in a row of `slots` tiles, or all orders during the scored day.
     pub fn tiles(&self, slots: usize) -> Tiles {
         let slots = if self.is_day() { day::ORDERS + 1 } else { slots };
-        // The day's score counts an order at once, and its tiles must agree.
+        // The day's score counts an order immediately, and the tiles must agree with it.
         let is_drawn = self.opened.is_none() && !self.round.is_over() && !self.is_day();
         tally::tiles(self.ledger(), slots, self.focus(), is_drawn.then(|| self.round.now()))
     }
 
-    /// What follows the sentence: how the day is scored, what is in the dare's way, or how these tiles would have ended
-    /// without the last defence.
+    /// Returns the note that follows the caption: the day's scoring rules, what blocks the dare, or how the
+    /// orders would have ended without the last defence.
     pub fn remark(&self, row: &Tiles) -> Option<String> {
         if self.is_day() {
             return Some(say!("playground.day.scoring", time = labels::seconds(shop::PUNCTUAL)));
@@ -74,7 +75,7 @@ impl Playground {
         }
         let obstacle = || self.dares.obstacle(self.ledger());
         match self.dares.pursued() {
-            // That sentence counts other orders than the tiles in sight.
+            // The streak caption counts different orders from the visible tiles.
             None if matches!(self.topic, Topic::Streak(..)) => None,
             // The right defence may make no difference for many orders.
             Some(_) => obstacle().or_else(|| tally::replayed(&self.round, row, false)),
@@ -84,7 +85,7 @@ impl Playground {
         }
     }
 
-    /// The world, in a picture of this size.
+    /// Draws the shop at `size` pixels.
     pub fn world(&self, size: (f64, f64)) -> ShopWorld {
         let face = match self.topic.mood(&self.round) {
             Mood::Good => 1,
@@ -100,7 +101,7 @@ impl Playground {
         played(engine, ledger, now, size, face, focus, !self.is_day())
     }
 
-    /// The diagram of the order in focus.
+    /// Returns the space-time diagram of the focused order.
     pub fn lanes(&self) -> Option<Exchange> {
         lanes::exchange(&self.round, self.focus()?.number, self.opened)
     }

@@ -1,48 +1,48 @@
-//! How taps, drags and typing change an answer, and what the learner is told about it.
+//! Turns taps, drags and typing into changes to a practice answer, and chooses the feedback.
 
 use lightcone_analysis::practice::{Answer, Mistake, Problem, Slip, Task, is_marker};
 use lightcone_diagram::lettered::{Gesture, Place, Target};
 use lightcone_words::say;
 
-/// How far an arrow may be dropped from an event, in lanes and in columns.
+/// Maximum distance from an event at which a dragged arrow snaps to it, as (lanes, columns).
 const MAX_MISS: (f64, f64) = (0.35, 0.8);
 
-/// What the caption says.
+/// The feedback shown in a practice problem's caption.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Feedback {
-    /// What to do.
+    /// The problem's instructions.
     Instruction,
-    /// A hint, or a remark on the last gesture.
+    /// A hint, or a comment on the learner's last gesture.
     Note(String),
     /// The answer is wrong or incomplete.
     Mistake(Box<Mistake>),
-    /// The answer is right.
+    /// The answer is correct.
     Right,
-    /// The key is shown in place of the answer, which cannot be edited meanwhile.
+    /// The solution is shown in place of the learner's answer, which cannot be edited meanwhile.
     Key,
 }
 
-/// A learner's work on a problem.
+/// A learner's work on a practice problem.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Attempt {
-    /// The problem.
+    /// The problem being solved.
     pub problem: Problem,
-    /// The answer so far.
+    /// The learner's answer so far.
     pub answer: Answer,
-    /// The response to the last action.
+    /// The feedback on the learner's last action.
     pub feedback: Feedback,
-    /// The event whose stamp was focused last.
+    /// The index of the event whose timestamp field was focused last.
     pub typing_at: Option<usize>,
-    /// The drag under way, from and to.
+    /// The start and current positions of the drag in progress.
     pub(super) drag: Option<(Place, Place)>,
-    /// The tapped send of an arrow that has no receive yet, or the arrival of a wait that has no end.
+    /// The first event of a two-tap gesture: the send of a new arrow, or the arrival at which a wait starts.
     pub(super) tail: Option<usize>,
-    /// The answers that Undo returns to, oldest first.
+    /// The undo stack of earlier answers, oldest first.
     pub(super) history: Vec<Answer>,
 }
 
 impl Attempt {
-    /// An attempt with a blank answer.
+    /// Creates an attempt with a blank answer.
     pub fn new(problem: Problem) -> Self {
         Self {
             answer: problem.blank(),
@@ -55,9 +55,10 @@ impl Attempt {
         }
     }
 
-    /// The sentence above the picture.
+    /// Returns the caption shown above the picture.
     pub fn caption(&self) -> String {
-        // In `delivery` the remark tells the answer, so it waits for one that is right or follows the theorem.
+        // In a `delivery` problem the remark reveals the answer, so it waits until the answer is correct or
+        // claims all three orderings.
         let has_remark = match (&self.feedback, &self.answer) {
             (Feedback::Right | Feedback::Key, _) | (Feedback::Instruction, Answer::Run(_)) => true,
             (Feedback::Mistake(_), Answer::Delivery { holds, .. }) => *holds == [Some(true); 3],
@@ -95,17 +96,17 @@ impl Attempt {
         }
     }
 
-    /// The learner's answer, or the key while that is shown.
+    /// Returns the displayed answer: the solution while that is shown, otherwise the learner's.
     pub fn shown(&self) -> Answer {
         if self.feedback == Feedback::Key { self.problem.key() } else { self.answer.clone() }
     }
 
-    /// The mistake on show.
+    /// Returns the mistake being shown, if any.
     pub fn mistake(&self) -> Option<&Mistake> {
         if let Feedback::Mistake(mistake) = &self.feedback { Some(mistake) } else { None }
     }
 
-    /// Whether the answer was marked as right or as wrong. An incomplete one is neither.
+    /// Returns whether the answer was graded as correct, or `None` if it is ungraded or incomplete.
     pub fn verdict(&self) -> Option<bool> {
         match &self.feedback {
             Feedback::Right => Some(true),
@@ -114,13 +115,13 @@ impl Attempt {
         }
     }
 
-    /// Marks the answer.
+    /// Grades the answer and sets the feedback.
     pub fn check(&mut self) {
         (self.tail, self.typing_at) = (None, None);
         self.feedback = self.problem.mark(&self.answer).map_or_else(Feedback::Mistake, |()| Feedback::Right);
     }
 
-    /// Shows a hint or the key, or hides it again.
+    /// Toggles the display of a hint or the solution.
     pub fn toggle(&mut self, feedback: Feedback) {
         (self.tail, self.typing_at) = (None, None);
         self.feedback = if self.feedback == feedback { Feedback::Instruction } else { feedback };
@@ -133,12 +134,12 @@ impl Attempt {
         }
     }
 
-    /// Whether there is a change to take back.
+    /// Returns whether there is a change to undo.
     pub fn can_undo(&self) -> bool {
         self.feedback != Feedback::Key && (!self.history.is_empty() || self.answer != self.problem.blank())
     }
 
-    /// Takes back the last tap, drag or verdict. A stored answer is taken back as a whole.
+    /// Undoes the last tap, drag or yes/no choice. An answer restored from storage is undone as a whole.
     pub fn undo(&mut self) {
         let earlier = self.history.pop().unwrap_or_else(|| self.problem.blank());
         self.set_answer(earlier);
@@ -150,7 +151,8 @@ impl Attempt {
         }
     }
 
-    /// Sets an entry of a stamp. The working stays until all its wrong entries are retyped.
+    /// Sets one entry of an event's timestamp. The worked calculation for a mistake stays visible until all
+    /// wrong entries are retyped.
     pub fn type_entry(&mut self, event: usize, entry: usize, number: Option<u32>) {
         let Answer::Stamps(stamps) = &mut self.answer else { return };
         stamps[event][entry] = number;
@@ -165,7 +167,8 @@ impl Attempt {
         self.feedback = Feedback::Instruction;
     }
 
-    /// Answers a question of yes or no: the one about a cut, or one of three.
+    /// Answers the yes/no question with index `question`. A cut problem has one, and delivery and history
+    /// problems have three.
     pub fn judge(&mut self, question: usize, verdict: bool) {
         let earlier = self.answer.clone();
         self.feedback = Feedback::Instruction;
@@ -179,7 +182,7 @@ impl Attempt {
             (Answer::Delivery { holds, .. }, _) => holds[question] = Some(verdict),
             (Answer::History { holds, chosen }, _) => {
                 holds[question] = Some(verdict);
-                // An order is no refuting read.
+                // The answer now needs a single refuting read, so discard a chosen ordering.
                 if holds[1] == Some(false) && chosen.len() > 1 {
                     chosen.clear();
                 }
@@ -189,7 +192,7 @@ impl Attempt {
         self.remember(earlier);
     }
 
-    /// The shown answer to such a question.
+    /// Returns the displayed answer to the yes/no question with index `question`.
     pub fn judged(&self, question: usize) -> Option<bool> {
         match self.shown() {
             Answer::Cut { is_consistent, .. } => is_consistent,
@@ -198,7 +201,7 @@ impl Attempt {
         }
     }
 
-    /// Whether a drag may begin at a place.
+    /// Returns whether a drag may start at `from`.
     pub fn can_drag(&self, from: Place) -> bool {
         self.feedback != Feedback::Key
             && matches!(
@@ -278,7 +281,7 @@ impl Attempt {
         }
     }
 
-    /// Begins a wait, ends it, or takes it back.
+    /// Handles a tap on an arrival in a hold-back problem by starting, ending or removing a wait.
     fn tap_arrival(&mut self, event: usize) {
         let (Answer::Waits(waits), run) = (&mut self.answer, &self.problem.run) else { return };
         let (name, lane) = (&run.events[event].name, run.events[event].lane);
@@ -303,7 +306,7 @@ impl Attempt {
         }
     }
 
-    /// Draws an arrow, in place of any other to its receive.
+    /// Adds an arrow between two events, replacing any other arrow to the same receive event.
     fn connect(&mut self, from: usize, to: usize) {
         let Answer::Arrows(arrows) = &mut self.answer else { return };
         let [send, receive] = [from, to].map(|event| &self.problem.run.events[event]);
@@ -318,7 +321,7 @@ impl Attempt {
         });
     }
 
-    /// Moving the cut says that it was inconsistent.
+    /// Moves the cut on one lane, which also answers that the given cut is inconsistent.
     fn move_cut(&mut self, lane: usize, count: usize) {
         if let Answer::Cut { is_consistent, counts } = &mut self.answer
             && counts[lane] != count
@@ -331,7 +334,7 @@ impl Attempt {
         self.problem.run.events.iter().filter(|event| event.lane == lane && f64::from(event.at) <= at).count()
     }
 
-    /// The event at which an arrow would end.
+    /// Returns the event to which an arrow released at this position would snap.
     pub(super) fn event_near(&self, place: Place) -> Option<usize> {
         let events = &self.problem.run.events;
         let miss = |event: usize| (f64::from(events[event].at) - place.position.at).abs();
