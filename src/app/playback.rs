@@ -82,7 +82,7 @@ mod tests {
     }
 
     #[test]
-    fn a_fitting_speed_takes_between_half_a_minute_and_five_quarters_of_one() {
+    fn fitting_speed_plays_a_run_in_30_to_75_seconds() {
         for length in 1..=200 {
             let seconds = Duration::secs(length).0 / Speed::fitting(Duration::secs(length)).0.0;
             assert!((30..=75).contains(&seconds), "{length} s: {seconds} s");
