@@ -1,8 +1,9 @@
-//! Settings that have happened somewhere, set in one go and taken back in one go.
+//! Applies and undoes presets, which are groups of settings that reproduce real incidents.
 //!
-//! A preset belongs to the run's settings, as on the command line. Where settings act from now on, it is a row of acts on
-//! the tape, whose form tells where the row begins: so it is taken back and done again as one step, in a session that was
-//! kept or came as a link as well. Must not know which presets there are.
+//! A preset normally becomes part of the run's settings, as on the command line. When changes apply from the
+//! current time onwards, it becomes a sequence of acts on the tape instead. That sequence has a recognisable
+//! shape, so it is undone and redone as one step, even in a restored or linked session. Must not depend on
+//! specific presets.
 
 use lightcone_engine::base::TrueTime;
 use lightcone_engine::sim::{Act, Action, BadSetting, Position, Settings};
@@ -14,7 +15,7 @@ use crate::session::Session;
 use crate::titles;
 
 impl Model {
-    /// Sets what a preset stands for, and says what that is.
+    /// Applies a preset's settings and describes them in the status.
     pub(crate) fn preset(&mut self, title: &str, preset: &Settings) {
         let says = match self.settings_in_words(preset) {
             Ok(words) => format!("{title}. {words}"),
@@ -28,7 +29,7 @@ impl Model {
         self.session.note_preset(before);
     }
 
-    /// A preset in the middle of a run: a row of acts, of which a hand must be able to do every one.
+    /// Applies a preset in the middle of a run as a sequence of acts, all of which must be valid.
     fn preset_by_hand(&mut self, preset: &Settings, says: String) {
         let shown = self.shown_now();
         self.pace = crate::Pace::Still;
@@ -43,7 +44,7 @@ impl Model {
         }
     }
 
-    /// What settings set, in a sentence for the assumptions and one for the dials.
+    /// Describes `settings`, with one sentence for the assumptions and one for the dials.
     fn settings_in_words(&self, settings: &Settings) -> Result<String, String> {
         let mut names = Vec::new();
         for id in settings.assume.keys() {
@@ -56,22 +57,22 @@ impl Model {
         Ok(say!("presets.you-no-longer-assume", names = names.join(", "), dials = dials.join(", ")))
     }
 
-    /// The dials that settings turn, each with its value and unit.
+    /// Returns the title of each dial in `settings`, and its value formatted with its unit.
     ///
     /// # Errors
-    /// When there is no such dial, or it does not go so far: one sentence with the way out.
+    /// Returns a message with a suggested fix if a dial is unknown or its value is out of range.
     pub fn dials_in_words(&self, settings: &Settings) -> Result<Vec<(&'static str, String)>, String> {
         let in_words = |(name, value): (&String, &i64)| {
             let (owner, dial) = self.session.spec().find_dial(name)?;
             dial.parse(owner, &value.to_string())?;
             Ok((titles::dial(owner, dial), titles::dial_value(owner, dial, *value)))
         };
-        // What is only shut off is of less interest than what is let in.
+        // List dials set to zero last, since disabled effects matter less than enabled ones.
         let (off, on): (Vec<_>, Vec<_>) = settings.dials.iter().partition(|(_, value)| **value == 0);
         on.into_iter().chain(off).map(in_words).collect::<Result<_, BadSetting>>().map_err(|bad| bad.0)
     }
 
-    /// Whether settings are in force already.
+    /// Returns whether `settings` are already in effect.
     pub fn is_set(&self, settings: &Settings) -> bool {
         let fault = |id: &str| self.engine().fault(id);
         let holds = |(id, held): (&String, &bool)| fault(id).is_some_and(|(is_held, _)| is_held == *held);
@@ -84,12 +85,13 @@ impl Model {
         settings.assume.iter().all(holds) && settings.dials.iter().all(stands)
     }
 
-    /// Lets time pass until the instant that is shown, so that what a hand does next is done there.
+    /// Advances the simulation to the displayed time `shown`, so that the next manual act happens at that
+    /// time.
     pub(crate) fn wait(&mut self, shown: TrueTime) -> Result<(), String> {
         if shown > self.engine().now() { self.act(&Act::Wait(shown)) } else { Ok(()) }
     }
 
-    /// Takes away the preset that stands at the start.
+    /// Undoes the preset that was applied to the run's initial settings.
     pub(crate) fn take_preset_back(&mut self) {
         if let Some(before) = self.session.take_settings_before_preset() {
             self.anew(before, say!("presets.the-settings-are-as").to_owned());
@@ -97,8 +99,10 @@ impl Model {
     }
 }
 
-/// The acts that set all this: the assumptions as they are, which marks the beginning of the row, the dials, and the
-/// assumptions broken. So no packet meets the fault before its dials are turned.
+/// Returns the acts that apply `settings` in the middle of a run.
+///
+/// They restate the current assumptions to mark the start of the sequence, then set the dials, and finally
+/// break the assumptions. No packet therefore meets a fault before its dials are set.
 fn acts(settings: &Settings, is_held: impl Fn(&str) -> bool) -> Vec<Act> {
     let assume = |fault: &String, held| Act::Assume { fault: fault.clone(), held };
     let first = settings.assume.keys().map(|fault| assume(fault, is_held(fault)));
@@ -110,7 +114,7 @@ fn acts(settings: &Settings, is_held: impl Fn(&str) -> bool) -> Vec<Act> {
     first.chain(turns).chain(last).collect()
 }
 
-/// How many acts at the end of these belong to one preset; 0 if the last is none of a preset's.
+/// Returns how many trailing `actions` form one preset, or 0 if they do not end with a preset.
 fn length_at_end(actions: &[Action]) -> usize {
     let Some(last) = actions.last() else { return 0 };
     let here = actions.iter().rev().take_while(|action| action.after_turn == last.after_turn);
@@ -134,7 +138,7 @@ fn length_at_end(actions: &[Action]) -> usize {
     }
 }
 
-/// How many acts at the beginning of these belong to one preset; 0 if the first is none of a preset's.
+/// Returns how many leading `actions` form one preset, or 0 if they do not start with a preset.
 fn length_at_start(actions: &[Action]) -> usize {
     let Some(first) = actions.first() else { return 0 };
     let here = actions.iter().take_while(|action| action.after_turn == first.after_turn).count();
@@ -151,14 +155,15 @@ fn is_break(act: &Act) -> bool {
 }
 
 impl Session {
-    /// How many of the tape's next actions are one step: a preset's or a single one, with the time before it.
+    /// Returns how many of the tape's next actions make up one step forward: a preset or a single act, plus
+    /// any wait before it.
     pub(crate) fn together_ahead(&self) -> usize {
         let ahead = self.engine().tape().actions().get(self.position().actions..).unwrap_or_default();
         let waits = usize::from(ahead.first().is_some_and(is_wait));
         waits + length_at_start(&ahead[waits..]).max(1)
     }
 
-    /// How many of the last actions are one step.
+    /// Returns how many of the most recent actions are undone by one step back.
     pub(crate) fn together_behind(&self) -> usize {
         let behind = self.engine().tape().actions().get(..self.position().actions).unwrap_or_default();
         let last = length_at_end(behind).max(1);
@@ -288,7 +293,7 @@ mod tests {
         assert!(model.is_set(&presets::find("microbursts").expect("a preset").settings()));
         model.update(Msg::StepBack);
         assert_eq!(screen::assumptions(&model), was);
-        // What a hand sets, it takes back act by act.
+        // Manual changes are undone one act at a time.
         model.update(Msg::StepBack);
         let reliable = screen::assumptions(&model).remove(0);
         assert_eq!((reliable.id, reliable.is_held), ("reliable", false));

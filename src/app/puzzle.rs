@@ -1,7 +1,9 @@
-//! One game on a [`Board`]: the healthy run, the player's moves, hints, the harm, and the rounds with their cures.
+//! A game on a [`Board`]: the fault-free demonstration, the player's moves, hints, the failure, and the later
+//! rounds about fixes.
 //!
-//! It needs no puzzle: a bare board has moves, stamps and cones, and hints where the search accepts its program. The page
-//! drives it by [`Game::update`], and by [`Game::tick`] and [`Game::search`] while those have work.
+//! A game does not need a puzzle. A bare board still has moves, timestamps and causal cones, and hints if the
+//! solver supports its program. The page calls [`Game::update`] for input, and [`Game::tick`] and
+//! [`Game::search`] while they have work to do.
 
 mod address;
 mod bands;
@@ -50,24 +52,24 @@ use self::played::Played;
 pub use self::rules::Light;
 use self::searches::Searches;
 
-/// How many messages [`GameMsg::DeliverRest`] delivers at most, since they may never end.
+/// Maximum number of messages that [`GameMsg::DeliverRest`] delivers, since a program may send forever.
 const MAX_REST: usize = 40;
 
-/// A game.
+/// A game in which the player steps through a run move by move, usually to make its program fail.
 pub struct Game {
     spec: Option<Arc<PuzzleSpec>>,
     played: Played,
     phase: Phase,
-    /// The moves that are still to play by themselves.
+    /// The queue of moves to play automatically.
     script: VecDeque<Move>,
-    /// The cure whose program is on the board, and the game that broke the given one.
+    /// The index of the fix currently on the board, and the game that broke the original program.
     cure: Option<(usize, Board)>,
-    /// Whether each move of that game could be made on the cure, in its turn.
+    /// Whether every move of the winning game could be replayed in order on the fixed program.
     order_fits: bool,
-    /// If so, the column of its last move.
+    /// The column of the last replayed move, if the whole winning game could be replayed on the fix.
     order_end: Option<usize>,
     searches: Searches,
-    /// In [`Phase::Continuation`], where that began.
+    /// The point at which [`Phase::Continuation`] began, while in that phase.
     continued: Option<Continued>,
     hints: Hints,
     duel: Duel,
@@ -75,31 +77,33 @@ pub struct Game {
     tool: Verb,
     selected: Option<usize>,
     stamps: Stamps,
-    /// The page of each full inbox, by lane.
+    /// The page shown of each overflowing inbox, by lane.
     pages: BTreeMap<usize, usize>,
     /// Whether the last move has just been made.
     is_fresh: bool,
-    /// Whether motion is reduced.
+    /// Whether reduced motion is enabled.
     is_calm: bool,
-    /// Whether free play goes on beyond its goal.
+    /// Whether free play continues after its goal has been reached.
     plays_on: bool,
 }
 
-/// Who makes the moves.
+/// The phase of a game, which determines who makes the moves.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Phase {
-    /// The healthy run plays, or has ended.
+    /// The fault-free demonstration run is playing or has ended.
     Healthy,
-    /// The player does.
+    /// The player makes the moves.
     Playing,
-    /// The winning order plays on a cure, or has ended. Round 3 has no other phase.
+    /// The winning moves are being replayed on a fixed program, or have been. This is the only phase of round
+    /// 3.
     Replay,
-    /// The run goes on without faults and beyond the budget, to a failure. That is no win.
+    /// The run continues automatically to a failure, without faults but beyond the move budget. This does not
+    /// count as a win.
     Continuation,
 }
 
 impl Game {
-    /// A game without rules or a goal, from a board's present position.
+    /// Creates a game without rules or a goal, starting from the current position of `board`.
     pub fn bare(board: &Board) -> Self {
         Self::with_cures(board, 0)
     }
@@ -128,19 +132,19 @@ impl Game {
         }
     }
 
-    /// A puzzle at its start. [`GameMsg::Watch`] opens it with its healthy run.
+    /// Creates a game at the start of a puzzle. Send [`GameMsg::Watch`] to play its fault-free run.
     pub fn new(spec: &Arc<PuzzleSpec>) -> Self {
         let mut game = Self::with_cures(&spec.board(None), spec.cures.len());
         game.duel.choice.resize(spec.slots.slots.len(), None);
         Self { spec: Some(Arc::clone(spec)), ..game }
     }
 
-    /// Has the runs that play by themselves show their end at once, for reduced motion.
+    /// Enables or disables reduced motion, which makes automatic runs jump to their end.
     pub fn set_calm(&mut self, is_calm: bool) {
         self.is_calm = is_calm;
     }
 
-    /// Applies a message. Returns the moves if it has broken the given program.
+    /// Handles a message. Returns the winning moves if the message has just broken the original program.
     pub fn update(&mut self, msg: GameMsg) -> Option<Vec<Move>> {
         self.is_fresh = false;
         self.duel.is_resumed &=
@@ -197,7 +201,7 @@ impl Game {
         None
     }
 
-    /// Makes the next move of a run that plays by itself.
+    /// Plays the next move of an automatic run.
     pub fn tick(&mut self) {
         if let Some(next) = self.script.pop_front() {
             self.play(next);
@@ -226,7 +230,7 @@ impl Game {
         }
     }
 
-    /// Advances a search by so many states. Returns whether it has a new result to show.
+    /// Advances the pending search by up to `states` states. Returns whether there is a new result to show.
     pub fn search(&mut self, states: usize) -> bool {
         if self.searches.is_searching_position() {
             return self.advance_hint(states);
@@ -287,44 +291,44 @@ impl Game {
         self.searches.solver(self.cure())
     }
 
-    /// The board as it is shown.
+    /// Returns the board in its displayed position.
     pub fn board(&self) -> &Board {
         self.played.board()
     }
 
-    /// The puzzle, unless the board is bare.
+    /// Returns the puzzle being played, or `None` in free play.
     pub fn spec(&self) -> Option<&Arc<PuzzleSpec>> {
         self.spec.as_ref()
     }
 
-    /// The rules and cards of the program on the board.
+    /// Returns the version of the program on the board, with its rules and cards.
     pub fn version(&self) -> Option<&Version> {
         let of_defence = self.defence.as_ref().map(|defence| &defence.version);
         of_defence.or(self.spec.as_ref().map(|spec| spec.version(self.cure())))
     }
 
-    /// Who makes the moves.
+    /// Returns the current phase of the game.
     pub fn phase(&self) -> Phase {
         self.phase
     }
 
-    /// The cure whose program is on the board.
+    /// Returns the index of the fix whose program is on the board, if any.
     pub fn cure(&self) -> Option<usize> {
         self.cure.as_ref().map(|(cure, _)| *cure)
     }
 
-    /// The game that has broken the given program, while it or a cure is on the board.
+    /// Returns the game that broke the original program, while that game or a fix is on the board.
     pub fn won(&self) -> Option<&Board> {
         let own = (self.phase == Phase::Playing && self.board().harm().is_some()).then(|| self.board());
         self.cure.as_ref().map(|(_, won)| won).or(self.defence.as_ref().map(|defence| &defence.won)).or(own)
     }
 
-    /// Whether [`Self::tick`] has a move to make.
+    /// Returns whether [`Self::tick`] has a move to play.
     pub fn is_running(&self) -> bool {
         !self.script.is_empty()
     }
 
-    /// Whether [`Self::search`] has work.
+    /// Returns whether [`Self::search`] has work to do.
     pub fn is_searching(&self) -> bool {
         self.searches.is_searching_position()
             || self.searches.cure_referee().is_some()
@@ -332,7 +336,7 @@ impl Game {
             || self.seeks_dead_end()
     }
 
-    /// Whether there is a move to take back.
+    /// Returns whether there is a move to undo.
     pub fn can_undo(&self) -> bool {
         self.phase != Phase::Healthy
             && !self.is_defending()
@@ -340,22 +344,23 @@ impl Game {
             && !self.board().columns().is_empty()
     }
 
-    /// Whether [`GameMsg::Watch`] has a run to play.
+    /// Returns whether [`GameMsg::Watch`] has a fault-free run to play.
     pub fn has_healthy_run(&self) -> bool {
         self.round() == Round::Break && self.spec.as_ref().is_some_and(|spec| !spec.healthy.is_empty())
     }
 
-    /// What the next tap does.
+    /// Returns the kind of move that the next tap makes.
     pub fn tool(&self) -> Verb {
         self.tool
     }
 
-    /// Whether a move of this kind is offered to the player.
+    /// Returns whether the player can currently make a move of this kind.
     pub fn can_use(&self, verb: Verb) -> bool {
         self.phase == Phase::Playing && self.board().offers().iter().any(|offer| offer.verb() == verb)
     }
 
-    /// The kinds of moves that are limited and allowed, each with how many are left. Rings count only while a timer is set.
+    /// Returns the remaining count of each kind of move that is allowed but limited. Timer moves are listed
+    /// only while a timer is set.
     pub fn budgets(&self) -> Vec<(Verb, u8)> {
         let (all, left) = (self.board().budget(), self.board().left());
         let has_timer = self.played.now().seats.iter().any(|seat| seat.taken_by.verb() == Verb::Ring);
@@ -366,17 +371,17 @@ impl Game {
             .collect()
     }
 
-    /// The stamps that are shown.
+    /// Returns which timestamps are shown.
     pub fn stamps(&self) -> Stamps {
         self.stamps
     }
 
-    /// The par, while the player has the given program.
+    /// Returns the fewest moves needed to win, while the player is attacking the original program.
     pub fn par(&self) -> Option<usize> {
         self.spec.as_ref()?.par.filter(|_| self.cure.is_none() && self.phase == Phase::Playing)
     }
 
-    /// The goal of the cure on the board, as HTML, if it has its own and that gives nothing away.
+    /// Returns the goal text for the fix on the board as HTML, if it has one that does not spoil the puzzle.
     pub fn goal(&self) -> Option<&str> {
         if self.is_defending() {
             return Some(say!("duel.defend"));
@@ -385,17 +390,17 @@ impl Game {
         (!goal.is_empty() && (self.phase == Phase::Playing || self.round() == Round::Patch)).then_some(goal)
     }
 
-    /// Whether this game of the given program has had a hint.
+    /// Returns whether a hint was used in this game against the original program.
     pub fn is_helped(&self) -> bool {
         self.hints.is_helped
     }
 
-    /// Counts a resumed game as one that has had a hint.
+    /// Marks a resumed game as having used a hint.
     pub fn set_helped(&mut self) {
         self.hints.is_helped = true;
     }
 
-    /// Whether the game on the board is won at par, without a hint.
+    /// Returns whether the current game was won in the fewest possible moves and without a hint.
     pub fn has_star(&self) -> bool {
         !self.hints.is_helped
             && self.won().zip(self.par()).is_some_and(|(won, par)| won.columns().len() <= par)

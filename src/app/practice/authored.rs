@@ -1,4 +1,7 @@
-//! A problem on an author's figure, and what of the figure it cannot show. Lines count from 1 in the figure; 0 is all of it.
+//! Builds a practice problem from an author's figure, and warns about parts of the figure that the problem
+//! cannot show.
+//!
+//! Line numbers are one-based within the figure, and 0 refers to the whole figure.
 
 use lightcone_analysis::lettered::{self, Message, Run};
 use lightcone_analysis::practice::{Kind, Problem, Property};
@@ -14,16 +17,17 @@ fn line(trace: &Trace, event: usize) -> usize {
     trace.line(EventId(event as u32)).unwrap_or(0) as usize
 }
 
-/// Whether the key depends on the order of delivery.
+/// Returns whether the problem's solution depends on the order of delivery.
 fn is_on_delivery(kind: Kind, ask: &str) -> bool {
     let asked = Property::ALL.into_iter().find(|it| kind == Kind::Construct && it.id() == ask.trim());
     matches!(asked.map_or(kind, Property::topic), Kind::Delivery | Kind::Broadcast)
 }
 
-/// The problem. In one on the order of delivery, an arrow ends where its message is delivered.
+/// Builds a problem from the figure `source`. In a problem about delivery order, each arrow ends where its
+/// message is delivered.
 ///
 /// # Errors
-/// The line, and why the figure gives no such problem.
+/// Returns a line number and the reason why the figure is unsuitable.
 pub fn problem(kind: Kind, source: &str, ask: &str) -> Result<Problem, (usize, String)> {
     match kind {
         _ if !kind.has_figure() && !ask.is_empty() => {
@@ -54,11 +58,12 @@ pub fn problem(kind: Kind, source: &str, ask: &str) -> Result<Problem, (usize, S
     })
 }
 
-/// A refusal that names a message by the letters of its ends, with that message's line and the author's name for it.
+/// Rewrites an error that names a message by its event letters to use the author's name for it. Also returns
+/// the message's line.
 fn as_written(run: &Run, trace: &Trace, why: String) -> (usize, String) {
     let arrow = |from: &str, to: &str| format!("{from}\u{a0}→\u{a0}{to}");
     let path = |message: &Message| arrow(&run.events[message.from].name, &run.events[message.to].name);
-    // `a → b` is also a part of `a → b2`.
+    // Take the longest match, since `a → b` is a substring of `a → b2`.
     let named = run.messages.iter().filter(|message| why.contains(&path(message)));
     let Some(message) = named.max_by_key(|message| path(message).len()) else { return (0, why) };
     let ends = [message.from, message.to];
@@ -72,7 +77,8 @@ fn as_written(run: &Run, trace: &Trace, why: String) -> (usize, String) {
     (line(trace, message.from), why.replace(&path(message), &name))
 }
 
-/// What the problem's picture leaves out or renames: of each sort the first line, and the way out.
+/// Returns warnings about what the problem's picture omits or renames. Each kind is reported once, with its
+/// first line and a suggested fix.
 pub fn omissions(kind: Kind, source: &str, ask: &str) -> Vec<(usize, String)> {
     let Some(Ok(document)) = kind.has_figure().then(|| Document::read(source)) else { return Vec::new() };
     let (run, trace) = (document.run(), &document.figure().trace);

@@ -1,25 +1,26 @@
-//! Partial credit: the parts of an answer that are right, with an error that follows from another counted once.
+//! Partial credit for practice answers, in which follow-on errors are not penalised again.
 //!
-//! A part that is worked out rightly from an earlier mistake is earned. A verdict or an omission that a mistake only implies is
-//! left out of the count, since it shows no work.
+//! A part that is derived correctly from an earlier mistake earns its credit. A verdict or omission that is
+//! merely implied by a mistake is excluded from the total, since it shows no work.
 
 use std::ops::Add;
 
 use lightcone_analysis::lettered::Run;
 use lightcone_analysis::practice::{Answer, Problem, Side, Task, is_sequential_order};
 
-/// What an answer earns. Only a right one earns all its parts.
+/// The partial credit for an answer. Only a fully correct answer earns all of its parts.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Credit {
-    /// The parts that are earned.
+    /// The number of parts earned.
     pub earned: usize,
-    /// The parts that count.
+    /// The total number of parts that are graded.
     pub parts: usize,
-    /// The errors that cost nothing, because they follow from another.
+    /// The number of errors that are not penalised because they follow from another error.
     pub follow_on: usize,
 }
 
-/// A part that is worked out rightly from a mistake, and one that a mistake implies.
+/// Credit for a part derived correctly from an earlier mistake (`CARRIED`), and for one merely implied by a
+/// mistake (`IMPLIED`).
 const CARRIED: Credit = Credit { earned: 1, parts: 1, follow_on: 1 };
 const IMPLIED: Credit = Credit { earned: 0, parts: 0, follow_on: 1 };
 
@@ -36,7 +37,7 @@ impl Add for Credit {
 }
 
 impl Credit {
-    /// The credit for an answer that fits a generated problem.
+    /// Computes the partial credit for `answer`, which must be well formed for the generated `problem`.
     pub fn of(problem: &Problem, answer: &Answer) -> Self {
         let is_right = problem.mark(answer).is_ok();
         match (&problem.task, answer, problem.key()) {
@@ -67,7 +68,7 @@ impl Credit {
                 } else if holds[0] == Some(false) && is_sequential_order(all, chosen) {
                     CARRIED
                 } else if holds[1] == key[1].map(|it| !it) && !chosen.is_empty() {
-                    // The wrong verdict asked for an order or a read that does not exist.
+                    // The wrong verdict required an ordering or a read that does not exist.
                     IMPLIED
                 } else {
                     part(false)
@@ -87,7 +88,7 @@ impl Credit {
         }
     }
 
-    /// Its share of the problem's point in hundredths, rounded down.
+    /// Returns the earned fraction of the problem's point in hundredths, rounded down.
     pub fn hundredths(self) -> usize {
         100 * self.earned / self.parts.max(1)
     }
@@ -97,7 +98,8 @@ fn part(is_earned: bool) -> Credit {
     Credit { earned: usize::from(is_earned), parts: 1, follow_on: 0 }
 }
 
-/// A part for each item of the key. An item that is missing, extra or chosen in place of another costs one.
+/// Grades a selection with one part per item of the solution `key`. Each missing, extra or substituted item
+/// costs one part.
 fn selection<T: PartialEq>(chosen: &[T], key: &[T]) -> Credit {
     let hits = key.iter().filter(|it| chosen.contains(it)).count();
     Credit {
@@ -107,7 +109,8 @@ fn selection<T: PartialEq>(chosen: &[T], key: &[T]) -> Credit {
     }
 }
 
-/// Verdicts of which each implies the next. Wrong ones that respect this are one mistake.
+/// Grades yes/no verdicts in which each property implies the next. Wrong verdicts that respect these
+/// implications count as one mistake.
 fn verdicts(given: &[Option<bool>], key: &[Option<bool>]) -> Credit {
     let earned = given.iter().zip(key).filter(|(given, key)| given == key).count();
     let is_coherent = given.is_sorted() && !given.contains(&None);
@@ -119,7 +122,7 @@ fn send_of(run: &Run, event: usize) -> Option<usize> {
     run.messages.iter().find(|message| message.to == event).map(|message| message.from)
 }
 
-/// An event's direct causes, which have lower indices.
+/// Returns the direct causes of `event`, which have lower indices.
 fn causes(run: &Run, event: usize) -> impl Iterator<Item = usize> {
     (0..event)
         .rfind(|&it| run.events[it].lane == run.events[event].lane)
@@ -127,7 +130,7 @@ fn causes(run: &Run, event: usize) -> impl Iterator<Item = usize> {
         .chain(send_of(run, event))
 }
 
-/// A part for each stamp.
+/// Grades the typed timestamps, with one part per event.
 fn stamps(run: &Run, typed: &[Vec<Option<u32>>], key: &[Vec<Option<u32>>]) -> Credit {
     let (mut credit, mut believed) = (Credit::default(), Vec::<Vec<u32>>::new());
     for (event, (cells, right)) in typed.iter().zip(key).enumerate() {
@@ -143,14 +146,15 @@ fn stamps(run: &Run, typed: &[Vec<Option<u32>>], key: &[Vec<Option<u32>>]) -> Cr
     credit
 }
 
-/// An overlooked path also hides the events that are joined to the pivot only through it.
+/// Grades a causal relation problem. Events connected to `pivot` only through an overlooked event count as
+/// follow-on errors.
 fn relation(problem: &Problem, side: Side, pivot: usize, chosen: &[usize], key: &[usize]) -> Credit {
     let (run, vectors) = (&problem.run, problem.vectors());
     let events = || 0..run.events.len();
     let is_overlooked = |it: usize| {
         chosen.contains(&it) != key.contains(&it) && chosen.contains(&it) == (side == Side::Concurrent)
     };
-    // Without this, tapping nothing or everything would be one or two mistakes.
+    // Without this check, selecting nothing or everything would count as only one or two mistakes.
     if chosen.is_empty()
         || events().any(|it| run.events[it].lane == run.events[pivot].lane && is_overlooked(it))
     {
@@ -173,7 +177,8 @@ fn is_at_most(one: &[u32], other: &[u32]) -> bool {
     one.iter().zip(other).all(|(one, other)| one <= other)
 }
 
-/// A message that waits for another held one shares the wrong end of that wait.
+/// Grades a hold-back problem. If a message waits for another held message, inheriting that one's wrong
+/// release point is a follow-on error.
 fn waits(problem: &Problem, chosen: &[(usize, usize)], key: &[(usize, usize)]) -> Credit {
     let vectors = problem.vectors();
     let carries = |arrival: usize| &vectors[send_of(&problem.run, arrival).unwrap_or(arrival)];
@@ -194,7 +199,8 @@ fn waits(problem: &Problem, chosen: &[(usize, usize)], key: &[(usize, usize)]) -
     }
 }
 
-/// The safe entries follow from the learner's winners if they are just those that all of these have.
+/// Grades the safe log entries. They earn full credit if they are exactly the entries shared by all servers
+/// that the learner chose as election `winners`.
 fn entries(logs: &[Vec<u32>], winners: &[usize], chosen: &[(usize, u32)], key: &[(usize, u32)]) -> Credit {
     let credit = selection(chosen, key);
     let is_shared =

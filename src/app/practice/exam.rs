@@ -1,11 +1,12 @@
-//! The mock exam: its address, a learner's stored answers, and their marks.
+//! The mock exam: its address, a learner's stored answers, and their grading.
 
 use lightcone_analysis::practice::{Kind, Problem, Size};
 use lightcone_words::say;
 
 use super::{Address, Attempt};
 
-/// The kinds of an address that names none. Addresses depend on this list, so it never changes.
+/// The problem kinds of an exam whose address lists none. Existing links depend on this list, so it must not
+/// change.
 const STANDARD: [Kind; 11] = [
     Kind::Lamport,
     Kind::Vector,
@@ -20,27 +21,28 @@ const STANDARD: [Kind; 11] = [
     Kind::Construct,
 ];
 
-/// The first word of a stored sitting, and the word for a problem without an answer.
+/// Tokens of a stored exam attempt: its status (`OPEN` or `MARKED`), and the placeholder for a missing
+/// answer.
 const OPEN: &str = "open";
 const MARKED: &str = "marked";
 const NO_ANSWER: &str = "?";
 
-/// One problem of each kind, all with the same size and seed.
+/// A mock exam with one problem of each listed kind, all generated with the same size and seed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Exam {
-    /// The seed.
+    /// The seed from which the problems are generated.
     pub seed: u64,
-    /// The size.
+    /// The size of the problems.
     pub size: Size,
-    /// The kinds, in the order of the problems.
+    /// The kind of each problem, in order.
     pub kinds: Vec<Kind>,
 }
 
 impl Exam {
-    /// Reads `SEED[/SIZE][/KIND,KIND…]`. The size may also come last.
+    /// Parses `SEED[/SIZE][/KIND,KIND…]`. The size may also come last.
     ///
     /// # Errors
-    /// The part that is wrong, and what to write instead.
+    /// Returns a message that names the invalid part and says what to write instead.
     pub fn parse(path: &str) -> Result<Self, String> {
         let mut parts = path.split('/').filter(|part| !part.is_empty());
         let part = parts.next().unwrap_or_default();
@@ -57,14 +59,14 @@ impl Exam {
         Ok(Self { seed, size: size.unwrap_or_default(), kinds })
     }
 
-    /// The part of the fragment behind `#practice/exam/`, in its shortest form.
+    /// Returns the part of the URL fragment after `#practice/exam/`, omitting defaults.
     pub fn path(&self) -> String {
         let size = (self.size != Size::default()).then(|| self.size.id().to_owned());
         let kinds = (self.kinds != STANDARD).then(|| ids(&self.kinds, ","));
         Vec::from_iter([Some(self.seed.to_string()), size, kinds].into_iter().flatten()).join("/")
     }
 
-    /// Its problems.
+    /// Returns the addresses of the exam's problems.
     pub fn addresses(&self) -> impl Iterator<Item = Address> {
         self.kinds.iter().map(|&kind| Address { kind, size: self.size, seed: self.seed })
     }
@@ -87,29 +89,30 @@ fn read_kinds(list: &str) -> Result<Vec<Kind>, String> {
     Ok(kinds)
 }
 
-/// How a problem of an exam was answered.
+/// The result for one problem of an exam.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Mark {
-    /// Right.
+    /// The answer is correct.
     Right,
-    /// With a mistake.
+    /// The answer has a mistake.
     Wrong,
-    /// In part, without a mistake so far.
+    /// The answer is incomplete, but has no mistake so far.
     Unfinished,
-    /// Not at all.
+    /// The problem was not answered.
     Blank,
 }
 
-/// A learner's answers to an exam, by the places of its problems.
+/// A learner's answers to an exam, indexed by problem.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Sitting {
-    /// Whether it is marked, after which no answer changes.
+    /// Whether the exam has been graded, after which answers cannot change.
     pub is_marked: bool,
     answers: Vec<String>,
 }
 
 impl Sitting {
-    /// Reads the stored form: `open` or `marked`, and a word for each problem. Any other text is a sitting without answers.
+    /// Parses the stored form: `open` or `marked`, then one token per problem. Malformed text yields no
+    /// answers.
     pub fn read(text: &str, exam: &Exam) -> Self {
         let mut words = text.split_whitespace();
         let is_marked = words.next() == Some(MARKED);
@@ -117,17 +120,17 @@ impl Sitting {
         Self { is_marked, answers }
     }
 
-    /// The stored form.
+    /// Serialises the exam's status and answers for storage.
     pub fn write(&self) -> String {
         [if self.is_marked { MARKED } else { OPEN }, &self.answers.join(" ")].join(" ")
     }
 
-    /// Whether a problem has an answer, whole or not.
+    /// Returns whether the problem with the given index has an answer, even an incomplete one.
     pub fn has_answer(&self, place: usize) -> bool {
         self.answers.get(place).is_some_and(|answer| answer != NO_ANSWER)
     }
 
-    /// Takes over an attempt's answer, unless the sitting is marked.
+    /// Stores the answer from `attempt`, unless the exam has been graded.
     pub fn keep(&mut self, place: usize, attempt: &Attempt) {
         if let Some(answer) = self.answers.get_mut(place).filter(|_| !self.is_marked) {
             let text = attempt.answer.to_text();
@@ -135,7 +138,8 @@ impl Sitting {
         }
     }
 
-    /// Fills its blanks from another browser's sitting, unless it is marked. It becomes marked if it then equals a marked one.
+    /// Fills in missing answers from another browser, unless this exam is already graded. It becomes graded
+    /// if `other` is graded and the answers then match.
     pub(crate) fn merge(&mut self, other: &Self) {
         if self.is_marked {
             return;
@@ -147,7 +151,7 @@ impl Sitting {
         self.is_marked = other.is_marked && self.answers == other.answers;
     }
 
-    /// The attempt at the problem of this place, as it was left.
+    /// Restores the learner's attempt at the problem with the given index.
     pub fn attempt(&self, place: usize, problem: &Problem) -> Attempt {
         let mut attempt = Attempt::new(problem.clone());
         if let Some(answer) = self.answers.get(place).and_then(|text| problem.read_answer(text)) {
@@ -156,7 +160,7 @@ impl Sitting {
         attempt
     }
 
-    /// Its mark, and the attempt with its first mistake on show.
+    /// Grades one problem. Returns the result, and the attempt with its first mistake highlighted.
     pub fn mark(&self, place: usize, problem: &Problem) -> (Mark, Attempt) {
         let mut attempt = self.attempt(place, problem);
         attempt.check();

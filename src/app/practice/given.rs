@@ -1,4 +1,4 @@
-//! Reads an author's Raft logs or history: a line for each server or process.
+//! Parses Raft logs and operation histories written by a lesson author, with one line per server or process.
 
 use std::collections::BTreeSet;
 
@@ -7,7 +7,7 @@ use lightcone_engine::base::Sort;
 use lightcone_formats::textbook;
 use lightcone_words::say;
 
-/// What the pictures have room for on a phone. A word is a register or a value.
+/// Size limits that let the pictures fit on a phone. `MAX_WORD` applies to register names and values.
 const MAX_ENTRIES: usize = 12;
 const MAX_TERM: u32 = 99;
 const MAX_OPERATIONS: usize = 12;
@@ -15,13 +15,13 @@ const MAX_PROCESSES: usize = 5;
 const MAX_NAME: usize = 8;
 const MAX_WORD: usize = 3;
 
-/// The least length of an operation in the picture, in its units of time.
+/// Minimum length of an operation's bar, in the picture's time units.
 const BAR: u32 = 3;
 
-/// The line, from 1, or 0 for all of them; and the reason.
+/// A parse error: the one-based line number (0 for the whole input) and a message.
 type Refusal = (usize, String);
 
-/// The lines that hold more than a comment or a table's rule.
+/// Returns the numbered lines of `source`, without comments, blank lines and table borders.
 fn lines(source: &str) -> impl Iterator<Item = (usize, &str)> {
     let bare = source.lines().map(|line| line.split('#').next().unwrap_or(line).trim());
     (1..).zip(bare).filter(|(_, line)| line.contains(char::is_alphanumeric))
@@ -44,7 +44,7 @@ fn add_name(names: &mut Vec<String>, name: &str) -> Result<(), String> {
     Ok(())
 }
 
-/// Reads lines such as `S1: 5 6 7`.
+/// Parses Raft logs from lines such as `S1: 5 6 7`.
 pub(super) fn logs(source: &str) -> Result<Problem, Refusal> {
     let (mut names, mut logs) = (Vec::new(), Vec::new());
     let size =
@@ -89,7 +89,7 @@ fn add_log(found: &str, names: &mut Vec<String>, logs: &mut Vec<Vec<u32>>) -> Re
     if !log.is_sorted() {
         return Err(say!("practice.given.falling", name));
     }
-    // A term has one leader, so its entries follow the same ones in every log.
+    // A term has only one leader, so its entries must follow the same prefix in every log.
     for (other, theirs) in names.iter().zip(logs.iter()) {
         let differs = |term: &&u32| {
             theirs.contains(term)
@@ -103,7 +103,7 @@ fn add_log(found: &str, names: &mut Vec<String>, logs: &mut Vec<Vec<u32>>) -> Re
     add_name(names, name)
 }
 
-/// Reads lines such as `P1: W(x)1 R(y)0`, or with times `P1: W(x)1 from 0 to 3`.
+/// Parses a history from lines such as `P1: W(x)1 R(y)0`, or `P1: W(x)1 from 0 to 3` with times.
 pub(super) fn history(source: &str) -> Result<Problem, Refusal> {
     let (mut names, mut numbers, mut all) = (Vec::new(), Vec::new(), Vec::new());
     let size = |line: usize| {
@@ -136,7 +136,7 @@ fn add_process(found: &str, names: &mut Vec<String>, all: &mut Vec<Operation>) -
         let found = rest;
         let read =
             textbook::operation(&mut rest).ok_or_else(|| say!("practice.given.no-operation", found))?;
-        // `H: W1(x)1 R2(x)1` has several processes.
+        // Reject a line that mixes processes, such as `H: W1(x)1 R2(x)1`.
         if *index.get_or_insert(read.index) != read.index {
             return Err(no_process());
         }
@@ -172,12 +172,13 @@ fn check_times(all: &[Operation], nth: usize) -> Result<(), String> {
     }
 }
 
-/// An operation's register and value.
+/// Returns an operation's register and value, as the author wrote them.
 fn words(operation: &Operation) -> (&str, &str) {
     operation.written.as_ref().map_or(("", ""), |it| (it.register.as_str(), it.value.as_str()))
 }
 
-/// The number of the write, from 1, whose value an operation has; 0 for the initial value.
+/// Returns the one-based number of the write that produced the value of operation `nth`, or 0 for the initial
+/// value.
 fn number_of_value(all: &[Operation], nth: usize) -> Result<u32, String> {
     let ((one, value), operation) = (words(&all[nth]), all[nth].name());
     if let Some((other, _)) =
@@ -197,7 +198,8 @@ fn number_of_value(all: &[Operation], nth: usize) -> Result<u32, String> {
         .ok_or_else(|| say!("practice.given.unwritten", operation))
 }
 
-/// Keeps the order of all instants, and gives each bar room for its text.
+/// Rescales operation times so that each bar has space for its text, preserving the order of all start and
+/// end times.
 fn rescaled(all: &[Operation]) -> Vec<Operation> {
     let (mut placed, mut now) = (all.to_vec(), 0);
     for instant in BTreeSet::from_iter(all.iter().flat_map(|it| [it.start, it.end])) {
@@ -215,7 +217,8 @@ fn rescaled(all: &[Operation]) -> Vec<Operation> {
     placed
 }
 
-/// Places operations without times as textbooks do: a read behind its write, unless the causes form a cycle.
+/// Assigns times to untimed operations as textbooks do, with each read after its write unless the
+/// dependencies form a cycle.
 fn in_columns(mut open: Vec<Operation>) -> Vec<Operation> {
     let feeds =
         |write: &Operation, read: &Operation| write.is_write && !read.is_write && write.value == read.value;

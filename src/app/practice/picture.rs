@@ -1,4 +1,4 @@
-//! The diagram of an attempt: the figure, the answer, and the place of a mistake.
+//! Draws a practice attempt: the problem's figure, the answer, and the location of a mistake.
 
 use lightcone_analysis::Causality;
 use lightcone_analysis::lettered::Run;
@@ -12,16 +12,18 @@ use lightcone_words::say;
 use super::attempt::event_at;
 use super::{Attempt, Feedback};
 
-/// The height of a lane on paper, in pixels. Stamps may need more.
+/// Height of a printed lane, in pixels. Timestamps may require more.
 const PAPER_LANE: f64 = 90.0;
 
-/// The least height of a lane whose messages to itself bend around its events, in pixels.
+/// Minimum height in pixels of a lane with messages to itself, which curve around its events.
 const LOOP_LANE: f64 = 120.0;
 
-/// The factors of width and height that are tried where a stamp hides an arrow. A sheet scales the picture to its width.
+/// Width and height factors to try when a timestamp hides an arrow. The printed sheet scales the picture back
+/// to its own width.
 const LARGER: [(f64, f64); 6] = [(1.0, 1.3), (1.15, 1.3), (1.15, 1.45), (1.3, 1.45), (1.3, 1.8), (1.45, 1.8)];
 
-/// Where time runs down: the height of a column without vectors and with them, and that of the margins, in pixels.
+/// Heights in pixels for the vertical layout: one time step without and with vector timestamps, and the
+/// margins.
 const COLUMN: [f64; 2] = [44.0, 84.0];
 const MARGINS: f64 = 136.0;
 
@@ -29,12 +31,12 @@ const CHOSEN: Tone = Tone::Stage(Colour::Green);
 pub(super) const WRONG: Tone = Tone::Lost;
 pub(super) const EVIDENCE: Tone = Tone::Past;
 
-/// A problem or its key for print. Time runs to the right.
+/// Draws a problem for printing, with its solution if `with_key`. Time runs left to right.
 pub fn paper(problem: &Problem, with_key: bool, width: f64) -> Drawing {
     printed(problem, if with_key { Feedback::Key } else { Feedback::Instruction }, true, width)
 }
 
-/// A problem for a sheet that has its own boxes for the stamps.
+/// Draws a problem for printing without timestamp boxes, for sheets that provide their own.
 pub fn paper_without_boxes(problem: &Problem, width: f64) -> Drawing {
     printed(problem, Feedback::Instruction, false, width)
 }
@@ -54,7 +56,7 @@ fn printed(problem: &Problem, feedback: Feedback, has_boxes: bool, width: f64) -
         let size = (wider * width, taller * lane * figure.lanes.len() as f64);
         figure.clone().lay_out(&Viewport { size, ..Viewport::default() })
     };
-    // On paper nobody can point at an arrow to follow it.
+    // On paper, the reader cannot hover over a partly hidden arrow to follow it.
     let (mut best, mut larger) = (lay_out((1.0, 1.0)), LARGER.into_iter());
     while hidden_arrows(&best) > 0
         && let Some(next) = larger.next().map(lay_out)
@@ -66,7 +68,7 @@ fn printed(problem: &Problem, feedback: Feedback, has_boxes: bool, width: f64) -
     best.draw()
 }
 
-/// How often an arrow passes under a stamp.
+/// Counts the places where an arrow passes under a timestamp.
 fn hidden_arrows(layout: &Layout) -> usize {
     let at = |end: End| if let End::Event(event) = end { layout.anchor(Target::Event(event)) } else { None };
     let hidden = |(from, to): (Point, Point)| {
@@ -80,7 +82,7 @@ fn hidden_arrows(layout: &Layout) -> usize {
 }
 
 impl Attempt {
-    /// What the picture shows.
+    /// Builds the diagram of the problem, the displayed answer and any grading marks.
     pub fn figure(&self) -> Lettered {
         let answer = self.shown();
         let run = if let Answer::Run(run) = &answer { run } else { &self.problem.run };
@@ -133,7 +135,8 @@ impl Attempt {
         figure
     }
 
-    /// The height at which the picture is whole, and each vector is clearly nearer to its own event than to the next.
+    /// Returns the minimum height at which the whole picture fits and each vector is clearly closest to its
+    /// own event.
     pub fn least_height(&self, width: f64) -> f64 {
         let layout = self.figure().lay_out(&Viewport::new(width, 0.0));
         let dots = &layout.figure.events;
@@ -147,7 +150,8 @@ impl Attempt {
         layout.size().1.max(if layout.is_vertical { roomy } else { loops }).ceil()
     }
 
-    /// A send always shows its vector. An arrival shows its process's where that explains a mistake.
+    /// Draws the waits of a hold-back problem. Sends always show their vectors, and arrivals show their
+    /// process's vector if it explains a mistake.
     fn show_waits(&self, figure: &mut Lettered, waits: &[(usize, usize)]) {
         let run = &self.problem.run;
         colour_by_send(figure, run);
@@ -203,13 +207,14 @@ impl Attempt {
         figure.cuts.push(cut);
     }
 
-    /// Marks the mistake and its evidence in a diagram of the answer, or numbers a total order.
+    /// Highlights a mistake and its evidence in `figure`. For a correct construction, highlights the events
+    /// that solve it, or numbers a total order.
     pub fn show_marking(&self, figure: &mut Lettered) {
         if let (Feedback::Right, Task::Construct(Property::OneChain), Answer::Run(run)) =
             (&self.feedback, &self.problem.task, &self.answer)
         {
             figure.arrows.iter_mut().for_each(|arrow| arrow.tone = CHOSEN);
-            // One path leaves the events only one order to be listed in.
+            // The events form a single chain, so their list order is their causal order.
             for (dot, place) in figure.events.iter_mut().zip(1..=run.events.len()) {
                 (dot.tone, dot.stamp) = (Some(CHOSEN), vec![Cell::new(place)]);
             }
@@ -221,7 +226,8 @@ impl Attempt {
         }
         let Some(mistake) = self.mistake() else { return };
         let both = [&mistake.evidence[..], &mistake.events].concat();
-        // Without a path to show, the evidence on a relation is a cone, and a future has its own colour everywhere.
+        // Without a path to show, the evidence for a relation is a causal cone, and future cones always have
+        // their own colour.
         let column = |event: &usize| figure.events.get(*event).map(|dot| dot.at);
         let is_future = matches!(self.problem.task, Task::Relation(..))
             && mistake.slip != Slip::MissedChain
@@ -242,7 +248,8 @@ impl Attempt {
     }
 }
 
-/// Colours the events that solve a construction, with the arrows between them, and rings the first.
+/// Colours the events that solve a construction problem and the arrows between them, and draws a ring around
+/// the first.
 fn show_witness(figure: &mut Lettered, events: &[usize]) {
     let is_part = |end: End| matches!(end, End::Event(event) if events.contains(&event));
     for arrow in figure.arrows.iter_mut().filter(|arrow| is_part(arrow.from) && is_part(arrow.to)) {
@@ -268,7 +275,7 @@ fn show_markers(figure: &mut Lettered, run: &Run) {
     }
 }
 
-/// Gives the arrows of a multicast one colour, which is none of those of the marking.
+/// Gives all arrows of a multicast the same colour, avoiding the colours used for grading.
 fn colour_by_send(figure: &mut Lettered, run: &Run) {
     const TONES: [Tone; 5] =
         [Tone::Accent, Tone::Future, Tone::Ink, Tone::Stage(Colour::Magenta), Tone::Concurrent];
@@ -278,7 +285,7 @@ fn colour_by_send(figure: &mut Lettered, run: &Run) {
     }
 }
 
-/// Highlights the messages that pass a test of their send and receive.
+/// Highlights the messages for which `is_chosen(send, receive)` is true.
 fn choose(figure: &mut Lettered, run: &Run, is_chosen: &dyn Fn(usize, usize) -> bool) {
     for (arrow, message) in
         figure.arrows.iter_mut().zip(&run.messages).filter(|(_, message)| is_chosen(message.from, message.to))

@@ -1,4 +1,4 @@
-//! An exam for the room: its problems, and the text in which it is stored and saved.
+//! Printed exams for the classroom: their problems, and the text format in which they are saved.
 
 use lightcone_analysis::practice::{Answer, Kind, Problem, Size, Task};
 use lightcone_course::lesson::StagedLesson;
@@ -8,46 +8,47 @@ use super::{Address, graded_seed};
 use crate::paper::variants::NAMES;
 use crate::paper::{self, Print, PrintedStep};
 
-/// How the text begins, before its version.
+/// The key on the first line of an exam file, whose value is the format version.
 const MARK: &str = "lightcone-exam";
 const VERSION: &str = "1";
 
-/// The last line, without which a cut-off text would be a shorter exam.
+/// The last line of an exam file. Without it, a truncated file would parse as a shorter exam.
 const END: &str = "end";
 
-/// The most points of a problem.
+/// Maximum number of points for one problem.
 pub const MAX_POINTS: u32 = 100;
 
-/// How many questions the module's ending has.
+/// Number of questions in the module's final lesson.
 pub const QUESTIONS: usize = 5;
 
-/// The value of the line `rules`.
+/// The value of the `rules` line when the sheets omit the solution rules.
 const OMITTED: &str = "omitted";
 
-/// One problem of each kind, in several variants.
+/// A printed exam with one problem of each selected kind, in several variants.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct RoomExam {
-    /// The heading of its sheets.
+    /// The heading of the exam sheets.
     pub title: String,
-    /// The size of its problems.
+    /// The size of the problems.
     pub size: Size,
     /// Each problem's kind and points.
     pub problems: Vec<(Kind, u32)>,
-    /// The points for each question of the module's ending, if these follow the problems.
+    /// The points per question from the module's final lesson, or `None` if the exam does not include those
+    /// questions.
     pub question_points: Option<u32>,
-    /// Whether the sheets leave out the rule by which each problem is solved.
+    /// Whether the sheets omit the rule for solving each problem.
     pub omits_rules: bool,
-    /// A random seed for each variant, so that one variant tells nothing of another.
+    /// An independent random seed for each variant, so that one variant reveals nothing about another.
     pub seeds: Vec<u64>,
 }
 
 impl RoomExam {
-    /// Whether a text is meant as an exam.
+    /// Returns whether `text` starts like an exam file.
     pub fn recognises(text: &str) -> bool {
         text.trim_start().starts_with(MARK)
     }
 
-    /// The text.
+    /// Serialises the exam as text.
     pub fn write(&self) -> String {
         let line = |key: &str, value: &str| [key, ": ", value, "\n"].concat();
         let mut text = [
@@ -63,10 +64,10 @@ impl RoomExam {
         text + END + "\n"
     }
 
-    /// Reads the text.
+    /// Parses an exam file.
     ///
     /// # Errors
-    /// The line that is wrong, or that a part is missing.
+    /// Returns a message that names the invalid line, or says that the file is incomplete.
     pub fn read(text: &str) -> Result<Self, String> {
         let incomplete = || say!("room.incomplete").to_owned();
         let body = text.trim_end().strip_suffix(END).ok_or_else(incomplete)?;
@@ -99,27 +100,29 @@ impl RoomExam {
         Some(())
     }
 
-    /// How many problems and questions it has.
+    /// Returns the total number of problems and questions.
     pub fn tasks(&self) -> usize {
         self.problems.len() + self.question_points.map_or(0, |_| QUESTIONS)
     }
 
-    /// The points of all problems and questions.
+    /// Returns the total points of all problems and questions.
     pub fn points(&self) -> u32 {
         let questions = QUESTIONS as u32 * self.question_points.unwrap_or(0);
         self.problems.iter().map(|(_, points)| points).sum::<u32>() + questions
     }
 
-    /// The problem of a kind in the variant of this seed. Printed sheets depend on it, so it never changes.
+    /// Returns the address of the `kind` problem in the variant with this seed. Printed sheets depend on the
+    /// result, so it must not change.
     pub fn address(&self, kind: Kind, seed: u64) -> Address {
         Address { kind, size: self.size, seed: graded_seed(kind, self.size, seed) }
     }
 }
 
-/// A question of the ending, with its answers in the order of this seed's variant. Printed sheets depend on that order.
+/// Returns a question from the final lesson, with its answers shuffled by `seed`. Printed sheets depend on
+/// this order.
 pub fn question(ending: &StagedLesson, place: usize, print: Print, seed: u64) -> Option<PrintedStep> {
     let mut step = paper::step(ending, place, print).filter(|step| !step.choices.is_empty())?;
-    // The headings of a matrix determine where its answers stand.
+    // Answers in a table cannot be shuffled, because its headings fix their positions.
     if step.matrix.is_none() {
         let mut digits = seed.rotate_right(12 * place as u32);
         for last in (1..step.choices.len()).rev() {
@@ -131,7 +134,8 @@ pub fn question(ending: &StagedLesson, place: usize, print: Print, seed: u64) ->
     Some(step)
 }
 
-/// What a problem needs to have one right answer, if its rule is omitted.
+/// Returns the conventions that must be stated for a problem to have a unique answer when its rule is
+/// omitted.
 pub fn conventions(problem: &Problem) -> Option<&'static str> {
     let topic = if let Task::Construct(property) = problem.task { property.topic() } else { problem.kind() };
     Some(match topic {
@@ -147,7 +151,7 @@ pub fn conventions(problem: &Problem) -> Option<&'static str> {
     })
 }
 
-/// For marking by hand: the right answers, where the key shows only one of them.
+/// Describes all correct answers for manual grading, if the answer key shows only one of several.
 pub fn accepted(problem: &Problem) -> Option<String> {
     let is_right = |answer: Answer| problem.mark(&answer).is_ok();
     match (&problem.task, problem.key()) {

@@ -1,4 +1,4 @@
-//! The picture of a history or of Raft's logs, and the taps on its parts.
+//! Draws history and Raft log problems, and handles taps on their parts.
 
 use lightcone_analysis::practice::{Answer, Slip, Task, log_part};
 use lightcone_diagram::instruments::{PartLook, Sheet, given_history, given_logs};
@@ -8,7 +8,8 @@ use super::picture::{EVIDENCE, WRONG};
 use super::{Attempt, Feedback};
 
 impl Attempt {
-    /// The picture of a kind that has no figure. It grows beyond a height that is too small.
+    /// Draws a history or Raft log problem, growing taller than `size` if necessary. Returns `None` for other
+    /// kinds.
     pub fn sheet(&self, size: (f64, f64)) -> Option<Sheet> {
         let (answer, mistake, lanes) = (self.shown(), self.mistake(), &self.problem.run.lanes);
         let ring = |part: usize| {
@@ -24,7 +25,7 @@ impl Attempt {
         match (&self.problem.task, &answer) {
             (Task::History(all), Answer::History { holds, chosen }) => {
                 let order = match mistake.map(|it| (it.slip, &it.evidence)) {
-                    // The evidence is a right order, or a chain of causes.
+                    // The evidence is a valid ordering or a causal chain.
                     Some((Slip::Unconstrained | Slip::MissedChain, evidence)) => &evidence[..],
                     _ if holds[1] == Some(false) => &[],
                     _ => chosen,
@@ -37,7 +38,7 @@ impl Attempt {
         }
     }
 
-    /// Whether an answer chooses a part of the sheet.
+    /// Returns whether `answer` selects the operation, server or log entry identified by `part`.
     pub fn has_part(&self, answer: &Answer, part: usize) -> bool {
         match answer {
             Answer::History { chosen, .. } => chosen.contains(&part),
@@ -49,7 +50,7 @@ impl Attempt {
         }
     }
 
-    /// The index and the term of a part that is a log's entry.
+    /// Returns the log index and term of `part`, if it is a log entry.
     fn entry(&self, part: usize) -> Option<(usize, u32)> {
         let Task::RaftLogs(logs) = &self.problem.task else { return None };
         let mut all =
@@ -57,7 +58,8 @@ impl Attempt {
         all.find_map(|(server, (index, term))| (log_part(server, index) == part).then_some((index, *term)))
     }
 
-    /// Chooses a part of the sheet, or takes it back. An entry is chosen in all logs that have it.
+    /// Toggles the selection of an operation, server or log entry. An entry is selected in all logs that
+    /// contain it.
     pub fn tap_part(&mut self, part: usize) {
         if self.feedback == Feedback::Key {
             return;
@@ -65,7 +67,7 @@ impl Attempt {
         let (earlier, entry) = (self.answer.clone(), self.entry(part));
         match (&mut self.answer, entry) {
             (Answer::History { holds, chosen }, _) => {
-                // One read refutes a history.
+                // A single read is enough to refute a history, so deselect any other.
                 chosen.retain(|other| *other == part || holds[1] != Some(false));
                 toggle(chosen, part);
             }

@@ -1,15 +1,16 @@
-//! The ways into Practice and the puzzles: which lessons lead to which, and the terms by which the map finds a kind.
+//! Entry points into Practice and the puzzles: the lessons that link to each, and the search terms for the
+//! course map.
 
 use lightcone_analysis::practice::Kind;
 use lightcone_words::{english, translate};
 
-/// A kind of problem or a puzzle.
+/// A kind of practice problem or a puzzle, with the lessons that link to it.
 pub struct Drill {
-    /// The id of the kind or of the puzzle.
+    /// The ID of the problem kind or puzzle.
     pub id: &'static str,
-    /// A kind's terms, divided by commas, or a puzzle's title. In English.
+    /// A problem kind's comma-separated search terms, or a puzzle's title, in English.
     pub words: &'static str,
-    /// The lessons whose summaries lead to it. The first teaches it.
+    /// The IDs of the lessons whose summaries link here. The first is the one that teaches the topic.
     pub lessons: &'static [&'static str],
 }
 
@@ -17,7 +18,7 @@ const fn drill(id: &'static str, words: &'static str, lessons: &'static [&'stati
     Drill { id, words, lessons }
 }
 
-/// The kinds that Practice offers, in its order.
+/// The problem kinds that Practice offers, in display order.
 pub static KINDS: &[Drill] = &[
     drill("lamport", english!("drill.lamport"), &["clock-sync", "constellation"]),
     drill("vector", english!("drill.vector"), &["clock-sync", "inquiry", "constellation"]),
@@ -32,7 +33,8 @@ pub static KINDS: &[Drill] = &[
     drill("construct", english!("drill.construct"), &["crossed-letters"]),
 ];
 
-/// The built-in puzzles. Their titles are here so that a link needs no puzzle's file.
+/// The built-in puzzles. Their titles are repeated here so that a link can be shown without loading the
+/// puzzle.
 pub static PUZZLES: &[Drill] = &[
     drill("oven", english!("drill.puzzle.oven"), &["fallacies"]),
     drill("chat", english!("drill.puzzle.chat"), &["answer-first"]),
@@ -56,24 +58,24 @@ pub static PUZZLES: &[Drill] = &[
     drill("orders", english!("drill.puzzle.orders"), &["delivery"]),
 ];
 
-/// The kinds that Practice offers, each with its row.
+/// Returns the problem kinds that Practice offers, each with its entry in `KINDS`.
 pub fn kinds() -> impl Iterator<Item = (Kind, &'static Drill)> {
     KINDS.iter().filter_map(|drill| Some((Kind::named(drill.id)?, drill)))
 }
 
 impl Drill {
-    /// Whether one of these lessons leads to it.
+    /// Returns whether any of `lessons` links to this problem kind or puzzle.
     pub fn follows(&self, lessons: &[&str]) -> bool {
         self.lessons.iter().any(|lesson| lessons.contains(lesson))
     }
 
-    /// Its words in the language in use.
+    /// Returns the search terms or title in the current language.
     pub fn says(&self) -> &'static str {
         translate(self.words)
     }
 }
 
-/// The terms by which the map's search finds all of Practice, and those for the mock exam alone.
+/// Returns the course map's search terms for Practice as a whole, and for the mock exam.
 pub fn common_terms() -> [&'static str; 2] {
     [translate(english!("drill.all")), translate(english!("drill.exam"))]
 }

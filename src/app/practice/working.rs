@@ -1,23 +1,26 @@
-//! Finds the place for a mistake's working in the picture.
+//! Positions the box that shows the worked calculation for a mistake.
 
 use lightcone_analysis::practice::Mistake;
 use lightcone_diagram::instruments::Rect;
 use lightcone_diagram::lettered::Layout;
 use lightcone_diagram::shape::Point;
 
-/// The working's measures in pixels: the column of labels, a cell, and the padding.
+/// Dimensions of the worked calculation, in pixels: the label column, one cell and the padding.
 const LABELS: f64 = 126.0;
 const CELL: f64 = 30.0;
 const PADDING: f64 = 8.0;
 
-/// The places that are tried lie on a grid around the mistake: its pitch in pixels, and its steps to each side.
+/// The grid of candidate positions around the mistake: its spacing in pixels, and the number of steps in each
+/// direction.
 const PITCH: f64 = 14.0;
 const STEPS: i32 = 22;
 
-/// What it costs to cover the wrong event, one that explains it, and any other, in pixels of distance.
+/// Placement penalties, in pixels of distance, for covering the wrong event, an event that explains it, and
+/// anything else.
 const COSTS: [f64; 3] = [5_000.0, 400.0, 30.0];
 
-/// The box for the working, if there is one: near the mistake, and covering little.
+/// Chooses a box for the mistake's worked calculation that is close to the mistake and covers little. Returns
+/// `None` if there is no calculation.
 pub fn working_box(layout: &Layout, mistake: &Mistake) -> Option<Rect> {
     let (&wrong, cells) = (mistake.events.first()?, mistake.working.first()?.cells.len());
     let size =

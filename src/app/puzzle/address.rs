@@ -1,6 +1,8 @@
-//! A game in an address: `PUZZLE/MOVES`, and after a win `/cure-N`, perhaps with the moves on that cure.
+//! Encodes a puzzle game in a URL as `PUZZLE/MOVES`. After a win, `/cure-N` may follow, and then the moves
+//! played against that fix.
 //!
-//! Round 3 adds `/fix` or `/own`, and once its cure is judged `/fix-N` or `/own.TEXT`.
+//! Round 3 appends `/fix` or `/own`, which become `/fix-N` or `/own.TEXT` once the player's fix has been
+//! judged.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -15,17 +17,17 @@ const CURE: &str = "cure-";
 const FIX: &str = "fix";
 const OWN: &str = "own";
 
-/// What stands behind `#step`.
+/// The part of a URL fragment after `#step`, which identifies a puzzle and a game.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Address {
-    /// The puzzle's id; empty for the first that is unsolved.
+    /// The puzzle's ID. An empty ID selects the first unsolved puzzle.
     pub puzzle: String,
-    /// What [`Game::write`] gave; may be empty.
+    /// The game, as serialised by [`Game::write`]. May be empty.
     pub game: String,
 }
 
 impl Game {
-    /// The player's moves and the chosen cure, as parts of an address.
+    /// Serialises the player's moves and chosen fix as URL path segments.
     pub fn write(&self) -> String {
         let is_played = self.phase_of_order() == Phase::Playing;
         let moves = if is_played { Move::write(&self.own_moves()) } else { String::new() };
@@ -51,10 +53,10 @@ impl Game {
         parts.join("/").trim_end_matches('/').to_owned()
     }
 
-    /// Goes on from the start with what [`Self::write`] gave.
+    /// Restores a game from the output of [`Self::write`]. The game must be at its start.
     ///
     /// # Errors
-    /// A sentence on the part that does not fit. The game then stands behind the parts before it.
+    /// Returns a message about the first invalid part. The parts before it remain applied.
     pub fn resume(&mut self, text: &str) -> Result<(), String> {
         self.duel.is_resumed = true;
         match text.rsplit_once('/').filter(|(_, last)| last.starts_with(FIX) || last.starts_with(OWN)) {
@@ -80,7 +82,7 @@ impl Game {
         Some(())
     }
 
-    /// Sets the slots to a cure, if they give it.
+    /// Selects the options from which the given fix is assembled. Returns `None` if no options produce it.
     pub(super) fn fill_with(&mut self, cure: usize) -> Option<()> {
         let cure = self.spec.as_ref()?.cures.get(cure).filter(|cure| !cure.choice.is_empty())?;
         self.duel.choice = cure.choice.iter().copied().map(Some).collect();

@@ -1,4 +1,5 @@
-//! The bands of a game: for each that its puzzle declares, the moves between which a row keeps its value.
+//! Computes the bands that a puzzle draws along its lanes. A band spans the moves during which a card row
+//! keeps one value.
 
 use lightcone_diagram::board::{Band, Row};
 use lightcone_engine::sim::{NodeCard, Widget};
@@ -6,7 +7,7 @@ use lightcone_words::say;
 
 use super::Game;
 
-/// A row's value as text, which is empty for none.
+/// Returns the value of the card row `label` as text, which is empty if the row holds nothing.
 pub(super) fn value_of(card: &NodeCard, label: &str) -> Option<String> {
     let widget = &card.rows.iter().find(|row| row.label == *label)?.widget;
     let is_empty = match widget {
