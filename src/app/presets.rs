@@ -193,7 +193,7 @@ mod tests {
     }
 
     #[test]
-    fn what_a_hand_does_between_two_turns_is_done_there_and_taken_back_in_one_step() {
+    fn act_between_turns_applies_at_that_time_and_undoes_in_one_step() {
         let mut model = model();
         (0..2).for_each(|_| model.update(Msg::Step));
         let (was, now) = (model.position(), model.engine().now());
@@ -216,7 +216,7 @@ mod tests {
     }
 
     #[test]
-    fn every_preset_is_set_and_taken_back_in_one_step_at_the_start_and_later() {
+    fn every_preset_applies_and_undoes_in_one_step() {
         for preset in presets::ALL {
             for turns in [0, 3] {
                 let mut model = model();
@@ -247,7 +247,7 @@ mod tests {
     }
 
     #[test]
-    fn a_preset_is_set_as_long_as_all_of_it_stands() {
+    fn preset_is_active_only_while_all_its_settings_match() {
         for preset in presets::ALL {
             let settings = preset.settings();
             let mut model = model();
@@ -269,7 +269,7 @@ mod tests {
     }
 
     #[test]
-    fn at_the_start_it_is_what_the_command_line_sets() {
+    fn preset_at_the_start_matches_the_command_line_settings() {
         let preset = presets::find("s-band").expect("a preset");
         let mut model = model();
         set(&mut model, preset);
@@ -277,7 +277,7 @@ mod tests {
     }
 
     #[test]
-    fn what_a_hand_did_before_is_not_taken_back_with_it() {
+    fn undoing_a_preset_keeps_earlier_manual_changes() {
         let mut model = model();
         model.update(Msg::FromNowOn(true));
         model.update(Msg::Step);
@@ -300,7 +300,7 @@ mod tests {
     }
 
     #[test]
-    fn settings_that_contradict_one_another_are_said_to() {
+    fn status_reports_ineffective_and_invalid_dial_values() {
         for turns in [0, 2] {
             let mut model = model();
             (0..turns).for_each(|_| model.update(Msg::Step));
@@ -328,7 +328,7 @@ mod tests {
     }
 
     #[test]
-    fn settings_that_cannot_be_are_refused_in_a_sentence() {
+    fn invalid_preset_is_rejected_with_a_message() {
         let mut model = model();
         for (dial, value, place) in
             [("reliable.loss", 2_000_000, "reliable.loss"), ("reliable.lost", 1, "no dial")]
