@@ -1,6 +1,6 @@
-//! What lies over the page: sharing, help, a link that was refused, the text of an assumption.
+//! The session's dialogs, such as Share, Help, the invalid link dialog and the description of an assumption.
 //!
-//! Must not know what opens them.
+//! Must not depend on the code that opens them.
 
 mod about;
 mod broken;
@@ -23,7 +23,7 @@ use crate::session::lab::matrix::Sheet as Matrix;
 use crate::session::page::Page;
 use crate::session::page::grading::Grading;
 
-/// All dialogs, closed until they are asked for.
+/// Builds all of the session's dialogs, initially closed.
 pub fn dialogs(page: Page) -> Vec<El> {
     let open = page.part(|model| model.dialog.clone());
     let is_share = move || open.with(|open| open.as_ref() == Some(&Dialog::Share));
@@ -41,7 +41,7 @@ pub fn dialogs(page: Page) -> Vec<El> {
         close();
     };
     let matrix = Matrix::new(page);
-    // An address closes the matrix too.
+    // Navigating to another address can also close the matrix.
     follow(move || {
         if !page.is_matrix.get() {
             untrack(|| matrix.stop());

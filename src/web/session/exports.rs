@@ -1,4 +1,4 @@
-//! What the module exports to scripts, beside the page.
+//! The WebAssembly module's exports to JavaScript, other than the page itself.
 
 pub mod learn;
 pub mod script;

@@ -1,4 +1,5 @@
-//! The text of an assumption, as its fault's own file has it: four headings, with text below them.
+//! The dialog that describes an assumption. Its four sections come from the source file of the assumption's
+//! fault.
 
 use lightcone_app::titles;
 use lightcone_faults as faults;
@@ -11,7 +12,7 @@ use crate::kit::texts;
 use crate::kit::words::say;
 use crate::session::page::Page;
 
-/// The dialog.
+/// Builds the content of the dialog that describes the selected assumption.
 pub fn sheet(page: Page) -> Vec<El> {
     let Some(entry) = page.about.get_untracked().and_then(faults::find) else { return Vec::new() };
     let text = el("div").class("prose about");

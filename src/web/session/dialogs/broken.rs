@@ -1,4 +1,4 @@
-//! A link that was refused: what is wrong with it, and that nothing of it was used.
+//! The dialog for a rejected link. It explains the error and that no part of the link was applied.
 
 use lightcone_app::Msg;
 
@@ -8,10 +8,10 @@ use crate::kit::words::say;
 use crate::session::page::Page;
 use crate::shell::address;
 
-/// The dialog.
+/// Builds the content of the dialog that explains why a link was rejected.
 pub fn sheet(page: Page, why: &str) -> Vec<El> {
     let link = address::fragment();
-    // Else a reload would show the same again.
+    // Otherwise a reload would show the same error again.
     address::forget();
     let arrived = el("details")
         .child(el("summary").text(say!("broken.the-link-as-it")))

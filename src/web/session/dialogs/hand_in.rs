@@ -1,4 +1,5 @@
-//! Handing in: the learner's name and file, and the results of hand-ins that were dropped or chosen.
+//! The hand-in dialog. A learner enters their name and saves a hand-in file here. It also shows the grades of
+//! hand-ins that were dropped on the page or selected.
 
 mod class;
 
@@ -18,10 +19,10 @@ use crate::session::page::Page;
 use crate::session::page::grading::Grading;
 use crate::session::teach::hand_in::{self, identity};
 
-/// How many characters of a course's title a hand-in's file name takes.
+/// The maximum number of characters of the course title in a hand-in's file name.
 const MAX_TITLE_IN_NAME: usize = 32;
 
-/// The dialog.
+/// Builds the content of the hand-in dialog.
 pub fn sheet(page: Page) -> Vec<El> {
     let state = move || {
         page.grading.with(|grading| match grading {
@@ -44,7 +45,7 @@ pub fn sheet(page: Page) -> Vec<El> {
     vec![head_with("hand-in", el("h2").text_by(title)), body, foot]
 }
 
-/// Grades the hand-ins in a folder that is chosen.
+/// Builds a folder picker that grades the hand-ins in the selected folder.
 pub fn folder_chooser(page: Page) -> El {
     chooser(page, say!("hand-in.folder"), "webkitdirectory")
 }
@@ -68,7 +69,7 @@ fn field(label: &str, input: El) -> El {
 }
 
 fn own_work(page: Page) -> Vec<El> {
-    // How many problems give no point under the typed name, and to whom they were dealt.
+    // Finds how many problems earn no point under the typed name, and the identities they were generated for.
     let find = move || {
         let mut work = hand_in::collect(page);
         work.keep_only(page.read(lightcone_app::Model::course));
@@ -85,7 +86,7 @@ fn own_work(page: Page) -> Vec<El> {
     let left_out = RwSignal::new(0);
     let form = el("div").shows(move || {
         let form = identity::form(say!("hand-in.save"), move || spawn_local(save(page, left_out)));
-        // The button that led back is gone, and with it the focus.
+        // The button that restored the earlier identity has been removed, which lost the focus.
         if returned.get()
             && let Ok(Some(save)) = form.raw().query_selector("button")
         {
@@ -115,7 +116,8 @@ fn own_work(page: Page) -> Vec<El> {
     vec![el("p").text(say!("hand-in.about")), contents, form, too_large, points]
 }
 
-/// `left_out` is told how many programs and figures did not fit.
+/// Downloads the learner's hand-in file. Sets `left_out` to the number of programs and figures that did not
+/// fit in it.
 async fn save(page: Page, left_out: RwSignal<usize>) {
     let mut work = hand_in::of_course(page).await;
     // The dialog may be closed by now.
@@ -208,7 +210,8 @@ fn written_cure(heading: &str, diff: &[String]) -> El {
         .children([el("summary").text(heading), el("pre").children(diff.iter().map(line))])
 }
 
-/// The exercises that kept this browser's text, each with the file's.
+/// The exercises whose code in this browser was not overwritten by a restore, as pairs of exercise id and the
+/// hand-in's code.
 type Kept = Vec<(String, String)>;
 
 fn restore_button(page: Page, work: HandIn, restored: RwSignal<Option<Kept>>) -> El {

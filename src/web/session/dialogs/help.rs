@@ -1,4 +1,4 @@
-//! The help sheet: what the page is for, links to its guides, and the keys, from their one table.
+//! The help dialog: the purpose of the page, links to its guides, and the keyboard shortcuts from `KEYS`.
 
 use lightcone_words::translate;
 
@@ -11,7 +11,7 @@ use crate::kit::words::say;
 use crate::session::lab::switches::switch;
 use crate::session::page::Page;
 
-/// The dialog.
+/// Builds the content of the help dialog.
 pub fn sheet(page: Page) -> Vec<El> {
     let is_on = page.has_single_keys;
     let flip = move || {

@@ -1,4 +1,4 @@
-//! The linter's reports on the lessons that were dropped.
+//! The dialog with the linter's reports on lesson files that were dropped on the page.
 
 use lightcone_course::lesson::Problem;
 
@@ -10,7 +10,7 @@ use crate::session::page::Page;
 use crate::session::teach::own_lessons;
 use crate::shell::library::dropped::Linted;
 
-/// The dialog.
+/// Builds the content of the lint report dialog.
 pub fn sheet(page: Page) -> Vec<El> {
     let reports = move || page.reports.get().iter().map(|linted| report(page, linted)).collect();
     let body = el("div").class("sheet-body").attr("tabindex", "0").shows(reports);

@@ -1,4 +1,5 @@
-//! The dialog that opens a log: a file or a pasted text, with options for a format that is not detected.
+//! The dialog that opens a log from files or pasted text, with options for formats that are not detected
+//! automatically.
 
 use lightcone_formats::{Fields, Options};
 use wasm_bindgen::JsCast;
@@ -13,7 +14,7 @@ use crate::session::lab::logs;
 use crate::session::page::Page;
 use crate::session::page::logs::Reading;
 
-/// The fields for reading, each with its name and an example.
+/// Returns the id, label and example value of each input field for the log parsing options.
 fn ways() -> [(&'static str, &'static str, &'static str); 9] {
     [
         ("parser", say!("log.parser"), "(?<host>\\S+) (?<clock>{.*})\\n(?<event>.*)"),
@@ -28,7 +29,7 @@ fn ways() -> [(&'static str, &'static str, &'static str); 9] {
     ]
 }
 
-/// The dialog.
+/// Builds the content of the dialog that opens a log.
 pub fn sheet(page: Page) -> Vec<El> {
     reading::expect_log();
     let file = el("input").attrs(&[
@@ -81,7 +82,7 @@ pub fn sheet(page: Page) -> Vec<El> {
     };
     let body = el("div")
         .class("sheet-body")
-        // First, so that it is seen on a phone as well.
+        // The status comes first, so that it is also visible on a phone.
         .child(says(page))
         .child(el("p").text(say!("log.drop-files")))
         .child(field(say!("log.files"), file))
@@ -102,7 +103,7 @@ fn field(name: &str, control: El) -> El {
     el("label").class("field stacked").child(el("span").text(name)).child(control)
 }
 
-/// What is being read, or why it could not be.
+/// Builds the status line, which names the log being parsed or explains why parsing failed.
 fn says(page: Page) -> El {
     el("div").attr("aria-live", "polite").shows(move || match page.logs.reading.get() {
         Reading::Nothing => Vec::new(),
@@ -114,7 +115,7 @@ fn says(page: Page) -> El {
     })
 }
 
-/// What stands in the fields, in their order.
+/// Reads the parsing options from `inputs`, which must be in the same order as in the form.
 fn options(inputs: &[El]) -> Options {
     let mut values = inputs.iter().map(|input| {
         let value = input.raw().dyn_ref::<HtmlInputElement>().map(HtmlInputElement::value);

@@ -1,4 +1,4 @@
-//! Shows the session's notices: those of the model, and the page's own remarks.
+//! Shows the session's notices: those of the model, and the page's own about storage, the browser and links.
 
 use lightcone_app::Msg;
 use lightcone_app::route::Form;
@@ -13,7 +13,7 @@ use crate::session::page::remark::Remark;
 use crate::session::page::{Page, saving};
 use crate::shell::notices::notice;
 
-/// The button of a remark, if it has one.
+/// Builds the action button of a notice, if it has one.
 fn way_out(page: Page, remark: Remark) -> Option<El> {
     match remark {
         Remark::SetAside { text, .. } => {
@@ -33,7 +33,7 @@ fn way_out(page: Page, remark: Remark) -> Option<El> {
     }
 }
 
-/// All notices, oldest first. They are children of the page's frame, which gives them their place.
+/// Returns a view of all notices, oldest first. They are children of the page's frame, which positions them.
 pub fn notices(page: Page) -> impl Fn() -> Vec<El> {
     let of_model =
         page.slow_part(|model| model.notices.iter().map(|notice| notice.text.clone()).collect::<Vec<_>>());
@@ -51,7 +51,7 @@ pub fn notices(page: Page) -> impl Fn() -> Vec<El> {
         let note = |(place, says): (usize, String)| {
             notice(&says, true, None, move || page.send(Msg::Dismiss(place)))
         };
-        // An embedded page stores no session, and has no room for remarks.
+        // An embedded page stores no session, and has no space for these notices.
         let remarks = if page.is_embedded { Vec::new() } else { page.remarks.get() };
         let is_shown = |(_, remark): &(usize, Remark)| match remark {
             Remark::Displaced(_) => page.screen() == Screen::Session(Form::Lab),

@@ -1,6 +1,7 @@
-//! The command palette: type a few letters, and press Enter for the first line or the arrow keys for another.
+//! The command palette. Typing filters the commands, Enter runs the first result, and the arrow keys select
+//! another.
 //!
-//! Must not know what can be found.
+//! Must not depend on which commands exist.
 
 use lightcone_app::screen::{self, Command};
 use lightcone_app::{Msg, Selection};
@@ -14,7 +15,7 @@ use crate::kit::words::say;
 use crate::session::lab::switches;
 use crate::session::page::Page;
 
-/// The dialog.
+/// Builds the content of the command palette dialog.
 pub fn sheet(page: Page) -> Vec<El> {
     let typed = RwSignal::new(String::new());
     let hint = say!("palette.hint");

@@ -1,4 +1,5 @@
-//! Settings that have happened somewhere: each with its story, what it sets, and a button that sets it.
+//! The dialog of presets based on real incidents. Each has its story, its settings and a button that applies
+//! them.
 
 use lightcone_app::{Msg, titles};
 use lightcone_faults::presets::{self, Preset};
@@ -8,7 +9,7 @@ use crate::kit::el::{El, el};
 use crate::kit::words::say;
 use crate::session::page::Page;
 
-/// The dialog.
+/// Builds the content of the presets dialog.
 pub fn sheet(page: Page) -> Vec<El> {
     let list = el("div").class("presets").children(presets::ALL.iter().map(|preset| one(page, preset)));
     let says = say!("presets.each-sets-assumptions-and");

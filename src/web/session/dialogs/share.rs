@@ -1,4 +1,5 @@
-//! What *Share* shows of the session: the links to its run, step and lesson, and the hash by which to compare two runs.
+//! The session's *Share* dialog: links to the run, the step and the lesson, and the trace hash for comparing
+//! two runs.
 
 use lightcone_app::Model;
 use lightcone_app::screen::{self, Share};
@@ -14,10 +15,10 @@ use crate::session::pictures::export;
 use crate::shell::address;
 use crate::shell::share::{self, Sharing};
 
-/// From how many characters on some chats cut a link.
+/// The link length, in characters, above which some chat apps truncate a link.
 const LONG: usize = 2_000;
 
-/// The dialog.
+/// Builds the content of the *Share* dialog.
 pub fn sheet(page: Page) -> Vec<El> {
     let (run, there) = (page.read(screen::share), routes::elsewhere(page));
     let (is_guided, is_cluster, id) =
@@ -53,7 +54,8 @@ pub fn sheet(page: Page) -> Vec<El> {
     share::sheet("share", &Sharing { title, links, framed }, own)
 }
 
-/// Only the Lab names the scene: a lesson with a program runs on the sandbox's.
+/// Lists the link's length and the trace hash. The scene is listed only in the Lab, because a lesson with a
+/// program runs on the sandbox scene.
 fn facts(run: &Share, characters: usize, is_guided: bool) -> El {
     let fact = |name: &str, value: El| [el("dt").text(name), value];
     let hash = el("dd").class("mono").attrs(&[("id", "trace-hash"), ("title", &run.hash)]);
@@ -78,7 +80,7 @@ fn length(characters: usize) -> String {
     say!("share.characters", number, says)
 }
 
-/// The first sixteen digits in groups of four: enough to compare aloud.
+/// Formats the first sixteen digits of `hash` in groups of four, which is enough to compare hashes aloud.
 fn grouped(hash: &str) -> String {
     let digits: Vec<char> = hash.chars().take(16).collect();
     let groups: Vec<String> = digits.chunks(4).map(|group| group.iter().collect()).collect();

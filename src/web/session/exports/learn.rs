@@ -1,6 +1,7 @@
-//! The texts and pictures of the pages below `learn/`, for `xtask/src/page/learn`, which runs this module in Node.
+//! Exports the text and pictures of the pages under `learn/` to `xtask/src/page/learn`, which runs this
+//! module in Node.
 //!
-//! The optimiser removes the exports `learn_…` from the release.
+//! The optimiser removes the `learn_…` exports from the release.
 
 use js_sys::{Array, Function, Object, Reflect, Uint8Array};
 use lightcone_analysis::practice::{Kind, Problem, Size};
@@ -20,13 +21,14 @@ use wasm_bindgen::prelude::*;
 use crate::kit::interpreter;
 use crate::kit::split::{provide_all_scenes, split};
 
-/// The size in which an emblem is laid out, in pixels.
+/// The width and height at which an emblem is laid out, in pixels.
 const EMBLEM: (f64, f64) = (192.0, 128.0);
 
-/// The size of a step's picture in the notes, in pixels: that of the stage on a phone, so that one picture serves everywhere.
+/// The size of a step's picture in the lesson notes, in pixels. It matches the stage on a phone, so one
+/// picture fits every device.
 const NOTE: (f64, f64) = (378.0, 384.0);
 
-/// The seed of the problem that is shown solved.
+/// The random seed of the problem that is shown as a solved example.
 const SEED: u64 = 4;
 
 /// Installs the judge's compiled module as the interpreter.
@@ -35,19 +37,19 @@ pub async fn learn_start(judge: JsValue) {
     interpreter::adopt(judge).await;
 }
 
-/// The ids of the built-in lessons, challenges, problem sets and sets of puzzles.
+/// Returns the ids of the built-in lessons, challenges, problem sets and puzzle sets.
 #[wasm_bindgen(skip_typescript)]
 pub fn learn_ids() -> Array {
     syllabus::topics().chain(syllabus::beside_course()).map(|topic| JsValue::from(topic.id)).collect()
 }
 
-/// What the page of a lesson shows: the `Lesson` of `xtask/src/page/learn/lessons.mjs`.
+/// Returns the content of a lesson's page, as the `Lesson` type of `xtask/src/page/learn/lessons.mjs`.
 ///
-/// `sizes` has a width and a height for each picture; in one that is higher than wide, time runs down. `read` takes a question
-/// for the reader's worker and a figure's text, and returns the worker's answer.
+/// `sizes` holds a width and a height for each picture. In portrait pictures, time runs downwards. `read`
+/// takes a request for the reader worker and a figure's source, and returns the worker's reply.
 ///
 /// # Errors
-/// The first mistake in the lesson's text.
+/// Returns the first error in the lesson's source.
 #[wasm_bindgen(skip_typescript)]
 pub fn learn_lesson(id: &str, text: &str, sizes: &[f64], read: &Function) -> Result<Object, JsError> {
     provide_all_scenes();
@@ -60,7 +62,8 @@ split! { session:
     }
 }
 
-/// What the page of the Lab's opening scene shows, with this assumption broken: the `Lab` of `xtask/src/page/learn/lessons.mjs`.
+/// Returns the content of the page about the Lab's opening scene with `fault` enabled, as the `Lab` type of
+/// `xtask/src/page/learn/lessons.mjs`.
 #[wasm_bindgen(skip_typescript)]
 pub fn learn_lab(fault: &str, sizes: &[f64]) -> Object {
     provide_all_scenes();
@@ -105,7 +108,7 @@ fn lesson(id: &str, text: &str, sizes: &[f64], read: &Function) -> Result<Object
     };
     let steps: Array = lesson.ids.all().iter().zip(steps).map(step).collect();
     let kind = id.strip_prefix("practice-").and_then(Kind::named);
-    // A problem set's page explains its solved problem.
+    // A problem set's page explains its solved problem, so it needs no notes.
     let noted = if kind.is_some() { 0 } else { lesson.lesson.steps.len() };
     let notes: Array = (0..noted).filter_map(|place| paper::note(&lesson, place, NOTE)).map(note).collect();
     let after: Array = topic.prepared_by().iter().map(|topic| JsValue::from(topic.id)).collect();
@@ -130,7 +133,7 @@ fn lesson(id: &str, text: &str, sizes: &[f64], read: &Function) -> Result<Object
     ]))
 }
 
-/// A step with its answer: the `Note` of `xtask/src/page/learn/lessons.mjs`.
+/// Converts a step and its answer to the `Note` type of `xtask/src/page/learn/lessons.mjs`.
 fn note(step: PrintedStep) -> Object {
     fn array<T: Into<JsValue>>(items: impl IntoIterator<Item = T>) -> JsValue {
         items.into_iter().map(Into::<JsValue>::into).collect::<Array>().into()
@@ -155,7 +158,7 @@ fn note(step: PrintedStep) -> Object {
     ])
 }
 
-/// What a player sees of a puzzle before the first move.
+/// Returns the texts and pictures that a player sees of a puzzle before the first move.
 fn unsolved(Puzzle { id, goal, text, spec }: &Puzzle, sizes: &[f64]) -> Object {
     let rules: Array = spec.given.rules.iter().map(|rule| JsValue::from(&rule.sentence)).collect();
     let picture = |size: &[f64; 2]| JsValue::from(paper::healthy_picture(spec, (*size).into()));
@@ -170,7 +173,8 @@ fn unsolved(Puzzle { id, goal, text, spec }: &Puzzle, sizes: &[f64]) -> Object {
     ])
 }
 
-/// A solved problem or puzzle, a challenge's emblem, or the picture on which a lesson ends, as SVG in each size.
+/// Renders a topic's picture as SVG in each of `sizes`. The picture is a solved problem or puzzle, a
+/// challenge's emblem, or a lesson's final diagram.
 fn pictures(topic: &Topic, lesson: StagedLesson, problem: Option<&Problem>, sizes: &[f64]) -> Array {
     let sign = topic.emblem().filter(|_| topic.is_challenge());
     let puzzle = lesson.staging.first().and_then(|staging| staging.puzzle.clone());

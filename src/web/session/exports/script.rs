@@ -1,10 +1,10 @@
-//! The class `Lightcone`, by which another page's script drives a run: open a scene or a link, step, go back, act,
-//! and read events and messages as plain objects.
+//! The JavaScript class `Lightcone`, which lets a script on another page control a run. The script can open a
+//! scene or a link, step forward and back, apply acts, and read events and messages as plain objects.
 //!
-//! It has a run of its own and knows nothing of the page; loading the module into a document without the page's
-//! `boot` element draws nothing. Rows have the fields of the exported JSON (see
-//! [`lightcone_formats::trace_json`]). What cannot be done throws an `Error` whose message says place, value
-//! and way out, and changes nothing.
+//! The class owns its run and is independent of the page. Loading the module into a document without the
+//! page's `boot` element draws nothing. Rows have the same fields as the exported JSON (see
+//! [`lightcone_formats::trace_json`]). An invalid call changes nothing, and throws an `Error` that gives the
+//! location, the offending value and how to fix it.
 //!
 //! ```js
 //! import init, { Lightcone } from "./lightcone.js";
@@ -35,21 +35,23 @@ split! { session:
     }
 }
 
-/// On the page itself the module runs before the class's code is linked, and calling that would trap.
+/// Returns an error if the class's code is not linked yet. On the page itself the module starts before that
+/// code is linked, and calling it would trap.
 fn require_init() -> Result<(), JsError> {
     let refusal = || JsError::new("Lightcone is not loaded; await init() first");
     SplitPoint::Session.is_linked().then_some(()).ok_or_else(refusal)
 }
 
-/// A run that a script drives.
+/// A simulation run that is controlled from JavaScript.
 #[wasm_bindgen]
 pub struct Lightcone(Box<dyn Run>);
 
 #[wasm_bindgen]
 impl Lightcone {
-    /// Opens a scene by its id or by the address of its lesson, or a shared link at its turn. A scene stands at its start;
-    /// its seed is its own unless one is given, as a decimal string. `dials` turns the scene's own and those of faults, by their
-    /// ids: `{ "thruster.commands": 1 }`.
+    /// Opens a scene, given its id or the address of its lesson, or opens a shared link at the link's turn.
+    ///
+    /// A scene opens at its start, with its default seed unless `seed` is given as a decimal string. `dials`
+    /// sets the dials of the scene and of faults by id, as in `{ "thruster.commands": 1 }`.
     #[wasm_bindgen(constructor)]
     pub fn new(
         #[wasm_bindgen(unchecked_param_type = "string")] scene_or_link: &JsValue,
@@ -61,41 +63,41 @@ impl Lightcone {
         open(scene_or_link, seed, dials).map(Self)
     }
 
-    /// The scenes that can be opened: `id`, `number`, `title` and `effect` of each.
+    /// Returns the `id`, `number`, `title` and `effect` of each scene that can be opened.
     pub fn scenes() -> Result<types::Scenes, JsError> {
         require_init()?;
         scenes()
     }
 
-    /// Takes one turn, or as many as asked for, with the actions of the tape in between. Returns how many were
-    /// taken: fewer than asked for where the run ends, and `ended` then says why.
+    /// Advances by `turns` turns (default 1), applying the tape's actions in between, and returns the number
+    /// of turns taken. That number is smaller if the run ends, and `ended` then gives the reason.
     pub fn step(&mut self, turns: Option<f64>) -> Result<u32, JsError> {
         self.0.step(turns)
     }
 
-    /// Goes back one turn, or as many as asked for; to the start at most.
+    /// Rewinds by `turns` turns (default 1), stopping at the start of the run.
     #[wasm_bindgen(js_name = stepBack)]
     pub fn step_back(&mut self, turns: Option<f64>) -> Result<(), JsError> {
         self.0.step_back(turns)
     }
 
-    /// Goes to a turn, back or forth. Actions before it are carried out.
+    /// Seeks forward or back to `turn`. The actions recorded before that turn are applied.
     pub fn seek(&mut self, turn: f64) -> Result<(), JsError> {
         self.0.seek(turn)
     }
 
-    /// The space-time diagram of what has happened, as the text of an SVG file.
+    /// Returns the space-time diagram of the run so far, as an SVG document.
     pub fn svg(&self) -> String {
         self.0.svg()
     }
 
-    /// Does something by hand, where the run stands, and puts it on the tape. What was recorded behind here is
-    /// forgotten.
+    /// Applies `act` at the current turn and records it on the tape. Anything recorded after this point is
+    /// discarded.
     pub fn act(&mut self, act: types::Act) -> Result<(), JsError> {
         self.0.act(act)
     }
 
-    /// How many turns were taken.
+    /// The number of turns taken so far.
     #[wasm_bindgen(getter)]
     pub fn turn(&self) -> f64 {
         self.0.turn()
@@ -107,52 +109,52 @@ impl Lightcone {
         self.0.true_ns()
     }
 
-    /// Why there is no further turn, in a sentence; `undefined` while there may be one.
+    /// A sentence that explains why the run has ended, or `undefined` if it may continue.
     #[wasm_bindgen(getter)]
     pub fn ended(&self) -> Option<String> {
         self.0.ended()
     }
 
-    /// SHA-256 of all that was recorded, as 64 hexadecimal digits. Equal runs have equal hashes.
+    /// The SHA-256 hash of the trace, as 64 hexadecimal digits. Equal runs have equal hashes.
     #[wasm_bindgen(getter, js_name = traceHash)]
     pub fn trace_hash(&self) -> String {
         self.0.trace_hash()
     }
 
-    /// The part of a link behind the page's address, `#` included, that opens this run at this turn.
+    /// The URL fragment, including `#`, that opens this run at the current turn.
     #[wasm_bindgen(getter)]
     pub fn link(&self) -> String {
         self.0.link()
     }
 
-    /// Whether the link that this was opened from now gives another run than the one that was shared.
+    /// Whether the link that opened this run now produces a different run than when it was shared.
     #[wasm_bindgen(getter, js_name = linkDiffers)]
     pub fn link_differs(&self) -> bool {
         self.0.link_differs()
     }
 
-    /// The nodes: `id` and `name` of each.
+    /// Returns the `id` and `name` of each node.
     pub fn nodes(&self) -> Result<types::Nodes, JsError> {
         self.0.nodes()
     }
 
-    /// The events so far, from the one at place `first` on.
+    /// Returns the events so far, starting at index `first`.
     pub fn events(&self, first: Option<u32>) -> Result<types::Events, JsError> {
         self.0.events(first)
     }
 
-    /// The messages so far, from the one at place `first` on, each with its fate.
+    /// Returns the messages so far, starting at index `first`, each with its hop-by-hop history (its fate).
     pub fn messages(&self, first: Option<u32>) -> Result<types::Messages, JsError> {
         self.0.messages(first)
     }
 
-    /// The copies of messages that are in flight, by the names that `act` takes.
+    /// Returns a reference to each message copy in flight, in the form that `act` accepts.
     #[wasm_bindgen(js_name = inFlight)]
     pub fn in_flight(&self) -> Result<types::Refs, JsError> {
         self.0.in_flight()
     }
 
-    /// What the run says of the scene's claims.
+    /// Returns the verdict on each of the scene's claims for the run so far.
     pub fn claims(&self) -> Result<types::Claims, JsError> {
         self.0.claims()
     }

@@ -1,4 +1,4 @@
-//! The debugger's panel below the stage: the buttons that step, and a turn's input, fields and outputs.
+//! The debugger panel below the stage: the step buttons, and the input, node fields and outputs of a turn.
 
 use lightcone_app::debugger::{self, DebuggerView, FieldRow, Invitation, Row, Step};
 
@@ -11,11 +11,12 @@ use crate::kit::words::say;
 use crate::session::code::exercise::in_words;
 use crate::session::page::Page;
 
-/// The ids of the open panel, and of the button that opens it.
+/// The element ids of the debugger panel and of the button that opens it.
 const PANEL: &str = "debugger";
 const OPENER: &str = "debugger-opener";
 
-/// The panel, or the invitation to it, or nothing.
+/// Returns a view of the debugger panel. While the debugger is closed, the view may show a button that opens
+/// it.
 pub fn place(page: Page) -> impl Fn() -> Vec<El> {
     let view = page.slow_part(debugger::view);
     let is_open = Memo::new(move || view.with(Option::is_some));
@@ -29,18 +30,18 @@ pub fn place(page: Page) -> impl Fn() -> Vec<El> {
     }
 }
 
-/// Takes a step.
+/// Moves the debugger one step forward or back.
 pub fn step(page: Page, step: Step) {
     page.change(|model| debugger::step(model, step));
 }
 
-/// Opens the panel, and gives it the focus.
+/// Opens the debugger panel and focuses it.
 pub fn open(page: Page) {
     page.change(debugger::open);
     focus(PANEL);
 }
 
-/// Closes the panel.
+/// Closes the debugger panel and focuses the button that reopens it.
 pub fn close(page: Page) {
     page.change(debugger::close);
     focus(OPENER);
@@ -62,7 +63,8 @@ fn invite(page: Page, invitation: Invitation) -> El {
         .child(el("span").text(say!("debugger.invite")))
 }
 
-/// Scrolls the stage above the open panel, which in one column is docked at the foot of the window with the editor.
+/// Scrolls the stage to the top of the window in the one-column layout, where the open debugger and the
+/// editor are docked at the bottom.
 pub fn reveal_stage(page: Page) {
     dom::when_settled(move || {
         if page.is_one_column.get_untracked()
@@ -92,7 +94,7 @@ fn panel(page: Page, view: Memo<DebuggerView>) -> El {
         .child(body)
 }
 
-/// The buttons outlast a step, so that they keep the focus.
+/// Builds the debugger's buttons. They are not rebuilt after a step, so they keep the focus.
 fn controls(page: Page, view: Memo<DebuggerView>) -> El {
     let stepper = |way: Step, text: &str, key: &str, name: fn(&str) -> String| {
         button("", move || step(page, way))
@@ -157,12 +159,12 @@ fn field(page: Page, field: &FieldRow) -> El {
         .child(value)
 }
 
-/// A button that goes to a turn, or plain code without one.
+/// Builds a button that jumps to `turn`, or a plain `code` element if `turn` is `None`.
 fn link(page: Page, turn: Option<usize>, hint: &str) -> El {
     let Some(turn) = turn else { return el("code") };
     let go = move || {
         page.change(|model| debugger::go_to(model, turn));
-        // This button is replaced.
+        // The jump replaces this button, which would lose the focus.
         focus(PANEL);
     };
     button("", go).attr("title", hint)

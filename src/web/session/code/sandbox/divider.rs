@@ -1,4 +1,5 @@
-//! The divider between the editor and the stage, which is dragged or moved by keys. The browser stores its place.
+//! The divider between the editor and the stage. It is moved by dragging or by keyboard, and its position is
+//! saved in browser storage.
 
 use web_sys::{Event, KeyboardEvent, PointerEvent};
 
@@ -9,14 +10,14 @@ use crate::kit::{dom, storage};
 
 const SETTING: &str = "editor-width";
 
-/// The editor's width, in hundredths of the window's.
+/// The editor's default width, as a percentage of the window width.
 const USUAL: f64 = 38.5;
 const LEAST: f64 = 25.0;
 const MOST: f64 = 70.0;
-/// What an arrow key adds or takes.
+/// The change in editor width per arrow key press, as a percentage of the window width.
 const STEP: f64 = 2.0;
 
-/// The divider. It sets `--editor-width` of `form`.
+/// Builds the divider, which sets the CSS property `--editor-width` on `form`.
 pub fn divider(form: &El) -> El {
     let stored = storage::setting(SETTING).and_then(|it| it.parse::<u8>().ok());
     let width = RwSignal::new(stored.map_or(USUAL, f64::from).clamp(LEAST, MOST));
@@ -27,7 +28,7 @@ pub fn divider(form: &El) -> El {
         let width = width.try_get_untracked().into_iter();
         width.for_each(|width| storage::set_setting(SETTING, &(width as u8).to_string()));
     };
-    // While it is dragged: the width less the pointer's place.
+    // During a drag, the editor's width minus the pointer's position.
     let offset = StoredValue::new(None);
     let divider = el("div").class("program-divider").attrs(&[
         ("role", "separator"),
@@ -71,7 +72,7 @@ pub fn divider(form: &El) -> El {
         })
 }
 
-/// The pointer's distance from the window's left edge, in hundredths of its width.
+/// Returns the pointer's distance from the window's left edge, as a percentage of the window width.
 fn place(event: &PointerEvent) -> f64 {
     let window = window().inner_width().ok().and_then(|it| it.as_f64()).unwrap_or(0.0);
     100.0 * f64::from(event.client_x()) / window.max(1.0)

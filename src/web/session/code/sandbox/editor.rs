@@ -1,6 +1,6 @@
-//! The editor of a run's program, and what is wrong with the text or the run.
+//! The program editor, with the errors in the source code and the failures of its run.
 //!
-//! A moment after the last key the text becomes the run's, unless it has a mistake: then the last good run stays.
+//! The program runs shortly after the last keystroke. If it has an error, the last valid run stays on screen.
 
 use std::time::Duration;
 
@@ -21,39 +21,40 @@ use crate::kit::{dom, drafts, interpreter, judge};
 use crate::session::code::exercise::in_words;
 use crate::session::page::Page;
 
-/// How long nothing must be typed before the text runs.
+/// The delay between the last keystroke and running the program.
 const PAUSE: Duration = Duration::from_millis(120);
 
-/// How long nothing must be typed before the worker reads the text, so that it is done when the pause ends.
+/// The delay between the last keystroke and the worker's check of the program. It is short so that the check
+/// finishes before the program runs.
 const PAUSE_TO_READ: Duration = Duration::from_millis(15);
 
-/// Why the run is not that of the text.
+/// The reason why the program in the editor is not running.
 #[derive(Clone, PartialEq)]
 enum Obstacle {
     Loading,
     Mistake(Mistake),
-    /// The interpreter gave no answer: why, in a sentence without its end.
+    /// The interpreter did not respond. Holds the reason, as a sentence without a full stop.
     Unloaded(String),
 }
 
-/// An editor that is open. Copies are the same.
+/// A handle to an open program editor. Copies of this handle share state.
 #[derive(Clone, Copy)]
 pub struct Editor {
     page: Page,
-    /// Where its texts are stored; `None` if it is read only.
+    /// The key under which the editor's drafts are stored, or `None` if the editor is read-only.
     place: StoredValue<Option<String>>,
-    /// The text on screen.
+    /// The source code shown in the editor.
     pub text: RwSignal<String>,
-    /// The text of the run.
+    /// The source code of the program that is running.
     running: RwSignal<String>,
     obstacle: RwSignal<Option<Obstacle>>,
-    /// Counts the texts, so that an old answer is known.
+    /// A counter that increases with each edit, used to detect outdated asynchronous results.
     version: StoredValue<u32>,
-    /// Notifies when a text replaces the one on screen.
+    /// A signal that fires when another program replaces the one in the editor.
     replaced: RwSignal<()>,
 }
 
-/// Where the texts of the present editor are stored; `None` where nothing is edited.
+/// Returns the key under which the current editor's drafts are stored, or `None` if nothing is editable.
 pub fn place(page: Page, model: &Model) -> Option<String> {
     if let Subject::Sandbox { .. } = Subject::of(model) {
         return (!page.is_embedded || page.opened_from.with(String::is_empty)).then(|| super::ID.to_owned());
@@ -62,17 +63,18 @@ pub fn place(page: Page, model: &Model) -> Option<String> {
 }
 
 impl Editor {
-    /// Opens the text that was left here, or else the run's.
+    /// Creates an editor that shows the last saved draft, or the running program if there is no draft.
     pub fn new(page: Page) -> Self {
         let own = page.read(|model| place(page, model));
         let running = page.read(|model| model.program().unwrap_or_default().to_owned());
-        // A lecture shows the mistake, and not the lecturer's solution.
+        // Lecture mode shows the faulty program, not the lecturer's saved solution.
         let is_lecture = untrack(|| page.is_lecture());
         let left = own.as_deref().filter(|_| !is_lecture).and_then(drafts::last);
         let text = left.unwrap_or_else(|| running.clone());
         let is_sandbox = own.as_deref() == Some(super::ID);
         if is_sandbox {
-            // The text of a restored session may be in no draft, and has to outlast a visit to a lesson.
+            // A restored session's program may not be saved as a draft yet, and must survive a visit to a
+            // lesson.
             drafts::open(super::ID, &text);
         }
         let editor = Self {
@@ -98,7 +100,7 @@ impl Editor {
                 .set(editor.obstacle.with(|obstacle| matches!(obstacle, Some(Obstacle::Mistake(_)))));
         });
         on_cleanup(move || _ = page.is_program_stale.try_set(false));
-        // A link, a step or a shown solution brings another text.
+        // A link, a lesson step or a revealed solution can load another program.
         let brought =
             page.part(move |model| model.program().filter(|_| place(page, model) == own).map(str::to_owned));
         follow(move || {
@@ -108,7 +110,7 @@ impl Editor {
                 editor.take_up();
             }
         });
-        // A link may bring the run's own text, while the editor has one with a mistake.
+        // A link may load the program that is already running, while the editor holds one with an error.
         follow(move || {
             page.opened_from.track();
             let linked = is_sandbox.then(|| drafts::last(super::ID)).flatten();
@@ -121,7 +123,7 @@ impl Editor {
         editor
     }
 
-    /// Opens another text with a run of its own. What was typed stays among the drafts.
+    /// Opens another program and starts a fresh run. The previously typed code remains among the drafts.
     pub fn open(self, text: String) {
         self.show(text);
         self.run(true);
@@ -138,7 +140,7 @@ impl Editor {
         self.version.update_value(|version| *version = version.wrapping_add(1));
     }
 
-    /// Runs a text that was not typed, unless the run on screen is its run already.
+    /// Runs a program that was loaded rather than typed, unless it is already running.
     fn take_up(self) {
         let text = self.text.get_untracked();
         let is_other = self.running.with_untracked(|running| *running != text);
@@ -146,7 +148,7 @@ impl Editor {
             self.obstacle.set(Some(Obstacle::Loading));
             return self.run(is_other);
         }
-        // A link may hold a text with a mistake.
+        // A link may contain a program with an error.
         self.obstacle.set(sandbox::check(&text).err().map(Obstacle::Mistake));
     }
 
@@ -186,17 +188,18 @@ impl Editor {
         });
     }
 
-    /// Makes the text the run's, unless another has come by then. A fresh run has no settings and no acts.
+    /// Runs the editor's program asynchronously, unless it is edited in the meantime. With `is_fresh`, the
+    /// run's settings and acts are cleared.
     fn run(self, is_fresh: bool) {
         self.run_then(is_fresh, |_| {});
     }
 
-    /// Runs the text at once, and submits it if it has a workload.
+    /// Runs the program immediately, and submits it if it has a workload.
     pub(super) fn submit(self) {
         self.run_then(false, Model::submit);
     }
 
-    /// Whether the text on screen is not the run's.
+    /// Returns whether an error or a missing interpreter keeps the editor's program from running.
     pub(super) fn has_obstacle(self) -> bool {
         self.obstacle.with(Option::is_some)
     }
@@ -227,7 +230,7 @@ impl Editor {
         });
     }
 
-    /// Replaces a run that a lesson has left in the sandbox.
+    /// Restores the sandbox's own program if a lesson's program is still running in its place.
     async fn restore_own_run(self) {
         let before = self.running.get_untracked();
         let Some(text) = own_run::replacement(&before) else { return };
@@ -237,9 +240,10 @@ impl Editor {
         }
     }
 
-    /// The text in its frame, and below it the verdict. While it `is_folded`, only the marked lines are in sight.
+    /// Builds the editor and the verdict below it. While `is_folded` is set, only the highlighted lines are
+    /// visible.
     pub fn view(self, is_folded: RwSignal<bool>) -> [El; 5] {
-        // A workload's own verdict has no line, and is the picture's caption.
+        // A workload's own verdict has no line number, and is shown as the picture's caption instead.
         let failure = self.page.slow_part(|model| {
             let failure = debugger::failure(model);
             failure.filter(|it| it.line > 0 || model.workload().is_none())
@@ -249,9 +253,9 @@ impl Editor {
         let wrong = Memo::new(move || match self.obstacle.get() {
             Some(Obstacle::Mistake(mistake)) => Some(mistake),
             Some(_) => None,
-            // A step that shows no code cites no line.
+            // A step that shows no code must not refer to a line.
             None if is_read_only && is_folded.get() && of_step.with(Option::is_none) => None,
-            // A failure has a line, and no letter to underline.
+            // A run failure has a line, but no column to underline.
             None => failure.get().map(|failure| Mistake { column: 0, ..failure }),
         });
         let marked = move || {
@@ -286,7 +290,7 @@ impl Editor {
             .child(field.clone());
         self.follow_debugger(&field, is_folded);
         let of_lesson = field.clone();
-        // A lecture's solution replaces the text, and the room is to see the mended lines.
+        // In a lecture the solution replaces the program, and the audience should see the fixed lines.
         let is_revealed = self.page.part(move |model| self.page.is_lecture() && !model.is_asking());
         follow(move || {
             is_folded.track();
@@ -307,7 +311,8 @@ impl Editor {
         ]
     }
 
-    /// Marks the lines of the debugger's turn, and unfolds the text while the debugger is open.
+    /// Highlights the lines executed in the debugger's current turn, and expands the editor while the
+    /// debugger is open.
     fn follow_debugger(self, field: &El, is_folded: RwSignal<bool>) {
         let marks = self.page.slow_part(move |model| self.text.with(|text| debugger::marks(model, text)));
         let selection = self.page.part(|model| model.view.selection);
@@ -317,7 +322,7 @@ impl Editor {
             selection.with(|_| ());
             let marks = marks.get().unwrap_or_default();
             code_field::mark_run(&editor, &marks);
-            // The marks return after an edit, and must not scroll away from the caret.
+            // The highlights reappear after an edit, which must not scroll away from the caret.
             if !has_focus(&editor) {
                 code_field::scroll_to_lines(&editor, marks.in_handler);
             }
@@ -334,7 +339,7 @@ impl Editor {
                 was_folded = was_folded.or(Some(is_folded.get_untracked()));
                 is_folded.set(false);
             } else if let Some(was_folded) = was_folded.take() {
-                // In one column the editor leaves its dock, perhaps while the learner types.
+                // In the one-column layout the editor is undocked, possibly while the learner is typing.
                 if has_focus(&editor) { dom::reveal(editor.raw().clone()) } else { is_folded.set(was_folded) }
             }
         });
@@ -364,7 +369,7 @@ impl Editor {
                 let show = move || {
                     is_folded.set(false);
                     let field = field.clone();
-                    // After the step's own lines have been scrolled to.
+                    // Wait until the editor has scrolled to the step's own lines.
                     dom::when_settled(move || scroll(&field, n));
                 };
                 let place = button("link", show).text(&say!("sandbox.line", n));
@@ -413,7 +418,8 @@ impl Editor {
             .shows(self.kept_faults())
     }
 
-    /// Says that the sandbox's run is a counterexample's, and leads back to the run before.
+    /// Returns a view of the notice that the sandbox is showing a counterexample, with a button that restores
+    /// the previous run.
     fn kept_faults(self) -> impl Fn() -> Vec<El> {
         let is_kept = self.page.part(|model| {
             Subject::of(model).own_program().is_some() && model.is_guided() && model.shows_search_result()

@@ -1,5 +1,5 @@
-//! Has a worker search the mend that the present step waits for, and says so below the editor. Once it has passed, the
-//! faults that it survived stand there.
+//! Verifies the learner's fix for the current step in a worker, and shows the status below the editor. Once
+//! the fix passes, the faults that it survived are listed there.
 
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -16,11 +16,12 @@ use crate::session::lab::matrix::mend::{self, Refutations};
 use crate::session::page::Page;
 
 thread_local! {
-    /// The workers that search a fix, by lesson and step. They outlast the editor, so that Next discards no fix.
+    /// The workers that are verifying fixes, keyed by lesson and step. They outlive the editor, so that
+    /// pressing Next does not discard a fix.
     static WORKERS: RefCell<BTreeMap<(&'static str, String), Rc<WorkerClient>>> = const { RefCell::new(BTreeMap::new()) };
 }
 
-/// Starts the search of a fix, and ends that of the step's former one.
+/// Starts searching for a counterexample to `fix`, and cancels any earlier search for the same step.
 fn start(page: Page, fix: &PendingFix, has_failed: RwSignal<bool>) {
     let searched = fix.clone();
     let conclude = move |result: Refutations| {
@@ -42,7 +43,7 @@ fn start(page: Page, fix: &PendingFix, has_failed: RwSignal<bool>) {
     }
 }
 
-/// The lines about the search.
+/// Verifies each pending fix, and returns a view of the verification's status.
 pub(super) fn status(page: Page) -> impl Fn() -> Vec<El> {
     let waiting = page.part(|model| model.unjudged_mend().map(|(_, text)| text));
     let (has_failed, tries) = (RwSignal::new(false), RwSignal::new(0_u32));
@@ -62,7 +63,7 @@ pub(super) fn status(page: Page) -> impl Fn() -> Vec<El> {
     }
 }
 
-/// The line about the faults that a mend has survived.
+/// Returns a view that lists the faults that an accepted fix has survived.
 pub(super) fn survived(page: Page) -> impl Fn() -> Vec<El> {
     let passed = page.part(|model| model.passed_mend().and_then(|run| run.program().map(str::to_owned)));
     let (says, worker) = (RwSignal::new(String::new()), StoredValue::new_local(None::<Rc<WorkerClient>>));

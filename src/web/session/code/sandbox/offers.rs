@@ -1,4 +1,5 @@
-//! The lines that a fix offers. A tap opens that line's program in the editor, which runs it as it does a typed one.
+//! The candidate lines of code that a step offers as fixes. Tapping one opens the program with that line in
+//! the editor, which runs it as if it had been typed.
 
 use lightcone_app::Phase;
 use lightcone_course::lesson::Offer;
@@ -9,7 +10,7 @@ use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::session::page::Page;
 
-/// The lines of the present step, if it offers any.
+/// Builds a button for each candidate fix of the current step. Returns `None` if the step offers none.
 pub(super) fn view(page: Page, editor: Editor) -> Option<El> {
     let offers =
         page.read(|model| model.text_to_mend().and(model.guide().staging()).map(|it| it.offers.clone()));

@@ -1,40 +1,42 @@
-//! Which program the sandbox's picture shows while its text has a mistake. Lessons use the same session, and leave their runs in it.
+//! Tracks which program the sandbox should run while the code in its editor has an error. This is needed
+//! because lessons share the session and leave their own runs in it.
 
 use std::cell::{Cell, RefCell};
 
-/// A program in which nothing happens.
+/// A placeholder program that does nothing.
 const BLANK: &str = include_str!("blank.txt");
 
 thread_local! {
-    /// The last text that has run in the sandbox.
+    /// The source code of the last program that ran in the sandbox.
     static LAST: RefCell<Option<String>> = const { RefCell::new(None) };
-    /// Whether the session's program may be a lesson's.
+    /// Whether the session's current program may have been loaded by a lesson.
     static IS_FOREIGN: Cell<bool> = const { Cell::new(false) };
 }
 
-/// Notes that a lesson has had the session.
+/// Records that a lesson has used the session, and so may have replaced the sandbox's program.
 pub fn lend() {
     IS_FOREIGN.set(true);
 }
 
-/// Notes a text of the sandbox that runs.
+/// Records `text` as the last program that ran in the sandbox.
 pub fn keep(text: &str) {
     IS_FOREIGN.set(false);
     LAST.set(Some(text.to_owned()));
 }
 
-/// Whether the program on screen may be another than the learner's.
+/// Returns whether the running program may belong to a lesson rather than to the learner.
 pub fn is_foreign() -> bool {
     IS_FOREIGN.get()
 }
 
-/// The text to run in place of a lesson's, if the one that is `running` may be that.
+/// Returns the program to restore if `running` may have been left by a lesson: the sandbox's last program, or
+/// a blank one.
 pub fn replacement(running: &str) -> Option<String> {
     let text = LAST.with_borrow(Clone::clone).unwrap_or_else(|| BLANK.to_owned());
     (is_foreign() && text != running).then_some(text)
 }
 
-/// Whether a text only stands in for a run that there never was.
+/// Returns whether `text` is the placeholder that is used when no program has run in the sandbox yet.
 pub fn is_blank(text: &str) -> bool {
     text == BLANK
 }

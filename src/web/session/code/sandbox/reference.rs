@@ -1,4 +1,5 @@
-//! *What can I write?*: the API, the header and the Rust subset. The build cuts this text from the manual.
+//! The *What can I write?* panel, which documents the API, the program header and the Rust subset. The build
+//! extracts its text from the manual.
 
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{Event, HtmlElement, KeyboardEvent};
@@ -8,12 +9,12 @@ use crate::kit::icons::{CLOSE, icon_button};
 use crate::kit::texts;
 use crate::kit::words::say;
 
-/// The text, beside the page.
+/// The path of the sandbox reference, relative to the page.
 const FILE: &str = "reference.md";
 
 const ID: &str = "reference";
 
-/// Gives an editor the text, from whose tables it completes `net.`.
+/// Loads the reference into `editor`, which uses its tables for autocompletion after `net.`.
 pub fn complete_in(editor: &El) {
     let editor = editor.clone();
     spawn_local(async move {
@@ -23,7 +24,8 @@ pub fn complete_in(editor: &El) {
     });
 }
 
-/// The button and its panel. The panel lies over the stage, and stays while the learner types.
+/// Builds the reference button and its panel. The panel covers the stage and stays open while the learner
+/// types.
 pub fn opener(class: &str) -> [El; 2] {
     let title = say!("sandbox.reference");
     let prose = el("div").class("prose");

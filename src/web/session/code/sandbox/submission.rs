@@ -12,7 +12,8 @@ use crate::kit::words::say;
 use crate::session::lab::matrix::submit::{Report, Submitting};
 use crate::session::page::Page;
 
-/// The rule and the types. The editor `field` completes from the types.
+/// Builds the panel with the workload's rule and types, and passes the types to the editor `field` for
+/// autocompletion.
 pub(super) fn brief(page: Page, field: &El) -> El {
     let brief = page.part(|model| model.workload().map(|workload| (workload.rule(), workload.types())));
     let _ = field.clone().attr_by("data-types", move || brief.get().map(|(_, types)| types));
@@ -23,7 +24,7 @@ pub(super) fn brief(page: Page, field: &El) -> El {
     })
 }
 
-/// How the text stands.
+/// Builds the verdict on a submission, with its score. Returns nothing while the submission is running.
 pub(super) fn verdict(SubmissionView { standing, says, figures, remark, .. }: SubmissionView) -> Vec<El> {
     let class = match standing {
         Standing::Running => return Vec::new(),
@@ -41,11 +42,12 @@ pub(super) fn verdict(SubmissionView { standing, says, figures, remark, .. }: Su
     [Some(el("p").class(class).text(&says)), score, remark].into_iter().flatten().collect()
 }
 
-/// *Submit*, which becomes *Stop*, and the count of runs. The workers end with it, or when the text changes.
+/// Builds the *Submit*/*Stop* button and the progress bar. The workers are terminated when these controls are
+/// removed or the program changes.
 pub(super) fn controls(page: Page, editor: Editor, view: Memo<Option<SubmissionView>>) -> El {
     let standing = Memo::new(move || view.with(|view| view.as_ref().map(|it| it.standing)));
     let is_running = Memo::new(move || standing.get() == Some(Standing::Running));
-    // `None` while a failing run is shrunk.
+    // The finished and total number of runs, or `None` while a failing run is being shrunk.
     let (runs, is_broken) = (RwSignal::new(Some((0, 0))), RwSignal::new(false));
     let workers = StoredValue::new_local(None);
     let give_up = move || {
@@ -80,7 +82,7 @@ pub(super) fn controls(page: Page, editor: Editor, view: Memo<Option<SubmissionV
     let press = move || {
         if is_running.get_untracked() { page.change(Model::stop_submission) } else { editor.submit() }
     };
-    // One button for both keeps the focus.
+    // *Submit* and *Stop* share one button, so that it keeps the focus.
     let submit = button("", press)
         .attr("title", say!("submit.key"))
         .class_by("primary", move || !matches!(standing.get(), Some(Standing::Running | Standing::Passed)))
@@ -117,12 +119,12 @@ pub(super) fn controls(page: Page, editor: Editor, view: Memo<Option<SubmissionV
         .child(first)
 }
 
-/// What [`verdict`] and [`controls`] show.
+/// Returns the memoised submission state that [`verdict`] and [`controls`] display.
 pub(super) fn view(page: Page) -> Memo<Option<SubmissionView>> {
     page.slow_part(submission::view)
 }
 
-/// In one column the stage is above the button.
+/// Scrolls up to the stage, which is above the *Submit* button in the one-column layout.
 fn reveal_stage() {
     if let Ok(Some(stage)) = document().query_selector(".guided-stage") {
         window().scroll_by_with_x_and_y(0.0, stage.get_bounding_client_rect().top().min(0.0));

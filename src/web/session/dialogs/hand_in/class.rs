@@ -1,4 +1,4 @@
-//! How a class answered: a bar for each question, which unfolds into a bar for each of its answers.
+//! A chart of a class's answers: one bar per question, which expands into one bar per answer.
 
 use lightcone_app::hand_in::{First, Gradebook, Tally};
 
@@ -6,10 +6,10 @@ use crate::kit::dom;
 use crate::kit::el::{El, el};
 use crate::kit::words::say;
 
-/// So many questions are listed before the fold.
+/// The number of questions that are listed before the rest are collapsed.
 const HARDEST: usize = 5;
 
-/// The section, if there is a class that has answered.
+/// Builds the chart of the class's first answers to each question. Returns `None` if there are no tallies.
 pub fn first_answers(book: &Gradebook) -> Option<El> {
     let (tallies, class) = (book.tallies(), book.rows().iter().filter(|row| row.hand_in.is_ok()).count());
     let mut section =
@@ -52,7 +52,7 @@ fn question(tally: &Tally, class: usize) -> El {
     question
 }
 
-/// A bar whose whole length stands for the class.
+/// Builds a stacked bar from pairs of CSS class and count. The full length represents `class` learners.
 fn bar(parts: &[(&str, usize)], class: usize) -> El {
     let bar = el("span").class("share-bar");
     dom::set_style(bar.raw(), "--of", &class.to_string());

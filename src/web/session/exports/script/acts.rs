@@ -1,20 +1,20 @@
-//! Acts as scripts write them: the form of `tape[]` in the exported JSON.
+//! Parses acts from JavaScript objects, which have the same form as `tape[]` in the exported JSON.
 //!
-//! Must not know what an act does.
+//! Must not depend on what an act does.
 
 use js_sys::{Array, Reflect};
 use lightcone_engine::base::{Duration, NodeId, TrueTime, WallReading};
 use lightcone_engine::sim::{Act, MessageRef};
 use wasm_bindgen::{JsCast, JsValue};
 
-/// All acts, for the message about one that is none.
+/// The names of all acts, for the error message about an unknown one.
 const ACTS: &str = "assume, turn, deliver, drop, duplicate, delay, choose, choose-timer, choose-script, crash, crash-after, restart, \
                     pause, resume, set-clock, set-speed, cut, heal, partition, join, only, wait, idle, order, timeout, end";
 
-/// Reads an act.
+/// Parses an act from a JavaScript object.
 ///
 /// # Errors
-/// When it is none: which field is wrong, and what should stand there.
+/// Returns a message that names the invalid field and the expected value.
 pub fn read(value: &JsValue) -> Result<Act, String> {
     if !value.is_object() {
         return Err("an act is an object, as in `{ act: \"crash\", node: 1 }`".to_owned());
@@ -62,7 +62,7 @@ pub fn read(value: &JsValue) -> Result<Act, String> {
     })
 }
 
-/// The fields of an object.
+/// Typed access to the fields of a JavaScript object.
 struct Fields<'a> {
     value: &'a JsValue,
 }
@@ -84,7 +84,7 @@ impl Fields<'_> {
         if self.field(name).is_undefined() { Ok(false) } else { self.truth(name) }
     }
 
-    /// A whole number that JavaScript keeps exactly.
+    /// Reads the field `name` as an integer that JavaScript can represent exactly.
     fn number(&self, name: &str) -> Result<f64, String> {
         let is_exact = |n: &f64| n.fract() == 0.0 && n.abs() <= 9_007_199_254_740_991.0;
         let found = self.field(name).as_f64().filter(is_exact);
@@ -141,7 +141,7 @@ impl Fields<'_> {
         })
     }
 
-    /// Nodes in ascending order, as the tape has them.
+    /// Reads the `group` field as node ids, sorted in ascending order as on the tape.
     fn group(&self) -> Result<Vec<NodeId>, String> {
         let group = self
             .field("group")
