@@ -1,4 +1,4 @@
-//! A game in words: the caption above the board, and the names of moves.
+//! The texts of a game: the caption above the board, and descriptions of moves.
 
 use lightcone_course::board::{Column, Move, Verb};
 use lightcone_course::explore::solver::Verdict;
@@ -7,30 +7,30 @@ use lightcone_words::say;
 
 use super::{CureStatus, Game, Next, Phase, Proof, Round};
 
-/// What stands above the board.
+/// The caption shown above a game's board.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Caption {
-    /// Its first sentence.
+    /// The caption's first sentence.
     pub lead: String,
-    /// What follows, as plain text; may be empty.
+    /// Plain text that follows the first sentence. May be empty.
     pub text: String,
-    /// What follows, as a lesson's HTML; may be empty.
+    /// HTML from the lesson that follows the first sentence. May be empty.
     pub html: String,
-    /// Its colour.
+    /// The state of the game, which determines the caption's colour.
     pub mood: Mood,
 }
 
-/// The kinds of [`Caption`].
+/// The state of the game that a [`Caption`] reports, which determines its colour.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Mood {
-    /// The game goes on.
+    /// The game is in progress.
     #[default]
     Plain,
-    /// The program is broken.
+    /// The program has failed, but this is not a win for the player.
     Harm,
-    /// The learner has broken it.
+    /// The player has won by making the program fail.
     Won,
-    /// It cannot be broken.
+    /// The search has found no way to make the program fail.
     Safe,
 }
 
@@ -45,7 +45,7 @@ impl Proof {
 }
 
 impl Game {
-    /// What stands above the board.
+    /// Returns the caption to show above the board.
     pub fn caption(&self) -> Caption {
         if let Some(caption) = self.of_free_play() {
             return caption;
@@ -187,7 +187,7 @@ impl Game {
         self.board().engine().trace().shown_name(node)
     }
 
-    /// A move that was made, as a sentence.
+    /// Describes a move that has been played, in one sentence.
     pub(super) fn told(&self, column: &Column) -> String {
         let (text, node) = (self.in_words(&column.label), column.node.map_or("", |node| self.name(node)));
         let from = column.made.message().map_or("", |name| self.name(name.from));
@@ -201,7 +201,7 @@ impl Game {
         }
     }
 
-    /// A move that can be made, as the name of its button.
+    /// Returns the button label for an available move.
     pub(super) fn order(&self, made: Move) -> String {
         let message = self.board().waiting().into_iter().find(|it| Some(it.name) == made.message());
         let (text, from) =

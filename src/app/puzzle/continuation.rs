@@ -1,4 +1,5 @@
-//! A failure that a game cannot reach by its own moves, because the run never ends or outlasts the budget. It plays by itself.
+//! Continuations: automatic play up to a failure that the player cannot reach, because the run never ends or
+//! exceeds the move budget.
 
 use lightcone_course::board::{Close, Continuation, MAX_MOVES, Move, Verb};
 use lightcone_course::explore::solver::Verdict;
@@ -6,39 +7,41 @@ use lightcone_course::explore::solver::Verdict;
 use super::played::Played;
 use super::{Game, Phase};
 
-/// Where a continuation began.
+/// The state of a game when it began to continue automatically.
 pub(super) struct Continued {
-    /// Who had made the moves before it.
+    /// The game's phase before the automatic continuation.
     phase: Phase,
     moves: Vec<Move>,
     close: Close,
 }
 
 impl Game {
-    /// Who has made the moves, apart from a continuation.
+    /// Returns the game's phase, ignoring any automatic continuation.
     pub(super) fn phase_of_order(&self) -> Phase {
         self.continued.as_ref().map_or(self.phase, |it| it.phase)
     }
 
-    /// Those moves.
+    /// Returns the moves played before any automatic continuation.
     pub(super) fn own_moves(&self) -> Vec<Move> {
         self.continued.as_ref().map_or_else(|| self.board().moves(), |it| it.moves.clone())
     }
 
-    /// What a hint leads to, if no game fails. In a puzzle's own program a hint leads only to a win.
+    /// Returns the continuation that a hint leads to when no failure is within the move budget. On a puzzle's
+    /// original program, hints lead only to actual wins.
     pub(super) fn hinted_continuation(&self) -> Option<&Continuation> {
         let Verdict::BreakableLater(run) = &self.searches.position_verdict()?.verdict else { return None };
         ((self.spec.is_none() || self.cure.is_some()) && self.fits(run)).then_some(run)
     }
 
-    /// Plays the hint's continuation once the player has no move to add.
+    /// Starts the hinted continuation once it needs no more moves from the player.
     pub(super) fn continue_hint(&mut self) {
         if let Some(run) = self.hinted_continuation().filter(|run| run.moves.is_empty()).cloned() {
             self.begin_continuation(run);
         }
     }
 
-    /// Plays a cure on to its failure, if it has one ahead and the replay has ended or the player has nothing to deliver.
+    /// Plays a fixed program on to its failure, if one lies ahead and the replay has ended or nothing is left
+    /// to deliver.
     pub(super) fn continue_cure(&mut self) {
         let is_over = match self.phase {
             Phase::Replay => !self.is_running(),
@@ -48,7 +51,7 @@ impl Game {
         let solver =
             self.solver().filter(|_| is_over && self.cure.is_some() && self.board().harm().is_none());
         let run = solver.and_then(|solver| solver.continuation(self.board()));
-        // What the player can still reach by moves of the game is left to them.
+        // Leave the failure to the player if it can still be reached with legal moves.
         let is_own = |run: &Continuation| {
             run.close == Close::Halt
                 && self.phase == Phase::Playing
@@ -59,7 +62,7 @@ impl Game {
         }
     }
 
-    /// Has `at_end` judge the run, after the last move of a continuation.
+    /// Runs the program's `at_end` check after the last move of a continuation.
     pub(super) fn end_continuation(&mut self) {
         if let Some(continued) = self.continued.as_ref().filter(|_| self.script.is_empty()) {
             self.played.end(continued.close);

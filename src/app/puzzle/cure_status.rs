@@ -1,37 +1,39 @@
-//! What the player is told of a listed cure or a patch. It combines the referee's verdict with the player's own runs.
+//! The status shown for an offered fix or patch, which combines the search's verdict with the player's own
+//! games.
 
 use lightcone_course::board::MAX_MOVES;
 use lightcone_course::puzzle::{CureVerdict, Referee};
 use lightcone_words::say;
 
-/// Whether a listed cure holds, and else which run breaks it.
+/// Whether an offered fix holds, or else how it fails.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum CureStatus {
-    /// The winning order breaks it too.
+    /// The player's winning moves also break the fix.
     SameOrder,
-    /// Another order breaks it, which the player has yet to find.
+    /// A different sequence of moves breaks the fix, and the player has yet to find it.
     Open,
-    /// The player has found one.
+    /// The player has found a different sequence of moves that breaks the fix.
     OtherOrder,
-    /// No order breaks it.
+    /// No sequence of moves within the search's bounds breaks the fix.
     Holds(Proof),
-    /// The search proves nothing, for this reason.
+    /// The search was inconclusive, for the given reason.
     Unproven(String),
-    /// It fails in a way that the player cannot play, as this sentence says.
+    /// The fix fails in a way that the player cannot reproduce, described by the given text.
     Refuted(String),
 }
 
-/// The verdict on a cure that holds.
+/// The verdict text for a fix that holds.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Proof {
-    /// Its first sentence, which names any limit that the search has set itself.
+    /// The verdict's first sentence, which mentions any limit that the search imposed on itself.
     pub lead: String,
-    /// What was searched.
+    /// A description of the bounds of the search.
     pub bounds: String,
 }
 
 impl Proof {
-    /// From a verdict's sentences. If it `is_limited`, their first names the limit.
+    /// Splits `verdict` into a lead and bounds. If `is_limited`, its first sentence names the limit and
+    /// becomes the lead. Otherwise `plain_lead` is used.
     pub(super) fn of(is_limited: bool, verdict: &str, plain_lead: &str) -> Self {
         let (lead, bounds) = match verdict.find(". ") {
             _ if !is_limited => (plain_lead, verdict),
@@ -50,7 +52,8 @@ impl CureStatus {
     pub(super) fn of(referee: &Referee, verdict: CureVerdict) -> Self {
         match verdict {
             CureVerdict::Holds(bounds) => Self::Holds(Proof::of_cure(referee, &bounds)),
-            // A later search has other checks or inputs than the board.
+            // Searches after the first use other checks or inputs than the board, so the player cannot
+            // reproduce this.
             CureVerdict::Broken(attack) if referee.passed() > 0 => {
                 let harm = attack.end.harm().map(|harm| harm.what).unwrap_or_default();
                 Self::Refuted([attack.setting, harm].join(" ").trim().to_owned())

@@ -1,4 +1,5 @@
-//! Round 3: a cure from slots or of the player's own, its verdict, and the runs that show that.
+//! Round 3 of a puzzle, in which the player assembles a fix from options or writes one. Verifies the fix and
+//! plays the runs that demonstrate the verdict.
 
 mod caption;
 mod checklist;
@@ -11,25 +12,25 @@ use super::bands::value_of;
 use super::played::Played;
 use super::{Game, Next, Phase};
 
-/// How many moves of a healthy run show that a goal is missed. It may never end.
+/// Maximum number of moves of a fault-free run shown to demonstrate a missed goal. The run may be endless.
 const MAX_SHOWN: usize = 16;
 
-/// Round 3, while it is open.
+/// The state of round 3, in which the player proposes a fix.
 pub(super) struct Defence {
-    /// The win of round 1.
+    /// The game that won round 1.
     pub(super) won: Board,
-    /// How the program on the board is shown.
+    /// The rules and cards with which the program on the board is displayed.
     pub(super) version: Version,
     pub(super) is_writing: bool,
-    /// The cure's searches; `None` while it is a draft.
+    /// The searches that verify the fix, or `None` while it is still a draft.
     referee: Option<Referee>,
-    /// The cure's program, as it is searched.
+    /// The source code of the fix, in the form that is searched.
     text: String,
     pub(super) verdict: Option<CureVerdict>,
     part: Part,
-    /// The column of an attack's guilty move, if the cure is an offered one.
+    /// The column of the move blamed for the failure, if the fix is one that the puzzle offers.
     pub(super) guilty: Option<usize>,
-    /// The nodes that run no handler in the run on the board.
+    /// The indices of the nodes that are down throughout the run on the board.
     pub(super) down: Vec<usize>,
 }
 
@@ -39,28 +40,29 @@ impl Defence {
     }
 }
 
-/// What the board shows of a verdict.
+/// The part of a fix's verdict that the board is showing.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Part {
-    /// Nothing, or the healthy run.
+    /// No run, or the fault-free run.
     Plain,
-    /// The attack, up to the guilty move if that is explained; and whether the player's own runs do no harm.
+    /// The run that breaks the fix, paused at the blamed move if that has an explanation. `is_surprise` is
+    /// set if the fix survives the player's own winning games.
     Attack { is_surprise: bool },
-    /// The rest of the attack.
+    /// The rest of the run that breaks the fix, up to the failure.
     Harm,
-    /// The player's win of round 1.
+    /// The player's round 1 win, replayed on the fix.
     Replay,
-    /// The run that shows the cure's price.
+    /// The run that demonstrates the fix's drawback.
     Price,
 }
 
 impl Game {
-    /// Opens round 3, or forgets its verdict because the cure has changed.
+    /// Opens round 3, or discards its verdict after the fix has changed.
     pub(super) fn draft(&mut self, is_writing: bool) {
         let Some((spec, won)) = self.spec.clone().zip(self.won().cloned()) else { return };
         let is_writing = is_writing && spec.has_guards();
         let (version, down) = match self.defence.take() {
-            // The last attack stays beside the editor.
+            // Keep the last failing run visible next to the editor.
             Some(old) if is_writing && old.is_writing => (old.version, old.down),
             _ => {
                 let cure = self.assembled().filter(|_| !is_writing);
@@ -83,7 +85,7 @@ impl Game {
         }
     }
 
-    /// Replaces the player's own cure.
+    /// Sets the source code of the player's own fix.
     pub fn set_own(&mut self, text: &str) {
         if self.duel.own.as_deref() != Some(text) {
             self.duel.own = Some(text.to_owned());
@@ -91,33 +93,33 @@ impl Game {
         }
     }
 
-    /// The player's own cure, once there is one.
+    /// Returns the source code of the player's own fix, if they have written one.
     pub fn own(&self) -> Option<&str> {
         self.duel.own.as_deref()
     }
 
-    /// Whether round 3 is open, in which the player makes no moves.
+    /// Returns whether the game is in round 3, where the player proposes a fix instead of making moves.
     pub fn is_defending(&self) -> bool {
         self.defence.is_some()
     }
 
-    /// Whether the cure is the player's own.
+    /// Returns whether the player is writing a fix instead of assembling one from options.
     pub fn is_writing(&self) -> bool {
         self.defence.as_ref().is_some_and(|defence| defence.is_writing)
     }
 
-    /// The chosen option of a slot.
+    /// Returns the index of the option chosen for one slot of the fix.
     pub fn option(&self, slot: usize) -> Option<usize> {
         *self.duel.choice.get(slot)?
     }
 
-    /// The cure that the slots name, once all are filled.
+    /// Returns the index of the fix that matches the chosen options, once all slots are filled.
     pub(super) fn assembled(&self) -> Option<usize> {
         let choice: Vec<usize> = self.duel.choice.iter().copied().collect::<Option<_>>()?;
         self.spec.as_ref()?.cures.iter().position(|cure| !choice.is_empty() && cure.choice == choice)
     }
 
-    /// The assembled cure, unless the player writes their own.
+    /// Returns the predefined fix that the player has assembled, unless they are writing their own.
     fn authored(&self) -> Option<&Cure> {
         self.spec.as_ref()?.cures.get(self.assembled().filter(|_| !self.is_writing())?)
     }
@@ -134,19 +136,20 @@ impl Game {
         }
     }
 
-    /// Whether the cure of round 3 is being searched.
+    /// Returns whether the round 3 fix is currently being verified.
     pub fn is_refereeing(&self) -> bool {
         self.defence.as_ref().is_some_and(|defence| defence.referee.is_some() && defence.verdict.is_none())
     }
 
-    /// The program that the next [`Self::search`] runs, if the page may not have admitted it yet.
+    /// Returns the source code that the next [`Self::search`] will run, if the page may still need to approve
+    /// it for execution.
     pub fn program_to_search(&self) -> Option<&str> {
         let of_defence =
             self.defence.as_ref().filter(|_| self.is_refereeing()).and_then(|it| it.referee.as_ref());
         of_defence.or(self.searches.cure_referee())?.program()
     }
 
-    /// Ends the search without a verdict, if it waits for this program, which cannot run.
+    /// Ends the search as undecided if it is waiting for `program`, which cannot be run for the reason `why`.
     pub fn give_up(&mut self, program: &str, why: String) {
         match self.cure() {
             _ if self.program_to_search() != Some(program) => {}
@@ -155,7 +158,7 @@ impl Game {
         }
     }
 
-    /// Returns whether the checklist or the verdict has changed.
+    /// Advances the verification of the fix. Returns whether the checklist or verdict has changed.
     pub(super) fn advance_defence(&mut self, states: usize) -> bool {
         let Some(referee) = self.defence.as_mut().and_then(|it| it.referee.as_mut()) else { return true };
         let passed = referee.passed();
@@ -174,7 +177,7 @@ impl Game {
             CureVerdict::Holds(_) => self.show_replay(),
             CureVerdict::Broken(attack) => self.show_attack(&attack),
             CureVerdict::Missed(_) => {
-                // The goal's own program, in which a node may be down.
+                // Use the program with which the goal was checked, in which a node may be down.
                 defence
                     .referee
                     .iter()
@@ -183,14 +186,14 @@ impl Game {
                 self.show(Part::Plain, &|start| healthy(start).moves().into_iter().take(MAX_SHOWN).collect());
             }
             CureVerdict::Undecided(_) | CureVerdict::Refused(_) => {
-                // The run of an earlier text would be mistaken for this one's.
+                // Clear the board, since a run of an earlier version would be mistaken for this one's.
                 let (won, given) = (defence.won.clone(), self.spec.as_ref().map(|spec| spec.given.clone()));
                 self.lay(Part::Plain, &won, given.unwrap_or_default());
             }
         }
     }
 
-    /// The player's wins of rounds 1 and 2.
+    /// Returns the player's winning games from rounds 1 and 2.
     fn wins(&self) -> Vec<&Board> {
         self.won().into_iter().chain(&self.duel.patch_win).collect()
     }
@@ -199,7 +202,7 @@ impl Game {
         Some(self.spec.as_ref()?.board_of(&self.defence.as_ref()?.text))
     }
 
-    /// Plays moves on the cure.
+    /// Plays the moves returned by `moves` on the fixed program.
     fn show(&mut self, part: Part, moves: &dyn Fn(&Board) -> Vec<Move>) {
         let Some(start) = self.start_of_cure() else { return };
         let moves = moves(&start);
@@ -243,7 +246,8 @@ impl Game {
         self.enter(Phase::Replay, moves);
     }
 
-    /// How a run of the cure is shown. What the lesson says of its own programs may be untrue of another.
+    /// Returns the rules and cards with which to display a run of the fix. The lesson's texts about its own
+    /// programs may not apply to the player's.
     fn version_on(&self, board: &Board) -> Version {
         let text = board.run().program().unwrap_or_default().to_owned();
         let mut version = match (self.authored(), &self.spec) {
@@ -277,7 +281,7 @@ impl Game {
         }
     }
 
-    /// Has `at_end` judge an endless attack after its last move.
+    /// Runs the program's `at_end` check after the last shown move of an endless failing run.
     pub(super) fn end_attack(&mut self) {
         if let Some(run) =
             self.attack().map(|it| &it.run).filter(|run| run.length() == self.board().columns().len())
@@ -320,12 +324,12 @@ impl Game {
         }
     }
 
-    /// Whether the cure of round 3 holds.
+    /// Returns whether the round 3 fix has been verified to hold.
     pub fn is_defended(&self) -> bool {
         self.defence.as_ref().is_some_and(|defence| matches!(defence.verdict, Some(CureVerdict::Holds(_))))
     }
 
-    /// Whether the board shows a run of the cure as it is now.
+    /// Returns whether the board shows a run of the current version of the fix.
     pub fn is_cure_on_board(&self) -> bool {
         let verdict = self.defence.as_ref().and_then(|defence| defence.verdict.as_ref());
         matches!(verdict, Some(CureVerdict::Holds(_) | CureVerdict::Broken(_) | CureVerdict::Missed(_)))
@@ -337,7 +341,7 @@ fn row_labels(board: &Board) -> Vec<String> {
     cards.iter().take(1).flat_map(|card| &card.rows).map(|row| row.label.to_string()).collect()
 }
 
-/// Whether a row of a node has had another value during a game than at its start.
+/// Returns whether a node's card row changed its value at any point during `game`.
 fn has_changed(game: &Board, node: usize, row: &str) -> bool {
     let played = Played::of(game);
     let mut values =

@@ -1,62 +1,62 @@
-//! The rounds of a puzzle, and the one button that leads through them.
+//! The rounds of a puzzle, and the primary button that advances through them.
 
 use lightcone_course::board::{Board, Move};
 
 use super::played::Played;
 use super::{CureStatus, Game, GameMsg, Phase};
 
-/// A round.
+/// A round of a puzzle.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Round {
-    /// The player breaks the given program.
+    /// Round 1: the player breaks the original program.
     Break,
-    /// The player breaks its patch.
+    /// Round 2: the player breaks the patch, an incomplete fix.
     Patch,
-    /// The player chooses, assembles or writes a cure.
+    /// Round 3: the player chooses, assembles or writes a fix.
     Fix,
 }
 
-/// What the primary button does.
+/// The action of a puzzle's primary button.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Next {
-    /// Ends the healthy run early.
+    /// Skips the rest of the fault-free demonstration run.
     Skip,
-    /// Gives the player the start.
+    /// Lets the player start from the initial position.
     Begin,
-    /// The same on a cure that has survived the replay.
+    /// Lets the player attack, from the initial position, a fix that survived the replay.
     FindOrder,
-    /// Gives the player a patch's replay where the runs part, after so many moves.
+    /// Lets the player take over the replay on a patch after this many moves, where the runs diverge.
     Fork(usize),
-    /// The same before the move that they have selected.
+    /// Lets the player take over just before the selected move, which has this index.
     Rewind(usize),
-    /// The same out of a dead end.
+    /// Rewinds out of a dead end, keeping this many moves.
     WayBack(usize),
-    /// Leads to the list of cures.
+    /// Goes to the list of fixes.
     Cure,
-    /// The same after one has failed.
+    /// Goes back to the list of fixes after one has failed.
     OtherCure,
-    /// Opens a round.
+    /// Opens the given round.
     Round(Round),
-    /// Leads to the slots, of which one is empty.
+    /// Goes to the fix's option slots, at least one of which is empty.
     Fill,
-    /// Has the cure judged.
+    /// Starts verifying the fix.
     Try,
-    /// Leads to the slots or the editor, after a cure has failed.
+    /// Goes to the option slots or the editor after a fix has failed.
     Change,
-    /// Nothing, while a run plays or a search is under way.
+    /// Does nothing, because a run is playing or a search is in progress.
     Wait,
-    /// Plays the rest of an attack.
+    /// Plays the rest of the run that breaks the fix.
     Harm,
-    /// Plays the run that shows the cure's price.
+    /// Plays the run that demonstrates the fix's drawback.
     Price,
-    /// Goes on with free play beyond its goal.
+    /// Continues free play after its goal has been reached.
     PlayOn,
     /// Leaves the puzzle.
     Onward,
 }
 
 impl Next {
-    /// Its message, if it changes the game.
+    /// Returns the message that the button sends, or `None` if it does not change the game.
     pub fn msg(self) -> Option<GameMsg> {
         match self {
             Self::Skip | Self::Begin | Self::FindOrder => Some(GameMsg::Start),
@@ -69,25 +69,26 @@ impl Next {
     }
 }
 
-/// What lasts from round to round.
+/// Puzzle state that persists across rounds.
 #[derive(Default)]
 pub(super) struct Duel {
-    /// The game that has broken the patch.
+    /// The game that broke the patch in round 2.
     pub(super) patch_win: Option<Board>,
-    /// The moves with which the replay on a listed cure begins as the player's win did.
+    /// The initial moves that the replay on an offered fix has in common with the player's win.
     pub(super) shared: Vec<Move>,
-    /// The chosen option of each slot.
+    /// The option chosen for each slot of the fix.
     pub(super) choice: Vec<Option<usize>>,
-    /// The player's own cure.
+    /// The source code of the player's own fix.
     pub(super) own: Option<String>,
-    /// Whether the cure on the board came from an address, so that its verdict earns no mark.
+    /// Whether the fix on the board was restored from a URL, in which case its verdict earns no credit.
     pub(super) is_resumed: bool,
     pub(super) has_broken_patch: bool,
     pub(super) is_cured: bool,
 }
 
 impl Game {
-    /// The puzzle's rounds. One with only a list of cures shows none, and a step with `round` only that.
+    /// Returns the rounds to display. A puzzle with only a list of fixes has none, and a step with a `round`
+    /// key has just that one.
     pub fn rounds(&self) -> Vec<Round> {
         match &self.spec {
             Some(spec) if spec.round.is_some() => vec![Round::of_step(spec)],
@@ -97,7 +98,7 @@ impl Game {
         }
     }
 
-    /// The round on the board.
+    /// Returns the current round.
     pub fn round(&self) -> Round {
         match self.cure() {
             None if self.defence.is_none() => Round::Break,
@@ -106,12 +107,12 @@ impl Game {
         }
     }
 
-    /// Whether the player has won round 2 in this game. An address does not count.
+    /// Returns whether the player has won round 2 in this game. A win restored from a URL does not count.
     pub fn has_broken_patch(&self) -> bool {
         self.duel.has_broken_patch
     }
 
-    /// The same for a cure that holds.
+    /// Returns whether the player has found a fix that holds. A fix restored from a URL does not count.
     pub fn is_cured(&self) -> bool {
         self.duel.is_cured
     }
@@ -130,7 +131,7 @@ impl Game {
         }
     }
 
-    /// Notes whether the player has broken the patch, or found a cure that holds.
+    /// Records whether the player has broken the patch or found a fix that holds.
     pub(super) fn note_marks(&mut self) {
         let is_own = !self.duel.is_resumed;
         if self.round() == Round::Patch && self.board().harm().is_some() {
@@ -143,7 +144,7 @@ impl Game {
         self.duel.is_cured |= is_own && (holds || self.is_defended());
     }
 
-    /// Whether the bug's name would give nothing away any more.
+    /// Returns whether the bug can be named without spoiling the puzzle.
     pub fn is_bug_known(&self) -> bool {
         let cures = self.spec.as_ref().map_or(0, |spec| spec.cures.len());
         let is_judged =
@@ -152,7 +153,7 @@ impl Game {
         self.next() == Some(Next::Onward) && !has_next_round || is_judged()
     }
 
-    /// What the primary button does; `None` while the player has the moves.
+    /// Returns the action of the primary button, or `None` while it is the player's turn to move.
     pub fn next(&self) -> Option<Next> {
         let Some(spec) = &self.spec else { return self.reached_goal().map(|_| Next::PlayOn) };
         let round = self.round();

@@ -1,4 +1,4 @@
-//! How a game's end is drawn: the marks of its cause, the harm or the good outcome, and the poster for a friend.
+//! Draws the end of a game: the moves that caused it, the failure or good outcome, and a poster for sharing.
 
 use lightcone_course::board::{Board, Move};
 use lightcone_course::lesson::puzzle::Version;
@@ -12,18 +12,18 @@ use super::bands::value_of;
 use super::{CureStatus, Game, Phase};
 use crate::picture::cast;
 
-/// The icons that are the picture of a puzzle which names none.
+/// Node icons that also serve as the outcome picture of a puzzle that specifies none.
 const OWN_PICTURES: [&str; 4] = ["oven", "door", "van", "photo"];
-/// So many different labels of waiting messages are named at most.
+/// Maximum number of distinct undelivered messages that are listed by name.
 const MAX_NAMED: usize = 2;
 
 impl Game {
-    /// The red marks, each with the index of its column.
+    /// Returns the red labels on the moves that caused the failure, as (column index, text).
     pub(super) fn marks(&self) -> Vec<(usize, String)> {
         let board = self.board();
         let (is_harm, last) = (board.harm().is_some(), board.columns().len().checked_sub(1));
         let blamed = self.version().and_then(|version| Some((self.blamed()?, blame(version))));
-        // The causes of round 1 would compete with the cure's own.
+        // Omit the causes from round 1 if the fix has a blamed move of its own.
         let has_blame = self.is_defending() || self.version().is_some_and(|it| !it.blame.words.is_empty());
         let has_causes = is_harm && !(has_blame && blamed.is_some());
         let mut marks = self.version().filter(|_| has_causes).map_or_else(Vec::new, |it| causes(it, board));
@@ -43,26 +43,26 @@ impl Game {
         marks
     }
 
-    /// The column of the move that an offered cure's failure is blamed on, once that is made.
+    /// Returns the column of the move blamed for an offered fix's failure, once that move has been played.
     fn blamed(&self) -> Option<usize> {
         let (board, version) = (self.board(), self.version()?);
         if let Some(defence) = &self.defence {
             return defence.guilty.filter(|guilty| *guilty < board.columns().len());
         }
         self.cure().and(board.harm())?;
-        // What a cure omits has no move of its own.
+        // An omission in a fix has no move of its own, so blame the last one.
         let last = board.columns().len().checked_sub(1).filter(|_| !version.blame.words.is_empty());
         guilty_move(version, board).or(last)
     }
 
-    /// Whether the board shows the whole of the player's attack on a cure that holds.
+    /// Returns whether the board has finished replaying the player's attack on a fix that holds.
     pub(super) fn is_victory(&self) -> bool {
         let holds = matches!(self.cure().and_then(|cure| self.cure_status(cure)), Some(CureStatus::Holds(_)));
         let is_replay = self.defence.as_ref().map_or(holds, |it| self.is_defended() && it.shows_replay());
         is_replay && self.phase == Phase::Replay && !self.is_running() && self.board().harm().is_none()
     }
 
-    /// Adds the harm or the good outcome to the picture.
+    /// Adds the failure or the good outcome to `view`.
     pub(super) fn add_outcome(&self, view: &mut BoardView) {
         let board = self.board();
         if let Some(harm) = board.harm() {
@@ -81,7 +81,7 @@ impl Game {
                 self.is_first_harm() && (self.has_own_picture() || view.cards.iter().any(|it| it.shows_harm));
             view.picture = self.outcome_picture(view).filter(|_| is_shown);
         } else if self.is_victory() {
-            // A run that goes on for ever has no outcome to state.
+            // A run that never ends has no final outcome to describe.
             let good = self.version().filter(|_| board.is_quiet()).and_then(|version| self.good(version));
             view.picture = good.as_ref().and(self.outcome_picture(view));
             view.good = Some(good.unwrap_or_else(|| say!("puzzle.no-harm").to_owned()));
@@ -116,19 +116,20 @@ impl Game {
         self.spec().and_then(|spec| spec.picture).or(of_cards)
     }
 
-    /// Whether the harm is the puzzle's first. A cure may fail in a way that no picture shows.
+    /// Returns whether the failure is the first one that the puzzle declares. A fix may fail in other ways,
+    /// which have no picture.
     fn is_first_harm(&self) -> bool {
         let first = self.spec().and_then(|spec| spec.given.harms.first()).map(|(_, large)| large.as_str());
         self.board().harm().is_some_and(|harm| first == self.version().and_then(|it| it.large(&harm.what)))
     }
 
-    /// Whether that harm names a node.
+    /// Returns whether the puzzle's main failure has occurred and its message mentions `node`.
     pub(super) fn shows_harm(&self, node: NodeId) -> bool {
         let (harm, trace) = (self.board().harm(), self.board().engine().trace());
         self.is_first_harm() && harm.is_some_and(|harm| cast::named_in(&harm.what, trace).contains(&node))
     }
 
-    /// After a harm, the messages that are undelivered, in words.
+    /// Describes the messages that are still undelivered after a failure.
     pub fn undelivered(&self) -> Option<String> {
         let waiting = self.board().harm().map(|_| self.board().waiting()).filter(|it| !it.is_empty())?;
         let mut labels = Vec::<String>::new();
@@ -141,7 +142,7 @@ impl Game {
         })
     }
 
-    /// The puzzle's harm below its goal, to send to others. It shows neither moves nor states.
+    /// Draws a shareable poster with the puzzle's goal and failure. It reveals neither moves nor node states.
     pub fn poster(&self, goal: &str) -> Option<Drawing> {
         let (mut game, won) = (Self::new(self.spec()?), self.won()?);
         let mut view = game.shown().view;
@@ -159,7 +160,8 @@ fn blame(version: &Version) -> String {
     if words.is_empty() { say!("duel.guilty-move") } else { words }.to_owned()
 }
 
-/// The lanes of the nodes that a harm's sentence names, in its order, or else that of the last move.
+/// Returns the lanes of the nodes mentioned in the failure message in order, or else the lane of the last
+/// move.
 fn victims(board: &Board) -> Vec<usize> {
     let sentence = board.harm().map(|harm| harm.what).unwrap_or_default();
     let mut named = cast::named_in(&sentence, board.engine().trace());

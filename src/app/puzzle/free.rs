@@ -1,6 +1,6 @@
-//! Free play: a scene or a program on a bare board, at `#step/free/RUN[/BUDGET][/MOVES]`.
+//! Free play, which steps through a scene or program without a puzzle, at `#step/free/RUN[/BUDGET][/MOVES]`.
 //!
-//! `RUN` is a scene's id or a link without its `#`, and `BUDGET` is like `lose-1,copy-0,restart-0,ring-3`.
+//! `RUN` is a scene ID or a link without its `#`. `BUDGET` has the form `lose-1,copy-0,restart-0,ring-3`.
 
 pub mod goals;
 
@@ -14,22 +14,23 @@ use super::{Address, Caption, Game, Mood};
 use crate::FORMAT;
 use crate::link::{Link, NO_HASH};
 
-/// What stands in an [`Address`] in place of a puzzle's id.
+/// The puzzle ID that denotes free play in an [`Address`].
 pub const ID: &str = "free";
 
-/// How many nodes a scene may have. A program may have all that the sandbox allows.
+/// Maximum number of nodes in a scene for free play. Sandbox programs are subject only to the sandbox's
+/// limit.
 const MAX_NODES: usize = 5;
 
-/// That of an address which names none.
+/// The default move budget, used when the URL specifies none.
 const BUDGET: Budget =
     Budget { deliveries: None, rings: None, losses: 20, copies: 20, restarts: 20, restartable: 0 };
 
-/// Why a run of so many nodes is not offered, if it is not.
+/// Returns an error message if a run with `nodes` nodes is too large for free play.
 pub fn refusal(run: &RunSpec, nodes: usize) -> Option<String> {
     (run.program().is_none() && nodes > MAX_NODES).then(|| say!("free.too-large", most = MAX_NODES, nodes))
 }
 
-/// The address of a run at its start, with its seed and settings.
+/// Returns the free-play address of the start of `run`, including its seed and settings.
 pub fn address(run: &RunSpec) -> Address {
     let mut spec = run.clone();
     spec.tape = run.tape.treason();
@@ -47,8 +48,8 @@ pub fn address(run: &RunSpec) -> Address {
     Address { puzzle: ID.to_owned(), game }
 }
 
-/// The address of a run after the moves that repeat `trace`. It is that of its start if the board cannot repeat them, or if
-/// the run has ended without harm.
+/// Returns the free-play address of `run` after the moves that reproduce `trace`. Falls back to the start if
+/// they cannot be reproduced, or if the run ended without a failure.
 pub fn address_after(run: &RunSpec, trace: &Trace) -> Address {
     let mut start = address(run);
     let board = repeated(run, trace).filter(|board| !board.is_quiet() || board.harm().is_some());
@@ -58,7 +59,8 @@ pub fn address_after(run: &RunSpec, trace: &Trace) -> Address {
     start
 }
 
-/// The board after the arrivals, timers, restarts and losses of a trace. The script goes on where a move has to wait for it.
+/// Reproduces a trace's deliveries, timers, restarts and losses as moves, advancing the scene's script
+/// wherever a move depends on it.
 fn repeated(run: &RunSpec, trace: &Trace) -> Option<Board> {
     let mut board = Board::new(run, BUDGET);
     let is_lost = |message: &MessageId| trace.fate(*message).iter().any(|it| it.outcome == Outcome::Lost);
@@ -103,22 +105,22 @@ fn play(board: &mut Board, made: Move) -> Option<()> {
     Some(())
 }
 
-/// What an address of free play names.
+/// A parsed free-play address.
 #[derive(Clone, Debug)]
 pub struct FreePlay {
-    /// The run.
+    /// The run to play.
     pub run: RunSpec,
-    /// The moves that it allows.
+    /// The limits on the player's moves.
     pub budget: Budget,
     name: String,
     moves: String,
 }
 
 impl FreePlay {
-    /// Reads an [`Address::game`].
+    /// Parses the [`Address::game`] of a free-play address.
     ///
     /// # Errors
-    /// A sentence on why it names no run that is offered.
+    /// Returns a message if the address is invalid or its run is not available for free play.
     pub fn read(game: &str) -> Result<Self, String> {
         let (name, moves) = game.split_once('/').unwrap_or((game, ""));
         let (first, rest) = moves.split_once('/').unwrap_or((moves, ""));
@@ -140,19 +142,21 @@ impl FreePlay {
         }
     }
 
-    /// The game after the address's moves, and a sentence if some do not fit. A program has to be admitted first.
+    /// Creates the game and plays the address's moves. Also returns an error message if a move is invalid. A
+    /// sandbox program must first be approved for execution.
     pub fn game(&self) -> (Game, Option<String>) {
         let mut game = Game::bare(&Board::new(&self.run, self.budget));
         let problem = game.resume(&self.moves).err();
         (game, problem)
     }
 
-    /// The address of a game of this run.
+    /// Returns the address of `game`, which must be a game of this run.
     pub fn address(&self, game: &Game) -> Address {
         self.address_of(self.budget, &game.write())
     }
 
-    /// The address of a game under another budget, up to its first move that this does not allow.
+    /// Returns the address of `game` under a different budget, truncated before the first move that exceeds
+    /// it.
     pub fn address_within(&self, budget: Budget, game: &Game) -> Address {
         let mut board = Board::new(&self.run, budget);
         let moves = Move::read(&game.write()).unwrap_or_default();
@@ -175,8 +179,10 @@ impl FreePlay {
 }
 
 impl Game {
-    /// The claims of a scene that this game has broken, each with its column. A listed run has only that of its goal.
-    /// A program's failure is its harm.
+    /// Returns the scene's claims that this game has violated, as (column, claim text).
+    ///
+    /// For a run with a listed goal, only that goal's claim counts. A sandbox program's failure is reported
+    /// by the board instead.
     pub(super) fn breaches(&self) -> Vec<(usize, &'static str)> {
         let (board, run) = (self.board(), self.board().run());
         let findings = if run.program().is_none() { run.findings(board.engine(), false) } else { Vec::new() };
@@ -193,17 +199,17 @@ impl Game {
             .collect()
     }
 
-    /// The goal and rules of a listed run.
+    /// Returns the goal and rules of this run, if it is one of the listed free-play runs.
     pub(super) fn listed(&self) -> Option<&'static goals::Listed> {
         self.spec.is_none().then(|| goals::listed(&self.board().run())).flatten()
     }
 
-    /// The same from the move that reaches a scene's goal until the player goes on.
+    /// Returns the free-play goal once it has been reached, until the player chooses to continue.
     pub(super) fn reached_goal(&self) -> Option<&'static goals::Listed> {
         self.listed().filter(|_| !self.plays_on && !self.breaches().is_empty())
     }
 
-    /// The caption of a goal that is reached, of a move that breaks a claim, or of the last move that a game may have.
+    /// Returns the free-play caption for a reached goal, a move that violates a claim, or the move limit.
     pub(super) fn of_free_play(&self) -> Option<Caption> {
         let columns = self.board().columns();
         let nth = self.selected.or(columns.len().checked_sub(1)).filter(|_| self.tool == Verb::Deliver)?;

@@ -1,24 +1,27 @@
-//! Hints, which begin with an idea, and dead ends, which are announced a few moves later. The same search finds where round 2
-//! begins.
+//! Hints and dead ends. The first hint gives the general idea, and later ones a move. A dead end is announced
+//! a few moves after it is entered. The dead-end search also finds where round 2 begins.
 
 use lightcone_course::board::{Move, Verb};
 use lightcone_course::explore::solver::Verdict;
 
 use super::{CureStatus, Game, Phase, Round};
 
-/// How many moves after the last chance a dead end is announced. At once, that would be a hint for each move.
+/// Number of moves by which the announcement of a dead end is delayed. Announcing it immediately would amount
+/// to a hint on every move.
 const PATIENCE: usize = 2;
 
 /// The hints that the player has asked for.
 #[derive(Default)]
 pub(super) struct Hints {
-    /// The programs whose idea a hint has given: the given one, or cures.
+    /// The programs whose general idea has been given as a hint: `None` for the original, or the index of a
+    /// fix.
     pub(super) ideas_given: Vec<Option<usize>>,
-    /// Whether the last hint in the present position was the idea.
+    /// Whether the last hint in the current position gave the general idea.
     pub(super) is_idea_shown: bool,
-    /// Whether it asked for a move instead. Only then is the move that led into a dead end named.
+    /// Whether the last hint asked for a specific move. Only then is the move that led to a dead end
+    /// revealed.
     pub(super) is_move_asked: bool,
-    /// Whether a hint on the given program was asked for since its start.
+    /// Whether the player has asked for a hint on the original program since last restarting it.
     pub(super) is_helped: bool,
 }
 
@@ -37,7 +40,7 @@ impl Game {
         }
     }
 
-    /// The first hint as HTML, from when it was asked for until the program is broken.
+    /// Returns the first hint as HTML, if it has been requested and the program is not yet broken.
     pub fn idea(&self) -> Option<&str> {
         let is_given = self.hints.ideas_given.contains(&self.cure()) && self.can_hint();
         self.version().filter(|_| is_given).map(|version| version.idea.as_str())
@@ -48,7 +51,7 @@ impl Game {
         self.searches.start_position(self.played.board(), self.cure(), is_asked);
     }
 
-    /// Returns whether that has ended the search.
+    /// Advances the search for a hint by up to `states` states. Returns whether it has finished.
     pub(super) fn advance_hint(&mut self, states: usize) -> bool {
         if !self.searches.advance_position(self.cure(), states) {
             return false;
@@ -60,7 +63,7 @@ impl Game {
         true
     }
 
-    /// The move that a hint marks.
+    /// Returns the move that the current hint suggests.
     pub fn hint(&self) -> Option<Move> {
         match &self.searches.position_verdict()?.verdict {
             Verdict::Breakable(way) => way.first().copied(),
@@ -68,17 +71,17 @@ impl Game {
         }
     }
 
-    /// Whether the program can be searched.
+    /// Returns whether hints are supported, which requires a program that the solver can search.
     pub fn has_hints(&self) -> bool {
         self.solver().is_some()
     }
 
-    /// Whether a hint can be asked for now.
+    /// Returns whether the player can ask for a hint now.
     pub fn can_hint(&self) -> bool {
         self.phase == Phase::Playing && self.has_hints() && self.board().harm().is_none()
     }
 
-    /// Whether enough moves have followed the last open position to announce a dead end.
+    /// Returns whether enough moves have been made since the last winnable position to announce a dead end.
     fn may_announce(&self) -> bool {
         let can_be_won =
             self.spec.as_ref().is_some_and(|spec| self.cure().is_none_or(|it| !spec.cures[it].is_sound));
@@ -91,7 +94,7 @@ impl Game {
         !self.searches.has_found_dead_end() && (self.may_announce() || self.seeks_fork())
     }
 
-    /// Whether the replay on a patch has further moves that the player may keep.
+    /// Returns whether the search for round 2's starting position still has replayed moves to check.
     fn seeks_fork(&self) -> bool {
         let is_open = matches!(
             self.cure().and_then(|cure| self.cure_status(cure)),
@@ -102,17 +105,19 @@ impl Game {
         is_open && is_replay && self.searches.open_moves() < self.duel.shared.len()
     }
 
-    /// After that replay, how many of the moves that it shares with the player's win leave the patch open to attack.
+    /// Returns how many of the player's winning moves can be replayed on the patch while it remains
+    /// breakable, or `None` while searching.
     pub(super) fn fork(&self) -> Option<usize> {
         (!self.seeks_dead_end()).then_some(self.searches.open_moves())
     }
 
-    /// Whether the player is told that no win is left.
+    /// Returns whether to tell the player that the game can no longer be won.
     pub fn is_dead_end(&self) -> bool {
         self.searches.has_found_dead_end() && self.may_announce()
     }
 
-    /// After a hint in a dead end, after how many moves the game could still be won.
+    /// Returns the number of moves after which the game was last winnable, once the player has asked for a
+    /// hint in a dead end.
     pub fn way_back(&self) -> Option<usize> {
         (self.is_dead_end() && self.hints.is_move_asked).then_some(self.searches.open_moves())
     }

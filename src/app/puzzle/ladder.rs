@@ -1,4 +1,4 @@
-//! The built-in puzzles as a ladder: the main path, and the side levels.
+//! Arranges the built-in puzzles into a main path and optional side levels.
 
 use std::sync::Arc;
 
@@ -11,46 +11,46 @@ use super::Round;
 use super::marks::{Marks, Stored};
 use crate::practice::ways::PUZZLES;
 
-/// The main path, in two sittings. Every other puzzle is a side level.
+/// The IDs of the puzzles on the main path, in two sessions. All other puzzles are side levels.
 const SITTINGS: [&[&str]; 2] =
     [&["oven", "twice", "door", "handshake"], &["deposit", "cache", "vote", "commit", "orders"]];
 
-/// What stands for the closing card in an address, in place of a puzzle's id.
+/// The puzzle ID that denotes the final summary page in a URL.
 pub const END: &str = "end";
 
-/// All puzzles that are loaded.
+/// The loaded puzzles, divided into the main path and side levels.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Ladder {
-    /// The main path.
+    /// The puzzles of the main path, grouped by session.
     pub sittings: Vec<Group>,
-    /// The side levels, by their lessons.
+    /// The optional puzzles, grouped by lesson.
     pub side_groups: Vec<Group>,
 }
 
-/// The puzzles of a lesson or a sitting.
+/// A titled group of puzzles, from one lesson or one session of the main path.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Group {
-    /// Its title; a lesson's is without what stands before a colon.
+    /// The group's title. For a lesson, any prefix up to a colon is removed.
     pub title: String,
-    /// Its puzzles.
+    /// The puzzles in the group.
     pub puzzles: Vec<Puzzle>,
 }
 
-/// A step that is a puzzle.
+/// A puzzle, taken from a lesson step.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Puzzle {
     /// The step's id.
     pub id: String,
-    /// Its heading, as HTML.
+    /// The puzzle's goal, which is the step's heading, as HTML.
     pub goal: String,
-    /// What introduces it, as HTML.
+    /// The puzzle's introduction, as HTML.
     pub text: String,
-    /// The puzzle.
+    /// The puzzle's specification.
     pub spec: Arc<PuzzleSpec>,
 }
 
 impl Group {
-    /// The puzzles among a lesson's steps.
+    /// Collects the puzzles from a lesson's steps.
     pub fn of(staged: &StagedLesson) -> Self {
         let steps = staged.lesson.steps.iter().zip(&staged.staging).zip(staged.ids.all());
         let puzzles = steps.filter(|((step, _), _)| lightcone_course::lesson::puzzle::is_puzzle(step));
@@ -69,12 +69,12 @@ impl Group {
 }
 
 impl Puzzle {
-    /// Its stored marks.
+    /// Reads the player's stored results for this puzzle.
     pub fn marks(&self, stored: Stored<'_>) -> Marks {
         Marks::read(&self.id, &self.spec, stored)
     }
 
-    /// The lesson that teaches its bug, and the address there without its `#`.
+    /// Returns the lesson that explains this puzzle's bug, and its URL fragment without the `#`.
     pub fn lesson(&self) -> Option<(&'static Topic, &str)> {
         let path = match self.spec.lesson.as_str() {
             "" => *PUZZLES.iter().find(|drill| drill.id == self.id)?.lessons.first()?,
@@ -85,7 +85,7 @@ impl Puzzle {
 }
 
 impl Ladder {
-    /// Takes the main path out of the lessons' puzzles.
+    /// Moves the main path's puzzles out of the lessons' groups. The rest become side levels.
     pub fn new(mut side_groups: Vec<Group>) -> Self {
         let mut sittings = Vec::new();
         for (nth, ids) in SITTINGS.into_iter().enumerate() {
@@ -104,29 +104,31 @@ impl Ladder {
         Self { sittings, side_groups }
     }
 
-    /// The puzzles of the main path.
+    /// Returns the puzzles of the main path.
     pub fn main(&self) -> impl Iterator<Item = &Puzzle> {
         puzzles_of(&self.sittings)
     }
 
-    /// The side levels.
+    /// Returns the optional puzzles that are not on the main path.
     pub fn side(&self) -> impl Iterator<Item = &Puzzle> {
         puzzles_of(&self.side_groups)
     }
 
-    /// The puzzle with this id.
+    /// Returns the puzzle with this ID.
     pub fn find(&self, id: &str) -> Option<&Puzzle> {
         self.main().chain(self.side()).find(|puzzle| puzzle.id == id)
     }
 
-    /// The id that follows a puzzle's. The main path leads to [`END`], and the side levels lead on among themselves.
+    /// Returns the ID of the puzzle after `id`. The main path finishes with [`END`], and a side level leads
+    /// to the next side level.
     pub fn after(&self, id: &str) -> Option<&str> {
         let is_main = self.main().any(|puzzle| puzzle.id == id);
         let own = puzzles_of(if is_main { &self.sittings } else { &self.side_groups });
         own.map(|puzzle| puzzle.id.as_str()).skip_while(|it| *it != id).nth(1).or(is_main.then_some(END))
     }
 
-    /// Where a learner goes on: at the main path's first puzzle that is not broken, or else at the first with a round left.
+    /// Returns the main-path puzzle to resume: the first whose round 1 is not won, or else the first with any
+    /// round left.
     pub fn unfinished(&self, stored: Stored<'_>) -> Option<&Puzzle> {
         let unbroken = self.main().find(|puzzle| !puzzle.marks(stored).has(Round::Break));
         unbroken.or_else(|| self.main().find(|puzzle| puzzle.marks(stored).unfinished().is_some()))

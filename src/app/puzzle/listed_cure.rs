@@ -1,4 +1,4 @@
-//! A listed cure or a patch on the board, with the winning order replayed on it.
+//! Puts an offered fix or patch on the board and replays the player's winning moves on it.
 
 use lightcone_course::board::Column;
 use lightcone_course::puzzle::{Referee, Replay};
@@ -25,7 +25,7 @@ impl Game {
         (self.cure, self.played) = (Some((cure, won)), Played::of(&start));
         self.enter(Phase::Replay, replay.end.moves());
         if self.round() == Round::Patch {
-            // The player has just seen these moves.
+            // Skip these moves, which the player has just seen.
             (0..self.duel.shared.len()).for_each(|_| self.tick());
             self.is_fresh = false;
         }
@@ -40,12 +40,13 @@ impl Game {
         }
     }
 
-    /// The status of a cure, once its replay has ended.
+    /// Returns the status of an offered fix, once its replay has ended.
     pub fn cure_status(&self, cure: usize) -> Option<&CureStatus> {
         self.searches.cure_status(cure).filter(|_| self.cure() != Some(cure) || !self.is_running())
     }
 
-    /// Why a cure holds or fails, as HTML, once that gives nothing away. `None` if its lesson claims the opposite.
+    /// Returns the HTML explanation of why a fix holds or fails, once that spoils nothing. Returns `None` if
+    /// the lesson expects the opposite verdict.
     pub fn reason(&self, cure: usize) -> Option<&str> {
         let holds = match self.cure_status(cure)? {
             CureStatus::Holds(_) => true,

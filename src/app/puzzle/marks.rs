@@ -1,29 +1,30 @@
-//! The rounds of a puzzle that a browser has stored as won. Each has its own setting, so that two tabs lose nothing of each other.
+//! The puzzle results in the browser's storage. Each round has its own key, so that two tabs do not overwrite
+//! each other's wins.
 
 use lightcone_course::lesson::puzzle::PuzzleSpec;
 
 use super::Round;
 use crate::practice::ways::PUZZLES;
 
-/// What follows the stored number of moves if a hint has helped.
+/// The suffix appended to the stored move count if a hint was used.
 pub const HELPED: &str = "+hint";
 
-/// Reads a stored setting by its name.
+/// A function that reads a stored setting by name.
 pub type Stored<'a> = &'a dyn Fn(&str) -> Option<String>;
 
-/// What is stored of one puzzle.
+/// The player's stored results for one puzzle.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Marks {
-    /// The best win of the first round: whether a hint has helped, and its number of moves.
+    /// The best win in round 1, as (whether a hint was used, number of moves).
     pub best: Option<(bool, usize)>,
-    /// Whether that win is at par, without a hint.
+    /// Whether the best win used the fewest possible moves and no hint.
     pub has_star: bool,
-    /// The rounds that the puzzle has, each with whether it is won.
+    /// The puzzle's rounds, each with whether it has been won.
     pub rounds: Vec<(Round, bool)>,
 }
 
 impl Marks {
-    /// Those of the puzzle with this id.
+    /// Reads the stored results for the puzzle `id`.
     pub fn read(id: &str, spec: &PuzzleSpec, stored: Stored<'_>) -> Self {
         let best = stored(&round_key(id, Round::Break))
             .and_then(|win| Some((win.ends_with(HELPED), win.trim_end_matches(HELPED).parse().ok()?)));
@@ -35,18 +36,18 @@ impl Marks {
         Self { best, has_star: best.zip(spec.par).is_some_and(|(best, par)| best <= (false, par)), rounds }
     }
 
-    /// Whether a round is won.
+    /// Returns whether `round` has been won.
     pub fn has(&self, round: Round) -> bool {
         self.rounds.contains(&(round, true))
     }
 
-    /// The first round that is not won.
+    /// Returns the first round that has not been won.
     pub fn unfinished(&self) -> Option<Round> {
         self.rounds.iter().find(|(_, is_won)| !is_won).map(|(round, _)| *round)
     }
 }
 
-/// The setting of a round's mark.
+/// Returns the storage key for the result of a puzzle's round.
 pub fn round_key(id: &str, round: Round) -> String {
     let ending = match round {
         Round::Break => "",
@@ -56,17 +57,18 @@ pub fn round_key(id: &str, round: Round) -> String {
     format!("puzzle-{id}{ending}")
 }
 
-/// The setting that holds the moves of the best win, as in an address.
+/// Returns the storage key for the moves of the best win, which are encoded as in a URL.
 pub fn moves_key(id: &str) -> String {
     format!("puzzle-{id}/moves")
 }
 
-/// The place of the drafts of a learner's own cure.
+/// Returns the key under which drafts of the player's own fix for puzzle `id` are stored.
 pub fn place_of_cure(id: &str) -> String {
     format!("step/{id}")
 }
 
-/// The puzzle's title, if this is such a place. In a SCORM package the attempt precedes it.
+/// Returns the title of the puzzle that a draft key belongs to, if any. In a SCORM package, the key is
+/// prefixed with the attempt.
 pub fn title_at(place: &str) -> Option<&'static str> {
     let mut parts = place.rsplit('/');
     let id = parts.next().filter(|_| parts.next() == Some("step"))?;

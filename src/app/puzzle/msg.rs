@@ -1,48 +1,49 @@
-//! The messages of a game.
+//! The messages that `Game::update` handles.
 
 use lightcone_course::board::{Move, Verb};
 
 use super::{Round, Stamps};
 
-/// What a player does.
+/// A player's action in a game.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum GameMsg {
-    /// Makes a move, if it is offered.
+    /// Plays a move, if it is available.
     Play(Move),
-    /// Takes back the last move.
+    /// Undoes the last move.
     Undo,
-    /// Goes to the start of the program on the board. It also ends the healthy run.
+    /// Restarts the program on the board. This also ends the fault-free demonstration.
     Start,
-    /// Plays the healthy run.
+    /// Plays the fault-free demonstration run.
     Watch,
-    /// Asks for the puzzle's idea, and after that for the next move of a shortest win.
+    /// Asks for a hint: first the puzzle's general idea, then the next move of a shortest win.
     Hint,
     /// Chooses what the next tap does: deliver, lose, copy or restart.
     Tool(Verb),
-    /// Shows a column's cones, rules and lines, or no longer.
+    /// Toggles the selection of a played move, which shows its causal cones and the rules and lines that it
+    /// ran.
     Select(usize),
-    /// Turns the full inbox of a lane to a page.
+    /// Shows another page of an overflowing inbox, given as (lane, page).
     Page(usize, usize),
-    /// Shows stamps.
+    /// Chooses which timestamps are shown.
     Stamps(Stamps),
-    /// Replays the winning order on a cure.
+    /// Replays the winning moves on the fix with this index.
     Cure(usize),
-    /// Opens a round, once the given program is broken.
+    /// Opens a round. Requires that the original program has been broken.
     Round(Round),
-    /// Takes back all moves after so many.
+    /// Keeps this many moves and undoes the rest.
     Rewind(usize),
-    /// Chooses an option of a slot.
+    /// Chooses an option for a slot of the fix, given as (slot, option).
     Fill(usize, usize),
-    /// Opens the player's own cure.
+    /// Opens the editor for the player's own fix.
     Write,
-    /// Has the assembled or written cure judged.
+    /// Starts verifying the assembled or written fix.
     Try,
-    /// Ends that search.
+    /// Cancels the verification of the fix.
     Stop,
-    /// Shows the next part of its verdict.
+    /// Shows the next part of the fix's verdict, or continues free play after its goal.
     GoOn,
-    /// Skips to the end of a run that plays by itself.
+    /// Skips to the end of an automatic run.
     Finish,
-    /// In free play, delivers the oldest message until none waits.
+    /// In free play, repeatedly delivers the oldest pending message until none is left.
     DeliverRest,
 }

@@ -1,4 +1,4 @@
-//! A full inbox shows its messages page by page. Timers and the script stay in sight.
+//! Splits the messages of an overflowing inbox into pages. Timers and script steps are always visible.
 
 use lightcone_course::board::Move;
 use lightcone_diagram::board::Waiting;
@@ -7,21 +7,22 @@ use lightcone_words::say;
 use super::played::Seat;
 use super::{Game, GameMsg, Shown, Spot, Target};
 
-/// How many seats an inbox has in free play. A puzzle's has as many as it needs.
+/// Number of slots in an inbox in free play. In a puzzle, inboxes grow as needed.
 const SEATS: usize = 6;
 
-/// The seat that turns an inbox's page.
+/// The button that shows the next page of an overflowing inbox.
 pub(super) struct More {
     lane: usize,
-    /// How many messages are on other pages.
+    /// The number of messages on other pages.
     hidden: usize,
-    /// The page that is shown, from 0.
+    /// The zero-based index of the current page.
     page: usize,
     pages: usize,
 }
 
 impl Game {
-    /// The seats that are shown, and one more for each inbox that has other pages. At an ending the run needs their room.
+    /// Returns the visible inbox items, and a paging button for each overflowing inbox. Both are empty once
+    /// the game ends, to leave space for the run.
     pub(super) fn seats_in_sight(&self) -> (Vec<Seat>, Vec<More>) {
         let (mut seats, mut more) = (Vec::new(), Vec::new());
         if self.board().harm().is_some() || self.reached_goal().is_some() {
@@ -52,7 +53,7 @@ impl Game {
 }
 
 impl More {
-    /// Adds its seat and its button.
+    /// Adds the paging button to the inbox in `shown`.
     pub(super) fn add_to(&self, shown: &mut Shown) {
         let Self { lane, hidden, page, pages } = *self;
         shown.targets.push(Target {

@@ -1,4 +1,4 @@
-//! What a game shows: the data of its picture, what can be tapped there, and the rules and lines that ran.
+//! The view-model of a game: its picture, the tappable targets, and the rules and source lines that ran.
 
 use lightcone_course::board::{self, Message, Move, Verb};
 use lightcone_course::lesson::puzzle;
@@ -14,63 +14,63 @@ use crate::link::NO_HASH;
 use crate::picture::cast;
 use crate::{FORMAT, Link};
 
-/// A card without a puzzle's choice shows so many rows at most.
+/// Maximum number of rows on a node's card, unless the puzzle selects the rows.
 const MAX_ROWS: usize = 5;
-/// The rows that a scene's cards have together, so that five fit on a screen.
+/// Maximum total number of rows on a scene's cards, so that five cards fit on a screen.
 const MAX_SCENE_ROWS: usize = 16;
 
-/// A game as the page shows it.
+/// The view-model of a game.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Shown {
-    /// The picture.
+    /// The data from which the board is drawn.
     pub view: BoardView,
-    /// The buttons on it.
+    /// The buttons overlaid on the board.
     pub targets: Vec<Target>,
-    /// Each column in words.
+    /// A text description of each played move.
     pub columns: Vec<String>,
-    /// Each card in words.
+    /// A text description of each node's card.
     pub cards: Vec<String>,
-    /// The places of the rules that the selected or the last move ran.
+    /// The indices of the highlighted rules, normally those that the selected or last move ran.
     pub rules: Vec<usize>,
-    /// Why they are lit.
+    /// The reason why `rules` are highlighted.
     pub light: Light,
-    /// The numbers of the lines that it ran.
+    /// The numbers of the source lines that the selected or last move ran.
     pub lines: Vec<u32>,
 }
 
-/// A button on the picture.
+/// A button overlaid on the board.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Target {
-    /// What it covers.
+    /// The part of the board that the button covers.
     pub spot: Spot,
-    /// The same from move to move, while that waits.
+    /// An identifier that stays the same across moves while the button's item is pending.
     pub key: String,
-    /// Its name.
+    /// The button's accessible name.
     pub name: String,
-    /// What a tap does; `None` while it can do nothing.
+    /// The message that a tap sends, or `None` if the button is disabled.
     pub msg: Option<GameMsg>,
-    /// Whether the hint marks it.
+    /// Whether the current hint points to this button.
     pub is_hinted: bool,
 }
 
 impl Target {
-    /// Its badge.
+    /// Returns the badge that shows what tapping this button does.
     pub fn badge(&self) -> Option<Badge> {
         if let Some(GameMsg::Play(made)) = self.msg { Badge::of_move(made) } else { None }
     }
 }
 
-/// A part of the picture.
+/// A tappable part of the board.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Spot {
-    /// One of the waiting, by its index.
+    /// The pending message, timer or script step with this index.
     Waiting(usize),
-    /// The card of a lane.
+    /// The node card of the lane with this index.
     Card(usize),
 }
 
 impl Game {
-    /// What the page shows.
+    /// Builds the game's view-model.
     pub fn shown(&self) -> Shown {
         let (board, (seats, more)) = (self.board(), self.seats_in_sight());
         let (messages, offers, marks) = (board.waiting(), board.offers(), self.marks());
@@ -155,7 +155,8 @@ impl Game {
         withheld::of(self.board()).iter().map(drawn).collect()
     }
 
-    /// A name or value of a puzzle's program, for those who read its rules. Other programs keep their own spelling.
+    /// Converts an identifier or value from a puzzle's program to plain words that match its rules. Outside
+    /// puzzles, returns `code` unchanged.
     pub(super) fn in_words(&self, code: &str) -> String {
         let Some(spec) = &self.spec else { return code.to_owned() };
         if let Some(words) = spec.reworded(code) {
@@ -170,7 +171,8 @@ impl Game {
         Vec::from_iter(words).join(" ")
     }
 
-    /// The run on the board, for the Lab. A puzzle's program takes its cast along, and after a harm the marks of the cause.
+    /// Returns a link that opens the board's run in the Lab. For a puzzle, it includes the node icons and
+    /// rows and, after a failure, the labels on its causes.
     pub fn link(&self) -> Link {
         let (mut spec, engine) = (self.board().run(), self.board().engine());
         let (view, mut hash) = (crate::model::view_of(spec.scene), engine.trace().hash().short());
@@ -187,7 +189,7 @@ impl Game {
         Link { spec, position, view, format: FORMAT, hash }
     }
 
-    /// What a tap on something that waits does with the present tool.
+    /// Returns the move made by tapping a pending item with the current tool.
     fn with_tool(&self, taken_by: Move) -> Move {
         match (self.tool, taken_by.message()) {
             (Verb::Lose, Some(name)) => Move::Lose(name),
@@ -269,7 +271,7 @@ impl Game {
                 }
                 widget
             },
-            // These change with time alone.
+            // Timers and clocks change merely because time passes.
             is_lit: !matches!(row.widget, Widget::Timer(_) | Widget::Clock(_))
                 && before.is_some_and(|before| !before.rows.contains(row)),
         };

@@ -1,10 +1,11 @@
-//! A board with what its picture needs of the positions before: the cards, and the seat of each message and timer.
+//! A board with the history that its picture needs: the node cards after each move, and the inbox slot of
+//! each message and timer.
 
 use lightcone_course::board::{Board, Close, Move, Verb};
 use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::NodeCard;
 
-/// A board and its positions, from the start.
+/// A board and all of its positions since the start.
 pub(super) struct Played {
     board: Board,
     positions: Vec<Position>,
@@ -16,10 +17,10 @@ pub(super) struct Position {
     pub(super) seats: Vec<Seat>,
 }
 
-/// Something that waits in an inbox.
+/// A pending message, timer or script step, and its slot in a node's inbox.
 #[derive(Clone, Copy)]
 pub(super) struct Seat {
-    /// The move that lets it happen.
+    /// The move that delivers or triggers this item.
     pub(super) taken_by: Move,
     pub(super) lane: usize,
     pub(super) place: usize,
@@ -27,7 +28,8 @@ pub(super) struct Seat {
 }
 
 impl Position {
-    /// What still waits keeps its seat. A seat that has just become free stays so, or a double tap would make two moves.
+    /// Computes the position after the board's last move. Pending items keep their slots. A slot that was
+    /// just vacated stays empty, so that a double tap does not make two moves.
     fn after(&self, board: &Board) -> Self {
         let engine = board.engine();
         let timers = NodeId::first(engine.setup().nodes.len()).filter(|node| board.timer(*node).is_some());
@@ -37,7 +39,7 @@ impl Position {
         let mut seats: Vec<Seat> = Vec::new();
         for taken_by in timers.map(Move::Ring).chain(messages).chain(script) {
             let lane = taken_by.node().or_else(|| board.cue()?.node).map_or(0, NodeId::index);
-            // The script's steps are meant to be tapped through.
+            // Script steps reuse their slot, since they are meant to be tapped repeatedly.
             let is_kept = |seat: &&Seat| {
                 (seat.taken_by, seat.lane) == (taken_by, lane)
                     && (last != Some(taken_by) || taken_by == Move::Script)
@@ -62,7 +64,7 @@ impl Played {
     pub(super) fn of(board: &Board) -> Self {
         let start = Board::new(&board.run(), board.budget());
         let mut played = Self { positions: vec![Position::default().after(&start)], board: start };
-        // They were made on this board.
+        // Cannot fail, because these moves were played on the same board.
         let _ = board.moves().into_iter().try_for_each(|made| played.play(made));
         played
     }
@@ -99,12 +101,12 @@ impl Played {
         &self.positions[self.positions.len() - 1]
     }
 
-    /// From the start to now.
+    /// Returns all positions from the start to the current one.
     pub(super) fn positions(&self) -> &[Position] {
         &self.positions
     }
 
-    /// The position before the last move.
+    /// Returns the position before the last move.
     pub(super) fn before(&self) -> Option<&Position> {
         self.positions.iter().nth_back(1)
     }

@@ -1,25 +1,26 @@
-//! Which rules and lines of the program are lit.
+//! Chooses which of a puzzle's rules and source lines to highlight.
 
 use lightcone_course::puzzle::guilty_move;
 
 use super::{Game, Next, Phase};
 
-/// Why rules are lit. Each reason has its own colour.
+/// The reason why a puzzle's rules are highlighted, which determines the colour.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Light {
-    /// A move has run them, or a cure whose verdict is open has changed them.
+    /// The rules were run by a move, or changed by a fix that has no verdict yet.
     #[default]
     Ran,
-    /// The rule lets the harm happen.
+    /// The rule is to blame for the failure.
     Guilty,
-    /// They are those of a cure that holds.
+    /// The rules belong to a fix that holds.
     Cure,
 }
 
 impl Game {
-    /// The indices of the lit rules, the reason, and the numbers of the lit lines: those of the selected or the last move.
+    /// Returns the indices of the highlighted rules, the reason, and the highlighted line numbers.
     ///
-    /// A harm lights the guilty rule instead, and a replay that ends without harm the rules that a cure has changed.
+    /// These are normally what the selected or last move ran. After a failure the blamed rule is highlighted
+    /// instead, and after a successful replay the rules that the fix changed.
     pub(super) fn lit(&self) -> (Vec<usize>, Light, Vec<u32>) {
         let (board, is_at_rest) = (self.board(), self.selected.is_none() && !self.is_running());
         let light = match is_at_rest {

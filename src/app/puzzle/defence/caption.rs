@@ -1,4 +1,4 @@
-//! Round 3 in words.
+//! The captions of round 3, in which the player's fix is verified.
 
 use lightcone_course::puzzle::{Attack, CureVerdict};
 use lightcone_words::say;

@@ -1,4 +1,5 @@
-//! What stands beside the board in round 3: the checklist, the reason of the verdict, and the model of a written cure.
+//! The side panel of round 3: the checklist, the explanation of the verdict, and the system model for a
+//! written fix.
 
 use lightcone_course::puzzle::{CureVerdict, Referee, has_handler_failed, variation_in_words};
 use lightcone_exercises::Mistake;
@@ -8,13 +9,14 @@ use super::Part;
 use crate::puzzle::{Game, Next};
 
 impl Game {
-    /// Whether the board has shown the whole of the verdict.
+    /// Returns whether the board has finished demonstrating the verdict.
     fn is_verdict_shown(&self) -> bool {
         let is_price = self.defence.as_ref().is_some_and(|defence| defence.part == Part::Price);
         is_price || matches!(self.next(), Some(Next::Price | Next::Onward | Next::Change))
     }
 
-    /// What a cure must do, each with whether it does, once that is known and shown.
+    /// Returns the requirements for a fix, each with whether it is met, or `None` until that is known and
+    /// shown.
     pub fn checklist(&self) -> Vec<(String, Option<bool>)> {
         let Some((spec, defence)) = self.spec.as_ref().zip(self.defence.as_ref()) else { return Vec::new() };
         let items = match defence.referee.as_ref().filter(|_| self.is_verdict_shown()) {
@@ -27,7 +29,8 @@ impl Game {
             (item, (has_passed || std::mem::take(&mut has_failed)).then_some(has_passed))
         };
         let mut items = Vec::from_iter(items.into_iter().map(marked));
-        // One search checks all assertions. Its failure belongs to the one whose words it has.
+        // One search checks all assertions. Attribute its failure to the one whose text appears in the
+        // message.
         if spec.check_words.len() > 1 && spec.check_words.iter().all(|words| !words.is_empty()) {
             let (all, harm) = (items[0].1, self.board().harm().map(|harm| harm.what).unwrap_or_default());
             let own = |(check, words): (&String, &String)| {
@@ -38,7 +41,8 @@ impl Game {
         items
     }
 
-    /// Why the assembled cure holds or fails, as HTML, once that is shown. `None` if its lesson claims the opposite.
+    /// Returns the HTML explanation of why the assembled fix holds or fails, once the verdict is shown.
+    /// Returns `None` if the lesson expects the opposite verdict.
     pub fn defence_reason(&self) -> Option<&str> {
         let holds = match self.defence.as_ref()?.verdict.as_ref().filter(|_| self.is_verdict_shown())? {
             CureVerdict::Holds(_) => true,
@@ -48,13 +52,14 @@ impl Game {
         self.authored().filter(|cure| cure.is_sound == holds).map(|cure| cure.why.as_str())
     }
 
-    /// What the assembled cure costs, as HTML, once it is seen to hold. `None` if a run shows that.
+    /// Returns the drawback of the assembled fix as HTML, once it is shown to hold. Returns `None` if a run
+    /// demonstrates the drawback instead.
     pub fn price(&self) -> Option<&str> {
         let cure = self.authored().filter(|cure| self.is_victory() && cure.price_run.is_empty())?;
         Some(cure.price.as_str()).filter(|price| !price.is_empty())
     }
 
-    /// What a written cure can rely on and what not, a sentence each.
+    /// Describes the system model: what a written fix may and may not rely on, one sentence per item.
     pub fn model(&self) -> Vec<String> {
         let Some(spec) = &self.spec else { return Vec::new() };
         let handlers =
@@ -64,7 +69,7 @@ impl Game {
         common.into_iter().chain(own).chain(variation_in_words(spec)).collect()
     }
 
-    /// What is wrong at a line of the player's own cure.
+    /// Returns an error that points to a line of the player's own fix, if there is one.
     pub fn mistake(&self) -> Option<Mistake> {
         let defence = self.defence.as_ref()?;
         let at =

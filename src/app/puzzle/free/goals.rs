@@ -1,27 +1,27 @@
-//! The runs that free play lists, each with a goal and rules in words.
+//! The runs offered in free play, each with a goal and a description of its rules.
 
 use lightcone_course::scenes::{RunSpec, sandbox};
 use lightcone_words::english;
 
-/// A run that free play lists. Its texts are in English.
+/// A run offered in free play, with its goal and rules in English.
 pub struct Listed {
-    /// The id of its scene.
+    /// The ID of the scene to run.
     pub scene: &'static str,
-    /// The id of the claim to break.
+    /// The ID of the claim that the player has to violate.
     pub claim: &'static str,
-    /// That as a task.
+    /// The task description shown to the player.
     pub goal: &'static str,
-    /// The few words that are drawn large once it is reached.
+    /// The short headline drawn when the goal is reached.
     pub reached: &'static str,
-    /// The same in a sentence.
+    /// The sentence shown when the goal is reached.
     pub ending: &'static str,
-    /// Whether that is a failure of the protocol.
+    /// Whether reaching the goal is a failure of the protocol.
     pub is_harm: bool,
-    /// What the nodes do.
+    /// Sentences that describe how the nodes behave.
     pub rules: &'static [&'static str],
 }
 
-/// Easiest first, and the sandbox's program last. A test wins each.
+/// The runs offered in free play, easiest first and the sandbox's program last. A test wins each of them.
 pub static LISTED: [Listed; 6] = [
     Listed {
         scene: "thruster",
@@ -85,7 +85,7 @@ pub static LISTED: [Listed; 6] = [
         scene: "sandbox",
         claim: "always",
         goal: english!("free.sandbox.goal"),
-        // A program's assertion says this itself.
+        // The program's failed assertion provides these texts.
         reached: "",
         ending: "",
         is_harm: true,
@@ -93,7 +93,7 @@ pub static LISTED: [Listed; 6] = [
     },
 ];
 
-/// The entry whose goal and rules describe a run: one without another program, and with the scene's own dials.
+/// Returns the entry of `LISTED` that describes `run`, unless its program or scene dials have been changed.
 pub fn listed(run: &RunSpec) -> Option<&'static Listed> {
     let is_changed = run.settings().dials.keys().any(|name| name.split('.').next() == Some(run.scene.id))
         || run.program().is_some_and(|text| text != sandbox::DEFAULT);
