@@ -1,7 +1,7 @@
-//! What a log holds, in numbers, and what is wrong with it: what `lightcone import --json` prints.
+//! Statistics and errors of an imported log, as printed by `lightcone import --json`.
 //!
-//! Pairs are counted from the arrows of the trace, by the oracle that knows no clock; events of which something cannot
-//! be right are left out of the pairs.
+//! Pairs of events are counted from the trace's causal graph, without using any clock. Suspect events (those
+//! with an error in the log) are excluded from the pairs.
 
 use std::io::{self, Write};
 
@@ -13,42 +13,42 @@ use serde::Serialize;
 
 use crate::{Execution, Import, LogError, LogPart, file_and_line};
 
-/// One execution in numbers. The names of the fields are a promise.
+/// Statistics and errors of one execution in a log. The field names are stable.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Report {
-    /// What the log calls the execution; empty if it has no name.
+    /// The execution's name in the log, or an empty string if it has none.
     pub name: String,
-    /// How many hosts have events.
+    /// Number of hosts that have events.
     pub hosts: usize,
-    /// How many events there are.
+    /// Number of events.
     pub events: usize,
-    /// How many direct causes lie on another host than their effects; no arrow that others imply is counted.
+    /// Number of causal edges between different hosts, excluding edges that are implied by others.
     pub edges: usize,
-    /// How many pairs of sound events are ordered by happens-before.
+    /// Number of event pairs ordered by happens-before, excluding suspect events.
     pub ordered_pairs: u64,
-    /// How many pairs of sound events are concurrent.
+    /// Number of concurrent event pairs, excluding suspect events.
     pub concurrent_pairs: u64,
-    /// How many events the longest chain of causes has.
+    /// Number of events in the longest causal chain.
     pub longest_chain: u64,
-    /// How many lines belong to no event.
+    /// Number of lines that belong to no event.
     pub unparsed_lines: u32,
-    /// How many lines speak of events that the log does not hold: it is part of something larger.
+    /// Number of lines that refer to events missing from the log, which indicates a partial log.
     pub gaps: u32,
-    /// What is wrong, in the order of the file.
+    /// The errors found in the log, in file order.
     pub errors: Vec<ErrorRow>,
 }
 
-/// An error as a row.
+/// A log error, as serialised in a report.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct ErrorRow {
-    /// The file, if there are several.
+    /// The name of the file with the error, or `None` if the log is a single file.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub file: Option<String>,
-    /// The line of the clock, or of the object of JSON that holds it, counted from 1.
+    /// The 1-based line number of the faulty clock, or of the JSON object that contains it.
     pub line: u32,
-    /// What kind of error it is: see [`ErrorKind::name`](crate::ErrorKind::name).
+    /// The kind of error: see [`ErrorKind::name`](crate::ErrorKind::name).
     pub kind: &'static str,
-    /// What is wrong and what should have stood there.
+    /// A description of the error and of what was expected.
     pub says: String,
 }
 
@@ -59,10 +59,11 @@ impl ErrorRow {
     }
 }
 
-/// Writes the reports of all executions of a file on one line: one object, or several in `executions[]`.
+/// Writes the reports of all executions as one line of JSON. A single report is the top-level object; several
+/// are listed in `executions[]`.
 ///
 /// # Errors
-/// What `out` gives; a closed pipe is [`io::ErrorKind::BrokenPipe`] as it is.
+/// Returns any error from `out`. A closed pipe is passed on as [`io::ErrorKind::BrokenPipe`].
 pub fn write(import: &Import, out: impl Write) -> io::Result<()> {
     #[derive(Serialize)]
     struct Several<'a> {
@@ -77,25 +78,25 @@ pub fn write(import: &Import, out: impl Write) -> io::Result<()> {
     out.write_all(b"\n")
 }
 
-/// What a trace holds, in numbers: see the fields of the same names in [`Report`].
+/// Statistics of a trace. The fields have the same meaning as in [`Report`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Counts {
-    /// How many hosts have events.
+    /// Number of hosts that have events.
     pub hosts: usize,
-    /// How many events there are.
+    /// Number of events.
     pub events: usize,
-    /// How many direct causes lie on another host than their effects.
+    /// Number of direct causal edges between different hosts.
     pub edges: usize,
-    /// How many pairs of sound events are ordered.
+    /// Number of event pairs ordered by happens-before, excluding suspect events.
     pub ordered_pairs: u64,
-    /// How many pairs of sound events are concurrent.
+    /// Number of concurrent event pairs, excluding suspect events.
     pub concurrent_pairs: u64,
-    /// How many events the longest chain of causes has.
+    /// Number of events in the longest causal chain.
     pub longest_chain: u64,
 }
 
 impl Counts {
-    /// Counts what a trace holds.
+    /// Computes the statistics of a trace.
     pub fn of(trace: &Trace, causality: &Causality) -> Self {
         let sound = (trace.len() - trace.suspects().len()) as u64;
         let ordered_pairs = ordered_pairs(trace, causality);
@@ -112,7 +113,7 @@ impl Counts {
 }
 
 impl Report {
-    /// Counts what an execution holds.
+    /// Builds the report for an execution.
     pub fn of(execution: &Execution) -> Self {
         let Execution { trace, remarks, .. } = execution;
         let counts = Counts::of(trace, &Causality::of(trace));
@@ -131,12 +132,12 @@ impl Report {
     }
 }
 
-/// How many pairs of sound events are ordered.
+/// Counts the event pairs ordered by happens-before, excluding suspect events.
 fn ordered_pairs(trace: &Trace, causality: &Causality) -> u64 {
     if trace.suspects().is_empty() {
         return causality.ordered_pairs();
     }
-    // The past of an event is a prefix of each lane, and of each prefix it is known how many are sound.
+    // An event's causal past is a prefix of each lane, so count the non-suspect events in every prefix.
     let mut sound: Vec<Vec<u32>> = vec![vec![0]; trace.nodes()];
     for event in trace.events() {
         let lane = &mut sound[trace.node(event).index()];
@@ -154,7 +155,7 @@ fn ordered_pairs(trace: &Trace, causality: &Causality) -> u64 {
     pairs
 }
 
-/// How many causes of an event on other nodes are not implied by another of its causes.
+/// Counts an event's direct causes on other nodes that are not implied by another of its causes.
 fn edges_into(trace: &Trace, causality: &Causality, event: EventId) -> usize {
     let node: NodeId = trace.node(event);
     let elsewhere = || {

@@ -1,7 +1,7 @@
-//! A trace as a file for ShiViz, whole with the expression that reads it.
+//! Exports a trace as a ShiViz log, including the regular expression that parses it.
 //!
-//! The clocks are those of happens-before, so that whoever rebuilds the arrows gets the same order of events back. What
-//! ShiViz has no place for is left out: messages that nobody received, times, and nodes at which nothing happened.
+//! The vector clocks are derived from happens-before, so importing the file restores the same causal order.
+//! Information that ShiViz cannot represent is omitted: unreceived messages, times, and nodes without events.
 
 use std::collections::BTreeSet;
 use std::io;
@@ -11,21 +11,22 @@ use lightcone_engine::base::{EventId, NodeId};
 use lightcone_engine::sim::Trace;
 use lightcone_words::controls::is_control;
 
-/// The first line of the file: how its events are read.
+/// The regular expression that parses the events, written as the first line of the file.
 const PARSER: &str = r"(?<host>\S*) (?<clock>{.*})\n(?<event>.*)";
 
-/// Writes a trace up to its mark.
+/// Writes a trace, up to its current mark, as a ShiViz log.
 ///
-/// Names that ShiViz would not read are written with `_` for what cannot stand in a name, and told apart by a number.
+/// Characters that ShiViz does not accept in node names are replaced with `_`. Duplicate names get a numeric
+/// suffix.
 ///
 /// # Errors
-/// What `out` gives.
+/// Returns any error from `out`.
 pub fn write(trace: &Trace, mut out: impl io::Write) -> io::Result<()> {
     let names = names(trace);
     let keys: Vec<String> = names.iter().map(serde_json::to_string).collect::<Result<_, _>>()?;
     let causality = Causality::of(trace);
     let mut counts = vec![0; trace.nodes()];
-    // The second line is for what separates executions, of which there is one.
+    // The second line holds the delimiter between executions. It is empty because there is only one.
     write!(out, "{PARSER}\n\n")?;
     for event in trace.events() {
         causality.vector_into(event, &mut counts);
@@ -40,25 +41,27 @@ pub fn write(trace: &Trace, mut out: impl io::Write) -> io::Result<()> {
     Ok(())
 }
 
-/// Whether a character is a blank for ShiViz, or a control. JavaScript's `\s` takes in U+FEFF.
+/// Returns whether a character is a control character or whitespace for ShiViz. JavaScript's `\s` includes
+/// U+FEFF.
 fn is_blank(letter: char) -> bool {
     letter.is_whitespace() || letter == '\u{feff}' || is_control(letter)
 }
 
-/// What is said of an event, on one line. It is never empty: ShiViz cuts blank lines off the ends of a file.
+/// Returns a one-line description of an event. The result is never empty, because ShiViz trims blank lines
+/// from the ends of a file.
 fn text(trace: &Trace, event: EventId) -> String {
     let label = trace.label(event).replace(is_blank, " ");
     let label: String = label.split_whitespace().collect::<Vec<_>>().join(" ");
     let kind = trace.kind(event).name();
     match (trace.is_of_log(), label.is_empty()) {
         (_, true) => kind.to_owned(),
-        // A log has words of its own.
+        // An imported event already has a complete description.
         (true, false) => label,
         (false, false) => format!("{kind} {label}"),
     }
 }
 
-/// The nodes' names without blanks, all different.
+/// Returns the node names, made unique and with whitespace replaced by `_`.
 fn names(trace: &Trace) -> Vec<String> {
     let mut taken = BTreeSet::new();
     let name = |node: NodeId| {

@@ -1,42 +1,44 @@
-//! One line of a textbook's history: a process with its operations, or a caption. The importer and the problems share it.
+//! Parses the lines of a history in textbook notation, such as `P1: W(x)1 R(y)0`. A line is either a process
+//! with its operations or a caption. Shared by the importer and the practice problems.
 
 /// The name of the format in menus.
 pub const TITLE: &str = "History from a textbook";
 
-/// The signs between operations: punctuation, the bars of a table, and time lines with their arrows.
+/// Characters ignored between operations: punctuation, table borders, and timelines with their arrows.
 const FILLERS: &str = ",;.|-_–—─…·=>→⟶*`";
 
-/// What may stand between a key's bracket and the value.
+/// Separators accepted between the closing parenthesis and the value, as in `R(x) -> 1`.
 const BEFORE_VALUE: [&str; 9] = ["-->", "->", "=>", "→", "<-", "←", ":=", "=", ":"];
 
-/// What may stand between a key and its value inside the brackets.
+/// Separators accepted between a key and its value inside the parentheses, as in `W(x, 1)`.
 const BEHIND_KEY: [char; 3] = [',', '=', '←'];
 
-/// The first words of titles and captions that have a colon.
+/// Words that mark a line as a title or caption when they start it, even if the line has a colon.
 const HEADINGS: [&str; 9] =
     ["title", "caption", "figure", "fig", "exercise", "example", "history", "question", "problem"];
 
-/// A read or a write.
+/// A read or write operation in a history.
 #[derive(Clone, Copy)]
 pub struct Operation<'t> {
-    /// Whether it writes.
+    /// Whether the operation is a write.
     pub is_write: bool,
-    /// The 2 of `W2(x)1`; may be empty.
+    /// The subscript of the operation, such as the 2 in `W2(x)1`. May be empty.
     pub index: &'t str,
-    /// The register.
+    /// The name of the register that is read or written.
     pub key: &'t str,
-    /// What it writes or returns.
+    /// The value written or read.
     pub value: &'t str,
-    /// Whether the value stands inside the brackets, so that no time line can have joined it.
+    /// Whether the value is inside the parentheses, where a timeline's dash cannot be mistaken for part of
+    /// it.
     pub is_enclosed: bool,
 }
 
-/// Whether a value is that of a key which nobody has written.
+/// Returns whether a value, such as `nil` or `⊥`, denotes a key that has never been written.
 pub fn is_nothing(value: &str) -> bool {
     ["nil", "null", "none", "⊥", "∅"].iter().any(|word| word.eq_ignore_ascii_case(value))
 }
 
-/// Whether a sign may stand between operations.
+/// Returns whether a character is ignored between operations.
 pub fn is_filler(sign: char) -> bool {
     sign.is_whitespace() || FILLERS.contains(sign)
 }
@@ -49,7 +51,8 @@ fn is_word(text: &str) -> bool {
     !text.is_empty() && text.chars().all(|sign| is_letter(sign) || "_-.".contains(sign))
 }
 
-/// Splits off a value or a name. A dash, dot or underscore belongs to it only before a letter or digit, as in `-1` and `1.5`.
+/// Splits a leading value or name from `text`. A dash, dot or underscore is included only if a letter or
+/// digit follows, as in `-1` and `1.5`.
 fn split_word(text: &str) -> (&str, &str) {
     let is_inside = |&(at, sign): &(usize, char)| {
         let behind = &text[at + sign.len_utf8()..];
@@ -62,7 +65,7 @@ fn split_word(text: &str) -> (&str, &str) {
     text.split_at(text.char_indices().find(|it| !is_inside(it)).map_or(text.len(), |(at, _)| at))
 }
 
-/// A line's process, and its operations.
+/// Splits a line into the process name and the text of its operations. Returns `None` for other lines.
 pub fn process(line: &str) -> Option<(&str, &str)> {
     // The lines may be numbered.
     let numbered = line
@@ -90,12 +93,13 @@ fn words(text: &str) -> impl Iterator<Item = String> {
     text.split(|sign: char| !sign.is_alphanumeric()).filter(|word| !word.is_empty()).map(str::to_lowercase)
 }
 
-/// Whether a text begins like `Exercise 4`.
+/// Returns whether `text` starts like a heading, such as `Exercise 4`.
 pub fn is_heading(text: &str) -> bool {
     words(text).next().is_some_and(|word| HEADINGS.contains(&word.as_str()))
 }
 
-/// Whether a line can be skipped: it has no operation in any spelling, no first value, no message and no process.
+/// Returns whether a line can be skipped because it mentions no operation (in any notation), initial value,
+/// message or process.
 pub fn is_caption(line: &str) -> bool {
     let matters = |word: String| {
         let stem = word.trim_end_matches(char::is_numeric);
@@ -103,7 +107,7 @@ pub fn is_caption(line: &str) -> bool {
         let verbs = ["init", "start", "read", "writ", "wrot", "send", "sent", "rec"];
         is_numbered || ["r", "w"].contains(&stem) || verbs.iter().any(|verb| word.starts_with(verb))
     };
-    // The head of a table with a column for each process.
+    // The header of a table with one column per process.
     let is_timetable = words(line).next().is_some_and(|word| ["t", "time", "step"].contains(&word.as_str()))
         && words(line).nth(1).is_some();
     let has_label = line.trim_end_matches(':').contains(':');
@@ -112,7 +116,7 @@ pub fn is_caption(line: &str) -> bool {
     !(line.contains(['=', '{', '[']) || is_labelled || has_call || is_timetable || words(line).any(matters))
 }
 
-/// Whether a read or a write stands anywhere in a line.
+/// Returns whether a line contains a read or write operation.
 pub fn has_operation(line: &str) -> bool {
     let starts =
         line.match_indices(|sign: char| is_filler(sign) || sign == ':').map(|(at, sign)| at + sign.len());
@@ -121,7 +125,8 @@ pub fn has_operation(line: &str) -> bool {
         .any(|at| function(&line[at..]).is_some() && !line.ends_with(';'))
 }
 
-/// Reads `W(`, `r2(` or `write (`, and returns whether it writes, the index and what follows.
+/// Parses the start of an operation, such as `W(`, `r2(` or `write (`. Returns whether it is a write, its
+/// subscript, and the remaining text.
 fn function(text: &str) -> Option<(bool, &str, &str)> {
     let rest = text.trim_start_matches(|sign: char| sign.is_ascii_alphabetic());
     let is_write = match text[..text.len() - rest.len()].to_ascii_lowercase().as_str() {
@@ -134,7 +139,7 @@ fn function(text: &str) -> Option<(bool, &str, &str)> {
     Some((is_write, index, inside))
 }
 
-/// Takes the first operation.
+/// Parses the operation at the start of `text` and advances past it.
 pub fn operation<'t>(text: &mut &'t str) -> Option<Operation<'t>> {
     let (is_write, index, rest) = function(text)?;
     let (inside, behind) = rest.split_once(')')?;
@@ -149,14 +154,14 @@ pub fn operation<'t>(text: &mut &'t str) -> Option<Operation<'t>> {
     };
     let (key, rest) = (key.trim(), rest.trim_start_matches(is_filler));
     let is_value = value.contains(is_letter) && split_word(value).1.is_empty();
-    // In `W(x) R(x)1`, the `R` is no value.
+    // In `W(x) R(x)1`, the `R` is not a value.
     (is_word(key) && is_value && !rest.starts_with('(')).then(|| {
         *text = rest;
         Operation { is_write, index, key, value, is_enclosed: inside.contains(BEHIND_KEY) }
     })
 }
 
-/// Takes the times behind an operation, as in `from 0 to 3`.
+/// Parses and consumes the start and end times after an operation, as in `from 0 to 3`.
 pub fn take_span(text: &mut &str) -> Option<(u32, u32)> {
     let (start, rest) = text.strip_prefix("from")?.split_once("to")?;
     let behind = rest.trim_start().trim_start_matches(|sign: char| sign.is_ascii_digit());
@@ -166,7 +171,8 @@ pub fn take_span(text: &mut &str) -> Option<(u32, u32)> {
     (start < end && !text.starts_with(char::is_numeric)).then_some((start, end))
 }
 
-/// The history in a figure's source, if most of its lines are one. The lines that only a figure has are emptied.
+/// Extracts a read/write history from a figure's source, if most of its lines are in history notation. Figure
+/// directives and comments become empty lines.
 pub fn in_source(source: &str) -> Option<String> {
     let is_of_figure = |line: &str| {
         let word = line.split_whitespace().next().unwrap_or_default();

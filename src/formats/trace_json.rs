@@ -1,38 +1,38 @@
-//! A run as one JSON object: what `lightcone run --json` prints and the page exports.
+//! Serialises a run as one JSON object, for `lightcone run --json` and the page's export.
 //!
-//! The names of the fields are a promise; fields may be added. Ids are numbers, and `node`, `from`, `to` and
-//! `nodes` hold ids of `nodes[]` everywhere but in `vector`, which is keyed by name because people read it.
-//! Times are nanoseconds since the scene's epoch and stay within ±2^53, so that JavaScript keeps every digit.
+//! Field names are stable, but fields may be added. IDs are numbers. `node`, `from`, `to` and `nodes` always
+//! hold IDs from `nodes[]`; only `vector` is keyed by node name, for readability. Times are nanoseconds since
+//! the scene's epoch and stay within ±2^53, so JavaScript represents them exactly.
 //!
-//! | field | what it holds |
+//! | Field | Content |
 //! |---|---|
-//! | `format` | the version of the meaning of runs: traces of equal hash mean the same within one format |
-//! | `scene`, `seed`, `settings`, `tape[]` | what the run is a function of; `seed` is a decimal string, since it may be larger than 2^53; `settings` are those in force at the start, `{assume: {id: bool}, dials: {"id.dial": value}}` |
-//! | `trace_hash` | SHA-256 of the trace in lower-case hexadecimal digits |
-//! | `link_differs` | true where `run --link` did not repeat the run that was shared; absent otherwise |
+//! | `format` | the version of the simulation semantics; within one version, traces with equal hashes are equivalent |
+//! | `scene`, `seed`, `settings`, `tape[]` | the inputs that determine the run; `seed` is a decimal string, since it may exceed 2^53; `settings` are the initial ones, `{assume: {id: bool}, dials: {"id.dial": value}}` |
+//! | `trace_hash` | SHA-256 of the trace in lower-case hexadecimal |
+//! | `link_differs` | true if `run --link` did not reproduce the shared run; otherwise absent |
 //! | `nodes[]` | `id`, `name` |
-//! | `links[]` | `id`, `from`, `to`: what the `link` of a fate names |
-//! | `events[]` | `id`, `node`, `kind`, `true_ns`, `wall_ns`, `monotonic_ns`, `lamport`, `vector` (`{name: count}` without zeros), `hlc` (`wall`, `logical`), `causes` (ids, each smaller than the event's), `message` (sent, received, or what the event is about) or null, `label` |
-//! | `messages[]` | `id`, `from`, `to`, `bytes` (the payload's length), `payload` (as sent, hexadecimal), `sent` event or null, `arrived` (the events of its receives), `state` (`in-flight`, `arrived`, `lost`), `fate[]` |
-//! | `fate[]` | `fault`, `effect`, `size`, `unit` (`ns`, `bit`, `copy`, `bytes`; empty where the effect has no size), `at_ns`, `copy` (0 is the original), `hop` (from 0), `link` (null at a node), `outcome` (`onward`, `lost`, `copied`) |
-//! | `spans[]` | `kind` (`pause`, `outage`, `partition`, `cut`, and `stretch` for what a node says that it does or has), `from_ns`, `to_ns` (null while it lasts), `what` (a phrase), `nodes`, `one_way` |
-//! | `operations[]` | what clients asked of a store: `client`, `key`, `does` (`write`, `read`), `value` (written or read; null until a read is answered), `call` event or null, `answer` event or null, `from_ns`, `to_ns` (null while there is no answer). An event is null where the turn had none |
-//! | `beliefs[]` | `node`, `says`, `from_ns`, `to_ns` (null while it lasts) |
-//! | `claims[]` | `says`, `scope` (`this-run`, `every-run`, `rate`), `holds` (true, false, or null while undecided), `event` that breaks it or null |
+//! | `links[]` | `id`, `from`, `to`; referenced by the `link` of a fate entry |
+//! | `events[]` | `id`, `node`, `kind`, `true_ns`, `wall_ns`, `monotonic_ns`, `lamport`, `vector` (`{name: count}` without zeros), `hlc` (`wall`, `logical`), `causes` (IDs, each smaller than the event's), `message` (sent, received or otherwise concerned) or null, `label` |
+//! | `messages[]` | `id`, `from`, `to`, `bytes` (payload length), `payload` (as sent, hexadecimal), `sent` event or null, `arrived` (receive events), `state` (`in-flight`, `arrived`, `lost`), `fate[]` |
+//! | `fate[]` | `fault`, `effect`, `size`, `unit` (`ns`, `bit`, `copy`, `bytes`; empty if the effect has no size), `at_ns`, `copy` (0 is the original), `hop` (from 0), `link` (null at a node), `outcome` (`onward`, `lost`, `copied`, `joined`) |
+//! | `spans[]` | `kind` (`pause`, `outage`, `partition`, `cut`, or `stretch` for an activity or state that a node reports), `from_ns`, `to_ns` (null until it ends), `what` (a phrase), `nodes`, `one_way` |
+//! | `operations[]` | client requests to a store: `client`, `key`, `does` (`write`, `read`), `value` (written or read; null until a read returns), `call` event or null, `answer` event or null, `from_ns`, `to_ns` (null until the reply). An event is null if the turn recorded none |
+//! | `beliefs[]` | `node`, `says`, `from_ns`, `to_ns` (null until it ends) |
+//! | `claims[]` | `says`, `scope` (`this-run`, `every-run`, `rate`), `holds` (true, false, or null while undecided), the violating `event` or null |
 //!
-//! A [`Record`] is what was read from a log, or drawn as a figure: no run of which one could say how it came about.
-//! Its object has the same fields, and `scene`, `seed` and `settings` are null. It has these besides:
+//! A [`Record`] is a trace imported from a log or drawn as a figure, so it has no simulation inputs. Its
+//! object has the same fields, with `scene`, `seed` and `settings` null, and these additions:
 //!
-//! | field | what it holds |
+//! | Field | Content |
 //! |---|---|
-//! | `log` | `name` (of the execution; empty if it has none), `now_ns` (up to when something is known), `states_wall` (whether the log says what its hosts' clocks showed; otherwise `wall_ns` is `true_ns`), `errors[]` (`line`, `kind`, `says`, as `lightcone import --json` prints them), `more_errors`, `unread` (`count`, and `lines[]` of `[line, why or null]`), `gaps` (the same for what the log speaks of and does not hold), `files[]` (where there are several: `name`, and `before`, how many lines the files before it have) |
-//! | `events[]` | where there is something to say: `line` (of the file that was read first), `suspect` (true), `received` (all messages, if it received several; `message` is the first of them), `copy` (which copy of its message it received, unless it is the original), `fields` (`{name: text}`), `stated` (which of `lamport` and `vector` are what the log states; the others are what the causes say) |
+//! | `log` | `name` (of the execution; may be empty), `now_ns` (the end of the recorded period), `states_wall` (whether the log has wall-clock readings; otherwise `wall_ns` equals `true_ns`), `errors[]` (`line`, `kind`, `says`, as in `lightcone import --json`), `more_errors`, `unread` (`count`, and `lines[]` of `[line, reason or null]`), `gaps` (likewise, for references to missing events), `files[]` (if there are several: `name`, and `before`, the number of lines in the preceding files) |
+//! | `events[]` | where applicable: `line` (in the originally imported file), `suspect` (true), `received` (all messages, if there are several; `message` is the first), `copy` (which duplicate was received, unless it was the original), `fields` (`{name: text}`), `stated` (which of `lamport` and `vector` come from the log; the others are computed from the causes) |
 //!
-//! It does not carry the text of the file that was read, nor its other executions. Of a run that was read back it keeps what
-//! happened, not what it was a function of, nor its table of links and its claims. Lines of fate that were signed at one
-//! instant are in the order of their messages when they are read back.
+//! A record includes neither the text of the imported file nor its other executions. A re-imported run keeps
+//! what happened, but loses its inputs, link table and claims. After re-import, fate entries with the same
+//! time are ordered by message.
 //!
-//! The object is streamed: no part of it but one row is ever in memory. Must not know who reads it.
+//! The object is streamed one row at a time. Must not depend on the consumer of the JSON.
 
 mod record;
 mod rows;
@@ -46,62 +46,62 @@ use lightcone_words::controls::Escaping;
 pub use record::{Record, write_record};
 use serde::ser::{Serialize, SerializeStruct, Serializer};
 
-/// A run and what there is to say about it.
+/// A simulated run to export: its inputs, trace and claim results.
 #[derive(Clone, Debug)]
 pub struct Run<'a> {
-    /// The version of the meaning of runs.
+    /// The version of the simulation semantics.
     pub format: u16,
     /// The scene's id.
     pub scene: &'a str,
-    /// What chance grew from.
+    /// The random seed.
     pub seed: Seed,
-    /// The settings in force at the start.
+    /// The initial settings.
     pub settings: &'a Settings,
-    /// What a hand did and when.
+    /// The user's interventions, each with its turn.
     pub tape: &'a Tape,
-    /// The links, by id.
+    /// The network links, indexed by ID.
     pub links: &'a [Link],
-    /// What was recorded. It is written up to its mark.
+    /// The trace of the run, which is exported up to its current mark.
     pub trace: &'a Trace,
-    /// What the run says of the scene's claims.
+    /// The scene's claims and their results in this run.
     pub claims: &'a [ClaimRow<'a>],
 }
 
-/// A claim and what the run says of it.
+/// A claim and its result in the exported run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize)]
 pub struct ClaimRow<'a> {
-    /// Its name in the scene.
+    /// The claim's ID within the scene.
     pub id: &'a str,
-    /// The sentence.
+    /// The text of the claim.
     pub says: &'a str,
-    /// Of which runs it speaks: `this-run`, `every-run` or `rate`.
+    /// The runs that the claim applies to: `this-run`, `every-run` or `rate`.
     pub scope: &'a str,
-    /// Whether it holds; `None` while the run has not got far enough to tell.
+    /// Whether the claim holds, or `None` if the run has not yet decided it.
     pub holds: Option<bool>,
-    /// The event at which it broke, if one can be named.
+    /// The event that violated the claim, if one can be identified.
     pub event: Option<EventId>,
 }
 
-/// Writes a run as one JSON object on one line, with a line feed behind it.
+/// Writes a run as a single-line JSON object, followed by a newline.
 ///
 /// # Errors
-/// What `out` gives; a closed pipe is [`io::ErrorKind::BrokenPipe`] as it is.
+/// Returns any error from `out`. A closed pipe is passed on as [`io::ErrorKind::BrokenPipe`].
 pub fn write(run: &Run<'_>, mut out: impl io::Write) -> io::Result<()> {
     serde_json::to_writer(Escaping(&mut out), run)?;
     out.write_all(b"\n")
 }
 
-/// The rows of `events[]` alone, from the event at place `first` on.
+/// Returns the serialisable `events[]` array, starting at the event with index `first`.
 pub fn events(trace: &Trace, first: usize) -> impl Serialize + '_ {
     rows::Events(trace, first)
 }
 
-/// The rows of `messages[]` alone, from the message at place `first` on.
+/// Returns the serialisable `messages[]` array, starting at the message with index `first`.
 pub fn messages(trace: &Trace, first: usize) -> impl Serialize + '_ {
     rows::Messages(trace, first)
 }
 
-/// The rows of `nodes[]` alone.
+/// Returns the serialisable `nodes[]` array.
 pub fn nodes(trace: &Trace) -> impl Serialize + '_ {
     rows::Nodes(trace)
 }

@@ -1,7 +1,7 @@
-//! What goes between the page and the worker that reads files for it: a question, and the answer as bytes.
+//! The binary requests and replies between the page and the worker that parses files.
 //!
-//! A worker has a memory of its own, so that a file which takes long, or more memory than there is, harms nothing. The
-//! side that asks holds no reader of any format: it unpacks what was read. Must not know how bytes travel.
+//! The worker has its own memory, so a file that is slow to parse or exhausts memory cannot harm the page.
+//! The page needs no parsers; it only decodes the result. Must not depend on how the bytes are transported.
 
 use lightcone_engine::base::reserve_heap;
 use lightcone_engine::sim::Trace;
@@ -10,30 +10,30 @@ use serde::{Deserialize, Serialize};
 use crate::notation::{Figure, Mistake};
 use crate::{BadLog, Execution, Options, Remarks};
 
-/// What is to be read.
+/// A request that tells the worker what to parse.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Ask {
-    /// The files of a log, one behind the other: what each is called, and how many bytes it has.
+    /// Parse a log whose files are concatenated. Holds the options, and each file's name and length in bytes.
     Log(Box<Options>, Vec<(String, usize)>),
-    /// A text in the notation for figures.
+    /// Parse source text in the figure notation.
     Figure,
 }
 
-/// A log that was read.
+/// A successfully parsed log.
 #[derive(Clone, Debug)]
 pub struct Read {
-    /// What the format is called in menus.
+    /// The display name of the log's format.
     pub format: String,
-    /// The executions: at least one, and each has events.
+    /// The log's executions. There is at least one, and each has events.
     pub executions: Vec<Execution>,
 }
 
-/// What was read, or why nothing could be.
+/// The worker's reply: the parsed input, or an error.
 #[derive(Clone, Debug)]
 pub enum Answer {
-    /// A log, or a sentence that says why it is none.
+    /// The parsed log, or an error message.
     Log(Result<Read, String>),
-    /// A figure, or its mistakes.
+    /// The parsed figure, or the errors in its source.
     Figure(Result<Box<Figure>, Vec<Mistake>>),
 }
 
@@ -45,20 +45,20 @@ enum Head {
     Mistakes(Vec<Mistake>),
 }
 
-/// All of an execution but its trace, which follows.
+/// The metadata of an execution. Its trace is encoded separately, after the header.
 #[derive(Serialize, Deserialize)]
 struct ExecutionHead {
     name: String,
     remarks: Remarks,
 }
 
-/// The question as bytes.
+/// Encodes a request for the worker.
 pub fn ask(ask: &Ask) -> Vec<u8> {
-    // Memory never refuses to be written to.
+    // Writing to memory cannot fail.
     postcard::to_allocvec(ask).unwrap_or_default()
 }
 
-/// Unpacks an answer; `None` if the bytes are none.
+/// Decodes the worker's reply, or returns `None` if the bytes are invalid.
 pub fn unpack(bytes: &[u8]) -> Option<Answer> {
     reserve_heap(bytes.len().saturating_mul(2));
     let (head, mut rest) = postcard::take_from_bytes(bytes).ok()?;
@@ -80,7 +80,7 @@ pub fn unpack(bytes: &[u8]) -> Option<Answer> {
     Some(answer)
 }
 
-/// Packs the answer to [`Ask::Log`].
+/// Encodes the reply to [`Ask::Log`].
 pub fn pack_log(read: Result<Read, BadLog>) -> Vec<u8> {
     let Read { format, executions } = match read {
         Ok(import) => import,
@@ -95,7 +95,7 @@ pub fn pack_log(read: Result<Read, BadLog>) -> Vec<u8> {
     pack(&Head::Log { format, executions: heads }, &traces)
 }
 
-/// Packs the answer to [`Ask::Figure`].
+/// Encodes the reply to [`Ask::Figure`].
 pub fn pack_figure(read: Result<Figure, Vec<Mistake>>) -> Vec<u8> {
     match read {
         Ok(Figure { title, trace }) => pack(&Head::Figure { title }, &[trace]),

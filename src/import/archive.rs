@@ -1,5 +1,5 @@
-//! Finds files of one kind in a zip, in memory and within limits. A zip that a learning platform exports also holds other
-//! uploads, and zips that learners made.
+//! Extracts the files that contain a given marker from a zip, in memory and within size limits. A zip
+//! exported by a learning platform may also contain unrelated uploads and nested zips made by learners.
 
 use std::io::{self, Read};
 
@@ -8,41 +8,41 @@ use rawzip::extra_fields::ExtraFieldId;
 use rawzip::{CompressionMethod, ZipArchive, ZipFileHeaderRecord, ZipSliceArchive};
 use unicode_normalization::UnicodeNormalization;
 
-/// The largest zip that is read, in bytes.
+/// Maximum size of a zip file, in bytes.
 pub const MAX_BYTES: usize = 512 << 20;
 
-/// The largest zip within a zip.
+/// Maximum size of a nested zip file, in bytes.
 const MAX_INNER: usize = 32 << 20;
 
-/// The most entries, and the most bytes that are inflated from all of them.
+/// Maximum number of zip entries. `MAX_INFLATED` limits their total decompressed size in bytes.
 const MAX_ENTRIES: usize = 20_000;
 const MAX_INFLATED: usize = 256 << 20;
 
-/// How many bytes of an entry are searched for the marker.
+/// Number of bytes at the start of a zip entry that are searched for the marker string.
 const START: usize = 1 << 10;
 
-/// The upper half of the Western code page, which has all Latin letters of code page 437 in the same places.
+/// The upper half of code page 850 (Western). All Latin letters of code page 437 have the same codes in it.
 const CP_850: &str = "ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜø£Ø×ƒáíóúñÑªº¿®¬½¼¡«»░▒▓│┤ÁÂÀ©╣║╗╝¢¥┐\
     └┴┬├─┼ãÃ╚╔╩╦╠═╬¤ðÐÊËÈıÍÎÏ┘┌█▄¦Ì▀ÓßÔÒõÕµþÞÚÛÙýÝ¯´\u{ad}±‗¾¶§÷¸°¨·¹³²■\u{a0}";
 
-/// The same for Cyrillic.
+/// The upper half of code page 866 (Cyrillic).
 const CP_866: &str = "АБВГДЕЖЗИЙКЛМНОПРСТУФХЦЧШЩЪЫЬЭЮЯабвгдежзийклмноп░▒▓│┤╡╢╖╕╣║╗╝╜╛┐\
     └┴┬├─┼╞╟╚╔╩╦╠═╬╧╨╤╥╙╘╒╓╫╪┘┌█▄▌▐▀рстуфхцчшщъыьэюяЁёЄєЇїЎў°∙·√№¤■\u{a0}";
 
 const DAMAGED: &str = "the zip is damaged or cut off; download it again";
 
-/// A file's path in the zip, and its bytes or why it has none, in a sentence without its end.
+/// A file's path in the zip, and either its contents or an error message without a final full stop.
 pub type Entry = (String, Result<Vec<u8>, String>);
 
-/// Whether a file's name is that of a zip.
+/// Returns whether a file name ends in `.zip`, ignoring case.
 pub fn is_zip(name: &str) -> bool {
     name.to_ascii_lowercase().ends_with(".zip")
 }
 
-/// Refuses a zip by its size, so that it need not be loaded.
+/// Checks the size of a zip, so that an oversized one can be rejected before it is loaded.
 ///
 /// # Errors
-/// When it is larger than [`MAX_BYTES`].
+/// Fails if `bytes` exceeds [`MAX_BYTES`].
 pub fn check_size(bytes: u64) -> Result<(), String> {
     if bytes > MAX_BYTES as u64 { Err(too_large(MAX_BYTES)) } else { Ok(()) }
 }
@@ -51,11 +51,13 @@ fn too_large(limit: usize) -> String {
     format!("the zip holds more than {} MiB; unpack it and use the folder", limit >> 20)
 }
 
-/// The files of a zip and of the zips in it, sorted by path. Only one with `marker` near its start, in UTF-8 or UTF-16, gets
-/// its bytes, and at most `limit + 1` of them; the others are empty.
+/// Returns the files in a zip and its nested zips, sorted by path.
+///
+/// Only files with `marker` near their start, in UTF-8 or UTF-16, are extracted, up to `limit + 1` bytes
+/// each. Other files are returned empty.
 ///
 /// # Errors
-/// When the zip's directory is damaged, or it holds too much.
+/// Fails if the zip's directory is damaged, or the zip exceeds the entry or size limits.
 pub fn files(zip: &[u8], marker: &str, limit: usize) -> Result<Vec<Entry>, String> {
     let mut search = Search { marker: marker.as_bytes(), limit, entries: 0, inflated: 0 };
     let mut files = search.files(zip, true)?;
@@ -79,7 +81,7 @@ impl Search<'_> {
             let name = name(&record);
             (listed, self.entries) = (listed + 1, self.entries + 1);
             if name.ends_with('/') {
-                // A folder.
+                // Skip directories.
             } else if !is_zip(&name) {
                 files.push((name, self.content(&archive, &record, false)));
             } else if is_outer {
@@ -97,7 +99,7 @@ impl Search<'_> {
                 return Err(too_large(MAX_INFLATED));
             }
         }
-        // A learner must not go missing in silence.
+        // A learner's submission must not be dropped silently.
         if listed < archive.entries_hint() { Err(DAMAGED.to_owned()) } else { Ok(files) }
     }
 
@@ -133,13 +135,13 @@ impl Search<'_> {
     }
 }
 
-/// An entry's path with `/` between its parts. It is only shown, and never opened.
+/// Decodes a zip entry's path, using `/` as the separator. The path is only displayed, never opened.
 fn name(record: &ZipFileHeaderRecord<'_>) -> String {
     let raw = record.file_path().as_bytes();
     // The field has a version and a checksum before the name.
     let field = record.extra_fields().find(|(id, _)| *id == ExtraFieldId::INFO_ZIP_UNICODE_PATH);
     let unicode = field.and_then(|(_, field)| field.get(5..)).filter(|name| !name.is_empty());
-    // macOS writes UTF-8 without the flag for it, and decomposes accents.
+    // macOS writes UTF-8 without setting the UTF-8 flag, and decomposes accented letters.
     let name: String = match str::from_utf8(unicode.unwrap_or(raw)) {
         Ok(name) => name.nfc().collect(),
         Err(_) => decode_legacy(raw),
@@ -147,7 +149,8 @@ fn name(record: &ZipFileHeaderRecord<'_>) -> String {
     name.replace('\\', "/")
 }
 
-/// A zip does not name its code page. A Cyrillic word has no ASCII letter, whereas accented letters stand among them.
+/// Decodes a non-UTF-8 file name, guessing the code page because a zip does not record it. Cyrillic words
+/// contain no ASCII letters, whereas Western words mix them with accented ones.
 fn decode_legacy(raw: &[u8]) -> String {
     let decode = |page: &str| -> String {
         let letter = |&byte: &u8| {

@@ -1,17 +1,18 @@
-//! Decides which reader gets a file.
+//! Detects the format of a file and runs its reader.
 //!
-//! An expression given by the user (`--parser`, `--delimiter`) settles it: the file is read as ShiViz reads it. Otherwise
-//! a diagram of Mermaid or PlantUML is refused, these attempts are made in turn, and the first that finds events wins:
+//! If the user gives a regular expression (`--parser`, `--delimiter`), the file is parsed as ShiViz would
+//! parse it. Otherwise, Mermaid and PlantUML diagrams are rejected, and these attempts are made in order
+//! until one finds events:
 //!
-//! | attempt | text | formats |
+//! | Attempt | Input | Formats |
 //! |---|---|---|
-//! | 1. `as_container` | as written | the container; a refusal here is final |
-//! | 2. `without_origins` | without the `web-1 \|` or `run.log:7:` before each line | all but tables and plain lines |
-//! | 3. `as_written` | as written | all; this refusal is reported if attempt 4 fails too |
-//! | 4. `unwrapped` | without what a collector or logger put around each line | all |
+//! | 1. `as_container` | unchanged | the container format; an error here is final |
+//! | 2. `without_origins` | without line prefixes such as `web-1 \|` or `run.log:7:` | all except tables and plain lines |
+//! | 3. `as_written` | unchanged | all; this error is reported if attempt 4 also fails |
+//! | 4. `unwrapped` | without the wrapper that a collector or logger added to each line | all |
 //!
-//! In attempts 2 to 4 the reader is that of the first row of `ORDER`, below the container, that recognises the text. A
-//! refusal for a limit is final in any attempt.
+//! Attempts 2 to 4 use the first non-container format in `ORDER` that recognises the text. Exceeding a limit
+//! is a final error in any attempt.
 
 use std::fmt;
 
@@ -25,7 +26,7 @@ use crate::readers::{cassandra, jepsen, maelstrom, run, seqtrace, tlc};
 use crate::text::wrapped;
 use crate::{Source, Text, limits, refusal, runs, source};
 
-/// The order of detection: the more specific formats come first.
+/// The formats in detection order, with the more specific ones first.
 const ORDER: &[(Format, Kind)] = &[
     (columnar_json::ENTRY, Kind::Container),
     (otlp::ENTRY, Kind::Specified),
@@ -50,7 +51,7 @@ const ORDER: &[(Format, Kind)] = &[
     (id_lines::ENTRY, Kind::Lines),
 ];
 
-/// All formats, in the order of detection.
+/// All log formats, in detection order.
 pub const ALL: &[Format] = &{
     let mut all = [ORDER[0].0; ORDER.len()];
     let mut row = 0;
@@ -64,42 +65,43 @@ pub const ALL: &[Format] = &{
 const GARBLED: &str = "bytes that are not UTF-8 were replaced, so names that differ only in them count as one; save the \
                        file as UTF-8";
 
-/// What detection needs to know about a format.
+/// The category of a log format, which determines how detection treats it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Kind {
-    /// Holds entries, which are expanded to one a line and detected again.
+    /// A container of log entries. They are expanded to one per line, and detection runs again.
     Container,
     /// The output of one known tool.
     Specified,
-    /// JSON objects whose fields are guessed. Several files are read as one.
+    /// JSON objects whose fields are identified heuristically. Several files are read as one.
     Objects,
-    /// Columns whose names are guessed.
+    /// A table whose columns are identified heuristically.
     Table,
-    /// Plain lines whose words are guessed. Several files are read as one.
+    /// Plain text lines that are interpreted heuristically. Several files are read as one.
     Lines,
-    /// Read with a regular expression, which a header in the file may state.
+    /// A format parsed with a regular expression, which a header in the file may specify.
     Expression,
 }
 
 impl Kind {
-    /// Whether the origin before a line may be its host or first column, and so has to stay.
+    /// Returns whether line prefixes such as `web-1 |` must be kept, because this kind of format may use them
+    /// as the host or first column.
     fn reads_origins(self) -> bool {
         matches!(self, Self::Table | Self::Lines)
     }
 }
 
-/// A format of logs.
+/// A supported log format.
 #[derive(Clone, Copy)]
 pub struct Format {
-    /// The name in commands and links.
+    /// The format's identifier in commands and links.
     pub id: &'static str,
-    /// The name in menus.
+    /// The format's display name in menus.
     pub title: &'static str,
-    /// The opening comment of its file.
+    /// The module documentation of the format's reader.
     pub doc: &'static str,
-    /// Whether a text looks like it.
+    /// Returns whether a text appears to be in this format.
     pub recognise: fn(&Text<'_>) -> bool,
-    /// Reads a text in this format.
+    /// Parses a text in this format.
     pub(crate) read: fn(&Text<'_>, &Options) -> Result<Vec<Source>, BadLog>,
 }
 
@@ -109,32 +111,32 @@ impl fmt::Debug for Format {
     }
 }
 
-/// The format of a file and what its reader returned.
+/// The detected format of a file, and the output of that format's reader.
 pub(crate) type Found = (&'static Format, Vec<Source>);
 
-/// The format that a text looks like as it is written.
+/// Detects the format of a text, without first removing line prefixes or wrappers.
 pub fn recognise(text: &Text<'_>) -> Option<&'static Format> {
     first_row(text, |_| true).map(|(format, _)| format)
 }
 
-/// The format of a text and its kind, containers aside.
+/// Detects the format and kind of a text, ignoring container formats.
 pub(crate) fn format_of(text: &Text<'_>) -> Option<&'static (Format, Kind)> {
     first_row(text, |kind| kind != Kind::Container)
 }
 
 fn first_row(text: &Text<'_>, is_wanted: fn(Kind) -> bool) -> Option<&'static (Format, Kind)> {
-    // A header that states an expression overrules what the events look like.
+    // A header with a regular expression takes precedence over the appearance of the events.
     let has_header = shiviz::Header::of(text).is_some();
     let may_read = |kind| is_wanted(kind) && (!has_header || kind == Kind::Expression);
     ORDER.iter().find(|(format, kind)| may_read(*kind) && (format.recognise)(text))
 }
 
-/// Whether the user has said how the log is read.
+/// Returns whether the user supplied a parser or delimiter expression.
 pub(crate) fn has_expression(options: &Options) -> bool {
     options.parser.is_some() || options.delimiter.is_some()
 }
 
-/// Reads one file.
+/// Detects the format of one file and parses it.
 pub(crate) fn read(text: &Text<'_>, options: &Options) -> Result<Found, BadLog> {
     let (format, mut sources) = match has_expression(options) {
         true => (&shiviz::ENTRY, events(&shiviz::ENTRY, text, options)?),
@@ -149,7 +151,8 @@ pub(crate) fn read(text: &Text<'_>, options: &Options) -> Result<Found, BadLog> 
     Ok((format, sources))
 }
 
-/// Attempts 2 to 4, for a file that is no container or for the entries of one.
+/// Detects and parses a non-container file, or the expanded entries of a container (attempts 2 to 4 in the
+/// module documentation).
 pub(crate) fn read_entries(text: &Text<'_>, options: &Options) -> Result<Found, BadLog> {
     if let Some(read) = without_origins(text, options).filter(is_final) {
         return read;
@@ -183,7 +186,8 @@ fn as_written(text: &Text<'_>, options: &Options) -> Result<Found, BadLog> {
     read_as(format_of(text).ok_or_else(|| refusal::unknown(text))?, text, options)
 }
 
-/// The first final result below the wrappers, depth first.
+/// Strips up to `layers` levels of line wrappers, depth first, and tries to parse each result. Returns the
+/// first success or limit error.
 fn unwrapped(text: &Text<'_>, options: &Options, layers: u32) -> Option<Result<Found, BadLog>> {
     let layers = layers.checked_sub(1)?;
     wrapped::layers(text).find_map(|inner| {
@@ -191,7 +195,8 @@ fn unwrapped(text: &Text<'_>, options: &Options, layers: u32) -> Option<Result<F
     })
 }
 
-/// Reads a text in a detected format. A lone event among other lines is refused, and appended runs are split.
+/// Parses a text in the detected format. Rejects a single event among unparsed lines, and splits concatenated
+/// runs.
 fn read_as(
     (format, kind): &'static (Format, Kind),
     text: &Text<'_>,
@@ -214,7 +219,7 @@ fn read_as(
     }
 }
 
-/// Calls a reader, and refuses a file in which it finds no event.
+/// Runs a format's reader, and returns an error if it finds no events.
 fn events(format: &Format, text: &Text<'_>, options: &Options) -> Result<Vec<Source>, BadLog> {
     let mut sources = (format.read)(text, options)?;
     if sources.iter().any(Source::has_events) {

@@ -1,4 +1,4 @@
-//! From the clocks and names that events state to a causal graph, and from the graph to a trace.
+//! Builds a causal graph from the clocks and message IDs in a log, and converts the graph to a trace.
 
 pub(crate) mod assemble;
 pub(crate) mod groups;

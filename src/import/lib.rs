@@ -1,22 +1,25 @@
-//! Reads logs of other systems as traces.
+//! Imports logs of other systems as traces.
 //!
-//! A reader turns a file into events with the clocks or message names that they state. The causal graph is rebuilt from
-//! those and checked; the result is a trace like that of a simulated run, with its errors listed by line. Each format is
-//! one file below `readers` and a row of the table in `detect`.
+//! [`import`] reads one file, and [`import_all`] reads several [`LogFile`]s of one run. Both detect the
+//! [`Format`] automatically.
 //!
-//! | module | job |
+//! A *reader* parses a file into events with their logged clocks or message IDs. The causal graph is rebuilt
+//! from those and validated. The result is a trace like that of a simulated run, with errors listed by line.
+//! Each format has a module below `readers` and a row in the table in `detect`.
+//!
+//! | Module | Purpose |
 //! |---|---|
-//! | `text` | lines, JSON members, literals, times and regular expressions |
-//! | `detect` | which reader gets a file |
+//! | `text` | parsing of lines, JSON members, literals, times and regular expressions |
+//! | `detect` | format detection |
 //! | `readers` | one reader for each format |
-//! | `limits` | how large a log may be |
-//! | `log` | events as a reader found them |
+//! | `limits` | size limits |
+//! | `log` | the events that a reader produces |
 //! | `runs`, `multi_file` | several runs in one file, and one run in several files |
-//! | `source` | from what readers return to named executions |
-//! | `graph` | from clocks and names to causes, and from there to a trace |
-//! | `refusal` | the error for a file that no reader takes |
-//! | `archive` | files of one kind in a zip, for grading |
-//! | [`worker`] | the same for the page, in a web worker |
+//! | `source` | conversion of the readers' output to named executions |
+//! | `graph` | reconstruction of the causal graph and the trace |
+//! | `refusal` | error messages for files that no reader accepts |
+//! | `archive` | extraction of matching files from a zip, for grading |
+//! | [`worker`] | the entry point of the page's web worker |
 
 // The tests of this package are native. Those for WebAssembly are in `tests/web`.
 #![cfg(not(all(any(test, doctest), target_arch = "wasm32")))]
@@ -45,19 +48,19 @@ pub use readers::packet_capture;
 use source::{Source, finish};
 pub use text::Text;
 
-/// A file and its name.
+/// A log file to import.
 #[derive(Clone, Copy, Debug)]
 pub struct LogFile<'a> {
-    /// The name, for sentences.
+    /// The file name, used in diagnostics.
     pub name: &'a str,
-    /// What it holds.
+    /// The contents of the file.
     pub bytes: &'a [u8],
 }
 
-/// Reads a file in whatever format it is.
+/// Imports a log file, detecting its format.
 ///
 /// # Errors
-/// A file without events, in no format that is known or too large to be shown.
+/// Fails if the file has no events, has an unknown format or is too large to display.
 ///
 /// # Example
 /// ```
@@ -74,22 +77,22 @@ pub fn import(bytes: &[u8], options: &Options) -> Result<Import, BadLog> {
     import_all(&[LogFile { name: "", bytes }], options)
 }
 
-/// Reads several files of one run: each process may have written one of its own. What has the same name in two files is one
-/// execution.
+/// Imports several log files of one run, such as one file per process. Executions with the same name in
+/// different files are merged.
 ///
 /// # Errors
-/// As for one, with the name of the file.
+/// Fails in the same cases as `import`, and names the file in the error.
 pub fn import_all(files: &[LogFile<'_>], options: &Options) -> Result<Import, BadLog> {
     finish(read_files(files, options), options)
 }
 
-/// [`import`] for a text that is decoded already.
+/// Like [`import`], but takes text that is already decoded.
 #[doc(hidden)]
 pub fn import_text(text: &Text<'_>, options: &Options) -> Result<Import, BadLog> {
     finish(detect::read(text, options), options)
 }
 
-/// The first half of an import, after which the bytes of the files can be freed.
+/// Parses the files. This is the first half of an import, after which their bytes can be freed.
 fn read_files(files: &[LogFile<'_>], options: &Options) -> Result<Found, BadLog> {
     match files {
         [file] => detect::read(&Text::of_bytes(file.bytes)?, options),

@@ -1,6 +1,6 @@
-//! What was read from a log as one JSON object: the tables of a run, and what only a log has to say.
+//! Serialises an imported log as one JSON object: the same tables as for a run, plus log-specific data.
 //!
-//! Must not know how the log was written.
+//! Must not depend on the log's original format.
 
 use std::io;
 
@@ -11,31 +11,31 @@ use serde::ser::{Serialize, SerializeStruct, Serializer};
 use super::rows;
 use crate::{Execution, Remarks};
 
-/// What was read from a log, or drawn as a figure.
+/// An execution to export that was imported from a log or drawn as a figure.
 #[derive(Clone, Copy, Debug)]
 pub struct Record<'a> {
-    /// The version of the meaning of runs.
+    /// The version of the simulation semantics.
     pub format: u16,
-    /// What the execution is called; empty if it has no name.
+    /// The name of the execution, or an empty string if it has none.
     pub name: &'a str,
-    /// Its events and their causes. It is written up to its mark.
+    /// The events and their causes, which are exported up to the trace's current mark.
     pub trace: &'a Trace,
-    /// What there is to say of it.
+    /// Diagnostics and metadata from the import.
     pub remarks: &'a Remarks,
 }
 
 impl<'a> Record<'a> {
-    /// All of an execution.
+    /// Creates a record of a whole execution.
     pub fn of(format: u16, execution: &'a Execution) -> Self {
         let Execution { name, trace, remarks } = execution;
         Self { format, name, trace, remarks }
     }
 }
 
-/// Writes a record as one JSON object on one line, with a line feed behind it.
+/// Writes a record as a single-line JSON object, followed by a newline.
 ///
 /// # Errors
-/// What `out` gives.
+/// Returns any error from `out`.
 ///
 /// # Example
 /// ```

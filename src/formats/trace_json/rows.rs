@@ -1,6 +1,7 @@
-//! The tables of a trace, row by row.
+//! Serialisers for the tables of a trace.
 //!
-//! Each table is a `Serialize` that makes its rows on the way out. Must not know what precedes or follows it.
+//! Each table implements `Serialize` and builds its rows as they are written. Must not depend on the
+//! enclosing JSON object.
 
 use lightcone_analysis::{Causality, Stamps};
 use lightcone_engine::base::{EventId, LinkId, MessageId, NodeId, Sort};
@@ -9,25 +10,25 @@ use lightcone_engine::sim::{EventKind, FateEntry, Link, Note, NoteKind, Outcome,
 use serde::ser::{Serialize, SerializeMap, SerializeSeq, Serializer};
 use serde_json::value::RawValue;
 
-/// `nodes[]`.
+/// Serialises the `nodes[]` array.
 pub(super) struct Nodes<'a>(pub(super) &'a Trace);
 
-/// `links[]`.
+/// Serialises the `links[]` array.
 pub(super) struct Links<'a>(pub(super) &'a [Link]);
 
-/// `events[]` from the one at a place on, with the stamps of the observer's fold.
+/// Serialises the `events[]` array from the given index on, with timestamps computed from the trace.
 pub(super) struct Events<'a>(pub(super) &'a Trace, pub(super) usize);
 
-/// `messages[]` from the one at a place on, each with its fate.
+/// Serialises the `messages[]` array from the given index on, including each message's hop-by-hop history.
 pub(super) struct Messages<'a>(pub(super) &'a Trace, pub(super) usize);
 
-/// `spans[]`.
+/// Serialises the `spans[]` array.
 pub(super) struct Spans<'a>(pub(super) &'a Trace);
 
-/// `operations[]`.
+/// Serialises the `operations[]` array.
 pub(super) struct Operations<'a>(pub(super) &'a Trace);
 
-/// `beliefs[]`.
+/// Serialises the `beliefs[]` array.
 pub(super) struct Beliefs<'a>(pub(super) &'a Trace);
 
 #[derive(serde::Serialize)]
@@ -71,7 +72,7 @@ struct EventRow<'a> {
     causes: Vec<EventId>,
     message: Option<MessageId>,
     label: String,
-    // What only an event of a log has to say.
+    // The remaining fields apply only to imported events.
     #[serde(skip_serializing_if = "Option::is_none")]
     line: Option<u32>,
     #[serde(skip_serializing_if = "std::ops::Not::not")]
@@ -86,7 +87,7 @@ struct EventRow<'a> {
     fields: Fields<'a>,
 }
 
-/// The further fields of a log's event. A log may say the same one twice.
+/// The extra fields of an imported event, as (name, value) pairs. A name may occur more than once.
 struct Fields<'a>(Vec<(&'a str, &'a str)>);
 
 impl Fields<'_> {
@@ -138,14 +139,14 @@ impl Serialize for Events<'_> {
     }
 }
 
-/// All messages that an event received, if there are several.
+/// Returns all messages that an event received, or an empty vector if it received fewer than two.
 fn several_received(trace: &Trace, event: EventId) -> Vec<MessageId> {
     let mut more = trace.more_received(event).peekable();
     let first = more.peek().and_then(|_| trace.message(event));
     first.into_iter().chain(more).collect()
 }
 
-/// A vector stamp, keyed by the names of the nodes that are not zero in it.
+/// A vector timestamp, serialised as a map from node name to count without the zero entries.
 struct Vector<'a> {
     names: &'a [String],
     counts: &'a [u32],
@@ -238,14 +239,14 @@ impl Serialize for Messages<'_> {
     }
 }
 
-/// Two lower-case digits a byte.
+/// Encodes bytes as lower-case hexadecimal.
 fn hexadecimal(bytes: &[u8]) -> String {
     let digit = |half: u8| char::from(b"0123456789abcdef"[usize::from(half)]);
     bytes.iter().flat_map(|byte| [digit(byte >> 4), digit(byte & 15)]).collect()
 }
 
-/// Every receive with its message, by message and then in order. One pass for all messages: to ask the trace
-/// for each message's arrivals would go through all duplicates for each.
+/// Returns all (message, receive event) pairs, sorted. Uses a single pass, because querying the trace for
+/// each message's arrivals would scan all duplicates every time.
 fn receives_by_message(trace: &Trace) -> Vec<(MessageId, EventId)> {
     let receives = trace.events().filter(|&event| trace.kind(event) == EventKind::Receive);
     let of = |event| trace.message(event).into_iter().chain(trace.more_received(event));
@@ -301,7 +302,7 @@ struct OperationRow<'a> {
     to_ns: Option<u64>,
 }
 
-/// The value of an operation: a number, or what a log has written there.
+/// The value of an operation: a number, or raw JSON from an imported log.
 #[derive(serde::Serialize)]
 #[serde(untagged)]
 enum ValueField<'a> {
@@ -354,7 +355,7 @@ impl Serialize for Beliefs<'_> {
     }
 }
 
-/// What a span is about, as a phrase.
+/// Returns a phrase that names the nodes affected by a span.
 fn what(trace: &Trace, span: &Span) -> String {
     let names: Vec<&str> = span.nodes.iter().map(|node| trace.name(*node)).collect();
     match (span.kind, span.one_way) {

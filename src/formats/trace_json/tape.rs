@@ -1,13 +1,15 @@
-//! The tape as rows: flat objects that say in their own words what a hand did.
+//! Serialises the tape of user interventions as flat JSON objects.
 //!
-//! A row has `after_turn`, `act` and what the act is about. The form is this file's and not the simulator's,
-//! so that a change inside cannot change an export by accident. Must not know how an act is carried out.
+//! Each row has `after_turn`, `act` and the act's parameters. The row types are separate from the
+//! simulator's, so that internal changes cannot alter the export by accident. Must not depend on how acts are
+//! applied.
 
 use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::{Act, Action, Disruption, MessageRef, Planned, Tape};
 use serde::Serialize;
 
-/// An action: `{"after_turn":3,"act":"drop","message":{"from":0,"to":1,"nth":0,"copy":0}}`.
+/// The JSON form of an action, such as
+/// `{"after_turn":3,"act":"drop","message":{"from":0,"to":1,"nth":0,"copy":0}}`.
 #[derive(Serialize)]
 pub(super) struct ActionRow<'a> {
     after_turn: u64,
@@ -149,7 +151,7 @@ impl<'a> From<&'a Disruption> for FaultRow<'a> {
     }
 }
 
-/// The rows of a tape, in order.
+/// Converts the actions on a tape to JSON rows, in order.
 pub(super) fn rows(tape: &Tape) -> Vec<ActionRow<'_>> {
     tape.actions().iter().map(ActionRow::from).collect()
 }

@@ -1,8 +1,8 @@
-//! From a log's graph to a trace: events in an order of causes, arrows as messages.
+//! Converts a log's causal graph to a trace, with events in causal order and edges as messages.
 //!
-//! The axis of time shows the stated readings where a log states some, moved just so far that no effect comes before
-//! its cause; otherwise each event stands one millisecond behind its last cause. What the hosts' clocks showed is kept as
-//! it was stated. Must not know the format of the log.
+//! The time axis uses the log's timestamps, shifted just enough that no effect precedes its cause. Without
+//! timestamps, each event is placed one millisecond after its latest cause. The hosts' wall-clock readings
+//! are kept as logged. Must not depend on the log's format.
 
 use std::ops::Range;
 
@@ -14,25 +14,25 @@ use super::groups::{Groups, sorted};
 use super::rebuild::Rebuilt;
 use crate::log::{Entry, Log};
 
-/// The last instant that every reader of a trace can show: 2^53 nanoseconds.
+/// The maximum time that every consumer of a trace can represent: 2^53 nanoseconds.
 const LAST: u64 = 1 << 53;
 
 /// Nanoseconds in a second.
 const BILLION: i64 = 1_000_000_000;
 
-/// Seconds since 1970 that a log of the present era may state: from 2001 to the end of the century.
+/// The range of plausible Unix timestamps in seconds: from 2001 to the end of the century.
 const ERA: Range<i64> = 1_000_000_000..4_102_444_800;
 
-/// No event, no message.
+/// Sentinel for a missing event or message index.
 const NONE: u32 = u32::MAX;
 
-/// Makes a trace of a log.
+/// Builds a trace from a log and its causal graph.
 pub(crate) fn assemble(log: &Log, graph: &Rebuilt) -> Trace {
     let names = graph.hosts.iter().map(|&host| log.hosts.name(host).to_owned()).collect();
     let mut trace = Trace::of_log(names);
     trace.name_fields(&log.fields);
     let scale = Scale::of(log);
-    // The arrows out of each event and into it, by their places.
+    // The indices of each event's outgoing and incoming edges.
     let out = Groups::of(graph.lane.len(), graph.arrows.iter().map(|arrow| arrow.0).zip(0_u32..));
     let into = Groups::of(graph.lane.len(), graph.arrows.iter().map(|arrow| arrow.1).zip(0_u32..));
     let times = times(log, graph, &into, scale);
@@ -40,7 +40,7 @@ pub(crate) fn assemble(log: &Log, graph: &Rebuilt) -> Trace {
     let stated = Stated::of(log, graph);
     let nodes = graph.hosts.len();
     let mut nth = vec![0_u32; nodes * nodes];
-    // Per arrow, its message once it has been sent.
+    // The message ID of each edge, set once the message is sent.
     let mut message = vec![NONE; graph.arrows.len()];
     let mut received: Vec<MessageId> = Vec::new();
     for event in order {
@@ -84,9 +84,10 @@ pub(crate) fn assemble(log: &Log, graph: &Rebuilt) -> Trace {
     trace
 }
 
-/// The clocks of a log as it states them, which are kept where they may be otherwise than the arrows say.
+/// Converts logged clocks for storage in the trace. Used when they may differ from the clocks that the causal
+/// graph implies.
 struct Stated {
-    /// Per host of the log, its node, if it has one.
+    /// The node of each host in the log, or `None` if the host has no node.
     nodes: Vec<Option<NodeId>>,
 }
 
@@ -111,7 +112,7 @@ impl Stated {
     }
 }
 
-/// The stated readings of a log: the earliest, from which they count, and their unit.
+/// The time scale of a log: its earliest timestamp, used as the epoch, and its unit in nanoseconds.
 #[derive(Clone, Copy)]
 struct Scale {
     epoch: i64,
@@ -119,8 +120,11 @@ struct Scale {
 }
 
 impl Scale {
-    /// Readings are nanoseconds, unless all of them fit the present era in a larger unit within eleven days. Small numbers
-    /// that tell fewer steps than a microsecond has are an order and no times.
+    /// Infers the time scale of a log. The unit is nanoseconds, unless a larger unit makes all timestamps
+    /// plausible Unix times within eleven days of each other.
+    ///
+    /// Returns `None` if there are no timestamps, or if they vary within `0..1000` and so only express an
+    /// order.
     fn of(log: &Log) -> Option<Self> {
         const MAX_STEPS: i64 = 1_000;
         let stated = || log.events.iter().filter_map(|event| event.stated);
@@ -137,18 +141,18 @@ impl Scale {
         Some(Self { epoch, unit })
     }
 
-    /// Nanoseconds since the epoch.
+    /// Converts a logged timestamp to nanoseconds since the log's earliest timestamp.
     fn nanos(self, stated: i64) -> u64 {
         // A larger unit is chosen only for readings within eleven days, so this never wraps.
         stated.abs_diff(self.epoch).wrapping_mul(self.unit.unsigned_abs()).min(LAST)
     }
 }
 
-/// Where each event stands on the axis of time, later than all its causes.
+/// Assigns each event a time in nanoseconds that is later than the times of all its causes.
 fn times(log: &Log, graph: &Rebuilt, into: &Groups<u32>, scale: Option<Scale>) -> Vec<u64> {
     let step = if scale.is_some() { 1 } else { LOG_STEP };
     let mut times = vec![u64::MAX; log.events.len()];
-    // Depth first along causes, with a stack of its own: there are no circles left.
+    // Depth-first search along causes, with an explicit stack. Cycles have already been removed.
     let mut path = Vec::new();
     let unordered = graph.order.len() as u32..log.events.len() as u32;
     for root in graph.order.iter().copied().chain(unordered) {
@@ -180,7 +184,7 @@ fn times(log: &Log, graph: &Rebuilt, into: &Groups<u32>, scale: Option<Scale>) -
     times
 }
 
-/// The events in the order of their times; of several at one instant as the file has them.
+/// Returns the event indices sorted by time, with ties in file order.
 fn order(times: &[u64], known: &[u32]) -> Vec<u32> {
     if !known.is_empty() && known.is_sorted_by_key(|&event| (times[event as usize], event)) {
         return known.to_vec();

@@ -1,18 +1,20 @@
-//! Values grouped by a small number, in linear time: the arrows of each event, and the first pass of a large sort.
+//! Groups values by a small integer key in linear time. Used for the edges of each event, and as the first
+//! pass of a large sort.
 //!
-//! A counting sort (Knuth, *The Art of Computer Programming* 3, 5.2). Must not know what the values are.
+//! This is a counting sort (Knuth, *The Art of Computer Programming* 3, 5.2). Must not depend on the type of
+//! the values.
 
-/// The values of each group, in the order in which they came.
+/// Values grouped by an integer key, in insertion order within each group.
 pub(crate) struct Groups<T> {
-    /// Where each group begins, and where the last one ends.
+    /// The start offset of each group in `values`, followed by the end of the last group.
     bounds: Vec<u32>,
     values: Vec<T>,
 }
 
 impl<T: Copy> Groups<T> {
-    /// Each value comes with the number of its group, which is below `groups`.
+    /// Groups (key, value) pairs by key. Every key must be less than `groups`.
     pub(crate) fn of(groups: usize, all: impl Iterator<Item = (u32, T)> + Clone) -> Self {
-        // Counted two places on, so that placing the values moves each bound to where it belongs.
+        // Counts are offset by two, so that inserting the values moves each bound to its final value.
         let mut bounds = vec![0_u32; groups + 2];
         let count = |(group, value): (u32, T)| {
             bounds[group as usize + 2] += 1;
@@ -28,7 +30,7 @@ impl<T: Copy> Groups<T> {
         Self { bounds, values }
     }
 
-    /// Each group in turn.
+    /// Iterates over the groups in key order.
     pub(crate) fn iter(&self) -> impl Iterator<Item = &[T]> {
         (0..self.bounds.len() as u32 - 2).map(|group| self.get(group))
     }
@@ -39,8 +41,9 @@ impl<T: Copy> Groups<T> {
     }
 }
 
-/// The values in ascending order; `lead` is a number that never falls along that order. Where the numbers are spread evenly, as
-/// times are, few values are left to be compared.
+/// Sorts values in ascending order with a bucket sort. `lead` maps a value to a number that must be
+/// non-decreasing in that order. Few comparisons are needed if those numbers are evenly distributed, as
+/// timestamps are.
 pub(crate) fn sorted<T: Copy + Ord>(
     all: impl Iterator<Item = T> + Clone,
     lead: impl Fn(&T) -> i64,
