@@ -228,7 +228,7 @@ mod tests {
     }
 
     #[test]
-    fn no_cut_and_no_changed_byte_gives_other_content() {
+    fn truncated_or_corrupted_zip_never_yields_wrong_content() {
         let whole = zip(&[("a", b"MARK one one one"), ("b", b"MARK two")]);
         for place in 0..whole.len() {
             assert!(lengths(&whole[..place]).is_err(), "cut at {place}");
@@ -243,7 +243,7 @@ mod tests {
     }
 
     #[test]
-    fn the_limits_hold_for_all_entries_together() {
+    fn limits_apply_to_the_total_of_all_entries() {
         let one = zip(&[("a", b"MARK")]);
         let read =
             |entries, inflated| Search { marker: b"MARK", limit: 9, entries, inflated }.files(&one, true);

@@ -69,7 +69,7 @@ mod tests {
     }
 
     #[test]
-    fn it_sorts_as_the_standard_library_does() {
+    fn bucket_sort_matches_the_standard_sort() {
         for (count, shift) in [(0, 0), (1, 0), (3, 0), (999, 0), (999, 50), (999, 63)] {
             let all = (0..count).map(|n: i64| (n.wrapping_mul(0x5851_f42d_4c95_7f2d) >> shift, -n));
             let mut expected: Vec<_> = all.clone().collect();
