@@ -1,33 +1,36 @@
-//! How lanes and axis are arranged: which lanes stand where, which belong together, and what is folded away.
+//! Layout options for the lanes and the time axis: which lanes are shown, how they are grouped, and what is
+//! collapsed.
 //!
-//! All of it is plain data, and what follows from it a function of the trace and of nothing else. Must not know
-//! where lanes are drawn.
+//! The options are plain data, and their effect depends only on the trace. Must not depend on the coordinates
+//! at which lanes are drawn.
 
 use lightcone_engine::base::{EventId, NodeId};
 use lightcone_engine::sim::{EventKind, Note, Trace};
 
 use crate::index::Index;
 
-/// How lanes and axis are arranged, beside the order of the lanes.
+/// Layout options for the lanes and the time axis. The order of the lanes is set separately.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Look {
-    /// Whether stretches of the axis in which nothing happens are folded.
+    /// Whether idle intervals of the time axis are collapsed.
     pub folds_idle: bool,
-    /// Whether time runs down instead of to the right.
+    /// Whether time runs downwards instead of to the right.
     pub is_vertical: bool,
-    /// Whether runs of events that concern no other node are drawn as one block.
+    /// Whether consecutive events that involve no other node are drawn as one block.
     pub collapses_local: bool,
-    /// Only this node and those that it has exchanged messages with are shown.
+    /// If set, only this node and the nodes with which it has exchanged messages are shown.
     pub talks_with: Option<NodeId>,
-    /// Lanes that are drawn close together, as one band each. A node is in the first group that names it.
+    /// Groups of lanes that are drawn close together, each as one band. A node belongs to the first group
+    /// that lists it.
     pub groups: Vec<Vec<NodeId>>,
 }
 
 impl Look {
-    /// The lanes that are shown, band by band in order from the top: single lanes are bands of one.
+    /// Returns the visible lanes from top to bottom, grouped into bands. An ungrouped lane forms its own
+    /// band.
     ///
-    /// `lanes` are those that were chosen, all nodes if there are none. The members of a group stand together,
-    /// where the first of them stands.
+    /// `lanes` lists the selected lanes, or is empty to select all nodes. A group appears at the position of
+    /// its first visible member.
     pub fn bands(&self, trace: &Trace, index: &Index, lanes: &[NodeId]) -> Vec<Vec<NodeId>> {
         let nodes = trace.nodes();
         let mut shown: Vec<NodeId> = match lanes {
@@ -55,15 +58,18 @@ impl Look {
         bands.into_iter().map(|(_, band)| band).filter(|band| !band.is_empty()).collect()
     }
 
-    /// The same lanes one by one.
+    /// Returns the visible lanes from top to bottom as a flat list.
     pub fn lanes(&self, trace: &Trace, index: &Index, lanes: &[NodeId]) -> Vec<NodeId> {
         self.bands(trace, index, lanes).concat()
     }
 }
 
-/// Whether an event belongs to what these nodes say to one another and decide, and not to their talks with others: a
-/// message between two of them, or what leads to one. What is decided on a message of somebody else counts if they are
-/// told.
+/// Returns whether `event` belongs to the conversation among `nodes`, as opposed to their exchanges with
+/// other nodes.
+///
+/// The conversation includes messages between two of `nodes`, their decisions, and the events that lead to
+/// either. A decision triggered by an outsider's message counts only if the same turn sends a message to one
+/// of `nodes`.
 pub fn is_of_conversation(trace: &Trace, nodes: &[NodeId], event: EventId) -> bool {
     let is_between = |event: EventId| {
         let ends = trace.message(event).map(|message| [trace.sender(message), trace.receiver(message)]);
@@ -77,7 +83,7 @@ pub fn is_of_conversation(trace: &Trace, nodes: &[NodeId], event: EventId) -> bo
     match trace.kind(event) {
         EventKind::Timer | EventKind::Local => {}
         EventKind::Decide if is_of_others => {}
-        // What is kept because somebody asked for it who is not shown.
+        // Hide writes that were requested by a node that is not shown.
         EventKind::Write => return !is_of_others,
         _ => return true,
     }
@@ -89,10 +95,12 @@ pub fn is_of_conversation(trace: &Trace, nodes: &[NodeId], event: EventId) -> bo
     (trace.turn_first(turn).index()..end).any(comes_of_it)
 }
 
-/// Whether an event is one of those that are left out, or sends or receives such a message: what a program does all the
-/// time would hide what it does once. They are named by their word (`beat`), all that they say (`suspects mid`), their kind
-/// (`timer`), or kind and word (`timer beat`). `idle beat` is like `beat`, but keeps a message whose arrival causes
-/// something that is shown.
+/// Returns whether `event`, or the message that it sends or receives, is hidden by one of the patterns in
+/// `words`.
+///
+/// Routine events such as heartbeats would otherwise obscure the rare ones. A pattern is a label's name
+/// (`beat`), a full label (`suspects mid`), an event kind (`timer`), or a kind and a name (`timer beat`).
+/// `idle beat` works like `beat`, but keeps a message whose arrival causes a visible event.
 pub fn is_left_out(trace: &Trace, words: &[String], event: EventId) -> bool {
     let is_named = |event: EventId| {
         let (kind, word) = (trace.kind(event).name(), trace.label_word(event));
@@ -115,14 +123,15 @@ pub fn is_left_out(trace: &Trace, words: &[String], event: EventId) -> bool {
     !words.is_empty() && (is_named(event) || sent.is_some_and(is_named) || is_idle())
 }
 
-/// Whether a note is one of those that are left out: by all that it says, or but for the node that it names.
+/// Returns whether `note` is hidden by one of the patterns in `words`. A pattern matches the note's text with
+/// or without its leading node name.
 pub fn is_note_left_out(trace: &Trace, words: &[String], note: &Note<'_>) -> bool {
     let said = note.words.trim_start_matches("{} ");
     words.iter().any(|it| it == said || *it == note.says(trace))
 }
 
-/// Groups of nodes whose names differ only in their last digits, such as all of G1 to G12; nodes without such a
-/// sibling are in none.
+/// Groups nodes whose names differ only in their trailing digits, such as G1 to G12. Groups of one are
+/// omitted.
 pub fn groups_by_name(names: &[String]) -> Vec<Vec<NodeId>> {
     let mut groups: Vec<(&str, Vec<NodeId>)> = Vec::new();
     for (node, name) in NodeId::first(names.len()).zip(names) {
@@ -135,7 +144,7 @@ pub fn groups_by_name(names: &[String]) -> Vec<Vec<NodeId>> {
     groups.into_iter().map(|(_, group)| group).filter(|group| group.len() > 1).collect()
 }
 
-/// What a band of several lanes is called: `G1 … G12`.
+/// Returns the label for a group of lanes, such as `G1 … G12`.
 pub(crate) fn band_name(trace: &Trace, band: &[NodeId]) -> String {
     match (band.first(), band.last()) {
         (Some(&first), Some(&last)) if first != last => {

@@ -1,8 +1,8 @@
-//! The world view as plain data: cards and icons where the scene puts its nodes, links in contact, chips on their
-//! way, and walls where the network is cut.
+//! Lays out the World view as plain data: nodes as cards or icons at the scene's positions, active links,
+//! messages in flight as chips, and partitions as walls.
 //!
-//! Up to seven nodes are drawn large, as discs with pipes between them.
-//! A constellation is drawn as a map of the ground below it, each satellite over the point that it is above.
+//! Networks of up to seven nodes use the large layout, with discs connected by pipes. A satellite
+//! constellation is drawn on a map, with each satellite at the point on the ground below it.
 
 mod arrange;
 pub(crate) mod coasts;
@@ -31,55 +31,55 @@ use crate::stage::{CardView, Staging};
 use crate::theme::Tone;
 use crate::view::{Selection, ViewAs};
 
-/// What the picture is made from.
+/// The trace and network state from which a network picture is built.
 #[derive(Clone, Copy, Debug)]
 pub struct NetworkSource<'a> {
-    /// What happened, up to its mark.
+    /// The trace of the run, up to its current position.
     pub trace: &'a Trace,
-    /// Nodes' places and links as they are.
+    /// The current node positions and links.
     pub topology: &'a Topology,
-    /// What each node is.
+    /// The role of each node.
     pub roles: &'a [Role],
-    /// What each node is doing.
+    /// The status of each node, such as up, paused or down.
     pub status: &'a [NodeStatus],
-    /// The copies of messages that are under way.
+    /// The packets in flight, including duplicates.
     pub in_flight: &'a [InFlight],
-    /// What waits where.
+    /// The queue lengths that the faults report.
     pub gauges: &'a [Gauge],
-    /// Who owns what; none while that does not matter.
+    /// The organisations that own the nodes. Empty while ownership has no effect.
     pub agencies: &'a [Agency],
-    /// What was set for the faults, whose names stand beside what they lost.
+    /// The fault settings, used to label each lost message with the fault that dropped it.
     pub faults: &'a [FaultSetting],
 }
 
-/// An owner of nodes.
+/// An organisation that owns nodes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Agency {
-    /// Its name.
+    /// The agency's name.
     pub name: String,
-    /// Its nodes.
+    /// The nodes that the agency owns.
     pub nodes: Vec<NodeId>,
-    /// Whether the learner works for it.
+    /// Whether this is the learner's own agency.
     pub is_yours: bool,
 }
 
-/// What [`NetworkSource`] borrows, read off an engine.
+/// A snapshot of an engine's network state, which owns the data that [`NetworkSource`] borrows.
 #[derive(Clone, Debug)]
 pub struct NetworkState {
-    /// What each node is.
+    /// The role of each node.
     pub roles: Vec<Role>,
-    /// What each node is doing.
+    /// The status of each node, such as up, paused or down.
     pub status: Vec<NodeStatus>,
-    /// The copies of messages that are under way.
+    /// The packets in flight, including duplicates.
     pub in_flight: Vec<InFlight>,
-    /// What waits where.
+    /// The queue lengths that the faults report.
     pub gauges: Vec<Gauge>,
-    /// Who owns what, if that matters: to be put in by who knows.
+    /// The organisations that own the nodes. Initially empty; the caller fills it in if ownership matters.
     pub agencies: Vec<Agency>,
 }
 
 impl NetworkState {
-    /// The present state of a run.
+    /// Captures the current network state of `engine`.
     pub fn of(engine: &Engine) -> Self {
         Self {
             roles: NodeId::first(engine.trace().nodes()).map(|node| engine.spec(node).role).collect(),
@@ -90,7 +90,8 @@ impl NetworkState {
         }
     }
 
-    /// What a picture is made from, with the engine that was read.
+    /// Returns the input for a network picture. `engine` must be the engine from which this state was
+    /// captured.
     pub fn source<'a>(&'a self, engine: &'a Engine) -> NetworkSource<'a> {
         NetworkSource {
             trace: engine.trace(),
@@ -105,31 +106,32 @@ impl NetworkState {
     }
 }
 
-/// How the network is looked at.
+/// Display options for the network picture.
 #[derive(Clone, Debug, PartialEq)]
 pub struct NetworkView {
     /// The width in pixels.
     pub width: f64,
     /// The height in pixels.
     pub height: f64,
-    /// What is selected.
+    /// The current selection.
     pub selection: Selection,
-    /// The nodes that are being chosen for one side of a partition.
+    /// The nodes that the user has picked so far for one side of a new partition.
     pub chosen: Vec<NodeId>,
-    /// Whose view it is.
+    /// The observer from whose point of view the network is shown.
     pub view_as: ViewAs,
-    /// Whether the tracks of the orbits are drawn.
+    /// Whether the ground tracks of the satellite orbits are drawn.
     pub has_orbits: bool,
-    /// Whether the links in contact are drawn; what is cut always is.
+    /// Whether active links are drawn. Cut links are always drawn.
     pub has_links: bool,
-    /// Whether every node has its name beside it, and not only stations and what is special.
+    /// Whether every node is labelled with its name. Otherwise only ground stations and notable nodes are.
     pub has_names: bool,
-    /// While a question is open, the nodes that have a lane (empty for all): the map tells no more than the lanes do.
+    /// While a lesson question is unanswered, the nodes shown in the space-time diagram (empty means all).
+    /// The map must not reveal more than that diagram. `None` if no question is open.
     pub asked_of: Option<Vec<NodeId>>,
 }
 
 impl NetworkView {
-    /// The network from outside, with orbits and links.
+    /// Creates a view for an outside observer, with orbits and links shown.
     pub fn new(width: f64, height: f64) -> Self {
         Self {
             width,
@@ -145,173 +147,176 @@ impl NetworkView {
     }
 }
 
-/// The network, for one view.
+/// The layout of the network for one set of display options.
 #[derive(Clone, Debug, PartialEq)]
 pub struct NetworkPicture {
     /// The width in pixels.
     pub width: f64,
     /// The height in pixels.
     pub height: f64,
-    /// What it is called.
+    /// The picture's title.
     pub title: String,
-    /// What it shows, in a few sentences.
+    /// A short text summary of the picture.
     pub description: String,
-    /// The lines of a map.
+    /// The map's grid of latitude and longitude lines, as pairs of endpoints.
     pub graticule: Vec<(Point, Point)>,
-    /// The ground tracks of the orbital planes, each in pieces that end at the map's edge.
+    /// The ground tracks of the orbital planes, as polylines that are split at the map's edge.
     pub orbits: Vec<Vec<Point>>,
-    /// Groups that are parted from the others.
+    /// The groups of nodes that are partitioned from the rest.
     pub regions: Vec<Region>,
-    /// Who owns what.
+    /// The outlines that show which agency owns which nodes.
     pub agencies: Vec<AgencyMark>,
-    /// What waits.
+    /// The gauges that show queue lengths.
     pub gauges: Vec<GaugeMark>,
-    /// Links.
+    /// The lines that represent links.
     pub links: Vec<LinkLine>,
-    /// Nodes, by id.
+    /// The node markers, ordered by node ID.
     pub nodes: Vec<NodeMark>,
-    /// Copies of messages on their way.
+    /// The markers of the packets in flight.
     pub packets: Vec<PacketMark>,
-    /// Where messages have just arrived or been lost.
+    /// The markers of messages that have just arrived or been lost.
     pub ends: Vec<EndMark>,
-    /// Texts, none of which covers another.
+    /// The text labels, which never overlap.
     pub labels: Vec<Label>,
-    /// How many pairs of nodes are in contact.
+    /// The number of node pairs that have an active link.
     pub contacts: usize,
 }
 
-/// A group of nodes that is parted from all others.
+/// A group of nodes that is partitioned from all others.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Region {
-    /// The wall between it and the others. Empty where no straight wall parts them: its nodes are ringed instead.
+    /// The wall drawn between this group and the other nodes. Empty if no straight wall can separate them, in
+    /// which case the group's nodes get rings instead.
     pub outline: Vec<Point>,
-    /// Its nodes.
+    /// The nodes in the partitioned group.
     pub nodes: Vec<NodeId>,
-    /// What it is called in speech.
+    /// The region's accessible name, for screen readers.
     pub name: String,
 }
 
-/// An agency and what is its.
+/// The outline that marks the nodes owned by one agency.
 #[derive(Clone, Debug, PartialEq)]
 pub struct AgencyMark {
-    /// Its place among the agencies: each has dashes of its own.
+    /// The agency's index, which selects its dash pattern.
     pub place: u8,
-    /// Its outline. On a map, where its nodes may be anywhere, they are ringed instead, and this is the ring beside its
-    /// name.
+    /// The outline around the agency's nodes. On a map the nodes may be scattered and get individual rings,
+    /// so this is the sample ring in the legend instead.
     pub outline: Vec<Point>,
-    /// Whether the learner works for it.
+    /// Whether this is the learner's own agency.
     pub is_yours: bool,
-    /// What it is called in speech.
+    /// The agency's accessible name, for screen readers.
     pub name: String,
 }
 
-/// How much waits somewhere.
+/// A gauge that shows the length of a queue.
 #[derive(Clone, Debug, PartialEq)]
 pub struct GaugeMark {
-    /// The middle of its vessel.
+    /// The centre of the gauge.
     pub at: Point,
-    /// How high it is filled, from 1 to 4.
+    /// The gauge's fill level, from 1 to 4.
     pub level: u8,
-    /// What it is called in speech.
+    /// The gauge's accessible name, for screen readers.
     pub name: String,
 }
 
-/// What state a link is in.
+/// The displayed state of a link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum LinkState {
-    /// Packets pass both ways.
+    /// Packets can pass in both directions.
     Open,
-    /// There is a link one way only.
+    /// The link exists in one direction only.
     OneWay,
-    /// It can be used in a moment: a handover.
+    /// A handover is in progress, and the link will be usable shortly.
     Coming,
-    /// Nothing passes one way or both, because it was cut or a group was parted.
+    /// One or both directions are blocked by a cut or a partition.
     Cut,
 }
 
-/// A link, or the two links of a pair of nodes.
+/// The line drawn between two nodes. It represents the links in both directions, if both exist.
 #[derive(Clone, Debug, PartialEq)]
 pub struct LinkLine {
-    /// One of them.
+    /// The ID of one of the links that this line represents.
     pub id: LinkId,
-    /// Where it begins.
+    /// The link's source node.
     pub from: NodeId,
-    /// Where it ends.
+    /// The link's destination node.
     pub to: NodeId,
-    /// The line, in two pieces if it passes over the edge of the map.
+    /// The line's segments: normally one, or two if it wraps around the edge of the map.
     pub pieces: Vec<(Point, Point)>,
-    /// What state it is in.
+    /// The link's state.
     pub state: LinkState,
-    /// Whether it joins two satellites, so that it is drawn still quieter.
+    /// Whether the link joins two satellites. Such links are drawn more faintly.
     pub is_between_satellites: bool,
-    /// What it is called in speech.
+    /// The link's accessible name, for screen readers.
     pub name: String,
 }
 
-/// A node.
+/// The position and appearance of a node in the network picture.
 #[derive(Clone, Debug, PartialEq)]
 pub struct NodeMark {
-    /// The node.
+    /// The node's ID.
     pub node: NodeId,
-    /// Where.
+    /// The node's position in pixels.
     pub at: Point,
-    /// What it is.
+    /// The node's role.
     pub role: Role,
-    /// What it is doing, as far as whoever looks can know.
+    /// The node's status, as far as the current observer can know it.
     pub status: NodeStatus,
-    /// How far its wall clock is off in nanoseconds, if that is enough to be pointed out.
+    /// The error of the node's wall clock in nanoseconds, or `None` if it is not worth showing.
     pub clock_off: Option<i64>,
-    /// Whether it is selected.
+    /// Whether the node is selected.
     pub is_selected: bool,
-    /// Whether it is being chosen for one side of a partition.
+    /// Whether the user has picked the node for one side of a new partition.
     pub is_chosen: bool,
-    /// Whether it is parted from others.
+    /// Whether the node is in a partitioned group.
     pub is_parted: bool,
-    /// Whether it is ringed for that, since no wall parts its group.
+    /// Whether a ring marks the node as partitioned, because no wall can be drawn around its group.
     pub is_ringed: bool,
-    /// The place of its agency, where that is shown by a ring.
+    /// The index of the agency that owns the node, or `None` if ownership is not shown by a ring.
     pub agency: Option<u8>,
-    /// Whether whoever looks cannot know how it is.
+    /// Whether the node's status is unknown to the current observer.
     pub is_unseen: bool,
-    /// What it is called in speech.
+    /// The node's accessible name, for screen readers.
     pub name: String,
 }
 
-/// A copy of a message on its way.
+/// The marker of a packet in flight.
 #[derive(Clone, Debug, PartialEq)]
 pub struct PacketMark {
-    /// Which message and copy.
+    /// The hit-test target, which identifies the message and which copy of it this packet is.
     pub hit: Hit,
-    /// Where.
+    /// The packet's position in pixels.
     pub at: Point,
-    /// Whether it is a copy and not the original.
+    /// Whether the packet is a duplicate rather than the original.
     pub is_copy: bool,
-    /// Whether it is selected.
+    /// Whether the packet is selected.
     pub is_selected: bool,
-    /// What it is called in speech.
+    /// The packet's accessible name, for screen readers.
     pub name: String,
 }
 
-/// Where a message has arrived at this very instant, or was lost in the last few turns.
+/// The marker of a message that arrived at the current instant or was lost in the last few turns.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct EndMark {
-    /// The message.
+    /// The message that arrived or was lost.
     pub message: MessageId,
-    /// Where.
+    /// The marker's position in pixels.
     pub at: Point,
-    /// Whether it was lost there; it has arrived otherwise.
+    /// `true` if the message was lost, `false` if it arrived.
     pub is_lost: bool,
 }
 
-/// With more nodes than this, only those that are named keep a card.
+/// Maximum number of nodes for which every node gets a card. In larger networks, only those in
+/// `WorldView::named` do.
 const MAX_CARDS: usize = 7;
 
-/// The network of a run, for a view, at the trace's present. Its nodes are icons: [`world`] gives them cards.
+/// Lays out the network at the trace's current time, with nodes as icons. Use [`world`] to show state cards.
 pub fn picture(source: &NetworkSource<'_>, view: &NetworkView) -> NetworkPicture {
     world(source, &WorldView::new(view.clone()), &Staging::default()).picture
 }
 
-/// The world view of a run at the trace's present, with the cards and chips of a staging.
+/// Lays out the World view at the trace's current time, with the node cards and message labels from
+/// `staging`.
 pub fn world(source: &NetworkSource<'_>, seen: &WorldView, staging: &Staging<'_>) -> World {
     lay_out(source, seen, staging, None)
 }
@@ -396,7 +401,7 @@ fn lay_out(
     World { picture: sheet.picture, cards: sheet.cards, details: sheet.details }
 }
 
-/// A picture while it is being laid out.
+/// The working state while a network picture is laid out.
 struct Sheet<'a> {
     source: &'a NetworkSource<'a>,
     view: &'a NetworkView,
@@ -404,7 +409,7 @@ struct Sheet<'a> {
     absent: &'a [NodeId],
     staging: &'a Staging<'a>,
     dressing: Option<&'a large::Dressing<'a>>,
-    /// How many nodes are drawn: an attacker that has left is not.
+    /// The number of nodes to draw. The large layout omits an attacker that has left.
     present: usize,
     layers: large::Layers,
     at: TrueTime,
@@ -445,7 +450,7 @@ impl Sheet<'_> {
 }
 
 impl NetworkPicture {
-    /// What is at a point, if anything is near enough: packets before nodes, and nodes before links.
+    /// Returns the element at or near `at`, if any. Packets take priority over nodes, and nodes over links.
     pub fn hit(&self, at: Point) -> Option<Hit> {
         let nearest = |found: Vec<(f64, Hit)>, reach: f64| {
             let close = found.into_iter().filter(|(distance, _)| *distance <= reach);
@@ -457,7 +462,7 @@ impl NetworkPicture {
             let distance = |&(from, to): &(Point, Point)| crate::hit::to_segment(at, from, to);
             link.pieces.iter().map(distance).map(|distance| (distance, Hit::Link(link.id)))
         });
-        // A packet on top of a node is the smaller target and goes first, if one points straight at it.
+        // A packet is a smaller target than the node below it, so it wins, but only on a direct hit.
         nearest(packets, 6.0)
             .or_else(|| nearest(nodes.collect(), crate::hit::REACH))
             .or_else(|| {

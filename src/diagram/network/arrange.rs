@@ -1,32 +1,32 @@
-//! Chooses how large cards and icons are, and moves them apart until none covers another or leaves the picture.
+//! Chooses the size of cards and icons, and moves them until they are inside the picture and do not overlap.
 
 use crate::shape::Point;
 use crate::stage::card::{self, Size};
 
-/// Room at the edges, in pixels.
+/// Margin at the picture's edges, in pixels.
 const EDGE: f64 = 10.0;
-/// The most room between two icons that is asked for, in pixels: enough for a name.
+/// Upper limit on the required gap between two icons, in pixels. It leaves space for a name.
 const MAX_ICON_GAP: f64 = 26.0;
-/// With more nodes than this, icons may cover one another.
+/// Maximum number of nodes for which icons are pushed apart. In larger networks they may overlap.
 const MAX_SEPARATED: usize = 64;
-/// How often all pairs are pushed apart at most.
+/// Maximum number of passes in which overlapping nodes are pushed apart.
 const MAX_ROUNDS: usize = 60;
-/// How far a node may be moved, as a share of the picture's longer side.
+/// Maximum distance by which a node may be moved, as a fraction of the picture's longer side.
 const MAX_SHIFT: f64 = 0.2;
 
-/// One size of everything.
+/// One candidate set of sizes for cards, icons and gaps.
 #[derive(Clone, Copy)]
 struct Scale {
     is_upright: bool,
-    /// The room of a card.
+    /// The width and height available to a card, in pixels.
     card: (f64, f64),
-    /// The side of an icon.
+    /// The side length of an icon, in pixels.
     icon: f64,
-    /// The room between a card and its neighbours, for the chips that pass.
+    /// The gap between a card and its neighbours, in pixels. It leaves space for passing messages.
     gap: f64,
 }
 
-/// From the largest to the smallest.
+/// The candidate sizes, from largest to smallest.
 const SCALES: [Scale; 8] = [
     Scale { is_upright: false, card: (260.0, 140.0), icon: 48.0, gap: 90.0 },
     Scale { is_upright: false, card: (240.0, 140.0), icon: 44.0, gap: 60.0 },
@@ -38,20 +38,23 @@ const SCALES: [Scale; 8] = [
     Scale { is_upright: true, card: (34.0, 34.0), icon: 20.0, gap: 4.0 },
 ];
 
-/// Where the nodes stand and how large they are.
+/// The positions and sizes of all nodes.
 #[derive(Default)]
 pub(super) struct Arranged {
     pub points: Vec<Point>,
     /// The size of each node's card, if it has one.
     pub cards: Vec<Option<Size>>,
-    /// The side of an icon.
+    /// The side length of an icon, in pixels.
     pub icon: f64,
-    /// The room that the largest node needs from its middle to the picture's edge.
+    /// The horizontal and vertical distance that the largest node needs between its centre and the picture's
+    /// edge.
     pub margin: (f64, f64),
 }
 
-/// The largest arrangement that fits. `rows` says for each node how many rows its card has, if it has one; `place` gives
-/// the nodes' own places within a margin. On a map icons stay where they are unless a card needs their room.
+/// Returns the largest arrangement of the nodes that fits in `room`.
+///
+/// `rows` holds the number of rows on each node's card, or `None` for an icon. `place` returns the nodes'
+/// preferred positions for a given margin. On a map, icons move only to make space for a card.
 pub(super) fn arrange(
     room: (f64, f64),
     rows: &[Option<usize>],
@@ -80,19 +83,19 @@ pub(super) fn arrange(
 }
 
 impl Arranged {
-    /// The width and height of a node's card or icon.
+    /// Returns the width and height of a node's card or icon.
     pub(super) fn extent(&self, node: usize) -> (f64, f64) {
         let card = self.cards.get(node).copied().flatten();
         card.map_or((self.icon, self.icon), |size| (size.width, size.height))
     }
 
-    /// Where links meet a node.
+    /// Returns the point at which links attach to `node`.
     pub(super) fn hub(&self, node: usize) -> Point {
         let (card, middle) = (self.cards.get(node).copied().flatten(), self.points[node]);
         card.map_or(middle, |size| size.hub(middle))
     }
 
-    /// Pushes apart what is closer than `gap`, and says whether all found room.
+    /// Pushes apart nodes that are closer than `gap`. Returns whether all nodes then fit in `room`.
     fn separate(&mut self, room: (f64, f64), gap: f64, is_map: bool) -> bool {
         let count = self.points.len().min(self.cards.len());
         let parts_icons = !is_map && count <= MAX_SEPARATED;
@@ -120,11 +123,12 @@ impl Arranged {
         self.points[node] = self.points[node].inside((width + 2.0 * EDGE, height + 2.0 * EDGE), room);
     }
 
-    /// Moves two nodes the shorter way until they are `gap` apart, and says whether that was needed.
+    /// Moves two nodes until they are `gap` apart, along the axis that needs less movement. Returns whether
+    /// they moved.
     fn push_apart(&mut self, a: usize, b: usize, gap: f64) -> bool {
         let (from, to, (one, other)) = (self.points[a], self.points[b], (self.extent(a), self.extent(b)));
         let across = f64::midpoint(one.0, other.0) + gap - (to.x - from.x).abs();
-        // Chips are lower than wide.
+        // Chips are wider than they are tall, so the vertical gap can be smaller.
         let down = f64::midpoint(one.1, other.1) + 0.7 * gap - (to.y - from.y).abs();
         if across <= 0.0 || down <= 0.0 {
             return false;

@@ -2,7 +2,7 @@
 
 use crate::shape::Point;
 
-/// Each coast as a ring of points, in degrees east and north.
+/// Returns each coastline as a closed polygon, in degrees of longitude (east) and latitude (north).
 pub(crate) fn rings() -> impl Iterator<Item = Vec<Point>> {
     include_str!("coasts.txt").lines().filter_map(|line| line.split(' ').map(point).collect())
 }

@@ -1,4 +1,4 @@
-//! From the world view to shapes, with the stage's cards, icons and chips.
+//! Converts the World view's layout to shapes, using the stage's cards, icons and chips.
 
 use lightcone_engine::sim::{Icon, NodeStatus};
 
@@ -15,15 +15,15 @@ const DASH_CUT: &[f64] = &[2.0, 6.0];
 const DASH_ONE_WAY: &[f64] = &[8.0, 5.0];
 const DASH_RING: &[f64] = &[6.0, 4.0];
 const DASH_COMING: &[f64] = &[1.0, 5.0];
-/// The dashes of agencies, by their places; those further on begin anew.
+/// The dash pattern of each agency's outline, by index. The patterns repeat if there are more agencies.
 const DASH_AGENCIES: [&[f64]; 4] = [&[], &[5.0, 3.0], &[1.5, 3.0], &[7.0, 2.0, 1.5, 2.0]];
-/// With more links than this, they are drawn thin.
+/// Maximum number of links that are drawn bold. With more, all links are drawn thin.
 const MAX_BOLD_LINKS: usize = 24;
-/// The side of an icon in a picture that has no details, in pixels.
+/// Default side length of an icon, in pixels, used when `Details` gives none.
 const ICON: f64 = 24.0;
 
 impl NetworkPicture {
-    /// The picture as shapes, with an icon for each node and a dot for each packet.
+    /// Converts the picture to shapes, with an icon for each node and a dot for each packet.
     pub fn draw(&self) -> Drawing {
         drawing(self, &Details::default(), &[])
     }
@@ -46,7 +46,7 @@ pub(super) fn drawing(picture: &NetworkPicture, details: &Details, cards: &[Plac
         None => layers.push(picture.links.iter().map(|line| link(line, is_bold)).collect()),
     }
     layers.push(regions.chain(details.cuts.iter().map(|points| wall(points))).collect());
-    // The order of shapes matters in each of the rest, so that each has a layer of its own.
+    // The order of shapes matters within each remaining figure, so each gets its own layer.
     let nodes = picture
         .nodes
         .iter()
@@ -88,7 +88,7 @@ fn label(label: &Label) -> Figure {
     chip::figure(&label.text, label.font, label.tone, middle)
 }
 
-/// The dashes of the agency at this place.
+/// Returns the dash pattern for the agency with the given index.
 fn dashes(place: u8) -> &'static [f64] {
     DASH_AGENCIES[usize::from(place) % DASH_AGENCIES.len()]
 }
@@ -130,7 +130,7 @@ fn link(link: &LinkLine, is_bold: bool) -> Figure {
     Figure { shapes, ..Figure::new("link", kind, tone) }.named(link.name.clone(), Some(Hit::Link(link.id)))
 }
 
-/// A node's card or icon, with a ring for each thing that singles it out.
+/// Draws a node's card or icon, with one ring for each highlight, such as selection or partition.
 fn node(mark: &NodeMark, details: &Details, card: Option<&PlacedCard>) -> Figure {
     let (icon, (width, height)) =
         details.nodes.get(mark.node.index()).copied().unwrap_or((Icon::from(mark.role), (ICON, ICON)));
@@ -158,7 +158,7 @@ fn node(mark: &NodeMark, details: &Details, card: Option<&PlacedCard>) -> Figure
             }
             _ => chip::centred(mark.at, width + more, height + more, round),
         };
-        // On a disc it lies below the plate and the labels.
+        // In the large layout, the ring goes below the node's plate and labels.
         figure.shapes.insert(if details.large.is_some() { 0 } else { figure.shapes.len() }, (ring, style));
     }
     figure.named(mark.name.clone(), Some(Hit::Node(mark.node)))

@@ -1,16 +1,17 @@
-//! The large world, for scenes of a few nodes: discs, wide pipes, and each fallacy as a thing on them.
+//! The large World layout, for scenes with few nodes. Nodes are discs, links are wide pipes, and each fallacy
+//! is drawn as an object on them.
 //!
-//! The faults are read from the engine and the fates. What only a scene knows comes as a [`Dressing`].
-//! The instrument `cluster` seats the same discs, pipes and messages for a protocol.
+//! Faults are read from the engine and from the messages' fates. Scene-specific additions are passed in as
+//! [`Dressing`]. The `cluster` instrument reuses the discs, pipes and messages to show a protocol.
 //!
-//! | module | job |
+//! | Module | Purpose |
 //! |---|---|
-//! | `seats` | where the nodes stand, and how large they are |
+//! | `seats` | positions and sizes of the nodes |
 //! | `pipe` | the shape of a link |
-//! | `signs` | the faults, on and beside the pipes |
-//! | `traffic` | where each message is |
-//! | `ornaments` | what a dressing puts on the nodes |
-//! | `legible` | what gives way to a text |
+//! | `signs` | fault symbols on and beside the pipes |
+//! | `traffic` | positions of the messages |
+//! | `ornaments` | scene-specific decorations on the nodes |
+//! | `legible` | resolving overlaps with text |
 //! | `paint`, `glyphs` | chips, tags and small symbols as shapes |
 
 mod glyphs;
@@ -33,59 +34,59 @@ use crate::shape::{Figure, Font};
 use crate::stage::{CardView, Staging};
 use crate::theme::Tone;
 
-/// What a scene that plays in true time adds to the picture.
+/// Scene-specific additions to the World view, for a scene that is animated in continuous simulator time.
 pub struct Dressing<'a> {
-    /// The instant that is drawn, between the last turn and the next.
+    /// The time to draw, which lies between the engine's last turn and its next.
     pub now: TrueTime,
-    /// How much longer than its flight a message is drawn, so that one without latency is seen.
+    /// Extra time added to each message's animation, so that a message with no latency is still visible.
     pub crossing: Duration,
     /// The icon of each of the scene's nodes.
     pub icons: &'a [Icon],
-    /// The face of people: sad below zero, glad above.
+    /// The facial expression of icons that depict people: negative is sad, positive is happy.
     pub mood: i8,
-    /// How a message looks.
+    /// A callback that returns a message's appearance.
     pub cargo: &'a dyn Fn(MessageId) -> Option<Cargo>,
     /// The node whose link is the bottleneck while bandwidth is finite.
     pub narrow_at: NodeId,
     /// The node that changes its address.
     pub mover: Option<Mover>,
-    /// The node that has another format.
+    /// The node that uses a different data format, if any.
     pub foreigner: Option<NodeId>,
-    /// What transport has cost so far, in cents.
+    /// The total transport cost so far, in cents.
     pub bill: u64,
-    /// The defences that nodes wear.
+    /// The badges that show which defences each node has enabled.
     pub badges: Vec<(NodeId, Glyph)>,
-    /// What has just happened at nodes, the newest first.
+    /// The popups for recent events at nodes, newest first.
     pub popups: Vec<Popup>,
-    /// The timeouts that run.
+    /// The indicators of pending timeouts.
     pub fuses: Vec<Fuse>,
 }
 
-/// How a message looks.
+/// The appearance of a message.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Cargo {
-    /// Its label.
+    /// The message's label.
     pub text: String,
-    /// Its colour.
+    /// The message's colour.
     pub tone: Tone,
-    /// Its outline.
+    /// The message's shape.
     pub packing: Packing,
-    /// Whether it is in the other format.
+    /// Whether the message uses a different data format from the usual one.
     pub is_foreign: bool,
-    /// The defences that it carries.
+    /// The badges that show which defences apply to the message.
     pub badges: Vec<Glyph>,
-    /// What it costs.
+    /// The formatted cost of sending the message, or `None` to show no price.
     pub price: Option<String>,
 }
 
-/// The outline of a message.
+/// The shape in which a message is drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Packing {
-    /// A filled chip.
+    /// A filled, rounded label.
     Chip,
-    /// A hollow chip.
+    /// An outlined label, used for replies.
     Reply,
-    /// Two chips in one.
+    /// Two stacked labels, used for a batch of messages.
     Batch,
     /// A large box.
     Parcel,
@@ -93,53 +94,54 @@ pub enum Packing {
     SmallParcel,
 }
 
-/// A node that moves between two places.
+/// A node that moves between an upper and a lower position, to depict a change of address.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Mover {
-    /// The node.
+    /// The node that moves.
     pub node: NodeId,
-    /// Where it is, from -1 for the upper place to 1 for the lower.
+    /// The node's actual position, from -1 (upper) to 1 (lower).
     pub place: f64,
-    /// Where its neighbours believe that it is, likewise.
+    /// The position at which the node's neighbours believe it to be, from -1 (upper) to 1 (lower).
     pub believed: f64,
 }
 
-/// A remark that rises from a node.
+/// A short notice that floats up from a node.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Popup {
-    /// The node.
+    /// The node at which the popup appears.
     pub node: NodeId,
-    /// What it says.
+    /// The popup's text.
     pub text: String,
-    /// The same as a symbol.
+    /// The symbol shown before the text.
     pub glyph: Glyph,
-    /// Its colour.
+    /// The popup's colour.
     pub tone: Tone,
-    /// How much of its time is over, from 0 to 1.
+    /// The elapsed fraction of the popup's lifetime, from 0 to 1.
     pub age: f64,
 }
 
-/// A timeout that burns down below a node.
+/// A timeout indicator, drawn as a burning fuse below a node.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Fuse {
-    /// The node.
+    /// The node that is waiting.
     pub node: NodeId,
-    /// The number of what it waits for.
+    /// The number of the request for which the node is waiting.
     pub number: u32,
-    /// The whole wait.
+    /// The total length of the timeout.
     pub length: Duration,
-    /// What is left of it.
+    /// The time remaining until the timeout expires.
     pub left: Duration,
 }
 
-/// The figures of the large world besides nodes and walls, each list from the lowest to the uppermost.
+/// The figures of the large layout other than nodes and partition walls. Each list is ordered from back to
+/// front.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Layers {
     pub below_nodes: Vec<Figure>,
     pub above_nodes: Vec<Figure>,
 }
 
-/// The world of a run in a scene's dressing. Its nodes have no rows.
+/// Lays out the World view of a run with scene-specific decorations. The nodes show no state rows.
 pub fn dressed(engine: &Engine, view: &WorldView, dressing: &Dressing<'_>) -> World {
     let card = |node: NodeId| {
         let mut card = NodeCard::named(node, engine.trace().shown_name(node));
@@ -155,12 +157,12 @@ pub fn dressed(engine: &Engine, view: &WorldView, dressing: &Dressing<'_>) -> Wo
 }
 
 impl Sheet<'_> {
-    /// Everything between and on the nodes, once they and their links are laid.
+    /// Lays out the pipes, fault symbols, decorations and messages. Nodes and links must already be laid out.
     pub(super) fn lay_large(&mut self) {
         self.lay_pipes();
         self.lay_signs();
         self.lay_ornaments();
-        // No node can see what is under way.
+        // No node can observe messages in flight.
         if self.is_outside() {
             self.lay_traffic();
         }
@@ -170,7 +172,7 @@ impl Sheet<'_> {
         }
     }
 
-    /// The font of chips and tags.
+    /// Returns the font for message labels and popups, scaled to the node radius.
     fn font(&self) -> Font {
         Font::bold(7.0 + 0.155 * self.plan.radius())
     }

@@ -1,38 +1,38 @@
-//! Small symbols of the large world, drawn as lines so that they need no font.
+//! Small symbols for the large World layout, drawn as lines so that they need no font.
 
 use crate::shape::{Figure, Point, Shape, Style};
 use crate::stage::icons::{arc, disc, rect};
 use crate::theme::{Colour, Tone};
 
-/// A symbol for a defence or a harm.
+/// A symbol for a defence or a failure.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Glyph {
-    /// An arrow in a circle.
+    /// A circular arrow.
     Again,
     /// A key.
     Key,
     /// An hourglass.
     Hourglass,
-    /// Two sheets.
+    /// Two stacked sheets of paper.
     Stack,
-    /// Two arrows that press.
+    /// Two arrows pointing towards each other.
     Squeeze,
     /// A shield with a tick.
     Seal,
-    /// A pin on a map.
+    /// A map pin.
     Pin,
-    /// Two arrows that pass each other.
+    /// Two arrows pointing in opposite directions.
     Exchange,
     /// A cross.
     Cross,
     /// A question mark.
     Question,
-    /// The sign of the euro.
+    /// A euro sign.
     Money,
 }
 
 impl Glyph {
-    /// Its lines, within 10 of the middle.
+    /// Returns the symbol's polylines, with coordinates from -10 to 10.
     fn lines(self) -> Vec<Vec<(f64, f64)>> {
         let bow = |x, y, radius, from, to| arc((x, y), (radius, radius), from, to);
         match self {
@@ -87,13 +87,13 @@ impl Glyph {
         }
     }
 
-    /// The symbol in a square of this side.
+    /// Returns the symbol's shapes, scaled to a square of length `side` centred on `at`.
     pub(crate) fn shapes(self, at: Point, side: f64, tone: Tone) -> impl Iterator<Item = (Shape, Style)> {
         let style = Style::line(tone, (0.12 * side).max(1.1)).round();
         self.lines().into_iter().map(move |line| (path(&line, at, side / 20.0, false), style))
     }
 
-    /// The symbol on a green disc, as a defence wears it.
+    /// Draws the symbol on a green disc, as the badge of an enabled defence.
     pub(super) fn badge(self, at: Point, radius: f64) -> Vec<(Shape, Style)> {
         let ground = Style::fill(Tone::Stage(Colour::Green)).edged(Tone::Panel, 1.2);
         let symbol = self.shapes(at, 1.35 * radius, Tone::Stage(Colour::OnLine));
@@ -105,12 +105,12 @@ fn path(line: &[(f64, f64)], at: Point, scale: f64, closed: bool) -> Shape {
     Shape::Path { points: line.iter().map(|(x, y)| at.moved(scale * x, scale * y)).collect(), closed }
 }
 
-/// A paint with the outline that icons have.
+/// Returns a style that fills with `paint` and has the same outline as icons.
 pub(crate) const fn inked(paint: Colour) -> Style {
     Style::fill(Tone::Stage(paint)).edged(Tone::Stage(Colour::OnFill), 1.2)
 }
 
-/// A snail of this width.
+/// Draws a snail of the given width.
 pub(crate) fn snail(at: Point, width: f64) -> Figure {
     let scale = width / 40.0;
     let head = arc((14.0, -3.0), (4.5, 4.5), 1.0, 2.0);
@@ -128,7 +128,7 @@ pub(crate) fn snail(at: Point, width: f64) -> Figure {
         .with(path(&disc(15.0, -3.0, 1.1), at, scale, true), Style::fill(ink))
 }
 
-/// A pile of this width, of up to eight coins.
+/// Draws a pile of `count` coins (at most eight) of the given width.
 pub(crate) fn coins(at: Point, width: f64, count: u32) -> Figure {
     let scale = width / 40.0;
     let coin = |(x, y)| (path(&rect(x, y, 22.0, 3.5), at, scale, true), inked(Colour::Gold));

@@ -1,5 +1,7 @@
-//! Keeps the texts of a dressed world whole. All steps off the nodes' names; another text goes while it is covered, since
-//! half of 15 would read as 5. A message without its words is a dot.
+//! Keeps text readable in a decorated World view.
+//!
+//! Figures move aside to avoid node names. Any other text is hidden while partly covered, because half of
+//! "15" would read as "5". A message whose label is hidden is drawn as a dot.
 
 use crate::draw::move_by;
 use crate::network::Sheet;
@@ -7,13 +9,14 @@ use crate::shape::{Figure, Rect, Shape, Style};
 use crate::stage::card;
 use crate::stage::chip::filled;
 
-/// How far a figure steps aside at most, in pixels.
+/// Maximum distance by which a figure moves to avoid a node name, in pixels.
 const MAX_STEP: u32 = 40;
-/// The radius of a message that is a dot.
+/// Radius of a message that is drawn as a dot, in pixels.
 const DOT: f64 = 4.5;
 
 impl Sheet<'_> {
-    /// All figures must be laid.
+    /// Moves figures off node names and hides partly covered text. Must be called after all figures are laid
+    /// out.
     pub(super) fn keep_legible(&mut self) {
         let (cards, room) = (Vec::from_iter(self.cards.iter().map(card::figure)), self.room());
         let names = Vec::from_iter(cards.iter().flat_map(texts));
@@ -34,7 +37,7 @@ impl Sheet<'_> {
         for figure in self.layers.below_nodes.iter_mut().rev() {
             clear_covered(figure, &mut above);
         }
-        // The dotted line of a fall would strike a text through.
+        // Remove the dotted trail of a falling message if it would cross a text.
         let written = Vec::from_iter(self.layers.below_nodes.iter().flat_map(texts).chain(names));
         self.layers.below_nodes.retain(|figure| match figure.shapes[..] {
             [(Shape::Line(from, to), _)] if figure.class == "trail" => {
@@ -45,7 +48,8 @@ impl Sheet<'_> {
     }
 }
 
-/// Moves a figure the shortest way off these names that keeps it in the picture.
+/// Moves `figure` by the shortest distance that uncovers `names` and keeps it inside the picture, if there is
+/// such a move.
 fn step_off(figure: &mut Figure, names: &[Rect], room: (f64, f64)) {
     let own = Vec::from_iter(boxes(figure));
     let Some(whole) = own.iter().copied().reduce(Rect::joined) else { return };
@@ -63,7 +67,8 @@ fn step_off(figure: &mut Figure, names: &[Rect], room: (f64, f64)) {
     }
 }
 
-/// Removes a figure's texts that lie below these boxes, and a tag altogether. Then adds its own boxes.
+/// Removes the texts of `figure` that a box in `above` covers, then adds the figure's own boxes to `above`. A
+/// covered callout or label is removed entirely.
 fn clear_covered(figure: &mut Figure, above: &mut Vec<Rect>) {
     let is_covered = |(shape, _): &(Shape, Style)| {
         Rect::of_text(shape).is_some_and(|text| above.iter().any(|it| it.overlaps(text)))
@@ -79,7 +84,7 @@ fn texts(figure: &Figure) -> impl Iterator<Item = Rect> {
     figure.shapes.iter().filter_map(|(shape, _)| Rect::of_text(shape))
 }
 
-/// The boxes of a figure's opaque areas and texts.
+/// Returns the bounding boxes of a figure's opaque areas and texts.
 pub(super) fn boxes(figure: &Figure) -> impl Iterator<Item = Rect> {
     let opaque = figure.shapes.iter().filter(|(_, style)| style.fill.is_some() && style.opacity > 0.5);
     opaque.filter_map(|(shape, _)| match *shape {

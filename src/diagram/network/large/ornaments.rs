@@ -1,4 +1,4 @@
-//! What a dressing puts on and round the nodes: an old address, badges, fuses and popups.
+//! Scene-specific decorations on and around nodes: old addresses, badges, timeout indicators and popups.
 
 use lightcone_engine::base::NodeId;
 use lightcone_words::say;
@@ -13,24 +13,24 @@ use crate::stage::chip::written;
 use crate::stage::icons;
 use crate::theme::{Colour, Tone};
 
-/// So many fuses are drawn at most.
+/// Maximum number of timeout indicators drawn.
 const MAX_FUSES: usize = 3;
-/// The length of a fuse for each second, in radii of a node.
+/// Length of a timeout indicator per second of timeout, in node radii.
 const FUSE_SCALE: f64 = 0.5;
 
 impl Sheet<'_> {
-    /// One of a mover's places.
+    /// Converts a position of a moving node, from -1 (upper) to 1 (lower), to pixels.
     fn place_of(&self, mover: Mover, place: f64) -> Point {
         self.plan.point(mover.node).moved(0.0, (place - mover.place) * self.plan.radius())
     }
 
-    /// The place that a node has left, if it moves.
+    /// Returns the position that `node` has left, or `None` if it is not the moving node.
     pub(super) fn old_address(&self, node: NodeId) -> Option<Point> {
         let mover = self.dressing?.mover.filter(|mover| mover.node == node)?;
         Some(self.place_of(mover, -mover.place.signum()))
     }
 
-    /// Where a node's neighbours believe that it is.
+    /// Returns the position at which the neighbours of `node` believe it to be.
     pub(super) fn address(&self, node: NodeId) -> Point {
         let mover = self.dressing.and_then(|dressing| dressing.mover).filter(|mover| mover.node == node);
         mover.map_or_else(|| self.plan.point(node), |mover| self.place_of(mover, mover.believed))
@@ -44,7 +44,8 @@ impl Sheet<'_> {
         }
         for (place, &(node, glyph)) in dressing.badges.iter().enumerate() {
             let nth = dressing.badges[..place].iter().filter(|(other, _)| *other == node).count();
-            // They take turns to the left and right of the name, and climb the rim. A small disc is no wider than its name.
+            // Badges alternate between the left and right of the name, moving up the rim. On a small disc
+            // they start higher, because the name is as wide as the disc.
             let (first, step) = if radius < 27.0 { (1.7, 0.7) } else { (0.85, 0.5) };
             let (sin, cos) = libm::sincos(first + step * (nth / 2) as f64);
             let (side, size) = (if nth.is_multiple_of(2) { -1.05 } else { 1.05 }, (0.21 * radius).max(7.0));
@@ -57,7 +58,8 @@ impl Sheet<'_> {
         }
     }
 
-    /// The place that a mover has left, with its shadow. It is red while messages still go there.
+    /// Draws a faint outline at the position that a moving node has left. The outline is red while messages
+    /// are still sent there.
     fn lay_vacancy(&mut self, mover: Mover, icon: Option<lightcone_engine::sim::Icon>) {
         let (at, radius) = (self.place_of(mover, -mover.place.signum()), self.plan.radius());
         let is_addressed = mover.believed * mover.place < 0.0;
@@ -76,7 +78,7 @@ impl Sheet<'_> {
         let (radius, hub) = (self.plan.radius(), self.plan.point(fuse.node));
         let font = Font::bold(0.22 * radius);
         let (step, indent) = (1.35 * font.size(), font.width(&say!("topology.fuse", number = 100)) + 6.0);
-        // They keep below a pipe that slopes down from the node.
+        // Keep the indicators below a pipe that slopes down from the node.
         let pipe = self.details.pipes.iter().find(|pipe| pipe.joins(fuse.node));
         let slope = pipe.map_or(0.0, |pipe| (pipe.hubs.0.y - pipe.hubs.1.y).abs());
         let first = hub.moved(indent - radius, (radius + step + 2.0).max(slope - 0.2 * step));
@@ -103,7 +105,8 @@ impl Sheet<'_> {
         self.layers.below_nodes.push(figure);
     }
 
-    /// Each popup that covers no newer one, with a fading ring round its node.
+    /// Lays out the popups, each with a fading ring around its node. Skips any popup that would cover a newer
+    /// one.
     pub(super) fn lay_popups(&mut self) {
         let Some(dressing) = self.dressing else { return };
         let (radius, font) = (self.plan.radius(), self.font());
@@ -114,13 +117,14 @@ impl Sheet<'_> {
             let (hub, extent) = (self.plan.point(popup.node), paint::tag_extent(&popup.text, font));
             let rise = radius + extent.1 * (0.65 + 0.35 * popup.age);
             let inside = |at: Point| at.inside((extent.0 + 10.0, extent.1 + 2.0), self.room());
-            // It gives way to the messages that pass.
+            // The popup moves aside for passing messages.
             let above = inside(self.swerved(inside(hub.moved(0.0, -rise)), extent));
             let is_clear = |at: &Point| {
                 let area = Rect::around(*at, extent).grown(-2.0, -2.0);
                 !messages.iter().any(|message| message.overlaps(area))
             };
-            // In a low picture they fill the room above the node. Its fuses have the room below.
+            // In a short picture, messages fill the space above the node. Use the space below, unless timeout
+            // indicators are there.
             let below = dressing
                 .fuses
                 .iter()

@@ -1,4 +1,4 @@
-//! Chips and tags of the large world as shapes.
+//! Draws the message chips and popup tags of the large World layout.
 
 use super::glyphs::inked;
 use super::{Cargo, Glyph, Packing};
@@ -9,19 +9,20 @@ use crate::theme::{Colour, Tone};
 const INK: Tone = Tone::Stage(Colour::OnFill);
 
 impl Cargo {
-    /// A message without badges or price.
+    /// Creates a message appearance without badges or a price.
     pub(crate) fn plain(text: &str, packing: Packing, tone: Tone) -> Self {
         Self { text: text.to_owned(), tone, packing, is_foreign: false, badges: Vec::new(), price: None }
     }
 
-    /// The streak behind it at a share of its way. `spot` gives the point of a share.
+    /// Draws the streak behind a message that has travelled the fraction `share` of its path. `spot` maps a
+    /// fraction to a point.
     pub(crate) fn trail(&self, share: f64, font: Font, spot: impl Fn(f64) -> Point) -> Figure {
         let points = (0..10).map(|nth| spot((share - 0.05 * f64::from(nth)).max(0.0))).collect();
         let style = Style::line(self.tone.filling(), 0.7 * font.size()).round().faint(0.4);
         Figure::new("trail", "", self.tone).with(Shape::Path { points, closed: false }, style)
     }
 
-    /// The chip with a red cross on its corner.
+    /// Draws a lost message, with a red cross on its corner.
     pub(crate) fn lost(&self, at: Point, font: Font) -> Figure {
         let (width, height) = self.extent(font);
         let corner = if self.text.is_empty() { at } else { at.moved(width / 2.0, -height / 2.0) };
@@ -31,7 +32,8 @@ impl Cargo {
         figure
     }
 
-    /// Its width and height, without badges and coin. Without a text it is a dot.
+    /// Returns the message's width and height, excluding badges and price. A message without text is the size
+    /// of a dot.
     pub(crate) fn extent(&self, font: Font) -> (f64, f64) {
         let (size, text) = (font.size(), font.width(&self.text));
         match self.packing {
@@ -42,14 +44,15 @@ impl Cargo {
         }
     }
 
-    /// The room that it takes with them.
+    /// Returns the width and height that the message needs, including badges and price.
     pub(super) fn reach(&self, font: Font) -> (f64, f64) {
         let (width, height) = self.extent(font);
         let more = if self.price.is_some() || !self.badges.is_empty() { 2.8 } else { 0.7 } * font.size();
         (width + more, height + more)
     }
 
-    /// The chip round a point. Badges and coin stand above it if `side` is -1, and below it if that is 1.
+    /// Draws the message centred on `at`. Badges and price go above it if `side` is -1, and below it if
+    /// `side` is 1.
     pub(crate) fn figure(&self, at: Point, font: Font, side: f64) -> Figure {
         let ((width, height), size) = (self.extent(font), font.size());
         let filled = Style::fill(self.tone.filling()).edged(INK, 1.3);
@@ -66,7 +69,7 @@ impl Cargo {
                     label(font, self.tone, at),
                 ]
             }
-            // The styles differ, or a painter would put both chips down at once.
+            // The styles must differ, or the painter would batch both chips into one path.
             Packing::Batch => vec![
                 (outline(at.moved(-0.3 * size, -0.3 * size)), filled.round()),
                 (outline(at), filled),
@@ -86,7 +89,7 @@ impl Cargo {
         if self.is_foreign && self.packing != Packing::Reply {
             shapes.push((outline(at), Style::line(Tone::Stage(Colour::Blue), 0.19 * size)));
         }
-        // The number fills a small parcel to its rim.
+        // The number fills a small parcel completely, so badges move further out.
         let more = if self.packing == Packing::SmallParcel { 0.2 } else { 0.0 };
         let rim = |x: f64, out: f64| at.moved(x, side * (height / 2.0 + (out + more) * size));
         for (place, badge) in self.badges.iter().enumerate() {
@@ -106,7 +109,7 @@ impl Cargo {
     }
 }
 
-/// A box with pointed ends, which stands for the other format.
+/// Returns a box with pointed ends, the shape that indicates a different data format.
 pub(super) fn pointed(at: Point, width: f64, height: f64) -> Shape {
     let (x, y) = (width / 2.0, height / 2.0);
     let inner = x - 0.58 * y;
@@ -114,12 +117,12 @@ pub(super) fn pointed(at: Point, width: f64, height: f64) -> Shape {
     Shape::Path { points: corners.map(|(x, y)| at.moved(x, y)).to_vec(), closed: true }
 }
 
-/// The width and height of a [`tag`].
+/// Returns the width and height of a [`tag`].
 pub(super) fn tag_extent(text: &str, font: Font) -> (f64, f64) {
     (font.width(text) + 2.2 * font.size(), 1.7 * font.size())
 }
 
-/// A symbol and a few words on a box in a tone.
+/// Draws a coloured box that holds a symbol and a short text.
 pub(super) fn tag(glyph: Glyph, text: &str, font: Font, tone: Tone, at: Point) -> Figure {
     let ((width, height), size, ink) = (tag_extent(text, font), font.size(), Tone::Stage(Colour::OnLine));
     let mut shapes = vec![(centred(at, width, height, 0.45 * size), Style::fill(tone))];
@@ -128,7 +131,7 @@ pub(super) fn tag(glyph: Glyph, text: &str, font: Font, tone: Tone, at: Point) -
     Figure { shapes, ..Figure::new("callout", "", tone) }
 }
 
-/// The empty place of a node that has moved.
+/// Draws a dashed circle at the former position of a node that has moved.
 pub(super) fn vacancy(at: Point, radius: f64, tone: Tone) -> Figure {
     let ground = Style::fill(Tone::Stage(Colour::Horizon)).edged(tone, 2.0).dashed(&[6.0, 6.0]);
     Figure::new("vacancy", "", tone).with(Shape::Circle { at, radius }, ground)

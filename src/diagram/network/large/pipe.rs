@@ -1,4 +1,4 @@
-//! A link as a pipe: straight or winding, whole or leaky, wide or with a bottleneck.
+//! Draws a link as a pipe, which can wind, leak or have a bottleneck.
 
 use std::f64::consts::{PI, TAU};
 
@@ -8,38 +8,40 @@ use crate::network::LinkState;
 use crate::shape::{Figure, Point, Shape, Style};
 use crate::theme::{Colour, Tone};
 
-/// Up to so many pipes are wide, may wind, and have signs of their own.
+/// Maximum number of pipes for which each is drawn wide, may wind, and has its own fault symbols.
 pub(super) const FEW_PIPES: usize = 3;
-/// So many pieces make a wall.
+/// Number of line segments in each wall of a pipe.
 const PIECES: u32 = 60;
-/// The width of a bottleneck as a share of the pipe's, and the length of its funnels as a share of the way.
+/// Width of a bottleneck as a fraction of the pipe's width. `FUNNEL` is the length of each taper as a
+/// fraction of the pipe's length.
 const NECK: f64 = 0.3;
 const FUNNEL: f64 = 0.11;
-/// The pieces round which a leaky pipe's lower and upper walls are broken.
+/// The segment indices at which a leaky pipe has holes, for its lower and its upper wall.
 const HOLES: [&[u32]; 2] = [&[13, 30, 47], &[39]];
 
-/// The pipe between two nodes. A share of it runs from the rim of the first to the rim of the second.
+/// A link between two nodes, drawn as a pipe. Positions along it are fractions, from 0 at the first node's
+/// rim to 1 at the second's.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Pipe {
     pub link: LinkId,
     pub nodes: (NodeId, NodeId),
-    /// The middles of both discs, and their radius.
+    /// The centres of the two nodes' discs.
     pub hubs: (Point, Point),
     pub radius: f64,
-    /// Half its width.
+    /// Half the pipe's width, in pixels.
     pub half: f64,
-    /// How far it winds to each side.
+    /// The amplitude with which the pipe winds to each side, in pixels.
     pub swing: f64,
-    /// How far above the straight line its middle lies.
+    /// The height of the pipe's midpoint above the straight line between its ends, in pixels.
     pub bow: f64,
-    /// Between which shares it is narrow.
+    /// The start and end of the bottleneck, if any, as fractions of the pipe's length.
     pub neck: Option<(f64, f64)>,
     pub is_leaky: bool,
-    /// At which share a firewall stands.
+    /// The position of the firewall, if any, as a fraction of the pipe's length.
     pub firewall: Option<f64>,
 }
 
-/// The direction across a line that points up, or to the left of an upright one.
+/// Returns the unit normal of a line that points upwards, or to the left if the line is vertical.
 pub(super) fn upward(from: Point, to: Point) -> Point {
     let way = from.direction(to);
     let sign = if way.x - 0.3 * way.y > 0.0 { 1.0 } else { -1.0 };
@@ -47,7 +49,8 @@ pub(super) fn upward(from: Point, to: Point) -> Point {
 }
 
 impl Pipe {
-    /// A pipe without any fault. The more `pipes` a picture has, the thinner it is.
+    /// Creates a straight pipe without faults. It gets thinner as `pipes`, the number of pipes in the
+    /// picture, grows.
     pub(crate) fn straight(nodes: (NodeId, NodeId), hubs: (Point, Point), radius: f64, pipes: usize) -> Self {
         let half = radius
             * match pipes {
@@ -69,7 +72,7 @@ impl Pipe {
         }
     }
 
-    /// The same, bowed so that it keeps this distance from a node that stands in its way.
+    /// Bends the pipe so that it stays `distance` away from a node in its path.
     pub(crate) fn around(self, node: Point, distance: f64) -> Self {
         let (from, to) = self.hubs;
         let (way, up, off) = (from.direction(to), upward(from, to), node.moved(-from.x, -from.y));
@@ -78,32 +81,33 @@ impl Pipe {
         if !(0.2..0.8).contains(&share) || above.abs() >= distance {
             return self;
         }
-        // One side is preferred, so that the pipe does not flip while its ends pass straight across the node.
+        // Prefer one side, so that the pipe does not flip when its moving ends line up with the node.
         let preferred = (up.x - up.y).signum();
         let side = if preferred * above > 0.4 * distance { -preferred } else { preferred };
         Self { bow: (above + side * distance) / (4.0 * share * (1.0 - share)), ..self }
     }
 
-    /// Where a message of this extent stands at a share of its way from a node. `lane` is -1 for the upper lane, 1 for the
-    /// lower and 0 for the middle.
+    /// Returns the position of a message of size `extent` that has travelled the fraction `share` of its path
+    /// from `sender`. `lane` is -1 for the pipe's upper half, 1 for the lower half and 0 for the centre.
     pub(super) fn spot(&self, sender: NodeId, share: f64, extent: (f64, f64), lane: f64) -> Point {
         let share = self.seen_from(sender, self.inset(share, extent));
         self.point(share, -0.47 * lane * self.half_at(share))
     }
 
-    /// The share of the pipe at a share of a message's way, which begins and ends nearly clear of the discs.
+    /// Maps a message's progress (0 to 1) to a fraction of the pipe's length, inset so that the message
+    /// barely overlaps the nodes at either end.
     pub(crate) fn inset(&self, share: f64, (width, height): (f64, f64)) -> f64 {
         let way = self.hubs.0.direction(self.hubs.1);
         let clear = (0.4 * (way.x.abs() * width + way.y.abs() * height) / self.length()).min(0.24);
         clear + (1.0 - 2.0 * clear) * share
     }
 
-    /// Its direction at a share.
+    /// Returns the pipe's direction at the fraction `share` of its length.
     pub(crate) fn heading(&self, share: f64) -> Point {
         self.point(share - 0.01, 0.0).direction(self.point(share + 0.01, 0.0))
     }
 
-    /// Its length between the rims.
+    /// Returns the pipe's length between the rims of its two nodes, in pixels.
     pub(crate) fn length(&self) -> f64 {
         (self.hubs.0.distance(self.hubs.1) - 2.0 * self.radius).max(1.0)
     }
@@ -112,12 +116,12 @@ impl Pipe {
         self.nodes.0 == node || self.nodes.1 == node
     }
 
-    /// A share as counted from one of its nodes.
+    /// Converts a fraction of the pipe's length so that it is measured from `node`.
     pub(super) fn seen_from(&self, node: NodeId, share: f64) -> f64 {
         if node == self.nodes.0 { share } else { 1.0 - share }
     }
 
-    /// The point at a share, so many pixels above its middle line.
+    /// Returns the point at the fraction `share` of the pipe's length, `above` pixels above the centre line.
     pub(crate) fn point(&self, share: f64, above: f64) -> Point {
         let (from, to) = self.hubs;
         let (way, up, inner) = (from.direction(to), upward(from, to), share.clamp(0.0, 1.0));
@@ -127,20 +131,21 @@ impl Pipe {
         from.moved(way.x * far + up.x * above, way.y * far + up.y * above)
     }
 
-    /// Half its width at a share.
+    /// Returns half the pipe's width at the fraction `share` of its length.
     pub(super) fn half_at(&self, share: f64) -> f64 {
         let Some((from, to)) = self.neck else { return self.half };
         let open = ((from - share).max(share - to) / FUNNEL).clamp(0.0, 1.0);
         self.half * (NECK + (1.0 - NECK) * open * open * (3.0 - 2.0 * open))
     }
 
-    /// The share, counted from a node, at which its messages enter the bottleneck.
+    /// Returns where messages from `node` enter the bottleneck, as a fraction of the pipe's length measured
+    /// from `node`.
     pub(super) fn entrance(&self, node: NodeId) -> f64 {
         let near = |(from, to)| self.seen_from(node, from).min(self.seen_from(node, to));
         self.neck.map_or(0.3, near).max(0.0)
     }
 
-    /// A wall from hub to hub: the upper for 1, the lower for -1.
+    /// Returns the polyline of the pipe's upper wall (`side` is 1) or lower wall (`side` is -1).
     fn wall(&self, side: f64) -> Vec<Point> {
         let beyond = 0.5 * self.radius / self.length();
         let share = |nth: u32| match nth {
@@ -151,7 +156,7 @@ impl Pipe {
         (0..=PIECES).map(share).map(|share| self.point(share, side * self.half_at(share))).collect()
     }
 
-    /// The pipe of a link in a state. `seconds` moves the drops of a leaky one.
+    /// Draws the pipe for a link in `state`. `seconds` is the animation time for the drops of a leaky pipe.
     pub(crate) fn figure(&self, state: LinkState, seconds: f64) -> Figure {
         let wall = Style::line(Tone::Lane, if self.half >= 0.5 * self.radius { 2.2 } else { 1.4 });
         let style = match state {
@@ -178,7 +183,8 @@ impl Pipe {
         figure
     }
 
-    /// The torn edge of a hole, and a drop below it.
+    /// Adds the torn edge of a hole to `figure`, and a falling drop if the hole is in the lower wall of a
+    /// wide pipe.
     fn leak(&self, hole: u32, reach: u32, side: f64, seconds: f64, figure: &mut Figure) {
         let at = |(along, depth): (f64, f64)| {
             let share = (f64::from(hole) + along * f64::from(reach)) / f64::from(PIECES);

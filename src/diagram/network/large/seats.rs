@@ -1,4 +1,5 @@
-//! Where the nodes of the large world stand: the largest discs and plates that leave room for the pipes.
+//! Positions the nodes of the large World layout. It chooses the largest discs and plates (the state panels
+//! beside the discs) that leave space for the pipes.
 
 use std::f64::consts::TAU;
 
@@ -9,17 +10,19 @@ use crate::network::arrange::Arranged;
 use crate::shape::Point;
 use crate::stage::card::{Side, Size};
 
-/// Room at the edges, in pixels.
+/// Margin at the picture's edges, in pixels.
 const EDGE: f64 = 8.0;
-/// The least and the greatest radius of a disc, in pixels.
+/// Minimum and maximum radius of a node's disc, in pixels.
 const RADII: (f64, f64) = (20.0, 88.0);
-/// The radius of a fault's agent, as a share of the others'.
+/// Radius of a node added by a fault, such as an attacker, as a fraction of the normal radius.
 const GUEST: f64 = 0.6;
 
-/// The radius as a share of the greatest, a plate's width, its rows at most, and the least free length of a pipe.
+/// A candidate size: the disc radius as a fraction of the maximum, the width of a state panel, its maximum
+/// number of rows, and the minimum visible length of a pipe.
 type Scale = (f64, f64, usize, f64);
 
-/// From the best to the poorest. Within a group the scene's own places are preferred to a ring.
+/// Groups of candidate sizes, best first. Each group is tried with the scene's own node positions, and then
+/// with a ring layout.
 const SCALES: [&[Scale]; 4] = [
     &[(1.0, 210.0, 4, 170.0), (0.85, 200.0, 4, 140.0), (0.72, 190.0, 4, 110.0), (0.6, 170.0, 4, 90.0)],
     &[(0.8, 140.0, 4, 70.0), (0.5, 150.0, 4, 70.0), (0.7, 116.0, 3, 56.0), (0.6, 112.0, 2, 44.0)],
@@ -27,18 +30,20 @@ const SCALES: [&[Scale]; 4] = [
     &[(0.7, 0.0, 0, 40.0), (0.0, 0.0, 0, 8.0)],
 ];
 
-/// What is to be seated.
+/// The nodes to position, and the space available for them.
 pub(in crate::network) struct Party<'a> {
     pub topology: &'a Topology,
-    /// The scene's places, each coordinate from -0.5 to 0.5.
+    /// The node positions given by the scene, with each coordinate from -0.5 to 0.5.
     pub places: Vec<Point>,
-    /// How many rows each node's card has. Those beyond the places are agents of faults.
+    /// The number of rows on each node's card. Entries beyond the length of `places` belong to nodes added by
+    /// faults.
     pub rows: &'a [Option<usize>],
     pub room: (f64, f64),
 }
 
 impl Party<'_> {
-    /// The best arrangement that fits. Agents stand near the last link, and move no other node.
+    /// Returns the best arrangement that fits. Nodes added by faults go near the last link and never displace
+    /// other nodes.
     pub(in crate::network) fn seat(&self) -> Arranged {
         let count = self.places.len();
         let ring = ring(count);
@@ -65,7 +70,8 @@ impl Party<'_> {
         seats
     }
 
-    /// Whether it is a chain of three nodes without rows, which needs no search.
+    /// Returns whether the network is a straight chain of three nodes without state rows, which has a fixed
+    /// layout.
     fn is_bare_row(&self) -> bool {
         let is_straight = matches!(self.places[..], [a, b, c] if a.toward(c, 0.5).distance(b) < 0.05);
         is_straight
@@ -73,8 +79,8 @@ impl Party<'_> {
             && self.rows.iter().take(3).flatten().all(|rows| *rows == 0)
     }
 
-    /// Such a chain across the picture, with room for a node to move up and down. In a narrow picture it bends into a V,
-    /// which leaves longer pipes between larger nodes.
+    /// Lays out a chain of three nodes horizontally, with space for a node to move up and down. In a narrow
+    /// picture the chain bends into a V, which allows longer pipes and larger nodes.
     fn bare_row(&self) -> Arranged {
         let (width, height) = self.room;
         let is_bent = width < 640.0 && height > 0.55 * width;
@@ -91,7 +97,8 @@ impl Party<'_> {
         seats
     }
 
-    /// The places stretched over the room. Plates stand above or below their discs, unless they `may_flank` them.
+    /// Scales the node positions to fill the available space. State panels go above or below their discs, or
+    /// also beside them if `may_flank` is set.
     fn at(&self, places: &[Point], radius: f64, (plate, rows): (f64, usize), may_flank: bool) -> Arranged {
         let radius = radius.clamp(RADII.0, RADII.1).floor();
         let size = |node: usize| {
@@ -114,7 +121,7 @@ impl Party<'_> {
         }
     }
 
-    /// The side of a node that faces away from its links.
+    /// Returns the side of `node` that faces away from its links.
     fn free_side(&self, places: &[Point], node: usize, may_flank: bool) -> Side {
         let at = |node: usize| Point::new(places[node].x * self.room.0, places[node].y * self.room.1);
         let nearness = |side: &Side| {
@@ -159,7 +166,7 @@ impl Party<'_> {
             self.topology.links.iter().map(|link| ends(link.from.index(), link.to.index())).collect();
         let wanted = pipes.last().map_or_else(Point::default, |(a, b)| {
             let up = super::pipe::upward(*a, *b);
-            // Beside a slope it keeps clear of what pops up above the lower node.
+            // Beside a sloping pipe, keep clear of popups above the lower node.
             a.toward(*b, 0.42).moved(1.9 * radius * up.x, radius * (1.9 * up.y - 2.0 * up.x.abs()))
         });
         let cost = |at: Point| {
@@ -177,15 +184,15 @@ impl Party<'_> {
     }
 }
 
-/// The room between a node's card and a box; negative where they overlap.
+/// Returns the distance between a node's card and a box centred on `at`. It is negative if they overlap.
 fn gap(seats: &Arranged, node: usize, at: Point, (width, height): (f64, f64)) -> f64 {
     let (own, extent) = (seats.points[node], seats.extent(node));
     let across = (own.x - at.x).abs() - f64::midpoint(width, extent.0);
     across.max((own.y - at.y).abs() - f64::midpoint(height, extent.1))
 }
 
-/// The middles of cards along one axis, as far apart as the room allows. Each card is given as its place, the way
-/// from its disc to its middle, and half its extent.
+/// Spreads cards along one axis as far as `room` allows, and returns their centres. Each tuple holds a card's
+/// unscaled position, the offset from its disc to its centre, and half its size.
 fn stretch(cards: &[(f64, f64, f64)], room: f64) -> Vec<f64> {
     let pairs = cards.iter().flat_map(|low| cards.iter().map(move |high| (low, high)));
     let limits = pairs
