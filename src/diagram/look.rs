@@ -171,13 +171,13 @@ mod tests {
     }
 
     #[test]
-    fn groups_are_siblings_by_name() {
+    fn nodes_are_grouped_by_name_without_trailing_digits() {
         let names = ["G1", "S1", "G2", "bob", "S22"].map(str::to_owned);
         assert_eq!(groups_by_name(&names), [vec![NodeId(0), NodeId(2)], vec![NodeId(1), NodeId(4)]]);
     }
 
     #[test]
-    fn members_stand_together_where_the_first_stands_and_no_lane_twice() {
+    fn bands_group_lanes_at_first_member_without_duplicates() {
         let trace = trace(&["a", "b", "c", "d"]);
         let mut index = Index::new();
         index.follow(&trace, crate::Axis::TrueTime);
