@@ -1,6 +1,7 @@
-//! The layout of the Lab: the scene and its switches, the stage with its bar, and the claims or the inspector.
+//! The layout of the Lab: the scene and its switches, the stage with its playback bar, and the claims or the
+//! inspector.
 //!
-//! What has the class `is-tool` is shown only while *Tools* is open.
+//! Elements with the class `is-tool` are shown only while *Tools* is open.
 
 mod claims;
 mod debris;
@@ -37,14 +38,14 @@ use crate::session::page::{Page, Tab};
 use crate::session::pictures::diagram;
 use crate::session::pictures::menus::Menus;
 
-/// The tabs in their order, with the words in their ids.
+/// The side panel's tabs in display order, each with the suffix of its element ids.
 const TABS: [(Tab, &str); 3] = [(Tab::Switches, "switches"), (Tab::Setup, "setup"), (Tab::Lesson, "lesson")];
 
-/// The Lab, in the frame that holds the header.
+/// Builds the Lab inside `frame`, the element that holds the page header.
 pub fn lab(page: Page, menus: Menus, frame: El) -> El {
     queue_microtask(move || page.change(lightcone_app::lab::pacing::prefer_events));
     let can_run = page.can_run();
-    // The table and the measures are left by their buttons, which are among the tools.
+    // The buttons that close the table and the measures are among the tools, so those must stay visible.
     let has_tools = Memo::new(move || page.has_tools.get() || page.is_table.get() || page.is_measures.get());
     let tab = Memo::new(move || match (has_tools.get(), can_run.get()) {
         (true, _) => page.tab.get(),
@@ -58,7 +59,7 @@ pub fn lab(page: Page, menus: Menus, frame: El) -> El {
         .child(tab_panel(tab, Tab::Setup, setup::setup(page)))
         .child(tab_panel(tab, Tab::Lesson, lesson::lab::lesson(page)))
         .shows(opening::way_out(page));
-    // Opening a panel alone recomputes no part.
+    // Track `has_tools` here, because merely opening a panel does not recompute a `page.part`.
     let is_debris = page.part(move |model| !has_tools.get() && lightcone_app::lab::debris::is_shown(model));
     let testing = debris::Testing::default();
     let partition = move || match is_debris.get() {
@@ -90,7 +91,8 @@ pub fn lab(page: Page, menus: Menus, frame: El) -> El {
         .child(until::popover(page))
 }
 
-/// The right column: the claims or the inspector, the clock, and the choice of the picture.
+/// Builds the right column: the claims or the inspector, the clock selector, and the switches for the kind of
+/// picture.
 fn findings(page: Page, menus: Menus) -> Vec<El> {
     let looks = el("div")
         .class("lab-looks")
@@ -103,7 +105,8 @@ fn findings(page: Page, menus: Menus) -> Vec<El> {
     ]
 }
 
-/// Whose view is shown, while it is not the observer's.
+/// Returns a view of the notice that names the node whose perspective is shown. It is empty for the outside
+/// observer.
 fn view_note(page: Page) -> impl Fn() -> Vec<El> {
     let says =
         page.slow_part(|model| (model.view.view_as != ViewAs::Outside).then(|| screen::whose_view(model)));
@@ -117,7 +120,7 @@ fn view_note(page: Page) -> impl Fn() -> Vec<El> {
     }
 }
 
-/// Opens and closes the inspector.
+/// Builds the button that opens and closes the inspector.
 fn inspect(page: Page) -> El {
     button("quiet", move || page.arrange(PageMsg::Toggle(Panel::Inspector)))
         .attr("title", say!("lab.inspector-key"))

@@ -1,4 +1,4 @@
-//! The scene's claims beside the stage, each kept, broken or open at the instant shown.
+//! The panel beside the stage that lists the scene's claims as kept, broken or open at the displayed time.
 
 use lightcone_analysis::history::Level;
 use lightcone_app::lab::claims::show_breach;
@@ -15,10 +15,10 @@ use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::session::page::Page;
 
-/// The claims, each with whether the run checks it at all.
+/// The scene's claims, each paired with whether the run checks that claim at all.
 type Rows = Memo<Vec<(ClaimRow, bool)>>;
 
-/// The panel.
+/// Builds the claims panel.
 pub fn claims(page: Page) -> El {
     let is_hurrying = move || page.read(|model| matches!(model.pace, Pace::Until(_) | Pace::Towards(_)));
     let known = std::cell::Cell::new("");
@@ -49,7 +49,8 @@ pub fn claims(page: Page) -> El {
         })
 }
 
-/// The promises, and behind a button the claims that only describe the run, unless they are broken or have just changed.
+/// Builds the lists of claims, with the scene's guarantees first. Claims that merely describe the run are
+/// collapsed behind a button, unless they are violated or have just changed.
 fn lists(page: Page, rows: Rows) -> Vec<El> {
     let scene = page.read(lightcone_app::Model::scene);
     let (promises, others): (Vec<_>, Vec<_>) =
@@ -82,7 +83,8 @@ fn lists(page: Page, rows: Rows) -> Vec<El> {
     vec![more, list(&promises).class("promises"), el("ul").class("others").children(others.iter().map(other))]
 }
 
-/// A claim keeps its element while its verdict changes, so that the focus stays on its buttons.
+/// Builds the list item for one claim. The element is reused when the verdict changes, so its buttons keep
+/// the focus.
 fn claim(page: Page, row: &ClaimRow, rows: Rows) -> El {
     let ClaimRow { id, says, scope, .. } = *row;
     let state = Memo::new(move || {
@@ -106,7 +108,7 @@ fn claim(page: Page, row: &ClaimRow, rows: Rows) -> El {
                 .text(say!("lesson.show-me")),
         ]
     };
-    // A consistency claim that holds can show the order that proves it.
+    // A consistency claim that holds can show the ordering of operations that proves it.
     let has_order = move || Level::named(id).is_some() && matches!(state.get(), Some((Verdict::Holds, _)));
     let order = move || {
         vec![
@@ -143,7 +145,7 @@ fn go_to_breach(page: Page, id: &'static str) {
         dom::when_settled(move || page.arrange(PageMsg::Close(Panel::Inspector)));
     }
     request_animation_frame(move || {
-        // The picture must first have its new window.
+        // Wait another frame, until the picture has its new viewport.
         request_animation_frame(move || {
             if let Selection::Event(event) = page.read(|model| model.view.selection) {
                 page.reveal(event);

@@ -1,4 +1,5 @@
-//! What the Lab's first scene puts into the Lab's layout: its caption and picture, its card, and the ticks of the switches.
+//! The UI of the Lab's opening scene: its caption, picture and card, and the check marks on the fault
+//! switches.
 
 mod card;
 mod harness;
@@ -19,13 +20,14 @@ use crate::kit::{double_tap, restores, storage};
 use crate::session::page::Page;
 use crate::shell::{address, next};
 
-/// The caption and the picture.
+/// Builds the caption and the picture of the Lab's opening scene.
 pub fn stage(page: Page, testing: Testing) -> El {
     keep_ticks(page);
     el("section").class("debris").children([caption(page, testing), surface::surface(page)])
 }
 
-/// Unites the model's ticks with the stored ones, which another tab or a restored backup may have added to.
+/// Keeps the model's check marks merged with those in storage, to which another tab or a restored backup may
+/// have added.
 fn keep_ticks(page: Page) {
     let ticks = page.part(|model| debris::ticks(model).to_vec());
     follow(move || {
@@ -51,7 +53,8 @@ fn caption(page: Page, testing: Testing) -> El {
         .class_by("is-good", move || caption.with(|it| it.is_good == Some(true)))
         .class_by("is-bad", move || caption.with(|it| it.is_good == Some(false)));
     let retries = move || vec![address::link(page.is_embedded, "#thruster").text(say!("debris.retries"))];
-    // For a learner who has done that lesson, the way on along the path takes this link's place among the controls.
+    // A learner who has finished that lesson gets the button to the next item of the learning path instead of
+    // this link.
     let is_new = !untrack(|| next::is_done(page.host, Thing::Lesson("thruster")));
     let task = el("p")
         .class("debris-task")
@@ -66,7 +69,8 @@ fn caption(page: Page, testing: Testing) -> El {
         .shows_if(move || onward.get().is_some(), move || vec![way_on(page, testing, onward)])
 }
 
-/// With a no-break space behind each digit, so that no line ends inside a vector or before a unit.
+/// Replaces each space after a digit with a no-break space, so that lines do not wrap inside a vector or
+/// before a unit.
 fn unbroken(text: &str) -> String {
     let before = std::iter::once(' ').chain(text.chars());
     text.chars()
@@ -97,7 +101,7 @@ fn way_on(page: Page, testing: Testing, onward: Memo<Option<Onward>>) -> El {
     button("primary", || {}).on("click", go).text_by(move || name().to_owned())
 }
 
-/// The tick of a fault's switch.
+/// Builds the check mark on a fault's switch, which is hidden until the learner has earned it.
 pub fn tick(page: Page, fault: &'static str) -> El {
     let has_tick = page.part(move |model| debris::ticks(model).contains(&fault) && opening::is_shown(model));
     el("span")
@@ -106,7 +110,7 @@ pub fn tick(page: Page, fault: &'static str) -> El {
         .has_by("hidden", move || !has_tick.get())
 }
 
-/// The button *Partition*.
+/// Builds the *Partition* toggle button.
 pub fn partition(page: Page) -> El {
     let is_up = page.part(debris::has_partition);
     button("debris-partition", move || page.change(debris::toggle_partition))

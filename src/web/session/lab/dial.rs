@@ -1,7 +1,8 @@
-//! One dial: a slider with its number and unit, or a combobox where it picks one of several.
+//! The control for one dial: a slider with its value and unit, or a drop-down list if the dial has named
+//! choices.
 //!
-//! The slider has at most a few hundred places, whatever the dial's range: its arrows would take for ever
-//! otherwise. Must not know what the dial belongs to.
+//! A slider has at most a few hundred positions whatever the dial's range, so that the arrow keys remain
+//! usable. Must not depend on what the dial belongs to.
 
 use lightcone_app::screen::DialRow;
 use lightcone_app::{Msg, titles};
@@ -15,16 +16,16 @@ use crate::kit::el::{El, button, el, follow};
 use crate::kit::prelude::*;
 use crate::session::page::Page;
 
-/// How many places a slider has at most, counted from 0.
+/// The highest position that a slider can have. Positions start at 0.
 const PLACES: i64 = 240;
 
-/// How a dial's values lie along its slider.
+/// The mapping between a dial's values and the positions of its slider.
 #[derive(Clone, Copy, Debug, PartialEq)]
 struct Scale {
     least: i64,
     most: i64,
     is_logarithmic: bool,
-    /// What one place is worth, where a step sets that.
+    /// The value increment per slider position, if a lesson step specifies one.
     notch: Option<i64>,
 }
 
@@ -33,13 +34,14 @@ impl Scale {
         Self { least: dial.least, most: dial.most, is_logarithmic: dial.is_logarithmic, notch: None }
     }
 
-    /// The last place of the slider; the first is 0.
+    /// Returns the slider's last position. The first is 0.
     fn places(self) -> i64 {
         let range = (self.most - self.least).max(1);
         if self.is_logarithmic { range.min(PLACES) } else { (range + self.step() - 1) / self.step() }
     }
 
-    /// What one place is worth where equal ways are equal differences: 1, 2 or 5 and zeros, as people would count.
+    /// Returns the value increment per position on a linear scale: `notch` if set, or else 1, 2 or 5 times a
+    /// power of ten.
     fn step(self) -> i64 {
         let (mut step, mut nth) = (1, 0);
         while step * PLACES < self.most - self.least {
@@ -49,12 +51,14 @@ impl Scale {
         self.notch.unwrap_or(step)
     }
 
-    /// Where equal ratios begin: below is only the least value itself, which may be 0.
+    /// Returns the lower end of the logarithmic scale. The only value below it is the dial's minimum, which
+    /// may be 0.
     fn floor(self) -> f64 {
         (self.least.max(1) as f64).max(self.most as f64 / 1e6)
     }
 
-    /// The value at a place of the slider. In between, values are rounded to what people would write.
+    /// Returns the dial value at a slider position. Values between the two ends are rounded to convenient
+    /// numbers.
     fn value(self, place: i64) -> i64 {
         if place <= 0 {
             self.least
@@ -70,7 +74,7 @@ impl Scale {
         }
     }
 
-    /// The place of a value on the slider.
+    /// Returns the slider position for `value`.
     fn place(self, value: i64) -> i64 {
         let places = self.places();
         if value <= self.least {
@@ -80,20 +84,22 @@ impl Scale {
             let share = libm::log(value as f64 / self.floor()) / libm::log(self.most as f64 / self.floor());
             (share * places as f64).round() as i64
         } else {
-            // The least place whose value is not below: the values between the ends are whole steps.
+            // The first position whose value is at least `value`. Values between the ends are multiples of
+            // the step.
             (value - self.least + self.step() - 1) / self.step()
         };
         place.clamp(1, places)
     }
 }
 
-/// A number with two digits that count.
+/// Rounds `value` to an integer with at most two significant digits.
 fn round(value: f64) -> i64 {
     let scale = libm::pow(10.0, (libm::log10(value.max(1.0)).floor() - 1.0).max(0.0));
     ((value / scale).round() * scale) as i64
 }
 
-/// A dial. It keeps its element while its value changes.
+/// Builds the control for a dial, or returns `None` if the run has no such dial. The element is reused when
+/// the value changes.
 pub fn dial(page: Page, first: &DialRow, value: impl Fn() -> Option<i64> + Copy + 'static) -> Option<El> {
     let name = first.name.clone();
     let of = page.read(|model| model.spec().find_dial(&name).map(|(_, dial)| dial)).ok()?;
@@ -115,7 +121,7 @@ pub fn dial(page: Page, first: &DialRow, value: impl Fn() -> Option<i64> + Copy 
     })
 }
 
-/// A dial with few choices as a button for each, so that all are in sight.
+/// Builds one button per choice of a dial, so that all of its few choices are visible at once.
 pub fn buttons(page: Page, dial: &DialRow, value: impl Fn() -> Option<i64> + Copy + 'static) -> El {
     let one = |(place, choice): (i64, &DialChoice)| {
         let name = dial.name.clone();
@@ -131,7 +137,8 @@ pub fn buttons(page: Page, dial: &DialRow, value: impl Fn() -> Option<i64> + Cop
         .children((0..).zip(dial.choices).map(one))
 }
 
-/// An id that no dial in the document has: one may stand in the drawer and beside the lesson.
+/// Extends `id` until it is unused in the document. The same dial may appear both in the drawer and beside
+/// the lesson.
 fn free_id(id: String) -> String {
     if dom::by_id(&id).is_some() { free_id(id + "-2") } else { id }
 }
@@ -152,7 +159,7 @@ fn select(
         .on("change", move |event: web_sys::Event| turn(event_target_value(&event).parse().unwrap_or(0)))
 }
 
-/// The slider and its number. What is shown follows the hand at once, and so does the run.
+/// Builds a slider and its value label. Both the label and the run update immediately during a drag.
 fn slider(
     id: &str,
     of: &'static Dial,
@@ -168,10 +175,10 @@ fn slider(
             held.set(Some(at(&event)));
             turn(at(&event));
         });
-    // The slider says its value itself; a number that is announced as well would say it twice.
+    // Screen readers already announce the slider's value, and would otherwise read it twice.
     let output = el("output").attrs(&[("for", id), ("aria-hidden", "true")]);
     follow(move || {
-        // What the machine says counts, once it has said it.
+        // Once the model reports a value, it overrides the dragged one.
         value();
         held.set(None);
     });

@@ -1,4 +1,4 @@
-//! The inspector's panel: what is selected, or the history.
+//! The inspector panel, which shows the details of the selection or the run's history.
 
 use lightcone_app::{PageMsg, Panel, Selection};
 use wasm_bindgen::JsCast;
@@ -12,12 +12,12 @@ use crate::session::lab::{history, inspector};
 use crate::session::page::{Drawer, Page};
 use crate::session::pictures::menus::Menus;
 
-/// The two things that it shows, with their names.
+/// Returns the inspector's two tabs with their labels.
 fn tabs() -> [(Drawer, &'static str); 2] {
     [(Drawer::Details, say!("drawer.details")), (Drawer::History, say!("drawer.history"))]
 }
 
-/// The panel.
+/// Builds the inspector panel.
 pub fn drawer(page: Page, menus: Menus) -> El {
     let shows = el("fieldset").class("segments").attr("aria-label", say!("drawer.inspector-shows"));
     let head = el("div")
@@ -54,7 +54,8 @@ fn segment(page: Page, shows: Drawer, name: &str) -> El {
     el("label").child(input).text(name)
 }
 
-/// When the panel closes, the focus that was in it goes back to where it was when it opened.
+/// Arranges that closing `panel` while it has the focus returns the focus to the element that had it when the
+/// panel opened.
 fn give_focus_back(page: Page, panel: &El) {
     let panel = panel.clone();
     let mut opener = None;

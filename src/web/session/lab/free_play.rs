@@ -1,4 +1,4 @@
-//! The button that leads from the Lab and the sandbox to free play.
+//! The button that opens free play from the Lab or the sandbox.
 
 use lightcone_app::lab::continued;
 use lightcone_app::puzzle::free;
@@ -10,7 +10,7 @@ use crate::kit::words::say;
 use crate::screens::puzzle;
 use crate::session::page::Page;
 
-/// The button that opens the session's run on the board, or says why it cannot.
+/// Builds the button that opens the session's run in free play, or explains why that is not possible.
 pub fn opener(page: Page) -> El {
     let refusal = page.part(|model| free::refusal(&model.spec(), model.engine().setup().nodes.len()));
     let can_run = page.part(|model| Subject::of(model).can_run());
@@ -27,7 +27,7 @@ pub fn opener(page: Page) -> El {
 
 async fn go_on(page: Page) {
     let run = page.read(continued::with_cast);
-    // The moves are found by running the program, which with its cast is a new text.
+    // Finding the moves runs the program. Adding the cast changed its source, so it must be admitted again.
     if let Some(text) = run.program() {
         let _ = interpreter::admit(text).await;
     }

@@ -1,4 +1,5 @@
-//! The branches that were taken, as a tree: going back and acting starts one, and nothing is thrown away.
+//! The history panel, which shows the run's branches as a tree. Rewinding and then acting starts a new
+//! branch, so nothing is discarded.
 
 use std::sync::Arc;
 
@@ -17,7 +18,7 @@ use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::session::page::Page;
 
-/// The panel's content.
+/// Builds the content of the history panel.
 pub fn history(page: Page) -> El {
     let rows = page.slow_part(screen::branches);
     let places = page.slow_part(|model| (model.position(), model.trace().kept_turns()));
@@ -45,7 +46,7 @@ pub fn history(page: Page) -> El {
         .child(differences(page))
 }
 
-/// The box for a seed or a link whose run is compared.
+/// Builds the form for entering a seed or a link, whose run is then compared with the current one.
 fn written(page: Page) -> El {
     const FIELD: &str = "compare-text";
     let field = el("input").attrs(&[
@@ -72,7 +73,7 @@ fn written(page: Page) -> El {
         )
 }
 
-/// Why something cannot be compared.
+/// Builds the message that explains why a comparison was rejected.
 fn refusal(page: Page) -> El {
     let says = page.part(|model| {
         model.status.strip_prefix(&format!("{} ", say!("comparing.refused"))).map(str::to_owned)
@@ -80,7 +81,8 @@ fn refusal(page: Page) -> El {
     el("p").class("small lost compare-refused").text_by(move || says.get().unwrap_or_default())
 }
 
-/// Buttons for several runs at once: the next seeds, and the choices of each dial of the scene that has some.
+/// Builds buttons that compare several runs at once: one for the next seeds, and one for each scene dial that
+/// has named choices.
 fn several(page: Page) -> Vec<El> {
     let with = move |title: &str, target: CompareTarget| {
         button("", move || page.send(Msg::Compare(Comparing::With(target.clone())))).text(title)
@@ -93,14 +95,14 @@ fn several(page: Page) -> Vec<El> {
     std::iter::once(seeds).chain(dials.iter().map(dial)).collect()
 }
 
-/// The titles and names of the scene's own dials that are choices.
+/// Returns the title and qualified name of each of the scene's own dials that has named choices.
 fn choices(model: &Model) -> Vec<(String, String)> {
     let scene = model.scene();
     let dials = scene.dials.iter().filter(|dial| dial.unit == Unit::Choice);
     dials.map(|dial| (titles::dial(scene.id, dial).to_owned(), format!("{}.{}", scene.id, dial.id))).collect()
 }
 
-/// The executions of a log, each of which can be shown, or stand beside the one that is.
+/// Lists the executions of an imported log, with buttons to show each one or compare it with the current one.
 fn executions(page: Page) -> Vec<El> {
     let part = page.part(|model| log_view(model).map(|log| (log.executions, log.chosen)));
     let Some((names, chosen)) = part.get() else { return Vec::new() };
@@ -118,12 +120,12 @@ fn executions(page: Page) -> Vec<El> {
     names.iter().enumerate().map(row).collect()
 }
 
-/// The runs that stand beside the present one.
+/// Returns a memo of the runs that are being compared with the current run.
 fn beside(page: Page) -> Memo<Vec<Arc<ComparedRunSpec>>> {
     page.part(|model| model.view.beside.rivals.clone())
 }
 
-/// A button that has a run stand beside the present one, or puts it away.
+/// Builds a button that adds a run to the comparison or removes it.
 fn compare_with(
     page: Page,
     beside: Memo<Vec<Arc<ComparedRunSpec>>>,
@@ -145,7 +147,7 @@ fn compare_with(
         .text(say!("history.compare"))
 }
 
-/// What is unlike in the runs that are compared.
+/// Builds the list of differences between the current run and each compared run.
 fn differences(page: Page) -> El {
     let all = |model: &Model| {
         (0..model.others().len()).filter_map(|place| screen::comparison(model, place)).collect::<Vec<_>>()
@@ -200,7 +202,8 @@ fn difference(page: Page, place: usize, row: &DifferenceRow) -> El {
     el("li").child(button("link", show).text(&row.what)).child(el("span").class("muted").text(&row.how))
 }
 
-/// The rows from the first on that lie at this depth or below it, and how many they are.
+/// Builds the tree for the leading `rows` whose depth is at least `depth`. Returns the elements and the
+/// number of rows consumed.
 fn level(page: Page, rows: &[BranchRow], depth: usize, here: &str) -> (Vec<El>, usize) {
     let (mut made, mut place) = (Vec::new(), 0);
     while let Some(row) = rows.get(place).filter(|row| row.depth >= depth) {
@@ -208,7 +211,7 @@ fn level(page: Page, rows: &[BranchRow], depth: usize, here: &str) -> (Vec<El>, 
         place += 1 + count;
         made.push(branch(page, row, here));
         if count > 0 {
-            // A branch and what it led to are siblings; each list item holds one of each.
+            // A branch and the list of its children are sibling elements. Each list item holds one such pair.
             made.push(
                 el("ol").children(children.chunk_by(|_, next| next.raw().tag_name() == "OL").map(item)),
             );

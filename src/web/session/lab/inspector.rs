@@ -1,7 +1,7 @@
-//! What is selected, in full: an event, a message or a node.
+//! The inspector, which shows the details of the selected event, message or node.
 //!
-//! Its parts follow the run one by one, so that a button keeps the focus while the run plays. Must not know how
-//! anything was found out.
+//! Each part updates separately, so that a button keeps the focus while the run plays. Must not depend on how
+//! the details are computed.
 
 mod message;
 mod node;
@@ -18,10 +18,10 @@ use crate::kit::words::say;
 use crate::session::page::Page;
 use crate::session::pictures::menus::Menus;
 
-/// The page of the inspector's panel.
+/// Builds the inspector's details tab.
 pub fn inspector(page: Page, menus: Menus) -> El {
     let part = page.slow_part(screen::inspector);
-    // All is made anew only when something else is selected, or somebody else looks at it.
+    // Rebuild everything only when the selection or the observer changes.
     let frame = Memo::new(move || {
         let nothing = part.with(|part| match part {
             Inspector::Empty(says) => Some(says.clone()),
@@ -85,7 +85,7 @@ pub(crate) fn event_of(part: &Inspector) -> Option<&EventView> {
     }
 }
 
-/// The event's name, and what happened without naming the node again.
+/// Builds the heading with the event's name and description, without repeating the node's name.
 fn title(event: &EventView, node: &str) -> El {
     let rest = match event.sentence.strip_prefix(node).and_then(|rest| rest.strip_prefix(' ')) {
         Some(rest) => format!(" {rest}"),
@@ -94,7 +94,8 @@ fn title(event: &EventView, node: &str) -> El {
     el("h2").class("inspector-title").child(el("span").class("mono").text(&event.name)).text(&rest)
 }
 
-/// The event that is held against the selected one, and what proves how the two stand.
+/// Builds the section that compares a second event with the selected one, with the chain of events that
+/// proves their relation.
 fn second(page: Page) -> El {
     let part = page.slow_part(screen::second);
     el("div").shows(move || {
@@ -114,7 +115,7 @@ fn second(page: Page) -> El {
     })
 }
 
-/// Events as links, with how they belong to the selected one.
+/// Builds a list of links to events, each with its relation to the selected event.
 fn causes(
     page: Page,
     heading: &str,
@@ -179,7 +180,7 @@ fn stamps(page: Page, part: Memo<Inspector>) -> El {
     )
 }
 
-/// A heading and what stands below it, or nothing if there is nothing to show.
+/// Builds a section with a heading and content. The section is empty while `rows` returns nothing.
 pub(crate) fn section<T>(
     heading: String,
     rows: impl Fn() -> Vec<T> + 'static,
@@ -194,7 +195,7 @@ where
     })
 }
 
-/// Names and values.
+/// Builds a description list from name and value pairs.
 pub(crate) fn values(rows: &[(&'static str, String)]) -> El {
     let row =
         |(name, value): &(&'static str, String)| [el("dt").text(name), el("dd").class("mono").text(value)];

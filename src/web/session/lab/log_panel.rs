@@ -1,6 +1,7 @@
-//! What is said of a log while it is shown: its name and numbers, its executions, its errors by line, and the way back.
+//! The panel that describes an imported log: its name, statistics, executions and errors by line, with a
+//! button back to the scene.
 //!
-//! It stands where the lesson stands for a run. Must not know how a log was read.
+//! It takes the position of the lesson panel. Must not depend on how the log was parsed.
 
 use lightcone_analysis::history::{History, Level, Verdict};
 use lightcone_app::{Dialog, ErrorRow, LogView, Msg, Selection, log_counts, log_view, titles};
@@ -12,13 +13,15 @@ use crate::kit::words::say;
 use crate::kit::{dom, reading};
 use crate::session::page::Page;
 
-/// A longer history would hold up the page.
+/// The maximum number of operations in a history that is checked for consistency. A longer one would block
+/// the page.
 const MAX_JUDGED: usize = 60;
 
-/// The levels of a textbook's history. The first needs times.
+/// The consistency levels that are checked for a history in textbook notation. The first one requires
+/// timestamps.
 const LEVELS: [Level; 3] = [Level::Linearizable, Level::Sequential, Level::Causal];
 
-/// The content of the panel.
+/// Builds the content of the log panel.
 pub fn panel(page: Page) -> Vec<El> {
     let Some(log) = page.read(log_view) else { return Vec::new() };
     let scene = page.read(|model| titles::scene(model.scene()));
@@ -54,7 +57,7 @@ pub fn panel(page: Page) -> Vec<El> {
     parts
 }
 
-/// The verdicts on a history.
+/// Checks the log's history against each consistency level in `levels`, and builds the list of verdicts.
 fn levels(page: Page, levels: &[Level]) -> El {
     let history = page.read(|model| History::of(model.trace()));
     let listed = |places: &[usize]| {
@@ -75,7 +78,7 @@ fn levels(page: Page, levels: &[Level]) -> El {
     el("div").class("log-levels").children(levels.iter().copied().flat_map(row))
 }
 
-/// The executions as a list to choose from, if there are several.
+/// Builds a drop-down list of the log's executions, or returns `None` if there are fewer than two.
 fn executions(page: Page, log: &LogView) -> Option<El> {
     if log.executions.len() < 2 {
         return None;
@@ -94,7 +97,7 @@ fn executions(page: Page, log: &LogView) -> Option<El> {
     Some(el("label").class("field stacked").child(el("span").text(&name)).child(select))
 }
 
-/// What it holds in numbers. They are counted when the picture is there.
+/// Builds the log's statistics. They are computed after the picture has been drawn.
 fn counts(page: Page) -> El {
     let counted = ArcRwSignal::new(None);
     let counts = counted.clone();
@@ -156,7 +159,7 @@ fn errors(page: Page, log: &LogView) -> El {
         .maybe((rest > 0).then(|| el("p").class("muted small").text(&say!("log.more", rest))))
 }
 
-/// The lines that belong to no event, if there are any.
+/// Lists the log lines that belong to no event, or returns `None` if there are none.
 fn unread(log: &LogView) -> Option<El> {
     let title = match log.unread_count {
         1 => say!("log.one-stray").to_owned(),
@@ -165,12 +168,13 @@ fn unread(log: &LogView) -> Option<El> {
     places(&title, log.unread_count, &log.unread)
 }
 
-/// What the log speaks of and does not hold, if there is anything.
+/// Lists the items that the log refers to but does not contain, or returns `None` if there are none.
 fn gaps(log: &LogView) -> Option<El> {
     places(say!("log.part"), log.gap_count, &log.gaps)
 }
 
-/// So many places in the file, the first of which are listed with what is said of them.
+/// Builds a collapsible list of file locations, each with an optional explanation. `count` is the total,
+/// including those not listed. Returns `None` if it is 0.
 fn places(title: &str, count: usize, places: &[(String, Option<String>)]) -> Option<El> {
     if count == 0 {
         return None;

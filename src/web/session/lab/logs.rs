@@ -1,6 +1,7 @@
-//! Opening logs: files that are dropped anywhere on the page, chosen in the dialog or pasted into it.
+//! Opens logs that are dropped anywhere on the page, selected in the dialog or pasted into it.
 //!
-//! A worker reads them, so the page stays responsive. The last files are kept, to be read again with other options.
+//! A worker parses them, so the page stays responsive. The last files are kept so that they can be retried
+//! with other options.
 
 use js_sys::{Array, Uint8Array};
 use lightcone_app::{Dialog, LogFile, Msg, PageMsg, Panel};
@@ -16,7 +17,7 @@ use crate::kit::words::say;
 use crate::session::page::logs::Reading;
 use crate::session::page::{Page, Tab};
 
-/// Opens the files of one run.
+/// Parses and shows the log files of one run.
 pub fn open_files(page: Page, files: Vec<File>, options: Options) {
     let names: Vec<String> = files.iter().map(File::name).collect();
     let name = names.join(", ");
@@ -27,7 +28,7 @@ pub fn open_files(page: Page, files: Vec<File>, options: Options) {
     page.logs.files.set_value(files);
 }
 
-/// Opens a text that was pasted.
+/// Parses and shows a pasted log.
 pub fn open_text(page: Page, text: &str, options: Options) {
     let name = say!("log.pasted").to_owned();
     let request = page.logs.begin(&name);
@@ -50,7 +51,7 @@ async fn read(page: Page, request: u32, name: String, asked: Ask, files: Array) 
     }
 }
 
-/// Shows a log in place of the run, and then sends the messages that arrange its view.
+/// Shows a log in place of the run, and then sends the messages in `view` to configure its display.
 pub fn show(page: Page, file: LogFile, view: Vec<Msg>) {
     // The guided form cannot show a log, so the Lab opens first.
     if page.is_guided.get_untracked() {

@@ -1,4 +1,4 @@
-//! What the methods of the class do.
+//! The implementation of the JavaScript class `Lightcone`.
 
 use std::sync::Arc;
 
@@ -14,8 +14,10 @@ use wasm_bindgen::prelude::*;
 
 use super::{acts, types};
 
-/// The methods of the class, which documents them. All that an export refers to is in the main module of the release page,
-/// so the exports call through this trait.
+/// The methods of the JavaScript class `Lightcone`, which documents them.
+///
+/// The exports call through this trait because any code that an export references directly ends up in the
+/// release page's main module.
 pub trait Run {
     fn step(&mut self, turns: Option<f64>) -> Result<u32, JsError>;
     fn step_back(&mut self, turns: Option<f64>) -> Result<(), JsError>;
@@ -35,7 +37,7 @@ pub trait Run {
     fn claims(&self) -> Result<types::Claims, JsError>;
 }
 
-/// The state behind an object of the class.
+/// The state of one instance of the JavaScript class `Lightcone`.
 pub struct Driven {
     spec: RunSpec,
     view: View,
@@ -44,7 +46,7 @@ pub struct Driven {
 }
 
 impl Driven {
-    /// See [`super::Lightcone::new`].
+    /// Opens a scene or a shared link. See [`super::Lightcone::new`].
     pub fn open(
         scene_or_link: &JsValue,
         seed: Option<JsValue>,
@@ -54,14 +56,14 @@ impl Driven {
             let says = "a run is opened by the id of a scene or by a link, both as strings; `Lightcone.scenes()` has the ids";
             return Err(JsError::new(says));
         };
-        // The address of a lesson's step names its scene.
+        // The address of a lesson step starts with the id of its scene.
         let place = scene_or_link.rsplit_once('#').map(|(_, place)| place);
         let lesson = place.and_then(|place| scenes::find(place.split('/').next().unwrap_or(place)));
         if place.is_some() && lesson.is_none() {
             return Self::of_link(&scene_or_link);
         }
         let scene = lesson.map_or(scene_or_link.as_str(), |scene| scene.id);
-        // A number is what a script writes first, and as good as its digits.
+        // Script authors are likely to pass a number, so treat it like its decimal string.
         let digits = |seed: JsValue| seed.as_string().or_else(|| seed.as_f64().map(|seed| seed.to_string()));
         let seed = seed.filter(|seed| !seed.is_null() && !seed.is_undefined());
         let seed = seed.map(|seed| digits(seed).unwrap_or_default());
@@ -94,7 +96,7 @@ impl Driven {
         let here = self.run.position();
         let reached = self.run.seek(Position { turn, actions });
         if reached.is_err() {
-            // What throws changes nothing.
+            // A call that throws must leave the run unchanged.
             let _ = self.run.seek(here);
         }
         reached.map_err(refused)
@@ -194,7 +196,7 @@ impl Run for Driven {
     }
 }
 
-/// The rows of all scenes.
+/// Returns a JavaScript array that describes every scene except the sandbox.
 pub fn scenes() -> Result<types::Scenes, JsError> {
     #[derive(Serialize)]
     struct Row {
@@ -218,19 +220,20 @@ pub fn scenes() -> Result<types::Scenes, JsError> {
     )
 }
 
-/// The interpreter is loaded by the page, and not by this class.
+/// Returns an error if `spec` has a sandbox program. Such a run needs the interpreter, which only the page
+/// loads.
 fn refuse_sandbox(spec: &RunSpec) -> Result<(), JsError> {
     let says = "a run of the sandbox needs the interpreter, which this class does not have; open the link in the page or in a frame, or give it to `lightcone run --link`";
     spec.program().map_or(Ok(()), |_| Err(JsError::new(says)))
 }
 
-/// A value as a plain object: no maps, no big integers, `null` where there is nothing.
+/// Serialises `value` to a JSON-compatible JavaScript value: no `Map` or `BigInt`, and `null` for `None`.
 fn plain<T: JsCast>(value: &impl Serialize) -> Result<T, JsError> {
     let made = value.serialize(&Serializer::json_compatible())?;
     Ok(made.unchecked_into())
 }
 
-/// A count that a script gave.
+/// Converts a turn count from JavaScript to `u32`, or returns an error if it is fractional or out of range.
 fn whole(count: f64) -> Result<u32, JsError> {
     if count.fract() == 0.0 && (0.0..=f64::from(u32::MAX)).contains(&count) {
         return Ok(count as u32);

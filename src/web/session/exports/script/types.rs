@@ -1,4 +1,4 @@
-//! What the class looks like to TypeScript.
+//! The TypeScript types used by the class `Lightcone`.
 
 use wasm_bindgen::prelude::*;
 
@@ -56,25 +56,25 @@ export interface ClaimRow { id: string; says: string; holds: boolean | null; eve
 
 #[wasm_bindgen]
 extern "C" {
-    /// `SceneRow[]`.
+    /// The TypeScript type `SceneRow[]`.
     #[wasm_bindgen(typescript_type = "SceneRow[]")]
     pub type Scenes;
-    /// `NodeRow[]`.
+    /// The TypeScript type `NodeRow[]`.
     #[wasm_bindgen(typescript_type = "NodeRow[]")]
     pub type Nodes;
-    /// `EventRow[]`.
+    /// The TypeScript type `EventRow[]`.
     #[wasm_bindgen(typescript_type = "EventRow[]")]
     pub type Events;
-    /// `MessageRow[]`.
+    /// The TypeScript type `MessageRow[]`.
     #[wasm_bindgen(typescript_type = "MessageRow[]")]
     pub type Messages;
-    /// `MessageRef[]`.
+    /// The TypeScript type `MessageRef[]`.
     #[wasm_bindgen(typescript_type = "MessageRef[]")]
     pub type Refs;
-    /// `ClaimRow[]`.
+    /// The TypeScript type `ClaimRow[]`.
     #[wasm_bindgen(typescript_type = "ClaimRow[]")]
     pub type Claims;
-    /// `Act`.
+    /// The TypeScript type `Act`.
     #[wasm_bindgen(typescript_type = "Act")]
     pub type Act;
 }

@@ -1,4 +1,5 @@
-//! The right column: the two events that are compared, the choice of a clock, and what its stamps tell.
+//! The right column of the Lab's opening scene: the two compared events, the clock selector, and what that
+//! clock's timestamps imply.
 
 use lightcone_app::lab::debris::{self, Card};
 use lightcone_course::scenes::debris::harness::Clock;
@@ -11,7 +12,7 @@ use crate::shell::next;
 
 const LETTERS: [&str; 2] = ["A", "B"];
 
-/// The column.
+/// Builds the column that compares two events and their timestamps.
 pub fn card(page: Page, testing: Testing) -> El {
     let (card, chosen) =
         (page.part(|model| debris::card(model).unwrap_or_default()), page.part(debris::clock));
@@ -52,12 +53,13 @@ pub fn card(page: Page, testing: Testing) -> El {
     ]);
     let test =
         button("", move || testing.open(page)).attr("aria-haspopup", "dialog").text(say!("harness.title"));
-    // Primary only in the harness, since the caption's button leads through the rescues.
+    // This is a primary button only in the harness dialog. Here, the caption's button guides the learner
+    // through the rescue tasks.
     let onward = move || Vec::from_iter(next::after_lab(page.host).map(|next| next.plain_button(page.host)));
     el("section").class("debris-card").children([relation, clocks, test, testing.dialog(page)]).shows(onward)
 }
 
-/// The stamps, one above the other.
+/// Builds a table of the compared timestamps, one per row.
 fn stamps(card: &Card) -> El {
     let names = card.entries.iter().map(|name| el("th").attr("scope", "col").text(name));
     let rows = card.rows.iter().map(|(name, cells)| {

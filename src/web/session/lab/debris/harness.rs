@@ -1,4 +1,4 @@
-//! The dialog *Test the clocks*: runs the harness in slices, and shows its counts.
+//! The *Test the clocks* dialog, which runs the test harness in time slices and shows its counts.
 
 use std::time::Duration;
 
@@ -17,10 +17,11 @@ use crate::session::page::Page;
 use crate::shell::{address, next};
 
 const ID: &str = "harness";
-/// How long a slice may work, in milliseconds, and how many runs lie between two looks at the clock.
+/// The time budget of one slice of work in milliseconds, and the number of runs between checks of the elapsed
+/// time.
 const SLICE: (f64, u64) = (24.0, 10);
 
-/// The dialog's state. The counts stay while a counterexample is looked at.
+/// The state of the *Test the clocks* dialog. Its counts are preserved while the user views a counterexample.
 #[derive(Clone, Copy, Default)]
 pub struct Testing {
     counts: RwSignal<Harness>,

@@ -1,4 +1,5 @@
-//! Draws the picture, animates it from one run to the next, and passes on pointer and keys.
+//! Draws the picture of the Lab's opening scene, animates it between runs, and forwards pointer and keyboard
+//! input.
 
 use std::rc::Rc;
 
@@ -17,19 +18,20 @@ use crate::session::page::Page;
 
 const ID: &str = "debris-picture";
 
-/// How long the change to another run takes, in milliseconds.
+/// The duration of the animation from one run to another, in milliseconds.
 const ANIMATION: f64 = 900.0;
 
-/// The picture on its way from one run to another.
+/// The state of the picture's animation from one run to another.
 struct Animation {
     sheet: El,
     target: Parts,
-    /// What was on screen at its start, and when that was.
+    /// The picture at the start of the animation and the start time in milliseconds, or `None` when not
+    /// animating.
     start: Option<(Parts, f64)>,
 }
 
 impl Animation {
-    /// What is on screen now.
+    /// Returns the picture interpolated for the current time.
     fn frame(&mut self) -> Parts {
         let now = dom::now_millis();
         self.start.take_if(|(_, since)| now - *since >= ANIMATION);
@@ -40,7 +42,7 @@ impl Animation {
     }
 }
 
-/// Paints a frame, and asks for the next while the animation lasts.
+/// Paints one frame, and requests another if the animation is still running.
 fn paint(animation: StoredValue<Animation, LocalStorage>) {
     let goes_on = animation.try_update_value(|it| {
         let drawing = it.frame().drawing();
@@ -56,7 +58,7 @@ fn paint(animation: StoredValue<Animation, LocalStorage>) {
     }
 }
 
-/// Gives the picture the focus.
+/// Moves the keyboard focus to the picture.
 pub(super) fn focus() {
     dom::by_id(ID).iter().for_each(|picture| dom::focus_in_place(picture));
 }
@@ -151,20 +153,22 @@ fn listen(page: Page, frame: El, layout: Memo<Option<Layout>>) -> El {
         })
         .on("pointerup", end(Input::Release))
         .on("pointercancel", end(Input::Cancel))
-        // It may come while the page is being rebuilt.
+        // Deferred, because `blur` can fire while the page is being rebuilt.
         .on("blur", move |_: Event| queue_microtask(move || send(Input::Cancel)))
         .on("keydown", move |event: KeyboardEvent| {
             key(&event).into_iter().for_each(|key| send(Input::Key(key)));
         })
 }
 
-/// What a key means here. The page's own keys get none of these but Escape.
+/// Maps a keyboard event to a picture command. Mapped keys other than Escape do not reach the page's own
+/// shortcuts.
 fn key(event: &KeyboardEvent) -> Option<Key> {
     let along = if event.shift_key() { Key::Event } else { Key::Later };
     let key = match event.key().as_str() {
         _ if event.ctrl_key() || event.meta_key() || event.alt_key() => return None,
         "Escape" => return Some(Key::Escape),
-        // After a click the arrow keys are still those of a lecturer's clicker.
+        // When projecting, the arrow keys must keep working for the presenter's remote even after a click on
+        // the picture.
         "ArrowLeft" | "ArrowRight"
             if document()
                 .query_selector(".is-projected .debris-picture:hover")
@@ -184,7 +188,8 @@ fn key(event: &KeyboardEvent) -> Option<Key> {
     Some(key)
 }
 
-/// A handle of the partition, for the keyboard. The pointer goes through it to the picture.
+/// Builds a handle that moves one end of the partition by keyboard. Pointer events pass through it to the
+/// picture.
 fn handle(page: Page, grip: Grip, handles: Memo<Option<[Point; 2]>>) -> El {
     let name =
         if grip == Grip::Start { say!("debris.partition-start") } else { say!("debris.partition-end") };

@@ -1,6 +1,6 @@
-//! A message in full: its bytes, and its journey.
+//! The inspector's view of a message: its payload bytes and its path through the network.
 //!
-//! Must not know what a payload means.
+//! Must not depend on what a payload means.
 
 use std::fmt::Write;
 
@@ -13,10 +13,10 @@ use crate::kit::el::{El, el};
 use crate::kit::memo::Memo;
 use crate::kit::words::say;
 
-/// How many bytes stand on a line.
+/// The number of bytes per line of the hex dump.
 const LINE: usize = 8;
 
-/// The message that was selected.
+/// Builds the inspector's view of the selected message.
 pub(super) fn of_message(part: Memo<Inspector>) -> Vec<El> {
     let message = Memo::new(move || {
         part.with(|part| match part {
@@ -37,7 +37,7 @@ pub(super) fn of_message(part: Memo<Inspector>) -> Vec<El> {
     vec![el("h2").class("inspector-title").text(&first.name), ends, parts(message)]
 }
 
-/// The message that the selected event sent or received, if it did.
+/// Builds the details of the message that the selected event sent or received, if any.
 pub(super) fn of_event(part: Memo<Inspector>) -> El {
     parts(Memo::new(move || part.with(|part| event_of(part).and_then(|event| event.message.clone()))))
 }
@@ -73,7 +73,7 @@ fn spent(rows: &[(String, Duration)]) -> El {
     el("dl").class("values").children(rows.iter().flat_map(row))
 }
 
-/// What there is to say of the bytes of a message. It stays the same while the message travels.
+/// The payload details of a message. They do not change while the message is in flight.
 #[derive(Clone, Debug, PartialEq)]
 struct Bytes {
     codec: &'static str,
@@ -118,7 +118,8 @@ fn payload(message: &Bytes) -> Vec<El> {
     vec![part]
 }
 
-/// Offsets, bytes and letters, with the flipped bytes marked.
+/// Appends a hex dump of `bytes` to `hex`, with offsets and ASCII, and highlights the bytes at the `flipped`
+/// indices.
 fn lines(mut hex: El, bytes: &[u8], flipped: &[usize]) -> El {
     for (number, line) in bytes.chunks(LINE).enumerate() {
         let start = number * LINE;
@@ -138,7 +139,7 @@ fn lines(mut hex: El, bytes: &[u8], flipped: &[usize]) -> El {
     hex
 }
 
-/// Bytes as the letters that they stand for in ASCII, and a dot for those that stand for none.
+/// Renders `bytes` as ASCII, with a dot for each unprintable byte.
 fn letters(bytes: &[u8]) -> String {
     bytes.iter().map(|byte| if matches!(byte, 0x20..0x7f) { char::from(*byte) } else { '·' }).collect()
 }

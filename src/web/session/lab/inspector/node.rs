@@ -1,6 +1,7 @@
-//! A node in full: its state, memory, disk, timers and log, and what a hand can do to it.
+//! The inspector's view of a node: its status, memory, disk, timers and log, and the actions that the user
+//! can apply to it.
 //!
-//! Must not know what the node's program is.
+//! Must not depend on the node's program.
 
 use lightcone_app::screen::{Belief, Inspector, NodeView};
 use lightcone_app::{Msg, Sight, ViewAs};
@@ -15,7 +16,7 @@ use crate::kit::words::say;
 use crate::session::page::Page;
 use crate::session::pictures::menus::{Ask, Menus};
 
-/// The node that was selected.
+/// Builds the inspector's view of the selected node.
 pub(super) fn of_node(page: Page, menus: Menus, node: NodeId, part: Memo<Inspector>) -> Vec<El> {
     let Some(first) = part.with_untracked(|part| node_of(part).cloned()) else { return Vec::new() };
     let status = Memo::new(move || part.with(|part| node_of(part).map(|node| node.status)));
@@ -73,7 +74,8 @@ where
     section(heading.to_owned(), move || rows.get(), show)
 }
 
-/// What it can believe beside what is so. Whoever looks with its eyes has to ask for what is so.
+/// Builds a table that compares the node's beliefs with the truth. From a node's perspective, the truth is
+/// hidden until the user asks for it.
 fn beliefs(page: Page, part: Memo<Inspector>) -> El {
     let is_asked = RwSignal::new(false);
     let is_outside = page.part(|model| model.view.view_as == ViewAs::Outside);
@@ -113,14 +115,15 @@ fn sentences(lines: &[String]) -> El {
     el("ul").class("learned").children(lines.iter().map(|line| el("li").text(line)))
 }
 
-/// The lines of a log, the newest first.
+/// Builds a list of the node's log lines, newest first.
 fn lines(log: &[(String, String)]) -> El {
     let line =
         |(time, text): &(String, String)| el("li").child(el("time").text(time)).child(el("span").text(text));
     el("ol").class("log").children(log.iter().rev().map(line))
 }
 
-/// What a hand can do to it. Deeds that undo one another share a button, so that the focus stays where it is.
+/// Builds the node's action buttons. Opposite actions, such as crash and restart, share a button so that it
+/// keeps the focus.
 fn deeds(page: Page, menus: Menus, node: NodeId, name: &str, status: Memo<Option<NodeStatus>>) -> El {
     let is = move |wanted: NodeStatus| status.get() == Some(wanted);
     let either = |is_so: bool, yes: &str, no: &str| if is_so { yes } else { no }.to_owned();
