@@ -1,7 +1,9 @@
-//! A run that is played move by move: a column for each move, and what waits in front of its receiver's card.
+//! The diagram of a run that is played move by move, as on the Step screen. Each move gets a column, and
+//! pending messages and timers wait in an inbox in front of their receiver's card.
 //!
-//! It is two drawings. The history may be longer than its room and then scrolls, while the inboxes and cards stay in sight.
-//! Within this module a point's `x` runs along time and its `y` across, until it is turned.
+//! The diagram consists of two drawings, so that a long history can scroll while the inboxes and cards stay
+//! visible. Within this module, a point's `x` runs along the time axis and its `y` across the lanes, until
+//! the point is converted to screen coordinates.
 
 mod bands;
 mod cards;
@@ -23,181 +25,183 @@ use crate::lanes::Lanes;
 use crate::shape::{Drawing, Point, Rect};
 use crate::stage::widgets;
 
-/// Below this width, in pixels, time runs downwards.
+/// Minimum width for the horizontal layout, in pixels. In a narrower picture, time runs downwards.
 const MIN_LYING: f64 = 620.0;
-/// The least room of the history along time.
+/// Minimum length of the move history along the time axis, in pixels.
 const MIN_HISTORY: f64 = 90.0;
-/// The most room that an upright history asks for at its end.
+/// Maximum height, in pixels, that a vertical move history requests once the run has ended.
 const MAX_ENDING: f64 = 1600.0;
 
-/// What the picture shows.
+/// The content of a board diagram: the nodes, the moves played so far and the pending messages.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct BoardView {
-    /// Its accessible name.
+    /// The accessible name of the diagram.
     pub title: String,
-    /// One for each lane.
+    /// The nodes' state cards, one per lane.
     pub cards: Vec<Card>,
-    /// The moves that were made.
+    /// The moves played so far, one column each.
     pub columns: Vec<Column>,
-    /// The messages and timers that wait.
+    /// The pending messages and timers.
     pub waiting: Vec<Waiting>,
-    /// The messages that have caused the harm by not arriving.
+    /// The messages that caused the failure by never arriving.
     pub withheld: Vec<Withheld>,
-    /// Whether the run has ended, so that all of it is to be seen.
+    /// Whether the run has ended, in which case the whole history should be visible.
     pub is_over: bool,
-    /// The words that are drawn large behind the last column.
+    /// The failure headline, drawn in large type after the last column. `None` if nothing has failed.
     pub harm: Option<String>,
-    /// The same of a good outcome. The notes are then green.
+    /// The headline of a good outcome, drawn after the last column. If set, the handlers' notes are green.
     pub good: Option<String>,
-    /// The name of the picture above those words.
+    /// The name of the illustration above the outcome's headline, if any.
     pub picture: Option<&'static str>,
-    /// The states that are drawn along the lanes.
+    /// The node states that are drawn as coloured bands along the lanes.
     pub bands: Vec<Band>,
-    /// The lanes whose cards are framed for the outcome. The words stand on the last of them.
+    /// The lanes whose cards are outlined in the outcome's colour. The headline is drawn on the last of these
+    /// lanes.
     pub harmed: Vec<usize>,
-    /// The stamps of the events.
+    /// The kind of logical timestamp shown at the events.
     pub stamps: Stamps,
-    /// The column whose cones are shown.
+    /// The index of the selected column, whose causal past and future are shaded.
     pub selected: Option<usize>,
-    /// Whether the last move has just been made, so that the page may animate what it added.
+    /// Whether the last move has just been played, so that the page may animate the elements it added.
     pub is_fresh: bool,
 }
 
-/// A node.
+/// The panel that shows a node's name, icon and state.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Card {
-    /// Its name.
+    /// The node's name.
     pub name: String,
-    /// Its icon, unless `emblem` names another.
+    /// The node's icon, used unless `emblem` names another.
     pub icon: Icon,
-    /// An icon as a puzzle names it; may be empty.
+    /// The name of an icon chosen by the puzzle, or an empty string for none.
     pub emblem: &'static str,
-    /// Whether its emblem shows the harm, if it has such a form.
+    /// Whether to draw the failure variant of the node's emblem, if the emblem has one.
     pub shows_harm: bool,
-    /// Whether it takes itself for the leader.
+    /// Whether the node believes that it is the leader.
     pub is_crowned: bool,
-    /// Whether it is down or paused.
+    /// Whether the node is down or paused.
     pub is_out: bool,
-    /// What it holds.
+    /// The node's state, as labelled values.
     pub rows: Vec<Row>,
 }
 
-/// A row of a card.
+/// A labelled value on a node's card.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Row {
-    /// Its label.
+    /// The row's label.
     pub label: String,
-    /// Its value.
+    /// The row's value.
     pub widget: Widget,
-    /// Whether the last move has changed it.
+    /// Whether the row is highlighted because the last move changed it.
     pub is_lit: bool,
 }
 
-/// A state of a node, from one move to another.
+/// A node state that lasts for a range of moves, drawn as a band along the node's lane.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Band {
-    /// The node's lane.
+    /// The index of the node's lane.
     pub lane: usize,
-    /// After how many moves it begins.
+    /// The number of moves played when the state begins.
     pub from: usize,
-    /// After how many it has ended; `None` while it lasts.
+    /// The number of moves played when the state ends, or `None` if it has not ended.
     pub to: Option<usize>,
-    /// Whether another value follows it.
+    /// Whether the state ends because another value replaces it.
     pub is_replaced: bool,
-    /// Whether it says that the node is down.
+    /// Whether the band shows that the node is down.
     pub is_down: bool,
-    /// Its text.
+    /// The band's label.
     pub text: String,
 }
 
-/// Where a message was sent.
+/// The lane and move at which a message was sent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Origin {
-    /// The sender's lane.
+    /// The index of the sender's lane.
     pub lane: usize,
-    /// How many moves had been made; 0 for the start.
+    /// The number of moves played when the message was sent; 0 if it was sent at start-up.
     pub moves: usize,
 }
 
-/// The sending of a message.
+/// Identifies a sent message and the event that sent it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Sent {
-    /// Its event.
+    /// The event that sent the message.
     pub origin: Origin,
-    /// Its place among all sendings of the run. Copies share it.
+    /// The index of the message among all sends of the run. A duplicate has the index of its original.
     pub number: usize,
-    /// For a copy, the index of the column that has made it.
+    /// For a duplicated message, the index of the column that created it. `None` for an original.
     pub copied_in: Option<usize>,
 }
 
-/// A message that has caused the harm by not arriving.
+/// A message that caused the failure by never arriving.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Withheld {
-    /// Its sending.
+    /// Where and when the message was sent.
     pub sent: Sent,
-    /// The receiver's lane.
+    /// The index of the receiver's lane.
     pub lane: usize,
-    /// Its label.
+    /// The message's label.
     pub label: String,
 }
 
-/// What a move did.
+/// The effect of a move, such as delivering a message or firing a timer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Deed {
     /// A message arrived.
     Delivery(Sent),
     /// A message was lost.
     Loss(Sent),
-    /// A message got a copy.
+    /// A message was duplicated.
     Copy(Sent),
-    /// A timer ran out.
+    /// A timer fired.
     Timer,
     /// The node restarted.
     Restart,
-    /// Something happened from outside.
+    /// The scene's script caused an external event.
     Script,
 }
 
-/// A move.
+/// A played move, drawn as one column of the diagram.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Column {
-    /// The lane of its node, or of its message's receiver.
+    /// The lane of the node that the move affects. For a message, this is the receiver's lane.
     pub lane: usize,
-    /// What it did.
+    /// The effect of the move.
     pub deed: Deed,
-    /// Its label.
+    /// The move's label.
     pub label: String,
-    /// What the handler noted; may be empty.
+    /// The note that the node's handler recorded during the move; may be empty.
     pub note: String,
-    /// Its part in the harm; may be empty.
+    /// An explanation of how the move contributed to the failure; may be empty.
     pub cause: String,
 }
 
-/// A message or timer that waits.
+/// A pending message or timer in a node's inbox.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Waiting {
-    /// The receiver's lane.
+    /// The index of the receiver's lane.
     pub lane: usize,
-    /// Its place in that inbox, from 0. Its rectangle depends on no other.
+    /// The item's zero-based slot in the inbox. Its position does not depend on the other pending items.
     pub seat: usize,
-    /// `None` unless it is a message.
+    /// Where and when the message was sent, or `None` if the item is not a message.
     pub sent: Option<Sent>,
-    /// Whether it is a timer.
+    /// Whether the pending item is a timer.
     pub is_timer: bool,
-    /// What it carries, or the timer's name.
+    /// The message's content or the timer's name.
     pub text: String,
-    /// Who sent it, or what it is.
+    /// A second line of text that names the sender or the kind of item.
     pub remark: String,
-    /// Whether the last move has added it.
+    /// Whether the last move added the item.
     pub is_new: bool,
-    /// Whether it is drawn at full strength.
+    /// Whether the item is drawn in full colour rather than dimmed.
     pub is_ready: bool,
 }
 
-/// The clocks whose stamps can be shown. They count one event for each move of a node, and one for a start that sends.
+/// The kind of logical timestamp to show. The clocks count one event for each move of a node, and one for its
+/// start-up if it sends a message then.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Stamps {
-    /// None.
+    /// No timestamps.
     #[default]
     Hidden,
     /// Lamport clocks.
@@ -206,34 +210,35 @@ pub enum Stamps {
     Vector,
 }
 
-/// A board that is laid out.
+/// A laid-out board: its two drawings and the positions of their elements.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct BoardPicture {
     /// Whether time runs downwards.
     pub is_upright: bool,
-    /// The lanes with the moves.
+    /// The drawing of the lanes and the moves played.
     pub history: Drawing,
-    /// The inboxes and cards, which follow the history along time.
+    /// The drawing of the inboxes and cards, which comes after `history` on the time axis.
     pub front: Drawing,
-    /// In the history, each column's mark.
+    /// The position of each column's marker in the `history` drawing.
     pub events: Vec<Point>,
-    /// In the history, the way of the message that has just arrived.
+    /// The start and end points, in the `history` drawing, of the message that has just been delivered, if
+    /// any.
     pub flight: Option<[Point; 2]>,
-    /// In the front, each of the waiting.
+    /// The rectangle of each pending message or timer in the `front` drawing.
     pub waiting: Vec<Rect>,
-    /// In the front, each card.
+    /// The rectangle of each node's card in the `front` drawing.
     pub cards: Vec<Rect>,
 }
 
 impl Row {
-    /// Its value in words.
+    /// Returns the row's value as text.
     pub fn says(&self) -> String {
         widgets::says(&self.widget)
     }
 }
 
 impl Deed {
-    /// Where its message was sent.
+    /// Returns where the move's message was sent, or `None` if the move involves no message.
     pub fn origin(self) -> Option<Origin> {
         self.sent().map(|sent| sent.origin)
     }
@@ -245,14 +250,15 @@ impl Deed {
         }
     }
 
-    /// Whether the node takes part.
+    /// Returns whether the move is an event on a node. Losing or duplicating a message is not.
     pub const fn is_event(self) -> bool {
         !matches!(self, Self::Loss(_) | Self::Copy(_))
     }
 }
 
 impl BoardView {
-    /// The height that the picture needs at a width, in pixels. At the run's end that includes an upright history.
+    /// Returns the minimum height of the picture at the given width, in pixels. In the vertical layout, this
+    /// includes the move history once the run has ended.
     pub fn least_height(&self, width: f64) -> f64 {
         if width >= MIN_LYING {
             return self.cards.len() as f64 * cards::least_gap(self);
@@ -267,7 +273,7 @@ impl BoardView {
         cards::length(self, lanes) + ending.max(2.0 * MIN_HISTORY)
     }
 
-    /// Lays it out for a room in pixels.
+    /// Lays out the board for an area of `width` by `height` pixels.
     pub fn picture(&self, width: f64, height: f64) -> BoardPicture {
         let lanes = self.lanes(width, height.max(self.cards.len() as f64 * cards::least_gap(self)));
         let inboxes = inboxes::Inboxes::new(self, lanes);
@@ -289,13 +295,14 @@ impl BoardView {
         }
     }
 
-    /// The lane and the message of each stop along time: the columns, and then the ends of the withheld messages.
+    /// Returns the lane and message of each stop on the time axis. The stops are the played moves, followed
+    /// by the endpoints of the withheld messages.
     fn stops(&self) -> impl Iterator<Item = (usize, Option<Sent>)> {
         let withheld = self.withheld.iter().map(|it| (it.lane, Some(it.sent)));
         self.columns.iter().map(|it| (it.lane, it.deed.sent())).chain(withheld)
     }
 
-    /// The messages in the picture, each with its receiver's lane.
+    /// Returns all messages in the picture, each with its receiver's lane.
     fn messages(&self) -> impl Iterator<Item = (Sent, usize)> {
         let waiting = self.waiting.iter().map(|it| (it.lane, it.sent));
         self.stops().chain(waiting).filter_map(|(lane, sent)| Some((sent?, lane)))

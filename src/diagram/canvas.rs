@@ -1,61 +1,67 @@
-//! A drawing as calls of a canvas, batched: within a layer, all shapes of one style go into one path, which is
-//! filled and stroked once. Stroking 2,000 lines one by one costs three times as much.
+//! Paints a drawing with batched canvas calls. Within a layer, all shapes of one style go into one path,
+//! which is filled and stroked once. Stroking 2,000 lines individually costs three times as much.
 //!
-//! The canvas itself is a trait, so that the batching is tested without a browser. Must not know what is drawn.
+//! The canvas is a trait, so that batching can be tested without a browser. This module must not depend on
+//! what a drawing represents.
 
 use crate::shape::{Anchor, Drawing, Font, Point, Shape, Style};
 use crate::theme::Tone;
 
-/// Texts that look the same.
+/// A batch of texts with the same colour, font and alignment.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Texts<'a> {
-    /// What they are filled with.
+    /// The text colour.
     pub tone: Tone,
-    /// Their font.
+    /// The font of all texts in the batch.
     pub font: Font,
-    /// Which end of each stands at its place.
+    /// The horizontal alignment of each text relative to its position.
     pub anchor: Anchor,
-    /// Each with its place.
+    /// The position and content of each text.
     pub all: Vec<(Point, &'a str)>,
 }
 
-/// What a canvas can do; the names are those of the browser's 2D context, which implements it in a line each.
+/// A 2D drawing surface. The methods correspond closely to those of the browser's 2D canvas context.
 pub trait Canvas {
-    /// `fillStyle`: what [`Canvas::fill`] fills with.
+    /// Sets the colour used by [`Canvas::fill`] (`fillStyle`).
     fn set_fill(&mut self, tone: Tone);
-    /// `strokeStyle`, `lineWidth`, `setLineDash` and `lineCap`.
+    /// Sets the line style (`strokeStyle`, `lineWidth`, `setLineDash` and `lineCap`).
     fn set_stroke(&mut self, tone: Tone, width: f64, dash: &'static [f64], is_round: bool);
-    /// `globalAlpha`.
+    /// Sets the opacity of subsequent drawing (`globalAlpha`).
     fn set_opacity(&mut self, opacity: f64);
-    /// `font` and `textAlign`.
+    /// Sets the font and text alignment (`font` and `textAlign`).
     fn set_font(&mut self, font: Font, anchor: Anchor);
-    /// `beginPath`.
+    /// Starts a new path (`beginPath`).
     fn begin_path(&mut self);
-    /// `moveTo`.
+    /// Starts a new subpath at `at` (`moveTo`).
     fn move_to(&mut self, at: Point);
-    /// `lineTo`.
+    /// Adds a straight line to `at` (`lineTo`).
     fn line_to(&mut self, at: Point);
-    /// `closePath`.
+    /// Closes the current subpath (`closePath`).
     fn close_path(&mut self);
-    /// `moveTo` the circle's start, then `arc` all the way round.
+    /// Adds a circle to the path (`moveTo` its start, then a full `arc`).
     fn circle(&mut self, at: Point, radius: f64);
-    /// `roundRect`, or `rect` where `round` is 0.
+    /// Adds a rectangle with corner radius `round` to the path (`roundRect`, or `rect` if the radius is 0).
     fn rect(&mut self, at: Point, width: f64, height: f64, round: f64);
-    /// `fill`.
+    /// Fills the current path (`fill`).
     fn fill(&mut self);
-    /// `stroke`.
+    /// Strokes the current path (`stroke`).
     fn stroke(&mut self);
-    /// Fills the path with a `createRadialGradient` of a tone: see [`Shape::Glow`]. By default the fill is even.
+    /// Fills the current path with a radial gradient (`createRadialGradient`); see [`Shape::Glow`]. The
+    /// default implementation uses a uniform fill.
     fn glow(&mut self, tone: Tone, opacity: f64, _at: Point, _radius: f64) {
         self.set_opacity(opacity / 3.0);
         self.set_fill(tone);
         self.fill();
     }
-    /// `strokeText` for all that [have one](Font::has_halo) as halos 6 px wide in the tone of the panel, then `fillText` for all: so no halo lies on a text.
+    /// Draws batches of text.
+    ///
+    /// First strokes a 6 px halo in the panel colour around each text whose [font has one](Font::has_halo)
+    /// (`strokeText`), then fills all texts (`fillText`). This order keeps halos from covering text.
     fn texts(&mut self, texts: &[Texts<'_>]);
 }
 
-/// Paints a drawing. The canvas must have been cleared, and measure in the drawing's pixels.
+/// Paints a drawing. The canvas must already be cleared, and scaled so that one unit is one pixel of the
+/// drawing.
 pub fn paint(drawing: &Drawing, canvas: &mut impl Canvas) {
     for layer in &drawing.layers {
         let shapes = || layer.iter().flat_map(|figure| &figure.shapes);
@@ -78,12 +84,13 @@ pub fn paint(drawing: &Drawing, canvas: &mut impl Canvas) {
     }
 }
 
-/// Things by their keys, in the order in which the keys came first. There are few keys.
+/// Groups values by key, in order of each key's first appearance. Uses a linear search, as there are few
+/// keys.
 fn batches<K: PartialEq, V>(all: impl Iterator<Item = (K, V)>) -> Vec<(K, Vec<V>)> {
     let mut batches: Vec<(K, Vec<V>)> = Vec::new();
     let mut last = 0;
     for (key, value) in all {
-        // Neighbours mostly have the same key.
+        // Consecutive items usually have the same key.
         if batches.get(last).is_none_or(|(other, _)| *other != key) {
             last = batches.iter().position(|(other, _)| *other == key).unwrap_or(batches.len());
         }
@@ -108,13 +115,13 @@ fn paint_paths(canvas: &mut impl Canvas, style: Style, shapes: &[&Shape]) {
                 for (place, &point) in points.iter().enumerate() {
                     if place == 0 { canvas.move_to(point) } else { canvas.line_to(point) }
                 }
-                // What is only filled ends where it began.
+                // Filling closes a path implicitly, so only a stroked path needs this.
                 if *closed && style.stroke.is_some() {
                     canvas.close_path();
                 }
             }
             Shape::Glow { points, at, radius } => {
-                // It is a batch of its own, since no other shape has a cone's style.
+                // A glow is always alone in its batch, because no other shape has a cone's style.
                 points.first().into_iter().for_each(|&first| canvas.move_to(first));
                 points.iter().skip(1).for_each(|&point| canvas.line_to(point));
                 return canvas.glow(style.fill.unwrap_or(Tone::Ink), style.opacity, *at, *radius);
@@ -139,7 +146,7 @@ mod tests {
     use super::*;
     use crate::shape::Figure;
 
-    /// Counts what it is told.
+    /// A mock canvas that counts the calls it receives.
     #[derive(Debug, Default, PartialEq)]
     struct Count {
         lines: usize,

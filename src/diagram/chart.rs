@@ -1,7 +1,7 @@
-//! A plot as a picture of plain data: axes with round marks, lines that differ in dashes and points, bars, and a line
-//! that can be dragged.
+//! Lays out a plot as plain data: axes with ticks at round values, lines distinguished by dash pattern and
+//! point markers, bars, and a draggable marker line.
 //!
-//! Must not know what was measured, nor how a picture is painted.
+//! Must not depend on what was measured or on how pictures are painted.
 
 mod draw;
 mod scale;
@@ -14,111 +14,111 @@ use crate::shape::Point;
 use scale::Scale;
 pub use stretch::{Placed, Stretch, stretches};
 
-/// Room for the numbers on the left, in pixels.
+/// Left margin for the y-axis labels, in pixels.
 const LEFT: f64 = 54.0;
-/// Room on the right.
+/// Right margin, in pixels.
 const RIGHT: f64 = 14.0;
-/// Room above, for the names of the lines.
+/// Top margin for the legend, in pixels.
 const TOP: f64 = 22.0;
-/// Room for the numbers below.
+/// Bottom margin for the x-axis labels, in pixels.
 const BOTTOM: f64 = 22.0;
-/// How far apart marks stand at least, along and up.
+/// Minimum distance between ticks on the x-axis and on the y-axis, in pixels.
 const APART: (f64, f64) = (74.0, 26.0);
 
-/// How a plot is looked at.
+/// The size and display options of a chart.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct ChartView<'a> {
     /// The width in pixels.
     pub width: f64,
     /// The height in pixels.
     pub height: f64,
-    /// Where along the first axis a line stands that can be dragged, if there is one.
+    /// The x value of the draggable marker line, if there is one.
     pub marker: Option<u64>,
-    /// The present, where the first axis is time: nothing is drawn behind it.
+    /// The current time, if the x-axis is time. Step lines and shaded intervals end there.
     pub now: Option<u64>,
-    /// How far the second axis goes at least, so that it stays the same while a run plays.
+    /// A value that the y-axis must reach, so that its scale stays constant while a run plays.
     pub most: u64,
-    /// What was the case for a while, drawn behind the lines.
+    /// Labelled intervals to shade behind the lines.
     pub stretches: &'a [Stretch],
-    /// The lines as they were before a change.
+    /// The plot's lines from before a change, drawn faintly for comparison.
     pub before: &'a [Line],
 }
 
 impl ChartView<'_> {
-    /// A chart of this size and nothing beside its lines.
+    /// Creates the options for a chart of the given size, without markers or overlays.
     pub fn new(width: f64, height: f64) -> Self {
         Self { width, height, ..Self::default() }
     }
 }
 
-/// A mark along an axis.
+/// A labelled tick on an axis.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Mark {
-    /// How far along it, in pixels from the left or the top.
+    /// The tick's position, in pixels from the left or top edge.
     pub at: f64,
-    /// What stands there.
+    /// The tick's label.
     pub text: String,
 }
 
-/// A line of the picture.
+/// A data series of a chart, laid out as a polyline.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ChartLine {
-    /// Where it goes.
+    /// The vertices of the polyline, in pixels.
     pub points: Vec<Point>,
-    /// Whether each of its points is a measurement that is marked.
+    /// Whether each point is a measurement and gets a marker.
     pub has_marks: bool,
-    /// What it is called.
+    /// The name of the series in the legend.
     pub name: String,
 }
 
-/// A bar.
+/// One bar of a bar chart.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Bar {
-    /// Its upper left corner.
+    /// The bar's top-left corner.
     pub at: Point,
-    /// Its width.
+    /// The bar's width in pixels.
     pub width: f64,
-    /// Its height.
+    /// The bar's height in pixels.
     pub height: f64,
-    /// Whether it lies behind the line that can be dragged.
+    /// Whether the bar is to the right of the draggable marker line.
     pub is_behind: bool,
 }
 
-/// A plot, for one view.
+/// A plot laid out for a particular size and set of display options.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Chart {
     /// The width in pixels.
     pub width: f64,
     /// The height in pixels.
     pub height: f64,
-    /// What it is called.
+    /// The chart's title.
     pub title: String,
-    /// What it shows, in a sentence or two.
+    /// A summary of the chart in one or two sentences.
     pub description: String,
-    /// What is counted upwards.
+    /// The title of the y-axis.
     pub counts: String,
-    /// The corners of the field: upper left and lower right.
+    /// The top-left and bottom-right corners of the plot area.
     pub field: (Point, Point),
-    /// Marks along the first axis.
+    /// The ticks on the x-axis.
     pub across: Vec<Mark>,
-    /// Marks along the second.
+    /// The ticks on the y-axis.
     pub up: Vec<Mark>,
-    /// Bars.
+    /// The bars; empty unless this is a bar chart.
     pub bars: Vec<Bar>,
-    /// Lines, each with dashes and points of its own by its place.
+    /// The data series. The index of a series determines its dash pattern and point markers.
     pub lines: Vec<ChartLine>,
-    /// The line that can be dragged, and what stands beside it.
+    /// The position and label of the draggable marker line, if there is one.
     pub marker: Option<Mark>,
-    /// Where the present is, in pixels from the left.
+    /// The position of the current time, in pixels from the left edge, if it is shown.
     pub now: Option<f64>,
-    /// What was the case for a while.
+    /// The labelled intervals that are shaded behind the lines.
     pub stretches: Vec<Placed>,
-    /// Where the lines went before a change.
+    /// The polylines of the series from before a change, shown for comparison.
     pub before: Vec<Vec<Point>>,
     scale: Scale,
 }
 
-/// The picture of a plot.
+/// Lays out a plot as a chart.
 ///
 /// # Example
 /// ```
@@ -151,7 +151,7 @@ pub fn chart(plot: &Plot, view: ChartView<'_>) -> Chart {
     let rows = stretches.iter().map(|stretch| stretch.row + 1).max().unwrap_or(0);
     let upper = Point::new(LEFT, (names + draw::ROW * rows as f64).min(lower.y - 10.0));
     let most = points().map(|point| point.1).max().unwrap_or(0).max(view.most);
-    // A line as high as the field would be taken for its edge.
+    // Leave headroom: a line at the very top would be mistaken for the border of the plot area.
     let up = Scale::new((0, most + (most / 12).max(1)), (lower.y, upper.y), false);
     let marks = |scale: &Scale, apart: f64, counts: lightcone_analysis::plots::Quantity| {
         let mark = |value: u64| Mark { at: scale.place(value), text: counts.show(value) };
@@ -186,13 +186,13 @@ pub fn chart(plot: &Plot, view: ChartView<'_>) -> Chart {
 }
 
 impl Chart {
-    /// The value of the first axis at a place, in pixels from the left.
+    /// Returns the x-axis value at `x` pixels from the left edge.
     pub fn value_at(&self, x: f64) -> u64 {
         self.scale.value(x)
     }
 }
 
-/// The way of a line through the field. The last value of steps holds up to `end`.
+/// Converts data points to a polyline in pixels. In a step plot, the last value extends to `end`.
 fn path(points: &[(u64, u64)], form: Form, (across, up): (&Scale, &Scale), end: f64) -> Vec<Point> {
     let at = |x: u64, y: u64| Point::new(across.place(x), up.place(y));
     let mut way = Vec::with_capacity(points.len() * 2 + 1);
@@ -234,7 +234,7 @@ fn bars(plot: &Plot, across: &Scale, up: &Scale, marker: Option<u64>) -> Vec<Bar
     bars
 }
 
-/// What a plot shows, for speech: how far each line rises.
+/// Returns a summary of the plot for screen readers, with the maximum of each line.
 fn describe(plot: &Plot) -> String {
     let line = |line: &Line| {
         let most = line.points.iter().map(|point| point.1).max().unwrap_or(0);

@@ -1,4 +1,4 @@
-//! The bands: a node's state along its lane, from the move that sets it to the move that ends it.
+//! Draws a node's state as a band along its lane, from the move that sets the state to the move that ends it.
 
 use super::text::{Lines, boxed};
 use super::{Band, Lanes};
@@ -6,32 +6,34 @@ use crate::lettered::lane_tone;
 use crate::shape::{Figure, Font, Rect, Shape, Style};
 use crate::theme::Tone;
 
-/// Across the lane, in pixels.
+/// Thickness of a state band, in pixels.
 const BREADTH: f64 = 22.0;
-/// How far a band that ends reaches beyond its last mark, so that its end is seen beside that.
+/// Distance in pixels by which a finished band extends past its last marker, so that the marker does not hide
+/// the band's end.
 const OVERHANG: f64 = 16.0;
 
-/// The gap before the mark at which another value begins.
+/// Gap in pixels between the end of a band and the marker at which the next value begins.
 const GAP: f64 = 13.0;
 
-/// A band that is laid out.
+/// A state band with its position on the time axis.
 pub(super) struct Strip<'v> {
     pub(super) band: &'v Band,
     lanes: Lanes,
-    /// Along time.
+    /// The start of the band on the time axis, in pixels.
     from: f64,
     to: f64,
 }
 
 impl<'v> Strip<'v> {
-    /// `times` are those of the start and the columns. A band that lasts reaches `end`.
+    /// Lays out a band. `times` holds the time-axis positions of the start and of each column. A band that
+    /// has not ended extends to `end`.
     pub(super) fn new(band: &'v Band, lanes: Lanes, times: &[f64], end: f64) -> Self {
         let overhang = if band.is_replaced { -GAP } else { OVERHANG };
         let (from, to) = (times[band.from], band.to.map_or(end, |to| times[to] + overhang));
         Self { band, lanes, from, to: to.max(from + 2.0) }
     }
 
-    /// A band that lasts, where it goes on behind the history.
+    /// Lays out the part of an unfinished band that continues past the move history.
     pub(super) fn continued(band: &'v Band, lanes: Lanes, to: f64) -> Self {
         Self { band, lanes, from: 0.0, to }
     }
@@ -41,7 +43,8 @@ impl<'v> Strip<'v> {
         Rect::around(self.lanes.on(self.band.lane, f64::midpoint(from, to)), (size.x, size.y))
     }
 
-    /// The bar that ends it, unless it lasts or another value follows.
+    /// Returns the bar that marks the band's end, or `None` if the band has not ended or another value
+    /// replaces it.
     pub(super) fn bar(&self) -> Option<Rect> {
         let has_bar = self.band.to.is_some() && !self.band.is_replaced;
         has_bar.then(|| self.area(self.to - 1.0, self.to + 4.0, BREADTH + 12.0))
@@ -53,7 +56,7 @@ impl<'v> Strip<'v> {
         let mut figure = Figure::new("band", "", Tone::Ink)
             .with(shape.clone(), Style::fill(Tone::Panel))
             .with(shape, Style::fill(tone.filling()).faint(0.4));
-        // No line across it, which would look like an end.
+        // Outline only the long sides: a line across the band would look like its end.
         for across in [-0.5, 0.5].map(|side| lanes.across(self.band.lane) + side * BREADTH) {
             let style = Style::line(tone, 1.0).dashed(if self.band.is_down { &[4.0, 4.0] } else { &[] });
             figure.shapes.push((Shape::Line(lanes.at(self.from, across), lanes.at(self.to, across)), style));
@@ -62,7 +65,8 @@ impl<'v> Strip<'v> {
         figure
     }
 
-    /// The earliest place on the band for a text of this size that covers nothing.
+    /// Returns the earliest position on the band at which a label of the given size overlaps nothing in
+    /// `taken`.
     pub(super) fn inner_place(&self, (width, height): (f64, f64), taken: &[Rect]) -> Option<Rect> {
         let half = if self.lanes.is_upright { height } else { width } / 2.0;
         let size = self.lanes.at(self.to, self.lanes.breadth);
@@ -75,7 +79,7 @@ impl<'v> Strip<'v> {
     }
 }
 
-/// A band's text.
+/// Wraps a band's label into at most two lines.
 pub(super) fn lines(band: &Band) -> Lines {
     Lines::new(&band.text, Font::Small, 170.0, 2)
 }

@@ -1,4 +1,5 @@
-//! The cards at the end of the lanes. Their size does not depend on their values, so that the inboxes stay still.
+//! Draws the nodes' cards at the end of the lanes. A card's size does not depend on its values, so that the
+//! inboxes do not move.
 
 use lightcone_engine::sim::Widget;
 
@@ -12,11 +13,12 @@ use crate::stage::icons::crown;
 use crate::stage::widgets;
 use crate::theme::{Colour, Tone};
 
-/// Of a card beside a lying lane, in pixels.
+/// Width of a card in the horizontal layout, in pixels.
 const WIDTH: f64 = 196.0;
 const HEAD: f64 = 40.0;
 const ROW: f64 = 23.0;
-/// An upright card narrower than this has its icon above its name, and its labels above its values.
+/// Minimum card width for the side-by-side layout. A narrower card has its icon above its name and its labels
+/// above their values.
 const MIN_WIDE: f64 = 112.0;
 const NARROW_ROW: f64 = 27.0;
 const MARGIN: f64 = 4.0;
@@ -33,12 +35,12 @@ fn height(rows: usize, width: f64) -> f64 {
     HEAD + rows as f64 * if width < MIN_WIDE { NARROW_ROW } else { ROW } + MARGIN
 }
 
-/// The least distance of lying lanes.
+/// Returns the minimum distance between horizontal lanes, in pixels.
 pub(super) fn least_gap(view: &BoardView) -> f64 {
     (height(rows(view), WIDTH) + MARGIN).max(96.0)
 }
 
-/// How much room the cards take along time.
+/// Returns the space that the cards take along the time axis, in pixels.
 pub(super) fn length(view: &BoardView, lanes: Lanes) -> f64 {
     if lanes.is_upright { height(rows(view), width(lanes)) + 2.0 * MARGIN } else { WIDTH + 4.0 * MARGIN }
 }
@@ -88,7 +90,7 @@ pub(super) fn layers(view: &BoardView, lanes: Lanes, places: &[Rect]) -> Vec<Vec
         contents.push(emblems::figure(emblem, card.icon, icon, size));
         contents.push(Figure { shapes: vec![name], ..Figure::new("name", "", Tone::Ink) });
         if card.is_crowned {
-            // Upright, an inbox begins right above the card.
+            // In the vertical layout, the inbox begins directly above the card and leaves no space there.
             let at = if is_narrow { icon.moved(-size, 0.0) } else { icon.moved(-0.2 * size, -0.4 * size) };
             let (shape, style) = crown(at, size / 24.0);
             crowns.push(Figure::new("crown", "", Tone::Ink).with(shape, style));
@@ -118,7 +120,7 @@ fn row(row: &Row, place: Rect, is_narrow: bool) -> Figure {
     }
     let room = place.width - 10.0;
     let beside = room - 4.0 - Font::Small.width(&row.label).min(0.5 * room);
-    // A list that has no room beside its label would be cut to a count, so it stands below it.
+    // A list that does not fit beside its label would be reduced to a count, so draw it below the label.
     if matches!(row.widget, Widget::Keys(_) | Widget::Queue(_))
         && widgets::draw(&row.widget, 4.0 * WIDTH).width > beside
         && let Some(font) =

@@ -1,15 +1,15 @@
-//! Happens-before among the columns, as Lamport and vector stamps.
+//! Computes Lamport and vector timestamps, and thus the happens-before relation, for a board's moves.
 
 use super::{BoardView, Deed, Origin, Sent, Stamps};
 
-/// A node's two clocks.
+/// The values of a node's Lamport clock and vector clock.
 #[derive(Clone)]
 struct Reading {
     lamport: usize,
     vector: Vec<usize>,
 }
 
-/// For each number of moves made, the clocks of all nodes.
+/// The logical clocks of all nodes, indexed by the number of moves played and then by lane.
 pub(super) struct Clocks(Vec<Vec<Reading>>);
 
 impl Clocks {
@@ -42,12 +42,12 @@ impl Clocks {
         &self.0[at.moves][at.lane]
     }
 
-    /// Whether a node's start is an event.
+    /// Returns whether a node's start-up counts as an event, which it does if the node sends a message then.
     pub(super) fn has_start(&self, lane: usize) -> bool {
         self.0[0][lane].lamport > 0
     }
 
-    /// Whether an event is the other or happens before it.
+    /// Returns whether event `from` equals or happens before event `to`.
     pub(super) fn leads(&self, from: Origin, to: Origin) -> bool {
         self.reading(from).vector[from.lane] <= self.reading(to).vector[from.lane]
     }

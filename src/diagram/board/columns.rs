@@ -1,49 +1,52 @@
-//! Places the moves along time, and behind them the ends of the withheld messages.
+//! Positions the stops on the time axis: first the played moves, then the endpoints of the withheld messages.
 
 use super::labels::Label;
 use super::{BoardView, Deed, Lanes, Origin, Sent, Stamps};
 use crate::shape::Point;
 
-/// The least distance of two marks on one lane, so that each can be tapped, in pixels.
+/// Minimum distance in pixels between two markers on one lane, so that each can be tapped.
 const MIN_APART: f64 = 26.0;
-/// How far short of its receiver's lane a message is lost or withheld, and how far from its sender's it is copied.
+/// Distance in pixels from the receiver's lane at which a lost or withheld message ends. Duplication is drawn
+/// at the same distance from the sender's lane.
 const SHORT: f64 = 24.0;
-/// The distance of two departures of one event, where their order cannot be overtaken.
+/// Distance in pixels between the arrow tails of two messages sent by one event, if neither can overtake the
+/// other.
 const FAN: f64 = 9.0;
 
-/// Distances of two columns, in pixels.
+/// Limits on the distance between adjacent columns, in pixels.
 struct Pitches {
     most: u32,
-    /// The least at which all labels have their own room.
+    /// The minimum column distance at which every label has its own space.
     easy: u32,
-    /// The least while the game goes on.
+    /// The minimum column distance while the game is in progress.
     tight: u32,
-    /// The least at its end.
+    /// The minimum column distance once the game is over.
     least: u32,
 }
 
 const LYING: Pitches = Pitches { most: 110, easy: 44, tight: 24, least: 8 };
 const UPRIGHT: Pitches = Pitches { most: 50, easy: 26, tight: 26, least: 20 };
 
-/// The start and the columns along time.
+/// The positions of the run's start and of its moves on the time axis.
 pub(super) struct Columns<'v> {
     view: &'v BoardView,
     lanes: Lanes,
-    /// Each message in the picture once, with its receiver's lane.
+    /// The distinct messages in the picture, each with its receiver's lane.
     messages: Vec<(Sent, usize)>,
-    /// For the start and each stop, the room that its labels need along time.
+    /// The space that labels need along the time axis, for the start and for each move or withheld message.
     needs: Vec<f64>,
-    /// The same for the further departures of an event that sends twice on one link.
+    /// For the start and each later position, the number of messages sent there beyond the first on each
+    /// link. Such messages can overtake each other.
     races: Vec<f64>,
     pitch: f64,
-    /// Of the start and each stop.
+    /// The time-axis positions of the start and of each move or withheld message, in pixels.
     pub(super) times: Vec<f64>,
-    /// Where the last label may end.
+    /// The time-axis position up to which the last label may extend.
     pub(super) end: f64,
 }
 
 impl<'v> Columns<'v> {
-    /// As near together as leaves every label its own room.
+    /// Lays out the columns as close together as possible while every label has its own space.
     pub(super) fn new(view: &'v BoardView, lanes: Lanes, labels: &[Label]) -> Self {
         let mut needs = vec![0.0_f64; view.stops().count() + 1];
         let (mut races, mut messages) = (needs.clone(), Vec::<(Sent, usize)>::new());
@@ -72,7 +75,7 @@ impl<'v> Columns<'v> {
         if self.lanes.is_upright { UPRIGHT } else { LYING }
     }
 
-    /// Spreads or squeezes them to fill a room. Where that is too small, they exceed it.
+    /// Adjusts the column spacing to fill `room` pixels. The columns overflow if they cannot fit.
     pub(super) fn fit(&mut self, room: f64) {
         let Pitches { most, easy, tight, least } = self.pitches();
         let least = match self.view.stamps {
@@ -88,7 +91,7 @@ impl<'v> Columns<'v> {
         }
     }
 
-    /// Whether some labels may find no place.
+    /// Returns whether the columns are so close together that some labels may not fit.
     pub(super) fn is_crowded(&self) -> bool {
         self.pitch < f64::from(self.pitches().tight)
     }
@@ -100,14 +103,14 @@ impl<'v> Columns<'v> {
             true => self.needs[0] + if self.view.is_over { 42.0 } else { 20.0 },
             false => self.needs[0] / 2.0 + 22.0,
         };
-        // On each lane, where the last mark and its labels end.
+        // For each lane, the position of its last marker and the end of that marker's labels.
         let mut ends = vec![(time, time + self.needs[0] / 2.0); self.lanes.count];
         (self.pitch, self.times, self.end) = (pitch, vec![time], time + pitch / 2.0);
         for (before, (lane, _)) in self.view.stops().enumerate() {
             let lane = self.copied_from(before).unwrap_or(lane);
             let (need, (mark, label)) = (share * self.needs[before + 1], ends[lane]);
             let step = if before > self.view.columns.len() { pitch.min(16.0) } else { pitch };
-            // An outer lane has no room beside it, so its label stands between its marks.
+            // An outer lane has no space beside it, so its labels go between its markers.
             let is_outer = is_upright && self.lanes.count > 3 && (lane == 0 || lane + 1 == self.lanes.count);
             let apart = MIN_APART * (1.0 + share * f64::from(is_outer));
             let soonest = (time + step + self.race(before)).max(mark + apart);
@@ -120,7 +123,7 @@ impl<'v> Columns<'v> {
         self.end = self.end.max(widest + 4.0).max(time + 18.0 + self.race(self.times.len() - 1));
     }
 
-    /// The room that is added behind a column, so that overtaking crosses visibly.
+    /// Returns the extra space after a column that lets the arrows of overtaking messages cross visibly.
     fn race(&self, moves: usize) -> f64 {
         self.races[moves].min(2.0) * self.pitch
     }
@@ -129,7 +132,7 @@ impl<'v> Columns<'v> {
         self.lanes.on(at.lane, self.times[at.moves])
     }
 
-    /// The sender's lane, if a column is a copy.
+    /// Returns the sender's lane if column `nth` duplicates a message.
     fn copied_from(&self, nth: usize) -> Option<usize> {
         let Deed::Copy(sent) = self.view.columns.get(nth)?.deed else { return None };
         Some(sent.origin.lane)
@@ -146,18 +149,18 @@ impl<'v> Columns<'v> {
         self.lanes.at(self.times[nth + 1], across)
     }
 
-    /// The mark of each stop.
+    /// Returns the marker position of each move and each withheld message.
     pub(super) fn marks(&self) -> Vec<Point> {
         self.view.stops().enumerate().map(|(nth, stop)| self.mark(nth, stop)).collect()
     }
 
-    /// Where a message leaves its lane: those of one event in their order, and all before the next column. A copy leaves
-    /// from the mark of its copying.
+    /// Returns the point at which a message's arrow starts. The messages of one event leave in send order,
+    /// all before the next column. A duplicate starts at the marker of the move that created it.
     pub(super) fn departure(&self, sent: Sent) -> Point {
         if let Some((nth, column)) = sent.copied_in.and_then(|nth| Some((nth, self.view.columns.get(nth)?))) {
             return self.mark(nth, (column.lane, column.deed.sent()));
         }
-        // Threads that left in their order would cross on their way to the seats.
+        // If pending messages left at separate points, their lines would cross on the way to the inbox slots.
         if self.view.stops().all(|(_, other)| other.is_none_or(|it| it.origin != sent.origin)) {
             return self.point(sent.origin);
         }
@@ -170,7 +173,7 @@ impl<'v> Columns<'v> {
         self.lanes.on(lane, self.times[moves] + spread * earlier as f64 / further)
     }
 
-    /// The departures that lie behind their event's mark.
+    /// Returns the arrow start points that are drawn after their send event's marker, each with that event.
     pub(super) fn later_departures(&self) -> impl Iterator<Item = (Origin, Point)> {
         let all = self.messages.iter().map(|(sent, _)| (sent.origin, self.departure(*sent)));
         all.filter(|(origin, at)| *at != self.point(*origin))

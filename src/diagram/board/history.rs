@@ -1,4 +1,4 @@
-//! Draws the moves that were made: lanes, arrows, marks and cones.
+//! Draws the moves played so far: lanes, arrows, event markers and causal cones.
 
 use lightcone_words::say;
 
@@ -18,14 +18,16 @@ use crate::shape::{Anchor, Drawing, Figure, Font, Point, Rect, Shape, Style};
 use crate::stage::chip::{centred, written};
 use crate::theme::{Colour, Tone};
 
-/// The radius of an event, and the length of an arrow's head, in pixels.
+/// Radius of an event's dot, in pixels. `HEAD` is the length of an arrowhead.
 const RADIUS: f64 = 7.0;
 const HEAD: f64 = 12.0;
-/// The room of the names above upright lanes.
+/// Height reserved for the node names above vertical lanes, in pixels.
 const NAMES: f64 = 28.0;
-/// An arrow over more columns stays straight: finding its curve would hold the page.
+/// Maximum number of columns that a curved arrow may span. Longer arrows stay straight, because searching for
+/// their curve would block the page.
 const MAX_ROUTED: usize = 60;
-/// The direction of time is named up to so many moves. Later the labels need the room.
+/// Maximum number of moves at which the time-direction hint is still shown. After that, the labels need the
+/// space.
 const MAX_WITH_AXIS: usize = 2;
 
 pub(super) struct History<'v> {
@@ -36,9 +38,9 @@ pub(super) struct History<'v> {
     labels: Vec<Label>,
     outcome: Option<Outcome>,
     length: f64,
-    /// Of each stop.
+    /// The marker position of each move and each withheld message.
     pub(super) marks: Vec<Point>,
-    /// The event whose cones are shown.
+    /// The selected event, whose causal past and future are shaded.
     apex: Option<Origin>,
 }
 
@@ -58,7 +60,7 @@ impl<'v> History<'v> {
         Self { view, lanes, clocks, columns, labels, outcome, length, marks, apex }
     }
 
-    /// The length at which every label has its own room.
+    /// Returns the length of the history, in pixels, at which every label has its own space.
     pub(super) fn easy_length(view: &'v BoardView, lanes: Lanes) -> f64 {
         Self::new(view, lanes, 0.0).length
     }
@@ -77,7 +79,8 @@ impl<'v> History<'v> {
             .chain(moves.map(|(moves, it)| Origin { lane: it.lane, moves }))
     }
 
-    /// The tone of what lies between two events, while cones are shown.
+    /// Returns the colour of the segment between two events, according to its causal relation to the selected
+    /// event. Returns `None` if no event is selected.
     fn cone_tone(&self, from: Origin, to: Origin) -> Option<Tone> {
         self.apex.map(|apex| match (self.clocks.leads(to, apex), self.clocks.leads(apex, from)) {
             (true, true) => Tone::Accent,
@@ -87,7 +90,8 @@ impl<'v> History<'v> {
         })
     }
 
-    /// `waiting` are the places in the inboxes, at which the threads aim.
+    /// Draws the history. `waiting` holds the inbox rectangles towards which the lines of pending messages
+    /// run.
     pub(super) fn draw(&self, waiting: &[Rect]) -> Drawing {
         let (view, lanes, length) = (self.view, self.lanes, self.length);
         let has_names = lanes.is_upright && view.is_over;
@@ -118,7 +122,7 @@ impl<'v> History<'v> {
             let text = if lanes.is_upright { say!("puzzle.time-down") } else { say!("timetable.time") };
             let (shape, style) = written(text, Font::Small, Tone::Dim, Point::new(12.0, 10.0), Anchor::Start);
             ground.taken.push(Rect::new(0.0, 0.0, Font::Small.width(text) + 14.0, 20.0));
-            // Among many upright lanes the first passes below it.
+            // With many vertical lanes, the first lane runs through the hint and must be masked.
             let is_on_lane = lanes.is_upright && lanes.first < Font::Small.width(text) + 14.0;
             let plate = centred(Point::new(lanes.first, 10.0), 4.0, 16.0, 0.0);
             let shapes = is_on_lane.then_some((plate, Style::fill(Tone::Panel))).into_iter();
@@ -146,7 +150,8 @@ impl<'v> History<'v> {
         }
     }
 
-    /// Without moves, as on a poster, the outcome stands at the end of the empty lanes.
+    /// Returns where the outcome banner begins on the time axis. Without moves, as on a poster, the banner is
+    /// at the end of the empty lanes.
     fn outcome_from(&self, outcome: &Outcome) -> f64 {
         if self.view.columns.is_empty() { self.length - outcome.length() } else { self.columns.end }
     }
@@ -155,7 +160,7 @@ impl<'v> History<'v> {
         if is_new && self.view.is_fresh { "is-new" } else { "" }
     }
 
-    /// Of a start or a stop.
+    /// Returns the marker position of a node's start, a move or a withheld message.
     fn mark(&self, at: Origin) -> Point {
         at.moves.checked_sub(1).map_or_else(|| self.columns.point(at), |nth| self.marks[nth])
     }
@@ -170,8 +175,10 @@ impl<'v> History<'v> {
         Figure { shapes, ..Figure::new("lane-name", "", Tone::Ink) }
     }
 
-    /// The labels have the first choice of places, unless the tags might then find none, or one does not.
-    /// A band's text stands on the band, or else takes what place is left.
+    /// Positions and draws all texts.
+    ///
+    /// Move labels are placed before explanatory tags, unless the columns are crowded or a tag would not fit.
+    /// A band's label goes on the band if possible, and otherwise into the remaining space.
     fn texts(&self, strips: &[Strip<'_>], ground: &mut Ground) -> Vec<Figure> {
         let (mut figures, is_crowded, mut beside) = (Vec::new(), self.columns.is_crowded(), Vec::new());
         for strip in strips {
@@ -202,7 +209,7 @@ impl<'v> History<'v> {
         figures
     }
 
-    /// The labels and tags that find a place.
+    /// Positions the labels and tags, and returns those that fit with their rectangles.
     fn placed(&self, are_tags_first: bool, ground: &mut Ground) -> Vec<(&Label, Rect)> {
         let (first, rest): (Vec<_>, Vec<_>) =
             self.labels.iter().partition(|it| it.is_tag() == are_tags_first);
@@ -213,7 +220,7 @@ impl<'v> History<'v> {
             .collect()
     }
 
-    /// The dot at which a message leaves, joined to its event.
+    /// Draws the dot at which a message leaves its lane, joined to the send event.
     fn departure(&self, event: Origin, at: Point) -> Figure {
         let tone = self.cone_tone(event, event).unwrap_or(Tone::Dim);
         Figure::new("departure", "", Tone::Ink)
@@ -221,7 +228,8 @@ impl<'v> History<'v> {
             .with(Shape::Circle { at, radius: 4.5 }, Style::fill(tone))
     }
 
-    /// The arrow to a stop, around the dots of other events. It is added to what labels avoid.
+    /// Draws a message's arrow, curving around the dots of other events, and adds it to the obstacles in
+    /// `ground`.
     fn arrow(&self, sent: Sent, to: Origin, dots: &[(Origin, Point)], ground: &mut Ground) -> Figure {
         let (from, tail, end) = (sent.origin, self.columns.departure(sent), self.mark(to));
         let foreign = dots.iter().filter(|(event, at)| {
@@ -256,7 +264,8 @@ impl<'v> History<'v> {
         figure.with(Shape::Path { points, closed: false }, line).with(head(bend, before(0.0), HEAD), fill)
     }
 
-    /// Whether a column is a cause. Where none is known, the last one counts if it is a victim's.
+    /// Returns whether move `nth` is a cause of the failure. If no move has a recorded cause, the last move
+    /// counts, provided it is on an affected node.
     fn is_guilty(&self, nth: usize) -> bool {
         let BoardView { columns, harm, harmed, .. } = self.view;
         let is_last = harm.is_some() && nth + 1 == columns.len() && harmed.contains(&columns[nth].lane);

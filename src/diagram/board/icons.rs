@@ -1,9 +1,9 @@
-//! The signs of timers.
+//! The icon for timers.
 
 use crate::shape::{Point, Shape, Style};
 use crate::theme::Tone;
 
-/// A clock's face.
+/// Draws a clock face centred on `at`.
 pub(super) fn clock(at: Point, radius: f64, tone: Tone) -> [(Shape, Style); 2] {
     let points = vec![at.moved(0.0, -0.6 * radius), at, at.moved(0.5 * radius, 0.2 * radius)];
     [

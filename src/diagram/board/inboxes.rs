@@ -1,4 +1,5 @@
-//! The messages and timers that wait. Seats are counted from the card, so a longer inbox moves none of them.
+//! Draws the pending messages and timers. Inbox slots are counted from the card, so existing items do not
+//! move when an inbox grows.
 
 use std::collections::BTreeSet;
 
@@ -9,29 +10,31 @@ use crate::lettered::lane_tone;
 use crate::shape::{Figure, Font, Rect, Shape, Style};
 use crate::theme::{Colour, Tone};
 
-/// Of a seat, with the space around it, in pixels.
+/// Width of an inbox slot including its margin, in pixels.
 const WIDTH: f64 = 164.0;
 const HEIGHT: f64 = 47.0;
 const SPACE: f64 = 4.0;
 
 pub(super) struct Inboxes {
     lanes: Lanes,
-    /// Along time.
+    /// The extent of the inboxes along the time axis, in pixels.
     pub(super) length: f64,
     pub(super) places: Vec<Rect>,
 }
 
-/// The line from a sender to a message that waits.
+/// Returns the style of the dashed line from the sender on `lane` to a pending message.
 pub(super) fn thread(lane: usize) -> Style {
     Style::line(lane_tone(lane), 1.5).dashed(&[3.0, 5.0]).faint(0.7)
 }
 
-/// How many seats stand side by side. An odd number has its first on the lane.
+/// Returns how many inbox slots to put side by side, given how many would fit. With an odd count, the first
+/// slot is centred on the lane.
 fn abreast(fitting: f64) -> usize {
     [5, 3, 2].into_iter().find(|count| *count as f64 <= fitting).unwrap_or(1)
 }
 
-/// Upright, the messages of the start are read from the top in the order in which they were sent.
+/// Returns an item's inbox slot in the vertical layout, where messages sent at start-up appear from top to
+/// bottom in send order.
 fn upright_seat(view: &BoardView, it: &Waiting) -> usize {
     let first = view.messages().filter(|(sent, lane)| sent.origin.moves == 0 && *lane == it.lane);
     let count = BTreeSet::from_iter(first.map(|(sent, _)| sent.number)).len();
@@ -48,7 +51,7 @@ impl Inboxes {
         let depth = view.waiting.iter().map(|it| seat(it) / abreast + 1).max();
         let length = depth.unwrap_or(usize::from(!view.is_over)) as f64 * step + SPACE;
         let place = |it: &Waiting| {
-            // From the lane outwards, to either side in turn.
+            // Fill the slots from the lane outwards, alternating between the two sides.
             let nth = seat(it) % abreast;
             let side = nth.div_ceil(2) as f64 * if nth % 2 == 1 { 1.0 } else { -1.0 };
             let across = (side - if abreast % 2 == 0 { 0.5 } else { 0.0 }) * HEIGHT;

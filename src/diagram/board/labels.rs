@@ -1,4 +1,5 @@
-//! The labels, stamps and tags of the marks. Each takes the nearest place that covers no mark, arrowhead or other text.
+//! Positions the labels, timestamps and explanatory tags of a board's markers. Each takes the nearest
+//! position that covers no marker, arrowhead or other text.
 
 use super::clocks::Clocks;
 use super::text::{Lines, boxed};
@@ -8,13 +9,13 @@ use crate::shape::{Figure, Font, Point, Rect, Shape, Style};
 use crate::stage::chip;
 use crate::theme::{Colour, Tone};
 
-/// From a mark's middle to the nearest text, in pixels.
+/// Distance from a marker's centre to the nearest label position, in pixels.
 const REACH: f64 = 14.0;
-/// A text that is further away is tied to its mark by a line.
+/// Maximum distance in pixels between a marker and its label before a leader line joins them.
 const MAX_UNTIED: f64 = 21.0;
-/// The side of the squares in which lines are counted.
+/// Cell size, in pixels, of the grid that records where lines run.
 const CELL: f64 = 6.0;
-/// What a text costs for each line below it but the first, which may be its own arrow.
+/// Placement penalty for each line that a label covers beyond the first, which may be the label's own arrow.
 const ON_OTHER: f64 = 40.0;
 const PADDING: (f64, f64) = (12.0, 6.0);
 
@@ -23,7 +24,7 @@ enum Content {
     Stamp(String),
 }
 
-/// A text of a start or a stop.
+/// A text attached to a node's start, a move or a withheld message.
 pub(super) struct Label {
     pub(super) at: Origin,
     content: Content,
@@ -52,7 +53,8 @@ impl Label {
             let lines = Lines::new(&column.label, Font::Bold, width, 1);
             all.push(Self { at, content: Content::Boxed("chip", lines, ground, ink) });
             all.extend(stamp(at).filter(|_| column.deed.is_event()));
-            // A refusal may be the harm itself, so it is green only beside a good outcome.
+            // A note about a rejected request may describe the failure itself, so notes are green only if the
+            // outcome is good.
             let note = if view.good.is_some() { Tone::Stage(Colour::Green) } else { Tone::Dim };
             let tags = [("cause", &column.cause, Tone::Lost), ("note", &column.note, note)];
             for (class, text, tone) in tags.into_iter().filter(|(_, text, _)| !text.is_empty()) {
@@ -69,7 +71,8 @@ impl Label {
         all
     }
 
-    /// The text of a band. It has the band's colour, so that it can also stand beside it.
+    /// Creates the label of a state band. The label has the band's colour, so that it can also be placed
+    /// beside the band.
     pub(super) fn of_band(band: &super::Band) -> Self {
         let tone = if band.is_down { Tone::Dim } else { lane_tone(band.lane) };
         let content = Content::Boxed(
@@ -88,7 +91,7 @@ impl Label {
         }
     }
 
-    /// Whether it explains, where the others name.
+    /// Returns whether the label is an explanatory tag, rather than a move's name or a timestamp.
     pub(super) fn is_tag(&self) -> bool {
         matches!(self.content, Content::Boxed(class, ..) if class != "chip")
     }
@@ -107,19 +110,20 @@ impl Label {
     }
 }
 
-/// What is in the way of labels.
+/// The obstacles that labels must avoid.
 #[derive(Clone)]
 pub(super) struct Ground {
     lanes: Lanes,
     size: (f64, f64),
     marks: Vec<Point>,
-    /// What no text may cover.
+    /// The areas that no label may cover.
     pub(super) taken: Vec<Rect>,
     placed: Vec<(Origin, Rect)>,
-    /// Row by row, a bit for each line that runs through a square. Every 32nd line has the same.
+    /// A row-major grid of bit masks, with one bit for each line that crosses the cell. Bits are reused after
+    /// 32 lines.
     cells: Vec<Vec<u32>>,
     lines: u32,
-    /// The lines from marks to their distant texts.
+    /// The leader lines from markers to distant labels.
     pub(super) ties: Vec<Figure>,
 }
 
@@ -140,7 +144,7 @@ impl Ground {
         }
     }
 
-    /// Adds a line that texts had better not cover.
+    /// Adds a polyline that labels should avoid if possible.
     pub(super) fn add_line(&mut self, way: &[Point]) {
         self.lines += 1;
         for at in way.windows(2).flat_map(|ends| steps(ends[0], ends[1])) {
@@ -150,7 +154,7 @@ impl Ground {
         }
     }
 
-    /// The cost of the lines that a text would cover.
+    /// Returns the penalty for the lines that a label in `rect` would cover.
     fn covered(&self, rect: Rect) -> f64 {
         let rows = self.cells.iter().take(cell(rect.bottom()) + 1).skip(cell(rect.y));
         let cells = rows.filter_map(|row| row.get(cell(rect.x)..=cell(rect.right()))).flatten();
@@ -159,7 +163,7 @@ impl Ground {
         2.0 * f64::from(count) + ON_OTHER * f64::from(u32::count_ones(lines).saturating_sub(1))
     }
 
-    /// Finds and takes the place of a mark's label. `None` if none near it is free.
+    /// Finds and reserves a rectangle for `label` near `mark`. Returns `None` if no nearby position is free.
     pub(super) fn place(&mut self, label: &Label, mark: Point) -> Option<Rect> {
         let (width, height) = label.size();
         let around = Rect::around(mark, (2.0 * width + 340.0, 2.0 * height + 460.0));
@@ -213,7 +217,7 @@ fn cell(pixels: f64) -> usize {
     (pixels / CELL) as usize
 }
 
-/// Points of a line, at most a square apart.
+/// Returns points along a line segment, at most one grid cell apart.
 fn steps(from: Point, to: Point) -> impl Iterator<Item = Point> {
     let count = cell(from.distance(to)) + 1;
     (0..=count).map(move |nth| from.toward(to, nth as f64 / count as f64))

@@ -1,4 +1,4 @@
-//! The harm or the good outcome behind the last column: its words, and its picture.
+//! Draws the banner after the last column that announces a failure or a good outcome, with its illustration.
 
 use super::text::{Lines, boxed};
 use super::{BoardView, Lanes};
@@ -6,7 +6,7 @@ use crate::shape::{Drawing, Figure, Font, Point, Rect, Style};
 use crate::stage::emblems::outcomes;
 use crate::theme::{Colour, Tone};
 
-/// The space before and behind it, in pixels.
+/// Space before and after the outcome banner, in pixels.
 const MARGIN: f64 = 7.0;
 
 pub(super) struct Outcome {
@@ -15,25 +15,26 @@ pub(super) struct Outcome {
     lines: Lines,
     is_good: bool,
     picture: Option<&'static str>,
-    /// The side of the picture; 0 without one.
+    /// The side length of the illustration in pixels, or 0 if there is none.
     side: f64,
 }
 
-/// The picture of this name alone, in a square of so many pixels.
+/// Draws the outcome illustration called `name` on its own, in a square of `side` pixels.
 pub fn outcome_picture(name: &str, is_good: bool, side: f64) -> Drawing {
     let figure = outcomes::figure(name, is_good, Point::new(side / 2.0, side / 2.0), 0.94 * side);
     Drawing { width: side, height: side, layers: vec![vec![figure]], ..Drawing::default() }
 }
 
 impl BoardView {
-    /// The tone of its outcome, if it has one.
+    /// Returns the colour of the run's outcome, or `None` if there is no outcome.
     pub(super) fn outcome_tone(&self) -> Option<Tone> {
         self.harm.as_ref().map(|_| Tone::Lost).or(self.good.as_ref().map(|_| Tone::Stage(Colour::Green)))
     }
 }
 
 impl Outcome {
-    /// Lying, it is smaller where the columns leave little `spare` room.
+    /// Lays out the outcome banner, if the run has an outcome. In the horizontal layout, the banner is
+    /// smaller if the columns leave little `spare` space.
     pub(super) fn of(view: &BoardView, lanes: Lanes, spare: f64) -> Option<Self> {
         let is_large = !lanes.is_upright && spare >= 200.0;
         let side =
@@ -50,18 +51,19 @@ impl Outcome {
         Some(Self { lanes, lane, lines, is_good: view.harm.is_none(), picture: view.picture, side })
     }
 
-    /// The size of the words' box on the screen.
+    /// Returns the on-screen size of the box around the headline.
     fn size(&self) -> Point {
         let (width, height) = self.lines.size();
         Point::new(width + 26.0, height + if self.lanes.is_upright { 12.0 } else { 24.0 })
     }
 
-    /// The room that it takes along time.
+    /// Returns the space that the outcome banner takes along the time axis, in pixels.
     pub(super) fn length(&self) -> f64 {
         self.lanes.turn(self.size()).x.max(self.side) + 2.0 * MARGIN
     }
 
-    /// Its figure behind a place along time, and the areas that it covers.
+    /// Draws the outcome banner starting at time-axis position `from`. Also returns the areas covered by its
+    /// headline and illustration.
     pub(super) fn draw(&self, from: f64) -> (Figure, [Rect; 2]) {
         let (lanes, size, along) = (self.lanes, self.size(), from + self.length() / 2.0);
         let half = lanes.turn(size).y / 2.0 + 4.0;

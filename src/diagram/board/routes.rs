@@ -1,20 +1,22 @@
-//! The way of an arrow: straight, or else the gentlest curve that clears the marks of other moves.
+//! Routes an arrow: straight if possible, and otherwise along the gentlest curve that avoids the markers of
+//! other moves.
 
 use super::Lanes;
 use crate::shape::Point;
 
-/// How far an arrow stays from a mark's middle where it can, in pixels.
+/// Preferred minimum distance between an arrow and a marker's centre, in pixels.
 const CLEARANCE: f64 = 19.0;
-/// So much of a way's end is straight, for its head.
+/// Length in pixels of the straight final segment that carries the arrowhead.
 const STRAIGHT: f64 = 22.0;
 const SEGMENTS: u32 = 20;
-/// How far a curve's control points move along time, as shares of the way. The last two run backwards for a stretch.
+/// Candidate offsets of a curve's control points along the time axis, as fractions of the arrow's extent. The
+/// last two make part of the curve run backwards.
 const SHIFTS: [f64; 9] = [0.0, -0.15, 0.15, -0.33, 0.33, 0.5, 0.66, -0.6, 1.0];
 
-/// The corners of the way from `tail` to `end`; at least two.
+/// Returns a polyline of at least two points from `tail` to `end` that avoids `marks` where possible.
 pub(super) fn route(lanes: Lanes, tail: Point, end: Point, marks: &[Point]) -> Vec<Point> {
     let (from, to) = (lanes.turn(tail), lanes.turn(end));
-    // A message to its own sender bends away from the lane.
+    // A message that a node sends to itself curves away from the lane.
     let bulge = if (from.y - to.y).abs() < 1.0 { 34.0 } else { 0.0 };
     let curve = |early: f64, late: f64, steep: f64| {
         let control =
@@ -49,14 +51,15 @@ pub(super) fn route(lanes: Lanes, tail: Point, end: Point, marks: &[Point]) -> V
     best
 }
 
-/// Whether a mark is near the rectangle between two points.
+/// Returns whether `mark` is within `CLEARANCE` of the rectangle spanned by `from` and `to`.
 fn is_beside(mark: Point, from: Point, to: Point) -> bool {
     let is_within =
         |at: f64, one: f64, other: f64| at > one.min(other) - CLEARANCE && at < one.max(other) + CLEARANCE;
     is_within(mark.x, from.x, to.x) && is_within(mark.y, from.y, to.y)
 }
 
-/// The cost of passing near marks, counted until it is `enough`. One touch costs more than many narrow passes.
+/// Returns the penalty for a path that passes close to `marks`, stopping early once it reaches `enough`.
+/// Touching one marker costs more than many near misses.
 fn nearness(way: &[Point], marks: &[Point], enough: f64) -> f64 {
     let mut sum = 0.0;
     for mark in marks {

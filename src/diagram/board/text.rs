@@ -1,10 +1,10 @@
-//! Texts of several lines, and the boxes around them.
+//! Multi-line text and the boxes around it.
 
 use crate::shape::{Anchor, Font, Point, Rect, Shape, Style};
 use crate::stage::chip::{centred, written};
 use crate::theme::Tone;
 
-/// Centred lines in one font.
+/// Centred lines of text in one font.
 #[derive(Clone, Debug)]
 pub(super) struct Lines {
     lines: Vec<String>,
@@ -13,7 +13,8 @@ pub(super) struct Lines {
 }
 
 impl Lines {
-    /// A text broken at spaces into so many lines at most, and cut where that is not enough.
+    /// Wraps `text` at spaces into a limited number of lines, and truncates any line that is still wider than
+    /// `width`.
     pub(super) fn new(text: &str, font: Font, width: f64, most: usize) -> Self {
         let mut lines: Vec<String> = Vec::new();
         for word in text.split_whitespace() {
@@ -30,7 +31,8 @@ impl Lines {
         Self { lines: lines.iter().map(|line| font.cut(line, width)).collect(), font, is_whole }
     }
 
-    /// The first of these fonts and numbers of lines that holds the whole text, or else the last.
+    /// Wraps `text` with the first `(font, maximum lines)` pair in `forms` that fits all of it, or with the
+    /// last pair if none does.
     pub(super) fn fitted(text: &str, width: f64, forms: &[(Font, usize)]) -> Self {
         let mut all = forms.iter().map(|(font, most)| Self::new(text, *font, width, *most));
         let last = all.next_back().unwrap_or_else(|| Self::new(text, Font::Tiny, width, 1));
@@ -61,7 +63,7 @@ impl Lines {
     }
 }
 
-/// A rectangle as a shape.
+/// Converts a rectangle to a shape with corner radius `round`.
 pub(super) fn boxed(rect: Rect, round: f64) -> Shape {
     centred(rect.middle(), rect.width, rect.height, round)
 }

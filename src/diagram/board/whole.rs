@@ -1,4 +1,4 @@
-//! Joins the two drawings of a board, for paper and files.
+//! Joins the two drawings of a board into one, for printing and export.
 
 use super::text::Lines;
 use super::{BoardPicture, BoardView};
@@ -6,12 +6,13 @@ use crate::draw::move_by;
 use crate::shape::{Drawing, Figure, Font, Point, Shape, Style};
 use crate::theme::Tone;
 
-/// The room of a poster's board, and the margin around it, in pixels.
+/// Width and height of the board on a poster, in pixels. `MARGIN` is added around it.
 const POSTER: (f64, f64) = (760.0, 380.0);
 const MARGIN: f64 = 24.0;
 
 impl BoardView {
-    /// The whole board below its goal, its harm's sentence and a remark.
+    /// Draws a poster: the whole board below a heading made of the goal, the failure description and a
+    /// remark.
     pub fn poster(&self, goal: &str, harm: &str, remark: &str) -> Drawing {
         let mut poster = self.picture(POSTER.0, POSTER.1).whole();
         if self.columns.is_empty() {
@@ -44,14 +45,14 @@ impl BoardView {
             height: top + poster.height + MARGIN,
             title: goal.to_owned(),
             description: [goal, harm, remark].join(" "),
-            // A canvas keeps no order within a layer.
+            // Give each figure its own layer, because the canvas does not preserve the order within a layer.
             layers: poster.layers.into_iter().flatten().chain([heading]).map(|figure| vec![figure]).collect(),
         }
     }
 }
 
 impl BoardPicture {
-    /// The history with the inboxes and cards behind it.
+    /// Joins the move history and the inboxes and cards that follow it into one drawing.
     pub fn whole(self) -> Drawing {
         let Self { is_upright, history: mut whole, mut front, .. } = self;
         let (x, y) = if is_upright { (0.0, whole.height) } else { (whole.width, 0.0) };

@@ -1,6 +1,6 @@
-//! From a chart to shapes. Must not know how shapes are painted.
+//! Converts a chart to shapes. Must not depend on how shapes are painted.
 //!
-//! Lines differ in their dashes, measurements in their marks, and the tone only repeats it.
+//! Series differ in dash pattern and point markers, so colour is never the only distinction.
 
 use lightcone_analysis::plots::{Form, Plot};
 use lightcone_words::say;
@@ -13,10 +13,10 @@ use crate::theme::Tone;
 const DASHES: [&[f64]; 4] = [&[], &[5.0, 3.0], &[1.5, 3.0], &[8.0, 2.5, 1.5, 2.5]];
 const TONES: [Tone; 3] = [Tone::Ink, Tone::Message, Tone::Concurrent];
 
-/// How high a row of names is, in pixels.
+/// Height of a legend row, in pixels.
 pub(super) const ROW: f64 = 15.0;
 
-/// How many rows the names of a plot's lines take up.
+/// Returns the number of rows in a plot's legend.
 pub(super) fn rows_of_names(plot: &Plot, has_before: bool, width: f64) -> usize {
     if plot.form == Form::Bars {
         return 1;
@@ -26,10 +26,10 @@ pub(super) fn rows_of_names(plot: &Plot, has_before: bool, width: f64) -> usize 
     places_of_names(plot.y.title, names, width).last().map_or(1, |(_, row)| row + 1)
 }
 
-/// How far the names above a chart stand from its edge, in pixels.
+/// Left margin of the legend, in pixels.
 const LEFT: f64 = 10.0;
 
-/// Where each name begins, and in which row, behind what is counted.
+/// Returns the x position and row of each legend entry. The entries follow the y-axis title, `counts`.
 fn places_of_names<'n>(counts: &str, names: impl Iterator<Item = &'n str>, width: f64) -> Vec<(f64, usize)> {
     let (mut x, mut row) = (LEFT + Font::Words.width(counts) + 16.0, 0);
     let place = |name: &str| {
@@ -44,7 +44,7 @@ fn places_of_names<'n>(counts: &str, names: impl Iterator<Item = &'n str>, width
     names.map(place).collect()
 }
 
-/// How a line is drawn, by its place.
+/// Returns the line style of the series with the given index.
 fn style(place: usize) -> Style {
     Style::line(tone(place), 1.6).dashed(DASHES[place % DASHES.len()])
 }
@@ -54,7 +54,7 @@ fn tone(place: usize) -> Tone {
 }
 
 impl Chart {
-    /// The chart as shapes.
+    /// Converts the chart to a drawing.
     pub fn draw(&self) -> Drawing {
         let (upper, lower) = self.field;
         let grid = self.up.iter().map(|mark| {
@@ -94,7 +94,8 @@ impl Chart {
         }
     }
 
-    /// The chart in a lesson: while a question is open, each line ends in a question mark.
+    /// Draws the chart for a lesson. While a question is unanswered (`is_asked`), each line ends in a
+    /// question mark.
     #[doc(hidden)]
     pub fn draw_in_lesson(&self, is_asked: bool) -> Drawing {
         let mut drawing = self.draw();
@@ -110,7 +111,7 @@ impl Chart {
         drawing
     }
 
-    /// The texts at the ends of the axis stay inside.
+    /// Returns the x position and alignment of a tick label, keeping it inside the chart's right edge.
     fn beside(&self, mark: &Mark) -> (f64, Anchor) {
         let half = Font::Words.width(&mark.text) / 2.0;
         match mark.at + half > self.width - 2.0 {
@@ -119,7 +120,7 @@ impl Chart {
         }
     }
 
-    /// What is counted, and the lines' names beside a piece of each.
+    /// Draws the y-axis title and the legend, which has a name and a line sample for each series.
     fn names(&self) -> Vec<Figure> {
         let mut figures = vec![text(Point::new(LEFT, 12.0), Anchor::Start, &self.counts, Tone::Dim)];
         let names = self.lines.iter().map(|line| line.name.as_str());
@@ -140,7 +141,7 @@ impl Chart {
         figures
     }
 
-    /// What was the case for a while: a shade from its words down to the axis.
+    /// Draws a labelled interval as a shaded area from its label down to the x-axis.
     fn stretch(&self, stretch: &Placed) -> Figure {
         let (upper, lower) = self.field;
         let rows = self.stretches.iter().map(|other| other.row + 1).max().unwrap_or(0);
@@ -192,7 +193,7 @@ fn bar(bar: &Bar) -> Figure {
         .with(rect(), Style::fill(tone).faint(if bar.is_behind { 0.2 } else { 0.55 }))
         .with(rect(), Style::line(tone, 1.0));
     if bar.is_behind {
-        // Hatched, since a tone alone says nothing.
+        // Hatch the bar, so that colour is not the only distinction.
         let (left, bottom) = (bar.at.x, bar.at.y + bar.height);
         let mut x = left - bar.height + 6.0 - (left - bar.height) % 6.0;
         while x < left + bar.width {
@@ -218,13 +219,14 @@ fn figure(place: usize, line: &ChartLine) -> Figure {
     }
 }
 
-/// Where a line went before a change.
+/// Draws a faint line that shows a series as it was before a change.
 fn before(place: usize, way: &[Point]) -> Figure {
     let line = Shape::Path { points: way.to_vec(), closed: false };
     Figure::new("before", "", tone(place)).with(line, style(place).faint(0.35))
 }
 
-/// A measurement: a disc, a square, a triangle, and the same as rings.
+/// Adds a data point's marker to `figure`. The series index selects a disc, square or triangle, filled or
+/// hollow.
 fn dot(figure: Figure, place: usize, at: Point) -> Figure {
     let style = match place / 3 % 2 {
         0 => Style::fill(tone(place)),
