@@ -191,7 +191,7 @@ mod tests {
     }
 
     #[test]
-    fn shapes_of_one_style_are_stroked_at_once() {
+    fn shapes_of_one_style_are_batched_into_one_path() {
         let line = |n: u32| Shape::Line(Point::new(0.0, f64::from(n)), Point::new(9.0, f64::from(n)));
         let arrow = |n: u32| {
             let tone = if n.is_multiple_of(2) { Tone::Message } else { Tone::Past };

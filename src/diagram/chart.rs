@@ -273,13 +273,13 @@ mod tests {
     };
 
     #[test]
-    fn steps_hold_until_the_next_and_curves_go_straight() {
+    fn step_plots_add_corners_and_curves_do_not() {
         let corners = |form| chart(&plot(form, false), VIEW).lines[0].points.len();
         assert_eq!((corners(Form::Curve), corners(Form::Steps)), (3, 6));
     }
 
     #[test]
-    fn a_place_on_the_axis_is_the_value_that_was_put_there() {
+    fn axis_values_round_trip_through_pixel_positions() {
         for is_logarithmic in [false, true] {
             let chart = chart(&plot(Form::Bars, is_logarithmic), VIEW);
             for value in [1_000, 2_500, 40_000, 100_000] {
@@ -291,7 +291,7 @@ mod tests {
     }
 
     #[test]
-    fn a_bar_is_split_where_the_marker_stands() {
+    fn bar_is_split_at_the_marker() {
         let view = ChartView { marker: Some(3_000), ..VIEW };
         let chart = chart(&plot(Form::Bars, true), view);
         let behind: Vec<bool> = chart.bars.iter().map(|bar| bar.is_behind).collect();
@@ -301,7 +301,7 @@ mod tests {
     }
 
     #[test]
-    fn nothing_is_drawn_behind_the_present_and_each_stretch_has_its_row() {
+    fn drawing_stops_at_current_time_and_intervals_get_separate_rows() {
         let stretch = |says: &str, from, to| Stretch { says: says.to_owned(), from, to };
         let all = [
             stretch("one is slow", 1_000, Some(20_000)),
@@ -320,7 +320,7 @@ mod tests {
     }
 
     #[test]
-    fn everything_stays_in_the_field() {
+    fn lines_and_bars_stay_inside_the_plot_area() {
         for form in [Form::Steps, Form::Curve, Form::Bars] {
             let chart = chart(&plot(form, form == Form::Bars), VIEW);
             let (upper, lower) = chart.field;
