@@ -1,66 +1,68 @@
-//! The limits on a log, which bound time and memory. `docs/log-formats.md` lists them.
+//! Limits on a log's size, which bound time and memory use. They are listed in `docs/log-formats.md`.
 //!
-//! Each is checked before the memory that it guards is taken.
+//! Each limit is checked before the memory that it guards is allocated.
 
 use lightcone_formats::BadLog;
 
 use crate::text::lines_in;
 
-/// Bytes of all files of an import together, after unpacking.
+/// Maximum total size of an import's files after decompression, in bytes.
 pub const MAX_BYTES: usize = 1 << 29;
 
-/// Lines of all files together.
+/// Maximum total number of lines in an import's files.
 pub const MAX_LINES: usize = 16_000_000;
 
-/// Bytes of one line, unless the file is JSON, EDN or SVG, which may be one line.
+/// Maximum line length in bytes. JSON, EDN and SVG are exempt, since a whole file may be one line.
 pub const MAX_LINE_BYTES: usize = 1 << 24;
 
-/// Events of one execution; also rows of a table, and entries of one JSON list.
+/// Maximum number of events in one execution. Also limits the rows of a table and the length of a JSON array.
 pub const MAX_EVENTS: usize = 4_000_000;
 
-/// Hosts of one execution.
+/// Maximum number of hosts in one execution.
 pub const MAX_HOSTS: usize = 2_048;
 
-/// Hosts times messages of one execution: happens-before keeps a count of each host for each receive.
+/// Maximum of hosts × messages in one execution. The happens-before analysis stores one counter per host for
+/// each receive.
 pub const MAX_HOSTS_BY_MESSAGES: usize = 1_000_000_000;
 
-/// Executions of an import.
+/// Maximum number of executions in an import.
 pub const MAX_EXECUTIONS: usize = 10_000;
 
-/// Columns of a table.
+/// Maximum number of columns in a table.
 pub const MAX_COLUMNS: usize = 4_096;
 
-/// Lines of a log whose messages are found in its words, all of which are held at once.
+/// Maximum number of lines in a log whose messages are inferred from free text, which requires holding all
+/// its words in memory.
 pub const MAX_WORDED_LINES: usize = 1_000_000;
 
-/// Bytes of such a log.
+/// Maximum size in bytes of a log whose messages are inferred from free text.
 pub const MAX_WORDED_BYTES: usize = 1 << 26;
 
-/// Hosts times events of a drawing in text, which has a column for each host.
+/// Maximum of hosts × events in a text diagram, which has one column per host.
 pub const MAX_TEXT_CELLS: usize = 20_000_000;
 
-/// Further fields of a log. Those beyond it are not kept.
+/// Maximum number of distinct extra fields in a log. Further fields are discarded.
 pub const MAX_FIELDS: usize = 64;
 
-/// Runs that are detected in one file. More are taken for wrong lines of one run.
+/// Maximum number of runs detected in one file. With more, the file is treated as one run with faulty lines.
 pub const MAX_RUNS: usize = 100;
 
-/// Wrappers around a log.
+/// Maximum number of nested line wrappers, as added by log collectors, that are removed.
 pub const MAX_LAYERS: u32 = 3;
 
-/// Bytes of an expression.
+/// Maximum length of a regular expression, in bytes.
 pub const MAX_EXPRESSION_BYTES: usize = 4_096;
 
-/// Errors that are reported in words. The others are counted.
+/// Maximum number of errors reported with a message. The rest are only counted.
 pub const MAX_ERRORS: usize = 10_000;
 
-/// What every refusal for a limit says.
+/// The phrase that identifies an error message as an exceeded limit.
 const MARK: &str = "and that is the most";
 
-/// Refuses more than `max` of `what`.
+/// Checks that `count` does not exceed `max`. `what` names the counted items in the error message.
 ///
 /// # Errors
-/// The sentence that names the limit.
+/// Returns a message that states the limit.
 pub fn check(count: usize, max: usize, what: &str) -> Result<(), BadLog> {
     if count <= max {
         return Ok(());
@@ -68,28 +70,28 @@ pub fn check(count: usize, max: usize, what: &str) -> Result<(), BadLog> {
     Err(BadLog(format!("there are more than {max} {what}, {MARK}; cut out the part that matters")))
 }
 
-/// Whether a refusal is for a limit, so that another way of reading the file would only take longer to say the same.
+/// Returns whether an error is an exceeded limit, in which case trying other formats would only waste time.
 pub fn is_exceeded(bad: &BadLog) -> bool {
     bad.0.contains(MARK)
 }
 
-/// Checks the number of lines of a text, and their length.
+/// Checks a text against the limits on line count and line length.
 pub(crate) fn check_lines(text: &str) -> Result<(), BadLog> {
     if text.len() <= MAX_LINE_BYTES {
         return Ok(());
     }
     check(lines_in(text) as usize, MAX_LINES, "lines")?;
     let Some(at) = text.split('\n').position(|line| line.len() > MAX_LINE_BYTES) else { return Ok(()) };
-    // JSON, EDN and SVG may be one line, which detection parses before any reader has checked it.
+    // JSON, EDN and SVG may be a single line, which detection parses before any reader has checked it.
     if text.trim_start().starts_with(['{', '[', '(', '<', '#', ';']) {
         return check_lists(text);
     }
     Err(BadLog(format!("line {} has more than {MAX_LINE_BYTES} bytes, {MARK}; remove or shorten it", at + 1)))
 }
 
-/// Checks the length of the lists and objects of a JSON text, which readers hold in memory whole.
+/// Checks the number of elements in each JSON array and object, since readers hold them in memory in full.
 pub(crate) fn check_lists(json: &str) -> Result<(), BadLog> {
-    /// Readers look no deeper.
+    /// Maximum nesting depth that readers inspect.
     const MAX_DEPTH: usize = 128;
     if !json.trim_start().starts_with(['{', '['])
         || json.bytes().filter(|&it| it == b',').count() < MAX_EVENTS
@@ -120,7 +122,8 @@ pub(crate) fn check_lists(json: &str) -> Result<(), BadLog> {
     Ok(())
 }
 
-/// Collects the entries of a table or container, each expanded to a JSON object, up to the limits of a file.
+/// Collects table rows or container entries that were expanded to JSON objects, failing if they exceed the
+/// file limits.
 pub(crate) fn expanded(entries: impl Iterator<Item = (u32, String)>) -> Result<Vec<(u32, String)>, BadLog> {
     let (mut all, mut bytes) = (Vec::new(), 0);
     for entry in entries {
@@ -131,7 +134,7 @@ pub(crate) fn expanded(entries: impl Iterator<Item = (u32, String)>) -> Result<V
     Ok(all)
 }
 
-/// The check of [`expanded`] alone.
+/// Checks the number and total size of rows expanded to JSON against the limits, as [`expanded`] does.
 pub(crate) fn check_expanded(entries: usize, bytes: usize) -> Result<(), BadLog> {
     check(entries, MAX_EVENTS, "rows")?;
     check(bytes, MAX_BYTES, "bytes once each row has the names of its columns")

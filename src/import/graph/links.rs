@@ -1,12 +1,14 @@
-//! What events say of one another by names: which caused which, and which message each sent or received.
+//! Builds a causal graph from the IDs by which events refer to their causes and messages.
 //!
 //! # The idea
-//! Spans with parents, events with a list of causes and messages with ids all say the same in other words. A reader notes
-//! for each event the names that it has and those that it speaks of; here equal names are brought together, and an arrow
-//! goes from the cause to the effect. What a host did is in the order of its clock, or of the file if it tells no times.
+//! Spans with parents, events with lists of causes, and messages with IDs all express causality through IDs.
+//! A reader records each event's own IDs and those it refers to. This module matches equal IDs and adds an
+//! edge from cause to effect. The events of one host are ordered by its clock, or by file position if there
+//! are no timestamps.
 //!
-//! Causes are certain and clocks are not: where the two contradict each other, an event comes behind its causes and keeps
-//! the reading that it states, so that the skew is seen. A cause that is not in the log is a gap and no error.
+//! Causes are reliable and clocks are not. If the two conflict, an event is placed after its causes but keeps
+//! its logged timestamp, so the skew remains visible. A cause that is missing from the log is reported as a
+//! gap, not an error.
 
 mod lamport;
 mod messages;
@@ -22,63 +24,65 @@ use super::groups::{Groups, sorted};
 use super::rebuild::{Errors, Rebuilt};
 use crate::log::Log;
 
-/// What is missing where nothing is known but the order of events on each host.
+/// The warning for a log that gives only the order of events on each host, and no messages.
 pub(crate) const NO_MESSAGES: &str = "nothing here tells what passed between processes: events of two of them may have an order \
                                       all the same";
 
-/// What an event says of a name.
+/// The relationship between an event and an ID that it mentions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Role {
-    /// It is its own.
+    /// The ID identifies the event itself.
     Is,
-    /// It names a cause, which should be in the log.
+    /// The ID identifies a cause of the event, which should be in the log.
     After,
-    /// It is its own, as the beginning of a server's span. An event that has it as `Is` is the client's, and its cause.
+    /// The event starts the server span with this ID. An event with the same ID and the role `Is` is the
+    /// client side, and is its cause.
     Serves,
-    /// It ends a server's span, and names the end of the client's, if there is one.
+    /// The event ends a server span. The ID identifies the end of the client span, if there is one.
     Answers,
-    /// It sends the message of this name.
+    /// The event sends the message with this ID.
     Sends,
-    /// It receives the message of this name.
+    /// The event receives the message with this ID.
     Receives,
 }
 
-/// All that events say of names.
+/// The event, span and message IDs mentioned in a log, from which causal edges are derived.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Links {
-    /// The last parts of the names that may be missed, a line each.
+    /// Display text of the IDs that may have to be reported as missing, one per line.
     names: String,
     said: Vec<Said>,
-    /// Causes and effects that are known without names.
+    /// (cause, effect) pairs of event indices that are known without matching IDs.
     direct: Vec<(u32, u32)>,
-    /// The ends of calls that failed, in ascending order.
+    /// Indices of the events that end failed calls, in ascending order.
     pub(crate) failed: Vec<u32>,
-    /// Whether the order of the file says nothing: spans are written when they end, by whoever comes first.
+    /// Whether file order is meaningless, as it is for spans, which each process writes when they end.
     pub(crate) is_unordered: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 struct Said {
-    /// 96 bits of the name's SipHash, which stand for it: among ten million names, two share them with a chance below 10⁻¹⁵.
+    /// With `more_hash`, a 96-bit SipHash that represents the ID. The probability of a collision among ten
+    /// million IDs is below 10⁻¹⁵.
     hash: i64,
     more_hash: u32,
     role: Role,
     event: u32,
-    /// Where its line begins in [`Links::names`], if its role gives it one.
+    /// Offset of the ID's display text in [`Links::names`]. Valid only for the roles `After` and `Receives`.
     name: u32,
 }
 
-/// A name that is hashed once and may be spoken of several times.
+/// An event, span or message ID with a precomputed hash, so it can be recorded several times.
 #[derive(Clone, Copy)]
 pub(crate) struct Name<'a> {
     hash: i64,
     more_hash: u32,
-    /// The part that is told if nothing has this name.
+    /// The text shown in the diagnostic if no event has this ID.
     last: &'a str,
 }
 
 impl<'a> Name<'a> {
-    /// The name that consists of these parts.
+    /// Creates an ID by hashing its parts.
     pub(crate) fn of(parts: &[&'a str]) -> Self {
         let mut hasher = SipHasher13::new();
         for part in parts {
@@ -90,7 +94,7 @@ impl<'a> Name<'a> {
         Self { hash: hash.cast_signed(), more_hash: more as u32, last: last.unwrap_or_default() }
     }
 
-    /// The same name, with what is told if nothing has it.
+    /// Returns the same ID, but displayed as `last` if it is reported as missing.
     pub(crate) fn shown_as(self, last: &str) -> Name<'_> {
         Name { hash: self.hash, more_hash: self.more_hash, last }
     }
@@ -99,19 +103,19 @@ impl<'a> Name<'a> {
         self.hash
     }
 
-    /// Another name that follows from this one, a different one for each number from 1 on.
+    /// Derives a new ID from this one. Each `nth` from 1 upwards gives a different ID.
     pub(crate) fn derived(self, nth: u32) -> Self {
         Self { hash: self.hash.rotate_left(21 * nth), more_hash: self.more_hash ^ nth, ..self }
     }
 }
 
 impl Links {
-    /// Notes what an event says of a name, which consists of parts.
+    /// Records that `event` mentions a multi-part ID in the given role.
     pub(crate) fn add(&mut self, event: usize, role: Role, name: &[&str]) {
         self.add_name(event, role, Name::of(name));
     }
 
-    /// Notes what an event says of a name.
+    /// Records that `event` mentions an already hashed ID in the given role.
     pub(crate) fn add_name(&mut self, event: usize, role: Role, name: Name<'_>) {
         let Name { hash, more_hash, last } = name;
         let Ok(from) = u32::try_from(self.names.len()) else { return };
@@ -122,25 +126,25 @@ impl Links {
         self.said.push(Said { hash, more_hash, role, event: event as u32, name: from });
     }
 
-    /// Makes room for so many more names at once.
+    /// Reserves capacity for `names` more IDs.
     pub(crate) fn reserve(&mut self, names: usize) {
         self.said.reserve(names);
         self.names.reserve(8 * names);
         self.direct.reserve(names / 3);
     }
 
-    /// Notes that one event comes before another.
+    /// Records a causal edge between two events.
     pub(crate) fn add_direct(&mut self, cause: usize, effect: usize) {
         self.direct.push((cause as u32, effect as u32));
     }
 
-    /// Whether nothing was said of others.
+    /// Returns whether no event refers to another event or to a message.
     pub(crate) fn is_empty(&self) -> bool {
         self.direct.is_empty() && self.said.iter().all(|said| matches!(said.role, Role::Is | Role::Serves))
     }
 
-    /// The places of what was said, by the last bits of the hash. Buckets are in the order of the file, so that whoever goes
-    /// through them finds the events in the processor's cache.
+    /// Groups the indices of ID mentions by the low bits of their hash. Buckets are numbered in file order,
+    /// so iterating over them accesses events with good cache locality.
     fn buckets(&self) -> Groups<u32> {
         let mask = self.said.len().next_power_of_two() - 1;
         let (mut numbers, mut count) = (vec![0_u32; mask + 1], 0);
@@ -160,7 +164,7 @@ impl Links {
         self.names[said.name as usize..].lines().next().unwrap_or_default()
     }
 
-    /// Takes in what another log says, whose events come behind so many.
+    /// Appends the links of another log, adding the offset `events` to its event indices.
     pub(crate) fn append(&mut self, other: &Self, events: u32) {
         let from = self.names.len() as u32;
         self.names.push_str(&other.names);
@@ -175,7 +179,7 @@ impl Links {
     }
 }
 
-/// Finds the arrows of a log by names.
+/// Builds the causal graph of a log by matching IDs.
 pub(crate) fn connect(log: &Log) -> Rebuilt {
     let mut errors = Errors::default();
     let mut keys = keys(log, &mut errors);
@@ -190,7 +194,7 @@ pub(crate) fn connect(log: &Log) -> Rebuilt {
     let by_key = by_key(&keys);
     let lanes = Lanes::of(log, &by_key);
     let order = order(log, (&keys, &by_key), &lanes, &mut arrows, &mut errors);
-    // What follows can have their memory.
+    // Free the memory for the steps below.
     drop((keys, by_key));
     let mut previous = vec![None; log.events.len()];
     let mut last = vec![None; lanes.hosts.len()];
@@ -200,7 +204,7 @@ pub(crate) fn connect(log: &Log) -> Rebuilt {
     if blamed.is_none() && log.events.iter().any(|event| event.lamport > 0) {
         lamport::check(log, &previous, &arrows, &mut errors);
     }
-    // A host's own order has said it already.
+    // Edges within a host are already implied by its event order.
     arrows.retain(|&(cause, effect)| lanes.of_event[cause as usize] != lanes.of_event[effect as usize]);
     if log.has_no_clocks && lanes.hosts.len() > 1 {
         errors.no_messages(log);
@@ -209,14 +213,14 @@ pub(crate) fn connect(log: &Log) -> Rebuilt {
     Rebuilt { hosts: lanes.hosts, lane: lanes.of_event, previous, order, arrows, is_suspect, errors }
 }
 
-/// Where an event stands among those of its host: by its clock, and then by the file.
+/// The sort key of an event within its host: (clock value, file position).
 type Key = (i64, i64);
 
 fn keys(log: &Log, errors: &mut Errors) -> Vec<Key> {
     let by_lamport = log.events.iter().all(|event| event.lamport > 0);
     let untimed = log.events.iter().position(|event| event.stated.is_none());
     let earliest = log.events.iter().filter_map(|event| event.stated).min();
-    // The order of the file says nothing of spans, so the times that there are count.
+    // File order is meaningless for spans, so use whichever timestamps exist.
     let has_times = untimed.is_none() || log.links.is_unordered;
     if let Some(untimed) = untimed.filter(|_| earliest.is_some() && !by_lamport)
         && (has_times || times_fall(log))
@@ -228,7 +232,8 @@ fn keys(log: &Log, errors: &mut Errors) -> Vec<Key> {
         (_, true) => log.events[event].stated.or(earliest).unwrap_or_default(),
         (false, false) => 0,
     };
-    // Some tools write the latest first. Files of several hosts may stand one behind the other, so that each counts for itself.
+    // Some tools write the newest entry first. Several hosts' files may be concatenated, so compare times
+    // only within a host.
     let mut last = vec![None; log.hosts.len()];
     let steps = (0..log.events.len()).filter(|_| !log.links.is_unordered).map(|event| {
         let before = last[usize::from(log.events[event].host)].replace(stated(event));
@@ -239,20 +244,20 @@ fn keys(log: &Log, errors: &mut Errors) -> Vec<Key> {
     (0..log.events.len()).map(|event| (stated(event), place(event))).collect()
 }
 
-/// Whether the times of a host contradict the order of the file anywhere.
+/// Returns whether any host's timestamps decrease in file order.
 fn times_fall(log: &Log) -> bool {
     let mut last = vec![None; log.hosts.len()];
     let mut timed = log.events.iter().filter_map(|event| Some((usize::from(event.host), event.stated?)));
     timed.any(|(host, stated)| last[host].replace(stated) > Some(stated))
 }
 
-/// All events in the order of their keys, and of the file where those are the same.
+/// Returns all event indices sorted by key, with ties in file order.
 fn by_key(keys: &[Key]) -> Vec<u32> {
     let all = sorted(keys.iter().copied().zip(0..), |((stated, _), _)| *stated);
     all.into_iter().map(|(_, event)| event).collect()
 }
 
-/// The arrows from causes to effects that names give, in no order.
+/// Returns the (cause, effect) edges found by matching IDs, unsorted.
 fn arrows(log: &Log, keys: &[Key], errors: &mut Errors) -> Vec<(u32, u32)> {
     let links = &log.links;
     let buckets = links.buckets();
@@ -264,7 +269,8 @@ fn arrows(log: &Log, keys: &[Key], errors: &mut Errors) -> Vec<(u32, u32)> {
     buckets.iter().for_each(|bucket| found.add_bucket(bucket, &mut room));
     let Arrows { all: mut arrows, shared, .. } = found;
     if !shared.is_empty() {
-        // Such a server repeats the parent of its client, and has that cause by way of the client.
+        // A server that shares its client's span ID repeats the client's parent. That edge is already implied
+        // through the client.
         let has_cause: BTreeSet<u32> = arrows.iter().map(|&(_, effect)| effect).collect();
         arrows.retain(|(cause, effect)| {
             shared.get(effect).is_none_or(|it| it == cause || !has_cause.contains(it))
@@ -273,21 +279,21 @@ fn arrows(log: &Log, keys: &[Key], errors: &mut Errors) -> Vec<(u32, u32)> {
     arrows
 }
 
-/// The arrows that are found, name by name.
+/// Collects causal edges, one ID at a time.
 struct Arrows<'a> {
     log: &'a Log,
     keys: &'a [Key],
-    /// Of each host, whether it tells anything itself.
+    /// For each host, whether it has any events in the log.
     has_events: Vec<bool>,
     errors: &'a mut Errors,
     all: Vec<(u32, u32)>,
-    /// Servers that have the id of their client, and this client.
+    /// Maps each server event that shares its client's span ID to that client event.
     shared: BTreeMap<u32, u32>,
 }
 
 impl Arrows<'_> {
-    /// Adds those that the names of a bucket give, which is one name as a rule.
-    // A browser optimises a function between its calls, never in the middle of a loop.
+    /// Adds the edges for the IDs in one hash bucket, which usually holds a single ID.
+    // Browsers switch to optimised code only between calls, never in the middle of a loop.
     #[inline(never)]
     fn add_bucket(&mut self, bucket: &[u32], room: &mut Vec<Said>) {
         room.clear();
@@ -297,7 +303,7 @@ impl Arrows<'_> {
             .for_each(|group| self.add(group));
     }
 
-    /// Adds those that one name gives. All that is said of it is in the order of roles.
+    /// Adds the edges for one ID. `group` holds all mentions of the ID, sorted by role.
     fn add(&mut self, group: &[Said]) {
         let mut by_role = [&group[..0]; Role::Receives as usize + 1];
         for alike in group.chunk_by(|one, other| one.role == other.role) {
@@ -339,8 +345,8 @@ impl Lanes {
     }
 }
 
-/// An order of all events in which causes come first, and the events of a host as their keys say wherever causes let them.
-/// Arrows that close a circle by themselves are cut and told.
+/// Sorts the events topologically, keeping each host's events in key order wherever their causes allow. Edges
+/// that form a cycle among themselves are removed and reported.
 fn order(
     log: &Log,
     (keys, by_key): (&[Key], &[u32]),
@@ -351,7 +357,7 @@ fn order(
     let events = log.events.len();
     let mut rank = vec![0_u32; events];
     (0..).zip(by_key).for_each(|(place, &event)| rank[event as usize] = place);
-    // Mostly all clocks agree with the causes.
+    // Usually all clocks agree with the causal order.
     if arrows.iter().all(|&(cause, effect)| rank[cause as usize] < rank[effect as usize]) {
         return by_key.to_vec();
     }
@@ -376,7 +382,7 @@ fn order(
     let (mut earliest, mut is_cut) = (by_key.iter().copied(), false);
     while order.len() < events {
         let event = work.next().or_else(|| {
-            // Causes that follow from themselves: the earliest of the events that are left goes first.
+            // The remaining events are blocked by a cycle, so break it at the earliest one.
             is_cut = true;
             earliest.find(|&event| !work.done[event as usize])
         });
@@ -411,16 +417,17 @@ fn order(
 
 struct Work<'a> {
     keys: &'a [Key],
-    /// Of each event its place among all by their keys, and the events in this order.
+    /// Each event's position when sorted by key. `by_key` is the inverse permutation.
     rank: &'a [u32],
     by_key: &'a [u32],
     lanes: &'a Lanes,
-    /// Of each lane, up to which place its events may happen, and how many of them have not.
+    /// For each lane: the length of the prefix whose events may be output, and how many of those are still
+    /// pending.
     open: Vec<(usize, usize)>,
     done: Vec<bool>,
-    /// Events whose causes have happened, and those before them on their lanes, by rank.
+    /// Ranks of the events whose causes and predecessors on the same lane have all been output.
     ready: BinaryHeap<Reverse<u32>>,
-    /// Events whose causes have happened, by rank.
+    /// Ranks of the events whose causes have all been output, regardless of lane order.
     free: BinaryHeap<Reverse<u32>>,
 }
 
@@ -450,7 +457,8 @@ impl Work<'_> {
         }
     }
 
-    /// Lets the next events of a lane happen if all before them have: those of one key at once.
+    /// Makes a lane's next events eligible for output once all earlier ones are done. Events with equal keys
+    /// become eligible together.
     fn open_next(&mut self, lane: usize, waits_for: &[u32]) {
         let events = &self.lanes.events[lane];
         while let (from, 0) = self.open[lane]

@@ -1,10 +1,12 @@
-//! Whose count stands where in clocks that are lists: `[1, 0, 2]` names no host.
+//! Infers which host owns each position of a vector clock written as a list, such as `[1, 0, 2]`.
 //!
 //! # The idea
-//! A host's own count rises with each of its events, and nobody knows of more of them than it has itself. So for each host
-//! the places are left that rise with every event of it; the host that has the fewest such places chooses first. What is
-//! still open then is settled by the order of names. The same is done where clocks name none of the hosts: `{0: 1, 1: 2}`.
-//! Must not know how the log was written.
+//! A host's own counter increases with each of its events, and no other host has a higher value for it. The
+//! candidates for a host are therefore the positions that increase at all of its events. The host with the
+//! fewest candidates is assigned first, and remaining ties are broken by the order of host names. The same
+//! method handles clocks whose keys match no host, such as `{0: 1, 1: 2}`.
+//!
+//! Must not depend on the log's format.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -12,23 +14,26 @@ use std::collections::BTreeMap;
 use super::rebuild::rebuild_and_blame;
 use crate::log::Log;
 
-/// Up to how many events a choice is checked against the names of hosts. In longer logs the counts leave no doubt.
+/// Maximum number of events for which the inferred clock positions are compared with those suggested by host
+/// names. In longer logs the counters are unambiguous.
 const EVENTS_COMPARED: usize = 500;
 
-/// How often a choice is thought over again; beyond, the first order stands.
+/// Maximum number of unassigned hosts among which the most constrained one is searched for. With more, hosts
+/// are taken in a fixed order.
 const HOSTS_COMPARED: usize = 200;
 
-/// How well a place fits a host.
+/// A score for assigning a vector clock position to a host. Lower is better.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 struct Fit {
-    /// At how many events it does not rise, and whether others know of more, or knew it earlier.
+    /// Number of the host's events at which the counter does not increase, plus one if another host has a
+    /// higher value or had the value earlier.
     against: u32,
-    /// How far it is from the place that the host's name has among all.
+    /// Distance between the clock position and the host's rank in name order.
     apart: u32,
     place: u16,
 }
 
-/// Gives counts without a host to the host that they belong to.
+/// Assigns each anonymous vector clock position to the host that it belongs to.
 pub(crate) fn settle(log: &mut Log) {
     let places: Vec<u16> = match log.hosts.all_numbered() {
         [] => strangers(log),
@@ -56,8 +61,9 @@ pub(crate) fn settle(log: &mut Log) {
     log.rename(&by_names(log, &places, &owners).unwrap_or(owners));
 }
 
-/// The owners of places as names suggest them, `P0` or `P1` or `a` first, if that explains the log better than those that were
-/// found: in a short log, a wrong number or a missing line can mislead.
+/// Returns a position-to-host map based on host names (starting at `P0`, at `P1`, or in name order), if it
+/// explains the log better than `found`. In a short log, one wrong number or missing line can mislead the
+/// inference.
 fn by_names(log: &Log, places: &[u16], found: &BTreeMap<u16, u16>) -> Option<BTreeMap<u16, u16>> {
     if log.events.len() > EVENTS_COMPARED || log.hosts.all_numbered().is_empty() {
         return None;
@@ -77,12 +83,13 @@ fn by_names(log: &Log, places: &[u16], found: &BTreeMap<u16, u16>) -> Option<BTr
     let others = ways.into_iter().filter(|way| way.len() == hosts.len()).take_while(|way| way != found);
     let (named, way) = others.filter_map(|way| Some((faults(&way)?, way))).min_by_key(|it| it.0)?;
     let found = faults(found)?;
-    // Gaps can hide what is wrong, so a choice that leaves some gives way to the names.
+    // Gaps can hide errors, so prefer the names over an inferred assignment that leaves gaps.
     let is_better = named <= found || found.1 > 0 && matches!(named, (0, _) | (_, 0));
     (named.0 <= 1 && is_better).then_some(way)
 }
 
-/// The names in clocks, if none of them is that of a host.
+/// Returns the keys used in vector clocks if none of them names a host with events, and otherwise an empty
+/// vector.
 fn strangers(log: &Log) -> Vec<u16> {
     let mut is_host = vec![false; log.hosts.len()];
     log.events.iter().for_each(|event| is_host[usize::from(event.host)] = true);
@@ -93,14 +100,15 @@ fn strangers(log: &Log) -> Vec<u16> {
     }
 }
 
-/// For each host, the places that may be its own, the best first.
+/// Returns each host's candidate vector clock positions, best first.
 fn fits(log: &Log, places: &[u16]) -> Vec<(u16, Vec<Fit>)> {
     let mut events: BTreeMap<u16, Vec<usize>> = BTreeMap::new();
     for (event, logged) in log.events.iter().enumerate() {
         events.entry(logged.host).or_default().push(event);
     }
     let known = |sum: &usize| log.clock(*sum).iter().map(|entry| u64::from(entry.count)).sum::<u64>();
-    // The highest count of each place, and how much the earliest event with that count knows: its owner has it first.
+    // For each position, the highest count and the clock sum of the earliest event with that count. The owner
+    // reaches it first.
     let mut highest = vec![(0, Reverse(0)); log.hosts.len()];
     for event in 0..log.events.len() {
         let sum = Reverse(known(&event));
@@ -112,7 +120,7 @@ fn fits(log: &Log, places: &[u16]) -> Vec<(u16, Vec<Fit>)> {
     let mut names: Vec<u16> = events.keys().copied().collect();
     names.sort_by_key(|&host| natural(log.hosts.name(host)));
     let of_host = |(host, mut own): (u16, Vec<usize>)| {
-        // Lines may be out of order; whoever knows more is later.
+        // Lines may be out of order. An event with a larger clock sum is later.
         own.sort_by_key(known);
         let mut rises: BTreeMap<u16, (u32, u32)> = BTreeMap::new();
         for entry in own.iter().flat_map(|&event| log.clock(event)) {
@@ -135,7 +143,7 @@ fn fits(log: &Log, places: &[u16]) -> Vec<(u16, Vec<Fit>)> {
     events.into_iter().map(of_host).collect()
 }
 
-/// A name so that `p10` comes behind `p9`.
+/// Returns a natural sort key, so that `p10` sorts after `p9`.
 fn natural(name: &str) -> (String, u64, String) {
     let at = name.find(|it: char| it.is_ascii_digit()).unwrap_or(name.len());
     let end = name[at..].find(|it: char| !it.is_ascii_digit()).map_or(name.len(), |end| at + end);

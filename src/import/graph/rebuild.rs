@@ -1,25 +1,33 @@
-//! From clocks to arrows: which event made another know what it knows, and whether that can be.
+//! Reconstructs causal edges from vector clocks, and checks that the clocks are consistent.
 //!
 //! # The idea
-//! The entry of an event for another host says how many of that host's events it knows of. Where an entry is higher
-//! than at the host's event before, something brought the news: the last event that the entry counts, or an event
-//! that knew of that one. So among the events that raised entries, those that no other of them knows of are the
-//! direct causes, and arrows from them alone give the same happens-before as all together: the transitive reduction.
-//! Of events that raised entries the one with the largest sum of entries can't be known by the others, so that it is a
-//! direct cause; what it knows of is struck out, and so on. Mostly one step suffices.
+//! An event's clock entry for another host counts that host's events in its causal past. If an entry is
+//! higher than at the previous local event, the increase came from the last event that the entry counts,
+//! either directly or through another event. These last counted events are the candidate causes. Candidates
+//! that do not precede another candidate are the direct causes, and their edges alone give the full
+//! happens-before relation (the transitive reduction).
+//!
+//! The candidate with the largest sum of entries cannot precede the others, so it is a direct cause. The
+//! candidates in its past are discarded, and the process repeats. One step is usually enough.
 //!
 //! # What is checked
-//! That own counts go up by one; that no entry falls; that entries count events that there are; that an event knows
-//! all that its direct causes know; that no event follows from itself. These five together make a log sound: by
-//! induction every clock is then the largest of its causes' clocks with one more event of its own, as Fidge (1988) and
-//! Mattern (1989) define it. An error is told where it begins, and not again at every later event that inherits it.
+//! 1. A host's own counter increases by one at each event.
+//! 2. No entry decreases.
+//! 3. Entries count only events that exist.
+//! 4. An event's clock is at least as high as those of its direct causes.
+//! 5. There are no causal cycles.
 //!
-//! A part of a log is a log: own counts that leave numbers out still say what came before what. What is missing is told
-//! as a gap and is no error. So are a host's last lines, unless a single number is the only sign of them and claims that most of
-//! that host is missing (or half of the log, if several clocks have it): that is more likely a wrong number.
+//! Together these make a log consistent: by induction, each clock is the maximum of its causes' clocks plus
+//! one local event, as defined by Fidge (1988) and Mattern (1989). An error is reported where it originates,
+//! not at each later event that inherits it.
 //!
-//! What cannot be right is repaired as far as it must be, so that the rest can be shown: entries beyond what there is
-//! count what there is, and arrows that close a circle are left out. Must not know the format of the log.
+//! Partial logs are valid, because counters that skip values still give an order. Missing events are reported
+//! as gaps, not errors. That includes a host's final lines, unless the only evidence is a single number which
+//! implies that most of the host's events are missing (or half of the log, if several clocks contain the
+//! number). Such a number is more likely to be wrong.
+//!
+//! Inconsistencies are repaired just enough to display the rest: entries are clamped to the existing events,
+//! and edges that close a cycle are removed. Must not depend on the log's format.
 
 mod blame;
 mod circles;
@@ -34,39 +42,38 @@ use lightcone_formats::BadLog;
 use crate::log::{Entry, Log};
 use errors::Mention;
 
-/// No event, no lane.
+/// Sentinel for a missing event or lane index.
 const NONE: u32 = u32::MAX;
 
-/// How many entries of causes are looked at before a log is given up: some seconds. A million events among 64 hosts that
-/// all gossip take a twentieth of it.
+/// Maximum number of clock entries examined before a log is rejected as too expensive; this takes a few
+/// seconds. A million events among 64 gossiping hosts use a twentieth of the budget.
 const MAX_STEPS: u64 = 1 << 31;
 
-/// How many hosts without events are shown.
+/// Maximum number of hosts without events that are still displayed.
 const MAX_ABSENT: usize = 8;
 
-/// A log as a graph of events.
+/// The causal graph reconstructed from a log, with the errors found.
 #[derive(Clone, Debug)]
 pub(crate) struct Rebuilt {
-    /// The hosts that have events, in the order of their first ones, as places in the log's hosts; behind them those of
-    /// which clocks speak and whose events are missing.
+    /// Host indices in order of first appearance, followed by hosts that occur in clocks but have no events.
     pub(crate) hosts: Vec<u16>,
-    /// Per event of the log, its place in `hosts`.
+    /// For each event, the index of its host in `hosts`.
     pub(crate) lane: Vec<u16>,
-    /// Per event, the one before it on its host.
+    /// For each event, the previous event on the same host, if any.
     pub(crate) previous: Vec<Option<u32>>,
-    /// All events, causes first, if such an order was found on the way; otherwise empty.
+    /// All events in topological order, or empty if no such order was computed.
     pub(crate) order: Vec<u32>,
-    /// From a direct cause on another host to its effect, by effect.
+    /// (direct cause, effect) edges between different hosts, sorted by effect.
     pub(crate) arrows: Vec<(u32, u32)>,
-    /// Per event, whether an error is told of it.
+    /// For each event, whether an error was reported for it.
     pub(crate) is_suspect: Vec<bool>,
     pub(crate) errors: Errors,
 }
 
-/// Finds the arrows of a log, and its errors.
+/// Reconstructs a log's causal graph from its vector clocks, and collects clock errors.
 ///
 /// # Errors
-/// A log whose events know so much of one another at once that it would take minutes.
+/// Fails if events have so many direct causes that reconstruction would take minutes.
 pub(crate) fn rebuild(log: &mut Log) -> Result<Rebuilt, BadLog> {
     let mut errors = Errors::default();
     wrong::mend(log, &mut errors);
@@ -88,20 +95,21 @@ pub(crate) fn rebuild(log: &mut Log) -> Result<Rebuilt, BadLog> {
     Ok(Rebuilt { hosts, lane: lanes.of_event, previous, order: Vec::new(), arrows, is_suspect, errors })
 }
 
-/// The events of each host in the order of their own counts.
+/// The events of each host, sorted by the host's own vector clock entry.
 struct Lanes {
     hosts: Vec<u16>,
-    /// Per host of the log, its lane; `NONE` if it has no events.
+    /// For each host in the log, its lane index, or `NONE` if it has no events.
     of_host: Vec<u32>,
     of_event: Vec<u16>,
     events: Vec<Vec<u32>>,
-    /// Per event, its own count: the one before if its clock leaves it out.
+    /// For each event, the clock entry of its own host. If the clock omits it, the previous event's value is
+    /// used.
     own: Vec<u32>,
-    /// Per event, the sum of its entries.
+    /// For each event, the sum of its vector clock entries.
     sum: Vec<u64>,
-    /// Per host of the log, how many events it is known to have: the highest own count that it states.
+    /// For each host, its known number of events: the highest value that it logs for its own clock entry.
     highest: Vec<u32>,
-    /// Whether events are missing from the log: then clocks may well count more than there are.
+    /// Whether the log is partial, in which case clocks may legitimately count events that it lacks.
     is_part: bool,
 }
 
@@ -137,7 +145,7 @@ impl Lanes {
         }
         let own = &lanes.own;
         for events in &mut lanes.events {
-            // Lines may be out of order; those of equal count stay as the file has them.
+            // Lines may be out of order. Events with equal counts stay in file order.
             events.sort_by_key(|&event| own[event as usize]);
             let counts = events.iter().map(|&event| own[event as usize]);
             let mut before = 0;
@@ -154,7 +162,7 @@ impl Lanes {
         let mut beyond = counted.filter(is_beyond);
         lanes.is_part |= beyond.next().is_some_and(|first| {
             let missing = (first.count - highest(first)) as usize;
-            // What a host has heard, its later clocks say again.
+            // A host's later clocks repeat any entry that it has received.
             let most =
                 if beyond.clone().next().is_some() { log.events.len() - 1 } else { highest(first) as usize };
             highest(first) == 0 || missing <= most || beyond.any(|other| other != first)
@@ -170,11 +178,12 @@ impl Lanes {
         previous
     }
 
-    /// The last event of a host whose own count is at most `count`; of several with the same, the first.
+    /// Returns the last event of `host` whose own clock entry is at most `count`. Among events with the same
+    /// entry, returns the first.
     fn event(&self, host: u16, count: u32) -> Option<u32> {
         let lane = self.of_host[usize::from(host)];
         let events = self.events.get(lane as usize)?;
-        // Where nothing is wrong, an event stands at its count.
+        // Fast path: in a correct log, the count gives the event's position.
         let at = (count as usize).checked_sub(1)?;
         let counts = |place: usize| events.get(place).map(|&event| self.own[event as usize]);
         if counts(at) == Some(count) && at.checked_sub(1).is_none_or(|before| counts(before) < Some(count)) {
@@ -185,7 +194,7 @@ impl Lanes {
         Some(events[events.partition_point(|&event| self.own[event as usize] < own)])
     }
 
-    /// The host that is meant by a name that no event has, if it is misspelt.
+    /// Returns the host with events whose name the name of `host` appears to misspell, if any.
     fn meant(&self, log: &Log, host: u16) -> Option<u16> {
         let name = log.hosts.name(host);
         self.hosts.iter().copied().find(|&other| spelling::is_misspelt(name, log.hosts.name(other)))
@@ -197,35 +206,36 @@ impl Lanes {
     }
 }
 
-/// What a clock says of a host.
+/// Returns the clock's entry for `host`, or 0 if it has none.
 fn stated(clock: &[Entry], host: u16) -> u32 {
     clock.binary_search_by_key(&host, |entry| entry.host).map_or(0, |place| clock[place].count)
 }
 
-/// The log read lane by lane.
+/// State of the pass that finds edges and clock errors, one lane at a time.
 struct Work<'a> {
     log: &'a Log,
     lanes: &'a Lanes,
     errors: Errors,
     arrows: Vec<(u32, u32)>,
-    /// How many entries of causes were looked at.
+    /// Number of clock entries examined so far, limited by `MAX_STEPS`.
     steps: u64,
     scratch: Scratch,
 }
 
-/// Room that is used again for every event.
+/// Buffers that are reused for every event.
 #[derive(Default)]
 struct Scratch {
-    /// Per host, the highest entry so far on the present lane.
+    /// For each host, the highest clock entry seen so far on the current lane.
     known: Vec<u32>,
     rises: Vec<Rise>,
     direct: Vec<u32>,
-    /// Per host, the highest entry of the direct causes found; all 0 between events.
+    /// For each host, the highest clock entry among the direct causes found so far. Reset to 0 between
+    /// events.
     covered: Vec<u32>,
     beyond: Vec<Entry>,
 }
 
-/// An entry that is higher than before, and the event that it counts last.
+/// A vector clock entry that increased, with the last event that the entry counts.
 #[derive(Clone, Copy)]
 struct Rise {
     host: u16,
@@ -260,7 +270,7 @@ impl Work<'_> {
         Ok(())
     }
 
-    /// The own count is one more than before.
+    /// Checks that the host's own clock entry is one higher than at its previous event.
     fn check_own(&mut self, event: u32, previous: Option<u32>) {
         let (log, lanes) = (self.log, self.lanes);
         let host = log.events[event as usize].host;
@@ -276,8 +286,8 @@ impl Work<'_> {
         }
     }
 
-    /// The entries for other hosts that are higher than ever before on the lane, and those that count more events
-    /// than there are.
+    /// Collects the event's clock entries for other hosts that exceed all earlier values on its lane, and
+    /// those that count more events than exist.
     fn find_rises(&mut self, event: u32) {
         let (log, lanes) = (self.log, self.lanes);
         let host = log.events[event as usize].host;
@@ -300,7 +310,7 @@ impl Work<'_> {
         }
     }
 
-    /// Of the events that raised entries, those that none of the others knows of.
+    /// Selects the direct causes: the candidates in `rises` that do not happen before another candidate.
     fn find_direct(&mut self) {
         let (log, lanes) = (self.log, self.lanes);
         let Scratch { rises, direct, covered, .. } = &mut self.scratch;
@@ -311,7 +321,7 @@ impl Work<'_> {
                 continue;
             }
             direct.push(rise.event);
-            // The cause covers itself, whatever its clock says of its own host.
+            // A cause covers itself, regardless of its clock's entry for its own host.
             for entry in
                 log.clock(rise.event as usize).iter().chain(&[Entry { host: rise.host, count: rise.count }])
             {
@@ -328,14 +338,14 @@ impl Work<'_> {
         }
     }
 
-    /// What a host knew it still knows.
+    /// Checks that no clock entry has decreased since the host's previous event.
     fn check_falls(&mut self, event: u32, previous: u32) {
         let (log, lanes) = (self.log, self.lanes);
         let fallen = lower(log, lanes, event, log.clock(previous as usize));
         self.errors.falls(log, event, lanes.mention(log, previous).line, fallen);
     }
 
-    /// An entry that counts more events than there are is told where it comes in.
+    /// Reports clock entries that count more events than exist, unless they were inherited from a cause.
     fn check_beyond(&mut self, event: u32, previous: Option<u32>) {
         let Scratch { beyond, direct, .. } = &mut self.scratch;
         for entry in beyond.drain(..) {
@@ -352,7 +362,8 @@ impl Work<'_> {
         }
     }
 
-    /// An event knows what its direct causes know, and they know nothing of it.
+    /// Adds the edges from an event's direct causes. Checks that its clock dominates theirs, and that their
+    /// clocks do not count the event itself.
     fn check_direct(&mut self, event: u32) {
         let (log, lanes) = (self.log, self.lanes);
         let host = log.events[event as usize].host;
@@ -375,8 +386,8 @@ impl Work<'_> {
     }
 }
 
-/// The entries of a clock of which an event says less: as they are there, but no more than there is, and what the event
-/// says. The event's own host does not count.
+/// Yields the entries of `clock` that exceed those of `event`, ignoring the event's own host. Each item is
+/// the entry, clamped to the existing events, and the event's lower value.
 fn lower<'a>(
     log: &'a Log,
     lanes: &'a Lanes,
@@ -386,7 +397,7 @@ fn lower<'a>(
     let host = log.events[event as usize].host;
     let mut own = log.clock(event as usize);
     clock.iter().filter(move |entry| entry.host != host).filter_map(move |entry| {
-        // Both are in the order of hosts.
+        // Both clocks are sorted by host.
         while let [first, rest @ ..] = own
             && first.host < entry.host
         {

@@ -1,11 +1,13 @@
-//! Lamport's clocks rise from a cause to its effect. Must not know how causes were found.
+//! Checks that logged Lamport clocks increase from cause to effect. Must not depend on how the causes were
+//! found.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::graph::rebuild::Errors;
 use crate::log::Log;
 
-/// Reports each event whose clock has not risen, once, against the cause with the highest clock.
+/// Reports each event whose Lamport clock does not exceed those of its causes. Each is reported once, against
+/// the cause with the highest clock.
 pub(super) fn check(log: &Log, previous: &[Option<u32>], arrows: &[(u32, u32)], errors: &mut Errors) {
     let before = (0..).zip(previous).filter_map(|(event, &before)| Some((before?, event)));
     let mut worst = BTreeMap::new();
@@ -16,12 +18,13 @@ pub(super) fn check(log: &Log, previous: &[Option<u32>], arrows: &[(u32, u32)], 
     worst.into_iter().for_each(|(effect, cause)| errors.lamport(log, effect, cause));
 }
 
-/// Reports the one event whose clock explains all that is wrong, if there is one, and returns it with a reading that fits.
+/// Looks for a single event whose Lamport clock explains all violations. If one exists, reports it and
+/// returns its index with a consistent clock value.
 pub(super) fn blame(log: &Log, arrows: &[(u32, u32)], errors: &mut Errors) -> Option<(u32, u32)> {
     if log.events.iter().any(|event| event.lamport == 0) {
         return None;
     }
-    // Lines that are merely out of order contradict no message and have no reading twice.
+    // Lines that are merely out of order contradict no message and repeat no clock value.
     let mut readings = BTreeSet::new();
     let are_distinct = log.events.iter().all(|event| readings.insert((event.host, event.lamport)));
     if are_distinct && !arrows.iter().any(|&step| is_wrong(log, step)) {
@@ -54,7 +57,7 @@ fn is_wrong(log: &Log, (cause, effect): (u32, u32)) -> bool {
     (1..=clock(log, cause)).contains(&clock(log, effect))
 }
 
-/// 0 if the event states none.
+/// Returns an event's logged Lamport clock, or 0 if it has none.
 fn clock(log: &Log, event: u32) -> u32 {
     log.events[event as usize].lamport
 }

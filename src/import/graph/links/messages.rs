@@ -1,19 +1,19 @@
-//! Which of the sends of one name brought what was received under it.
+//! Matches receives to sends among the events that share a message ID.
 //!
-//! A name may come again, as that of a heartbeat; a message may be passed on by others, or arrive twice. Must not know how its
-//! name was found.
+//! An ID may be reused, for example by heartbeats, and a message may be forwarded or duplicated. Must not
+//! depend on how the ID was extracted.
 
 use std::collections::BTreeMap;
 
 use super::{Arrows, Said};
 
 impl Arrows<'_> {
-    /// Adds the arrows of all messages that have one name.
+    /// Adds the send-to-receive edges for all messages that share one ID.
     pub(super) fn add_messages(&mut self, sends: &[Said], receives: &[Said]) {
         let log = self.log;
         let host = |event: u32| log.events[event as usize].host;
         let peer = |event: u32| log.events[event as usize].peer;
-        // By who sent them to whom.
+        // Group the sends by (sender, receiver).
         let mut sent: BTreeMap<(u16, Option<u16>), Vec<u32>> = BTreeMap::new();
         for said in sends {
             sent.entry((host(said.event), peer(said.event))).or_default().push(said.event);
@@ -26,7 +26,7 @@ impl Arrows<'_> {
         }
         let key = |event: u32| self.keys[event as usize];
         for ((own, from), received) in received {
-            // Whoever says from whom it has a message has it from nobody else.
+            // A receive that names its sender matches only that host's sends.
             let (first, last) = from.map_or((0, u16::MAX), |from| (from, from));
             let ways = || sent.range((first, None)..=(last, Some(u16::MAX)));
             let elsewhere = || ways().filter(|((from, _), _)| *from != own);
@@ -50,7 +50,7 @@ impl Arrows<'_> {
                 self.all.extend(pairs(&sent, &received, |sent, received| key(sent) <= key(received)));
                 continue;
             }
-            // Passed on by one after the other: it came from the last.
+            // The message was forwarded from host to host, so it came from the most recent sender.
             for event in received {
                 let (before, behind) = sent.split_at(sent.partition_point(|&sent| key(sent) <= key(event)));
                 let last = before.iter().rev().chain(behind).find(|&&sent| sent != event);
@@ -60,17 +60,17 @@ impl Arrows<'_> {
     }
 }
 
-/// Pairs what was received with what was sent under one name, both in the order of their hosts.
+/// Pairs the sends and receives of one message ID. Each slice is in its host's event order.
 ///
-/// Whoever has received so many messages of one host knows of as many that it sent: the last of them, or an earlier one if they
-/// overtook each other. So the pairs hold whichever message it was.
+/// A host that has received n messages from another causally follows at least n of its sends. The nth send
+/// therefore happens before the nth receive, even if the messages were reordered.
 fn pairs(sent: &[u32], received: &[u32], is_before: impl Fn(u32, u32) -> bool) -> Vec<(u32, u32)> {
     if sent.len() == received.len() {
         return sent.iter().copied().zip(received.iter().copied()).collect();
     }
     let mut next = 0;
     let pair = |&received: &u32| {
-        // What was not sent again has arrived twice.
+        // A receive without a new send is a duplicate.
         let is_new = next == 0 || sent.get(next).is_some_and(|&sent| is_before(sent, received));
         next += usize::from(is_new);
         Some((*sent.get(next - 1)?, received))

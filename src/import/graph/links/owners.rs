@@ -1,13 +1,14 @@
-//! Which event a name means where several have it: both sides of a call, or a message that several servers took.
+//! Resolves an ID that several events share, such as both sides of a call, or several servers that handled
+//! one message.
 
 use super::{Arrows, Key, Said};
 use crate::log::Log;
 use crate::readers::spans::is_nobody;
 
-/// The events that have one name in one role.
+/// The events that share one ID in the same role.
 struct Owners<'a> {
     in_file: &'a [Said],
-    /// If there are several: each with its host and its key, sorted.
+    /// Sorted (host, sort key, event) triples. Empty unless several events share the ID.
     by_host: Vec<(u16, Key, u32)>,
 }
 
@@ -19,12 +20,13 @@ impl<'a> Owners<'a> {
         Self { in_file, by_host }
     }
 
-    /// The first in the file.
+    /// Returns the first event in the file that has the ID, other than `event`.
     fn first(&self, event: u32) -> Option<u32> {
         self.in_file.iter().map(|said| said.event).find(|&owner| owner != event)
     }
 
-    /// Of those on the host of an event, the last before it, or else the first after it.
+    /// Returns the nearest event with the ID on the host of `event`: the last one before it, or else the
+    /// first one after it.
     fn beside(&self, event: u32, arrows: &Arrows<'_>) -> Option<u32> {
         let placed = arrows.placed(event);
         if self.by_host.is_empty() {
@@ -41,7 +43,8 @@ impl Arrows<'_> {
         (self.log.events[event as usize].host, self.keys[event as usize], event)
     }
 
-    /// Adds the arrows from the owners of a name to the servers that share it, and to the events that name it as a cause.
+    /// Adds edges from the events that have an ID to the servers that share the ID, and to the events that
+    /// list it as a cause.
     pub(super) fn add_causes(&mut self, others: &[Said], servers: &[Said], effects: &[Said]) {
         let (others, serving) = (Owners::of(others, self), Owners::of(servers, self));
         for server in servers {
@@ -53,25 +56,25 @@ impl Arrows<'_> {
         for said in effects {
             let event = said.event;
             let cause = serving.beside(event, self).or_else(|| others.beside(event, self));
-            // Of several servers elsewhere none is known to be the cause, but their client is.
+            // With several servers on other hosts, only their client is known to be a cause.
             let cause = cause.or_else(|| serving.first(event).filter(|_| servers.len() == 1));
             match cause.or_else(|| others.first(event)).or_else(|| serving.first(event)) {
                 Some(cause) => self.all.push((cause, event)),
-                // Some write a zero where there is no cause.
+                // Some tools write a zero ID when there is no cause.
                 None if is_nobody(self.log.links.name(said)) => {}
                 None => self.errors.no_cause(self.log, event, self.log.links.name(said)),
             }
         }
     }
 
-    /// Adds the arrows from the ends of servers to the end of their client.
+    /// Adds an edge from the end of each server span to the end of its client span.
     pub(super) fn add_answers(&mut self, clients: &[Said], servers: &[Said]) {
         let (log, clients) = (self.log, Owners::of(clients, self));
         let stated = |event: u32| log.events[event as usize].stated;
         for end in servers.iter().map(|said| said.event) {
             let Some(answered) = clients.beside(end, self).or_else(|| clients.first(end)) else { continue };
-            // A client need not wait for all of several servers, and one that failed may have timed out. A late end is then no
-            // sign of skew.
+            // A client need not wait for all of several servers, and a failed client may have timed out. In
+            // those cases a late server does not indicate clock skew.
             let may_not_wait = servers.len() > 1 || log.links.failed.binary_search(&answered).is_ok();
             let is_late = may_not_wait && stated(end) > stated(answered);
             if !is_late && !gave_up(log, end, answered) {
@@ -81,8 +84,8 @@ impl Arrows<'_> {
     }
 }
 
-/// Whether the work of a server took longer than the whole call, which no skew explains. Each end directly follows its
-/// beginning in the log.
+/// Returns whether the server span lasted longer than the client's whole call, which clock skew cannot
+/// explain. Assumes that each span's end event directly follows its start event in the log.
 fn gave_up(log: &Log, end: u32, answered: u32) -> bool {
     let lasts = |end: u32| {
         let stated = |event: u32| log.events.get(event as usize)?.stated;

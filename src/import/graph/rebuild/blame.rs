@@ -1,9 +1,10 @@
-//! The one number that is behind all errors of a log, if there is one.
+//! Looks for a single wrong clock entry that explains all errors in a log.
 //!
 //! # The idea
-//! A wrong number may contradict several clocks, each of which is then reported. But it is part of every contradiction, and a
-//! contradiction involves four numbers at most. So the first contradiction is taken, and each of its numbers is replaced in turn
-//! by what the other clocks imply. The change that makes the whole log sound, with the fewest gaps, shows which event is to blame.
+//! One wrong entry may contradict several clocks, each of which would be reported. However, that entry takes
+//! part in every contradiction, and a contradiction involves at most four entries. So each entry of the first
+//! contradiction is replaced in turn with the value that the other clocks imply. The change that makes the
+//! whole log consistent, with the fewest gaps, identifies the faulty event.
 
 use std::collections::BTreeSet;
 
@@ -12,27 +13,27 @@ use lightcone_formats::{BadLog, ErrorKind};
 use super::{Lanes, Rebuilt, rebuild};
 use crate::log::{Entry, Log};
 
-/// How large a log may be, as events times the square of hosts: every attempt checks all of it.
+/// Maximum log size (events × hosts²) for this search, since every candidate fix rechecks the whole log.
 const MAX_SIZE: usize = 1 << 24;
 
-/// A log that is sound once an entry of an event is changed.
+/// A change to one clock entry that makes the log consistent, with the corrected log and its graph.
 struct Cure {
     event: u32,
-    /// As it was before the change.
+    /// The clock entry before the change.
     entry: Entry,
     log: Log,
     graph: Rebuilt,
 }
 
 impl Cure {
-    /// What it leaves unexplained: gaps, and lines out of order.
+    /// Returns the number of gaps and the number of out-of-order lines that remain after this fix.
     fn cost(&self) -> (u32, usize) {
         let turned = (0..).zip(&self.graph.previous).filter(|&(event, &before)| before > Some(event));
         (self.graph.errors.gaps.count, turned.count())
     }
 }
 
-/// As [`rebuild`], with one error where one number explains all of them.
+/// Like [`rebuild`], but reports only one error if a single wrong clock entry explains all of them.
 pub(crate) fn rebuild_and_blame(log: &mut Log) -> Result<Rebuilt, BadLog> {
     let graph = rebuild(log)?;
     let errors = &graph.errors;
@@ -56,7 +57,8 @@ pub(crate) fn rebuild_and_blame(log: &mut Log) -> Result<Rebuilt, BadLog> {
         // Gaps become an error only if one number accounts for all of them.
         [] => (gaps > 0, None),
         [only] if only.line == line(event) => (errors.gaps.count <= gaps, None),
-        // The mistake may have begun there and been carried on: a name in a clock is more often lost than invented.
+        // The error may have started on that line and propagated: a clock entry is more often lost than
+        // invented.
         [only] => (is_lost && errors.gaps.count <= gaps, Some(only.line)),
         _ => (false, None),
     };
@@ -91,7 +93,7 @@ fn cures(stated: &Log) -> Vec<Cure> {
     cures
 }
 
-/// The numbers, by event and host, of the first two clocks that cannot both be right.
+/// Finds the first pair of contradictory clocks, and returns the entries involved as (event, host) pairs.
 fn contradiction(log: &Log, lanes: &Lanes) -> Option<BTreeSet<(u32, u16)>> {
     (0..).zip(lanes.previous(log.events.len())).find_map(|(event, previous)| {
         let own = log.events[event as usize].host;
@@ -107,19 +109,21 @@ fn contradiction(log: &Log, lanes: &Lanes) -> Option<BTreeSet<(u32, u16)>> {
     })
 }
 
-/// Of each other host, the last event that an event knows of.
+/// Yields, for each other host, its latest event that the clock of `event` counts.
 fn known(log: &Log, lanes: &Lanes, event: u32) -> impl Iterator<Item = u32> {
     let own = log.events[event as usize].host;
     let others = log.clock(event as usize).iter().filter(move |entry| entry.host != own);
     others.filter_map(|entry| lanes.event(entry.host, entry.count))
 }
 
-/// What an event could count of a host, going by all other numbers.
+/// Returns candidate values for the event's clock entry for `host`, as implied by all other entries in the
+/// log.
 fn implied(log: &Log, lanes: &Lanes, event: u32, host: u16) -> BTreeSet<u32> {
     let lane = lanes.events[usize::from(lanes.of_event[event as usize])].iter().copied();
     let count = |other: u32| log.count(other, host);
     if log.events[event as usize].host != host {
-        // If any count fits, the highest among its causes does. That of the next event may be closer.
+        // If any value is consistent, the maximum among the causes is. The next event's value may be closer
+        // to the logged one.
         let causes = known(log, lanes, event).filter(|&cause| log.events[cause as usize].host != host);
         let next = lane.clone().skip_while(|&other| other != event).nth(1);
         let previous = lane.take_while(|&other| other != event).last();
@@ -128,7 +132,7 @@ fn implied(log: &Log, lanes: &Lanes, event: u32, host: u16) -> BTreeSet<u32> {
             .chain(next.map(count))
             .collect();
     }
-    // Its own count is next to that of a neighbour in the file, or the first that is free.
+    // The host's own counter is adjacent to that of a neighbour in the file, or is the first unused value.
     let before = lane.clone().filter(|&other| other < event).max().map(|it| count(it).saturating_add(1));
     let after = lane.clone().filter(|&other| other > event).min().map(|it| count(it).saturating_sub(1));
     let taken: BTreeSet<u32> = lane.filter(|&other| other != event).map(count).collect();

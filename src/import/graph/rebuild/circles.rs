@@ -1,14 +1,14 @@
-//! Circles of arrows: found by strongly connected components, and cut.
+//! Finds cycles in the causal graph using strongly connected components, and breaks them.
 //!
-//! An order of events exists exactly when no component has more than one event. In one that has, every circle takes an
-//! arrow between hosts, since a host's own events are in line; so without such arrows inside components there is no
-//! circle left. Must not know what the arrows mean.
+//! A topological order exists if and only if no component has more than one event. Each host's events are
+//! totally ordered, so every cycle includes an edge between hosts. Removing those edges within each component
+//! therefore removes all cycles. Must not depend on what the edges represent.
 
 use super::NONE;
 
-/// Removes the arrows that lie on circles, and calls `cut` with the cause and the effect of each.
+/// Removes the edges that lie on cycles, and calls `cut` with the cause and effect of each.
 ///
-/// `arrows` are sorted by their effects.
+/// `arrows` must be sorted by effect.
 pub(super) fn cut(previous: &[Option<u32>], arrows: &mut Vec<(u32, u32)>, mut cut: impl FnMut(u32, u32)) {
     let left = unordered(previous, arrows);
     if left.is_empty() {
@@ -25,14 +25,15 @@ pub(super) fn cut(previous: &[Option<u32>], arrows: &mut Vec<(u32, u32)>, mut cu
     });
 }
 
-/// The arrows into an event.
+/// Returns the incoming edges of an event.
 fn into(arrows: &[(u32, u32)], event: u32) -> &[(u32, u32)] {
     let from = arrows.partition_point(|&(_, effect)| effect < event);
     let rest = &arrows[from..];
     &rest[..rest.partition_point(|&(_, effect)| effect == event)]
 }
 
-/// The events that no order reaches (Kahn 1962): those on circles and those behind them.
+/// Returns the events that a topological sort (Kahn 1962) cannot reach: those on cycles, and their
+/// successors.
 fn unordered(previous: &[Option<u32>], arrows: &[(u32, u32)]) -> Vec<u32> {
     let events = previous.len();
     let mut waits_for = vec![0_u32; events];
@@ -43,7 +44,7 @@ fn unordered(previous: &[Option<u32>], arrows: &[(u32, u32)]) -> Vec<u32> {
             next[*before as usize] = event as u32;
         }
     }
-    // The arrows by their causes: where those of each begin, and their effects.
+    // Group the edges by cause: `begin` holds each cause's offset into `effects`.
     let mut begin = vec![0_u32; events + 1];
     for &(cause, effect) in arrows {
         waits_for[effect as usize] += 1;
@@ -71,15 +72,15 @@ fn unordered(previous: &[Option<u32>], arrows: &[(u32, u32)]) -> Vec<u32> {
     (0..events as u32).filter(|&event| waits_for[event as usize] > 0).collect()
 }
 
-/// Of each event its strongly connected component among those that are left, as the number of one of its events
-/// (Tarjan 1972, backward along causes, with a stack of its own instead of recursion).
+/// Computes the strongly connected component of each event in `left`, identified by one member's index. Uses
+/// Tarjan's algorithm (1972) along reversed edges, with an explicit stack.
 fn components(previous: &[Option<u32>], arrows: &[(u32, u32)], left: &[u32]) -> Vec<u32> {
     let events = previous.len();
     let mut is_left = vec![false; events];
     left.iter().for_each(|&event| is_left[event as usize] = true);
     let (mut order, mut low, mut component) = (vec![NONE; events], vec![NONE; events], vec![NONE; events]);
     let (mut count, mut open) = (0_u32, Vec::new());
-    // An event whose causes are being visited, and how many have been.
+    // Each frame holds an event and the number of its causes visited so far.
     let mut path: Vec<(u32, usize)> = Vec::new();
     for &root in left {
         if order[root as usize] != NONE {
@@ -131,7 +132,8 @@ fn components(previous: &[Option<u32>], arrows: &[(u32, u32)], left: &[u32]) -> 
 mod tests {
     use super::*;
 
-    /// Cuts arrows between the events of lanes, which are numbered lane by lane.
+    /// Asserts that breaking cycles removes exactly the `expected` edges. `lanes` gives each lane's length,
+    /// and events are numbered lane by lane.
     fn check(lanes: &[u32], arrows: &[(u32, u32)], expected: &[(u32, u32)]) {
         let mut previous = Vec::new();
         for &length in lanes {
@@ -154,14 +156,14 @@ mod tests {
         check(&[1, 1], &[(0, 1), (1, 0)], &[(0, 1), (1, 0)]);
         // Crossing messages that go back in time: 1 → 2 → 3 → 0 → 1.
         check(&[2, 2], &[(1, 2), (3, 0)], &[(1, 2), (3, 0)]);
-        // Three lanes in a ring, and an arrow into and one out of it.
+        // Three lanes in a ring, with one edge into the ring and one out of it.
         check(
             &[2, 1, 1, 1],
             &[(1, 2), (2, 3), (3, 0), (4, 0), (3, 4)],
             &[(1, 2), (2, 3), (3, 0), (3, 4), (4, 0)],
         );
         check(&[2, 1, 1, 1, 1], &[(1, 2), (2, 3), (3, 0), (4, 0), (3, 5)], &[(1, 2), (2, 3), (3, 0)]);
-        // Two circles that share nothing.
+        // Two disjoint cycles.
         check(&[1, 1, 1, 1], &[(0, 1), (1, 0), (2, 3), (3, 2), (0, 2)], &[(0, 1), (1, 0), (2, 3), (3, 2)]);
     }
 }

@@ -1,6 +1,6 @@
-//! What may be wrong with the clocks of a log, in words: where, and what should have stood there.
+//! Error messages for inconsistent clocks in a log, with the location and the expected value.
 //!
-//! Must not know how it was found.
+//! Must not depend on how the errors were detected.
 
 use std::collections::BTreeSet;
 
@@ -10,13 +10,13 @@ use crate::graph::links::NO_MESSAGES;
 use crate::limits::MAX_ERRORS;
 use crate::log::{Entry, Log};
 
-/// How many entries of one clock are named; the others are counted.
+/// Maximum number of clock entries listed in an error message. The rest are only counted.
 const MAX_NAMED: usize = 4;
 
-/// How many letters of a host's name are repeated.
+/// Maximum number of characters of a name that are quoted in an error message.
 const MAX_NAME: usize = 40;
 
-/// An event as it is named in a sentence.
+/// The host name, counter and line that identify an event in an error message.
 #[derive(Clone, Debug)]
 pub(crate) struct Mention {
     name: String,
@@ -30,15 +30,15 @@ impl Mention {
     }
 }
 
-/// All that was found.
+/// The errors and gaps found in a log.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Errors {
     pub(crate) told: Vec<LogError>,
-    /// How many more there are than are told.
+    /// Number of errors that were counted but not stored, because `MAX_ERRORS` was reached.
     pub(crate) untold: u32,
-    /// What is not in the log, by the lines that speak of it.
+    /// The lines that refer to something missing from the log.
     pub(crate) gaps: Unread,
-    /// Hosts of which it was told that they have no events.
+    /// Hosts already reported as having no events.
     absent: BTreeSet<u16>,
     /// The events with errors.
     events: Vec<u32>,
@@ -55,22 +55,22 @@ impl Errors {
         self.told.push(LogError { line, kind, says: says() });
     }
 
-    /// Notes what the log does not hold, which is no error.
+    /// Records a gap: information that is missing from the log, which is not an error.
     fn miss(&mut self, log: &Log, event: u32, says: impl FnOnce() -> String) {
         self.gaps.add_by(log.events[event as usize].line, says);
     }
 
-    /// An event names a cause that is not there.
+    /// Records a gap for an event whose cause is not in the log.
     pub(crate) fn no_cause(&mut self, log: &Log, event: u32, name: &str) {
         self.miss(log, event, || format!("its cause {} is not in this log", short(name)));
     }
 
-    /// An event receives what nobody sends.
+    /// Records a gap for a receive without a matching send.
     pub(crate) fn no_send(&mut self, log: &Log, event: u32, name: &str) {
         self.miss(log, event, || format!("the sending of {} is not in this log", short(name)));
     }
 
-    /// An event has no time, and others have.
+    /// Records a gap for an event without a timestamp in a log where other events have one.
     pub(crate) fn no_time(&mut self, log: &Log, event: u32) {
         self.miss(log, event, || match log.links.is_unordered {
             true => "this event has no time, so its place among those of its host is not known".to_owned(),
@@ -80,12 +80,12 @@ impl Errors {
         });
     }
 
-    /// Nothing is told but the order of events on each host.
+    /// Records that the log gives only the order of events on each host, and no messages.
     pub(crate) fn no_messages(&mut self, log: &Log) {
         self.miss(log, 0, || NO_MESSAGES.to_owned());
     }
 
-    /// An event names a cause that follows from it.
+    /// Reports a cycle: `event` lists `cause` as a cause, but also happens before it.
     pub(crate) fn circle_of_names(&mut self, log: &Log, event: u32, cause: u32) {
         self.tell(log, event, ErrorKind::Cycle, || {
             format!(
@@ -95,7 +95,7 @@ impl Errors {
         });
     }
 
-    /// Lamport's clock did not rise from a cause to its effect.
+    /// Reports that a Lamport clock did not increase from `cause` to `event`.
     pub(crate) fn lamport(&mut self, log: &Log, event: u32, cause: u32) {
         self.tell(log, event, ErrorKind::NonMonotone, || {
             let [before, here] = [cause, event].map(|event| &log.events[event as usize]);
@@ -109,7 +109,7 @@ impl Errors {
         });
     }
 
-    /// Lamport's clock is too high for what follows from the event.
+    /// Reports that the Lamport clock of `event` is too high for the later event `effect`.
     pub(crate) fn lamport_ahead(&mut self, log: &Log, event: u32, effect: u32) {
         self.tell(log, event, ErrorKind::NonMonotone, || {
             let [here, after] = [event, effect].map(|event| &log.events[event as usize]);
@@ -120,8 +120,10 @@ impl Errors {
         });
     }
 
-    /// Puts them in the order of the file, and says of each event whether it has any. What an event does not know need not be
-    /// told as well where it is on a circle or forgot something: one wrong number is one error.
+    /// Sorts the errors by line, and returns for each event whether it has an error.
+    ///
+    /// Drops transitivity errors on lines that also have a cycle or monotonicity error, so that one wrong
+    /// number gives one error.
     pub(crate) fn finish(&mut self, log: &Log) -> Vec<bool> {
         let of_kind = |wanted: ErrorKind| self.told.iter().filter(move |error| error.kind == wanted);
         let circles = of_kind(ErrorKind::Cycle).chain(of_kind(ErrorKind::NonMonotone));
@@ -142,7 +144,7 @@ impl Errors {
         });
     }
 
-    /// Events before this one are not in the log.
+    /// Records a gap where a host's own counter skips values before `event`.
     pub(super) fn gap(&mut self, log: &Log, event: u32, own: u32, before: Option<Mention>) {
         self.miss(log, event, || {
             let name = own_name(log, event);
@@ -159,7 +161,8 @@ impl Errors {
         });
     }
 
-    /// A clock counts events that are not in the log. Of a host without any it is told once.
+    /// Records a gap for a clock that counts events missing from the log. A host with no events at all is
+    /// reported only once.
     pub(super) fn not_there(&mut self, log: &Log, event: u32, entry: Entry, highest: u32) {
         if highest == 0 && !self.absent.insert(entry.host) {
             return;
@@ -175,12 +178,12 @@ impl Errors {
         });
     }
 
-    /// The hosts of which clocks speak and whose events are missing.
+    /// Returns the hosts that occur in clocks but have no events in the log.
     pub(super) fn absent(&self) -> impl Iterator<Item = u16> {
         self.absent.iter().copied()
     }
 
-    /// The own count stands against those before and behind it.
+    /// Reports that a host's own counter is inconsistent with its previous and next events.
     pub(super) fn own_wrong(&mut self, log: &Log, event: u32, own: u32, expected: u32, line: u32) {
         let kind = if own < expected { ErrorKind::NonMonotone } else { ErrorKind::Gap };
         self.tell(log, event, kind, || {
@@ -193,7 +196,7 @@ impl Errors {
         });
     }
 
-    /// A count of another host is higher than those before and behind it.
+    /// Reports that a clock entry for another host is higher than at both the previous and the next event.
     pub(super) fn known_wrong(&mut self, log: &Log, event: u32, entry: Entry, expected: u32) {
         self.tell(log, event, ErrorKind::NonMonotone, || {
             let name = quoted(log, entry.host);
@@ -205,7 +208,8 @@ impl Errors {
         });
     }
 
-    /// This entry, which has been put right in the log, was all that was wrong. Or else the mistake is on the line `rival`.
+    /// Reports `entry`, which is already corrected in `log`, as the sole cause of all inconsistencies.
+    /// `rival` is another line that could be at fault instead.
     pub(super) fn blame(&mut self, log: &Log, event: u32, kind: ErrorKind, entry: Entry, rival: Option<u32>) {
         self.tell(log, event, kind, || {
 let or = rival.map_or_else(String::new, |line| format!(", or else {} is wrong", log.place(line)));
@@ -218,7 +222,7 @@ let or = rival.map_or_else(String::new, |line| format!(", or else {} is wrong", 
         });
     }
 
-    /// The clock names a host that is written otherwise elsewhere.
+    /// Reports a clock entry whose host name appears to be a misspelling of `meant`.
     pub(super) fn misspelt(&mut self, log: &Log, event: u32, entry: Entry, meant: u16) {
         self.tell(log, event, ErrorKind::UnknownHost, || {
             let [name, meant] = [entry.host, meant].map(|host| quoted(log, host));
@@ -240,7 +244,7 @@ let or = rival.map_or_else(String::new, |line| format!(", or else {} is wrong", 
         });
     }
 
-    /// Entries that fell: as they were before, and what is stated now.
+    /// Reports clock entries that decreased. `fallen` yields each previous entry with its new value.
     pub(super) fn falls(
         &mut self,
         log: &Log,
@@ -261,7 +265,8 @@ let or = rival.map_or_else(String::new, |line| format!(", or else {} is wrong", 
         });
     }
 
-    /// Entries that a cause has and the event has not: as the cause has them, and what is stated.
+    /// Reports clock entries that are lower than those of a cause. `missing` yields each of the cause's
+    /// entries with the event's value.
     pub(super) fn intransitive(
         &mut self,
         log: &Log,
@@ -296,7 +301,7 @@ let or = rival.map_or_else(String::new, |line| format!(", or else {} is wrong", 
         });
     }
 
-    /// The clock counts more events than there are, in a log that is whole.
+    /// Reports a clock that counts more events than exist in a complete log.
     pub(super) fn beyond(&mut self, log: &Log, event: u32, entry: Entry, highest: u32) {
         self.tell(log, event, ErrorKind::TooMuch, || {
             let (name, count) = (quoted(log, entry.host), entry.count);
@@ -316,7 +321,7 @@ fn quoted(log: &Log, host: u16) -> String {
     short(log.hosts.name(host))
 }
 
-/// A name in quotes, and no more of it than is needed.
+/// Quotes a name, truncated to `MAX_NAME` characters.
 fn short(name: &str) -> String {
     match name.char_indices().nth(MAX_NAME) {
         None => format!("{name:?}"),

@@ -1,13 +1,13 @@
-//! Whether a name is another one misspelt.
+//! Detects whether one name is a misspelling of another.
 //!
-//! Names in a row differ by design: `node-1` and `node-2`, `worker-a` and `worker-b`. So what differs in a digit or in the
-//! last letter is another name; a letter too many, too few, exchanged or turned round further ahead is a slip. Must not know
-//! whose names they are.
+//! Names in a series differ by design, such as `node-1` and `node-2`, or `worker-a` and `worker-b`. A
+//! difference in a digit or in the last letter therefore means a different name. An earlier inserted, deleted
+//! or replaced letter is a typo, as are two transposed letters. Must not depend on what the names refer to.
 
-/// The shortest name in which a slip is looked for.
+/// Minimum length of a name that is checked for typos.
 const MIN_LENGTH: usize = 4;
 
-/// Whether `name` is `right` with one slip.
+/// Returns whether `name` is `right` with at most one typo, ignoring case and punctuation.
 pub(super) fn is_misspelt(name: &str, right: &str) -> bool {
     let plain = |name: &str| -> Vec<char> {
         name.chars().filter(|it| it.is_alphanumeric()).flat_map(char::to_lowercase).collect()

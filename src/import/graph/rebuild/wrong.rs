@@ -1,15 +1,15 @@
-//! Single wrong numbers: found by their neighbours, told once, and mended before anything is concluded from them.
+//! Finds isolated wrong clock entries, reports each once, and corrects them before the graph is built.
 //!
 //! # The idea
-//! A host's own count rises with each event, and what it knows of others never falls. Where one number stands against those
-//! before and behind it, which agree with each other, that one is wrong and not they. Otherwise it would be told at the next
-//! event, which is right, and again wherever somebody heard of it. Lines that are merely out of order have no number twice
-//! and none missing: they are sorted.
+//! A host's own counter increases with each event, and its other entries never decrease. If an entry
+//! conflicts with the previous and next events, which agree with each other, then that entry is the wrong
+//! one. Left uncorrected, it would be reported at the next event, which is correct, and again wherever it
+//! propagated. Lines that are merely out of order have no repeated or missing counts, and are simply sorted.
 
 use super::Errors;
 use crate::log::{Log, Logged};
 
-/// Finds, tells and mends single wrong numbers.
+/// Finds, reports and corrects isolated wrong clock entries.
 pub(super) fn mend(log: &mut Log, errors: &mut Errors) {
     let mut lanes = vec![Vec::new(); log.hosts.len()];
     for (event, logged) in (0_u32..).zip(&log.events) {
@@ -25,7 +25,7 @@ pub(super) fn mend(log: &mut Log, errors: &mut Errors) {
     }
 }
 
-/// A host's own counts, in the order of the file.
+/// Corrects isolated errors in a host's own counter. `events` must be in file order.
 fn mend_own(log: &mut Log, errors: &mut Errors, host: u16, events: &[u32]) {
     let counts: Vec<u32> = events.iter().map(|&event| log.count(event, host)).collect();
     if counts.windows(2).all(|pair| pair[0] < pair[1]) || counts.contains(&0) {
@@ -56,9 +56,10 @@ fn mend_own(log: &mut Log, errors: &mut Errors, host: u16, events: &[u32]) {
     }
 }
 
-/// Which numbers belong to the longest row of rising ones; of several rows the one that ends lowest (Schensted 1961).
+/// Marks the elements of a longest increasing subsequence, choosing the one that ends lowest (Schensted
+/// 1961).
 fn longest_rising(counts: &[u32]) -> Vec<bool> {
-    // Of rows of each length, the place of the last number that is lowest.
+    // For each length, the index of the lowest value that ends a subsequence of that length.
     let mut ends: Vec<usize> = Vec::new();
     let mut before = vec![None; counts.len()];
     for (at, &count) in counts.iter().enumerate() {
@@ -78,8 +79,9 @@ fn longest_rising(counts: &[u32]) -> Vec<bool> {
     rising
 }
 
-/// What a host knows of others, in the order of its own counts: a number that is higher than before and than behind. Of the
-/// first event it is wrong only if the other has not so many.
+/// Corrects clock entries for other hosts that are higher than at both the previous and the next event. An
+/// entry of the first event is corrected only if the other host has fewer events than it counts. `events`
+/// must be sorted by the host's own counter.
 fn mend_known(log: &mut Log, errors: &mut Errors, events: &[u32], highest: &[u32]) {
     let mut peaks = Vec::new();
     for (at, pair) in events.windows(2).enumerate() {
