@@ -151,7 +151,7 @@ mod tests {
     }
 
     #[test]
-    fn arrows_that_close_a_circle_are_cut_and_no_others() {
+    fn only_edges_on_cycles_are_removed() {
         check(&[2, 2], &[(0, 3), (2, 1)], &[]);
         check(&[1, 1], &[(0, 1), (1, 0)], &[(0, 1), (1, 0)]);
         // Crossing messages that go back in time: 1 → 2 → 3 → 0 → 1.

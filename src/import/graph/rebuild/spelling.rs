@@ -41,7 +41,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn slips_are_told_from_names_in_a_row() {
+    fn typos_are_distinguished_from_names_in_a_series() {
         for (name, right) in [
             ("gaet", "gate"),
             ("Gate", "gate"),

@@ -108,7 +108,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_longest_rising_row_leaves_out_what_stands_against_it() {
+    fn longest_increasing_subsequence_excludes_outliers() {
         for (counts, left_out) in [
             (&[1, 2, 3, 2, 5][..], &[3][..]),
             (&[1, 2, 9, 4], &[2]),
