@@ -1,4 +1,4 @@
-//! Routes a change of the whole run's settings: the session reruns, and the view, the status and the lesson follow.
+//! Reruns the session after its settings change, and updates the view, status and lesson.
 
 use lightcone_analysis::Causality;
 use lightcone_engine::sim::{Settings, Trace};
@@ -11,16 +11,18 @@ use crate::playback::Pace;
 use crate::session::{Change, StableSelection};
 use crate::view::Selection;
 
-/// Turns that are taken at once, in some 10 milliseconds. A longer rerun continues over the next ticks.
+/// Number of turns simulated synchronously, which takes about 10 ms. A longer rerun continues over the next
+/// ticks.
 pub(crate) const AT_ONCE: u32 = 4_096;
 
 impl Model {
-    /// The former run with its causes, which stays behind the present one until the next change.
+    /// Returns the trace and causal order of the previous run, which is drawn faintly behind the current one
+    /// until the next change.
     pub fn ghost(&self) -> Option<&(Trace, Causality)> {
         self.session.ghost()
     }
 
-    /// Runs again with other settings.
+    /// Starts recomputing the run with new settings.
     pub(crate) fn rerun(&mut self, settings: Settings, change: Change) {
         let mut spec = self.session.spec().clone();
         if let Err(bad) = spec.set(settings) {
@@ -28,7 +30,7 @@ impl Model {
             return;
         }
         if let Pace::Planned(playing) = &self.pace {
-            // The change applies to the end of the step's playback.
+            // Finish the step's playback first, since the change applies to its end.
             let to = playing.to();
             self.pace = Pace::Still;
             self.seek(to);
@@ -41,14 +43,14 @@ impl Model {
         self.advance_rerun(AT_ONCE);
     }
 
-    /// Takes at most so many turns of the rerun, and shows it when it reaches its goal.
+    /// Advances the rerun by at most `max_turns` turns, and shows it once it has caught up.
     pub(crate) fn advance_rerun(&mut self, max_turns: u32) {
         if self.session.advance_rerun(max_turns) {
             self.finish_rerun();
         }
     }
 
-    /// Shows the rerun, if there is one, as far as it has come.
+    /// Replaces the run with the pending rerun, if any, however far that has progressed.
     pub(crate) fn finish_rerun(&mut self) {
         if !self.session.is_rerunning() {
             return;
@@ -83,13 +85,13 @@ impl Model {
         let change = self.status.clone();
         self.step_kind().run_changed(self);
         if self.status != change && self.guide().is_shown {
-            // A screen reader hears what was changed, and then what came of it.
+            // Screen readers announce the change first, and then its result.
             let miss = crate::lesson::plain(&crate::screen::miss(self));
             self.status = format!("{change} {}", if miss.is_empty() { &self.status } else { &miss });
         }
         let is_reached = self.guide().kind().is_goal() && self.guide().is_shown && !self.is_asking();
         if outcome.is_same && (is_reached || self.position() != compared) {
-            // The step has gone on to where the change does make a difference.
+            // The step has advanced to a point where the change does make a difference.
             self.caveat.clear();
         }
     }

@@ -1,4 +1,4 @@
-//! The page's addresses: what a fragment names, and the fragment for what a model shows.
+//! Parses URL fragments into routes, and builds the fragment for what a model shows.
 
 use lightcone_course::lesson::syllabus::{self, Recap};
 use lightcone_course::lesson::{StepIds, id_of, retired};
@@ -14,15 +14,15 @@ const COURSE: &str = "course";
 const TEACH: &str = "teach";
 const DRAW: &str = "draw";
 const SANDBOX: &str = "sandbox";
-/// Not reserved: a teacher's `lab.md` keeps its address.
+/// The Lab's route name. It is not reserved, so a teacher's `lab.md` takes precedence.
 const LAB: &str = "lab";
-/// Not reserved either.
+/// The challenge list's route name. A teacher's lesson with this ID takes precedence.
 const CHALLENGES: &str = "challenges";
-/// Not reserved either.
+/// The playground's route name. A teacher's lesson with this ID takes precedence.
 const PLAY: &str = "play";
-/// Not reserved either.
+/// The Practice screen's route name. A teacher's lesson with this ID takes precedence.
 const PRACTICE: &str = "practice";
-/// Not reserved either.
+/// The puzzle screen's route name. A teacher's lesson with this ID takes precedence.
 const STEP: &str = "step";
 const EXAM: &str = "exam";
 const LECTURE: &str = "show";
@@ -30,111 +30,113 @@ const WORKSHEET: &str = "worksheet";
 const GUIDE: &str = "guide";
 const KEY: &str = "key";
 
-/// Looks up a lesson that is not built in, and returns its id.
+/// A function that looks up a teacher's lesson by name and returns its ID.
 pub type OwnLessons<'a> = &'a dyn Fn(&str) -> Option<&'static str>;
 
-/// What an address names.
+/// A parsed URL fragment, which identifies what the page shows.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Route {
-    /// No fragment: the stored session, or else the front page.
+    /// An empty fragment, which opens the saved session or else the front page.
     Start,
-    /// `#home`.
+    /// The front page: `#home`.
     Front,
-    /// `#course`, or with a recap `#course/PART`.
+    /// The course map (`#course`), or the recap of one part (`#course/PART`).
     Course(Option<Recap>),
-    /// `#teach`, and the prints below it.
+    /// The teachers' page (`#teach`), or a printout or guide below it.
     Teach(Teaching),
-    /// `#lab`: the present session in the Lab.
+    /// The current session in the Lab: `#lab`.
     Lab,
-    /// `#sandbox`, or `#sandbox/lab`.
+    /// The sandbox: `#sandbox` or `#sandbox/lab`.
     Sandbox(Form),
-    /// `#draw`, or with a text `#figure=TEXT`.
+    /// The figure editor: `#draw`, or `#figure=TEXT` with a figure's source.
     Draw(Option<String>),
-    /// `#write=ID`, or with a text `#write=ID.TEXT`.
+    /// A coding exercise: `#write=ID`, or `#write=ID.TEXT` with source code.
     Exercise(String, Option<String>),
-    /// `#LESSON`, `#LESSON/STEP`, and behind the step a link, `/show` or `/lab`.
+    /// A lesson: `#LESSON` or `#LESSON/STEP`. The step may be followed by a run link, `/show` or `/lab`.
     Lesson(LessonRoute),
-    /// A link to an exact state, with its `#`. Any other fragment is one too, and is refused when it is opened.
+    /// A link to an exact run and position, including its `#`. Unrecognised fragments also parse to this, and
+    /// are rejected when opened.
     Link(String),
-    /// `#home/switches`: the Lab on the scene of the eight switches. Below `#lab` it could be a teacher's step.
+    /// The Lab's scene with eight fallacy switches: `#home/switches`. A path below `#lab` could clash with a
+    /// step of a teacher's lesson.
     #[doc(hidden)]
     Switches,
-    /// `#challenges`: the ladder.
+    /// The list of coding challenges: `#challenges`.
     #[doc(hidden)]
     Challenges,
-    /// `#play`, and behind it a link, `/show` or both.
+    /// The playground: `#play`, optionally followed by a run link, `/show` or both.
     #[doc(hidden)]
     Play(PlayRoute),
-    /// `#practice`, or with a problem `#practice/KIND/SEED` and perhaps its size.
+    /// The Practice screen: `#practice`, or `#practice/KIND/SEED[/SIZE]` for one problem.
     #[doc(hidden)]
     Practice(Option<Address>),
-    /// `#step`, or with a puzzle `#step/ID` and perhaps a game.
+    /// The puzzle screen: `#step`, or `#step/ID` optionally followed by a game's moves.
     #[doc(hidden)]
     Step(puzzle::Address),
-    /// `#practice/exam`, and the path behind it, which [`crate::practice::exam::Exam`] reads.
+    /// A mock exam: `#practice/exam/PATH`. Holds the path, which [`crate::practice::exam::Exam`] parses.
     #[doc(hidden)]
     Exam(String),
-    /// `#lab/LINK`: the run of a frame, continued in the Lab. It holds the link with its `#`.
+    /// A run from an embedded frame, continued in the Lab: `#lab/LINK`. Holds the link with its `#`.
     #[doc(hidden)]
     LinkInLab(String),
-    /// `#home/debris`, or `#home/debris/show`: the Lab on its opening scene.
+    /// The Lab's opening scene: `#home/debris` or `#home/debris/show`.
     #[doc(hidden)]
     Debris {
-        /// Whether it is in lecture mode.
+        /// Whether the scene is shown in lecture mode.
         is_lecture: bool,
     },
 }
 
-/// How the playground is opened.
+/// The options in a playground URL.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct PlayRoute {
     /// A shared run, as a link without its `#`.
     pub run: Option<String>,
-    /// Whether it is in lecture mode.
+    /// Whether the playground is shown in lecture mode.
     pub is_lecture: bool,
 }
 
-/// A page below `#teach`.
+/// A page for teachers, at or below `#teach`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Teaching {
-    /// The page for teachers.
+    /// The main page for teachers.
     Plan,
-    /// A print of the lesson of this id.
+    /// The worksheet or answer key of the lesson with this ID.
     Paper(String, Print),
-    /// The guide of this name, at the section of this id if that is not empty.
+    /// A page of the manual, given by its name and a section ID, which may be empty.
     Guide(String, String),
-    /// The form for an exam for the room, and the stored ones.
+    /// The page for creating printed exams, which also lists the stored ones.
     Exams,
-    /// A print of the exam that has this number in the browser.
+    /// The sheets or answer key of the exam that the browser has stored under this number.
     Exam(u32, Print),
 }
 
 /// The layout in which a step or the sandbox is shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Form {
-    /// The step beside its picture.
+    /// The step's text next to its picture.
     Guided,
-    /// The picture alone.
+    /// Only the picture, for presenting.
     Lecture,
-    /// All controls.
+    /// The Lab, with all controls.
     Lab,
 }
 
-/// A place in a lesson.
+/// A route to a lesson, and optionally to one of its steps.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LessonRoute {
     /// The lesson's id.
     pub id: &'static str,
-    /// The step's id or released number; `None` for the step that was visited last.
+    /// The step's ID or legacy number, or `None` for the step that was visited last.
     pub step: Option<String>,
-    /// How far the step was played, as a link without its `#`. It needs a step.
+    /// The run played in the step so far, as a link without its `#`. Requires `step`.
     pub run: Option<String>,
-    /// The layout. The Lab needs a step.
+    /// The layout in which to show the lesson. The Lab layout requires `step`.
     pub form: Form,
 }
 
 impl Route {
-    /// Reads a fragment, with its `#`.
+    /// Parses a URL fragment, including its `#`.
     pub fn parse(fragment: &str, own: OwnLessons<'_>) -> Self {
         let path = fragment.strip_prefix('#').unwrap_or(fragment);
         if let Some((id, text)) = judged::read_link(fragment) {
@@ -173,12 +175,12 @@ impl Route {
             (DRAW, []) => Self::Draw(None),
             (SANDBOX, [LAB]) => Self::Sandbox(Form::Lab),
             (SANDBOX, _) => Self::Sandbox(Form::Guided),
-            // No step's id has a colon.
+            // A step ID never contains a colon, so this cannot be a teacher's lesson.
             (PLAY, [run] | [run, LECTURE]) if run.contains(':') => {
                 Self::Play(PlayRoute { run: Some((*run).to_owned()), is_lecture: parts.len() > 2 })
             }
             (LAB, [run]) if run.contains(':') => Self::LinkInLab(format!("#{run}")),
-            // No address of a step has a number behind it.
+            // A step ID is never followed by a number, so this cannot be a teacher's lesson.
             (PRACTICE, rest @ [_, _, ..]) if let Some(address) = Address::parse(rest) => {
                 Self::Practice(Some(address))
             }
@@ -198,7 +200,7 @@ impl Route {
         }
     }
 
-    /// The fragment, with its `#`; empty for [`Route::Start`].
+    /// Returns the URL fragment including its `#`, or an empty string for [`Route::Start`].
     pub fn to_fragment(&self) -> String {
         let parts = match self {
             Self::Start => return String::new(),
@@ -251,7 +253,8 @@ impl Route {
         format!("#{}", parts.join("/"))
     }
 
-    /// The id that a lesson beside the page would have, if a fragment may name one that is not known yet.
+    /// Returns the ID of a lesson file to request from the site, if `fragment` could refer to a lesson that
+    /// is not known yet.
     pub fn unknown_lesson(fragment: &str, own: OwnLessons<'_>) -> Option<&'static str> {
         let name = decoded(fragment.trim_start_matches('#').split('/').next()?);
         let is_id = !name.is_empty() && name.chars().all(|it| it.is_alphanumeric() || it == '-');
@@ -269,12 +272,13 @@ impl Route {
         is_open.then(|| id_of(&name)).filter(|id| *id == name)
     }
 
-    /// A step of a lesson.
+    /// Creates the route to a lesson step.
     pub fn step(id: &'static str, step: &str, form: Form) -> Self {
         Self::Lesson(LessonRoute { id, step: Some(step.to_owned()), run: None, form })
     }
 
-    /// The sandbox, or the present step of a model's lesson. That of the free cluster holds its run while that stands.
+    /// Returns the route to the sandbox or the current lesson step. For the free-play cluster, it includes
+    /// the run while that is paused.
     pub fn of_model(model: &Model, form: Form) -> Self {
         if let Subject::Sandbox { .. } = Subject::of(model) {
             return Self::Sandbox(if form == Form::Lab { form } else { Form::Guided });
@@ -283,7 +287,8 @@ impl Route {
         Self::of_step(model, has_run.then(|| model.link_unhashed().write()).as_deref(), form)
     }
 
-    /// The run on screen: within its step where the learner plays it, and elsewhere as an exact state.
+    /// Returns a route to the current run: within its lesson step if the learner plays it manually, and
+    /// otherwise as a plain link.
     pub fn of_run(model: &Model) -> Self {
         let link = model.link().write();
         let is_played = model.beat().is_some() || model.is_by_hand() && Subject::of(model).has_steps();
@@ -296,7 +301,7 @@ impl Route {
         Self::Lesson(LessonRoute { id: model.lesson_id(), step, run, form })
     }
 
-    /// The id of the lesson that it opens, or of the sandbox.
+    /// Returns the ID of the lesson or sandbox that this route opens, if any.
     pub fn lesson_id(&self) -> Option<&'static str> {
         match self {
             Self::Lesson(route) => Some(route.id),
@@ -305,7 +310,7 @@ impl Route {
         }
     }
 
-    /// The step that it names, by id or released number.
+    /// Returns the ID or legacy number of the step that this route names, if any.
     #[doc(hidden)]
     pub fn step_name(&self) -> Option<&str> {
         match self {
@@ -314,7 +319,7 @@ impl Route {
         }
     }
 
-    /// The layout that it asks for.
+    /// Returns the layout that this route requests, if any.
     pub fn form(&self) -> Option<Form> {
         match self {
             Self::Lesson(LessonRoute { form, .. }) | Self::Sandbox(form) => Some(*form),
@@ -323,7 +328,7 @@ impl Route {
         }
     }
 
-    /// Whether it is a page that stands in place of the session.
+    /// Returns whether this route shows a separate screen instead of the lesson or Lab session.
     pub fn is_away(&self) -> bool {
         matches!(
             self,
@@ -339,21 +344,22 @@ impl Route {
         )
     }
 
-    /// Whether it is a dialog over whatever was open.
+    /// Returns whether this route opens a dialog over the current screen.
     pub fn is_dialog(&self) -> bool {
         matches!(self, Self::Exercise(..))
     }
 }
 
 impl LessonRoute {
-    /// Whether the built-in course has its step in another lesson now. A teacher's copy of the lesson may still have it.
+    /// Returns whether this route's step has moved to another built-in lesson. A teacher's copy of the lesson
+    /// may still contain it.
     #[doc(hidden)]
     pub fn may_have_moved(&self) -> bool {
         let names = retired::moves().filter(|(from, _)| from.0 == self.id);
         names.flat_map(|(from, _)| retired::names(from)).any(|name| self.step == Some(name))
     }
 
-    /// Leads to the other lesson, if the one with these ids has given the step away.
+    /// Redirects this route if its step has moved out of the lesson whose steps are `ids`.
     #[doc(hidden)]
     pub fn follow_move(&mut self, ids: &StepIds) {
         if let Some((lesson, step)) = self.step.as_ref().and_then(|name| ids.moved_to(name)) {
@@ -364,7 +370,7 @@ impl LessonRoute {
     fn parse(id: &'static str, parts: &[&str]) -> Self {
         let (parts, form) = match parts {
             [before @ .., LECTURE] => (before, Form::Lecture),
-            // `lab` alone is a step's id.
+            // Directly after the lesson, `lab` is a step ID and not the layout.
             [_, LAB] => (&parts[..1], Form::Lab),
             _ => (parts, Form::Guided),
         };
@@ -374,10 +380,10 @@ impl LessonRoute {
     }
 }
 
-/// A lesson by its id, or by the id of a scene that belongs to it.
+/// Resolves a lesson ID, or the ID of one of a lesson's scenes, to the lesson's ID.
 fn find_lesson(name: &str, own: OwnLessons<'_>) -> Option<&'static str> {
     let built_in = || syllabus::find(name).map(|topic| topic.id).or((name == CLUSTER).then_some(CLUSTER));
-    // An unlisted `shop.md` or `debris.md` had that address before the scene existed.
+    // A teacher's unlisted `shop.md` or `debris.md` had these URLs before the scenes existed.
     let scene = || {
         scenes::heading(name)
             .filter(|scene| ![scenes::shop::SCENE.id, scenes::debris::ID].contains(&scene.id))
@@ -385,7 +391,8 @@ fn find_lesson(name: &str, own: OwnLessons<'_>) -> Option<&'static str> {
     own(name).or_else(built_in).or_else(|| Some(scene()?.lesson_id))
 }
 
-/// Undoes percent-encoding, by which browsers write letters beyond ASCII. What is no valid encoding stays as it is.
+/// Decodes percent-encoding, which browsers apply to non-ASCII characters. Invalid input is returned
+/// unchanged.
 fn decoded(part: &str) -> String {
     let mut pieces = part.split('%');
     let mut bytes = pieces.next().unwrap_or_default().as_bytes().to_vec();

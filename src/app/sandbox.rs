@@ -1,4 +1,5 @@
-//! A user's program in a session: its text, its debugger, its submission, and the runs that break it or that it survives.
+//! A user's program in a session: its source, the debugger, submissions, and the runs that it fails or
+//! survives.
 
 pub(crate) mod counterexample;
 pub mod debugger;

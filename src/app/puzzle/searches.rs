@@ -1,7 +1,9 @@
-//! Runs a game's searches in slices, and keeps their results. [`super::Game`] decides when one starts and what is shown of it.
+//! Runs a game's searches incrementally and stores their results. [`super::Game`] decides when they start and
+//! what is shown.
 //!
-//! There are three: from the present position, of a listed cure, and for a dead end. An argument `cure` names the program on
-//! the board, and is `None` for the given one. The referee of round 3 belongs to its `Defence`, and ends with it.
+//! There are three searches: for a win from the current position, to verify an offered fix, and for a dead
+//! end. A `cure` argument is the index of the fix on the board, or `None` for the original program. The
+//! verification in round 3 is owned by `Defence` instead, and ends with it.
 
 use lightcone_course::board::{Board, Move};
 use lightcone_course::explore::solver::{Solver, Solving, Verdict};
@@ -9,43 +11,43 @@ use lightcone_course::puzzle::Referee;
 
 use super::cure_status::CureStatus;
 
-/// The searches of one game.
+/// The running searches of one game, and their results.
 pub(super) struct Searches {
-    /// For the given program and then each cure, once it was needed.
+    /// The solver for the original program, followed by a lazily created one for each fix.
     solvers: Vec<Option<Solver>>,
-    /// The search from the present position, and whether the player asked for it.
+    /// The running search from the current position, and whether the player requested it as a hint.
     position_search: Option<(Solving, bool)>,
     position_verdict: Option<PositionVerdict>,
-    /// The listed cure that is being searched, with its referee.
+    /// The index of the offered fix being verified, and its verifier.
     cure_search: Option<(usize, Referee)>,
     cure_statuses: Vec<Option<CureStatus>>,
     dead_end: DeadEndSearch,
 }
 
-/// The result of the search from the present position.
+/// The result of searching for a win from the current position.
 pub(super) struct PositionVerdict {
     pub(super) verdict: Verdict,
     pub(super) sentence: String,
-    /// Whether no game within the board's own budget fails.
+    /// Whether the program cannot be made to fail within the board's move budget.
     pub(super) is_game_safe: bool,
-    /// Whether a proof rests on a limit that the search has set itself.
+    /// Whether the proof depends on a limit that the search imposed on itself.
     pub(super) is_limited: bool,
 }
 
-/// The search for the move that has lost a game, from its start onwards.
+/// A search through a game's moves, in order, for the first one that made winning impossible.
 #[derive(Default)]
 struct DeadEndSearch {
-    /// After so many moves a win is not ruled out.
+    /// The number of initial moves after which a win has not been ruled out.
     open: usize,
-    /// Whether the next move has ruled it out.
+    /// Whether the move after the first `open` moves is known to make winning impossible.
     is_found: bool,
-    /// The last win that was found. No position on it needs a search.
+    /// The most recently found winning sequence. Positions along it need no search.
     win: Vec<Move>,
     solving: Option<Solving>,
 }
 
 impl Searches {
-    /// For the given program on this board, and so many cures.
+    /// Creates the search state for the original program on `board` and the given number of fixes.
     pub(super) fn new(board: &Board, cures: usize) -> Self {
         let mut solvers = vec![Solver::new(board).ok()];
         solvers.resize(cures + 1, None);
@@ -59,19 +61,20 @@ impl Searches {
         }
     }
 
-    /// The solver of a program, if that can be searched.
+    /// Returns the solver for the original program or a fix, if that program can be searched.
     pub(super) fn solver(&self, cure: Option<usize>) -> Option<&Solver> {
         self.solvers[cure.map_or(0, |cure| cure + 1)].as_ref()
     }
 }
 
-/// From the present position.
+/// The search for a win from the current position.
 impl Searches {
     pub(super) fn start_position(&mut self, board: &Board, cure: Option<usize>, is_asked: bool) {
         self.position_search = self.solver(cure).map(|solver| (solver.search(board), is_asked));
     }
 
-    /// Returns whether the search has ended. Unless the player asked for it, a verdict is kept only if no win is left.
+    /// Advances the search and returns whether it has finished. If the player did not request it, its verdict
+    /// is kept only when no win is left.
     pub(super) fn advance_position(&mut self, cure: Option<usize>, states: usize) -> bool {
         let Some((solving, is_asked)) = &mut self.position_search else { return true };
         let Some(verdict) = solving.advance(states) else { return false };
@@ -84,7 +87,7 @@ impl Searches {
         true
     }
 
-    /// Ends the search, and drops its verdict.
+    /// Cancels the search from the current position and discards its verdict.
     pub(super) fn forget_position(&mut self) {
         (self.position_search, self.position_verdict) = (None, None);
     }
@@ -97,7 +100,7 @@ impl Searches {
         self.position_search.is_some()
     }
 
-    /// Whether it is under way because the player asked for a hint.
+    /// Returns whether a search for a requested hint is in progress.
     pub(super) fn is_searching_hint(&self) -> bool {
         matches!(self.position_search, Some((_, true)))
     }
@@ -107,16 +110,16 @@ impl Searches {
     }
 }
 
-/// Of a listed cure.
+/// The verification of an offered fix.
 impl Searches {
-    /// Prepares a cure's solver. With a referee, it also starts the search for its status.
+    /// Creates the solver for a fix if needed, and starts verifying the fix if `referee` is given.
     pub(super) fn open_cure(&mut self, cure: usize, start: &Board, referee: Option<Referee>) {
         let solver = &mut self.solvers[cure + 1];
         *solver = solver.take().or_else(|| Solver::new(start).ok());
         self.cure_search = referee.map(|referee| (cure, referee));
     }
 
-    /// Returns whether the search has ended.
+    /// Advances the verification of the fix. Returns whether it has finished.
     pub(super) fn advance_cure(&mut self, states: usize) -> bool {
         let Some((cure, referee)) = &mut self.cure_search else { return true };
         let Some(verdict) = referee.advance(states) else { return false };
@@ -125,26 +128,27 @@ impl Searches {
         true
     }
 
-    /// Ends the search without a status.
+    /// Cancels the verification of the fix without recording a status.
     pub(super) fn stop_cure(&mut self) {
         self.cure_search = None;
     }
 
-    /// Ends the search, and leaves the cure unproven for this reason.
+    /// Cancels the verification and marks the fix as unproven for the reason `why`.
     pub(super) fn give_up_cure(&mut self, why: String) {
         if let Some((cure, _)) = self.cure_search.take() {
             self.cure_statuses[cure] = Some(CureStatus::Unproven(why));
         }
     }
 
-    /// Notes that a run on the board has broken a cure: the winning order, or another.
+    /// Records that a game has broken a fix, either with the original winning moves (`is_same_order`) or with
+    /// others.
     pub(super) fn note_broken(&mut self, cure: usize, is_same_order: bool) {
         let status = &mut self.cure_statuses[cure];
         let is_same_order = is_same_order || *status == Some(CureStatus::SameOrder);
         *status = Some(if is_same_order { CureStatus::SameOrder } else { CureStatus::OtherOrder });
     }
 
-    /// The referee, while the search is under way.
+    /// Returns the verifier of the fix that is currently being checked, if any.
     pub(super) fn cure_referee(&self) -> Option<&Referee> {
         self.cure_search.as_ref().map(|(_, referee)| referee)
     }
@@ -154,9 +158,10 @@ impl Searches {
     }
 }
 
-/// For a dead end.
+/// The search for the move that made winning impossible.
 impl Searches {
-    /// Searches the position after the first move that is not known to be open. Returns whether that position is decided.
+    /// Advances the search on the earliest position that has not been checked for a win. Returns whether that
+    /// position is now decided.
     pub(super) fn advance_dead_end(&mut self, board: &Board, cure: Option<usize>, states: usize) -> bool {
         let mut moves = board.moves();
         moves.truncate(self.dead_end.open + 1);
@@ -168,7 +173,8 @@ impl Searches {
         let dead_end = &mut self.dead_end;
         if let Some(solving) = &mut dead_end.solving {
             match solving.advance(states) {
-                // A failure beyond the game's budget breaks a cure, but does not win against the given program.
+                // A failure beyond the move budget breaks a fix, but is not a win against the original
+                // program.
                 _ if solving.is_game_safe() && cure.is_none() => dead_end.is_found = true,
                 None => return false,
                 Some(Verdict::Safe) => dead_end.is_found = true,
@@ -181,17 +187,17 @@ impl Searches {
         true
     }
 
-    /// Begins again at the first move.
+    /// Restarts the dead-end search from the first move.
     pub(super) fn forget_dead_end(&mut self) {
         self.dead_end = DeadEndSearch::default();
     }
 
-    /// After so many moves a win is not ruled out.
+    /// Returns the number of initial moves after which a win has not been ruled out.
     pub(super) fn open_moves(&self) -> usize {
         self.dead_end.open
     }
 
-    /// Whether the move after those has ruled it out.
+    /// Returns whether a move that made winning impossible has been found.
     pub(super) fn has_found_dead_end(&self) -> bool {
         self.dead_end.is_found
     }

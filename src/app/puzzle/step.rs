@@ -1,4 +1,4 @@
-//! A game as a lesson's step: the round that gives the point, its evidence and its solution.
+//! Support for puzzles as lesson steps: the graded round, its evidence and its solution.
 
 use std::sync::Arc;
 
@@ -10,7 +10,7 @@ use crate::hand_in::{cures, puzzles};
 use crate::lesson::puzzle_step::{solution, sound_cure};
 
 impl Round {
-    /// The one that gives a step's point.
+    /// Returns the round that earns the point in a puzzle step.
     pub fn of_step(spec: &PuzzleSpec) -> Self {
         match spec.round {
             None | Some(StepRound::Break) => Self::Break,
@@ -21,7 +21,7 @@ impl Round {
 }
 
 impl Game {
-    /// The start of a step's round, after the wins of the earlier ones.
+    /// Creates a game at the start of a step's round, by replaying the `wins` of the earlier rounds.
     pub fn of_step(spec: &Arc<PuzzleSpec>, wins: &[Vec<Move>], is_calm: bool) -> Self {
         let mut game = Self::new(spec);
         game.set_calm(is_calm);
@@ -36,7 +36,7 @@ impl Game {
         game
     }
 
-    /// The evidence for a hand-in, while the step's round is won.
+    /// Returns the grading evidence for a hand-in, if the step's round is currently won.
     pub fn evidence(&self) -> Option<String> {
         match self.spec.as_ref()?.round {
             None | Some(StepRound::Break) => Some(puzzles::evidence_of(&self.won()?.moves())),
@@ -51,7 +51,7 @@ impl Game {
         }
     }
 
-    /// Plays the moves of a step's evidence, or has its cure judged.
+    /// Restores a game from grading evidence, by playing its moves or verifying its fix.
     pub fn restore(&mut self, evidence: &str) {
         let Some(spec) = self.spec.clone() else { return };
         if let Some(text) = cures::program(&spec, evidence) {
@@ -75,7 +75,8 @@ impl Game {
         self.restore(&evidence.unwrap_or_default());
     }
 
-    /// Whether a hint would be on the round that gives the step's point.
+    /// Returns whether a hint now would affect grading, because the current round is the one that earns the
+    /// point.
     pub fn is_hint_counted(&self) -> bool {
         self.spec.as_ref().is_some_and(|spec| self.round() == Round::of_step(spec))
     }

@@ -1,13 +1,14 @@
-//! Finds the waiting messages that are a cause of a harm: had one arrived earlier, the same moves would have done none.
+//! Finds undelivered messages that contributed to a failure: had one been delivered earlier, the same moves
+//! would not have failed.
 
 use lightcone_course::board::{Board, Close, Column, Message, Move};
 
-/// How many moves are replayed for one picture at most, so that a long game does not hold the page.
+/// Maximum number of moves replayed in one search, so that drawing a long game does not block the page.
 const MAX_REPLAYED: usize = 600;
 
-/// Those of a game, the oldest first.
+/// Returns the undelivered messages that contributed to the game's failure, oldest first.
 pub(super) fn of(game: &Board) -> Vec<Message> {
-    // An endless run fails although everything arrives.
+    // An endless run fails even though every message is delivered.
     if game.harm().is_none() || game.close() != Close::Halt || game.is_quiet() {
         return Vec::new();
     }
@@ -15,7 +16,8 @@ pub(super) fn of(game: &Board) -> Vec<Message> {
     if direct.is_empty() { causes(game, true) } else { direct }
 }
 
-/// `with_reply` looks for the requests whose reply could have come before a timer or a restart of their sender.
+/// Returns the pending messages whose earlier delivery avoids the failure. With `with_reply`, looks for
+/// requests whose reply could have arrived before the sender's timeout or restart.
 fn causes(game: &Board, with_reply: bool) -> Vec<Message> {
     let (mut waiting, columns) = (game.waiting(), game.columns());
     let (mut before, mut causes, mut left) =
@@ -25,7 +27,7 @@ fn causes(game: &Board, with_reply: bool) -> Vec<Message> {
         let rest = &columns[nth..];
         let matters = |it: &&Message| match with_reply {
             true => column.node == Some(it.name.from) && column.message.is_none(),
-            // Only its order among the moves of its receiver matters.
+            // Only the message's position relative to its receiver's moves matters.
             false => column.node == Some(it.name.to) || rest.len() == 1,
         };
         for message in waiting.iter().filter(matters) {
@@ -52,13 +54,14 @@ fn avoids_harm(mut board: Board, early: &Message, with_reply: bool, rest: &[Colu
         let _ = board.play(Move::Deliver(reply.name));
     }
     for column in rest {
-        // The early message may have made a move impossible, such as by stopping a timer.
+        // The early delivery may have made a move impossible, for example by cancelling a timer.
         let _ = counterpart(&board, column).map(|made| board.play(made));
     }
     board.harm().is_none()
 }
 
-/// A move in a run that has changed, where its message may have another number or content.
+/// Returns the move that corresponds to `column` in a changed run, where its message may have a different
+/// number or content.
 fn counterpart(board: &Board, column: &Column) -> Option<Move> {
     let Some(own) = &column.message else { return Some(column.made) };
     let on_link =

@@ -1,6 +1,7 @@
-//! A run whose chosen order of events ends in a broken claim, and the sentences that tell it.
+//! Counterexamples: runs whose chosen interleaving violates a claim, together with their narration.
 //!
-//! It is recognised from the run alone, so a link to it is told like the result of a search.
+//! A counterexample is recognised from the run alone, so one opened from a link is narrated just like a
+//! search result.
 
 use lightcone_analysis::history::Level;
 use lightcone_course::explore::searcher;
@@ -17,42 +18,46 @@ use crate::card_rows::{self, CardRows};
 use crate::picture::spotlight;
 use crate::{Axis, View, titles};
 
-/// A longer tape is not replayed to see how it ends. No search of orders goes as deep.
+/// Maximum tape length, in turns, that is replayed to detect a counterexample. No search over interleavings
+/// goes deeper.
 const MAX_TURNS: u64 = 1_000;
 
-/// How a run breaks a claim.
+/// A description of how a run violates a claim.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Counterexample {
-    /// The claim.
+    /// The violated claim.
     pub claim: &'static Claim,
-    /// The event that breaks it.
+    /// The event that violates the claim.
     pub event: EventId,
-    /// Where the chosen order ends.
+    /// The position at which the chosen interleaving ends.
     pub end: Position,
-    /// The narration in order, with the lines of one turn joined; empty if the scene has none. Of a program, the short form
-    /// of its story.
+    /// The narration in order, with the sentences of one turn joined. Empty if the scene has none. For a
+    /// sandbox program, only the main sentences of `story`.
     pub sentences: Vec<(Position, String)>,
-    /// The whole story of a program's run; empty for another scene.
+    /// The full narration of a sandbox program's run. Empty for other scenes.
     #[doc(hidden)]
     pub story: Vec<(Position, Sentence)>,
-    /// The place in the story that was gone to last.
+    /// The index of the most recently visited sentence in `story`.
     pub(crate) chosen: Option<usize>,
-    /// The rows of a program's cards.
+    /// The rows to show on the node cards of a sandbox program.
     pub(crate) rows: CardRows,
-    /// The scale of time that gives a program's story room.
+    /// A stretched time scale that leaves space for the narrated events of a sandbox program.
     pub(crate) scale: Option<Folds>,
-    /// Whether a search of every order found it, whose messages arrive at once.
+    /// Whether times are meaningless, because the run comes from a search over interleavings in which
+    /// messages arrive instantly.
     is_timeless: bool,
-    /// The time of the event.
+    /// The time of the violating event.
     at: TrueTime,
 }
 
 impl Counterexample {
-    /// `None` unless the scene can be searched, the tape chooses the order of events, and a claim is broken where it ends.
+    /// Recognises `run` as a counterexample. Returns `None` unless the scene is searchable, the tape chooses
+    /// the interleaving or faults, and a claim is violated by its end.
     pub fn of(run: &RunSpec) -> Option<Self> {
         let last = run.tape.actions().last().filter(|last| last.after_turn <= MAX_TURNS)?;
-        // The sandbox's search limits the faults instead of choosing an order, and its run halts at the failure.
+        // The sandbox's search restricts the faults instead of choosing an interleaving, and its run halts at
+        // the failure.
         if run.program().is_some() && is_shrunk(&last.act) {
             return Self::up_to(run, u64::MAX);
         }
@@ -60,7 +65,8 @@ impl Counterexample {
         Self::up_to(Some(run).filter(|run| is_chosen && searcher::is_searchable(run.scene))?, last.after_turn)
     }
 
-    /// The same for the result of a search. A program may fail without any fault, and so with an empty tape.
+    /// Like `of`, for a run known to be a search result. Also accepts a program that fails without any fault,
+    /// and so has an empty tape.
     #[doc(hidden)]
     pub fn of_found(run: &RunSpec) -> Option<Self> {
         if run.program().is_some() { Self::up_to(run, u64::MAX) } else { Self::of(run) }
@@ -102,7 +108,7 @@ impl Counterexample {
         if sentences.last().is_some_and(|(at, _)| Some(*at) < place(event)) {
             sentences.push((end, say!("orders.breaks-claim", claim = titles::claim(run.scene.id, claim))));
         }
-        // Linearizability is about what ended before something else began.
+        // Linearizability depends on which operations ended before others began, so it needs a time axis.
         let is_timeless =
             every_order::of(run.scene).is_some() && Level::named(claim.id) != Some(Level::Linearizable);
         let at = engine.trace().at(event);
@@ -113,12 +119,13 @@ impl Counterexample {
         Some(Self { claim, event, end, sentences, story, chosen: None, rows, scale, is_timeless, at })
     }
 
-    /// The stretch of time that its narration covers; `None` without one.
+    /// Returns the time range that the narration covers, or `None` if there is no narration.
     pub(crate) fn frame(&self) -> Option<(TrueTime, TrueTime)> {
         (!self.sentences.is_empty()).then_some((TrueTime::ZERO, TrueTime(self.at.0 + self.at.0 / 200 + 1)))
     }
 
-    /// Sets the axis that suits it, and adds a lane for each node that takes part in `trace`.
+    /// Adjusts `view` for this counterexample by choosing a suitable axis and showing every node that has
+    /// events in `trace`.
     pub fn fit(&self, view: &mut View, trace: &Trace) {
         view.axis = if self.is_timeless { Axis::Causal } else { Axis::TrueTime };
         for node in NodeId::first(trace.nodes()) {
@@ -129,7 +136,7 @@ impl Counterexample {
         }
     }
 
-    /// Adds a mark at the event that breaks the claim, if `trace` has come so far and the scene has no caption for it.
+    /// Adds a mark at the violating event, if `trace` has reached it and it is not already marked.
     pub fn mark(&self, marks: &mut Vec<Broken>, trace: &Trace) {
         if self.event.index() < trace.len() && marks.iter().all(|mark| mark.event != self.event) {
             let says = say!("orders.mark").to_owned();
@@ -138,21 +145,23 @@ impl Counterexample {
     }
 }
 
-/// Whether an act chooses what happens next.
+/// Returns whether `act` chooses the next event.
 pub(crate) fn is_choice(act: &Act) -> bool {
     matches!(act, Act::Choose(_) | Act::ChooseTimer(_) | Act::ChooseScript | Act::End)
 }
 
-/// Whether an act is one by which a search says which faults a run has.
+/// Returns whether `act` is one that a search uses to specify a run's faults.
 pub(crate) fn is_shrunk(act: &Act) -> bool {
     matches!(act, Act::Only { .. } | Act::Plan(_))
 }
 
-/// The searched claim that broke last. A search stops at its first violation, so an earlier one is of a claim that it ignores.
+/// Returns the most recently violated claim among those searched, with its event. A search stops at its first
+/// violation, so earlier ones belong to claims that it ignores.
 fn last_broken(run: &RunSpec, engine: &Engine) -> Option<(&'static Claim, EventId)> {
     let is_searched = |finding: Finding| match every_order::of(run.scene) {
         Some(orders) => orders.claim == finding.claim.id,
-        // A claim without a caption is no invariant: a second election may well break it.
+        // A claim without a violation label is not an invariant: a second election, for example, may
+        // legitimately violate it.
         None => {
             run.program().is_some() || !breaches::broken(run.scene, &[finding], engine.trace()).is_empty()
         }

@@ -1,7 +1,7 @@
-//! The debugger of a program's run: which turn the selection belongs to, and stepping from turn to turn.
+//! The debugger for sandbox programs, which maps the selection to a turn and steps between turns.
 //!
-//! A turn is a call of a handler, a crash, or the check that failed. The debugger opens when the learner selects something, but
-//! not when a search or a lesson does.
+//! Here a *turn* is a handler call, a crash, or the check that failed. The debugger opens when the learner
+//! selects something, but not when a search or lesson does.
 
 mod recorded;
 mod screen;
@@ -20,29 +20,30 @@ pub(crate) use self::screen::{first_change, light_changes};
 use crate::subject::Subject;
 use crate::{LessonMsg, Model, Msg, Pace, Selection, ViewAs};
 
-/// A step from one turn to another.
+/// A direction in which the debugger can step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Step {
-    /// To the run's previous turn.
+    /// Steps to the previous turn of any node.
     Back,
-    /// To the run's next turn.
+    /// Steps to the next turn of any node.
     Forward,
-    /// To the previous turn of the same node.
+    /// Steps to the previous turn of the same node.
     BackAtNode,
-    /// To the next turn of the same node.
+    /// Steps to the next turn of the same node.
     ForwardAtNode,
 }
 
-/// The debugger's part of the model.
+/// The state of the debugger.
 #[derive(Default)]
 pub(crate) struct Debugger {
     is_open: bool,
-    /// Made at first use, and again for another run.
+    /// The cached turns of the run, computed on first use and whenever the run changes.
     recorded: RefCell<Option<Arc<RecordedRun>>>,
     cursor: Option<Cursor>,
 }
 
-/// The turn that was stepped to. The selection cannot name it: a start may have no event, and a traitor's faces share one.
+/// The turn that the debugger has stepped to. The selected event cannot identify it: a start may have no
+/// event, and a Byzantine node's two program instances share one.
 struct Cursor {
     run: Arc<RecordedRun>,
     turn: usize,
@@ -51,7 +52,7 @@ struct Cursor {
     home: Home,
 }
 
-/// Where the run stood before the first step.
+/// The position in the run before the debugger's first step, which is restored on closing.
 #[derive(Clone, Copy)]
 struct Home {
     position: Position,
@@ -59,15 +60,16 @@ struct Home {
     is_over: bool,
 }
 
-/// What the debugger shows.
+/// The turn or event that the debugger shows.
 #[derive(Clone, Copy)]
 enum Focus {
     Turn(usize),
-    /// An event for which no code of the program ran.
+    /// An event that ran none of the program's code.
     Event(EventId),
 }
 
-/// Whether a program stands beside the run, and its turns may be shown. A node's view and a quiz hide what they would tell.
+/// Returns whether the debugger can be used. It needs a program shown next to the run, and is disabled in a
+/// node's view and in a quiz, where it would reveal too much.
 pub fn is_available(model: &Model) -> bool {
     (Subject::of(model).own_program().is_some() || model.has_step_program())
         && !model.guide().is_in_beats()
@@ -75,14 +77,14 @@ pub fn is_available(model: &Model) -> bool {
         && model.quiz().is_none()
 }
 
-/// Whether the debugger is shown.
+/// Returns whether the debugger is shown.
 pub fn is_open(model: &Model) -> bool {
     model.debugger.is_open
         && is_available(model)
         && (selected_event(model).is_some() || matches!(model.view.selection, Selection::Node(_)))
 }
 
-/// The run's failure, also while the debugger has stepped back from it.
+/// Returns the run's failure, even if the debugger has stepped back to before it.
 pub fn failure(model: &Model) -> Option<Mistake> {
     match is_open(model) && may_move_run(model) {
         true => recorded(model).failure.clone(),
@@ -90,7 +92,7 @@ pub fn failure(model: &Model) -> Option<Mistake> {
     }
 }
 
-/// Opens it at the selected event, else at the failure, else at the first turn.
+/// Opens the debugger at the selected event, or else at the failure, or else at the first turn.
 pub fn open(model: &mut Model) {
     if selected_event(model).is_some() {
         model.debugger.is_open = true;
@@ -101,7 +103,7 @@ pub fn open(model: &mut Model) {
     }
 }
 
-/// Closes it, and takes the run back to where stepping began.
+/// Closes the debugger and returns the run to where stepping began.
 pub fn close(model: &mut Model) {
     if let Some(home) = home(model) {
         model.seek(home.position);
@@ -115,14 +117,14 @@ pub fn close(model: &mut Model) {
     model.update(Msg::Select(Selection::Nothing));
 }
 
-/// Takes a step, if there is a turn that way.
+/// Steps in the given direction, if there is a turn to step to.
 pub fn step(model: &mut Model, step: Step) {
     if let Some(turn) = focus(model).and_then(|(run, focus)| target(model, &run, focus, step)) {
         go_to(model, turn);
     }
 }
 
-/// Selects a turn, counted from 0, and moves the run there, so that the cards show the same state.
+/// Selects the turn with this zero-based index and seeks to it, so that the node cards show the same state.
 pub fn go_to(model: &mut Model, turn: usize) {
     crate::lesson::replay::finish(model);
     model.finish_rerun();
@@ -156,7 +158,7 @@ pub fn go_to(model: &mut Model, turn: usize) {
     model.debugger.cursor = Some(Cursor { run, turn, selection, position: model.position(), home });
 }
 
-/// Goes to the turn of an event of the whole run.
+/// Goes to the turn that contains `event`, which may lie anywhere in the run.
 pub fn go_to_event(model: &mut Model, event: EventId) {
     if is_available(model)
         && let Some(turn) = recorded(model).turns.of_event(event)
@@ -165,7 +167,8 @@ pub fn go_to_event(model: &mut Model, event: EventId) {
     }
 }
 
-/// Runs an edited program. The debugger stays at its turn if the run takes the same course, as after adding a `println!`.
+/// Runs an edited program. The debugger stays on its turn if the sequence of turns is unchanged, as after
+/// adding a `println!`.
 pub fn run_edited(model: &mut Model, text: &str, is_fresh: bool) {
     let before = focus(model).filter(|_| !is_fresh);
     model.run_program(text, is_fresh);
@@ -177,7 +180,7 @@ pub fn run_edited(model: &mut Model, text: &str, is_fresh: bool) {
     }
 }
 
-/// Opens or closes the debugger for a message that the model is about to take. Returns whether it is open.
+/// Opens or closes the debugger before the model handles `msg`. Returns whether it is open.
 pub(crate) fn prepare(model: &mut Model, msg: &Msg) -> bool {
     model.debugger.is_open = match msg {
         Msg::Select(_) | Msg::Guide(LessonMsg::Story(_)) => is_available(model),
@@ -188,14 +191,15 @@ pub(crate) fn prepare(model: &mut Model, msg: &Msg) -> bool {
     model.debugger.is_open
 }
 
-/// Moves the run to an event that the learner has selected, so that cards and panel agree. The Lab keeps its run, for the cones.
+/// Seeks to the event that the learner has selected, so that the cards match the debugger. Does nothing in
+/// the Lab, which needs the later events for its causal cones.
 pub fn follow_selection(model: &mut Model) {
     if let Some((_, Focus::Turn(turn))) = focus(model).filter(|_| ringed(model).is_some()) {
         go_to(model, turn);
     }
 }
 
-/// Selects the latest turn, after a step of the transport or a frame of playback has moved the run.
+/// Selects the latest turn after stepping or playback has moved the run.
 pub(crate) fn follow_transport(model: &mut Model) {
     let run = recorded(model);
     if let Some(turn) = run.turns_within(model.trace().len()).checked_sub(1) {
@@ -203,7 +207,8 @@ pub(crate) fn follow_transport(model: &mut Model) {
     }
 }
 
-/// The event that gets a ring in place of cones, which would cover the messages. The Lab keeps its cones.
+/// Returns the debugger's event, which is marked with a ring because causal cones would cover the messages.
+/// Returns `None` in the Lab, which keeps its cones.
 pub(crate) fn ringed(model: &Model) -> Option<EventId> {
     let is_event = matches!(model.view.selection, Selection::Event(_));
     selected_event(model).filter(|_| is_event && model.is_guided() && is_open(model))
@@ -215,7 +220,7 @@ fn recorded(model: &Model) -> Arc<RecordedRun> {
     Arc::clone(cached.get_or_insert_with(|| Arc::new(RecordedRun::of(model.engine()))))
 }
 
-/// The cursor, unless something else has changed or moved the run since.
+/// Returns the debugger's cursor, unless the run has since been changed or moved by something else.
 fn cursor(model: &Model) -> Option<&Cursor> {
     let cursor = model.debugger.cursor.as_ref()?;
     (cursor.position == model.position() && cursor.run.is_of(model.engine())).then_some(cursor)
@@ -225,7 +230,7 @@ fn home(model: &Model) -> Option<Home> {
     cursor(model).map(|cursor| cursor.home)
 }
 
-/// The selected event, or the send of the selected message, if it has happened.
+/// Returns the selected event, or the send of the selected message, if it has already happened.
 fn selected_event(model: &Model) -> Option<EventId> {
     let trace = model.trace();
     match model.view.selection {
@@ -235,7 +240,8 @@ fn selected_event(model: &Model) -> Option<EventId> {
     }
 }
 
-/// `None` while the debugger is closed. A selected node stands for its latest turn.
+/// Returns the recorded run and what the debugger shows, or `None` if it is closed. Selecting a node shows
+/// its latest turn.
 fn focus(model: &Model) -> Option<(Arc<RecordedRun>, Focus)> {
     let run = is_open(model).then(|| recorded(model))?;
     let focus = match (cursor(model), model.view.selection) {
@@ -259,13 +265,14 @@ fn node_of(model: &Model, run: &RecordedRun, focus: Focus) -> NodeId {
     }
 }
 
-/// Moving on would answer an open question, and by hand the next act happens where the run stands.
+/// Returns whether the debugger may seek. It must not reveal an open question's answer, or move the point at
+/// which the next manual act applies.
 fn may_move_run(model: &Model) -> bool {
     let is_revealing = model.guide().is_shown && model.guide().phase == crate::Phase::Playing;
     !model.has_open_question() && !is_revealing && !model.is_by_hand()
 }
 
-/// How many turns can be gone to.
+/// Returns the number of turns that the debugger may visit.
 fn reachable(model: &Model, run: &RecordedRun) -> usize {
     if may_move_run(model) { run.turns.all().len() } else { run.turns_within(model.trace().len()) }
 }

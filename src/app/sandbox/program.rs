@@ -1,4 +1,4 @@
-//! The program of the run on screen: the sandbox, and another text for the run.
+//! Access to the current run's program: opening the sandbox, and rerunning with edited source code.
 
 use lightcone_course::scenes::{RunSpec, sandbox};
 use lightcone_engine::base::TrueTime;
@@ -9,13 +9,15 @@ use crate::subject::Subject;
 use crate::{Model, Pace, Selection};
 
 impl Model {
-    /// The text that the nodes run, if they run one.
+    /// Returns the source code that the nodes run, if the run has an interpreted program.
     pub fn program(&self) -> Option<&str> {
         self.session.spec().program().filter(|_| Subject::of(self).can_run())
     }
 
-    /// Whether the picture of the lesson's step is the run of a program, whose text stands beside it. An ending has none,
-    /// nor has a step that seats its nodes and marks no line: it only tells a story with the program.
+    /// Returns whether the current step shows a program's source next to its run.
+    ///
+    /// This excludes summary steps, and steps that use `seats` without marking any line, where the program
+    /// only drives the story.
     pub fn has_step_program(&self) -> bool {
         let is_story = self.guide().staging().is_some_and(|staging| {
             staging.first_line.is_none()
@@ -27,7 +29,7 @@ impl Model {
             && self.pictured_moment().is_some_and(|it| it.run.program().is_some())
     }
 
-    /// Leaves the lesson for the sandbox. A run of a program stays.
+    /// Leaves the lesson and opens the sandbox, keeping the current run if it has a program.
     pub fn open_sandbox(&mut self) {
         self.close_log();
         if self.program().is_none() {
@@ -41,8 +43,10 @@ impl Model {
         }
     }
 
-    /// Runs another text to its end. Seed, settings and acts stay unless the run `is_fresh`; a goal has those of its step.
-    /// In the sandbox the faults of a counterexample stay too, while the header does.
+    /// Replaces the program with `text` and runs it to the end.
+    ///
+    /// The seed, settings and acts are kept unless `is_fresh`, and a goal always uses those of its step. In
+    /// the sandbox, a counterexample's faults are also kept as long as the program's header is unchanged.
     pub fn run_program(&mut self, text: &str, is_fresh: bool) {
         let is_edit = !is_fresh && self.program().is_some_and(|old| header(old).eq(header(text)));
         let is_shown = |run: &RunSpec| self.guide().is_shown || self.session.is_run_of(run);
@@ -59,13 +63,14 @@ impl Model {
         let from = match (kind.run_to_mend(), self.edited.as_ref()) {
             (Some(run), _) => run.clone(),
             _ if is_fresh => self.spec().anew(),
-            // An act that one text has no use for comes back with the next.
+            // Start from the run before the edits, so that an act dropped for one version returns with the
+            // next.
             (_, Some((from, to))) if self.session.is_run_of(to) => from.clone(),
             _ => searched.unwrap_or_else(|| self.spec()),
         };
         let Ok(run) = from.rewritten(text) else { return };
         if is_fresh && Subject::of(self).own_program().is_some() {
-            // It names fields of the former text.
+            // The instrument refers to fields of the previous program.
             self.show_instrument(None);
         }
         self.pace = Pace::Still;
@@ -73,7 +78,7 @@ impl Model {
         self.session.rest_at(TrueTime::ZERO);
         self.load(&run);
         self.edited = Some((from, run));
-        // In the guided form a goal goes as far as it needs to.
+        // In a lesson, the goal itself decides how far to run.
         if kind.run_to_mend().is_none() || !self.guide().is_shown {
             self.show_whole_run();
         }
@@ -88,17 +93,17 @@ impl Model {
         self.set_beside();
     }
 
-    /// Goes to the end of the run, and has the picture fit all of it.
+    /// Seeks to the end of the run and fits all of it into the picture.
     pub(crate) fn show_whole_run(&mut self) {
         self.session.rest_at(TrueTime::ZERO);
         self.lesson.set_frame(None);
         self.wind(|run| while run.step().is_ok() {});
     }
 
-    /// Stands at the start of another run of the scene.
+    /// Loads another run of the current scene, positioned at its start.
     pub(crate) fn load(&mut self, run: &RunSpec) {
         if run.program() != self.program() {
-            // The view names events, and perhaps nodes, that the other text does not have.
+            // The view may refer to events and nodes that the new program does not have.
             if run.setup().nodes.len() != self.trace().nodes() {
                 self.view = view_of(run.scene);
             }
@@ -109,7 +114,7 @@ impl Model {
     }
 }
 
-/// The opening comments that may set up a program's run.
+/// Returns the leading `key: value` comments that may configure a program's run.
 fn header(program: &str) -> impl Iterator<Item = &str> {
     let comments =
         program.lines().map(str::trim).take_while(|line| line.is_empty() || line.starts_with("//"));

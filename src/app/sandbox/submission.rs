@@ -1,7 +1,8 @@
-//! A text with a workload, in the sandbox or in a challenge: its submission, and the failing run that stays while it is edited.
+//! Submits a program to its workload's test runs, in the sandbox or a challenge, and keeps a failing run on
+//! screen while the program is edited.
 //!
-//! The runs of a submission are done elsewhere: see [`Model::submitted`]. The failing run is the session's own run, so links,
-//! stored sessions and hand controls need no case for it.
+//! The test runs are executed elsewhere: see [`Model::submitted`]. A failing run becomes the session's own
+//! run, so links, saved sessions and manual controls need no special case for it.
 
 mod picture;
 mod screen;
@@ -19,40 +20,41 @@ pub use self::screen::{Figure, Standing, SubmissionView, view};
 use crate::subject::Subject;
 use crate::{Model, Pace, Speed};
 
-/// A call that is the same for every text: its client, and how many calls that has made before.
+/// Identifies a client call across program versions: the client, and the number of calls that it made before.
 type CallName = (NodeId, usize);
 
-/// The submission's part of the model.
+/// The state of a program's submission to the test runs.
 #[derive(Default)]
 pub(crate) struct Submission {
-    /// The run 1 of the text that waits for its result.
+    /// The first test run of the program whose result is pending.
     running: Option<RunSpec>,
-    /// The run 1 of the last text that has passed. It stays during a longer search.
+    /// The first test run and result of the last program that passed. Kept during an extended search.
     passed: Option<(RunSpec, Pass)>,
     refuted: Option<Refuted>,
 }
 
-/// A run in which a text has failed.
+/// A test run in which a program has failed.
 struct Refuted {
-    /// With the text that failed first.
+    /// The run, with the version of the program that first failed in it.
     run: RunSpec,
-    /// Which run of a submission it was shrunk from; a link does not tell.
+    /// The number of the test run from which this run was shrunk, or `None` if it came from a link.
     number: Option<u64>,
-    /// The calls at fault, as of the last text that failed.
+    /// The client calls responsible for the failure, as of the last program version that failed.
     calls: Vec<CallName>,
 }
 
-/// Whether a run has neither faults nor a schedule of its own.
+/// Returns whether `run` is a workload's first test run, which has no faults and the default schedule.
 fn is_first(run: &RunSpec) -> bool {
     *run.settings() == Settings::default() && run.tape.actions().is_empty()
 }
 
-/// The pass of the program on screen.
+/// Returns the passing result of the current program, if it has one.
 fn pass(model: &Model) -> Option<&(RunSpec, Pass)> {
     model.submission.passed.as_ref().filter(|(first, _)| model.is_of_text(first))
 }
 
-/// Submits a program that has passed to as many runs again. Its point stays whatever they find, as it does for a grader.
+/// Tests a program that has passed with as many runs again. As in grading, it keeps its point whatever they
+/// find.
 #[doc(hidden)]
 pub fn search_longer(model: &mut Model) {
     if let Some((first, _)) = pass(model) {
@@ -60,7 +62,7 @@ pub fn search_longer(model: &mut Model) {
     }
 }
 
-/// Run 1 of the program that waits for its result, and the runs that it waits for.
+/// Returns the first test run of the pending submission, and the schedule of runs to execute.
 #[doc(hidden)]
 pub fn pending(model: &Model) -> Option<(RunSpec, Schedule)> {
     let first = model.submitted()?;
@@ -68,7 +70,7 @@ pub fn pending(model: &Model) -> Option<(RunSpec, Schedule)> {
 }
 
 impl Model {
-    /// The workload of the text on screen, where that text can be edited and submitted.
+    /// Returns the current program's workload, if the program can be edited and submitted.
     #[doc(hidden)]
     pub fn workload(&self) -> Option<&'static Workload> {
         let is_edited = match Subject::of(self) {
@@ -79,7 +81,7 @@ impl Model {
         self.session.spec().workload().filter(|_| is_edited)
     }
 
-    /// Run 1 of a text, with the seed of the step or else of its workload.
+    /// Returns the first test run for the program `text`, using the step's seed or else the workload's.
     fn first_run(&self, text: &str) -> Option<RunSpec> {
         if let Some(given) = self.step_kind().run_to_mend() {
             return given.clone().with_program(text).ok();
@@ -89,7 +91,7 @@ impl Model {
         Some(run)
     }
 
-    /// The failure of which the run on screen is a repetition, perhaps with another text.
+    /// Returns the recorded failure that the current run repeats, possibly with an edited program.
     fn refuted(&self) -> Option<&Refuted> {
         let (spec, tape) = (self.session.spec(), self.engine().tape());
         self.submission.refuted.as_ref().filter(|Refuted { run, .. }| {
@@ -97,7 +99,8 @@ impl Model {
         })
     }
 
-    /// Runs a text if it or the text before has a workload, and says whether it did. The run stays while the workload does.
+    /// Runs `text` if it or the previous program has a workload, and returns whether it did. The same test
+    /// run is reused while the workload is unchanged.
     pub(crate) fn run_workload(&mut self, text: &str, is_fresh: bool) -> bool {
         let (shown, Some(first)) = (self.spec(), self.first_run(text)) else { return false };
         let [was, is] = [&shown, &first].map(|run| run.workload().map(|it| it.name));
@@ -116,7 +119,7 @@ impl Model {
             }
             false => {
                 if self.refuted().is_none() && !is_first(&shown) {
-                    // A link or a stored session has brought it.
+                    // The run came from a link or a saved session.
                     self.show_whole_run();
                     self.note_failure(None);
                 }
@@ -140,11 +143,11 @@ impl Model {
         self.set_beside();
     }
 
-    /// Goes to the end of the run on screen, and puts each client's lane beside its node's.
+    /// Seeks to the end of the current run, and places each client's lane next to its server's.
     pub(crate) fn show_challenge(&mut self) {
         self.show_whole_run();
         let Some(&Workload { nodes, clients, .. }) = self.session.spec().workload() else { return };
-        // The horizon is far beyond the end.
+        // Fit the speed to the actual end, since the time limit is far beyond it.
         self.speed = Speed::fitting(self.engine().now().since_epoch());
         let pair = |nth: usize| [(nth < clients).then_some(nodes + nth), (nth < nodes).then_some(nth)];
         self.view.lanes =
@@ -154,7 +157,7 @@ impl Model {
         }
     }
 
-    /// Keeps the calls at fault, if the run on screen has failed.
+    /// Records the client calls responsible for the failure, if the current run has failed.
     fn note_failure(&mut self, number: Option<u64>) {
         let Some(breach) = challenge::judge(self.engine()) else { return };
         let all = challenge::calls(self.engine());
@@ -167,7 +170,7 @@ impl Model {
             Some(Refuted { run, number, calls: breach.calls.iter().map(name).collect() });
     }
 
-    /// Puts run 1 of the text on screen.
+    /// Shows the first test run of the current program.
     #[doc(hidden)]
     pub fn show_first_run(&mut self) {
         if let Some(first) = self.program().and_then(|text| self.first_run(text)) {
@@ -176,7 +179,7 @@ impl Model {
         }
     }
 
-    /// Submits the text on screen, if the step accepts it.
+    /// Submits the current program, if the step accepts it.
     #[doc(hidden)]
     pub fn submit(&mut self) {
         let text = self.program().filter(|text| self.workload().is_some() && self.step_kind().accepts(text));
@@ -185,30 +188,31 @@ impl Model {
         }
     }
 
-    /// Gives up waiting for the result.
+    /// Cancels the pending submission.
     #[doc(hidden)]
     pub fn stop_submission(&mut self) {
         self.submission.running = None;
     }
 
-    /// Run 1 of the text that waits for its result, which [`Model::judge_submission`] takes.
+    /// Returns the first test run of the pending submission. Pass the submission's result to
+    /// [`Model::judge_submission`].
     #[doc(hidden)]
     pub fn submitted(&self) -> Option<&RunSpec> {
         self.submission.running.as_ref().filter(|run| self.is_of_text(run))
     }
 
-    /// Whether a run 1 is that of the text on screen, and of the present step.
+    /// Returns whether the test run `first` belongs to the current program and step.
     fn is_of_text(&self, first: &RunSpec) -> bool {
         let seed = |workload: &Workload| self.step_kind().run_to_mend().map_or(workload.seed, |run| run.seed);
         first.program() == self.program() && self.workload().map(seed) == Some(first.seed)
     }
 
-    /// Takes the result of a submission. It is dropped unless that text still waits for it.
+    /// Applies the result of a submission. Ignored unless the program `text` is still pending.
     #[doc(hidden)]
     pub fn judge_submission(&mut self, text: &str, outcome: Outcome) {
         let Some(first) = self.submitted().filter(|run| run.program() == Some(text)).cloned() else { return };
         (self.submission.running, self.submission.refuted) = (None, None);
-        // Its event is one of the run that the result replaces.
+        // The debugger's event belongs to the run that is about to be replaced.
         if crate::debugger::is_open(self) {
             crate::debugger::close(self);
         }
@@ -223,7 +227,7 @@ impl Model {
             Outcome::Passed(pass) => {
                 self.play_to_end(&first);
                 self.step_kind().passed(self, text, pass.score);
-                // Only now, since a step's answer may quote figures of run 1.
+                // Switch runs only now, since the step's answer may quote values from the first run.
                 if let Some(survived) = stormy_run(&first, pass.runs) {
                     self.play_to_end(&survived);
                 }

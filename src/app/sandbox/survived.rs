@@ -9,11 +9,13 @@ use crate::screen::{self, Caption};
 use crate::subject::Subject;
 use crate::{Model, Pace, Selection, View};
 
-/// Shows one of the `tried` runs of a search in the sandbox, until [`Model::leave_counterexample`].
+/// Shows one of the `tried` runs of a sandbox search that found no failure, until
+/// [`Model::leave_counterexample`] is called.
 pub fn show(model: &mut Model, searched: &RunSpec, tried: u64) {
-    // The Lab has no way back from a search's run, and a step's text is about its own.
+    // Only in the sandbox: the Lab cannot return from a search's run, and a step's text describes its own
+    // run.
     let is_own = Subject::of(model).own_program().is_some_and(|text| searched.program() == Some(text));
-    // A failure that the learner has made by hand says more than a run that holds.
+    // A failure that the learner caused manually is more informative than a passing run.
     if !is_own || !model.guide().is_shown || model.engine().halt().is_some() {
         return;
     }
@@ -30,7 +32,7 @@ pub fn show(model: &mut Model, searched: &RunSpec, tried: u64) {
     model.status = screen::caption(model).text;
 }
 
-/// The learner's run with its position and view, while the sandbox shows a search's run that holds.
+/// Returns the learner's own run, position and view while the sandbox shows a survived run in their place.
 pub(crate) fn replaced(model: &Model) -> Option<(&RunSpec, Position, &View)> {
     Subject::of(model).own_program()?;
     let before = model.lesson.interrupted()?;
@@ -38,13 +40,13 @@ pub(crate) fn replaced(model: &Model) -> Option<(&RunSpec, Position, &View)> {
     is_survived.then_some((&before.run, before.at, &before.view))
 }
 
-/// The caption at the end of such a run.
+/// Returns the caption for the end of a run whose faults the program survived.
 pub(crate) fn caption(model: &Model) -> Option<Caption> {
     replaced(model).filter(|_| model.view.selection == Selection::Nothing && screen::has_held(model))?;
     Some(Caption { text: say!("stormy.search", faults = faults(model.trace())?), is_failure: false })
 }
 
-/// `3 lost messages and a crash`; `None` without any fault.
+/// Summarises a trace's faults, such as `3 lost messages and a crash`. Returns `None` if there are none.
 pub(crate) fn faults(trace: &Trace) -> Option<String> {
     let FaultCounts { lost, doubled, delayed, cuts, crashes, pauses, jumps } = FaultCounts::of(trace);
     let kinds = [

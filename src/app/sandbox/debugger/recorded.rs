@@ -1,4 +1,5 @@
-//! The turns of a whole run, with the position of each, wherever the session stands in that run.
+//! Records all turns of a run and their positions for the debugger, independently of the session's current
+//! position.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -14,19 +15,20 @@ use crate::Selection;
 pub(super) struct RecordedRun {
     pub(super) turns: Turns,
     pub(super) failure: Option<Mistake>,
-    /// A workload's verdict has no lines. This is the turn that sent the answer on which it was given, if there is one.
+    /// The turn that sent the reply that a workload rejected, if any. The workload's verdict itself has no
+    /// source lines.
     pub(super) wrong_answer: Option<usize>,
     setup: Arc<Setup>,
     tape: Tape,
-    /// For each event that sends or receives a message, the event at its other end.
+    /// For each send or receive event, the event at the other end of its message.
     other_ends: Vec<Option<EventId>>,
-    /// What becomes of the message of each send.
+    /// The outcome of each message, keyed by its send event.
     pub(super) deliveries: BTreeMap<EventId, Delivery>,
     /// For each event, the first position at which it has happened.
     positions: Vec<Position>,
 }
 
-/// The fate of a message.
+/// Whether a message was lost, is still in flight, or arrived after some delay.
 pub(super) enum Delivery {
     Lost,
     UnderWay,
@@ -73,38 +75,38 @@ impl RecordedRun {
         Arc::ptr_eq(&self.setup, run.setup()) && self.tape == *run.tape()
     }
 
-    /// Whether the same nodes take the same kinds of turns in both, with the same verdict.
+    /// Returns whether both runs have the same sequence of turns, compared by node, kind and failure.
     pub(super) fn has_course_of(&self, other: &Self) -> bool {
         let [own, other] = [self, other]
             .map(|run| run.turns.all().iter().map(|turn| (turn.node, turn.kind, turn.has_failed)));
         own.eq(other)
     }
 
-    /// The position just after a turn. A start without events has that of the turn before it.
+    /// Returns the position just after `turn`. A start without events shares the previous turn's position.
     pub(super) fn position(&self, turn: usize) -> Position {
         let event = self.turns.all()[..=turn].iter().rev().find_map(|turn| turn.events.last());
         event.and_then(|event| self.positions.get(event.index())).copied().unwrap_or_default()
     }
 
-    /// A turn's first event, or its node if it has none.
+    /// Returns the selection for a turn: its first event, or its node if it has no events.
     pub(super) fn selection(&self, turn: usize) -> Selection {
         let turn = &self.turns.all()[turn];
         turn.events.first().map_or(Selection::Node(turn.node), |&event| Selection::Event(event))
     }
 
-    /// How many turns begin within the run's first `events`.
+    /// Returns the number of turns that begin within the first `events` events.
     pub(super) fn turns_within(&self, events: usize) -> usize {
         let turns = self.turns.all().iter();
         turns.take_while(|turn| turn.events.first().is_none_or(|event| event.index() < events)).count()
     }
 
-    /// Whether a node took this turn. A check belongs to no node.
+    /// Returns whether `turn` was executed by `node`. A check belongs to no node.
     pub(super) fn is_at(&self, turn: usize, node: NodeId) -> bool {
         let turn = &self.turns.all()[turn];
         turn.node == node && turn.kind != TurnKind::Check
     }
 
-    /// The turn at the other end of the message that an event sends or receives.
+    /// Returns the turn at the other end of the message that `event` sends or receives.
     pub(super) fn other_end(&self, event: EventId) -> Option<usize> {
         self.turns.of_event((*self.other_ends.get(event.index())?)?)
     }

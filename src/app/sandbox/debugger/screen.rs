@@ -1,4 +1,4 @@
-//! What the debugger shows of a turn: the panel below the stage, and the marks in the editor.
+//! The debugger's view-models: the panel below the picture, and the highlights in the editor.
 
 use lightcone_course::scenes::sandbox::turns::{Input, Lines, Output, OutputKind, Turn, TurnKind};
 use lightcone_diagram::{CardView, words};
@@ -11,73 +11,74 @@ use super::{Focus, RecordedRun, Step, focus, is_available, may_move_run, node_of
 use crate::Model;
 use crate::subject::Subject;
 
-/// The longest value in a label of the picture, in characters.
+/// Maximum length of a value in a picture label, in characters.
 const MAX_LABELLED: usize = 14;
 
-/// The panel.
+/// The view-model of the debugger's panel.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct DebuggerView {
-    /// The turn's number from 1, and how many there are; `None` for an event that ran no code.
+    /// The turn's one-based number and the total number of turns, or `None` for an event that ran no code.
     pub place: Option<(usize, usize)>,
-    /// The node whose turns [`Step::BackAtNode`] and [`Step::ForwardAtNode`] go to.
+    /// The name of the node whose turns [`Step::BackAtNode`] and [`Step::ForwardAtNode`] visit.
     pub node: String,
-    /// The steps that lead somewhere.
+    /// The directions in which stepping is possible.
     pub steps: Vec<Step>,
-    /// What happened, with the message or the timer.
+    /// The input that triggered the turn, such as a message or timer.
     pub input: Row,
-    /// Why the run ends here, or at the answer that is sent here; empty if it does not.
+    /// The failure message, if the run fails in this turn or because of a reply sent in it. Otherwise empty.
     pub failure: String,
-    /// The fields by the name of their node. A check has those of all nodes.
+    /// The state fields after the turn, grouped by node name. A check lists all nodes.
     pub fields: Vec<(String, Vec<FieldRow>)>,
-    /// What was sent, set and printed.
+    /// The turn's outputs, such as messages sent, timers set and text printed.
     pub outputs: Vec<Row>,
 }
 
-/// An input or an output.
+/// One input or output of a turn in the debugger's panel.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Row {
-    /// What it is, in words.
+    /// A description of the input or output.
     pub label: String,
-    /// The program's own text or value; may be empty.
+    /// The text or value that the program supplied. May be empty.
     pub value: String,
-    /// The turn at a message's other end.
+    /// For a message, the index of the turn at its other end.
     pub other_end: Option<usize>,
 }
 
-/// A field after a turn.
+/// A field of a node's state after a turn.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FieldRow {
-    /// Its name.
+    /// The field's name.
     pub name: String,
-    /// Its value before the turn, if that was another.
+    /// The value before the turn, or `None` if it is unchanged.
     pub old: Option<String>,
-    /// Its value.
+    /// The value after the turn.
     pub value: String,
-    /// The last earlier turn that changed it.
+    /// The index of the most recent earlier turn that changed the field.
     pub last_change: Option<usize>,
 }
 
-/// The marks in the editor, as lines of the run's program.
+/// The source lines that the debugger highlights in the editor.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct CodeMarks {
-    /// The lines that ran, also in helpers. All others are dimmed.
+    /// The lines that ran, including those in helper functions. All others are dimmed.
     pub ran: Vec<u32>,
-    /// Those within the handler, which the editor scrolls to.
+    /// The lines that ran within the handler itself, to which the editor scrolls.
     pub in_handler: Vec<u32>,
-    /// The parts of those lines that did not run: the line, the first column, and the column after the last.
+    /// The parts of executed lines that were skipped, as line, start column and exclusive end column.
     pub skipped: Vec<[u32; 3]>,
 }
 
-/// How the closed debugger is offered below the stage.
+/// The style of the prompt that offers to open the debugger.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Invitation {
-    /// Nothing has failed.
+    /// An unobtrusive prompt, since nothing has failed.
     Quiet,
-    /// The run fails.
+    /// A prompt to investigate the run's failure.
     Failure,
 }
 
-/// `None` where the learner neither writes the program nor has searched it.
+/// Returns how to offer the debugger, or `None` if the learner is neither editing the program nor viewing a
+/// search result.
 pub fn invitation(model: &Model) -> Option<Invitation> {
     let is_own = Subject::of(model).own_program().is_some() || model.text_to_mend().is_some();
     (is_available(model) && (is_own || model.shows_search_result())).then(|| {
@@ -86,7 +87,8 @@ pub fn invitation(model: &Model) -> Option<Invitation> {
     })
 }
 
-/// `None` while the debugger is closed, or if the editor's `text` is not the program that ran.
+/// Returns the editor highlights for the debugger's turn. Returns `None` if the debugger is closed or `text`
+/// is not the program that ran.
 pub fn marks(model: &Model, text: &str) -> Option<CodeMarks> {
     let (run, focus) = focus(model).filter(|_| model.program() == Some(text))?;
     let Focus::Turn(turn) = focus else { return Some(CodeMarks::default()) };
@@ -97,7 +99,7 @@ pub fn marks(model: &Model, text: &str) -> Option<CodeMarks> {
     Some(CodeMarks { ran, in_handler, skipped })
 }
 
-/// `None` while the debugger is closed.
+/// Returns the view-model of the debugger's panel, or `None` if the debugger is closed.
 pub fn view(model: &Model) -> Option<DebuggerView> {
     let (run, focus) = focus(model)?;
     let mut steps = vec![Step::Back, Step::Forward, Step::BackAtNode, Step::ForwardAtNode];
@@ -113,14 +115,14 @@ pub fn view(model: &Model) -> Option<DebuggerView> {
     Some(DebuggerView { node: name(model, node_of(model, &run, focus)), steps, ..content })
 }
 
-/// While the debugger is open, lights exactly the rows that its turn has changed.
+/// Highlights exactly the card rows that the debugger's turn changed, if the debugger is open.
 pub(crate) fn light_changes(model: &Model, cards: &mut [CardView]) {
     let Some((run, Focus::Turn(turn))) = focus(model).filter(|_| !model.is_advancing()) else { return };
     let mut changed = run.turns.details(turn).fields;
     changed.retain(|field| field.old.is_some());
     for card in cards {
         for row in &mut card.rows {
-            // A card leaves out `disk.`, and shows any other struct as one row.
+            // A card omits the `disk.` prefix, and shows any other struct as one row.
             let mut names = changed
                 .iter()
                 .filter(|field| field.node == card.node)
@@ -130,7 +132,8 @@ pub(crate) fn light_changes(model: &Model, cards: &mut [CardView]) {
     }
 }
 
-/// The first change of the debugger's turn, as a label: `seq 1 → 2`. Long values are left to the panel.
+/// Formats the first state change of the debugger's turn as a label, such as `seq 1 → 2`. Long values are
+/// elided.
 pub(crate) fn first_change(model: &Model) -> Option<String> {
     let (run, Focus::Turn(turn)) = focus(model)? else { return None };
     let mut fields = run.turns.details(turn).fields.into_iter();
@@ -202,7 +205,7 @@ fn output_words(model: &Model, run: &RecordedRun, output: &Output) -> (String, S
             (say!("debugger.unsent", to = name(model, *to)), text.as_str())
         }
         OutputKind::Send { to, text } => {
-            // Under an open question the fate may be the answer.
+            // While a question is open, the message's fate could reveal the answer.
             let sent = output.event.filter(|_| may_move_run(model));
             let to = name(model, *to);
             let label = match sent.and_then(|event| run.deliveries.get(&event)) {
@@ -222,7 +225,7 @@ fn output_words(model: &Model, run: &RecordedRun, output: &Output) -> (String, S
     (label, value.to_owned())
 }
 
-/// A program may send to a number that is no node.
+/// Returns a node's display name, or its number if the program addressed a node that does not exist.
 fn name(model: &Model, node: NodeId) -> String {
     if node.index() < model.trace().nodes() { model.shown_name(node).to_owned() } else { node.0.to_string() }
 }

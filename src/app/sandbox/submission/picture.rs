@@ -1,4 +1,5 @@
-//! What the instrument `history` is told of a workload's run: its calls in the clients' words, and those at fault.
+//! Prepares a workload's run for the `history` instrument: the labelled client calls, and those responsible
+//! for a failure.
 
 use lightcone_course::challenge::{self, BreachKind, Call};
 use lightcone_diagram::View;
@@ -10,23 +11,25 @@ use lightcone_words::say;
 use super::CallName;
 use crate::Model;
 
-/// So many calls are large at most, the last ones; of those that wait for an answer, fewer.
+/// Maximum number of highlighted calls, of which the latest are kept. `MAX_OWED` applies to calls that never
+/// got a reply.
 const MAX_MARKED: usize = 6;
 const MAX_OWED: usize = 3;
 
-/// The picture of a workload's run that has ended, as the page shows it.
+/// Draws the client calls of a finished workload run, as the page shows them.
 pub fn picture(ended: &Engine, (width, height): (f64, f64)) -> Drawing {
     calls::draw(ended, &calls_of(ended, None), &View::new(width, height)).drawing
 }
 
 impl Model {
-    /// The calls of the run on screen. `ended` is that run at its end.
+    /// Returns the client calls to draw for the current run. `ended` is that run simulated to its end.
     pub(crate) fn pictured_calls(&self, ended: &Engine) -> Calls {
         calls_of(ended, self.refuted().map(|it| &it.calls[..]))
     }
 }
 
-/// A run that holds marks the calls at which an earlier text `failed`.
+/// Collects the client calls of a finished run. If it passes, the calls at which an earlier program `failed`
+/// are highlighted.
 fn calls_of(ended: &Engine, failed: Option<&[CallName]>) -> Calls {
     let (all, breach) = (challenge::calls(ended), challenge::judge(ended));
     let find = |&(client, nth): &CallName| (0..all.len()).filter(|&it| all[it].client == client).nth(nth);
@@ -61,7 +64,7 @@ fn calls_of(ended: &Engine, failed: Option<&[CallName]>) -> Calls {
     }
 }
 
-/// The value that an answered call of a register has found, and the one that it has left there.
+/// Returns the register value that a completed call observed, and the value that it left behind.
 fn values(call: &Call) -> (Option<u64>, Option<u64>) {
     let words = call.request() + &call.answer().unwrap_or_default();
     let mut numbers = words.split(|it: char| !it.is_ascii_digit()).filter_map(|it| it.parse().ok());
@@ -73,7 +76,8 @@ fn values(call: &Call) -> (Option<u64>, Option<u64>) {
     }
 }
 
-/// Two marked calls, of which the later finds a value that the earlier shows to be replaced. It was there only once.
+/// Finds two highlighted calls that prove a stale read: the later one sees a value that the earlier one shows
+/// was overwritten. The value must have been written only once.
 fn gap(all: &[Call], marked: &[usize]) -> Option<Gap> {
     let precedes = |one: &Call, other: &Call| one.answered.is_some_and(|it| it < other.called);
     let between = |early: usize, late: usize| {

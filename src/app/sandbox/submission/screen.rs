@@ -1,4 +1,4 @@
-//! What is said around the editor of a text with a workload, and above its picture.
+//! The view-model of a submission: the status and score below the editor, and the caption above the picture.
 
 use lightcone_course::challenge::{self, Detail, Score};
 use lightcone_words::say;
@@ -7,50 +7,51 @@ use super::{is_first, pass};
 use crate::Model;
 use crate::screen::Caption;
 
-/// How the text on screen stands.
+/// The submission status of the current program.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Standing {
-    /// Nothing has refuted it so far.
+    /// The program has neither failed nor passed yet.
     Open,
-    /// It has changed the header of its challenge, and cannot be submitted.
+    /// The program changes the challenge's header, so it cannot be submitted.
     Refused,
-    /// It waits for the result of its submission.
+    /// The program has been submitted, and the result is pending.
     Running,
-    /// It fails the run on screen.
+    /// The program fails in the run on screen.
     Fails,
-    /// It holds in the run in which an earlier text failed.
+    /// The program passes the run in which an earlier version failed.
     Survives,
-    /// It has passed every run.
+    /// The program has passed all test runs.
     Passed,
 }
 
-/// One of the figures of a score.
+/// One metric of a submission's score.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Figure {
-    /// The number.
+    /// The formatted value.
     pub value: String,
-    /// What it counts.
+    /// A description of what the value measures.
     pub unit: &'static str,
-    /// Par in words, if the step has one, and whether the number is within it.
+    /// The formatted target value and whether it is met, if the step sets a target.
     pub par: Option<(String, bool)>,
 }
 
-/// What stands below the editor.
+/// The view-model of the submission panel below the editor.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SubmissionView {
-    /// How the text stands.
+    /// The status of the current program.
     pub standing: Standing,
-    /// The same in a sentence or two; empty while it runs.
+    /// A short description of the status. Empty while the tests are running.
     pub says: String,
-    /// The score of a pass.
+    /// The score's metrics, if the program has passed.
     pub figures: Vec<Figure>,
-    /// What a pass has tried, or why a run counts for less. May be empty.
+    /// A note on what a passing submission tested, or on why the current run is not fully judged. May be
+    /// empty.
     pub remark: String,
-    /// Whether the run on screen is another than run 1.
+    /// Whether the run on screen differs from the first test run.
     pub is_other_run: bool,
 }
 
-/// `None` unless the text or the step has a workload.
+/// Returns the submission panel's view-model, or `None` if neither the program nor the step has a workload.
 pub fn view(model: &Model) -> Option<SubmissionView> {
     let (kind, text, spec) = (model.step_kind(), model.program()?, model.spec());
     let runs = model.workload().or_else(|| kind.run_to_mend()?.workload())?.runs();
@@ -108,7 +109,7 @@ fn figures(score: Score, par: Option<Score>) -> Vec<Figure> {
     ]
 }
 
-/// The verdict on a workload's run that stands at its end.
+/// Returns the caption with the verdict on a workload run that has reached its end.
 pub(crate) fn caption(model: &Model) -> Option<Caption> {
     model
         .workload()
