@@ -419,7 +419,7 @@ mod tests {
     }
 
     #[test]
-    fn each_address_is_read_and_written() {
+    fn routes_round_trip_through_fragments() {
         let cases = [
             ("", Route::Start),
             ("#home", Route::Front),
@@ -478,7 +478,7 @@ mod tests {
     }
 
     #[test]
-    fn a_file_of_any_name_has_an_address_that_opens_it() {
+    fn lesson_file_with_any_name_has_a_working_route() {
         for name in [
             FRONT, COURSE, TEACH, DRAW, SANDBOX, LAB, PLAY, PRACTICE, STEP, CHALLENGES, CLUSTER, LECTURE,
             "write", "figure", "v2",
@@ -490,7 +490,7 @@ mod tests {
     }
 
     #[test]
-    fn only_an_unknown_id_is_looked_for_beside_the_page() {
+    fn only_unknown_lesson_ids_are_requested_from_the_site() {
         let unknown = |fragment| Route::unknown_lesson(fragment, &own);
         assert_eq!(["#week-4/intro", "#lab"].map(unknown), [Some("week-4"), Some("lab")]);
         assert_eq!(["#play", "#shop", "#play/v2:AB"].map(unknown), [Some("play"), Some("shop"), None]);
