@@ -1,8 +1,8 @@
-//! What waits in the network and who owns what: gauges beside links and nodes, handovers, and agencies.
+//! Lays out queue gauges, link handovers and agencies (the owners of nodes).
 //!
-//! A gauge is a small vessel whose level is its size by powers of ten, with its number beside it. An agency is an
-//! outline with its name, or on a map, where its nodes may be anywhere, a ring around each of them whose dashes are
-//! its own. Must not know which fault tells what.
+//! A gauge is a small container with a logarithmic fill level, labelled with its value. An agency is a named
+//! outline around its nodes. On a map, where they may be scattered, each node instead gets a ring in the
+//! agency's dash pattern. Must not depend on which fault reports a gauge.
 
 use lightcone_analysis::plots::Quantity;
 use lightcone_engine::base::{Duration, LinkId};
@@ -15,17 +15,17 @@ use crate::shape::{Anchor, Font, Point};
 use crate::theme::Tone;
 use crate::words;
 
-/// How far along its link a gauge stands, seen from where the queue is.
+/// Position of a gauge along its link, as a fraction of the link's length from the queue's end.
 const ALONG: f64 = 0.1;
-/// How far beside the link, in pixels.
+/// Distance between a gauge and its link, in pixels.
 const ASIDE: f64 = 26.0;
-/// How far an agency's outline stands off its nodes, in pixels.
+/// Padding between an agency's nodes and its outline, in pixels.
 const REACH: f64 = 9.0;
-/// How high the vessel of a gauge is filled at most.
+/// Maximum fill level of a gauge.
 const MAX_LEVEL: u8 = 4;
 
 impl Sheet<'_> {
-    /// What waits, and what is being handed over. Only the observer outside knows.
+    /// Lays out queue gauges and link handovers. They are shown only to an outside observer.
     pub(super) fn lay_gauges(&mut self) {
         if !self.is_outside() {
             return;
@@ -39,7 +39,7 @@ impl Sheet<'_> {
         }
     }
 
-    /// A queue at the near end of a link.
+    /// Lays out the gauge for a queue at the sending end of a link.
     fn lay_queue(&mut self, id: LinkId, gauge: &Gauge) {
         let Some(link) = self.source.topology.links.get(id.index()).copied() else { return };
         let (a, b) = (self.plan.point(link.from), self.plan.point(link.to));
@@ -65,7 +65,7 @@ impl Sheet<'_> {
         self.put(at, gauge, &amount, says);
     }
 
-    /// What waits at a node.
+    /// Lays out the gauge for a backlog at a node.
     fn lay_backlog(&mut self, gauge: &Gauge) {
         let Some(mark) = self.picture.nodes.get_mut(gauge.node.index()) else { return };
         let amount = amount(gauge);
@@ -84,7 +84,7 @@ impl Sheet<'_> {
     }
 
     fn put(&mut self, at: Point, gauge: &Gauge, amount: &str, name: String) {
-        // A map that is not shown has no size, so that the one bound may be beyond the other.
+        // A hidden map has zero size, so the lower bound may exceed the upper and `clamp` would panic.
         let inside = |at: f64, from: f64, size: f64| at.min(size - from).max(from);
         let at = Point::new(inside(at.x, 10.0, self.view.width), inside(at.y, 12.0, self.view.height));
         self.field.block(at, 9.0);
@@ -99,7 +99,7 @@ impl Sheet<'_> {
         self.picture.gauges.push(GaugeMark { at, level: level(gauge), name });
     }
 
-    /// A contact that is there and cannot be used yet.
+    /// Lays out a link that exists but cannot be used until its handover completes.
     fn lay_handover(&mut self, id: LinkId, gauge: &Gauge) {
         let Some(link) = self.source.topology.links.get(id.index()).copied() else { return };
         let trace = self.source.trace;
@@ -127,7 +127,7 @@ impl Sheet<'_> {
         );
     }
 
-    /// Who owns what.
+    /// Lays out the outlines or rings that show which agency owns each node.
     pub(super) fn lay_agencies(&mut self) {
         let agencies = self.source.agencies;
         for (place, agency) in agencies.iter().enumerate() {
@@ -154,7 +154,7 @@ impl Sheet<'_> {
             if is_map { around(&[Point::new(14.0, row - 4.0)], 6.0) } else { around(&points, REACH) };
         let tone = if agency.is_yours { Tone::Accent } else { Tone::Dim };
         if is_map {
-            // A line of a legend in the corner.
+            // On a map, the name goes in a legend in the corner.
             self.write(&label, Font::Bold, tone, &[(Point::new(24.0, row), Anchor::Start)]);
         } else {
             let top = outline.iter().map(|point| point.y).fold(f64::MAX, f64::min);
@@ -183,8 +183,9 @@ impl Sheet<'_> {
         self.picture.agencies.push(AgencyMark { place, outline, is_yours: agency.is_yours, name });
     }
 
-    /// Writes the first of these texts, each shorter than the one before it, that finds a place where it lies on no link, in
-    /// small letters if need be. Only among many links, where there may be no such place, it takes any.
+    /// Adds the first of `texts` (ordered longest first) that fits at one of `places` without covering a
+    /// link, falling back to a small font. Covering a link is allowed only as a last resort in a picture with
+    /// many links.
     pub(super) fn write_clear(&mut self, texts: &[&str], font: Font, tone: Tone, places: &[(Point, Anchor)]) {
         const FEW_LINKS: usize = 15;
         let fonts =
@@ -197,7 +198,8 @@ impl Sheet<'_> {
         let _ = tries.iter().any(|(text, font, places)| self.write(text, *font, tone, places));
     }
 
-    /// Those of the places at which a text lies on no link. On a map links are everywhere, and all places are as good.
+    /// Returns those of `places` at which `text` covers no link. On a map, links are everywhere, so all
+    /// positions are returned.
     pub(super) fn clear_places(
         &self,
         text: &str,
@@ -212,7 +214,7 @@ impl Sheet<'_> {
     }
 }
 
-/// How much there is, with its unit: `1.5 kB`, `3 inputs`.
+/// Formats a gauge's value with its unit, such as `1.5 kB` or `3 inputs`.
 fn amount(gauge: &Gauge) -> String {
     match gauge.unit {
         FateUnit::Bytes => Quantity::Bytes.show(gauge.size),
@@ -222,14 +224,15 @@ fn amount(gauge: &Gauge) -> String {
     }
 }
 
-/// How high the vessel is filled: by powers of ten, from where one would begin to look.
+/// Returns a gauge's fill level, from 1 to 4. It rises at 1 kB (or 2 in other units), and again with each
+/// factor of ten.
 fn level(gauge: &Gauge) -> u8 {
     let first = if gauge.unit == FateUnit::Bytes { 1_000 } else { 2 };
     let bars = [first, first * 10, first * 100].iter().filter(|bar| gauge.size >= **bar).count() as u8;
     (bars + 1).min(MAX_LEVEL)
 }
 
-/// Whether a line passes through the box of a text (Liang and Barsky 1984).
+/// Returns whether a line segment crosses the bounding box of a text (Liang and Barsky 1984).
 fn crosses((a, b): (Point, Point), text: &str, font: Font, (at, anchor): (Point, Anchor)) -> bool {
     let width = font.width(text);
     let left = anchor.start(at.x, width);
@@ -252,7 +255,7 @@ fn crosses((a, b): (Point, Point), text: &str, font: Font, (at, anchor): (Point,
 }
 
 impl GaugeMark {
-    /// The lines of its vessel, which is open above, and of what is in it.
+    /// Returns the gauge's polylines: an open-topped container, then one bar per fill level.
     pub fn lines(&self) -> Vec<Vec<Point>> {
         let at = |x: f64, y: f64| Point::new(self.at.x + 1.7 * x, self.at.y + 1.7 * y);
         let vessel = vec![at(-5.0, -6.0), at(-5.0, 6.0), at(5.0, 6.0), at(5.0, -6.0)];

@@ -1,4 +1,4 @@
-//! Messages in the world view: chips on their way, and crosses where they were lost.
+//! Lays out messages in the World view: chips for those in flight, and crosses for those that were lost.
 
 use std::collections::BTreeSet;
 
@@ -17,17 +17,17 @@ use crate::theme::Tone;
 use crate::view::Selection;
 use crate::words;
 
-/// So many packets are drawn at most.
+/// Maximum number of packets drawn.
 pub(super) const MAX_PACKETS: usize = 400;
-/// With more packets than this under way, they are dots.
+/// Maximum number of in-flight packets that get labels. With more, all are drawn as dots.
 pub(super) const MAX_CHIPS: usize = 30;
-/// The widest text of a chip, in pixels.
+/// Maximum width of a message's label, in pixels.
 const MAX_CHIP: f64 = 140.0;
-/// For so many turns a loss stays marked.
+/// Number of engine turns for which a lost message stays marked.
 const LOSS_TURNS: u64 = 8;
-/// So many losses are told in words.
+/// Maximum number of lost messages that get a text label.
 pub(super) const MAX_LOSSES_TOLD: usize = 3;
-/// How far before a wall its losses are marked, in pixels.
+/// Distance between a partition wall and the marks of the messages that it blocked, in pixels.
 const BEFORE_WALL: f64 = 20.0;
 
 impl<'a> Sheet<'a> {
@@ -42,13 +42,13 @@ impl<'a> Sheet<'a> {
     }
 
     pub(super) fn lay_packets(&mut self) {
-        // No node can see what is under way.
+        // No node can observe messages in flight.
         if !self.is_outside() {
             return;
         }
         let all: Vec<&InFlight> =
             self.source.in_flight.iter().filter(|it| self.is_shown(it.message)).collect();
-        // Chips avoid only one another, so that texts do not jump as they pass.
+        // Chips avoid only each other, so that other labels do not jump as a chip passes.
         let mut chips = Field::new(self.view.width, self.view.height);
         for packet in all.iter().take(MAX_PACKETS) {
             self.lay_packet(packet, Some(&mut chips).filter(|_| all.len() <= MAX_CHIPS));
@@ -56,7 +56,7 @@ impl<'a> Sheet<'a> {
         self.count_undrawn(all.len());
     }
 
-    /// Says how many of so many packets are not drawn.
+    /// Adds a note with the number of packets omitted, if `packets` exceeds `MAX_PACKETS`.
     pub(super) fn count_undrawn(&mut self, packets: usize) {
         if packets > MAX_PACKETS {
             let text = say!("topology.more-packets", count = packets - MAX_PACKETS);
@@ -65,13 +65,13 @@ impl<'a> Sheet<'a> {
         }
     }
 
-    /// A chip on its link or beside it; a dot where there is no room.
+    /// Lays out a packet as a label on or beside its link, or as a dot if there is no space.
     fn lay_packet(&mut self, packet: &InFlight, chips: Option<&mut Field>) {
         let key = (packet.message, packet.name.copy);
         let (from, to) = self.ends_of(packet.link).unwrap_or((packet.name.from, packet.name.from));
         let mut at = self.plan.along(from, to, f64::from(packet.progress) / 1_000.0);
         if from == to {
-            // It waits at its sender.
+            // The packet is still waiting at its sender.
             at.y += self.plan.extent(from).1 / 2.0;
         }
         let mut chip = self.chip(packet.message);
@@ -99,7 +99,8 @@ impl<'a> Sheet<'a> {
         self.picture.packets.push(self.packet_mark(key, (from, to), packet.remaining, free.unwrap_or(at)));
     }
 
-    /// A chip's middle, moved straight away from a node's card until it covers none of it.
+    /// Moves a message label centred on `at` straight away from a node's card until they no longer overlap.
+    /// Returns the new centre.
     fn off_card(&self, node: NodeId, at: Point, (width, height): (f64, f64)) -> Point {
         let (middle, card) = (self.plan.middle(node), self.plan.extent(node));
         let (x, y) = ((at.x - middle.x).abs(), (at.y - middle.y).abs());
@@ -140,7 +141,7 @@ impl<'a> Sheet<'a> {
         Chip { text: font.cut(&text.unwrap_or_default(), MAX_CHIP), font, tone }
     }
 
-    /// What has just arrived, and the last loss on each link with its reason.
+    /// Marks the messages that have just arrived, and the latest loss on each link with its reason.
     pub(super) fn lay_ends(&mut self) {
         if !self.is_outside() {
             return;
@@ -165,7 +166,8 @@ impl<'a> Sheet<'a> {
         self.picture.ends = arrived.collect();
     }
 
-    /// The last loss on each link within a few turns, the newest first.
+    /// Returns the latest loss on each link within the last `LOSS_TURNS` turns, newest first, with the link's
+    /// endpoints.
     pub(super) fn last_losses(&self) -> Vec<(FateEntry<'a>, (NodeId, NodeId))> {
         let trace = self.source.trace;
         let first = trace.turns().checked_sub(LOSS_TURNS).filter(|turn| *turn > 0);
@@ -201,7 +203,7 @@ impl<'a> Sheet<'a> {
             ];
             let places = places.map(|(x, y, anchor)| (Point::new(at.x + x, at.y + y), anchor));
             let short = say!("topology.chip-lost", chip = chip.text);
-            // Where it would lie on a link, the cross says enough.
+            // If every label would cover a link, the cross alone is enough.
             for text in [format!("“{}” {why}", chip.text), short, say!("arrow.lost").to_owned()] {
                 if self.write(&text, Font::Tag, Tone::Lost, &self.clear_places(&text, Font::Tag, &places)) {
                     break;

@@ -1,4 +1,4 @@
-//! Nodes, links and names of the world view.
+//! Lays out the nodes, links and node names of the World view.
 
 use std::collections::BTreeMap;
 
@@ -15,13 +15,13 @@ use crate::theme::Tone;
 use crate::view::{Selection, ViewAs};
 use crate::words;
 
-/// A wall clock that is off by less, in nanoseconds, is not pointed out.
+/// Minimum wall-clock error that is shown, in nanoseconds.
 const MIN_CLOCK_OFF: i64 = 100_000_000;
-/// So many clocks that are off are told of in words, on a map.
+/// Maximum number of inaccurate clocks for which a map shows the errors as text.
 const MAX_CLOCKS_TOLD: usize = 6;
 
 impl Sheet<'_> {
-    /// Whether it may be told how a node is doing.
+    /// Returns whether the picture may reveal the status of `node`.
     fn tells_of(&self, node: NodeId) -> bool {
         self.is_outside()
             && self.view.asked_of.as_ref().is_none_or(|lanes| lanes.is_empty() || lanes.contains(&node))
@@ -34,7 +34,7 @@ impl Sheet<'_> {
                 ViewAs::Outside => self.tells_of(node),
                 ViewAs::Node(own, _) => own == node,
             };
-            // A paused node does not know that it is; a dead one knows nothing.
+            // A node cannot observe that it is paused or down.
             let status = if self.tells_of(node) { source.status[node.index()] } else { NodeStatus::Up };
             let off = source.trace.wall_at(node, self.at).0.saturating_sub(self.at.0 as i64);
             let clock_off = Some(off)
@@ -60,7 +60,7 @@ impl Sheet<'_> {
         }
     }
 
-    /// Takes a node's room, and gives it its card if it keeps one. Returns that card in words.
+    /// Reserves a node's area and lays out its card, if it has one. Returns a text description of the card.
     fn lay_card(&mut self, node: NodeId, is_known: bool) -> Option<String> {
         let (at, extent) = (self.plan.middle(node), self.plan.extent(node));
         let view = self.staging.cards.get(node.index());
@@ -87,7 +87,7 @@ impl Sheet<'_> {
         Some(says)
     }
 
-    /// Places for a text round a node, those below and above it first.
+    /// Returns candidate positions for a label around `node`, starting with those below and above it.
     pub(super) fn beside(&self, node: NodeId, text: &str, font: Font) -> [(Point, Anchor); 8] {
         let (at, (width, height)) = (self.plan.middle(node), self.plan.extent(node));
         let (x, y) = (width / 2.0 + 5.0, f64::midpoint(height, font.extent(text).1) + 3.0);
@@ -104,7 +104,7 @@ impl Sheet<'_> {
         places.map(|(x, y, anchor)| (Point::new(at.x + x, at.y + y + font.drop()), anchor))
     }
 
-    /// Links, and the cuts and partitions that last.
+    /// Lays out the links, and the cuts, partitions, pauses and outages that are still in effect.
     pub(super) fn lay_barriers(&mut self) {
         let is_told = |span: &Span| match span.kind {
             SpanKind::Partition => span.nodes.iter().any(|node| self.tells_of(*node)),
@@ -137,7 +137,7 @@ impl Sheet<'_> {
             let pieces = self.plan.line(from, to);
             self.picture.links.push(LinkLine { id, from, to, pieces, state, is_between_satellites, name });
         }
-        // Texts keep off the links, so that these come first.
+        // Labels avoid links, so they are placed after all links are known.
         for span in &lasting {
             match span.kind {
                 SpanKind::Partition => self.lay_partition(span),
@@ -147,7 +147,8 @@ impl Sheet<'_> {
         }
     }
 
-    /// Pairs of nodes in contact: a link of them, both ends, and whether there is one each way.
+    /// Returns each pair of connected nodes as a tuple: one of their links, its source, its destination, and
+    /// whether the reverse link exists.
     fn pairs(&self) -> Vec<(LinkId, NodeId, NodeId, bool)> {
         let mut pairs: BTreeMap<(NodeId, NodeId), (LinkId, NodeId, NodeId, bool)> = BTreeMap::new();
         for (id, link) in self.source.topology.contacts() {
@@ -160,7 +161,7 @@ impl Sheet<'_> {
         pairs.into_values().collect()
     }
 
-    /// Says beside a node that it is paused or down, and for how long.
+    /// Labels a node as paused or down, with the time elapsed.
     fn say_state(&mut self, span: &Span) {
         let trace = self.source.trace;
         let Some(&node) = span.nodes.first().filter(|node| node.index() < self.present) else { return };
@@ -182,7 +183,7 @@ impl Sheet<'_> {
         }
     }
 
-    /// Names of nodes, those that matter first.
+    /// Places the node names, starting with nodes that are selected or have an inaccurate clock.
     pub(super) fn lay_names(&mut self) {
         let trace = self.source.trace;
         let marks = self.picture.nodes.clone();
@@ -190,11 +191,11 @@ impl Sheet<'_> {
         let (first, rest): (Vec<NodeMark>, Vec<NodeMark>) = marks
             .into_iter()
             .partition(|mark| mark.is_selected || mark.is_chosen || mark.clock_off.is_some());
-        // Where very many clocks are off, their marks say so, and words would hide the map.
+        // If many clocks are inaccurate, labels for all of them would hide the map.
         let clocks_off = first.iter().filter(|mark| mark.clock_off.is_some()).count();
         let tells_clocks = has_all || clocks_off <= MAX_CLOCKS_TOLD;
         for mark in first.into_iter().chain(rest) {
-            // What is paused or down has been named already.
+            // `say_state` has already labelled paused and crashed nodes.
             let is_named = mark.status != NodeStatus::Up;
             let is_wanted = has_all
                 || mark.role != Role::Satellite
@@ -225,7 +226,7 @@ impl Sheet<'_> {
         self.complete_names();
     }
 
-    /// Adds to each node's name in speech what the picture shows round it.
+    /// Extends each node's accessible name with details such as its clock error and incoming messages.
     fn complete_names(&mut self) {
         for place in 0..self.picture.nodes.len() {
             let mark = &mut self.picture.nodes[place];
@@ -252,7 +253,7 @@ impl Sheet<'_> {
     }
 }
 
-/// Whether a lasting span stops packets of this pair, one way or both.
+/// Returns whether the cut or partition `span` blocks packets between two nodes in at least one direction.
 fn stops(span: &Span, from: NodeId, to: NodeId) -> bool {
     match span.kind {
         SpanKind::Cut => span.nodes.contains(&from) && span.nodes.contains(&to),
@@ -261,7 +262,7 @@ fn stops(span: &Span, from: NodeId, to: NodeId) -> bool {
     }
 }
 
-/// What a role is called.
+/// Returns the display name of a role.
 pub(super) fn called(role: Role) -> &'static str {
     match role {
         Role::Satellite => say!("role.satellite"),
@@ -272,7 +273,8 @@ pub(super) fn called(role: Role) -> &'static str {
     }
 }
 
-/// The outline around points, this far out: the hull of a small octagon around each (Andrew 1979).
+/// Returns an outline around `points` with padding `by`. It is the convex hull (Andrew 1979) of a small
+/// octagon around each point.
 pub(super) fn around(points: &[Point], by: f64) -> Vec<Point> {
     let (far, near) = (by, by * 0.414_214);
     let octagon = [

@@ -1,7 +1,7 @@
-//! Where nodes stand: on a map of the ground below, or where the scene put them.
+//! Computes node positions, either on a world map or from the scene's fixed coordinates.
 //!
-//! The map is equirectangular: as far across as degrees east, as far down as degrees south. Lines between two
-//! points go the shorter way round, over the map's edge if need be. Must not know what a node does.
+//! The map uses the equirectangular projection. A line between two points takes the shorter way around the
+//! globe, wrapping at the map's edge if necessary. Must not depend on what a node does.
 
 use lightcone_engine::base::{NodeId, TrueTime};
 use lightcone_engine::sim::orbit::{self, Constellation};
@@ -13,35 +13,37 @@ use super::large::seats::Party;
 use crate::shape::Point;
 use crate::stage::card::Size;
 
-/// The map reaches this far north and south, in degrees: beyond, there are neither stations nor satellites.
+/// Maximum latitude shown on the map, in degrees north and south. No station or satellite lies beyond it.
 pub(super) const MAX_LATITUDE: f64 = 80.0;
-/// Room at the edges, in pixels.
+/// Margin around the map, in pixels.
 const EDGE: f64 = 20.0;
-/// Half the width and height of a usual chip, which keeps that far off the nodes at the ends of its way.
+/// Half the width and height of a typical message label. A message keeps this distance from the nodes at both
+/// ends of its link.
 const CLEAR: (f64, f64) = (30.0, 15.0);
-/// Room round fixed places for the names of icons, in pixels.
+/// Extra horizontal and vertical margin for node names in a fixed layout, in pixels.
 const NAMES: (f64, f64) = (14.0, 16.0);
-/// From line to line of the map, in degrees.
+/// Spacing of the map's grid lines, in degrees.
 const GRID: f64 = 30.0;
-/// So many points make the track of an orbit.
+/// Number of line segments in an orbit's ground track.
 const TRACK: u32 = 120;
 
-/// Where everything stands in a picture of some size.
+/// The positions and sizes of all nodes for a given picture size.
 pub(super) struct Plan {
     width: f64,
     height: f64,
     is_map: bool,
-    /// Whether nodes are discs and links are pipes.
+    /// Whether the large layout is used, in which nodes are discs and links are pipes.
     is_large: bool,
-    /// The least and the greatest coordinates of the scene's fixed places.
+    /// The minimum and maximum coordinates of the scene's fixed node positions.
     bounds: (Point, Point),
-    /// Whether their axes are swapped, so that a row of nodes runs down an upright picture.
+    /// Whether the x and y axes are swapped, so that a row of nodes runs vertically in a portrait picture.
     is_turned: bool,
     arranged: Arranged,
 }
 
 impl Plan {
-    /// `rows` says for each node how many rows its card has, if it has one.
+    /// Positions the nodes at time `at`. `rows` holds the number of rows on each node's card, or `None` if it
+    /// has no card.
     pub(super) fn new(
         topology: &Topology,
         (width, height): (f64, f64),
@@ -86,50 +88,50 @@ impl Plan {
         self.is_large
     }
 
-    /// The radius of a disc in the large world.
+    /// Returns the radius of a node's disc in the large layout.
     pub(super) fn radius(&self) -> f64 {
         self.arranged.icon / 2.0
     }
 
-    /// Puts a mover at its present place.
+    /// Shifts a moving node vertically to its current position.
     pub(super) fn shift(&mut self, mover: Mover) {
         self.arranged.points[mover.node.index()] =
             self.middle(mover.node).moved(0.0, mover.place * self.radius());
     }
 
-    /// Where links meet a node.
+    /// Returns the point at which links attach to `node`.
     pub(super) fn point(&self, node: NodeId) -> Point {
         self.arranged.hub(node.index())
     }
 
-    /// The middle of a node's card or icon.
+    /// Returns the centre of a node's card or icon.
     pub(super) fn middle(&self, node: NodeId) -> Point {
         self.arranged.points[node.index()]
     }
 
-    /// The size of a node's card, if it has one.
+    /// Returns the size of a node's card, if it has one.
     pub(super) fn card(&self, node: NodeId) -> Option<Size> {
         self.arranged.cards.get(node.index()).copied().flatten()
     }
 
-    /// The width and height of a node's card or icon.
+    /// Returns the width and height of a node's card or icon.
     pub(super) fn extent(&self, node: NodeId) -> (f64, f64) {
         self.arranged.extent(node.index())
     }
 
-    /// The corners of a node's card or icon.
+    /// Returns the corners of a node's card or icon.
     pub(super) fn corners(&self, node: NodeId) -> [Point; 4] {
         let (at, (width, height)) = (self.middle(node), self.extent(node));
         [(-0.5, -0.5), (0.5, -0.5), (0.5, 0.5), (-0.5, 0.5)]
             .map(|(x, y)| Point::new(at.x + x * width, at.y + y * height))
     }
 
-    /// Where a fixed place of the scene is in the picture, before nodes are moved apart.
+    /// Converts scene coordinates to pixels, without the adjustments that separate overlapping nodes.
     pub(super) fn spot(&self, x: f64, y: f64) -> Point {
         self.fixed(x, y, self.arranged.margin)
     }
 
-    /// The upper left and lower right corner of the map.
+    /// Returns the top-left and bottom-right corners of the map.
     pub(super) fn map(&self) -> (Point, Point) {
         (self.project(MAX_LATITUDE, -180.0), self.project(-MAX_LATITUDE, 180.0))
     }
@@ -146,7 +148,7 @@ impl Plan {
         }
     }
 
-    /// A fixed place within the bounds of all, each coordinate from -0.5 to 0.5.
+    /// Normalises scene coordinates to the range -0.5 to 0.5, relative to the bounding box of all nodes.
     fn centred(&self, x: f64, y: f64) -> Point {
         let (low, high) = self.bounds;
         let off = |at: f64, low: f64, high: f64| {
@@ -156,7 +158,7 @@ impl Plan {
         if self.is_turned { Point::new(y, x) } else { Point::new(x, y) }
     }
 
-    /// Fixed places fill the picture up to a margin.
+    /// Converts scene coordinates to pixels, scaled so that the nodes fill the picture apart from `margin`.
     fn fixed(&self, x: f64, y: f64, margin: (f64, f64)) -> Point {
         let Point { x, y } = self.centred(x, y);
         let span =
@@ -171,14 +173,14 @@ impl Plan {
         Point::new(EDGE + width * (longitude + 180.0) / 360.0, EDGE + height * down)
     }
 
-    /// The line between two nodes, in two pieces where it passes over the edge of the map.
+    /// Returns the line between two nodes: one segment, or two if it wraps around the map's edge.
     pub(super) fn line(&self, from: NodeId, to: NodeId) -> Vec<(Point, Point)> {
         let (a, b) = (self.point(from), self.point(to));
         let round = self.width - 2.0 * EDGE;
         if !self.is_map || (a.x - b.x).abs() <= round / 2.0 {
             return vec![(a, b)];
         }
-        // Both ends as seen from the other side of the edge.
+        // Shift the far end by one map width to find where the line crosses the edge.
         let turn = if a.x < b.x { -round } else { round };
         let beyond = Point::new(b.x + turn, b.y);
         let edge = if a.x < b.x { EDGE } else { self.width - EDGE };
@@ -187,14 +189,14 @@ impl Plan {
         vec![(a, leaving), (Point::new(leaving.x - turn, leaving.y), b)]
     }
 
-    /// The point `share` of the way along the line between two nodes.
+    /// Returns the point at the fraction `share` of the line between two nodes.
     pub(super) fn along(&self, from: NodeId, to: NodeId, share: f64) -> Point {
         if self.is_large {
             return self.point(from).toward(self.point(to), share);
         }
         let pieces = self.line(from, to);
         let whole: f64 = pieces.iter().map(|(a, b)| a.distance(*b)).sum();
-        // A chip that has just set out, or is almost there, does not cover the node.
+        // Inset both ends, so that a departing or arriving chip does not cover the node.
         let clear = |node: NodeId, piece: Option<&(Point, Point)>| {
             let (Some((a, b)), (width, height)) = (piece, self.extent(node)) else { return 0.0 };
             let (x, y) =
@@ -214,7 +216,7 @@ impl Plan {
         self.point(to)
     }
 
-    /// The lines of the map.
+    /// Returns the map's latitude and longitude lines, or nothing if the picture is not a map.
     pub(super) fn graticule(&self) -> Vec<(Point, Point)> {
         if !self.is_map {
             return Vec::new();
@@ -228,13 +230,14 @@ impl Plan {
         down.chain(across).collect()
     }
 
-    /// The ground tracks of the orbital planes, in pieces that end at the map's edge.
+    /// Returns the ground tracks of the orbital planes, as polylines that are split at the map's edge.
     pub(super) fn orbits(&self, topology: &Topology, at: TrueTime) -> Vec<Vec<Point>> {
         let Some(constellation) = topology.constellation else { return Vec::new() };
         (0..constellation.planes).flat_map(|plane| self.track(constellation, plane, at)).collect()
     }
 
-    /// One revolution of a plane's first satellite is where all of its satellites are.
+    /// Returns the ground track of an orbital plane by following its first satellite for one revolution. All
+    /// the plane's satellites lie on this track.
     fn track(&self, constellation: Constellation, plane: u16, at: TrueTime) -> Vec<Vec<Point>> {
         let period = constellation.period().0;
         let mut pieces: Vec<Vec<Point>> = vec![Vec::new()];

@@ -1,4 +1,4 @@
-//! Partitions and cut links as walls with their names.
+//! Draws partitions and cut links as labelled zigzag walls.
 
 use std::f64::consts::TAU;
 
@@ -11,16 +11,16 @@ use super::{Region, Sheet};
 use crate::shape::{Anchor, Font, Point};
 use crate::theme::Tone;
 
-/// So many directions are tried for a straight wall.
+/// Number of angles tried when searching for a straight wall between two groups of nodes.
 const DIRECTIONS: u32 = 72;
-/// The least room for a wall between two groups, in pixels.
+/// Minimum gap between two groups of nodes in which a wall fits, in pixels.
 const MIN_GAP: f64 = 8.0;
-/// The length and height of a wall's teeth, in pixels.
+/// Length and height of each tooth of a zigzag wall, in pixels.
 const TOOTH: (f64, f64) = (15.0, 5.0);
-/// How far the wall across one link reaches to each side, in pixels.
+/// Half the length of the wall drawn across a cut link, in pixels.
 const REACH: f64 = 37.0;
 
-/// A straight line: the points whose product with `normal` is `offset`.
+/// A straight dividing line: the points whose dot product with `normal` equals `offset`.
 #[derive(Clone, Copy)]
 pub(super) struct Divide {
     normal: Point,
@@ -32,13 +32,14 @@ impl Divide {
         at.x * self.normal.x + at.y * self.normal.y - self.offset
     }
 
-    /// The share of the way from one point to another at which it is crossed.
+    /// Returns the fraction of the segment from `from` to `to` at which it crosses this line, if it does.
     pub(super) fn crossing(self, from: Point, to: Point) -> Option<f64> {
         let (a, b) = (self.side(from), self.side(to));
         (a * b < 0.0).then(|| a / (a - b))
     }
 
-    /// The line with the most room between two sets of points, if there is one.
+    /// Returns the line that separates two sets of points with the widest gap, or `None` if no gap is wide
+    /// enough.
     fn between(inside: &[Point], outside: &[Point]) -> Option<Self> {
         let best = |nth: u32| {
             let angle = TAU * f64::from(nth) / f64::from(DIRECTIONS);
@@ -51,7 +52,7 @@ impl Divide {
         (gap >= MIN_GAP && !inside.is_empty() && !outside.is_empty()).then_some(line)
     }
 
-    /// Its ends in a picture of this size.
+    /// Returns the line's endpoints when it is clipped to a picture of the given size.
     fn ends(self, width: f64, height: f64) -> (Point, Point) {
         let Point { x, y } = self.normal;
         let (foot, way) = (Point::new(x * self.offset, y * self.offset), Point::new(-y, x));
@@ -80,7 +81,8 @@ pub(crate) fn zigzag(from: Point, to: Point) -> Vec<Point> {
 }
 
 impl Sheet<'_> {
-    /// A wall between a group and the others, or else a ring round each of its nodes.
+    /// Draws a partition as a wall between the group and the other nodes. If no wall fits, each node of the
+    /// group gets a ring.
     pub(super) fn lay_partition(&mut self, span: &Span) {
         let trace = self.source.trace;
         let names: Vec<&str> = span.nodes.iter().map(|&node| trace.shown_name(node)).collect();
@@ -100,7 +102,8 @@ impl Sheet<'_> {
             nodes.flat_map(outline).collect()
         };
         let between = |has_plates| Divide::between(&corners(true, has_plates), &corners(false, has_plates));
-        // Between discs it may pass behind their plates. A map's edges are joined, so that no line parts it.
+        // In the large layout, the wall may pass behind the nodes' plates. A map wraps around, so no line can
+        // divide it.
         let wall = between(true)
             .or_else(|| between(false).filter(|_| self.plan.is_large()))
             .filter(|_| !self.plan.is_map());
@@ -127,7 +130,7 @@ impl Sheet<'_> {
         self.picture.regions.push(Region { outline, nodes: span.nodes.clone(), name });
     }
 
-    /// A short wall across a link.
+    /// Draws a short wall across a cut link.
     pub(super) fn lay_cut(&mut self, span: &Span) {
         let &[a, b] = span.nodes.as_slice() else { return };
         let Some(&(start, end)) = self.plan.line(a, b).first() else { return };

@@ -1,4 +1,5 @@
-//! The world view with its cards, chips and backdrop: all that the released [`NetworkPicture`] has no field for.
+//! The World view. It adds cards, chips and a backdrop to [`NetworkPicture`], whose fields are fixed by the
+//! released API.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::f64::consts::TAU;
@@ -15,73 +16,74 @@ use crate::shape::{Drawing, Figure, Font, Point, Rect, Shape, Style};
 use crate::stage::{PlacedCard, backdrop};
 use crate::theme::{Colour, Tone};
 
-/// The least side of something that can be tapped, in pixels.
+/// Minimum width and height of a tap target, in pixels.
 const MIN_TARGET: f64 = 24.0;
-/// The least radius at which the Earth is drawn, in pixels.
+/// Minimum radius at which the Earth is drawn, in pixels.
 const MIN_GLOBE: f64 = 36.0;
 
-/// How the world is looked at.
+/// Display options for the World view.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct WorldView {
-    /// Size, selection and point of view.
+    /// The picture's size, selection and point of view.
     pub network: NetworkView,
-    /// The nodes that keep a card where there are more than seven.
+    /// The nodes that still get a state card when the network has more than seven nodes.
     pub named: Vec<NodeId>,
-    /// Whether only those have a card even among fewer nodes.
+    /// Whether only the nodes in `named` get a card, even in a small network.
     pub is_named_only: bool,
-    /// The messages that are left out, as in [`View::without`](crate::View::without).
+    /// Patterns for the messages to hide, as in [`View::without`](crate::View::without).
     pub without: Vec<String>,
-    /// The nodes that are left out with their links and messages. The others keep their places.
+    /// The nodes to hide, along with their links and messages. The other nodes keep their positions.
     #[doc(hidden)]
     pub absent: Vec<NodeId>,
 }
 
 impl WorldView {
-    /// A view that names no node and leaves nothing out.
+    /// Creates a view that hides nothing and has an empty `named` list.
     pub fn new(network: NetworkView) -> Self {
         Self { network, named: Vec::new(), is_named_only: false, without: Vec::new(), absent: Vec::new() }
     }
 }
 
-/// The world view of a run.
+/// The laid-out World view, which shows a run's network at one instant.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct World {
-    /// Nodes, links, packets and walls.
+    /// The layout of the nodes, links, packets and partition walls.
     pub picture: NetworkPicture,
-    /// The cards. A node without one is an icon.
+    /// The nodes' state cards. A node without a card is drawn as an icon.
     pub cards: Vec<PlacedCard>,
     pub(super) details: Details,
 }
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Details {
-    /// Each node's icon, and the width and height of that or of its card.
+    /// For each node, its icon and the width and height of its card or icon.
     pub nodes: Vec<(Icon, (f64, f64))>,
-    /// The nodes at which a claim was broken.
+    /// The nodes at which a claim was violated.
     pub broken: BTreeSet<NodeId>,
-    /// The chips, by message and copy.
+    /// The label of each packet, keyed by message ID and copy number.
     pub chips: BTreeMap<(MessageId, u16), Chip>,
-    /// The lost messages, each with its copy and its name in speech.
+    /// The copy number and accessible name of each lost message.
     pub losses: BTreeMap<MessageId, (u16, String)>,
-    /// The walls across single links.
+    /// The polylines of the walls drawn across cut links.
     pub cuts: Vec<Vec<Point>>,
-    /// The names of the nodes that an open question is about.
+    /// The names of the nodes that the current lesson question asks about.
     pub asked: Vec<String>,
-    /// The sign of the badge on each message under way; empty for none.
+    /// The symbol shown in a badge on each message in flight. Empty means no badges.
     pub badge: &'static str,
-    /// Whether a scene has dressed it.
+    /// Whether the scene has added its own decorations.
     pub is_dressed: bool,
     pub scenery: Scenery,
-    /// The width and height of each message that is drawn.
+    /// The width and height of each drawn packet, keyed by message ID and copy number.
     pub extents: BTreeMap<(MessageId, u16), (f64, f64)>,
     pub pipes: Vec<Pipe>,
-    /// What the large world draws in place of lines, chips and crosses.
+    /// The large layout's figures, which replace the normal links, packets and loss marks. `None` in the
+    /// normal layout.
     pub large: Option<Layers>,
 }
 
-/// What a packet says; one without a text is a dot.
+/// The label of a packet. A packet with empty text is drawn as a dot.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Chip {
     pub text: String,
@@ -89,24 +91,24 @@ pub(super) struct Chip {
     pub tone: Tone,
 }
 
-/// What stands behind the nodes.
+/// The backdrop drawn behind the nodes.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub(super) enum Scenery {
-    /// Nothing: no node is in orbit.
+    /// No backdrop, because no node is in orbit.
     #[default]
     Plain,
-    /// Stars alone.
+    /// Stars only.
     Stars,
-    /// The Earth below a horizon at this height.
+    /// The Earth's surface, with the horizon at the given y coordinate.
     Horizon(f64),
-    /// The Earth amid satellites, with the half axes of their orbit if they share one.
+    /// The Earth surrounded by satellites. `orbit` holds the semi-axes of their orbit, if they share one.
     Globe { middle: Point, radius: f64, orbit: Option<(f64, f64)> },
-    /// A map between two corners.
+    /// A world map with the given top-left and bottom-right corners.
     Map(Point, Point),
 }
 
 impl World {
-    /// The world as shapes, without its backdrop.
+    /// Converts the World view to shapes, excluding the backdrop.
     pub fn draw(&self) -> Drawing {
         let mut drawing = super::draw::drawing(&self.picture, &self.details, &self.cards);
         let packets = self.picture.packets.iter().filter(|_| !self.details.badge.is_empty());
@@ -121,19 +123,20 @@ impl World {
         drawing
     }
 
-    /// Puts a badge with this sign on each message under way.
+    /// Adds a badge with the symbol `sign` to each message in flight, to show that it can be tapped.
     #[doc(hidden)]
     pub fn offer_taps(&mut self, sign: &'static str) {
         self.details.badge = sign;
     }
 
-    /// Marks the node of this name as the subject of an open question.
+    /// Marks the node called `name` as the subject of the current lesson question.
     #[doc(hidden)]
     pub fn ask_about(&mut self, name: &str) {
         self.details.asked.push(name.to_owned());
     }
 
-    /// Stars and the Earth, to stand behind the world where its nodes are satellites and stations.
+    /// Draws the stars and the Earth that go behind satellites and ground stations. Returns `None` if the
+    /// scene has no backdrop.
     pub fn backdrop(&self) -> Option<Drawing> {
         let (width, height) = (self.picture.width, self.picture.height);
         let earth = match self.details.scenery {
@@ -153,7 +156,7 @@ impl World {
         Some(Drawing { width, height, layers, ..Drawing::default() })
     }
 
-    /// The land of a map, to stand on its backdrop.
+    /// Draws the continents that go over a map's backdrop. Returns `None` if the picture is not a map.
     #[doc(hidden)]
     pub fn land(&self) -> Option<Figure> {
         let Scenery::Map(from, to) = self.details.scenery else { return None };
@@ -168,7 +171,7 @@ impl World {
         Some(Figure { shapes: shapes.collect(), ..Figure::new("earth", "", Tone::Dim) })
     }
 
-    /// The width and height of what stands for a node or a message.
+    /// Returns the drawn width and height of a node or message, enlarged to the minimum size of a tap target.
     pub fn extent(&self, hit: Hit) -> (f64, f64) {
         let drawn = match hit {
             Hit::Node(node) => self.details.nodes.get(node.index()).map(|(_, extent)| *extent),
@@ -179,7 +182,7 @@ impl World {
         (width.max(MIN_TARGET), height.max(MIN_TARGET))
     }
 
-    /// The crosses of lost messages: what each stands for, where it is, and its name in speech.
+    /// Returns the hit-test target, position and accessible name of each lost message's marker.
     pub fn losses(&self) -> impl Iterator<Item = (Hit, Point, &str)> {
         self.picture.ends.iter().filter(|end| end.is_lost).filter_map(|end| {
             let (copy, name) = self.details.losses.get(&end.message)?;
@@ -187,7 +190,7 @@ impl World {
         })
     }
 
-    /// What is at a point: chips and crosses before nodes, and nodes before links.
+    /// Returns the element at `at`, if any. Messages take priority over nodes, and nodes over links.
     pub fn hit(&self, at: Point) -> Option<Hit> {
         let nearest = |all: &mut dyn Iterator<Item = (Hit, Point)>| {
             let covers = |(hit, middle): &(Hit, Point)| {

@@ -1,4 +1,5 @@
-//! The broken assumptions as things: leaks, bends and a snail, a bottleneck, a wiretap, a firewall, coins and a foreign shape.
+//! Draws a symbol for each broken assumption: leaks (loss), bends and a snail (latency), a bottleneck
+//! (bandwidth), a wiretap (security), a firewall (administrators), coins (cost) and a hexagon (data formats).
 
 use lightcone_engine::base::{Duration, NodeId};
 use lightcone_engine::sim::{Icon, NodeStatus, Span, SpanKind};
@@ -15,13 +16,14 @@ use crate::stage::icons;
 use crate::theme::{Colour, Tone};
 use crate::words;
 
-/// So many of the last messages tell who writes in another format.
+/// Number of recent messages that are examined to find the nodes that use a different data format.
 const RECENT: usize = 64;
-/// How long a firewall takes to open.
+/// Duration of a firewall's opening animation.
 const LIFT: Duration = Duration::millis(250);
 
 impl Sheet<'_> {
-    /// Whether a fault is to be shown. A node does not see it, and it might answer an open question.
+    /// Returns whether `fault` is enabled and may be shown. Faults are hidden in a node's point of view, and
+    /// while a lesson question is open, because they could reveal the answer.
     pub(super) fn shows(&self, fault: &str) -> bool {
         let state = self.staging.engine.and_then(|engine| engine.fault(fault));
         self.is_outside() && self.view.asked_of.is_none() && state.is_some_and(|(is_held, _)| !is_held)
@@ -36,7 +38,8 @@ impl Sheet<'_> {
         value().map_or(0, i64::unsigned_abs)
     }
 
-    /// Whether a span is an agency's closed border, which is drawn as a firewall.
+    /// Returns whether `span` is a partition in which an agency has closed its border. Such a partition is
+    /// drawn as a firewall.
     pub(in crate::network) fn is_closure(&self, span: &Span) -> bool {
         if !self.plan.is_large() || span.kind != SpanKind::Partition || !self.shows("administrator") {
             return false;
@@ -81,7 +84,7 @@ impl Sheet<'_> {
         pipe
     }
 
-    /// The way between two nodes without any fault.
+    /// Returns a straight pipe without faults between two nodes.
     pub(super) fn straight(&self, from: NodeId, to: NodeId) -> Pipe {
         let hubs = (self.plan.point(from), self.plan.point(to));
         Pipe::straight((from, to), hubs, self.plan.radius(), self.source.topology.links.len() / 2)
@@ -94,7 +97,7 @@ impl Sheet<'_> {
             self.lay_firewall(pipe, share);
             self.lay_administrator(pipe, share);
         }
-        // Among many pipes, or beside an attacker, one sign stands for all.
+        // With many pipes or an attacker, draw one symbol for the whole network.
         let wanted = if self.has_few_pipes() && !self.shows("secure") { FEW_PIPES } else { 1 };
         let (mut snails, mut tolls) = (0, 0);
         for pipe in &pipes {
@@ -106,7 +109,8 @@ impl Sheet<'_> {
         }
     }
 
-    /// Takes room beside a pipe and off all others: above it if `side` is 1 and there is some.
+    /// Reserves an area of size `extent` beside `pipe` that overlaps no pipe, and returns its centre. Prefers
+    /// the upper side if `side` is 1 and the lower if it is -1.
     fn spot_beside(&mut self, pipe: &Pipe, extent: (f64, f64), side: f64) -> Option<Point> {
         let clearance = |pipe: &Pipe| {
             let up = super::pipe::upward(pipe.hubs.0, pipe.hubs.1);
@@ -119,20 +123,20 @@ impl Sheet<'_> {
             self.field.has_room(Rect::around(*at, extent)) && self.details.pipes.iter().all(is_off)
         };
         let spots = [side, -side].map(|side| [0.5, 0.3, 0.7, 0.1].map(|share| line.point(share, side * off)));
-        // With a dressing, the other side may hold fuses.
+        // In a decorated scene, the other side may hold timeout indicators.
         let at =
             spots.into_iter().take(if self.dressing.is_some() { 1 } else { 2 }).flatten().find(is_free)?;
         self.field.fill(Rect::around(at, extent));
         Some(at)
     }
 
-    /// A snail with the usual delay of a link. Says whether it found room.
+    /// Draws a snail labelled with the link's typical latency. Returns whether there was space for it.
     fn lay_snail(&mut self, pipe: &Pipe) -> bool {
         let light = self.source.topology.links.get(pipe.link.index()).map_or(0, |link| link.delay.0);
         let [distance, extra, jitter] =
             ["distance", "extra", "jitter"].map(|dial| self.dial("latency", dial));
         let delay = light.saturating_mul(distance) / 1_000 + extra + jitter / 2;
-        // With jitter, a third digit would mean nothing.
+        // Keep two significant digits, because jitter makes a third meaningless.
         let text = words::rough(Duration(delay - delay % 10_u64.pow(delay.max(10).ilog10() - 1)));
         let (font, snail) = (self.font(), 0.8 * pipe.radius.min(64.0));
         let width = snail + 4.0 + font.width(&text);
@@ -164,7 +168,7 @@ impl Sheet<'_> {
         true
     }
 
-    /// A wire from each attacker to the nearest pipe that it may tap.
+    /// Draws a wire from each attacker to the nearest pipe that it can tap.
     fn lay_wiretaps(&mut self, pipes: &[Pipe]) {
         for node in NodeId::first(self.source.status.len()).skip(self.source.topology.places.len()) {
             let from = self.plan.point(node);
@@ -183,7 +187,7 @@ impl Sheet<'_> {
         }
     }
 
-    /// A brick wall whose halves slide out of the pipe when it opens.
+    /// Draws a firewall as a brick wall whose halves slide out of the pipe when it opens.
     fn lay_firewall(&mut self, pipe: &Pipe, share: f64) {
         let parts = |span: &Span| span.nodes.contains(&pipe.nodes.0) != span.nodes.contains(&pipe.nodes.1);
         let opening = |span: Span| match (span.to, self.dressing) {
@@ -222,11 +226,12 @@ impl Sheet<'_> {
         self.layers.below_nodes.push(figure);
     }
 
-    /// The other side's administrator on a rope to a firewall, with the time until it opens or closes.
+    /// Draws the other agency's administrator, connected to the firewall by a rope, with a countdown until it
+    /// opens or closes.
     fn lay_administrator(&mut self, pipe: &Pipe, share: f64) {
         let Some(dressing) = self.dressing else { return };
         let (side, font) = (0.85 * pipe.radius, Font::bold(0.24 * pipe.radius));
-        // Clear of both places of a mover, and of what falls at the wall.
+        // Keep clear of both positions of a moving node, and of messages that fall at the firewall.
         let across = match pipe.hubs.0.y > self.view.height / 2.0 + 1.0 {
             true => 0.6,
             false if dressing.mover.is_some() => -1.3,
@@ -262,7 +267,7 @@ impl Sheet<'_> {
         self.layers.above_nodes.push(figure);
     }
 
-    /// Whether a message is written in another codec than its sender began with.
+    /// Returns whether `message` uses a different codec from its sender's initial one.
     pub(super) fn is_foreign(&self, message: lightcone_engine::base::MessageId) -> bool {
         let trace = self.source.trace;
         let spec =
@@ -270,7 +275,7 @@ impl Sheet<'_> {
         spec.is_some_and(|spec| spec.codec != trace.codec(message))
     }
 
-    /// A hexagon round each node that has another format.
+    /// Draws a hexagon around each node that uses a different data format.
     fn lay_foreigners(&mut self) {
         let (trace, radius) = (self.source.trace, self.plan.radius());
         for node in NodeId::first(self.source.topology.places.len()) {

@@ -1,6 +1,8 @@
-//! Messages in the large world: they travel in their lanes, queue at a bottleneck, and fall out where they are lost.
+//! Draws messages in the large World layout. They travel in one half of a pipe, queue at a bottleneck, and
+//! fall out where they are lost.
 //!
-//! With a dressing, a trip is drawn by true time and outlasts the flight. Without one, a chip stands where its packet is.
+//! In a decorated scene, a message is animated by true time and remains visible slightly longer than it is in
+//! flight. Otherwise its chip is drawn at the packet's actual position.
 
 mod queues;
 
@@ -23,33 +25,34 @@ use crate::stage::chip::centred;
 use crate::theme::Tone;
 use crate::words;
 
-/// How long a lost message falls, and how long after its loss it is gone.
+/// Duration of a lost message's falling animation. `LINGER` is how long the message stays visible after its
+/// loss.
 const FALL: Duration = Duration::millis(400);
 const LINGER: Duration = Duration::millis(1_600);
 
 type Way = (NodeId, NodeId);
 
-/// A copy of a message under way.
+/// The animation state of one packet in flight.
 struct Trip {
     message: MessageId,
     copy: u16,
     way: Way,
-    /// How much of the way is behind it.
+    /// The fraction of the path that the packet has travelled.
     share: f64,
     remaining: Duration,
     is_queued: bool,
-    /// How many queued messages it stands for, if it is drawn as their count.
+    /// If set, the packet is drawn as a counter that represents this many queued messages.
     counts: Option<usize>,
-    /// Where it is bound for, if not for its receiver.
+    /// The point towards which the packet travels, or `None` for its receiver's current position.
     aim: Option<Point>,
 }
 
-/// What a message's fate says of its time.
+/// The timing of a message, read from its hop-by-hop history.
 struct Timing {
     sent: TrueTime,
-    /// When it left the queue, or else when it was sent.
+    /// The time at which the message left the queue, or its send time if it has not left one.
     start: TrueTime,
-    /// The delays on its way since then, and the part of them spent in a bottleneck.
+    /// The total link delay after `start`, of which `transmission` is the part spent in a bottleneck.
     flight: Duration,
     transmission: Duration,
 }
@@ -76,12 +79,12 @@ impl Sheet<'_> {
             for (entry, way) in self.last_losses() {
                 let trip =
                     Trip { way, share: self.stop(&entry, way), ..self.trip(entry.message, entry.copy) };
-                // It must not fall through a wall, or onto another pipe.
+                // A lost message must not fall through a wall or onto another pipe.
                 let has_room = self.has_few_pipes() && self.walls.is_empty() && entry.fault != "cut";
                 losses.push((entry, trip, if has_room { 0.8 } else { 0.0 }));
             }
         }
-        // The newest lies on top, and each reason is given once.
+        // Draw the newest loss on top, and show each reason only once.
         let (mut tags, mut reasons) = (Vec::new(), BTreeSet::new());
         for (place, (entry, trip, fall)) in losses.iter().enumerate().rev() {
             let is_told = place < MAX_LOSSES_TOLD && trip.way.0.index() < self.source.topology.places.len();
@@ -89,7 +92,8 @@ impl Sheet<'_> {
             tags.extend(self.lay_fall(entry, trip, *fall, is_told.then_some(&written[..]), room));
         }
         self.layers.above_nodes.extend(tags);
-        // The head of a queue lies on those behind it, and what moves lies on both. Chips swerve round parcels, so those come first.
+        // Draw the head of a queue over the rest of the queue, and moving messages over both. Parcels are
+        // laid out before chips, because chips swerve around them.
         trips.order_by_key(|trip| {
             let is_chip = self.dressing.is_some()
                 && !trip.is_queued
@@ -107,7 +111,8 @@ impl Sheet<'_> {
         self.count_undrawn(trips.len());
     }
 
-    /// The texts that chips keep off: those of the cards and walls, where many pipes pass close by them.
+    /// Returns the boxes of the card and wall texts that messages must not cover. It is empty if there are
+    /// few pipes, because none then passes close to a text.
     fn written(&self) -> Vec<Rect> {
         if self.has_few_pipes() {
             return Vec::new();
@@ -122,7 +127,7 @@ impl Sheet<'_> {
         cards.map(|(shape, _)| shape).chain(labels).filter_map(|shape| Rect::of_text(&shape)).collect()
     }
 
-    /// A message at the start of the way from its sender to its receiver.
+    /// Creates the animation state for a packet that is about to leave its sender.
     fn trip(&self, message: MessageId, copy: u16) -> Trip {
         let way = (self.source.trace.sender(message), self.source.trace.receiver(message));
         Trip {
@@ -137,7 +142,8 @@ impl Sheet<'_> {
         }
     }
 
-    /// The pipe of a way, or a straight line. What a mover sends leaves from where it is.
+    /// Returns the pipe between two nodes, or a straight line if there is none. Messages from a node that has
+    /// moved always start at its actual position.
     fn pipe_of(&self, (from, to): Way) -> Pipe {
         let found = self.details.pipes.iter().find(|pipe| from != to && pipe.joins(from) && pipe.joins(to));
         let found = found.filter(|_| self.address(from) == self.plan.point(from));
@@ -159,8 +165,8 @@ impl Sheet<'_> {
         timing
     }
 
-    /// How far a message is drawn at an instant, if its flight ends at `end`. A bulky one hurries to the bottleneck, and
-    /// creeps through it.
+    /// Returns the fraction of its path at which a message is drawn at time `at`, if it arrives at `end`. A
+    /// large message moves quickly to the bottleneck and slowly through it.
     fn share_at(&self, trip: &Trip, at: TrueTime, end: TrueTime, crossing: Duration) -> f64 {
         let (timing, pipe) = (self.timing(trip.message), self.pipe_of(trip.way));
         let is_slowed = pipe.neck.is_some() && (timing.transmission > crossing || timing.start > timing.sent);
@@ -169,11 +175,11 @@ impl Sheet<'_> {
         entrance * ratio(at.since(timing.sent), crossing) + (1.0 - entrance) * passed
     }
 
-    /// The packets that the engine has under way.
+    /// Returns the animation state of each visible packet that the engine has in flight.
     fn flights(&self) -> Vec<Trip> {
         let trip = |packet: &InFlight| {
             let mut trip = self.trip(packet.message, packet.name.copy);
-            // What an attacker sends comes from its own place.
+            // An attacker's messages are drawn from the attacker's own position.
             if trip.way.0.index() < self.source.topology.places.len() || !packet.is_last_hop {
                 trip.way = self.ends_of(packet.link).unwrap_or((trip.way.0, trip.way.0));
             }
@@ -190,7 +196,8 @@ impl Sheet<'_> {
         self.lined_up(shown.map(trip).collect())
     }
 
-    /// The messages that have arrived, and are drawn crossing while their receivers think.
+    /// Returns the messages that have already arrived but whose animation is still running while the receiver
+    /// processes them.
     fn landings(&self, dressing: &Dressing<'_>) -> Vec<Trip> {
         let trace = self.source.trace;
         let recent =
@@ -203,7 +210,8 @@ impl Sheet<'_> {
         recent.filter(|event| trace.kind(*event) == EventKind::Receive).filter_map(landing).collect()
     }
 
-    /// The share of its way at which a message is drawn lost: at the thing that lost it.
+    /// Returns the fraction of its path at which a message is shown as lost, which is at the obstacle that
+    /// dropped it.
     fn stop(&self, entry: &FateEntry<'_>, way: Way) -> f64 {
         let pipe = self.pipe_of(way);
         let (from, to) = (self.plan.point(way.0), self.plan.point(way.1));
@@ -220,8 +228,10 @@ impl Sheet<'_> {
         .clamp(0.0, 0.95)
     }
 
-    /// The trip of a lost message, and how far it has fallen since. The engine loses a packet as it sets out; here it first
-    /// travels to the thing that loses it.
+    /// Returns the animation state of a lost message and the progress of its fall, from 0 to 1.
+    ///
+    /// The engine drops a packet as it departs, but the animation first moves it to the obstacle that drops
+    /// it.
     fn last_trip(&self, entry: &FateEntry<'_>, dressing: &Dressing<'_>) -> (Trip, f64) {
         let (mut trip, timing) = (self.trip(entry.message, entry.copy), self.timing(entry.message));
         let old = self.old_address(trip.way.1).filter(|_| entry.fault == "topology");
@@ -256,13 +266,15 @@ impl Sheet<'_> {
         })
     }
 
-    /// How a trip's message looks, or the count that it stands for.
+    /// Returns the appearance of a trip's message, or a `+N` counter if the trip represents several queued
+    /// messages.
     fn load(&self, trip: &Trip) -> Cargo {
         let count = |count| Cargo::plain(&format!("+{count}"), Packing::Reply, Tone::Ink);
         trip.counts.map_or_else(|| self.cargo(trip.message), count)
     }
 
-    /// Where a chip stands at a share of a trip. Each direction has a lane, and a parcel takes both.
+    /// Returns a message's position at the fraction `share` of its path. Each direction uses one half of the
+    /// pipe, but a large parcel uses both.
     fn spot(&self, trip: &Trip, share: f64, cargo: &Cargo) -> Point {
         let mut pipe = self.pipe_of(trip.way);
         let end = if pipe.nodes.1 == trip.way.1 { &mut pipe.hubs.1 } else { &mut pipe.hubs.0 };
@@ -276,10 +288,11 @@ impl Sheet<'_> {
         at.inside(cargo.reach(self.font()), self.room())
     }
 
-    /// A chip's place once it has swerved round those already laid: gradually, and upwards, since what sinks looks lost.
+    /// Adjusts the position `own` to avoid the messages already laid out. The shift is gradual and upwards,
+    /// because a sinking message would look lost.
     pub(super) fn swerved(&self, own: Point, (width, height): (f64, f64)) -> Point {
         let mut at = own;
-        // From the bottom up, so that it does not swerve onto one that it has passed.
+        // Work from the bottom up, so that the chip does not move onto one that was already checked.
         let mut marks = Vec::from_iter(&self.picture.packets);
         marks.order_by(|one, other| other.at.y.total_cmp(&one.at.y));
         for mark in marks {
@@ -294,8 +307,8 @@ impl Sheet<'_> {
         Point::new(at.x, at.y.max(own.y - 3.5 * height))
     }
 
-    /// A chip with its trail. Without a dressing, one that would cover another steps aside or becomes a dot, as does
-    /// one on a `written` text.
+    /// Draws a message in flight and its trail. In an undecorated scene, a message that would cover another
+    /// moves aside or becomes a dot, and one that would cover a box in `written` becomes a dot.
     fn lay_trip(&mut self, trip: &Trip, has_label: bool, chips: &mut Field, written: &[Rect]) {
         let (mut cargo, font) = (self.load(trip), self.font());
         let (mut at, extent) = (self.spot(trip, trip.share, &cargo), cargo.extent(font));
@@ -329,8 +342,10 @@ impl Sheet<'_> {
         self.picture.packets.push(mark);
     }
 
-    /// A lost message, fallen by a share; a mere cross unless it is `told` beside these texts.
-    /// Returns the tag with its reason, if that finds room among the `tags`.
+    /// Draws a lost message whose fall has progressed by the fraction `fall`.
+    ///
+    /// `told` holds the text boxes to avoid, or is `None` to draw only a cross. Returns a tag with the reason
+    /// for the loss, if `tags` has space for it.
     fn lay_fall(
         &mut self,
         entry: &FateEntry<'_>,
@@ -350,7 +365,7 @@ impl Sheet<'_> {
         let depth = (1.45 - 0.25 * side(trip)) * radius * fall;
         let at = match trip.aim.filter(|aim| entry.fault == "topology" && *aim != self.plan.point(trip.way.1))
         {
-            // It comes to rest at the empty place.
+            // The message comes to rest at the receiver's former position.
             Some(aim) => from.toward(aim, fall),
             None => from.moved(-up.x * depth, up.y.abs().max(0.4) * depth * fall),
         };
@@ -382,23 +397,23 @@ impl Sheet<'_> {
             at.moved(0.0, f64::midpoint(extent.1, tag.1) + 2.0).inside((tag.0 + 10.0, tag.1), self.room());
         let tags = tags.filter(|tags| tags.has_room(Rect::around(below, tag)))?;
         tags.fill(Rect::around(below, tag));
-        // A scene that fades the message fades its tag too.
+        // Give the tag the message's hit target, so that a scene fades both together.
         let hit = self.dressing.map(|_| Hit::Message(message, trip.copy));
         Some(Figure { hit, ..paint::tag(Glyph::Cross, &text, font, Tone::Lost, below) })
     }
 }
 
-/// Whether a box round a point covers one of these texts.
+/// Returns whether a box of size `extent` centred on `at` overlaps any of `texts`.
 fn covers(texts: &[Rect], at: Point, extent: (f64, f64)) -> bool {
     texts.iter().any(|text| text.overlaps(Rect::around(at, extent)))
 }
 
-/// A trip's lane: -1 for the upper, 1 for the lower.
+/// Returns the half of the pipe that a packet uses: -1 for the upper, 1 for the lower.
 fn side(trip: &Trip) -> f64 {
     if trip.way.0 < trip.way.1 { -1.0 } else { 1.0 }
 }
 
-/// Why a message was lost, in a word or two.
+/// Returns a short label that says why a message was lost.
 fn reason(entry: &FateEntry<'_>) -> String {
     match entry.fault {
         "hand" => say!("loss.dropped"),

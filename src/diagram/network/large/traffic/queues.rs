@@ -1,4 +1,4 @@
-//! Where the messages stand that wait for a link.
+//! Positions the messages that are queued for a link.
 
 use std::collections::BTreeMap;
 
@@ -6,12 +6,14 @@ use super::{Trip, Way, ratio};
 use crate::network::Sheet;
 use crate::shape::Rect;
 
-/// The room between two messages of a row, and how far the count may lie below the last, in pixels.
+/// Gap between two queued messages, in pixels. `TUCKED` is how far the overflow counter may overlap the last
+/// message.
 const GAP: f64 = 4.0;
 const TUCKED: f64 = 3.0;
 
 impl Sheet<'_> {
-    /// The same trips with each queue before its bottleneck. With a dressing it is a row, and else it is squeezed into its room.
+    /// Positions the queued messages among `trips` in front of their bottleneck. In a decorated scene they
+    /// form a row; otherwise they overlap as needed to fit.
     pub(super) fn lined_up(&self, trips: Vec<Trip>) -> Vec<Trip> {
         let (mut all, mut queues) = (Vec::new(), BTreeMap::<Way, Vec<Trip>>::new());
         for trip in trips {
@@ -37,8 +39,9 @@ impl Sheet<'_> {
         all
     }
 
-    /// Puts messages side by side from the share `head` back, behind the one in `front` that is being sent. The first that has
-    /// no room stays, as the count of itself and the rest.
+    /// Lines up queued messages backwards from the pipe fraction `head`, behind `front`, the message being
+    /// transmitted. The first message that does not fit becomes a counter for itself and the rest, which are
+    /// removed.
     fn row(&self, queue: &mut Vec<Trip>, head: f64, front: Option<&Trip>) {
         let area = |trip: &Trip| {
             let cargo = self.load(trip);
