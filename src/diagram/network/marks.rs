@@ -272,7 +272,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_line_through_a_text_is_told_from_one_beside_it() {
+    fn crosses_detects_only_lines_through_the_text() {
         let place = (Point::new(100.0, 50.0), Anchor::Start);
         let through = |a: (f64, f64), b: (f64, f64)| {
             crosses((Point::new(a.0, a.1), Point::new(b.0, b.1)), "S23", Font::Words, place)
@@ -286,7 +286,7 @@ mod tests {
     }
 
     #[test]
-    fn a_gauge_rises_by_powers_of_ten_and_says_how_much() {
+    fn gauge_level_is_logarithmic_and_amount_has_a_unit() {
         let gauge = |size, unit| Gauge {
             link: None,
             node: lightcone_engine::base::NodeId(0),

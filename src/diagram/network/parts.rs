@@ -313,7 +313,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn an_outline_holds_its_points_with_room_around() {
+    fn outline_encloses_its_points_with_padding() {
         let points = [Point::new(0.0, 0.0), Point::new(100.0, 0.0), Point::new(50.0, 80.0)];
         let outline = around(&points, 20.0);
         let is_left_of =

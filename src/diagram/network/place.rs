@@ -270,13 +270,13 @@ mod tests {
     }
 
     #[test]
-    fn the_middle_of_the_map_is_where_the_equator_meets_the_first_meridian() {
+    fn map_is_centred_on_zero_latitude_and_longitude() {
         let (_, plan) = plan();
         assert_eq!(plan.point(NodeId(50)), Point::new(380.0, 180.0));
     }
 
     #[test]
-    fn a_line_goes_the_shorter_way_over_the_edge() {
+    fn line_wraps_around_the_map_edge_when_shorter() {
         let (_, plan) = plan();
         let pieces = plan.line(NodeId(48), NodeId(49));
         assert_eq!(pieces.len(), 2);
