@@ -1,17 +1,18 @@
-//! The fault matrix: clients and protocols against broken assumptions, counted by workers while the page is used.
+//! The fault matrix, which tests clients and protocols against broken assumptions. Workers compute it while
+//! the page stays usable.
 //!
-//! # The map
+//! # Modules
 //!
-//! | module | duty |
+//! | Module | Purpose |
 //! |---|---|
-//! | `pool`, `worker` | both ends of a worker |
-//! | `search` | a search for a counterexample, in such a worker |
-//! | `mend` | the search that judges a lesson's mends, in such a worker |
-//! | `submit` | the runs of a submission, in such workers |
-//! | `count` | the board and the workers that empty it |
-//! | `table` | the cells |
+//! | `pool`, `worker` | the page side and the worker side of a web worker |
+//! | `search` | a counterexample search in a worker |
+//! | `mend` | verification of a lesson's fixes in a worker |
+//! | `submit` | a submission's runs, spread over workers |
+//! | `count` | the matrix's pending work and the workers that process it |
+//! | `table` | the table of cells |
 //!
-//! Must not know what a row is about.
+//! Must not depend on what a row tests.
 
 pub mod count;
 mod jobs;
@@ -45,27 +46,28 @@ use crate::session::page::remark::Remark;
 use count::Counting;
 use pool::{PoolWorker, Said};
 
-/// How many runs a cell may be given.
+/// The selectable numbers of runs per matrix cell.
 const CHOICES: [u64; 3] = [100, RUNS, 10_000];
 
-/// The matrix of a page. Copies are the same.
+/// A handle to the fault matrix dialog. Copies of this handle share state.
 #[derive(Clone, Copy)]
 pub struct Sheet {
     page: Page,
     counting: Counting,
     rows: StoredValue<Vec<Row>, LocalStorage>,
-    /// The fault that is broken in all columns besides their own; none at first.
+    /// An extra fault that is enabled in every column, in addition to the column's own. Initially `None`.
     besides: RwSignal<Option<&'static str>>,
     runs: RwSignal<u64>,
     current: RwSignal<Cell>,
     chosen: RwSignal<Option<Cell>>,
-    /// Who looks for the smallest failing run, and what is said of that.
+    /// The worker that is searching for the smallest failing run, if any. `finding` holds its status text.
     finder: StoredValue<Option<PoolWorker>, LocalStorage>,
     finding: RwSignal<String>,
 }
 
 impl Sheet {
-    /// The matrix, of which nothing has been counted. It is kept for as long as what this is called in lives.
+    /// Creates the dialog's state, with no results yet. The state lives as long as the current reactive
+    /// owner.
     pub fn new(page: Page) -> Self {
         Self {
             page,
@@ -80,7 +82,7 @@ impl Sheet {
         }
     }
 
-    /// The dialog is closed: nobody looks, so that the machine gets its rest.
+    /// Closes the dialog and stops the workers, so that they use no CPU while the results are hidden.
     pub fn close(self) {
         self.stop();
         self.page.arrange(PageMsg::Close(Panel::Matrix));
@@ -93,7 +95,8 @@ impl Sheet {
         self.finding.set(String::new());
     }
 
-    /// What is in the dialog. The rows are fetched first, and counting begins.
+    /// Builds the content of the matrix dialog and starts the runs, first fetching the row definitions if
+    /// necessary.
     pub fn content(self) -> Vec<El> {
         let is_in_order = |board: &Board| {
             board
@@ -133,7 +136,7 @@ impl Sheet {
         ]
     }
 
-    /// All rows, those of the scene on screen first.
+    /// Returns all matrix rows, with those of the current scene first.
     fn ordered_rows(self) -> Vec<Row> {
         let scene = self.page.read(|model| model.scene().id);
         let (mut own, others): (Vec<Row>, Vec<Row>) =
@@ -142,7 +145,7 @@ impl Sheet {
         own
     }
 
-    /// Says which rows belong to the scene on screen.
+    /// Returns a sentence about which matrix rows belong to the current scene.
     fn whose_rows(self) -> String {
         self.counting.slow_tick.track();
         let scene = self.page.read(lightcone_app::Model::scene);
@@ -172,7 +175,7 @@ impl Sheet {
         });
     }
 
-    /// Begins to count what is asked for.
+    /// Resets the matrix with the selected options, and starts the runs if the dialog is open.
     fn begin(self) {
         self.chosen.set(None);
         self.current.set(Cell::default());
@@ -260,7 +263,7 @@ impl Sheet {
             .child(el("span").class("muted small").attr("id", "matrix-progress").text_by(says))
     }
 
-    /// What is known of the chosen cell.
+    /// Builds the section with the details of the selected cell.
     fn details(self) -> El {
         let counting = self.counting;
         let of = move |what: fn(&Board, Cell) -> String| {
@@ -320,7 +323,7 @@ impl Sheet {
             )
     }
 
-    /// Has a worker look for the smallest failing run of the chosen cell, and opens it.
+    /// Starts a worker that finds the smallest failing run of the selected cell, and then opens that run.
     fn find(self) {
         let Some(at) = self.chosen.get_untracked() else { return };
         let task = self.counting.read(|board| {
@@ -357,7 +360,7 @@ impl Sheet {
         self.finder.set_value(None);
     }
 
-    /// Hands the matrix out as a picture.
+    /// Downloads the matrix as an SVG file.
     fn save(self) {
         let drawn = self.counting.read(|board| words::grid(board.matrix(), board.figures()).draw());
         if let Some(drawing) = drawn {

@@ -1,6 +1,7 @@
-//! Measures beside the picture: what was counted, over time, each as a picture, as a table and as a file.
+//! The measures panel: metrics of the run over time, each available as a chart, a table and a download.
 //!
-//! They are counted only while they are shown, and stand in the diagram's place. Must not know what is measured.
+//! The panel replaces the diagram, and the metrics are computed only while it is shown. Must not depend on
+//! what is measured.
 
 mod many_runs;
 mod round_trips;
@@ -20,16 +21,16 @@ use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::session::page::Page;
 
-/// A run with more events is measured when it stands still.
+/// The number of events from which a run is measured only while it is paused.
 const MAX_EVENTS: usize = 6_000;
 
-/// The size of a chart, in its own pixels: it is scaled to its card.
+/// The size of a chart in its own coordinates. The chart is scaled to fit its card.
 const WIDTH: f64 = 380.0;
 const HEIGHT: f64 = 156.0;
-/// The size of one that is taken away.
+/// The width and height of a downloaded chart, in pixels.
 const FIGURE: (f64, f64) = (760.0, 320.0);
 
-/// The panel, while it is wanted.
+/// Builds the measures panel.
 pub fn measures(page: Page) -> Vec<El> {
     let part = page.slow_part_while(
         move || page.read(|model| !model.is_moving() || model.trace().len() < MAX_EVENTS),
@@ -61,7 +62,7 @@ fn all(page: Page, part: Memo<Measures>) -> El {
         .each(plots, |plot| plot.id, move |plot| card(page, plot))
 }
 
-/// What was counted in all.
+/// Builds the list of totals for the whole run.
 fn figures(part: Memo<Measures>) -> El {
     let fact = |(name, value): &(&'static str, String)| {
         el("div").child(el("dt").text(name)).child(el("dd").text(value))
@@ -72,7 +73,7 @@ fn figures(part: Memo<Measures>) -> El {
         .shows(move || vec![el("dl").children(all.with(|all| all.iter().map(fact).collect::<Vec<_>>()))])
 }
 
-/// A plot: its head, its picture or its table, and the ways to take it away.
+/// Builds the card for a plot: its heading, its chart or table, and its download buttons.
 fn card(page: Page, plot: RwSignal<Plot>) -> El {
     let first = plot.get_untracked();
     let picture = el("div").class("chart");
@@ -82,12 +83,12 @@ fn card(page: Page, plot: RwSignal<Plot>) -> El {
 }
 
 fn drawn(plot: &Plot, marker: Option<u64>) -> Chart {
-    // Many names and measurements need room.
+    // Curves have many labels and data points, so they need more height.
     let height = if plot.form == Form::Curve { 2.0 * HEIGHT } else { HEIGHT };
     chart(plot, ChartView { marker, ..ChartView::new(WIDTH, height) })
 }
 
-/// A card around the picture of a plot. `now` gives the plot as it is, and is followed.
+/// Wraps a plot's `picture` in a card. `now` returns the current plot and is tracked reactively.
 fn frame(page: Page, first: &Plot, now: Rc<dyn Fn() -> Plot>, picture: Vec<El>) -> El {
     let (id, title) = (first.id, first.title);
     let is_table = RwSignal::new(false);
@@ -112,7 +113,7 @@ fn frame(page: Page, first: &Plot, now: Rc<dyn Fn() -> Plot>, picture: Vec<El>) 
         take_svg.attr("aria-label", &say!("measures.as-svg", title)).text("SVG"),
         take_csv.attr("aria-label", &say!("measures.as-csv", title)).text("CSV"),
     ];
-    // What is not measured yet can be taken nowhere.
+    // Hide the buttons until there is data to export.
     let head = el("div")
         .class("measure-head")
         .child(el("h3").attr("id", &heading).text(title))
@@ -128,18 +129,18 @@ fn frame(page: Page, first: &Plot, now: Rc<dyn Fn() -> Plot>, picture: Vec<El>) 
         .shows(move || if is_table.get() { vec![table(title, &as_table())] } else { Vec::new() })
 }
 
-/// What a picture shows, without the sentence that stands above it already.
+/// Returns a chart's text description, without the introductory sentence that is already shown above it.
 fn in_words(plot: &Plot) -> String {
     let all = drawn(plot, None).description;
     all.strip_prefix(plot.says).map_or_else(|| all.clone(), |rest| rest.trim_start().to_owned())
 }
 
-/// A file's name: the scene's, what it holds, and the turn.
+/// Returns a download's file name, made from the scene id, the plot's `id` and the current turn.
 fn named(page: Page, id: &str, extension: &str) -> String {
     page.read(|model| format!("{}-{id}-turn-{}.{extension}", model.scene().id, model.position().turn))
 }
 
-/// How many rows a table shows; a file has them all.
+/// The maximum number of rows shown in a table. The CSV file contains all rows.
 const MAX_ROWS: usize = 200;
 
 fn table(title: &str, plot: &Plot) -> El {

@@ -1,4 +1,5 @@
-//! `#home/debris`: the Lab on its opening scene, in a frame and in lecture mode too, and the way back to the run before.
+//! The route `#home/debris`, which shows the Lab's opening scene, also in an iframe or in lecture mode, and
+//! offers a return to the previous run.
 
 use lightcone_app::lab::opening;
 use lightcone_app::route::{Form, Route};
@@ -16,17 +17,18 @@ use crate::session::page::remark::Remark;
 use crate::session::page::{Page, saving};
 use crate::shell::{address, form};
 
-/// The stored setting that names the run which this scene has replaced, in the format of [`address::BORROWED`].
+/// The storage key for the run that the opening scene has replaced. Its value has the format of
+/// [`address::BORROWED`].
 const EARLIER: &str = "earlier-in-lab";
 
-/// Shows the scene.
+/// Shows the Lab's opening scene.
 pub fn open(page: Page, is_lecture: bool) {
     let is_of_link = page.opened_from.with_untracked(|link| !link.is_empty());
     if !page.is_embedded && (is_of_link || !form::wants_guided()) {
         note_earlier(page);
     }
     if is_of_link {
-        // What was done in the link may not be stored yet.
+        // Changes made to the linked run may not be saved yet.
         saving::keep(page, false);
         page.opened_from.set(String::new());
     }
@@ -49,7 +51,7 @@ fn note_earlier(page: Page) {
     }
 }
 
-/// The scene of the earlier run, and its saved session.
+/// Returns the scene id and the saved session of the run that the opening scene replaced.
 fn earlier(model: &Model) -> Option<(String, &str)> {
     let stored = storage::setting(EARLIER)?;
     let (_, scene) = stored.split_once(' ')?;
@@ -59,7 +61,8 @@ fn earlier(model: &Model) -> Option<(String, &str)> {
 async fn go_back(page: Page) {
     let found = page.read(|model| earlier(model).map(|(scene, text)| (scene, text.to_owned())));
     let Some((scene, text)) = found else { return };
-    // After a reload its program has yet to be admitted. If that fails, the editor says why.
+    // After a reload, the interpreter has yet to admit the saved program. If that fails, the editor shows
+    // why.
     let _ = interpreter::admitting(|| lightcone_app::restore(&text).is_ok()).await;
     if page.read(opening::is_shown) {
         page.send(Msg::Scene(scene));
@@ -69,7 +72,7 @@ async fn go_back(page: Page) {
     }
 }
 
-/// Ends lecture mode when the scene is left.
+/// Installs an effect that ends lecture mode when the user leaves the opening scene.
 pub fn watch(page: Page) {
     let is_shown = page.part(opening::is_shown);
     follow(move || {
@@ -82,7 +85,8 @@ pub fn watch(page: Page) {
     });
 }
 
-/// The way out of this scene: from lecture mode, from a frame to the whole page, or back to the earlier run.
+/// Returns a view of the opening scene's exit link, which ends lecture mode, opens the full page from an
+/// iframe, or returns to the previous run.
 pub fn way_out(page: Page) -> impl Fn() -> Vec<El> {
     let is_shown = page.part(opening::is_shown);
     move || {
@@ -104,7 +108,7 @@ pub fn way_out(page: Page) -> impl Fn() -> Vec<El> {
     }
 }
 
-/// The scene's address, with its `#`.
+/// Returns the URL fragment of the opening scene, including `#`.
 pub fn fragment(is_lecture: bool) -> String {
     Route::Debris { is_lecture }.to_fragment()
 }

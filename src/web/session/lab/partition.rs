@@ -1,4 +1,4 @@
-//! The button *Partition* in the Lab's bar, and its menu.
+//! The *Partition* button in the Lab's playback bar, and its menu.
 
 use lightcone_app::lab::{partition, undo};
 use lightcone_app::{Model, Msg};
@@ -10,7 +10,7 @@ use crate::kit::words::say;
 use crate::session::page::Page;
 use crate::session::pictures::menus::{self, Menus};
 
-/// The button and the menu.
+/// Builds the *Partition* button and its menu.
 pub fn partition(page: Page, menus: Menus) -> [El; 2] {
     let name = say!("partition.partition");
     let opener = button("", move || page.send(Msg::Pause)).attr("id", "lab-partition").text(name);

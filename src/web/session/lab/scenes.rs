@@ -1,4 +1,4 @@
-//! The scene's name, which is the menu of scenes and lessons.
+//! The scene's title, which doubles as the menu of scenes and lessons.
 
 use lightcone_app::lab::{self, menu};
 use lightcone_app::{PageMsg, Panel, Tab};
@@ -11,10 +11,10 @@ use crate::kit::{dom, interpreter};
 use crate::session::code::sandbox;
 use crate::session::page::Page;
 
-/// The value of the entry that lengthens the short menu.
+/// The value of the option that expands the short scene menu to the full one.
 const MORE: &str = "";
 
-/// The name, below a transparent menu of the browser's own.
+/// Builds the scene's title, overlaid with a transparent native `select` for choosing another scene.
 pub fn scenes(page: Page) -> El {
     let wants_more = RwSignal::new(false);
     let is_long = move || wants_more.get() || page.has_tools.get();
@@ -23,7 +23,7 @@ pub fn scenes(page: Page) -> El {
     let (chosen, title) = (page.part(menu::chosen), page.part(|model| menu::title(model).to_owned()));
     let is_loading = page.part(menu::is_loading);
     follow(move || {
-        // That tab says why the lesson did not come.
+        // The lesson tab explains why the lesson failed to load.
         if is_loading.get() && page.lesson_failed.with(Option::is_some) {
             page.arrange(PageMsg::Open(Panel::Tools));
             page.arrange(PageMsg::Tab(Tab::Lesson));
@@ -40,7 +40,7 @@ pub fn scenes(page: Page) -> El {
             dom::when_settled(move || event.target().iter().for_each(reopen));
         } else if id == sandbox::ID {
             wasm_bindgen_futures::spawn_local(async move {
-                // Its run needs the interpreter. If that does not come, the editor says why.
+                // The sandbox needs the interpreter. If that fails to load, the editor shows why.
                 let _ = interpreter::admit(lightcone_course::scenes::sandbox::DEFAULT).await;
                 if event_target_value(&event) == id
                     && untrack(|| page.screen().is_session() && !page.is_guided.get())
@@ -63,13 +63,14 @@ pub fn scenes(page: Page) -> El {
     el("div").class("scene").child(el("h1").text_by(move || title.get())).child(select)
 }
 
-/// The chosen option says so itself, since it may come later than its menu's value is set.
+/// Builds an `option` element. The chosen one gets the `selected` attribute, because it may be added after
+/// its menu's value has been set.
 pub fn option(value: &str, name: &str, is_chosen: bool) -> El {
     let option = el("option").attr("value", value).text(name);
     if is_chosen { option.attr("selected", "") } else { option }
 }
 
-/// Opens a menu again, where the browser allows it.
+/// Reopens a `select` menu, if the browser supports it.
 fn reopen(select: &web_sys::EventTarget) {
     let show = js_sys::Reflect::get(select, &"showPicker".into());
     if let Ok(show) = show.and_then(JsCast::dyn_into::<js_sys::Function>) {

@@ -1,4 +1,5 @@
-//! The Lab's tab of what a run is made from besides its assumptions: the scene's dials, the seed, presets and the matrix.
+//! The Lab's Setup tab, with a run's inputs other than its assumptions: the scene's dials and the seed. It
+//! also opens the presets and the fault matrix.
 
 mod names;
 
@@ -12,7 +13,7 @@ use crate::kit::words::say;
 use crate::session::lab::switches;
 use crate::session::page::Page;
 
-/// The panel.
+/// Builds the Setup panel.
 pub fn setup(page: Page) -> El {
     let can_run = page.can_run();
     let title = page.slow_part(|model| lightcone_app::lab::menu::title(model).to_owned());
@@ -41,7 +42,7 @@ pub fn setup(page: Page) -> El {
         .child(names::names(page))
 }
 
-/// The choice between changing the whole run and only what is still to come.
+/// Builds the checkbox that selects whether changes apply to the whole run or only from the current turn on.
 fn from_now_on(page: Page) -> El {
     let is_on = page.part(|model| model.is_from_now_on);
     let input = el("input")
@@ -51,7 +52,7 @@ fn from_now_on(page: Page) -> El {
     el("label").class("from-now-on").child(input).text(say!("switches.from-now-on"))
 }
 
-/// The seed: a field that says what is wrong with what was written, and a button for a new one.
+/// Builds the seed input, with its validation message and a button that generates a new seed.
 fn seed(page: Page) -> El {
     let seed = page.slow_part(|model| model.spec().seed.0.to_string());
     let is_wrong = RwSignal::new(false);
@@ -86,8 +87,8 @@ fn seed(page: Page) -> El {
         )
 }
 
-/// A seed from the machine's own chance. Four digits are enough to tell runs apart, and short enough to be told
-/// over a table.
+/// Generates a seed from the system's random source. Four digits are enough to tell runs apart, and short
+/// enough to say aloud.
 fn fresh_seed() -> Option<String> {
     let mut bytes = [0; 4];
     getrandom::fill(&mut bytes).ok()?;

@@ -1,4 +1,5 @@
-//! The switches of the stage: lanes, world view or an instrument, and stretched time or time to scale.
+//! The buttons that switch the stage between lanes, the world view and instruments, and between stretched and
+//! true-to-scale time.
 
 use lightcone_app::instrument::InstrumentMsg;
 use lightcone_app::{Axis, Msg, PageMsg, Panel};
@@ -9,7 +10,7 @@ use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::session::page::Page;
 
-/// The switches, for a transport bar.
+/// Builds the stage's view switches for a playback bar.
 pub fn stage_switches(page: Page) -> El {
     let is_along_time = page.part(|model| {
         model.view.axis == Axis::TrueTime

@@ -1,7 +1,7 @@
-//! The strip behind the timeline: how much happened when, what was lost, and where branches leave.
+//! The strip behind the timeline slider, which shows activity over time, losses and branch points.
 //!
-//! It is drawn in its own pixels, inset by half of the slider's thumb, so that a turn's place is its share of the
-//! width. Must not know the slider.
+//! It is drawn in pixel coordinates and inset by half the slider's thumb, so that a turn's position is
+//! proportional to its number. Must not depend on the slider.
 
 use std::fmt::Write;
 
@@ -12,17 +12,17 @@ use crate::kit::el::{El, svg};
 use crate::kit::prelude::*;
 use crate::session::page::Page;
 
-/// The least height at which there is something to see, in pixels.
+/// The minimum height at which the strip is drawn, in pixels.
 const MIN: f64 = 16.0;
 
-/// The strip.
+/// Builds the activity strip behind the timeline slider.
 pub fn strip(page: Page) -> El {
     let part = page.slow_part(|model| (screen::strip(model), model.trace().kept_turns()));
     let picture = svg("svg").attr("aria-hidden", "true");
     let size = dom::size_of(&picture);
     let path = |class: &str, draw: fn(&Strip, f64, f64, f64) -> String| {
         svg("path").class(class).attr_by("d", move || {
-            // Where the page is narrow it has no size until it is laid out.
+            // On a narrow page, the strip has no size until it has been laid out.
             let (width, height) = size.get();
             if height < MIN {
                 return None;
@@ -36,7 +36,7 @@ pub fn strip(page: Page) -> El {
         .child(path("mark-branch", branches))
 }
 
-/// How many events there are in each stretch of turns, as a hill.
+/// Returns the SVG path of a histogram of the number of events in each range of turns.
 fn activity(strip: &Strip, _: f64, width: f64, height: f64) -> String {
     let most = f64::from(strip.bins.iter().copied().max().unwrap_or(0).max(1));
     let step = width / strip.bins.len().max(1) as f64;
@@ -51,27 +51,27 @@ fn activity(strip: &Strip, _: f64, width: f64, height: f64) -> String {
     path
 }
 
-/// Flags that hang from the top: something was lost, or a node failed.
+/// Returns the SVG path of the flags that mark lost messages and node failures.
 fn lost(strip: &Strip, turns: f64, width: f64, height: f64) -> String {
     let places = places(strip, turns, width, |kind| kind != MarkKind::Branch);
     let flag = |x| format!("M{} 1h10l-3.5 5v{}h-3v-{}z", tenths(x - 5.0), height - 6.0, height - 6.0);
     places.map(flag).collect()
 }
 
-/// Diamonds: here another branch left.
+/// Returns the SVG path of the diamonds that mark where other branches diverge.
 fn branches(strip: &Strip, turns: f64, width: f64, height: f64) -> String {
     let places = places(strip, turns, width, |kind| kind == MarkKind::Branch);
     let diamond = |x| format!("M{x} 0l5 5-3.5 3.5v{}h-3v-{}l-3.5-3.5z", height - 8.5, height - 8.5);
     places.map(tenths).map(diamond).collect()
 }
 
-/// A number with one digit after the point: what a picture needs. Rounding takes far less code than writing so many
-/// digits of any number, and the strip is in the first picture.
+/// Rounds `value` to one decimal place. This needs far less code than fixed-precision formatting, which
+/// matters because the strip is part of the first screen.
 fn tenths(value: f64) -> f64 {
     (value * 10.0).round() / 10.0
 }
 
-/// Where marks stand. Those that would lie on one another are one.
+/// Returns the x coordinates of the marks whose kind matches `is_it`, skipping marks that would overlap.
 fn places(strip: &Strip, turns: f64, width: f64, is_it: fn(MarkKind) -> bool) -> impl Iterator<Item = f64> {
     let mut last = f64::MIN;
     let marks = strip.marks.iter().filter(move |mark| is_it(mark.kind));

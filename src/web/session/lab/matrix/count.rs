@@ -1,7 +1,7 @@
-//! The counting: a board, and the workers that empty it.
+//! Computes the fault matrix by handing the pending work on a `Board` to a pool of workers.
 //!
-//! It goes on while the page is used, and stops when nobody looks. What was counted stays for as long as the page is
-//! there. Must not know how it is shown.
+//! The work continues while the page is in use, and stops when the results are hidden. Results are kept until
+//! the page is closed. Must not depend on how they are displayed.
 
 use std::time::Duration as Wait;
 
@@ -14,26 +14,27 @@ use crate::kit::panic;
 use crate::kit::prelude::*;
 use crate::kit::words::say;
 
-/// How often what is shown follows what was counted, and how often it is looked after the workers.
+/// The interval at which the displayed results are refreshed and the workers are checked for timeouts.
 const SLOW_TICK: Wait = Wait::from_millis(200);
 
-/// A worker that has said nothing for so long, in milliseconds, is thought to be no more; or for so many times as long
-/// as the slowest task took so far, where that is longer.
+/// The time without a message, in milliseconds, after which a worker is presumed dead. The timeout grows to
+/// `SILENCE_TASKS` times the slowest task so far, if that is longer.
 const SILENCE: f64 = 10_000.0;
 const SILENCE_TASKS: f64 = 20.0;
 
-/// After so many workers in a row that stopped before they had counted anything, no more are started.
+/// The number of consecutive worker failures, with no result in between, after which no more workers are
+/// started.
 const MAX_FAILURES: u32 = 4;
 
-/// A counting that can be looked at and told what to do. Copies are the same.
+/// A handle for observing and controlling the computation of a matrix. Copies of this handle share state.
 #[derive(Clone, Copy)]
 pub struct Counting {
     state: StoredValue<State, LocalStorage>,
-    /// It changes when there is something new to show.
+    /// A counter that changes whenever the display should be refreshed.
     pub slow_tick: RwSignal<u32>,
-    /// Whether workers are at it.
+    /// Whether the workers are running.
     pub is_running: RwSignal<bool>,
-    /// What went wrong, in a sentence; empty if nothing did.
+    /// An error message for the user, or an empty string if there was no error.
     pub remark: RwSignal<String>,
 }
 
@@ -41,27 +42,27 @@ pub struct Counting {
 struct State {
     board: Option<Board>,
     workers: Vec<AtWork>,
-    /// The number of the next worker.
+    /// A counter from which worker ids are assigned.
     next: u32,
-    /// Until when the time was counted.
+    /// The timestamp, in milliseconds, up to which the running time has been added to the board's total.
     spent_until: f64,
-    /// How long the slowest task took.
+    /// The duration of the slowest task so far, in milliseconds.
     slowest: f64,
-    /// How many workers were lost.
+    /// The total number of workers that have failed.
     lost: u32,
-    /// How many of them since something was counted.
+    /// The number of workers that have failed since the last completed task.
     failures: u32,
 }
 
 struct AtWork {
     id: u32,
     worker: PoolWorker,
-    /// Since when nothing was heard of it.
+    /// The time at which the worker was started or given its latest task, in milliseconds.
     since: f64,
 }
 
 impl Counting {
-    /// Nothing is counted yet.
+    /// Creates an idle computation with no matrix.
     pub fn new() -> Self {
         Self {
             state: StoredValue::new_local(State::default()),
@@ -71,7 +72,7 @@ impl Counting {
         }
     }
 
-    /// Takes up another matrix, of which nothing has been counted.
+    /// Stops the workers and switches to `matrix`, discarding all results.
     pub fn take_up(self, matrix: Matrix) {
         self.stop();
         self.remark.set(String::new());
@@ -79,7 +80,7 @@ impl Counting {
         self.beat();
     }
 
-    /// Has each cell counted with so many runs.
+    /// Sets the number of runs per cell.
     pub fn resize(self, runs: u64) {
         let was_running = self.is_running.get_untracked();
         self.stop();
@@ -94,29 +95,30 @@ impl Counting {
         }
     }
 
-    /// Reads the board, if there is one.
+    /// Calls `of` with the matrix's progress and results. Returns `None` if no matrix has been set.
     pub fn read<T>(self, of: impl FnOnce(&Board) -> T) -> Option<T> {
         self.state.with_value(|state| state.board.as_ref().map(of))
     }
 
-    /// Starts the workers, if something is left to be done.
+    /// Starts the workers, if any work remains.
     pub fn start(self) {
         if self.is_running.get_untracked() || self.read(Board::is_done) != Some(false) {
             return;
         }
         self.is_running.set(true);
         self.state.update_value(|state| state.spent_until = pool::now());
-        // Workers that start take all cores for a while; what was just put on the screen is to be painted first.
+        // Starting the workers occupies all cores for a while, so let the browser paint first.
         request_animation_frame(move || set_timeout(move || self.begin(), Wait::ZERO));
     }
 
-    /// Whether a timer has anything to do. The table may have left the page since it was set.
+    /// Returns whether the computation is still running. Timers check this because the table may have been
+    /// removed since they were set.
     fn goes_on(self) -> bool {
         !panic::is_dead() && self.is_running.try_get_untracked() == Some(true)
     }
 
     fn begin(self) {
-        // It may have been stopped in the meantime, or stopped and started.
+        // The computation may have been stopped, or stopped and restarted, in the meantime.
         if !self.goes_on() || self.workers() > 0 {
             return;
         }
@@ -129,7 +131,7 @@ impl Counting {
         self.beat_soon();
     }
 
-    /// Stops the workers. What they were at is done when it goes on.
+    /// Stops the workers and requeues their unfinished tasks.
     pub fn stop(self) {
         self.state.update_value(|state| {
             let workers = std::mem::take(&mut state.workers);
@@ -142,7 +144,7 @@ impl Counting {
         self.beat();
     }
 
-    /// How many workers are at it.
+    /// Returns the number of active workers.
     pub fn workers(self) -> usize {
         self.state.with_value(|state| state.workers.len())
     }
@@ -182,7 +184,7 @@ impl Counting {
         }
     }
 
-    /// Gives a worker its next task, or sends it home where there is none.
+    /// Gives worker `id` its next task, or terminates it if no task remains.
     fn feed(self, id: u32) {
         self.state.update_value(|state| {
             let Some(board) = &mut state.board else { return };
@@ -201,8 +203,8 @@ impl Counting {
         }
     }
 
-    /// A worker is no more: it is said, its work is done again, and another takes its place, unless several in a row
-    /// came to nothing.
+    /// Handles a failed worker: reports the failure, requeues its task and starts a replacement. Gives up
+    /// after `MAX_FAILURES` consecutive failures.
     fn lose(self, id: u32, why: &str) {
         self.state.update_value(|state| {
             state.workers.retain(|worker| worker.id != id);
@@ -231,7 +233,7 @@ impl Counting {
         }
     }
 
-    /// Looks after the workers, and shows what was counted.
+    /// Schedules the periodic tick, which replaces unresponsive workers and refreshes the display.
     fn beat_soon(self) {
         set_timeout(
             move || {

@@ -1,7 +1,8 @@
-//! The search of a sandbox program on one worker for each core: both ends of its messages.
+//! The page side and the worker side of a sandbox program's search, which uses one worker per core.
 //!
-//! The page keeps the schedule. It sends `["job", link, interpreter, word, …]`, with link and interpreter in a worker's first job
-//! only. The worker answers `["tried", first, turns, steps, fails, detail, …]` or `["shrunk", attempt, …]`.
+//! The page owns the schedule. It sends `["job", link, interpreter, kind, …]`, with the link and interpreter
+//! only in a worker's first job. The worker replies with `["tried", first, turns, steps, fails, detail, …]`
+//! or `["shrunk", attempt, …]`.
 
 use std::cell::OnceCell;
 
@@ -18,11 +19,11 @@ use super::{pool, worker};
 use crate::kit::worker_client::WorkerClient;
 
 thread_local! {
-    /// A worker serves one search.
+    /// The attempts of this worker's search. They are set once, because a worker serves only one search.
     static ATTEMPTS: OnceCell<Attempts> = const { OnceCell::new() };
 }
 
-/// The worker's end: does a job. `None` if the message is none.
+/// Executes a job in the worker and returns the reply, or `None` if the request is malformed.
 pub(super) fn serve(asked: &Array) -> Option<Array> {
     let job = match asked.get(3).as_string()?.as_str() {
         "try" => Job::Try(number(asked, 4)?..number(asked, 5)?),
@@ -52,7 +53,7 @@ pub(super) fn serve(asked: &Array) -> Option<Array> {
     })
 }
 
-/// The page's end. Dropping it ends its workers.
+/// The page side of a parallel search. Dropping it terminates its workers.
 pub(super) struct ParallelSearch {
     pub(super) run: RunSpec,
     pub(super) schedule: Schedule,
@@ -62,23 +63,24 @@ pub(super) struct ParallelSearch {
 struct Worker {
     client: WorkerClient,
     is_idle: bool,
-    /// Whether it has got the run and the interpreter.
+    /// Whether the worker has already been sent the run and the interpreter.
     has_run: bool,
 }
 
 impl ParallelSearch {
-    /// The search of a program's run, without workers.
+    /// Creates a search of `run` under random faults. No workers are started yet.
     pub(super) fn new(run: RunSpec) -> Self {
         let schedule = random_faults::schedule(&run, TURNS);
         Self::with_schedule(run, schedule)
     }
 
-    /// The same with other jobs, such as those of a submission.
+    /// Creates a search of `run` with a custom schedule of jobs, such as that of a submission.
     pub(super) fn with_schedule(run: RunSpec, schedule: Schedule) -> Self {
         Self { run, schedule, workers: Vec::new() }
     }
 
-    /// Starts the workers, and says whether there is one. `hear` gets a worker's number, and its message or `None` if it failed.
+    /// Starts the workers and returns whether at least one started. The callback receives a worker's index
+    /// and its message, or `None` if the worker failed.
     pub(super) fn start_workers(&mut self, hear: impl Fn(usize, Option<Array>) + Clone + 'static) -> bool {
         let start = |place| {
             let hear = hear.clone();
@@ -93,12 +95,13 @@ impl ParallelSearch {
         !self.workers.is_empty()
     }
 
-    /// Ends the workers, and keeps the schedule.
+    /// Terminates the workers but keeps the schedule.
     pub(super) fn stop_workers(&mut self) {
         self.workers.clear();
     }
 
-    /// Takes a worker's message, and gives every idle worker a job. `None` if the search cannot go on.
+    /// Records a worker's message and gives each idle worker a job. Returns `None` if the search cannot
+    /// continue.
     pub(super) fn hear(&mut self, place: usize, message: &Array) -> Option<()> {
         match message.get(0).as_string()?.as_str() {
             "ready" => {}

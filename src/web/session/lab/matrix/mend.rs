@@ -1,8 +1,10 @@
-//! The search that judges mends, in a worker of its own: both ends of its messages.
+//! The page side and the worker side of the search that verifies fixes, which runs in a dedicated worker.
 //!
-//! The page sends `["mend", link of the lesson's own mend, interpreter, whether to shrink, text…]`. The worker answers `judged`,
-//! and for each text the link of the run that refutes it, or an empty string. To `["survived", link, interpreter]` it answers
-//! `survived` and the sentence about the faults that this run's text has passed, or an empty string.
+//! The page sends `["mend", link to the lesson's own fix, interpreter, whether to shrink, program…]`. The
+//! worker replies with `judged` and, for each program, the link to a counterexample or an empty string.
+//!
+//! The page can also send `["survived", link, interpreter]`. The worker replies with `survived` and a
+//! sentence about the faults that the run's program has survived, or an empty string.
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -17,10 +19,10 @@ use wasm_bindgen_futures::JsFuture;
 use super::{pool, worker};
 use crate::kit::worker_client::WorkerClient;
 
-/// The place of the first text in a task.
+/// The index of the first program in a request array.
 const TEXTS: usize = 4;
 
-/// The worker's end.
+/// Handles a `mend` request in the worker by searching for a counterexample to each program.
 pub(super) fn serve(task: &Array) -> Result<Array, String> {
     let link = Link::parse(&task.get(1).as_string().unwrap_or_default()).map_err(|bad| bad.to_string())?;
     let (search, shrinks) = (MendSearch::new(&link.spec), task.get(3).is_truthy());
@@ -30,19 +32,21 @@ pub(super) fn serve(task: &Array) -> Result<Array, String> {
     Ok(worker::said("judged", &task.iter().skip(TEXTS).map(|text| judge(text).into()).collect::<Vec<_>>()))
 }
 
-/// The worker's end of [`survived`].
+/// Handles a request from [`survived`] in the worker.
 pub(super) fn serve_survived(link: &str) -> Array {
     let says = Link::parse(link).ok().and_then(|link| mend::survived(&link.spec));
     worker::said("survived", &[says.unwrap_or_default().into()])
 }
 
-/// Has a new worker count the faults that a run's text survives, and calls `then` with its sentence.
+/// Starts a worker that counts the faults that the program of `run` survives, and calls `then` with a summary
+/// sentence.
 pub fn survived(run: RunSpec, then: impl Fn(String) + 'static) -> Option<Rc<WorkerClient>> {
     let task = worker::said("survived", &[screen::run_link(run).into(), crate::kit::interpreter::module()]);
     ask(task, move |answer| then(answer.and_then(|it| it.get(1).as_string()).unwrap_or_default()), "survived")
 }
 
-/// Gives a task to a new worker, and calls `then` with its answer if that begins with `word`.
+/// Sends `task` to a new worker and calls `then` with the reply, or with `None` if the worker fails or the
+/// reply's tag is not `word`.
 fn ask(task: Array, then: impl Fn(Option<Array>) + 'static, word: &'static str) -> Option<Rc<WorkerClient>> {
     let client = Rc::new(pool::start_worker(Box::new(drop))?);
     let own = Rc::downgrade(&client);
@@ -53,10 +57,11 @@ fn ask(task: Array, then: impl Fn(Option<Array>) + 'static, word: &'static str) 
     Some(client)
 }
 
-/// For each text the run that refutes it, if any; `None` if the worker has failed.
+/// The counterexample, if any, for each program. The outer `None` means that the worker failed.
 pub type Refutations = Option<Vec<Option<RunSpec>>>;
 
-/// The page's end: has a new worker search the texts, and calls `then` with the result. Dropping the worker ends the search.
+/// Starts a worker that searches for a counterexample to each program in `texts`, and calls `then` with the
+/// results. Dropping the worker cancels the search.
 pub fn search(
     solution: RunSpec,
     texts: &[String],
@@ -77,7 +82,7 @@ fn run_of(link: &JsValue) -> Option<Option<RunSpec>> {
     if link.is_empty() { Some(None) } else { Link::parse(&link).ok().map(|link| Some(link.spec)) }
 }
 
-/// Whether each text passes the search; `None` if the worker fails.
+/// Returns whether each program in `texts` passes the counterexample search, or `None` if the worker fails.
 pub async fn passes(solution: &RunSpec, texts: &[String]) -> Option<Vec<bool>> {
     let (result, mut worker) = (Rc::new(Cell::new(None)), None);
     let answered = Promise::new(&mut |done: Function, _| {

@@ -1,7 +1,8 @@
-//! The matrix's workers: starts them and sends them tasks.
+//! Starts the matrix's workers and sends them tasks.
 //!
-//! A worker first gets the page's compiled module and chunks. A task is an array of `count` or `find`, the row, the column, the first
-//! seed and the seed after the last. An answer is an array of a word and its values.
+//! A worker first receives the page's compiled module and chunks. A task is an array of `count` or `find`,
+//! the row, the column, and the start and exclusive end of a seed range. A reply is an array of a tag
+//! followed by its values.
 
 use js_sys::Array;
 use lightcone_app::matrix::{Smallest, Task};
@@ -15,34 +16,34 @@ use crate::kit::split::SplitPoint;
 use crate::kit::worker_client::{Loss, WorkerClient};
 use crate::kit::{dom, loader, panic};
 
-/// The script that starts a worker, beside the page.
+/// The path of the worker's start-up script, relative to the page.
 const SCRIPT: &str = "crew.js";
 
-/// More workers than this take more memory than they give speed.
+/// The maximum number of workers. Beyond this, the extra memory outweighs the speed-up.
 const MAX_WORKERS: usize = 16;
 
-/// What a worker says.
+/// A reply from a worker, or its failure.
 #[derive(Debug)]
 pub enum Said {
-    /// It waits for its first task.
+    /// The worker is ready for its first task.
     Ready,
-    /// It has counted.
+    /// The worker has finished a batch of runs, and reports the counts of their outcomes.
     Counted(Tally),
-    /// It has found the smallest failing run; or there is none.
+    /// The smallest failing run that the worker found, or `None` if no run fails.
     Found(Option<Smallest>),
-    /// It cannot do what was asked.
+    /// The worker rejected the task for the given reason.
     Refused(String),
-    /// It is no more.
+    /// The worker has stopped unexpectedly.
     Gone,
-    /// Its script did not come.
+    /// The worker's script could not be loaded.
     Absent,
 }
 
-/// A worker of the pool. Dropping it ends the worker.
+/// A handle to a worker in the pool. Dropping it terminates the worker.
 pub struct PoolWorker(WorkerClient);
 
 impl PoolWorker {
-    /// Starts a worker whose answers go to `hear`; `None` where the browser starts none.
+    /// Starts a worker whose replies are passed to `hear`. Returns `None` if the browser cannot start one.
     pub fn start(hear: impl Fn(Said) + 'static) -> Option<Self> {
         let hear = move |heard| match heard {
             Ok(message) => hear(read(&message)),
@@ -52,12 +53,12 @@ impl PoolWorker {
         start_worker(Box::new(hear)).map(Self)
     }
 
-    /// Has it count.
+    /// Asks the worker to execute the runs of `task` and count their outcomes.
     pub fn count(&self, task: &Task) {
         self.send("count", task);
     }
 
-    /// Has it look for the smallest failing run.
+    /// Asks the worker to find the smallest failing run of `task`.
     pub fn find(&self, task: &Task) {
         self.send("find", task);
     }
@@ -106,13 +107,13 @@ fn read(said: &Array) -> Said {
     }
 }
 
-/// How many workers the machine has room for.
+/// Returns the number of workers to start: one per core, up to `MAX_WORKERS`.
 pub fn size() -> usize {
     let cores = window().navigator().hardware_concurrency();
     (cores as usize).clamp(1, MAX_WORKERS)
 }
 
-/// Milliseconds since the page was opened.
+/// Returns the number of milliseconds since the page was opened.
 pub fn now() -> f64 {
     dom::now_millis()
 }

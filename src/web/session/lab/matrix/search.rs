@@ -1,8 +1,9 @@
-//! A search for a counterexample in a worker of its own: both ends of its messages, and its state as signals.
+//! The page side and the worker side of a counterexample search in a dedicated worker. The page side exposes
+//! its state as signals.
 //!
-//! The page sends `["search", link]`. The worker answers with `[word, states, cap, bounds, …]`: `searching` any number of
-//! times, and then `counterexample`, `proven` or `none`. The page stops a search by ending its worker.
-//! A sandbox program is searched on all cores instead: see [`super::jobs`].
+//! The page sends `["search", link]`. The worker replies with `[tag, states, cap, bounds, …]`, where the tag
+//! is `searching` any number of times and finally `counterexample`, `proven` or `none`. The page stops a
+//! search by terminating its worker. A sandbox program is searched on all cores instead: see [`super::jobs`].
 
 use js_sys::Array;
 use lightcone_app::matrix::thousands;
@@ -21,10 +22,11 @@ use crate::kit::words::say;
 use crate::kit::worker_client::WorkerClient;
 use crate::session::page::Page;
 
-/// How many states are expanded between two reports.
+/// The number of states that are expanded between progress reports.
 const SLICE: usize = 256;
 
-/// The worker's end: searches the run of a link, reports on the way, and returns the last message.
+/// Searches the run of `link` in the worker. Passes progress messages to `report` and returns the final
+/// message.
 pub(super) fn serve(link: &str, report: &dyn Fn(&Array)) -> Result<Array, String> {
     let link = Link::parse(link).map_err(|bad| bad.to_string())?;
     let mut search = searcher::start(&link.spec).map_err(|bad| bad.0)?.ok_or_else(String::new)?;
@@ -56,39 +58,40 @@ pub(super) fn serve(link: &str, report: &dyn Fn(&Array)) -> Result<Array, String
     }
 }
 
-/// How far a search is.
+/// The status of a counterexample search.
 #[derive(Clone)]
 pub enum State {
-    /// It was not started, or was stopped.
+    /// The search has not been started, or was stopped.
     Idle,
-    /// Its worker is busy.
+    /// The search is in progress.
     Running,
-    /// It has ended: its bounds, and its result.
+    /// The search has finished. Holds a description of its bounds, and its result.
     Done(String, Searched),
-    /// Its worker failed: why.
+    /// The search failed with the given error message.
     Failed(String),
 }
 
-/// The page's end. Copies are the same search, and its worker ends with the part of the page that made it.
+/// The page's handle to a counterexample search. Copies share state, and the worker is terminated when the
+/// view that created the handle is removed.
 #[derive(Clone, Copy)]
 pub struct Search {
-    /// How far it is.
+    /// The current status of the search.
     pub state: RwSignal<State, LocalStorage>,
-    /// The states that it has seen, and the number at which it gives up.
+    /// The number of states visited so far, and the limit at which the search gives up.
     pub progress: RwSignal<(usize, usize)>,
     worker: StoredValue<Option<WorkerClient>, LocalStorage>,
-    /// The search of a program, which outlasts its workers so that it can go on.
+    /// The search of a sandbox program, if any. It outlives its workers so that it can be resumed.
     parallel: StoredValue<Option<ParallelSearch>, LocalStorage>,
 }
 
 impl Search {
-    /// An idle search.
+    /// Creates an idle search.
     pub fn idle() -> Self {
         let (state, progress) = (RwSignal::new_local(State::Idle), RwSignal::new((0, 0)));
         Self { state, progress, worker: StoredValue::new_local(None), parallel: StoredValue::new_local(None) }
     }
 
-    /// Searches the run of a link, and calls `then` when that has ended.
+    /// Starts searching the run of `link`, and calls `then` when the search ends.
     pub fn start(self, link: &str, then: impl Fn() + 'static) {
         if let Ok(link) = Link::parse(link)
             && let Some(text) = link.spec.program().map(str::to_owned)
@@ -121,7 +124,7 @@ impl Search {
         self.worker.set_value(worker);
     }
 
-    /// Whether it has found nothing within its budget, and can go on.
+    /// Returns whether the search used up its budget without a finding and can be resumed.
     pub fn can_go_on(self) -> bool {
         self.state.with(|state| matches!(state, State::Done(..)))
             && self.parallel.with_value(|parallel| {
@@ -129,7 +132,7 @@ impl Search {
             })
     }
 
-    /// Goes on where it gave up, with twice the budget, and calls `then` when that has ended.
+    /// Resumes the search with twice the budget, and calls `then` when it ends.
     pub fn go_on(self, then: impl Fn() + 'static) {
         self.with_parallel(|parallel| parallel.schedule.go_on());
         self.start_workers(then);
@@ -157,7 +160,7 @@ impl Search {
         self.state.set(if has_workers { State::Running } else { failed("") });
     }
 
-    /// Stops it, or forgets its result.
+    /// Stops the search, or discards its result if it has finished.
     pub fn reset(self) {
         self.end(State::Idle);
     }
@@ -168,22 +171,22 @@ impl Search {
         self.state.set(state);
     }
 
-    /// Whether it has yet to be started.
+    /// Returns whether the search has yet to be started.
     pub fn is_idle(self) -> bool {
         self.state.with(|state| matches!(state, State::Idle))
     }
 
-    /// Whether its worker is busy.
+    /// Returns whether the search is in progress.
     pub fn is_running(self) -> bool {
         self.state.with(|state| matches!(state, State::Running))
     }
 
-    /// Whether it has found a counterexample.
+    /// Returns whether the search has found a counterexample.
     pub fn has_found(self) -> bool {
         self.state.with(|state| matches!(state, State::Done(_, Searched::Counterexample { .. })))
     }
 
-    /// `1,200 of at most 200,000 states`.
+    /// Formats the search's progress, as in `1,200 of at most 200,000 states`.
     pub fn so_far(self) -> String {
         match self.progress.get() {
             (_, 0) => say!("orders.starting").to_owned(),
@@ -191,7 +194,7 @@ impl Search {
         }
     }
 
-    /// Puts its counterexample on the stage, or else a run that the program has survived.
+    /// Shows the counterexample on the stage or, if none was found, a run that the program survived.
     pub fn show(self, page: Page) {
         match self.state.get_untracked() {
             State::Done(_, Searched::Counterexample { run, claim, .. }) => {

@@ -1,4 +1,5 @@
-//! The runs of a submission, on one worker for each core. They are jobs of a search: see [`super::jobs`].
+//! Executes the runs of a submission with one worker per core. The runs are the jobs of a search: see
+//! [`super::jobs`].
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -13,23 +14,24 @@ use wasm_bindgen_futures::JsFuture;
 use super::jobs::ParallelSearch;
 use crate::kit::interpreter;
 
-/// What is reported of a submission.
+/// A progress report on a submission.
 pub enum Report {
-    /// So many runs have held, out of so many.
+    /// The number of runs that have passed so far, and the total number of runs.
     Runs(u64, u64),
     /// A run has failed, and is being shrunk.
     Shrinking,
-    /// It has ended.
+    /// The submission has finished with this outcome.
     Done(Outcome),
     /// A worker has failed.
     Broken,
 }
 
-/// A submission under way. Dropping it ends its workers.
+/// A submission in progress. Dropping it terminates its workers.
 pub struct Submitting(Rc<RefCell<ParallelSearch>>);
 
 impl Submitting {
-    /// Submits the admitted text of a run 1. `None` where the browser starts no worker.
+    /// Submits the program of `first`, the workload's first run. The interpreter must already have admitted
+    /// the program. Returns `None` if the browser cannot start a worker.
     pub fn start(first: RunSpec, schedule: Schedule, report: Box<dyn Fn(Report)>) -> Option<Self> {
         let own = Self(Rc::new(RefCell::new(ParallelSearch::with_schedule(first, schedule))));
         let (search, report) = (Rc::downgrade(&own.0), Rc::<dyn Fn(Report)>::from(report));
@@ -56,7 +58,8 @@ fn hear(search: &mut ParallelSearch, place: usize, message: Option<Array>) -> Re
     last
 }
 
-/// The score of a run 1's text, or `Some(None)` if it fails; `None` if a worker does.
+/// Submits the program of `first`, the workload's first run, and returns its score. Returns `Some(None)` if
+/// the program fails, and `None` if a worker fails.
 pub async fn verdict(first: RunSpec) -> Option<Option<Score>> {
     interpreter::admit(first.program()?).await.ok()?;
     let (result, mut submitting) = (Rc::new(Cell::new(None)), None);

@@ -1,7 +1,7 @@
-//! The matrix as a table that keys walk through: a cell is chosen by a click or by Enter.
+//! The fault matrix as a table with keyboard navigation. A click or Enter selects a cell.
 //!
-//! There are hundreds of cells, and the page stays fluid while they are counted: one effect for all of them touches those
-//! alone that say something else than before. Most say “100 %” from the first runs to the last. Must not know who counts.
+//! To keep the page responsive with hundreds of cells, a single effect updates only those whose content has
+//! changed. Most show “100 %” from the first runs to the last. Must not depend on what computes the results.
 
 use lightcone_app::matrix as words;
 use lightcone_course::explore::Tally;
@@ -16,8 +16,8 @@ use crate::kit::memo::Memo;
 use crate::kit::prelude::*;
 use crate::kit::words::say;
 
-/// The table of what is counted, which is made anew when its rows or columns change. The cell with the focus is
-/// `current`, the chosen one `chosen`.
+/// Builds the results table, which is rebuilt when its rows or columns change. `current` is the focused cell
+/// and `chosen` the selected one.
 pub fn table(counting: Counting, current: RwSignal<Cell>, chosen: RwSignal<Option<Cell>>) -> El {
     let shape = Memo::new(move || {
         counting.slow_tick.track();
@@ -91,7 +91,7 @@ pub fn table(counting: Counting, current: RwSignal<Cell>, chosen: RwSignal<Optio
         .shows(content)
 }
 
-/// Puts the focus on a cell of the table in which a key was pressed.
+/// Focuses cell `to` of the table that received the key event.
 fn focus(event: &KeyboardEvent, to: Cell) {
     let table = event.current_target().and_then(|table| table.dyn_into::<HtmlElement>().ok());
     let place = format!("[data-cell=\"{}-{}\"]", to.row, to.column);
@@ -102,7 +102,7 @@ fn focus(event: &KeyboardEvent, to: Cell) {
     }
 }
 
-/// A cell in which nothing was painted yet.
+/// Builds an empty table cell.
 fn cell(at: Cell) -> El {
     el("td").attrs(&[
         ("role", "gridcell"),
@@ -112,14 +112,14 @@ fn cell(at: Cell) -> El {
     ])
 }
 
-/// Which cell of the table an element belongs to, if to any.
+/// Returns the matrix cell that contains `element`, if any.
 fn place_of(element: &Element) -> Option<Cell> {
     let place = element.closest("[data-cell]").ok()??.get_attribute("data-cell")?;
     let (row, column) = place.split_once('-')?;
     Some(Cell { row: row.parse().ok()?, column: column.parse().ok()? })
 }
 
-/// What a cell says.
+/// The content that a cell currently displays.
 #[derive(Clone)]
 struct Painted {
     tally: Tally,
@@ -127,7 +127,7 @@ struct Painted {
     level: Level,
 }
 
-/// Has a cell say something else. The node that holds its text stays, so that there is less to be laid out.
+/// Replaces a cell's text. The existing text node is reused to reduce layout work.
 fn write(cell: &Element, text: &str) {
     match cell.first_child() {
         Some(node) => node.set_node_value(Some(text)),
@@ -135,7 +135,8 @@ fn write(cell: &Element, text: &str) {
     }
 }
 
-/// Keeps the cells, row by row, at what was counted, and one of them the stop of the Tab key.
+/// Keeps `cells`, which are in row-major order, in sync with the results and the selection, and makes the
+/// `current` cell the tab stop.
 fn paint(
     cells: Vec<El>,
     columns: usize,
@@ -170,7 +171,7 @@ fn paint(
     follow(move || {
         counting.slow_tick.track();
         counting.read(|board| {
-            // While another matrix is taken up, this table still stands for a moment.
+            // After a switch to another matrix, the old table still exists for a moment.
             if board.matrix().columns.len() != columns || board.matrix().cells().count() != cells.len() {
                 return;
             }

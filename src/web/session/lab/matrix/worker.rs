@@ -1,7 +1,7 @@
-//! The worker's side: does one task after the other, and says what came of it.
+//! The worker side of the pool, which executes tasks one at a time and replies with their results.
 //!
-//! It is the page's own module in a worker of its own, which is told so by its name. Messages are arrays; see
-//! `pool`. Must not know who asks, nor what a task is about.
+//! A worker runs the page's own module, which recognises its role from the worker's name. Messages are
+//! arrays; see `pool`. Must not depend on who sends a task or what it tests.
 
 use std::cell::RefCell;
 
@@ -14,20 +14,20 @@ use web_sys::{DedicatedWorkerGlobalScope, MessageEvent};
 
 use crate::kit::split::{SplitPoint, split};
 
-/// The name by which the page's module knows that it is to be a worker of the page.
+/// The worker name that tells the page's module to run as a pool worker.
 pub const NAME: &str = "lightcone-crew";
 
 thread_local! {
     static COUNTER: RefCell<Counter> = RefCell::default();
 }
 
-/// The worker that this is, if it is one of the page's.
+/// Returns the worker's global scope, or `None` if this code is not running in a pool worker.
 pub fn scope() -> Option<DedicatedWorkerGlobalScope> {
     let scope: DedicatedWorkerGlobalScope = js_sys::global().dyn_into().ok()?;
     (scope.name() == NAME).then_some(scope)
 }
 
-/// Links the chunks that the page has sent, and then serves it.
+/// Links the WebAssembly chunks that the page has sent, and then starts handling the page's tasks.
 pub async fn start(scope: DedicatedWorkerGlobalScope) {
     std::panic::set_hook(Box::new(console_error_panic_hook::hook));
     SplitPoint::Session.load().await;
@@ -40,13 +40,13 @@ split! { session:
     }
 }
 
-/// Does every task that the page sends, and tells the page that it may begin.
+/// Installs the handler for the page's tasks, and tells the page that this worker is ready.
 fn serve(scope: &DedicatedWorkerGlobalScope) {
     let back = scope.clone();
     let answer = Closure::<dyn Fn(MessageEvent)>::new(move |event: MessageEvent| {
         let (back, asked): (_, Array) = (back.clone(), event.data().unchecked_into());
         wasm_bindgen_futures::spawn_local(async move {
-            // A search of a sandbox program brings the interpreter's module.
+            // A request to search a sandbox program includes the interpreter's module.
             if asked.get(2).is_object() {
                 crate::kit::interpreter::adopt(asked.get(2)).await;
             }
@@ -55,7 +55,7 @@ fn serve(scope: &DedicatedWorkerGlobalScope) {
         });
     });
     scope.set_onmessage(Some(answer.as_ref().unchecked_ref()));
-    // The worker answers for as long as it lives.
+    // The handler must live as long as the worker.
     answer.forget();
     let _ = scope.post_message(&said("ready", &[]));
 }

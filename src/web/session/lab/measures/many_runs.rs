@@ -1,6 +1,7 @@
-//! Plots of many runs, in the scenes that have such: measured here, bit by bit, when asked for.
+//! Plots that aggregate many runs, for the scenes that define them. They are measured incrementally, on
+//! request.
 //!
-//! Between two bits the page breathes. Must not know what is measured.
+//! Control returns to the browser between batches. Must not depend on what is measured.
 
 use std::rc::Rc;
 
@@ -16,7 +17,7 @@ use crate::session::page::Page;
 
 type Measuring = RwSignal<Box<dyn Measured>, LocalStorage>;
 
-/// A card for each plot that can be measured in the scene.
+/// Builds a card for each multi-run plot of the current scene.
 pub(super) fn cards(page: Page) -> Vec<El> {
     let scene = page.read(|model| model.scene().id);
     let Some(nothing) = measured::of(scene) else { return Vec::new() };
@@ -42,7 +43,7 @@ pub(super) fn cards(page: Page) -> Vec<El> {
     plots.iter().enumerate().map(card).collect()
 }
 
-/// One press measures the plots of all cards.
+/// Builds the button that starts or stops measuring. It applies to the plots of all cards.
 fn controls(scene: &'static str, measured: Measuring, is_working: RwSignal<bool>) -> El {
     let begin = move || {
         is_working.update(|is_working| *is_working = !*is_working);
@@ -67,7 +68,7 @@ fn controls(scene: &'static str, measured: Measuring, is_working: RwSignal<bool>
     el("div").class("measure-controls").child(button("", begin).text_by(says))
 }
 
-/// Measures a bit, and the next when the page has breathed.
+/// Measures one batch, and schedules the next after yielding to the browser.
 fn go_on(measured: Measuring, is_working: RwSignal<bool>) {
     if !is_working.try_get_untracked().unwrap_or(false) {
         return;

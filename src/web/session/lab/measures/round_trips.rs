@@ -1,6 +1,7 @@
-//! The histogram of round trips, with a timeout that pointer and keys drag, and what it would have made of the run.
+//! The histogram of round-trip times. The user moves a timeout by pointer or keyboard, and sees how it would
+//! have affected the run.
 //!
-//! Must not know how trips are found.
+//! Must not depend on how round trips are found.
 
 use std::rc::Rc;
 
@@ -18,13 +19,13 @@ use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::session::page::Page;
 
-/// How many places the slider has behind its first.
+/// The highest position of the timeout slider. Positions start at 0.
 const PLACES: f64 = 400.0;
 
-/// The card.
+/// Builds the card with the round-trip histogram and its controls.
 pub(super) fn card(page: Page, part: Memo<Measures>) -> El {
     let word = RwSignal::new(String::new());
-    // Until somebody drags it, the timeout stands where nine of ten answers come in time.
+    // Until the user moves it, the timeout is set so that 90% of replies arrive in time.
     let chosen = RwSignal::new(None::<Duration>);
     let plot = move || word.with(|word| part.with(|part| part.histogram(word)));
     let timeout =
@@ -55,7 +56,7 @@ pub(super) fn card(page: Page, part: Memo<Measures>) -> El {
     frame(page, &plot(), Rc::new(plot), vec![picture, controls, output])
 }
 
-/// The value below the pointer.
+/// Returns the chart's x value under the pointer.
 fn at(event: &PointerEvent, chart: Memo<Chart>) -> Option<u64> {
     let target: Element = event.current_target()?.dyn_into().ok()?;
     let place = target.get_bounding_client_rect();
@@ -63,7 +64,7 @@ fn at(event: &PointerEvent, chart: Memo<Chart>) -> Option<u64> {
     Some(chart.with_untracked(|chart| chart.value_at(x)))
 }
 
-/// Which questions are looked at.
+/// Builds the drop-down list that selects which kind of request the histogram shows.
 fn words(page: Page, word: RwSignal<String>, part: Memo<Measures>) -> El {
     let all = Memo::new(move || part.with(|part| part.words.clone()));
     let option = |value: &str, text: &str| el("option").attr("value", value).text(text);
@@ -88,7 +89,8 @@ fn words(page: Page, word: RwSignal<String>, part: Memo<Measures>) -> El {
         .child(select)
 }
 
-/// The timeout as a slider along the chart's own axis, so that keys move it as the pointer does.
+/// Builds a timeout slider that uses the chart's own scale, so that keyboard and pointer move the timeout in
+/// the same way.
 fn slider(
     chart: Memo<Chart>,
     timeout: impl Fn() -> Duration + Copy + 'static,

@@ -9,7 +9,8 @@ use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::session::page::Page;
 
-/// The list, folded. Making it takes a whole run, so that waits until it is unfolded.
+/// Builds the collapsed list of names that lesson authors can use. Its content takes a whole run to compute,
+/// so that waits until the list is expanded.
 pub fn names(page: Page) -> El {
     let is_open = RwSignal::new(false);
     let run = page.slow_part(move |model| {
