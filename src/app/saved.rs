@@ -1,6 +1,7 @@
-//! A session as text, to be kept where the page is open, and back.
+//! Serialises a session as text for the browser's storage, and restores it.
 //!
-//! It is what a link holds, and the history beside it. Must not know where it is kept.
+//! A saved session contains the same data as a link, plus the history of branches. Must not depend on where
+//! it is stored.
 
 use std::fmt;
 
@@ -18,10 +19,10 @@ use crate::link::{BadLink, Fields, Link, apply_first_defaults, pack_with_view, u
 use crate::session::Session;
 use crate::{FORMAT, Model, Pace, View};
 
-/// How every saved session begins.
+/// The prefix of every saved session.
 const PREFIX: &str = "lightcone-session-1:";
 
-/// Why a kept session could not be read.
+/// An error from restoring a saved session.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BadSession(pub String);
 
@@ -33,7 +34,7 @@ impl fmt::Display for BadSession {
 
 impl std::error::Error for BadSession {}
 
-/// A session is packed as a link is, but nobody has copied it.
+/// Sessions are encoded like links, but the advice on copying a link does not apply to them.
 impl From<BadLink> for BadSession {
     fn from(bad: BadLink) -> Self {
         Self(match bad {
@@ -46,10 +47,10 @@ impl From<BadLink> for BadSession {
     }
 }
 
-/// The fields of a kept session. Only ever add at the end, with a new version of the prefix.
+/// The serialised fields of a saved session. New fields must be appended, with a new version prefix.
 #[derive(Serialize, Deserialize)]
 struct Saved {
-    /// Each branch as a link to how far it was followed, and where it left its parent.
+    /// Each branch, as a link to its furthest position and the point at which it forked from its parent.
     branches: Vec<(Fields, Option<Left>)>,
     current: u32,
     turn: u64,
@@ -59,31 +60,31 @@ struct Saved {
     left: Vec<(String, String)>,
 }
 
-/// Where a branch left its parent: the parent's place, the turn, and how many actions lay before.
+/// The point at which a branch forked, as (parent index, turn, number of earlier actions).
 type Left = (u32, u64, u32);
 
-/// The session as text.
+/// Serialises the model's session as text.
 pub fn save(model: &Model) -> String {
     let model = model.session();
     let view = model.view.clone();
     let branch = |(id, branch): (BranchId, &Branch)| {
         let mut spec = model.session.spec().clone();
-        // The settings of a branch were valid when it was made, and still are.
+        // Cannot fail, because the branch's settings were valid when it was created.
         let _ = spec.set(branch.settings.clone());
         spec.tape = branch.tape.clone();
-        // A branch may have fewer nodes than the view names, which is that of the present one.
+        // Other branches get the default view, since they may lack nodes that the current view refers to.
         let view =
             if id == model.history().current() { view.clone() } else { crate::model::view_of(model.scene()) };
         let link = Link { spec, position: branch.furthest, view, format: FORMAT, hash: String::new() };
         let parent = branch.parent.map(|(parent, at)| (parent.0, at.turn, at.actions as u32));
         let mut fields = Fields::of(&link);
-        // The first branch holds the program for all.
+        // The program is stored only once, with the first branch.
         if id.0 > 0 && link.spec.program().is_some() {
             fields.scene.clear();
         }
         (fields, parent)
     };
-    // Whoever leaves on the way wants to get there.
+    // If a seek or playback is in progress, save its destination.
     let position = match &model.pace {
         Pace::Towards(journey) => journey.to,
         Pace::Planned(playing) => playing.to(),
@@ -117,19 +118,19 @@ pub fn save(model: &Model) -> String {
     format!("{PREFIX}{}", STANDARD_NO_PAD.encode(pack_with_view::<_, i64>(&saved, view, spec)))
 }
 
-/// The session that `text` holds.
+/// Restores a model from a saved session.
 ///
 /// # Errors
-/// When it holds none: why, in a sentence.
+/// Fails with a reason if `text` is not a valid saved session.
 pub fn restore(text: &str) -> Result<Model, BadSession> {
     restore_with(text, |_, _| {})
 }
 
-/// [`restore`] for a session that the first release stored, whose dials had other defaults. The text does not show which
-/// release wrote it.
+/// Like [`restore`], for a session saved by the first release, whose dials had different defaults. The text
+/// itself does not identify the release.
 ///
 /// # Errors
-/// As [`restore`].
+/// See [`restore`].
 pub fn restore_first_release(text: &str) -> Result<Model, BadSession> {
     let mut model = restore_with(text, apply_first_defaults)?;
     for text in model.left.values_mut() {

@@ -1,7 +1,7 @@
-//! The view-model: what is on screen, in the screen's words, as plain public data.
+//! The view-models: plain data, including display text, that describes what is on screen.
 //!
-//! Each part is a function of the model, so that the page paints a part anew only when it differs. Must not
-//! know how anything is painted.
+//! Each is a function of the model, so the page redraws a part only when its data changes. Must not depend on
+//! how anything is drawn.
 
 mod agencies;
 mod beliefs;

@@ -1,6 +1,6 @@
-//! Who owns what, while there is more than one administrator.
+//! The agencies that own the nodes when there is more than one administrator.
 //!
-//! Must not know how it is drawn.
+//! Must not depend on how they are drawn.
 
 use lightcone_engine::base::NodeId;
 use lightcone_engine::sim::Act;
@@ -8,22 +8,22 @@ use lightcone_words::{say, translate};
 
 use crate::Model;
 
-/// An agency as the page shows it.
+/// The view-model of an agency, an organisation that administers some of the nodes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct AgencyRow {
-    /// Its name.
+    /// The agency's name.
     pub name: &'static str,
-    /// Its nodes.
+    /// The nodes that the agency administers.
     pub nodes: Vec<NodeId>,
-    /// Which version of the software they run.
+    /// The software version that the agency's nodes run.
     pub version: u16,
-    /// How far ahead of the true time theirs is, in nanoseconds.
+    /// How far the agency's time source is ahead of the simulator's time, in nanoseconds.
     pub ahead: i64,
-    /// Whether the learner's hands reach them.
+    /// Whether the learner is allowed to act on the agency's nodes.
     pub is_yours: bool,
 }
 
-/// The agencies, in order; none while one administrator rules them all.
+/// Returns the agencies in order. Empty if there is only one administrator.
 pub fn agencies(model: &Model) -> Vec<AgencyRow> {
     let engine = model.engine();
     let Some((false, dials)) = engine.fault("administrator") else { return Vec::new() };
@@ -46,14 +46,14 @@ pub fn agencies(model: &Model) -> Vec<AgencyRow> {
     (0..agencies.len()).map(row).collect()
 }
 
-/// Why a hand may not do this while there is more than one administrator, and what to do about it; `None` where it may,
-/// or where one administrator rules all.
+/// Explains why `act` is not allowed under multiple administrators, and what to do instead. Returns `None` if
+/// it is allowed or there is only one administrator.
 pub fn refusal(model: &Model, act: &Act) -> Option<String> {
     let Some((false, _)) = model.engine().fault("administrator") else { return None };
     model.engine().check(act).err()
 }
 
-/// The agency of a node, in words; `None` while that does not matter.
+/// Describes the agency that owns `node`, or returns `None` if there is only one administrator.
 pub(super) fn agency_of(model: &Model, node: NodeId) -> Option<String> {
     let row = agencies(model).into_iter().find(|agency| agency.nodes.contains(&node))?;
     let yours = if row.is_yours { say!("topology.is-yours") } else { "" };

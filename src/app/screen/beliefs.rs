@@ -1,7 +1,7 @@
-//! What a node can believe of the others, beside what is so: the two truths of a run in one table.
+//! A table that compares what a node can believe with what is actually true.
 //!
-//! Its belief is what reached it, its causal past, and nothing of true time. What is so is the observer's. Must not
-//! know where it is shown.
+//! A node's beliefs come only from its causal past, never from true time. The truth is the outside observer's
+//! view. Must not depend on where the table is shown.
 
 use lightcone_engine::base::{EventId, MessageId, NodeId};
 use lightcone_engine::sim::{EventKind, MessageState, NodeStatus};
@@ -11,21 +11,22 @@ use super::words::{event_name, reading};
 use crate::Model;
 use crate::subject::Subject;
 
-/// How many nodes, and how many messages, are told of.
+/// Maximum number of nodes, and of messages, listed in the table of beliefs.
 const MAX_ROWS: usize = 8;
 
-/// Something of which a node has a belief.
+/// One of a node's beliefs, compared with the truth.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Belief {
-    /// What it is about.
+    /// The subject of the belief: the time, another node or a message.
     pub about: String,
-    /// What the node can believe of it.
+    /// What the node can conclude from its own observations.
     pub believes: String,
-    /// What is so.
+    /// What is actually true.
     pub so: String,
 }
 
-/// What a node believes beside what is so: the time, those that it has heard of or written to, and its last messages.
+/// Returns a node's beliefs about the time, the nodes in its causal past, and the messages that it sent most
+/// recently.
 pub(super) fn beliefs(model: &Model, node: NodeId) -> Vec<Belief> {
     let (trace, engine) = (model.trace(), model.engine());
     let now = engine.now();
@@ -71,7 +72,7 @@ fn of_node(model: &Model, other: NodeId, known: u32) -> Belief {
     }
 }
 
-/// A message that the node sent: whether it can know that it arrived, and whether it did.
+/// Compares whether the sender can know that `message` arrived with whether it did.
 fn of_message(model: &Model, message: MessageId, known: &[u32]) -> Belief {
     let trace = model.trace();
     let is_known = |event: &EventId| trace.own_count(*event) <= known[trace.node(*event).index()];

@@ -1,4 +1,4 @@
-//! The sentence above the picture: what the picture means, or else what has just happened in the run on screen.
+//! The caption above the picture, which explains what the picture means or what has just happened in the run.
 
 mod brief;
 
@@ -16,21 +16,24 @@ use crate::picture::cast;
 use crate::subject::Subject;
 use crate::{Model, Panel, Phase, Selection, ViewAs};
 
-/// How far back the last event or loss in sight is looked for.
+/// Maximum number of records searched backwards for the latest visible event or loss.
 const MAX_LOOKED_AT: usize = 2_000;
 
-/// The sentence above the picture.
+/// The caption shown above the picture.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Caption {
-    /// What it says.
+    /// The caption's text.
     pub text: String,
-    /// Whether it tells of a broken claim.
+    /// Whether the caption reports a violated claim.
     pub is_failure: bool,
 }
 
-/// The caption: a workload's verdict, else a counterexample's narration, else the step's own, else a broken claim, else the cones of the selected
-/// event, else an answered step's ring, else the last thing that happened in sight. A lesson tells that only to a learner who steps.
+/// Returns the caption for the current picture.
+///
+/// In order of priority, it is a workload's verdict, a counterexample's narration, the step's own caption, a
+/// violated claim, the selected event's cones, an answered step's ringed event, or the latest visible event.
+/// A lesson describes the latest event only while the learner is single-stepping.
 pub fn caption(model: &Model) -> Caption {
     if let Some(told) = crate::submission::caption(model)
         .or_else(|| crate::survived::caption(model))
@@ -90,7 +93,8 @@ pub fn caption(model: &Model) -> Caption {
     Caption { text, is_failure: false }
 }
 
-/// Whether the caption would only repeat the step's verdict: an outcome shows it large, and the heading has the conclusion.
+/// Returns whether the caption is redundant, because the outcome display and the heading already show the
+/// step's result.
 #[doc(hidden)]
 pub fn repeats_verdict(model: &Model) -> bool {
     let guide = model.guide();
@@ -108,10 +112,12 @@ pub fn repeats_verdict(model: &Model) -> bool {
         && of_step(model, false).is_some()
 }
 
-/// The first of the step's captions whose conditions hold in the run on screen. It tells of harm if it rests on a broken
-/// claim that has a breach, or if it names no such claim and the picture marks a breach.
+/// Returns the first of the step's captions whose conditions hold in the current run.
+///
+/// It counts as a failure if it requires a harmful claim violation, or if it mentions no such claim and the
+/// picture marks a violation (`has_breach`).
 fn of_step(model: &Model, has_breach: bool) -> Option<(&StepCaption, Caption)> {
-    // The captions of a fix are about the step's own run.
+    // A fix step's captions describe its own run, not the refuting one.
     let is_refuted = model.guide().kind() == StepKind::Mend && model.shows_search_result();
     let is_told = (model.guide().is_shown || continued::keeps_caption(model))
         && !is_refuted
@@ -134,7 +140,7 @@ fn of_step(model: &Model, has_breach: bool) -> Option<(&StepCaption, Caption)> {
     })
 }
 
-/// One fault can mask another, so the caption says when it is the result of several switches.
+/// Notes in the caption if several faults are enabled, since one fault can mask another.
 fn with_switches(model: &Model, caption: Caption) -> Caption {
     match super::flips(model).iter().filter(|row| !row.is_held).count() {
         0 | 1 => caption,
@@ -142,7 +148,8 @@ fn with_switches(model: &Model, caption: Caption) -> Caption {
     }
 }
 
-/// The place of the caption over the goal's solution. Its conditions may hold in an attempt that misses, too.
+/// Returns the index of the caption for the goal's solution. It must be withheld after a failed attempt, in
+/// which its conditions may also hold.
 fn success(model: &Model, captions: &[StepCaption]) -> Option<usize> {
     *model.guide().camera.success.get_or_init(|| {
         let moment = model.guide().present()?.moment.as_ref()?;
@@ -154,7 +161,8 @@ fn success(model: &Model, captions: &[StepCaption]) -> Option<usize> {
     })
 }
 
-/// Whether the learner has gone on from an event: in the Lab by selecting another, and elsewhere by stepping.
+/// Returns whether the learner has moved on from `event`, by selecting another in the Lab or by stepping past
+/// it elsewhere.
 fn has_stepped_past(model: &Model, event: EventId) -> bool {
     if !model.is_guided() {
         return !model.is_advancing()
@@ -169,7 +177,8 @@ fn has_stepped_past(model: &Model, event: EventId) -> bool {
         && model.trace().turn_of(event) < turn
 }
 
-/// A breach or a ring in its own words, with the node at which it stands: `Vega: one command, two burns.`
+/// Formats the label of a marked event as a sentence that names its node, such as
+/// `Vega: one command, two burns.`
 fn meaning(model: &Model, mark: &Broken) -> String {
     let (trace, says) = (model.trace(), translate(&mark.says));
     let name = trace.shown_name(trace.node(mark.event));
@@ -194,17 +203,18 @@ fn meaning(model: &Model, mark: &Broken) -> String {
     if has_subject { sentence(says) } else { sentence(&say!("caption.at-node", name, what = says)) }
 }
 
-/// Adds the full stop, unless a label has brought its own end.
+/// Appends a full stop, unless the text already ends with terminal punctuation.
 fn sentence(what: &str) -> String {
     if what.ends_with(['.', '…', '?', '!']) { what.to_owned() } else { say!("caption.sentence", what) }
 }
 
-/// The conditions of the step's caption that is shown.
+/// Returns the conditions of the step caption that is currently shown.
 pub(crate) fn caption_facts(model: &Model) -> &[Fact] {
     of_step(model, false).map_or(&[], |(caption, _)| caption.conditions())
 }
 
-/// Whether events go untold: in a lesson, unless the learner has stepped here. A game goes step by step.
+/// Returns whether the caption omits individual events. Lessons do so, except in games and while the learner
+/// is single-stepping.
 fn is_silent(model: &Model) -> bool {
     let guide = model.guide();
     let is_stepping =
@@ -212,14 +222,15 @@ fn is_silent(model: &Model) -> bool {
     guide.is_shown && Subject::of(model).has_steps() && !guide.is_cluster() && !is_stepping
 }
 
-/// The free cluster tells the last thing that mattered, which stays long enough to be read. A single turn is told itself.
+/// Returns the free-play cluster's latest significant event, which stays long enough to be read. Returns
+/// `None` while single-stepping, when each turn is described.
 fn told_of_cluster(model: &Model) -> Option<String> {
     let is_stepped = model.guide().stepped_to == Some(model.position()) && !model.is_moving();
     let spec = (crate::instrument::shows_free_cluster(model) && !is_stepped).then(|| model.spec())?;
     Some(lightcone_course::scenes::narration::of(&Evidence::new(model.engine(), &spec, false)).pop()?.text)
 }
 
-/// The step's last ring, while the run stands where the step was answered.
+/// Describes the step's last ringed event, while the run is at the position where the step was answered.
 fn ring_of_step(model: &Model, marks: &[Broken]) -> Option<String> {
     if model.answered_at() != Some(model.position()) || model.is_advancing() || is_told_of_another_run(model)
     {
@@ -229,7 +240,8 @@ fn ring_of_step(model: &Model, marks: &[Broken]) -> Option<String> {
     rings.max_by_key(|ring| ring.event).map(|ring| meaning(model, ring))
 }
 
-/// The latest sentence of a counterexample's narration, until the run goes beyond it or an event is selected.
+/// Returns the current sentence of a counterexample's narration, until the run passes its end or another
+/// event is selected.
 fn narrated(model: &Model) -> Option<Caption> {
     let counterexample = model.counterexample().filter(|it| model.position().turn <= it.end.turn)?;
     if let Some((_, chosen)) = chosen_sentence(model).map(|place| &story(model)[place]) {
@@ -244,12 +256,13 @@ fn narrated(model: &Model) -> Option<Caption> {
     (!matches!(model.view.selection, Selection::Event(_))).then_some(Caption { text, is_failure })
 }
 
-/// The words of the events that the step hides.
+/// Returns the labels of the events that the step hides.
 fn left_out(model: &Model) -> &[String] {
     if continued::pictures_step(model) { model.left_out() } else { &[] }
 }
 
-/// Whether the step hides an event: by its word, or because it is part of a talk with a node that has no lane.
+/// Returns whether the step hides `event`, either by its label or because its message involves a node without
+/// a lane.
 fn is_hidden(model: &Model, event: EventId) -> bool {
     let (trace, lanes) = (model.trace(), model.view.drawn_lanes());
     let is_lanes_only = model.guide().is_shown
@@ -261,7 +274,7 @@ fn is_hidden(model: &Model, event: EventId) -> bool {
     is_left_out(trace, left_out(model), event) || is_lanes_only && trace.message(event).is_some_and(leaves)
 }
 
-/// The last turn in sight, or a loss if that came later.
+/// Describes the latest visible turn, or a message loss if that is more recent.
 fn happened(model: &Model, is_shown: &dyn Fn(EventId) -> bool) -> Option<String> {
     let trace = model.trace();
     let event = trace.events().rev().take(MAX_LOOKED_AT).find(|&event| is_shown(event))?;

@@ -1,6 +1,7 @@
-//! Two runs in words: where they go apart, what happened in one alone, and whether a node could tell them apart.
+//! Describes a comparison of two runs: where they diverge, which events are unique to one, and whether a node
+//! could tell them apart.
 //!
-//! It is the text twin of the two pictures. Must not know where it is shown.
+//! This is the text alternative to the two diagrams. Must not depend on where it is shown.
 
 mod seen;
 
@@ -15,60 +16,62 @@ use super::sight::Eyes;
 use crate::Model;
 use crate::subject::Subject;
 
-/// In which of two runs something happened.
+/// One of two runs being compared.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Side {
-    /// In the present run.
+    /// The current run.
     Here,
-    /// In the other.
+    /// The run that the current run is compared with.
     There,
 }
 
-/// An event that is not the same in both runs.
+/// An event that differs between two compared runs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DifferenceRow {
-    /// In which run it happened.
+    /// The run in which the event occurred.
     pub side: Side,
-    /// Which event of that run it is.
+    /// The event's ID within its own run.
     pub event: EventId,
-    /// Its name and what happened.
+    /// The event's name and description.
     pub what: String,
-    /// How it stands to the other run.
+    /// A description of how the event differs from the other run.
     pub how: String,
 }
 
-/// Two runs in words.
+/// A textual comparison of the current run with another.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ComparisonView {
-    /// What the other run is called.
+    /// The name of the other run.
     pub name: String,
-    /// Where they go apart and how much they differ.
+    /// A description of where the runs diverge and how much they differ.
     pub says: String,
-    /// The same in a few words.
+    /// A summary of the differences in a few words.
     pub brief: String,
-    /// The first event of each that is not the same in both, the present run first.
+    /// The first differing event in the current run and in the other run.
     pub first: [Option<EventId>; 2],
-    /// How many events happened only here and only there, and how many in both but otherwise: with another past, or, for
-    /// a node that looks at what it saw, at another reading of its clock or with other words.
+    /// The number of events that occur only in the current run, only in the other run, and in both but
+    /// changed.
+    ///
+    /// An event is changed if its causal past differs or, in a node's own view, its clock reading or payload.
     pub counts: [usize; 3],
-    /// The first differences, by the time at which they happened.
+    /// The earliest differences, in time order.
     pub rows: Vec<DifferenceRow>,
-    /// How many differences are not listed.
+    /// The number of differences not included in `rows`.
     pub more: usize,
-    /// What is selected in the other run alone.
+    /// A description of the selected event, if it exists only in the other run.
     pub chosen: Option<String>,
 }
 
-/// The runs that stand side by side, as far as the present view shows them, and how their events differ.
+/// The event differences between the current run and each compared run, as visible in the current view.
 pub struct SideBySide<'a>(Vec<Seen<'a>>);
 
-/// The present run among those that it is compared with.
+/// Compares the current run with each of the runs shown next to it.
 pub fn side_by_side(model: &Model) -> SideBySide<'_> {
     SideBySide((0..model.others().len()).filter_map(|place| Seen::of(model, place)).collect())
 }
 
 impl SideBySide<'_> {
-    /// How an event of the present run differs from the others'; `None` if it does not.
+    /// Returns how an event of the current run differs from the compared runs, or `None` if it does not.
     pub fn here(&self, event: EventId) -> Option<Differs> {
         if let [only] = self.0.as_slice() {
             return only.differs(Side::Here, event, true);
@@ -90,28 +93,28 @@ impl SideBySide<'_> {
         })
     }
 
-    /// How an event of the run at this place differs from the present one's.
+    /// Returns how an event of the compared run with the given index differs from the current run.
     pub fn there(&self, place: usize, event: EventId) -> Option<Differs> {
         self.0.get(place)?.differs(Side::There, event, self.0.len() == 1)
     }
 
-    /// The first event of the present run that differs from another's.
+    /// Returns the first event of the current run that differs from any compared run.
     pub fn apart_here(&self) -> Option<EventId> {
         self.0.iter().filter_map(|seen| seen.first(Side::Here)).min()
     }
 
-    /// The first event of the run at this place that differs from the present one's.
+    /// Returns the first event at which the compared run with the given index differs from the current run.
     pub fn apart_there(&self, place: usize) -> Option<EventId> {
         self.0.get(place)?.first(Side::There)
     }
 }
 
-/// Whether the present view shows an event of the run at this place.
+/// Returns whether the current view shows `event` of the compared run with the given index.
 pub fn is_visible_there(model: &Model, place: usize, event: EventId) -> bool {
     Seen::of(model, place).is_some_and(|seen| seen.there.1.sees(seen.there.0, event))
 }
 
-/// How the others stand to the present run, in a sentence or two.
+/// Summarises in a sentence or two how the compared runs differ from the current one.
 pub fn compared(model: &Model) -> String {
     let views: Vec<ComparisonView> =
         (0..model.others().len()).filter_map(|place| comparison(model, place)).collect();
@@ -132,7 +135,7 @@ pub fn compared(model: &Model) -> String {
     }
 }
 
-/// How the present run stands to the one at this place; nothing unless there is one.
+/// Compares the current run with the compared run at the given index. Returns `None` if there is no such run.
 pub fn comparison(model: &Model, place: usize) -> Option<ComparisonView> {
     let (other, seen) = (model.others().get(place)?, Seen::of(model, place)?);
     let (rows, counts) = seen.rows();

@@ -1,6 +1,6 @@
-//! Header, transport, switches and claims.
+//! View-models of the header, playback controls, switches and claims.
 //!
-//! Must not know how a control is made.
+//! Must not depend on how the controls are built.
 
 use lightcone_analysis::stamps::can_be_told;
 use lightcone_course::lesson::syllabus;
@@ -15,32 +15,32 @@ use crate::subject::Subject;
 use crate::view::{Sight, ViewAs};
 use crate::{Model, screen, titles};
 
-/// What a combobox offers: value and words, and which is chosen.
+/// The options and selected value of a drop-down list.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Choices {
-    /// Value and words, in order.
+    /// The options in order, as (value, label) pairs.
     pub options: Vec<(String, String)>,
-    /// The chosen value.
+    /// The selected value.
     pub chosen: String,
 }
 
-/// The bar on top.
+/// The view-model of the header bar.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Header {
-    /// The scenes.
+    /// The scene selector.
     pub scenes: Choices,
-    /// The seed.
+    /// The run's random seed, as text.
     pub seed: String,
-    /// Whose view is shown: `outside`, `saw:3`, `could:3`.
+    /// The observer selector, with values such as `outside`, `saw:3` and `could:3`.
     pub view_as: Choices,
-    /// The clocks.
+    /// The selector for the clock whose timestamps are shown.
     pub clocks: Choices,
 }
 
-/// The value that stands for a log among the scenes.
+/// The value that represents an imported log in the scene selector.
 pub(crate) const LOG: &str = "log";
 
-/// The bar on top.
+/// Builds the view-model of the header bar.
 pub fn header(model: &Model) -> Header {
     let nodes = NodeId::first(model.trace().nodes());
     let views = nodes.flat_map(|node| {
@@ -76,7 +76,8 @@ pub fn header(model: &Model) -> Header {
     }
 }
 
-/// The scenes in course order, each named by its lesson's term. A scene that shares a lesson adds its own title.
+/// Returns the scene selector's options in course order, labelled by lesson topic. A scene that shares a
+/// lesson also shows its own title.
 fn scene_options() -> Vec<(String, String)> {
     let mut all: Vec<&'static scenes::Scene> = scenes::ALL.to_vec();
     all.order_by_key(|scene| {
@@ -95,7 +96,7 @@ fn scene_options() -> Vec<(String, String)> {
     all.into_iter().map(option).collect()
 }
 
-/// The value that stands for a view in a combobox.
+/// Returns the value that represents `view` in the observer selector.
 fn view_value(view: ViewAs) -> String {
     match view {
         ViewAs::Outside => "outside".to_owned(),
@@ -104,30 +105,30 @@ fn view_value(view: ViewAs) -> String {
     }
 }
 
-/// The bar at the bottom.
+/// The view-model of the playback controls.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Transport {
-    /// How many turns were taken.
+    /// The number of turns executed so far.
     pub turn: u64,
-    /// How many are recorded, those that lie ahead after going back included.
+    /// The number of recorded turns, including those ahead of the current position after rewinding.
     pub kept: u64,
-    /// The true time that is shown, or the node's own clock while a node's view is.
+    /// The displayed simulation time, or the node's wall-clock time in a node's view.
     pub time: String,
-    /// Whether the run is moving.
+    /// Whether the run is playing or seeking.
     pub is_moving: bool,
-    /// Whether there is anything before.
+    /// Whether stepping back is possible.
     pub can_step_back: bool,
-    /// Why there is nothing after, if there is nothing.
+    /// The reason why the run cannot continue, if it has ended.
     pub ended: Option<String>,
-    /// The chosen speed, by its place in [`Speed::ALL`].
+    /// The index of the selected speed in [`Speed::ALL`].
     pub speed: usize,
-    /// Whether the learner picks what happens next.
+    /// Whether the learner picks the next event.
     pub is_adversary: bool,
-    /// What happened, in a sentence.
+    /// A sentence about the latest change.
     pub status: String,
 }
 
-/// The bar at the bottom.
+/// Builds the view-model of the playback controls.
 pub fn transport(model: &Model) -> Transport {
     let position = model.position();
     let time = match model.view.view_as {
@@ -150,39 +151,39 @@ pub fn transport(model: &Model) -> Transport {
     }
 }
 
-/// What a mark on the strip stands for.
+/// The kind of a marker on the timeline above the playback slider.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum MarkKind {
     /// A message was lost.
     Lost,
     /// A node crashed or was paused.
     Node,
-    /// A branch leaves here.
+    /// Another branch of the history forks off here.
     Branch,
 }
 
-/// A mark on the strip.
+/// A marker on the timeline above the playback slider.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Mark {
-    /// The turn.
+    /// The turn at which the marker is placed.
     pub turn: u64,
-    /// What happened.
+    /// The kind of occurrence that is marked.
     pub kind: MarkKind,
 }
 
-/// What the strip above the slider shows of all that is recorded.
+/// An overview of the recorded run, shown above the playback slider.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Strip {
-    /// How many events each of so many equal stretches of turns has.
+    /// A histogram of event counts over equal ranges of turns.
     pub bins: Vec<u32>,
-    /// What stands out, in order.
+    /// Markers for losses, crashes, pauses and branches, in turn order.
     pub marks: Vec<Mark>,
 }
 
-/// How many stretches the strip has.
+/// Maximum number of bins in the histogram above the playback slider.
 const BINS: u64 = 140;
 
-/// The strip above the slider.
+/// Builds the overview of the run shown above the playback slider.
 pub fn strip(model: &Model) -> Strip {
     let trace = model.trace();
     let kept = trace.kept_turns();
@@ -200,7 +201,7 @@ pub fn strip(model: &Model) -> Strip {
     // No node can know what was lost, nor that it was paused.
     let lost = trace.fates().filter(|entry| eyes.are_outside() && entry.outcome == Outcome::Lost);
     let turn_at = |at| {
-        // Turns are in order of time, so the last one that is not later is found by halving.
+        // Turns are sorted by time, so binary search finds the last one at or before `at`.
         let (mut low, mut high) = (0, kept);
         while low < high {
             let middle = (low + high).div_ceil(2);
@@ -225,26 +226,26 @@ pub fn strip(model: &Model) -> Strip {
     Strip { bins: bins.collect(), marks }
 }
 
-/// A dial as it stands.
+/// The view-model of a dial, an adjustable parameter of a scene or fault.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DialRow {
-    /// The name in messages: `reliable.loss`.
+    /// The dial's qualified name, such as `reliable.loss`.
     pub name: String,
-    /// The name in the page.
+    /// The dial's display name.
     pub title: &'static str,
-    /// What turning it does.
+    /// A description of what the dial changes.
     pub effect: &'static str,
-    /// The range.
+    /// The minimum value.
     pub least: i64,
-    /// The range.
+    /// The maximum value.
     pub most: i64,
-    /// Where it stands.
+    /// The current value.
     pub value: i64,
-    /// Where it stands, with its unit.
+    /// The current value, formatted with its unit.
     pub shown: String,
-    /// The choices, if it picks one of several.
+    /// The dial's named choices. Empty for a numeric dial.
     pub choices: &'static [DialChoice],
-    /// Whether equal ratios of the value should be equal ways of the slider, since its range is so wide.
+    /// Whether the slider should use a logarithmic scale, because the range is very wide.
     pub is_logarithmic: bool,
 }
 
@@ -265,24 +266,24 @@ fn dial_row(owner: &str, dial: &'static Dial, value: i64) -> DialRow {
     }
 }
 
-/// An assumption and whether it is held.
+/// The view-model of an assumption's switch. Breaking the assumption enables its fault.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Assumption {
     /// The fault's id.
     pub id: &'static str,
-    /// The assumption in the words of the list: the switch's name.
+    /// The switch's label, which states the assumption.
     pub name: &'static str,
-    /// Fallacy or hazard.
+    /// Whether this is one of the eight fallacies or another hazard.
     pub kind: FaultKind,
-    /// Whether it is held.
+    /// Whether the assumption holds, which means that its fault is disabled.
     pub is_held: bool,
-    /// What it lets in when it is not.
+    /// A description of what happens when the assumption is broken.
     pub effect: &'static str,
-    /// Its dials.
+    /// The dials that configure the fault.
     pub dials: Vec<DialRow>,
 }
 
-/// All assumptions whose faults work, in the order of the catalogue.
+/// Returns the switches of all assumptions, in catalogue order.
 pub fn assumptions(model: &Model) -> Vec<Assumption> {
     let row = |entry: &'static lightcone_engine::sim::FaultEntry| {
         let (is_held, values) = model.engine().fault(entry.id).unwrap_or((true, &[]));
@@ -299,20 +300,22 @@ pub fn assumptions(model: &Model) -> Vec<Assumption> {
     lightcone_faults::ALL.iter().map(row).collect()
 }
 
-/// The dials of the scene itself.
+/// Returns the scene's own dials, as opposed to those of faults.
 pub fn scene_dials(model: &Model) -> Vec<DialRow> {
     let (scene, all) = (model.scene(), model.settings());
     scene.dials.iter().map(|dial| dial_row(scene.id, dial, all.dial(scene.id, dial))).collect()
 }
 
-/// The name of a dial of the scene that is not offered, since another overrides it.
+/// Returns the name of a scene dial that is hidden because another dial overrides it.
 #[doc(hidden)]
 pub fn overridden_dial(model: &Model) -> Option<String> {
     Some(format!("{}.{}", model.scene().id, model.session.spec().overridden_dial()?))
 }
 
-/// Whether dials and switches stand as a task of the lesson wants them: each as `Name: value`, as the screen shows it.
-/// A switch is `on` or `off`. A name may have a colon in it.
+/// Returns whether all `wanted` settings are in effect.
+///
+/// Each has the form `Name: value`, as displayed on screen. A switch's value is `on` or `off`. A name may
+/// contain a colon.
 pub fn is_set(model: &Model, wanted: &[String]) -> bool {
     let stands = |wanted: &String| {
         let Some((name, value)) = wanted.rsplit_once(": ") else { return false };
@@ -326,20 +329,20 @@ pub fn is_set(model: &Model, wanted: &[String]) -> bool {
     wanted.iter().all(stands)
 }
 
-/// A claim and what the run says of it.
+/// A claim and its verdict in the current run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ClaimRow {
-    /// Its id, by which lessons name it.
+    /// The claim's ID, by which lessons refer to it.
     pub id: &'static str,
-    /// The sentence.
+    /// The claim's text.
     pub says: &'static str,
-    /// Of which runs it speaks.
+    /// The set of runs that the claim is about.
     pub scope: Scope,
-    /// What the run says.
+    /// The claim's verdict in the current run.
     pub verdict: Verdict,
 }
 
-/// The scene's claims, in the order of its prose.
+/// Returns the scene's claims with their verdicts, in the order in which the scene lists them.
 pub fn claims(model: &Model) -> Vec<ClaimRow> {
     let review = scenes::sandbox::Review::of(model.session.spec());
     // The names of the checks mean something only to the program's author.
@@ -359,18 +362,18 @@ pub fn claims(model: &Model) -> Vec<ClaimRow> {
     model.findings().iter().map(row).collect()
 }
 
-/// What the share dialog shows.
+/// The view-model of the *Share* dialog.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Share {
-    /// The part of the address behind the page's own, `#` included.
+    /// The link's URL fragment, including the `#`.
     pub fragment: String,
-    /// The trace hash in full.
+    /// The full trace hash.
     pub hash: String,
-    /// Scene, seed, turn and actions in words.
+    /// A description of the scene, seed, turn and number of actions.
     pub what: String,
 }
 
-/// What the share dialog shows.
+/// Builds the view-model of the *Share* dialog.
 pub fn share(model: &Model) -> Share {
     let position = model.position();
     let actions = match position.actions {

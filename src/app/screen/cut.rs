@@ -1,6 +1,7 @@
-//! The cut in words: whether it could have been, what breaks it, and what it finds under way.
+//! Describes a cut: whether it is consistent, which message makes it inconsistent, and which messages are in
+//! flight across it.
 //!
-//! Must not know how a cut is drawn.
+//! Must not depend on how a cut is drawn.
 
 use lightcone_analysis::Frontier;
 use lightcone_diagram::words;
@@ -10,43 +11,43 @@ use lightcone_words::say;
 use crate::Model;
 use crate::view::ViewAs;
 
-/// So many messages under way are named.
+/// Maximum number of in-flight messages to list.
 const MAX_NAMED: usize = 12;
 
-/// A cut of the run.
+/// The view-model of a cut through the run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CutView {
-    /// Whether it is consistent.
+    /// Whether the cut is consistent.
     pub is_consistent: bool,
-    /// What is to be said of it, in a sentence or two.
+    /// A description of the cut in one or two sentences.
     pub says: String,
-    /// Of each node: its name, its last event inside with what that was, and how many of its events are inside and
-    /// how many there are.
+    /// The cut's position on each node's lane.
     pub lanes: Vec<CutLane>,
-    /// The first messages that it finds under way.
+    /// Descriptions of the first few messages that are in flight across the cut.
     pub under_way: Vec<String>,
-    /// How many there are.
+    /// The total number of messages in flight across the cut.
     pub under_way_count: usize,
 }
 
-/// A cut on one lane.
+/// The position of a cut on one node's lane.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct CutLane {
     /// The node.
     pub node: NodeId,
-    /// Its name.
+    /// The node's display name.
     pub name: String,
-    /// How many of its events are inside.
+    /// The number of the node's events that are inside the cut.
     pub inside: u32,
-    /// How many there are.
+    /// The total number of the node's events.
     pub events: u32,
-    /// The last event inside.
+    /// The node's last event inside the cut, if any.
     pub last: Option<EventId>,
-    /// What that was.
+    /// A description of the node's last event inside the cut.
     pub says: String,
 }
 
-/// The cut, if there is one and it is the observer outside who looks: no node can see one.
+/// Returns the view-model of the current cut, if any. There is none in a node's view, since no node can
+/// observe a cut.
 pub fn cut(model: &Model) -> Option<CutView> {
     let (trace, causality) = (model.trace(), model.causality());
     let cut = model.view.cut.as_ref().filter(|_| model.view.view_as == ViewAs::Outside)?;

@@ -1,4 +1,5 @@
-//! Assumptions that are switched on although the run breaks them: by its script, its programs or the learner's hand.
+//! Detects assumptions whose switch is on although the run violates them through its script, its programs or
+//! the learner's acts.
 
 use lightcone_engine::base::{Duration, NodeId};
 use lightcone_engine::sim::{Outcome, SpanKind};
@@ -8,11 +9,11 @@ use crate::Model;
 use crate::subject::Subject;
 use crate::view::ViewAs;
 
-/// A wall clock that is off by less counts as accurate.
+/// Minimum offset at which a wall clock counts as inaccurate.
 const MIN_CLOCK_OFF: Duration = Duration::millis(1);
 
-/// The ids of the faults that are off, each with what the run so far has done all the same. While a lesson asks, they tell
-/// no more than its picture does, since they could be its answer.
+/// Returns the disabled faults whose effects have occurred anyway, as (fault ID, description). While a
+/// question is open, this reveals no more than the picture does.
 pub fn exceptions(model: &Model) -> Vec<(&'static str, String)> {
     if !Subject::of(model).can_run() {
         return Vec::new();
@@ -37,7 +38,7 @@ fn exception(model: &Model, fault: &str) -> Option<String> {
     };
     let staged = || trace.fates().filter(|entry| matches!(entry.fault, "script" | "hand"));
     let has = |outcome: Outcome| staged().any(|entry| entry.outcome == outcome);
-    // In that picture every such span is the firewall, which has a switch of its own.
+    // In the debris scene, every partition span is the firewall, which has its own switch.
     let is_firewall = || crate::lab::debris::is_shown(model);
     match fault {
         "reliable" if struck(SpanKind::Partition).is_some() && !is_firewall() => {
@@ -56,7 +57,7 @@ fn exception(model: &Model, fault: &str) -> Option<String> {
             let wall = |node: NodeId| trace.wall_at(node, now).0;
             let nodes = || NodeId::first(trace.nodes());
             let off = nodes().filter(|node| wall(*node).abs_diff(now.0 as i64) >= MIN_CLOCK_OFF.0);
-            // Of several, the one that disagrees most with the others.
+            // If several clocks are off, name the one that disagrees most with the others.
             let apart =
                 |node| nodes().map(|other| u128::from(wall(node).abs_diff(wall(other)))).sum::<u128>();
             let node = trace.shown_name(off.min_by_key(|node| std::cmp::Reverse(apart(*node)))?);
@@ -91,7 +92,7 @@ mod tests {
         assert_eq!(of(&model, "liars"), None);
     }
 
-    /// A learner at the only question of a lesson with these keys.
+    /// Creates a model at the only question of a lesson whose `run` block contains `keys`.
     fn asked(scene: &str, keys: &str) -> Model {
         let scene = scenes::find(scene).expect("a scene");
         let text = format!(

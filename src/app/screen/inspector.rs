@@ -1,6 +1,6 @@
-//! The inspector: an event, a message or a node in full.
+//! The inspector, which shows the details of an event, message or node.
 //!
-//! Must not know how it is laid out.
+//! Must not depend on the layout.
 
 use lightcone_engine::base::{EventId, NodeId};
 use lightcone_engine::sim::{LogLine, NodeStatus, Place, Role};
@@ -15,84 +15,85 @@ use super::words::{event_name, event_sentence, reading, signed_seconds};
 use crate::Model;
 use crate::view::{Selection, ViewAs};
 
-/// What the inspector shows.
+/// The contents of the inspector panel.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Inspector {
-    /// Nothing is selected, what is selected has not happened yet, or it is hidden from whoever looks.
+    /// A placeholder text, shown if nothing is selected, or the selection has not happened yet or is hidden
+    /// from the observer.
     Empty(String),
-    /// An event.
+    /// The details of an event.
     Event(Box<EventView>),
-    /// A message.
+    /// The details of a message.
     Message(Box<MessageView>),
-    /// A node.
+    /// The details of a node.
     Node(Box<NodeView>),
 }
 
-/// An event that caused another, or was caused by it.
+/// A direct cause or effect of the inspected event.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cause {
-    /// The event.
+    /// The related event.
     pub event: EventId,
-    /// Its name.
+    /// The related event's display name.
     pub name: String,
-    /// How the two belong together.
+    /// A description of how this event relates to the inspected one.
     pub how: String,
 }
 
-/// An event in full.
+/// The details of an event, as shown in the inspector.
 #[derive(Clone, Debug, PartialEq)]
 pub struct EventView {
-    /// The event.
+    /// The inspected event.
     pub event: EventId,
-    /// Its name: `S23 · 3`.
+    /// The event's display name, such as `S23 · 3`.
     pub name: String,
-    /// What happened.
+    /// A description of the event.
     pub sentence: String,
-    /// Its direct causes.
+    /// The event's direct causes.
     pub causes: Vec<Cause>,
-    /// What it is a direct cause of.
+    /// The event's direct effects.
     pub effects: Vec<Cause>,
-    /// How many events lie in its past, in its future, and in neither.
+    /// The number of events in the event's causal past, in its causal future, and concurrent with it.
     pub cones: (usize, usize, usize),
-    /// Names and values of its readings. In a node's view only that node's own.
+    /// The clock readings at the event, as (name, value). A node's view includes only that node's own clocks.
     pub readings: Vec<(&'static str, String)>,
-    /// Its stamps.
+    /// The event's logical timestamps.
     pub stamps: Vec<StampRow>,
-    /// The message that was sent or received.
+    /// The message that the event sent or received, if any.
     pub message: Option<MessageView>,
 }
 
-/// A node in full.
+/// The details of a node, as shown in the inspector.
 #[derive(Clone, Debug, PartialEq)]
 pub struct NodeView {
-    /// The node.
+    /// The inspected node.
     pub node: NodeId,
-    /// Its name.
+    /// The node's display name.
     pub name: String,
-    /// What it is and where: `satellite, plane 3, slot 7`.
+    /// The node's role and location, such as `satellite, plane 3, slot 7`.
     pub what: String,
-    /// What it is doing.
+    /// Whether the node is running, paused or down.
     pub status: NodeStatus,
-    /// Names and values of its present state.
+    /// The node's current properties, such as its clock, as (name, value).
     pub now: Vec<(&'static str, String)>,
-    /// Its memory as a person reads it; `None` while it is down.
+    /// The node's state as pretty-printed JSON, or `None` while it is down.
     pub memory: Option<String>,
-    /// Keys and sizes in bytes of what is on its disk.
+    /// The entries on the node's disk, as (key, size in bytes).
     pub disk: Vec<(String, usize)>,
-    /// The timers that are set, with how long they still run.
+    /// The node's pending timers, as (name, remaining time).
     pub timers: Vec<(String, String)>,
-    /// What it can believe beside what is so.
+    /// The node's beliefs, compared with the truth.
     pub beliefs: Vec<Belief>,
-    /// The last lines of its log, with their times.
+    /// The most recent lines of the node's log, as (time, text).
     pub log: Vec<(String, String)>,
-    /// What an attacker has learned and done; nothing for anyone else.
+    /// Sentences about what an attacker node has learned and done. Empty for other nodes.
     pub learned: Vec<String>,
 }
 
-/// How many lines of a log are shown.
+/// Maximum number of lines shown from a node's log.
 const LOG_LINES: usize = 50;
 
-/// What the inspector shows of what is selected.
+/// Builds the inspector's contents for the current selection.
 pub fn inspector(model: &Model) -> Inspector {
     let (trace, eyes) = (model.trace(), Eyes::of(model));
     match model.view.selection {
@@ -122,7 +123,7 @@ pub fn inspector(model: &Model) -> Inspector {
     }
 }
 
-/// What is shown of what a node cannot know.
+/// Returns the placeholder for a selection that the observing node cannot know about.
 fn hidden(model: &Model, what: &str) -> Inspector {
     let who = match model.view.view_as {
         ViewAs::Outside => say!("inspector.this-view"),
@@ -163,13 +164,13 @@ fn event_view(model: &Model, eyes: &Eyes, event: EventId) -> EventView {
     }
 }
 
-/// What the clocks showed, as far as whoever looks may know it.
+/// Returns the clock readings at `event` that the current observer can know.
 fn readings(model: &Model, event: EventId) -> Vec<(&'static str, String)> {
     let trace = model.trace();
     let wall = trace.wall(event).0;
     let mut readings = Vec::new();
     if trace.is_of_log() {
-        // Nobody else's time is known, and maybe not even that of the hosts.
+        // A log has no true time, and may not even have its hosts' wall-clock times.
         let own = (!trace.is_timeless()).then(|| (say!("inspector.wall-clock"), reading(model, wall)));
         return own.into_iter().collect();
     }
@@ -248,7 +249,7 @@ fn node_view(model: &Model, eyes: &Eyes, node: NodeId) -> NodeView {
     }
 }
 
-/// What an attacker has learned and done, in sentences: as far as its memory tells.
+/// Describes what an attacker has learned and done, based on its state.
 fn learned(model: &Model, node: NodeId) -> Vec<String> {
     let Some(memory) = model.engine().memory(node) else { return Vec::new() };
     let number =
@@ -289,7 +290,7 @@ fn learned(model: &Model, node: NodeId) -> Vec<String> {
     says
 }
 
-/// What the wall clock of a node showed when it wrote a line, by the event during which it did.
+/// Returns the node's wall-clock time when it logged `line`, derived from its latest event at that time.
 fn wall_of_line(model: &Model, line: &LogLine) -> i64 {
     let (trace, causality) = (model.trace(), model.causality());
     let (mut low, mut high) = (0, causality.lane_len(line.node));
@@ -304,16 +305,16 @@ fn wall_of_line(model: &Model, line: &LogLine) -> i64 {
     }
 }
 
-/// An event in short: what stands beside it while it is pointed at.
+/// The tooltip shown while the pointer is over an event.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Tip {
-    /// Its name and what happened.
+    /// The event's name and description.
     pub title: String,
-    /// Names and values of its readings and stamps.
+    /// The event's clock readings and timestamps, as (name, value).
     pub rows: Vec<(String, String)>,
 }
 
-/// An event in short, or nothing if it has not happened yet, or whoever looks does not know of it.
+/// Returns the tooltip for `event`, or `None` if it has not happened yet or is hidden from the observer.
 pub fn tip(model: &Model, event: EventId) -> Option<Tip> {
     Eyes::of(model).see(model, event).then(|| {
         let readings = readings(model, event).into_iter().map(|(name, value)| (name.to_owned(), value));

@@ -1,4 +1,4 @@
-//! An event, a turn or a loss in ten words at most, without brackets or payloads.
+//! Describes an event, turn or message loss in at most ten words, omitting brackets and payloads.
 
 use lightcone_diagram::words::carried;
 use lightcone_engine::base::{EventId, MessageId, NodeId};
@@ -9,12 +9,13 @@ use crate::Model;
 use crate::subject::Subject;
 
 const MAX_WORDS: usize = 10;
-/// The most words of a label and of a node's name, and the most characters of either.
+/// Maximum number of words in a label and in a node name, and maximum number of characters in either.
 const MAX_LABEL: usize = 5;
 const MAX_NAME: usize = 2;
 const MAX_CHARACTERS: usize = 32;
 
-/// The turn of an event, of which only `is_shown` events are told: `Vega receives “burn 1” and answers “done 1”`.
+/// Describes the visible events of the turn that contains `event`, such as
+/// `Vega receives “burn 1” and answers “done 1”`.
 pub(super) fn turn(model: &Model, event: EventId, is_shown: &dyn Fn(EventId) -> bool) -> String {
     let trace = model.trace();
     if !Subject::of(model).can_run() || !trace.kind(event).is_noticed() {
@@ -58,12 +59,12 @@ pub(super) fn turn(model: &Model, event: EventId, is_shown: &dyn Fn(EventId) -> 
     text.filter(|text| fits(text)).unwrap_or_else(|| alone(model, main))
 }
 
-/// One event: `Kourou sends “burn 1” to Vega again`.
+/// Describes a single event, such as `Kourou sends “burn 1” to Vega again`.
 pub(super) fn alone(model: &Model, event: EventId) -> String {
     shortened(&|words| sentence(model, event, &label(model, event, words)))
 }
 
-/// `“done 1” never reaches Kourou`.
+/// Describes a lost message, such as `“done 1” never reaches Kourou`.
 pub(super) fn lost(model: &Model, message: MessageId) -> String {
     let trace = model.trace();
     let to = name(trace, trace.receiver(message));
@@ -73,7 +74,7 @@ pub(super) fn lost(model: &Model, message: MessageId) -> String {
     })
 }
 
-/// The sentence with the longest label that fits.
+/// Builds a sentence with ever shorter labels until it fits the word limit.
 fn shortened(with_words: &dyn Fn(usize) -> String) -> String {
     (2..=MAX_LABEL).rev().map(with_words).find(|text| fits(text)).unwrap_or_else(|| with_words(1))
 }
@@ -120,7 +121,7 @@ fn name(trace: &Trace, node: NodeId) -> String {
     own.unwrap_or_else(|| gist(&name.replace(|it| nesting(it) != 0, " "), MAX_NAME))
 }
 
-/// What a message's chip says if that is short and plain, and else the gist of the event's label.
+/// Returns the text drawn on the event's message if it is short and plain, or else a shortened event label.
 fn label(model: &Model, event: EventId, words: usize) -> String {
     let trace = model.trace();
     let chip = trace.message(event).and_then(|message| Some(carried(Subject::of(model).engine()?, message)));
@@ -128,7 +129,7 @@ fn label(model: &Model, event: EventId, words: usize) -> String {
     chip.filter(is_plain).unwrap_or_else(|| gist(&trace.spoken_label(event), words))
 }
 
-/// The first words of a text, without what stands in brackets. A cut is marked by `…`.
+/// Returns the first `words` words of `text`, omitting anything in brackets. Truncation is marked with `…`.
 fn gist(text: &str, words: usize) -> String {
     let (mut outside, mut depth) = (String::new(), 0_u32);
     for letter in text.chars() {
@@ -142,7 +143,7 @@ fn gist(text: &str, words: usize) -> String {
     [kept.trim_end().trim_end_matches(SEPARATORS), mark].concat()
 }
 
-/// Punctuation that is left dangling where a payload was.
+/// Punctuation that may be left dangling after a payload is removed.
 const SEPARATORS: [char; 5] = [',', ':', ';', '=', '.'];
 
 fn nesting(letter: char) -> i32 {

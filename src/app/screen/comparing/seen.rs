@@ -1,8 +1,8 @@
-//! Two runs as one pair of eyes sees them: which events are unlike, and in what.
+//! Determines which events of two runs differ, and how, from one observer's point of view.
 //!
-//! The observer outside compares by causes. A node that looks at what it saw has nothing but its own history: what
-//! happened to it, with which words, at which readings of its own clocks. Until two histories go apart nothing in them
-//! is unlike, whatever is so elsewhere. Must not know how a difference is shown.
+//! The outside observer compares causal pasts. A node in its own view has only its local history: its events,
+//! their payloads and its clock readings. Until those histories diverge it sees no difference, whatever
+//! happens elsewhere. Must not depend on how differences are shown.
 
 use lightcone_analysis::{Comparison, Standing};
 use lightcone_diagram::Differs;
@@ -17,48 +17,47 @@ use super::{DifferenceRow, Side};
 use crate::Model;
 use crate::view::{Sight, ViewAs};
 
-/// How many differences are listed.
+/// Maximum number of differences to list.
 const MAX_ROWS: usize = 200;
 
-/// In what an event is unlike those of the other run.
+/// The way in which an event differs from its counterpart in the other run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Unlike {
-    /// There is nothing like it.
+    /// The event has no counterpart in the other run.
     Only,
-    /// The same act is there with another past.
+    /// The counterpart event has a different causal past.
     Past(EventId),
-    /// The same act of the node is there with other words.
+    /// The counterpart event has a different payload.
     Words(EventId),
-    /// The same act of the node is there at another reading of its clock.
+    /// The counterpart event occurs at a different reading of the node's clocks.
     Reading(EventId),
 }
 
-/// What of two runs the present view shows.
+/// A comparison of two runs, limited to what the current observer can see.
 pub(super) struct Seen<'a> {
     model: &'a Model,
     pub(super) here: (&'a Trace, Eyes),
     pub(super) there: (&'a Trace, Eyes),
     comparison: &'a Comparison,
-    /// What the other run is called.
+    /// The name of the other run.
     pub(super) name: &'a str,
-    /// The node that looks at what it saw, in both runs, and how many events it noticed in each until the first that is
-    /// unlike, the present run first: the event's own count there.
+    /// The comparison of one node's local histories, if the view shows only what that node saw.
     own: Option<Own>,
 }
 
-/// A node that has nothing but its own history.
+/// A comparison of one node's local histories in two runs.
 struct Own {
     nodes: [NodeId; 2],
-    /// How many events it noticed that are the same in both, from the start.
+    /// The number of initial events that the node observed identically in both runs.
     told: usize,
-    /// Up to and with which own count of either run nothing is unlike.
+    /// For each run, the node's event count at the last event that is identical in both.
     same: [u32; 2],
-    /// Whether it noticed nothing more in either.
+    /// Whether the node's observed histories are completely identical.
     is_all: bool,
 }
 
 impl<'a> Seen<'a> {
-    /// The present run and the one at this place.
+    /// Compares the current run with the compared run at the given index.
     pub(super) fn of(model: &'a Model, place: usize) -> Option<Self> {
         let (other, comparison) = (model.others().get(place)?, model.comparison(place)?);
         let there = model.other_view(place).map_or(ViewAs::Outside, |view| view.view_as);
@@ -78,17 +77,17 @@ impl<'a> Seen<'a> {
         })
     }
 
-    /// The node that looks at what it saw, if one does.
+    /// Returns the observing node, if the view shows only what one node saw.
     pub(super) fn own(&self) -> Option<NodeId> {
         self.own.as_ref().map(|own| own.nodes[0])
     }
 
-    /// The same, if it noticed the same in both runs.
+    /// Returns the observing node if it cannot tell the two runs apart.
     pub(super) fn is_untold(&self) -> Option<NodeId> {
         self.own.as_ref().filter(|own| own.is_all).map(|own| own.nodes[0])
     }
 
-    /// How many events it noticed that are the same in both, from the start.
+    /// Returns the number of initial events that the observing node saw identically in both runs.
     pub(super) fn told(&self) -> usize {
         self.own.as_ref().map_or(0, |own| own.told)
     }
@@ -100,7 +99,7 @@ impl<'a> Seen<'a> {
         }
     }
 
-    /// In what an event is unlike the other run's; `None` if it is in nothing.
+    /// Returns how `event` differs from the other run, or `None` if it does not.
     pub(super) fn unlike(&self, side: Side, event: EventId) -> Option<Unlike> {
         let standing = match side {
             Side::Here => self.comparison.left(event),
@@ -129,7 +128,8 @@ impl<'a> Seen<'a> {
         }
     }
 
-    /// The same for the picture. With two runs an event that has nothing like it is only in one of them.
+    /// Returns the diagram label and description for a differing event. `are_two` is whether exactly two runs
+    /// are compared, which affects the wording.
     pub(super) fn differs(&self, side: Side, event: EventId, are_two: bool) -> Option<Differs> {
         let unlike = self.unlike(side, event)?;
         let label = match (unlike, side) {
@@ -162,10 +162,10 @@ impl<'a> Seen<'a> {
         }
     }
 
-    /// The events of one side that are seen and unlike, and in what.
+    /// Returns the visible events of one run that differ from the other, each with its kind of difference.
     fn differences(&self, side: Side) -> impl Iterator<Item = (EventId, Unlike)> + '_ {
         let (trace, eyes) = self.side(side);
-        // What lies before the place where the runs go apart is the same, and a node has nothing but its own events.
+        // Events before the divergence are identical, and a node sees only its own events.
         let (own, from) = match &self.own {
             Some(own) => (events_of(trace, own.nodes[usize::from(side == Side::There)]), trace.len()),
             None => (Vec::new(), self.apart(side).map_or(trace.len(), EventId::index)),
@@ -175,7 +175,7 @@ impl<'a> Seen<'a> {
         seen.filter_map(move |event| Some((event, self.unlike(side, event)?)))
     }
 
-    /// The first event of one side that is not the same in the other, whoever sees it.
+    /// Returns the first event of one run that differs from the other, regardless of the observer.
     fn apart(&self, side: Side) -> Option<EventId> {
         let apart = self.comparison.divergence()?;
         match side {
@@ -184,12 +184,12 @@ impl<'a> Seen<'a> {
         }
     }
 
-    /// The first of them.
+    /// Returns the first visible event of one run that differs from the other.
     pub(super) fn first(&self, side: Side) -> Option<EventId> {
         self.differences(side).next().map(|(event, _)| event)
     }
 
-    /// The first differences in order, and how many there are of each kind.
+    /// Returns the earliest differences in time order, and the total count of each kind.
     pub(super) fn rows(&self) -> (Vec<DifferenceRow>, [usize; 3]) {
         let mut counts = [0; 3];
         let mut found: Vec<(TrueTime, Side, EventId, Unlike)> = Vec::new();
@@ -200,7 +200,7 @@ impl<'a> Seen<'a> {
             for (event, unlike) in self.differences(side) {
                 match unlike {
                     Unlike::Only => counts[usize::from(side == Side::There)] += 1,
-                    // What is in both is one difference, which is listed with the present run.
+                    // An event that occurs in both runs is one difference, listed with the current run.
                     _ if side == Side::There => continue,
                     _ => counts[2] += 1,
                 }
@@ -225,7 +225,7 @@ impl<'a> Seen<'a> {
     }
 }
 
-/// The events of a node in order.
+/// Returns the events of `node` in order.
 fn events_of(trace: &Trace, node: NodeId) -> Vec<EventId> {
     let mut events: Vec<EventId> =
         std::iter::successors(trace.last_of(node), |&event| trace.previous(event)).collect();
@@ -234,7 +234,7 @@ fn events_of(trace: &Trace, node: NodeId) -> Vec<EventId> {
 }
 
 impl Own {
-    /// A node's histories in two runs, walked side by side.
+    /// Compares a node's histories in two runs, event by event.
     fn of(runs: [(&Trace, NodeId); 2]) -> Self {
         let noticed = |(trace, node): (&Trace, NodeId)| -> Vec<EventId> {
             events_of(trace, node).into_iter().filter(|event| trace.kind(*event).is_noticed()).collect()
@@ -262,7 +262,7 @@ impl Side {
     }
 }
 
-/// What a node did, or what happened to it.
+/// Returns an event's kind, label and peer node, for comparison across runs.
 fn acts((trace, event): (&Trace, EventId)) -> (EventKind, String, Option<String>) {
     let partner = trace.message(event).map(|message| match trace.kind(event) {
         EventKind::Receive => trace.shown_name(trace.sender(message)).to_owned(),
@@ -271,7 +271,7 @@ fn acts((trace, event): (&Trace, EventId)) -> (EventKind, String, Option<String>
     (trace.kind(event), trace.label(event), partner)
 }
 
-/// The bytes that a node wrote or received.
+/// Returns the payload that an event sent or received.
 fn words((trace, event): (&Trace, EventId)) -> &[u8] {
     match (trace.message(event), trace.kind(event)) {
         (None, _) => &[],
@@ -280,7 +280,7 @@ fn words((trace, event): (&Trace, EventId)) -> &[u8] {
     }
 }
 
-/// What its two clocks showed.
+/// Returns the node's wall-clock and monotonic clock readings at an event.
 fn readings((trace, event): (&Trace, EventId)) -> (i64, i64) {
     (trace.wall(event).0, trace.monotonic(event).0 as i64)
 }
