@@ -68,7 +68,7 @@ mod tests {
     use lightcone_engine::base::Duration;
 
     #[test]
-    fn a_hand_is_told_whose_node_it_is_and_for_whom_it_works() {
+    fn acting_on_a_foreign_node_is_rejected_naming_both_agencies() {
         let mut model = Model::new(scenes::find("last-write-wins").expect("a scene"));
         let nodes: Vec<NodeId> = NodeId::first(model.trace().nodes()).collect();
         let touch = |node: NodeId| Act::SetSpeed(node, Duration::ZERO);

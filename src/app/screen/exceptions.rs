@@ -85,7 +85,7 @@ mod tests {
     }
 
     #[test]
-    fn a_traitor_is_an_exception_until_nobody_lies() {
+    fn traitor_is_reported_as_an_exception_until_removed() {
         let mut model = Model::new(scenes::find("traitor").expect("a scene"));
         assert!(of(&model, "liars").is_some_and(|says| says.contains("lies")));
         model.update(Msg::Dial("traitor.liar".to_owned(), 0));
@@ -115,7 +115,7 @@ mod tests {
     }
 
     #[test]
-    fn a_partition_is_an_exception_from_its_turn_on_and_while_the_switch_is_on() {
+    fn partition_is_an_exception_once_applied_while_reliability_is_assumed() {
         let mut model = Model::new(scenes::OPENING);
         model.update(Msg::Step);
         assert_eq!(of(&model, "reliable"), None);
