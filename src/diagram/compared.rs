@@ -1,7 +1,9 @@
-//! Several runs on the same axis: where they go apart, and what happened in one alone.
+//! Draws several runs on a shared axis, marking where they diverge and which events occur in only one of
+//! them.
 //!
-//! Along causes an event that is the same in both stands at the same place, because its causes are the same. Marks
-//! and words say what colour says. Must not know how the runs were made.
+//! On the causal axis, an event that is identical in two runs has the same position in both, because it has
+//! the same causes. Markers and labels repeat everything that colour conveys. Must not depend on how the runs
+//! were produced.
 
 use lightcone_analysis::{Comparison, Standing};
 use lightcone_engine::base::EventId;
@@ -17,55 +19,57 @@ use crate::theme::Tone;
 use crate::view::{Sight, View, ViewAs, Window};
 use crate::words;
 
-/// Half the side of the frame around an event that happened in one run alone, in pixels.
+/// Half the side length of the box around an event that occurs in only one run, in pixels.
 const HALF: f64 = 9.0;
-/// Above each picture, for its title.
+/// Height reserved for the title above each run's picture, in pixels.
 const TITLE: f64 = 22.0;
 const DASH: &[f64] = &[6.0, 4.0];
 const ABOVE: f64 = 13.0;
 
-/// A run with its name.
+/// A named run that takes part in a comparison.
 #[derive(Clone, Copy)]
 pub struct Compared<'a> {
-    /// What it is called: `branch 2`.
+    /// The run's name, such as `branch 2`.
     pub name: &'a str,
-    /// What its picture is made from; the index must have followed its trace along the view's axis.
+    /// The data for the run's picture. Its index must be up to date with its trace for the view's axis.
     pub source: &'a Source<'a>,
-    /// How it is looked at. Nodes and events are this run's.
+    /// The view settings. Their node and event IDs refer to this run.
     pub view: &'a View,
 }
 
-/// A run among others: what it has that another has not.
+/// A run together with its differences from the runs that it is compared with.
 #[derive(Clone, Copy)]
 pub struct World<'a> {
-    /// The run.
+    /// The run to draw.
     pub run: Compared<'a>,
-    /// How one of its events differs, as far as whoever looks knows; `None` if it does not.
+    /// A function that reports how an event differs from the other runs, as far as the observer knows. It
+    /// returns `None` if there is no difference.
     pub differs: &'a dyn Fn(EventId) -> Option<Differs>,
-    /// The first event that does.
+    /// The first event that differs from the other runs, if any.
     pub apart: Option<EventId>,
 }
 
-/// How an event differs from those of another run.
+/// A description of how an event differs from the events of another run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Differs {
-    /// What is written at its frame, for an event that another run has nothing like; others have no frame.
+    /// The label of the box around an event that has no counterpart in another run. With `None`, no box is
+    /// drawn.
     pub label: Option<&'static str>,
-    /// How it differs, as it is said behind its name: `only in branch 2`.
+    /// The text appended to the event's accessible name, such as `only in branch 2`.
     pub says: String,
 }
 
-/// One of several runs as a picture, and what marks its differences from the others.
+/// The diagram of one compared run, with its differences marked.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Half {
-    /// The picture; what happened in this run alone says so in speech.
+    /// The run's picture. The accessible names of its events mention their differences.
     pub picture: Picture,
-    /// The marks, as if the axis ran to the right.
+    /// The difference markers, in the coordinates of a horizontal layout.
     marks: Vec<Figure>,
 }
 
 impl Half {
-    /// The picture with its marks, as shapes.
+    /// Draws the picture with its difference markers.
     pub fn draw(&self) -> Drawing {
         let mut drawing = self.picture.draw();
         drawing.layers.push(turn_layer(self.picture.frame.is_vertical, self.marks.clone()));
@@ -73,9 +77,10 @@ impl Half {
     }
 }
 
-/// Both runs, each for its own view, on the same stretch of the axis and with the same room for names. Without a
-/// window in the left view both are shown whole. `apart` is the first event of each, as far as whoever looks knows,
-/// that is not the same in both.
+/// Lays out two runs for comparison, each with its own view but with the same axis range and name margin.
+///
+/// If the left view has no window, both runs are shown in full. `apart` holds the first event of each run
+/// that differs from the other run, as far as the observer knows.
 pub fn halves(
     left: Compared<'_>,
     right: Compared<'_>,
@@ -87,7 +92,7 @@ pub fn halves(
             label: Some(say!("compared.only-here")),
             says: say!("compared.only-in", run = run.name),
         }),
-        // What a node saw of its own does not tell its past.
+        // A node that sees only its own events cannot tell that their causal past differs.
         Standing::Alike(_) if matches!(run.view.view_as, ViewAs::Node(_, Sight::Saw)) => None,
         Standing::Alike(_) => Some(Differs { label: None, says: say!("compared.other-past").to_owned() }),
         Standing::Same(_) => None,
@@ -98,8 +103,9 @@ pub fn halves(
     worlds(&[left, World { run: right, differs: &there, apart: apart[1] }])
 }
 
-/// Several runs, each for its own view, on the same stretch of the axis and with the same room for names: a picture for
-/// each. Without a window in the first view all are shown whole.
+/// Lays out one picture per run, each with its own view but with the same axis range and name margin.
+///
+/// If the first view has no window, all runs are shown in full.
 pub fn worlds(runs: &[World<'_>]) -> Vec<Half> {
     let extents = runs.iter().map(|world| world.run.source.index.extent(world.run.source.trace));
     let whole = extents.reduce(|one, other| Window::new(one.from.min(other.from), one.to.max(other.to)));
@@ -114,15 +120,15 @@ pub fn worlds(runs: &[World<'_>]) -> Vec<Half> {
     .collect()
 }
 
-/// A run's picture on a stretch of the axis, with at least so much room for names.
+/// Lays out a run's picture for the axis range `window`, with at least `margin` pixels for the lane names.
 fn room(world: World<'_>, window: Option<Window>, margin: f64) -> Picture {
     let mut view = View { window, margin, ..world.run.view.clone() };
-    // The same marks stand in every picture, and there is little room for each.
+    // Omit the legend: all pictures use the same symbols, and each has little space.
     view.overlays.retain(|overlay| *overlay != crate::overlays::LEGEND);
     space_time(world.run.source, &view)
 }
 
-/// Marks in a run's picture what is not in another run.
+/// Adds markers to a run's picture for the events that differ from the other runs.
 fn world(World { run, differs, apart }: World<'_>, mut picture: Picture) -> Half {
     let mut marks = Vec::new();
     let mut labels = Vec::new();
@@ -161,7 +167,7 @@ fn world(World { run, differs, apart }: World<'_>, mut picture: Picture) -> Half
     Half { picture, marks }
 }
 
-/// Both runs in one drawing, one above the other; each view's height is that of its picture.
+/// Draws two runs one above the other. Each view's height is the height of that run's picture.
 pub fn compared(left: Compared<'_>, right: Compared<'_>, comparison: &Comparison) -> Drawing {
     let apart = comparison.divergence();
     let apart = [apart.and_then(|apart| apart.left), apart.and_then(|apart| apart.right)];
@@ -171,8 +177,10 @@ pub fn compared(left: Compared<'_>, right: Compared<'_>, comparison: &Comparison
     drawing
 }
 
-/// In how many columns so many runs stand: where time runs down beside one another, three at most; else one below the
-/// other while they are two, and in two columns where they are more.
+/// Returns the number of grid columns for showing `runs` diagrams.
+///
+/// Vertical diagrams go side by side, at most three in a row. Horizontal diagrams use one column for up to
+/// two runs, and two columns for more.
 pub fn columns(runs: usize, is_vertical: bool) -> usize {
     match runs {
         _ if is_vertical => runs.clamp(1, 3),
@@ -181,7 +189,7 @@ pub fn columns(runs: usize, is_vertical: bool) -> usize {
     }
 }
 
-/// Several runs' pictures with their names, in rows of so many.
+/// Draws the pictures of several named runs in a grid with `columns` columns.
 pub fn tiled(worlds: &[(&str, &Half)], columns: usize) -> Drawing {
     let names: Vec<&str> = worlds.iter().map(|(name, _)| *name).collect();
     let descriptions: Vec<&str> = worlds.iter().map(|(_, half)| half.picture.description.as_str()).collect();
@@ -217,7 +225,7 @@ fn title(name: &str, picture: &Picture) -> Figure {
     Figure::new("label", "", Tone::Ink).with(text, Style::fill(Tone::Ink))
 }
 
-/// A frame around an event that the other run has nothing like.
+/// Draws a box around an event that has no counterpart in the other run.
 fn unique(at: Point, run: Compared<'_>, event: EventId, says: &str) -> Figure {
     let name = say!("compared.happened", event = words::event_name(run.source.trace, event), says);
     frame(Point::new(at.x - HALF, at.y - HALF), (2.0 * HALF, 2.0 * HALF), name)
@@ -228,10 +236,11 @@ fn frame(at: Point, (width, height): (f64, f64), name: String) -> Figure {
     Figure::new("only-here", "", Tone::Lost).with(frame, Style::line(Tone::Lost, 1.6)).named(name, None)
 }
 
-/// Writes above an event how it differs, or where the axis runs down on one of its sides, where that covers no other text.
+/// Adds a label that says how the event at `at` differs, if it can avoid other text. The label goes above the
+/// event, or beside it in a vertical diagram.
 fn say_only(picture: &mut Picture, at: Point, text: &str) {
     let frame = picture.frame;
-    // Where the axis runs down, what is above on paper is to the left, and texts keep standing upright.
+    // In a vertical diagram, "above" in layout coordinates is left on the screen, and text is not rotated.
     let places: &[(Point, Anchor)] = match frame.is_vertical {
         true => &[
             (Point::new(at.x + 3.5, at.y - ABOVE), Anchor::End),
@@ -239,7 +248,7 @@ fn say_only(picture: &mut Picture, at: Point, text: &str) {
         ],
         false => &[(Point::new(at.x, at.y - ABOVE), Anchor::Middle)],
     };
-    // The difference is the point of the picture, so tags and chips give way if no place is free.
+    // The difference is what the picture is for, so remove tags and chips if no position is free.
     for (&(at, anchor), evicts) in
         [false, true].into_iter().flat_map(|evicts| places.iter().map(move |place| (place, evicts)))
     {
@@ -259,31 +268,31 @@ fn say_only(picture: &mut Picture, at: Point, text: &str) {
     }
 }
 
-/// Whether a text covers none that is in the picture.
+/// Returns whether `label` overlaps none of the picture's labels.
 fn is_free(picture: &Picture, label: &Label) -> bool {
     picture.labels.iter().all(|other| !covers(&picture.frame, other, label))
 }
 
-/// Whether two texts cover one another.
+/// Returns whether two labels overlap.
 fn covers(frame: &Frame, one: &Label, other: &Label) -> bool {
     let ((a, b), (c, d)) = (sides(frame, one), sides(frame, other));
     let (first, second) = (frame.turned(one.at).y, frame.turned(other.at).y);
     a < d && c < b && (first - second).abs() < one.font.size()
 }
 
-/// Where a text begins and ends on the screen, from left to right.
+/// Returns the screen x coordinates of a label's left and right edges.
 fn sides(frame: &Frame, label: &Label) -> (f64, f64) {
     let width = label.font.width(&label.text);
     let left = label.anchor.start(frame.turned(label.at).x, width);
     (left, left + width)
 }
 
-/// A line across before the first event that is not the same in both.
+/// Draws a line across the lanes just before the first event at which the runs differ.
 fn divergence(picture: &Picture, at: f64) -> Figure {
     let frame = &picture.frame;
     let x = (at - HALF - 4.0).max(frame.left);
     let ends = [Point::new(x, frame.top - 16.0), Point::new(x, frame.height - 26.0)];
-    // A text stays upright, so that it stands beside the line and not along it where the axis runs down.
+    // Text is not rotated with the diagram, so the label needs a different position in each orientation.
     let is_near_end = x + 8.0 + Font::Words.width(say!("compared.apart-from-here")) > frame.width;
     let (aside, anchor) = if is_near_end { (-4.0, Anchor::End) } else { (4.0, Anchor::Start) };
     let label = |at: Point, text: &str, anchor: Anchor| Label {
@@ -295,7 +304,7 @@ fn divergence(picture: &Picture, at: f64) -> Figure {
         tone: Tone::Accent,
     };
     let label = match frame.is_vertical {
-        // Before the first lane, above the line or below it where a mark of the axis is named.
+        // Place the label before the first lane: above the line, or below it if a tick label is in the way.
         true => {
             let first = picture.lanes.iter().map(|lane| lane.y).fold(frame.height, f64::min);
             let is_wide = 4.0 + Font::Words.width(say!("compared.apart-from-here")) <= first - HALF;
@@ -307,7 +316,7 @@ fn divergence(picture: &Picture, at: f64) -> Figure {
             let place = places.iter().find(|place| !is_named(**place)).unwrap_or(&places[0]);
             label(Point::new(*place, 4.0), text, Anchor::Start)
         }
-        // Below the lanes, or above them where something else is written there.
+        // Place the label below the lanes, or above them if other text is in the way.
         false => {
             let places = [frame.height - 14.0, frame.height - 27.0, frame.top - 8.0];
             let labels =

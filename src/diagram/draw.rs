@@ -1,4 +1,5 @@
-//! From a picture to shapes, layer by layer: the lanes and the ruler here, and all else in the submodules.
+//! Converts a laid-out picture to layers of shapes. This module draws the lanes and the ruler; its submodules
+//! draw everything else.
 
 mod arrows;
 mod bands;
@@ -18,17 +19,17 @@ use crate::shape::{Anchor, Drawing, Figure, Font, Point, Shape, Style};
 use crate::stage::{Details, chip, faces, icons};
 use crate::theme::Tone;
 
-/// From one row of lanes' names to the next, in pixels.
+/// Distance between rows of lane names, in pixels.
 pub(crate) const NAME: f64 = 14.0;
 
 impl Picture {
-    /// The picture as shapes. [`Stage::draw`](crate::Stage::draw) adds the cards.
+    /// Converts the picture to shapes. Use [`Stage::draw`](crate::Stage::draw) to include the node cards.
     pub fn draw(&self) -> Drawing {
         drawing(self, &Details::default(), Vec::new())
     }
 }
 
-/// A picture with its details and cards.
+/// Draws a picture together with its stage details and node cards.
 pub(crate) fn drawing(picture: &Picture, details: &Details, cards: Vec<Figure>) -> Drawing {
     let frame = &picture.frame;
     let lanes = picture.lanes.iter().zip(places_of_names(frame, &picture.lanes)).map(|it| lane(frame, it));
@@ -72,7 +73,8 @@ pub(crate) fn drawing(picture: &Picture, details: &Details, cards: Vec<Figure>) 
     Drawing { width: size.x, height: size.y, title, description, layers }
 }
 
-/// A strip without a ruler keeps only the marks with a sign and those that are chosen: dots would cover its bands' names.
+/// Filters the event markers of a compact picture that has no ruler, where dots would cover the band labels.
+/// Keeps only markers with a symbol, such as crashes, and selected or focused events.
 fn thinned(picture: &Picture, mut marks: Vec<Figure>) -> Vec<Figure> {
     if !picture.frame.has_ruler() {
         let chosen = || picture.dots.iter().filter(|dot| dot.is_selected || dot.is_second || dot.is_focused);
@@ -84,7 +86,7 @@ fn thinned(picture: &Picture, mut marks: Vec<Figure>) -> Vec<Figure> {
     marks
 }
 
-/// A thin line with a dot on what its label names.
+/// Draws a leader: a thin line from a label that ends in a dot on the labelled element.
 pub(crate) fn leader(&Leader { from, to, tone }: &Leader) -> Figure {
     let dot = chip::centred(to, 5.0, 5.0, 2.5);
     let shapes = vec![(Shape::Line(from, to), Style::line(Tone::Ink, 1.0)), (dot, Style::fill(Tone::Ink))];
@@ -95,7 +97,8 @@ fn text(at: Point, text: &str, anchor: Anchor, font: Font) -> Shape {
     Shape::Text { at, text: text.to_owned(), anchor, font }
 }
 
-/// Whether a label lies on a tick's text, where time runs down. A label that must be seen may find no other place.
+/// Returns whether a label overlaps a tick's text in a vertical diagram. This can happen when a required
+/// label has no other position.
 fn covers(label: &Label, tick: &Tick) -> bool {
     let (width, height) = label.font.extent(&label.text);
     let apart = (label.at.x - label.font.drop()) - (tick.x - 3.0 - Font::Small.drop());
@@ -103,7 +106,7 @@ fn covers(label: &Label, tick: &Tick) -> bool {
         && apart.abs() < height / 2.0 + 4.0
 }
 
-/// The marks of the axis with their faint lines across the lanes, and the line of the present.
+/// Draws the axis ticks, their faint grid lines and the current-time line.
 fn ruler(picture: &Picture, details: &Details) -> Vec<Figure> {
     let frame = &picture.frame;
     let base = frame.ruler();
@@ -112,11 +115,11 @@ fn ruler(picture: &Picture, details: &Details) -> Vec<Figure> {
     let mark = |x: f64, length: f64| (across(x, base - length, base), Style::line(Tone::Lane, 1.0));
     let mut minor = Figure::new("ruler", "", Tone::Dim);
     for &x in &details.minor_ticks {
-        // Where time runs down, the ticks' texts reach across the marks.
+        // In a vertical diagram, the tick labels extend across the minor ticks.
         let is_under_text =
             frame.is_vertical && picture.ticks.iter().any(|tick| (0.0..14.0).contains(&(tick.x - x)));
         minor.shapes.extend((!is_under_text).then(|| mark(x, 4.0)));
-        // The lines bunch where time is squeezed.
+        // On a non-linear axis, dense grid lines show where time is compressed.
         minor.shapes.extend(frame.folds.is_stretched().then(|| grid(x)));
     }
     let ticks = picture.ticks.iter().map(|tick| {
@@ -145,8 +148,10 @@ fn ruler(picture: &Picture, details: &Details) -> Vec<Figure> {
     std::iter::once(minor).chain(ticks).chain(now).collect()
 }
 
-/// Where the names of lanes stand. Where time runs down, neighbours take turns in rows, so that long names have room; the
-/// last row stands at the lanes.
+/// Returns the position and alignment of each lane's name.
+///
+/// In a vertical diagram, neighbouring names are staggered in rows so that long names fit. The last row is
+/// nearest to the lanes.
 pub(crate) fn places_of_names(frame: &Frame, lanes: &[Lane]) -> Vec<(Point, Anchor)> {
     if !frame.is_vertical {
         return lanes.iter().map(|lane| (Point::new(frame.left - 12.0, lane.y + 4.5), Anchor::End)).collect();
@@ -161,7 +166,8 @@ pub(crate) fn places_of_names(frame: &Frame, lanes: &[Lane]) -> Vec<(Point, Anch
     lanes.iter().enumerate().map(|lane| (place(lane), Anchor::Middle)).collect()
 }
 
-/// In how many rows names stand that have these places and widths: three at most.
+/// Returns how many staggered rows the lane names need, at most three. Each name is given as
+/// `(position, width)`.
 pub(crate) fn turns_of_names(names: &[(f64, f64)]) -> usize {
     let have_room = |turns: &usize| {
         let mut pairs = names.iter().zip(names.iter().skip(*turns));
@@ -170,7 +176,7 @@ pub(crate) fn turns_of_names(names: &[(f64, f64)]) -> usize {
     (1..3).find(have_room).unwrap_or(3)
 }
 
-/// A lane: solid up to its card, and dotted from there on.
+/// Draws a lane and its name. The line is solid up to the node's card and dotted after it.
 fn lane(frame: &Frame, (lane, (at, anchor)): (&Lane, (Point, Anchor))) -> Figure {
     let tone = if lane.is_own { Tone::Accent } else { Tone::Ink };
     let font = if frame.has_ruler() { Font::Bold } else { Font::Small };
@@ -184,7 +190,7 @@ fn lane(frame: &Frame, (lane, (at, anchor)): (&Lane, (Point, Anchor))) -> Figure
     figure.named(lane.name.clone(), Some(Hit::Node(lane.node)))
 }
 
-/// A label on the screen.
+/// Draws a label in screen coordinates.
 fn label(picture: &Picture, label: &Label, owner: Option<Hit>) -> Figure {
     let at = picture.frame.turned(label.at);
     if label.anchor != Anchor::Middle || label.font.has_halo() {
@@ -202,7 +208,7 @@ fn label(picture: &Picture, label: &Label, owner: Option<Hit>) -> Figure {
     chip::stamp(&label.text, label.tone, middle, lane.map(|lane| lane.node.index()))
 }
 
-/// A text without a box.
+/// Draws a label as plain text without a box.
 pub(crate) fn text_figure(label: &Label) -> Figure {
     Figure::new("label", "", label.tone)
         .with(text(label.at, &label.text, label.anchor, label.font), Style::fill(label.tone))

@@ -1,9 +1,11 @@
-//! A few messages of a run alone on its lanes, each with a label.
+//! A space-time diagram of a few selected messages of a run, each with a label.
 //!
-//! The stage drops labels to fit a run into its room. This layout does the opposite, and moves crowded events apart until all
-//! fit. The time scale depends on the room alone, so that exchanges can be compared. Where the picture cannot scroll, a long or
-//! crowded exchange is condensed: its events are evenly spaced, and each wait is cut by a marked break. So is a long one
-//! whose time runs down. Its chips are the stage's.
+//! The main diagram drops labels to fit a run into the available space. This layout instead moves crowded
+//! events apart until all labels fit. The time scale depends only on the available space, so that exchanges
+//! can be compared. Chips look the same as in the main diagram.
+//!
+//! If the picture cannot scroll, a long or crowded exchange is *condensed*: its events are evenly spaced, and
+//! each long wait is shortened and marked with a break. A long vertical exchange is also condensed.
 
 mod draw;
 mod layout;
@@ -15,115 +17,120 @@ use lightcone_engine::base::{Duration, EventId, NodeId, TrueTime};
 use crate::shape::{Drawing, Point};
 use crate::theme::Tone;
 
-/// Events closer than this are drawn at one instant, so that a message without latency is upright.
+/// Events closer than this are drawn at the same instant, so that a message without latency is perpendicular
+/// to the lanes.
 pub const SIMULTANEOUS: Duration = Duration::millis(1);
 
-/// The messages and their events. Those after `now` take room, so that the axis holds still, but are not drawn.
+/// A set of messages and their events, to be drawn as a small space-time diagram. Events after `now` are not
+/// drawn, but take up space so that the axis does not move.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Exchange {
-    /// What it is called.
+    /// The diagram's title.
     pub title: String,
-    /// The nodes with their names, in the lanes' order.
+    /// The nodes and their names, in lane order.
     pub lanes: Vec<(NodeId, String)>,
-    /// Every event that a message or note names, in the trace's order.
+    /// Every event that a message or note refers to, in trace order.
     pub events: Vec<Event>,
-    /// The arrows.
+    /// The messages, which are drawn as arrows.
     pub messages: Vec<Message>,
-    /// The texts beside events.
+    /// The annotations beside events.
     pub notes: Vec<Note>,
     /// The time scale.
     pub axis: Axis,
-    /// The instant shown.
+    /// The time up to which the exchange is drawn.
     pub now: TrueTime,
-    /// The event whose cones are drawn.
+    /// The selected event, whose causal past and future are shaded.
     pub selected: Option<EventId>,
 }
 
-/// A time scale, counted from the first event.
+/// The time axis of an exchange, measured from its first event.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Axis {
-    /// The time that fills the room.
+    /// The duration that fills the available space.
     pub span: Duration,
-    /// The usual time between two events. Where the picture can scroll, it is at least a finger wide.
+    /// The typical time between two events. In a scrollable picture, it is drawn at least as wide as a touch
+    /// target.
     pub unit: Duration,
-    /// The grid lines with their texts, the most important first.
+    /// The time, label and colour of each grid line, most important first.
     pub ticks: Vec<(Duration, String, Tone)>,
 }
 
-/// A dot on a lane.
+/// An event of an exchange, drawn as a dot on its node's lane.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Event {
-    /// The trace's event.
+    /// The event's ID in the trace.
     pub id: EventId,
-    /// Its node.
+    /// The node on which the event occurred.
     pub node: NodeId,
-    /// Its true time.
+    /// The true time of the event.
     pub at: TrueTime,
-    /// What it is called in speech.
+    /// The event's accessible name.
     pub name: String,
 }
 
-/// An arrow.
+/// A message of an exchange, drawn as an arrow.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Message {
-    /// Its send.
+    /// The send event.
     pub sent: EventId,
-    /// Its receiver.
+    /// The receiving node.
     pub to: NodeId,
-    /// What became of it.
+    /// Whether the message was received or lost.
     pub end: End,
-    /// Its chip. An arrow without one is a tap on the wire, and is dashed.
+    /// The arrow's label. An empty label marks an eavesdropped message, which is drawn dashed.
     pub label: String,
-    /// Its colour.
+    /// The arrow's colour.
     pub tone: Tone,
 }
 
-/// What became of a message.
+/// The outcome of a message: received or lost.
 #[derive(Clone, Debug, PartialEq)]
 pub enum End {
-    /// It arrived in this event.
+    /// The message arrived in the given event.
     Received(EventId),
-    /// It was lost at this instant, for this reason.
+    /// The message was lost at the given time, for the given reason.
     Lost(TrueTime, String),
 }
 
-/// A text beside an event.
+/// An annotation beside an event.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Note {
-    /// The event.
+    /// The annotated event.
     pub event: EventId,
-    /// The text.
+    /// The annotation's text.
     pub text: String,
-    /// Its colour.
+    /// The annotation's colour.
     pub tone: Tone,
-    /// For a timeout, the event that started it.
+    /// If the note describes a timeout, the event at which the wait began.
     pub waited_since: Option<EventId>,
 }
 
-/// The room for the picture.
+/// The space available for the diagram.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Viewport {
     /// Width and height in pixels.
     pub size: (f64, f64),
     /// Whether time runs down.
     pub is_vertical: bool,
-    /// Whether the picture may be longer than the room. Otherwise labels that do not fit even when it is condensed are left out.
+    /// Whether the picture may be longer than the viewport. If not, labels that do not fit even in the
+    /// condensed layout are omitted.
     pub can_scroll: bool,
 }
 
-/// An exchange as shapes.
+/// A drawn message exchange with the positions of its events and lane names.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Diagram {
-    /// The shapes.
+    /// The shapes of the diagram.
     pub drawing: Drawing,
-    /// The dots, with their places and spoken names. Events of one node and instant share one.
+    /// The ID, position and accessible name of each event dot. Simultaneous events on one node share a dot.
     pub targets: Vec<(EventId, Point, String)>,
-    /// The lanes' names, with the places of their middles. They are not in the drawing, since they must not scroll.
+    /// Each lane's name and its centre point. The names are not part of the drawing, because they must not
+    /// scroll.
     pub names: Vec<(String, Point)>,
 }
 
 impl Message {
-    /// Its receive, unless it was lost.
+    /// Returns the receive event, or `None` if the message was lost.
     pub fn received(&self) -> Option<EventId> {
         match self.end {
             End::Received(event) => Some(event),
@@ -133,12 +140,12 @@ impl Message {
 }
 
 impl Exchange {
-    /// The picture.
+    /// Lays out and draws the exchange for a viewport.
     pub fn diagram(&self, viewport: Viewport) -> Diagram {
         draw::diagram(&layout::Layout::fitting(self, viewport))
     }
 
-    /// The instants of all events and losses.
+    /// Returns the times of all events and message losses.
     pub fn instants(&self) -> BTreeSet<TrueTime> {
         let mut instants = BTreeSet::new();
         instants.extend(self.events.iter().map(|event| event.at));
@@ -146,7 +153,7 @@ impl Exchange {
         instants
     }
 
-    /// An event and all that it happened before, by the lanes and these messages alone.
+    /// Returns the given event and its causal future, considering only this exchange's events and messages.
     pub fn future(&self, of: EventId) -> Vec<&Event> {
         let mut future: Vec<&Event> = Vec::new();
         for event in &self.events {
@@ -160,7 +167,7 @@ impl Exchange {
         future
     }
 
-    /// An event and all that happened before it, likewise.
+    /// Returns the given event and its causal past, considering only this exchange's events and messages.
     pub fn past(&self, of: EventId) -> Vec<&Event> {
         self.events.iter().filter(|event| self.future(event.id).iter().any(|later| later.id == of)).collect()
     }

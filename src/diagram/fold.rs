@@ -1,51 +1,54 @@
-//! Folding an axis: long stretches in which nothing happens take little room, and the rest keeps its proportions.
+//! Axis folding: long idle ranges are collapsed, and the rest of the axis keeps its proportions.
 //!
-//! Which stretches are folded follows from the lanes shown and the whole run, and not from the window, so that
-//! nothing jumps while one pans. Must not know what a fold looks like.
+//! The folds depend on the visible lanes and the whole run, but not on the window, so that nothing jumps
+//! during panning. Must not depend on how a fold is drawn.
 
 use lightcone_engine::base::Sort;
 
 use crate::view::Window;
 
-/// How many stretches are folded at most: the longest.
+/// Maximum number of collapsed ranges on an axis. The longest idle ranges are chosen.
 const MAX: usize = 12;
 
-/// A stretch is idle long enough to be folded if it takes more than one of so many parts of the run.
+/// An idle range is collapsed if it is longer than the run's length divided by this value.
 const PART: f64 = 12.0;
 
-/// What is folded together takes one of so many parts of what is not.
+/// Each collapsed range is drawn with the total uncollapsed length divided by this value.
 const THIN: f64 = 36.0;
 
-/// How many instants a stretched scale has at most. The scale is copied with its frame, so its size is fixed.
+/// Maximum number of control points in a piecewise linear time scale. The size is fixed because the scale is
+/// copied with its frame.
 pub(crate) const MAX_KNOTS: usize = 256;
 
-/// An uneven scale of an axis: its folded stretches in order, or stretched time.
+/// A non-linear axis scale: either an ordered list of collapsed idle ranges, or a piecewise linear
+/// ("stretched") time scale.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Folds {
     count: usize,
     folds: [Fold; MAX],
-    /// Stretched time instead: how many knots there are, and for each an instant and where it stands.
+    /// The control points of a piecewise linear scale, used instead of `folds`: their count and their
+    /// `(time, position)` pairs.
     knots: Option<(usize, [(f64, f64); MAX_KNOTS])>,
 }
 
-/// A folded stretch.
+/// An idle range of the axis that is drawn collapsed.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Fold {
-    /// Where it begins, in the axis's unit.
+    /// The start of the range, in axis units.
     pub from: f64,
-    /// Where it ends.
+    /// The end of the range, in axis units.
     pub to: f64,
-    /// Where it begins once all before it is folded.
+    /// The position at which the range starts once all earlier ranges are collapsed.
     start: f64,
-    /// How long it is when folded.
+    /// The length of the range when collapsed.
     length: f64,
 }
 
 impl Folds {
-    /// Folds the idle stretches of a run that extends over `whole`. `busy` tells, for a piece of the axis, the
-    /// first and the last value in it at which something happens.
+    /// Finds and collapses the idle ranges of a run that covers `whole`. `busy` returns the positions of the
+    /// first and last events in a range, if it has any.
     pub(crate) fn of(whole: Window, mut busy: impl FnMut(Window) -> Option<(f64, f64)>) -> Self {
-        // A stretch as long as two cells holds a whole one.
+        // A range that is two cells long always contains a whole cell.
         let cells = 2 * PART as usize;
         let cell = whole.length() / cells as f64;
         let mut idle: Vec<(f64, f64)> = Vec::new();
@@ -54,7 +57,8 @@ impl Folds {
             let from = whole.from + cell * place as f64;
             let to = if place + 1 == cells { whole.to } else { from + cell };
             let Some((first, end)) = busy(Window::new(from, to)) else { continue };
-            // Before the first and behind the last event nothing is hidden by leaving it out; that is for zooming.
+            // Only gaps between events are folded. Zooming removes the time before the first event and after
+            // the last.
             if let Some(last) = last.filter(|last| first - last > whole.length() / PART) {
                 idle.push((last, first));
             }
@@ -64,7 +68,7 @@ impl Folds {
         idle.truncate(MAX);
         idle.order_by(|a, b| a.0.total_cmp(&b.0));
         let hidden: f64 = idle.iter().map(|(from, to)| to - from).sum();
-        // Where all is idle but a few instants, these stand side by side.
+        // Keep the length positive, so that the events of an otherwise idle run appear side by side.
         let length = ((whole.length() - hidden) / THIN).max(whole.length() * 1e-9);
         let mut folds = Self { count: idle.len(), ..Self::default() };
         let mut shift = 0.0;
@@ -75,7 +79,8 @@ impl Folds {
         folds
     }
 
-    /// The scale through these knots, which rise in both numbers. Before the first and behind the last it is even.
+    /// Creates a piecewise linear scale through `(time, position)` points that increase in both coordinates.
+    /// Outside these points, the slope is 1.
     pub(crate) fn stretched(all: impl Iterator<Item = (f64, f64)>) -> Self {
         let (mut knots, mut count) = ([(0.0, 0.0); MAX_KNOTS], 0);
         for (place, knot) in knots.iter_mut().zip(all) {
@@ -84,12 +89,13 @@ impl Folds {
         Self { knots: Some((count, knots)), ..Self::default() }
     }
 
-    /// Whether this is stretched time.
+    /// Returns whether the scale is piecewise linear time rather than a list of collapsed ranges.
     pub fn is_stretched(&self) -> bool {
         self.knots.is_some()
     }
 
-    /// Maps a value through the knots, each of which `turned` reads as a value and its image.
+    /// Interpolates `value` between the control points, or returns `None` if there are none. `turned`
+    /// converts each point to `(input, output)`.
     fn through_knots(&self, value: f64, turned: fn((f64, f64)) -> (f64, f64)) -> Option<f64> {
         let knots = self.knots.as_ref().map(|(count, knots)| &knots[..*count])?;
         let after = knots.partition_point(|&knot| turned(knot).0 <= value);
@@ -100,12 +106,12 @@ impl Folds {
         })
     }
 
-    /// The folded stretches, in order.
+    /// Returns the collapsed ranges in axis order.
     pub fn iter(&self) -> impl Iterator<Item = Fold> + '_ {
         self.folds[..self.count].iter().copied()
     }
 
-    /// Where a value of the axis stands once all before it is folded.
+    /// Maps an axis value to its position on the folded axis.
     pub fn folded(&self, value: f64) -> f64 {
         if let Some(place) = self.through_knots(value, |knot| knot) {
             return place;
@@ -120,7 +126,7 @@ impl Folds {
         }
     }
 
-    /// The value that stands there; the way back.
+    /// Maps a position on the folded axis back to its axis value. This is the inverse of `folded`.
     pub fn unfolded(&self, place: f64) -> f64 {
         if let Some(value) = self.through_knots(place, |(at, place)| (place, at)) {
             return value;
@@ -135,12 +141,12 @@ impl Folds {
         }
     }
 
-    /// How long a stretch of the axis is when folded.
+    /// Returns the length of `window` on the folded axis.
     pub fn length(&self, window: Window) -> f64 {
         (self.folded(window.to) - self.folded(window.from)).max(f64::MIN_POSITIVE)
     }
 
-    /// The pieces of a stretch that are not folded, in order.
+    /// Returns the parts of `window` that are not collapsed, in order.
     pub fn pieces(&self, window: Window) -> Vec<(f64, f64)> {
         let mut pieces = Vec::new();
         let mut from = window.from;
@@ -161,7 +167,7 @@ impl Folds {
 mod tests {
     use super::*;
 
-    /// The folds of a run from 0 to 1000 with events at these values.
+    /// Returns the folds of a run from 0 to 1000 with events at the given positions.
     fn folds(events: &[f64]) -> Folds {
         Folds::of(Window::new(0.0, 1000.0), |piece| {
             let inside = || events.iter().copied().filter(|at| piece.from <= *at && *at <= piece.to);

@@ -1,6 +1,6 @@
-//! Where whole numbers stand along an axis, by equal steps or by equal ratios. Must not know what they count.
+//! Linear and logarithmic scales for a chart's axes. Must not depend on what the values measure.
 
-/// From whole numbers to pixels and back.
+/// A mapping between integer values and pixel positions on an axis.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) struct Scale {
     first: u64,
@@ -11,13 +11,13 @@ pub(super) struct Scale {
 }
 
 impl Scale {
-    /// The numbers from `first` to `last` on the way between two pixels.
+    /// Creates a scale that maps the values `first..=last` to the pixel positions `from..=to`.
     pub(super) fn new((first, last): (u64, u64), (from, to): (f64, f64), is_logarithmic: bool) -> Self {
         let first = if is_logarithmic { first.max(1) } else { first };
         Self { first, last: last.max(first + 1), from, to, is_logarithmic }
     }
 
-    /// Where a number stands; one from beyond stands at the end.
+    /// Returns the pixel position of `value`, clamped to the ends of the axis.
     pub(super) fn place(&self, value: u64) -> f64 {
         let value = value.clamp(self.first, self.last);
         let share = if self.is_logarithmic {
@@ -29,7 +29,7 @@ impl Scale {
         self.from + (self.to - self.from) * share
     }
 
-    /// The number at a place.
+    /// Returns the value at pixel position `at`.
     pub(super) fn value(&self, at: f64) -> u64 {
         let share = ((at - self.from) / (self.to - self.from)).clamp(0.0, 1.0);
         let value = if self.is_logarithmic {
@@ -40,12 +40,12 @@ impl Scale {
         (libm::round(value) as u64).clamp(self.first, self.last)
     }
 
-    /// Where the axis ends.
+    /// Returns the pixel position at which the axis ends.
     pub(super) fn end(&self) -> f64 {
         self.to
     }
 
-    /// Round numbers that stand at least so many pixels apart.
+    /// Returns round tick values, chosen for a minimum spacing of `apart` pixels.
     pub(super) fn round_values(&self, apart: f64) -> Vec<u64> {
         let room = ((self.to - self.from).abs() / apart).max(1.0);
         if !self.is_logarithmic {
@@ -56,7 +56,7 @@ impl Scale {
         let powers = (0..20).map(|power| 10_u64.saturating_pow(power));
         let within = |value: &u64| (self.first..=self.last).contains(value);
         let powers: Vec<u64> = powers.filter(within).collect();
-        // Where there are few powers of ten there is room for what is between them.
+        // If the range holds few powers of ten, there is space for ticks between them.
         if powers.len() < 3 && room >= 3.0 {
             let between = (0..20)
                 .flat_map(|power| [1, 2, 5].map(|n| n * 10_u64.saturating_pow(power).min(u64::MAX / 5)));
@@ -66,13 +66,13 @@ impl Scale {
     }
 }
 
-/// Every so-manieth, so that there are no more than there is room for.
+/// Keeps every n-th value, choosing n so that about `room` values at most remain.
 fn thin(values: Vec<u64>, room: f64) -> Vec<u64> {
     let each = (values.len() as f64 / room).ceil().max(1.0) as usize;
     values.into_iter().step_by(each).collect()
 }
 
-/// The least of 1, 2 and 5 times a power of ten that is not below `least`.
+/// Rounds a step up to 1, 2 or 5 times a power of ten.
 fn round_step(least: u64) -> u64 {
     let powers = (0..20).map(|power| 10_u64.saturating_pow(power));
     let steps = powers.flat_map(|power| [1, 2, 5].map(|factor| power.saturating_mul(factor)));

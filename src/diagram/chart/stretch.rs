@@ -1,6 +1,7 @@
-//! What was the case for a while in a run, to stand behind the lines of a chart: a node was slow or down, a line was cut.
+//! Labelled intervals of a run that are shaded behind a chart's lines, such as the time for which a node was
+//! slow or a link was cut.
 //!
-//! Must not know what the lines measure.
+//! Must not depend on what the lines measure.
 
 use lightcone_engine::base::Sort;
 use lightcone_engine::sim::{EventKind, Note, NoteKind, SpanKind, Trace};
@@ -10,22 +11,22 @@ use super::scale::Scale;
 use crate::look::is_note_left_out;
 use crate::shape::Font;
 
-/// So many are drawn at most; where there are more, the longest are.
+/// Maximum number of intervals drawn on a chart. If there are more, the longest are kept.
 const MAX: usize = 5;
 
-/// Something that was the case from one time to another.
+/// A labelled time interval during which some condition held.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Stretch {
-    /// What, and where: `W2 slow`.
+    /// A label that names the condition and the affected nodes, such as `W2 slow`.
     pub says: String,
-    /// Since when, in nanoseconds of true time.
+    /// The start of the interval, in nanoseconds of true time.
     pub from: u64,
-    /// Until when; `None` while it lasts.
+    /// The end of the interval in nanoseconds, or `None` if it has not ended.
     pub to: Option<u64>,
 }
 
-/// What was the case for a while in a run up to the trace's mark: what faults did, and what the nodes' programs say of
-/// themselves, but for the words that are left out.
+/// Returns the intervals to shade for a run, up to the trace's current position: the effects of faults, and
+/// the states that programs report. States named in `without` are omitted.
 pub fn stretches(trace: &Trace, without: &[String]) -> Vec<Stretch> {
     let spans = trace.spans().map(|span| {
         let names: Vec<&str> = span.nodes.iter().map(|&node| trace.shown_name(node)).collect();
@@ -43,7 +44,7 @@ pub fn stretches(trace: &Trace, without: &[String]) -> Vec<Stretch> {
     for note in trace.notes().filter(is_shown) {
         let (name, words) = (trace.shown_name(note.node), note.spoken(trace));
         let (from, to) = (note.from.0, note.to.map(|to| to.0));
-        // What several say at the same time is one thing.
+        // Merge overlapping intervals in which several nodes report the same state.
         let is_same = |(_, said, other): &&mut (Vec<&str>, String, Stretch)| {
             *said == words && other.to.is_none_or(|end| from < end)
         };
@@ -54,10 +55,10 @@ pub fn stretches(trace: &Trace, without: &[String]) -> Vec<Stretch> {
             notes.push((vec![name], words, Stretch { says: String::new(), from, to }));
         }
     }
-    // Where many do, it is what is the case, and not who does it.
+    // With many nodes, the state matters more than their names.
     let says = |names: &[&str], words: String| match names.len() {
         3.. => words,
-        // A sentence has a subject of its own.
+        // A phrase has its own subject, so separate it from the names.
         _ if words.contains(' ') => format!("{}: {words}", names.join(", ")),
         _ => format!("{} {words}", names.join(", ")),
     };
@@ -85,22 +86,22 @@ pub fn stretches(trace: &Trace, without: &[String]) -> Vec<Stretch> {
     all
 }
 
-/// Where a stretch is drawn: from where to where, and where its words begin, in which row.
+/// The position of a shaded interval and of its label in a chart.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Placed {
-    /// Where it begins, in pixels from the left.
+    /// The start of the interval, in pixels from the left edge.
     pub from: f64,
-    /// Where it ends.
+    /// The end of the interval, in pixels from the left edge.
     pub to: f64,
-    /// Where its words begin.
+    /// The start of the label, in pixels from the left edge.
     pub words_at: f64,
-    /// The row of its words, counted from the top.
+    /// The row of the label, counted from the top.
     pub row: usize,
-    /// The words.
+    /// The interval's label.
     pub says: String,
 }
 
-/// Places what has begun. No words lie on others, nor beyond the right edge.
+/// Lays out the intervals that have begun by `now`, so that labels neither overlap nor cross the right edge.
 pub(super) fn placed(all: &[Stretch], across: &Scale, now: u64) -> Vec<Placed> {
     let mut taken: Vec<f64> = Vec::new();
     let begun = all.iter().filter(|stretch| stretch.from <= now);

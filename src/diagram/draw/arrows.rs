@@ -1,7 +1,8 @@
-//! Messages as arrows: solid for a request, dashed for a reply, and a cross where one was lost.
+//! Draws messages as arrows: solid for a request, dashed for a reply, and ending in a cross if the message
+//! was lost.
 //!
-//! A refusal ends in a bar. Outside the spotlight an arrow is a grey hairline. That of a traitor has a casing in its
-//! face's paint.
+//! A refusal ends in a bar. An arrow outside the spotlight is a grey hairline. A traitor's arrow is outlined
+//! in the colour of the program instance that sent it.
 
 use crate::hit::Hit;
 use crate::picture::{Arrow, ArrowKind, Picture};
@@ -12,11 +13,11 @@ use crate::theme::{Colour, Tone};
 const DASH_REPLY: &[f64] = &[6.0, 4.0];
 const DOTS: &[f64] = &[0.5, 5.0];
 const HAIRLINE: Style = Style::line(Tone::Lane, 1.0).faint(0.5);
-/// With more messages than these, their lines are thinner, and thinner still.
+/// Maximum number of messages drawn with thick lines. Above `MAX_MEDIUM`, the lines become thinner again.
 const MAX_THICK: usize = 48;
 const MAX_MEDIUM: usize = 250;
 
-/// How wide the lines of a picture's messages are.
+/// Returns the line width of a picture's message arrows, in pixels.
 fn line_width(picture: &Picture, hairlines: usize) -> f64 {
     match picture.arrows.len().saturating_sub(hairlines) {
         count if count > MAX_MEDIUM => 0.9,
@@ -32,7 +33,7 @@ fn line(arrow: &Arrow, to: Point) -> Shape {
     }
 }
 
-/// The arrows in two layers: hairlines and the glow of lit arrows, and above them all others.
+/// Draws all arrows in two layers: hairlines, glows and outlines at the back, and regular arrows in front.
 pub(super) fn all(picture: &Picture, details: &Details) -> (Vec<Figure>, Vec<Figure>) {
     let width = line_width(picture, details.hairlines.len());
     let (mut behind, mut front) = (Vec::new(), Vec::new());
@@ -70,7 +71,7 @@ fn arrow(details: &Details, arrow: &Arrow, width: f64) -> Figure {
     let before = arrow.via.unwrap_or(arrow.from);
     let has_head = arrow.has_tip && (arrow.received.is_some() || arrow.kind == ArrowKind::Outside);
     let length = 5.0 + 2.8 * width;
-    // A thick line would blunt the head.
+    // End the line early, because a thick line would blunt the arrowhead.
     let end = if has_head {
         arrow.to.toward(before, (0.7 * length / before.distance(arrow.to)).min(0.5))
     } else {
@@ -99,7 +100,8 @@ const fn class(arrow: &Arrow) -> &'static str {
     }
 }
 
-/// What messages end in that have not arrived: a cross, or a dot that is under way or waits.
+/// Draws the ends of undelivered messages: a cross if the message was lost, and a dot if it is in flight or
+/// waiting.
 pub(super) fn tips(picture: &Picture, details: &Details) -> Vec<Figure> {
     let radius = 4.0 + 2.6 * line_width(picture, details.hairlines.len());
     let tip = |arrow: &Arrow| {
@@ -121,14 +123,15 @@ pub(super) fn tips(picture: &Picture, details: &Details) -> Vec<Figure> {
     picture.arrows.iter().filter(|arrow| arrow.has_tip).filter_map(tip).collect()
 }
 
-/// The red disc with a cross in which a lost message ends.
+/// Draws the red disc with a cross that marks where a message was lost.
 pub(crate) fn cross(at: Point, radius: f64) -> Figure {
     let disc = Figure::new("tip", "lost", Tone::Lost)
         .with(Shape::Circle { at, radius }, Style::fill(Tone::Lost).edged(Tone::Panel, 2.0));
     crossed(disc, at, 0.36 * radius, Style::line(Tone::Stage(Colour::OnLine), 0.23 * radius))
 }
 
-/// The messages of the run before, without names. They are dotted, since a grey hairline has happened.
+/// Draws the messages of the previous run as unnamed dotted lines. Solid grey hairlines would look like
+/// messages of the current run.
 pub(super) fn ghost(ghost: &Picture) -> impl Iterator<Item = Figure> {
     let style = Style::line(Tone::Lane, line_width(ghost, 0).min(1.6)).dashed(DOTS).round().faint(0.5);
     ghost
@@ -137,12 +140,12 @@ pub(super) fn ghost(ghost: &Picture) -> impl Iterator<Item = Figure> {
         .map(move |arrow| Figure::new("ghost", "", Tone::Lane).with(line(arrow, arrow.to), style))
 }
 
-/// A piece of a request's or a reply's line, for the legend.
+/// Draws a sample of a request's or reply's line for the legend.
 pub(crate) fn sample(is_reply: bool, from: Point, to: Point) -> (Shape, Style) {
     (Shape::Line(from, to), Style::line(Tone::Dim, 2.5).dashed(if is_reply { DASH_REPLY } else { &[] }))
 }
 
-/// An arrow's head of this length, whose tip lies on the line's end.
+/// Returns an arrowhead of the given length for the line from `from` to `tip`.
 pub(crate) fn head(from: Point, tip: Point, length: f64) -> Shape {
     let share = length / from.distance(tip).max(0.001);
     let back = tip.toward(from, share);
@@ -153,14 +156,14 @@ pub(crate) fn head(from: Point, tip: Point, length: f64) -> Shape {
     }
 }
 
-/// A bar across the end of a line, which reaches so far to either side.
+/// Returns a bar across the end of a line, extending `reach` pixels to each side.
 fn bar(from: Point, end: Point, reach: f64) -> Shape {
     let back = end.toward(from, reach / from.distance(end).max(0.001));
     let (x, y) = (end.x - back.x, end.y - back.y);
     Shape::Line(Point::new(end.x - y, end.y + x), Point::new(end.x + y, end.y - x))
 }
 
-/// The same figure with a cross on top.
+/// Adds a diagonal cross centred on `at` to `figure`.
 pub(crate) fn crossed(figure: Figure, at: Point, reach: f64, style: Style) -> Figure {
     let corner = |x: f64, y: f64| Point::new(at.x + x * reach, at.y + y * reach);
     figure

@@ -1,4 +1,4 @@
-//! Areas: cones, what a node cannot see, states on lanes, and the hatched walls of partitions.
+//! Draws shaded areas: causal cones, regions that a node cannot see, states on lanes and hatched partitions.
 
 use crate::picture::{Band, BandKind, Picture, Wedge};
 use crate::shape::{Figure, Point, Shape, Style};
@@ -7,11 +7,13 @@ use crate::stage::chip::{filled, hollow};
 use crate::theme::Tone;
 
 const DASH: &[f64] = &[4.0, 4.0];
-/// The distance between two lines of a hatching, and how much length of band a picture hatches at most, in pixels.
+/// Distance between hatching lines, in pixels. Hatching is omitted if a picture's partitions are longer than
+/// `MAX_HATCHED` in total.
 const HATCH: f64 = 9.0;
 const MAX_HATCHED: f64 = 2_400.0;
 
-/// The cones, which glow out from the selected event, and the chain of causes to a second one.
+/// Draws the past and future cones as a glow around the selected event, and the causal chain to a second
+/// selected event.
 pub(super) fn cones(picture: &Picture, details: &Details) -> Vec<Figure> {
     let frame = &picture.frame;
     let apex = picture.dots.iter().find(|dot| dot.is_selected).map(|dot| dot.at);
@@ -40,13 +42,13 @@ pub(super) fn cones(picture: &Picture, details: &Details) -> Vec<Figure> {
     picture.wedges.iter().map(cone).chain(chain).collect()
 }
 
-/// The fog over the lanes that a node cannot see.
+/// Draws the fog over the lanes that the observing node cannot see.
 pub(super) fn unseen(picture: &Picture) -> Vec<Figure> {
     let unseen = picture.bands.iter().filter(|it| it.kind == BandKind::Unseen);
     unseen.map(|it| band(it, Tone::Lane, false)).collect()
 }
 
-/// All other bands.
+/// Draws all bands except the fog over unseen lanes.
 pub(super) fn all(picture: &Picture, details: &Details) -> Vec<Figure> {
     let is_wall = |band: &&Band| band.kind == BandKind::Partition;
     let is_hatched = picture.bands.iter().filter(is_wall).map(|band| band.width).sum::<f64>() <= MAX_HATCHED;
@@ -55,7 +57,7 @@ pub(super) fn all(picture: &Picture, details: &Details) -> Vec<Figure> {
     bands.map(|(place, it)| band(it, tone(place), is_hatched)).collect()
 }
 
-/// A band; a state has this tone.
+/// Draws a band in the style of its kind. `tone` is the colour for states and operations.
 pub(crate) fn band(band: &Band, tone: Tone, is_hatched: bool) -> Figure {
     let pill = band.height / 2.0;
     let (class, kind, style, round) = match band.kind {
@@ -83,7 +85,7 @@ fn rect(band: &Band, round: f64) -> Shape {
     Shape::Rect { at: band.at, width: band.width, height: band.height, round: round.min(band.width / 2.0) }
 }
 
-/// A red, hatched bar between lanes: a partition or a firewall.
+/// Draws a partition or firewall as a red, optionally hatched bar between lanes.
 fn wall(band: &Band, is_hatched: bool) -> Figure {
     let Band { at, width, height, .. } = *band;
     let mut figure = Figure::new("span", "partition", Tone::Lost)
@@ -97,7 +99,7 @@ fn wall(band: &Band, is_hatched: bool) -> Figure {
     figure.with(rect(band, 5.0), Style::line(Tone::Lost, 1.5)).named(band.name.clone(), None)
 }
 
-/// A broken line with a stroke at each end.
+/// Draws a node's belief as a dashed line with a tick at each end.
 fn belief(band: &Band) -> Figure {
     let (left, right, middle) = (band.at.x, band.at.x + band.width, band.at.y + band.height / 2.0);
     let style = Style::line(Tone::Accent, 1.6);
@@ -109,7 +111,7 @@ fn belief(band: &Band) -> Figure {
         .named(band.name.clone(), None)
 }
 
-/// A bar that fades out to the right.
+/// Draws an unanswered operation as a bar that fades out to the right.
 fn fading(band: &Band) -> Figure {
     const STEPS: u32 = 8;
     let width = band.width / f64::from(STEPS);

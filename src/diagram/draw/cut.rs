@@ -1,6 +1,6 @@
-//! How a cut looks, and what else divides a picture: folds, and counts of messages that went back in time.
+//! Draws cuts and axis folds, and the markers for messages that appear to travel back in time.
 //!
-//! Must not know what a cut means.
+//! Must not depend on what a cut means.
 
 use crate::hit::Hit;
 use crate::picture::{Arrow, Breaking, Cluster, FoldMark, Picture};
@@ -10,16 +10,16 @@ use crate::theme::Tone;
 const DASH_BROKEN: &[f64] = &[7.0, 4.0];
 const DASH_FOLD: &[f64] = &[2.0, 4.0];
 
-/// How far the line of a cut reaches beyond the first and the last lane, in pixels.
+/// Distance by which a cut's line extends past the first and last lanes, in pixels.
 const BEYOND: f64 = 18.0;
-/// The sine of the angle below which a line seems to run along an arrow.
+/// Sine of the angle below which a cut's line appears to run along an arrow rather than cross it.
 const SHALLOW: f64 = 0.5;
 
-/// The line of a cut, its handles, and the messages that break it.
+/// Draws a cut's line, its drag handles and the messages that make it inconsistent.
 pub(super) fn figures(picture: &Picture) -> impl Iterator<Item = Figure> + '_ {
     picture.cut.iter().flat_map(|cut| {
         let is_whole = cut.breaches == 0;
-        // Dashed and red it would look like a lost message.
+        // An inconsistent cut is not red, because a dashed red line would look like a lost message.
         let tone = Tone::Accent;
         let mut points: Vec<Point> = Vec::new();
         for handle in &cut.handles {
@@ -44,8 +44,11 @@ pub(super) fn figures(picture: &Picture) -> impl Iterator<Item = Figure> + '_ {
     })
 }
 
-/// The bends of a step across an arrow that the straight line between two lanes would cross at a shallow angle. There are
-/// none if the step would cross other arrows than that line.
+/// Returns two corners that turn a cut's segment into a step, if the straight segment would cross an arrow at
+/// a shallow angle.
+///
+/// Returns `None` if no step is needed, or if the step would not cross the same arrows as the straight
+/// segment.
 fn step(picture: &Picture, from: Point, to: Point) -> Option<[Point; 2]> {
     let cross = |one: Point, other: Point| one.x * other.y - one.y * other.x;
     let side = |a: Point, b: Point, at: Point| cross(b.moved(-a.x, -a.y), at.moved(-a.x, -a.y));
@@ -63,7 +66,7 @@ fn step(picture: &Picture, from: Point, to: Point) -> Option<[Point; 2]> {
     (is_true && crosses(arrow, way[1], way[2])).then_some([way[1], way[2]])
 }
 
-/// A message that breaks a cut: thick, with a bar across its middle.
+/// Draws a message that makes a cut inconsistent as a thick line with a double bar across its middle.
 fn breaking(breaking: &Breaking) -> Figure {
     let (from, to) = (breaking.from, breaking.to);
     let middle = from.toward(to, 0.5);
@@ -81,7 +84,7 @@ fn breaking(breaking: &Breaking) -> Figure {
         .named(breaking.name.clone(), Some(Hit::Message(breaking.message, 0)))
 }
 
-/// A fold of the axis: two strokes across the axis, and dotted lines down through the lanes.
+/// Draws a collapsed range of the axis as two strokes across the ruler and dotted lines through the lanes.
 pub(super) fn fold(picture: &Picture, fold: &FoldMark) -> Figure {
     let axis = picture.frame.ruler() - 4.0;
     let (top, bottom) = (axis + 2.0, picture.frame.height - 36.0);
@@ -97,7 +100,8 @@ pub(super) fn fold(picture: &Picture, fold: &FoldMark) -> Figure {
         .named(fold.name.clone(), None)
 }
 
-/// Messages that went back in time by the clocks, counted: a triangle that points back.
+/// Draws a backward-pointing triangle for a group of messages that arrived before they were sent, according
+/// to the nodes' clocks.
 pub(super) fn backward(cluster: &Cluster) -> Figure {
     let at = cluster.at;
     let place = |x: f64, y: f64| Point::new(at.x + x, at.y + y);

@@ -1,4 +1,4 @@
-//! The marks of events, of events that are counted together, and of breaches.
+//! Draws the markers of events, of aggregated events and of claim violations.
 
 use std::f64::consts::PI;
 
@@ -11,10 +11,11 @@ use crate::stage::chip::{centred, hollow, written};
 use crate::theme::{Colour, Tone};
 
 const DASH: &[f64] = &[2.0, 2.5];
-/// With more blocks than this, their corners are not rounded: a canvas takes three times as long for those.
+/// Maximum number of blocks drawn with rounded corners, which take three times as long to paint on a canvas.
 const MAX_ROUND: usize = 250;
 
-/// Blocks of events and clusters of losses, as if the axis ran to the right.
+/// Draws the aggregate markers, such as blocks of events and clusters of lost messages, in the coordinates of
+/// a horizontal layout.
 pub(super) fn counted(picture: &Picture) -> Vec<Figure> {
     let round = if picture.blocks.len() > MAX_ROUND { 0.0 } else { 2.0 };
     let bar = |block: &Block| {
@@ -37,7 +38,7 @@ pub(super) fn counted(picture: &Picture) -> Vec<Figure> {
     bars.chain(clusters).chain(picture.suspects.iter().map(suspects)).collect()
 }
 
-/// A burst at each event that breaks a claim, and a ring at each that is only pointed at.
+/// Draws a starburst at each event that violates a claim, and a ring at each event that is only highlighted.
 pub(super) fn breaches(picture: &Picture) -> Vec<Figure> {
     let scale = picture.frame.mark_scale();
     let breach = |breach: &Breach| {
@@ -67,7 +68,8 @@ pub(crate) fn burst(at: Point, radius: f64) -> Shape {
     Shape::Path { points: (0..20).map(corner).collect(), closed: true }
 }
 
-/// The marks of events on the screen, in three layers: dimmed events, dots and piles, and what befalls a node.
+/// Draws the event markers in screen coordinates. The three layers hold dimmed events, ordinary and stacked
+/// events, and events with a symbol, such as crashes.
 pub(super) fn events(picture: &Picture, details: &Details) -> [Vec<Figure>; 3] {
     let has_cones = !picture.wedges.is_empty() || picture.dots.iter().any(|dot| dot.is_selected);
     let pile = |block: &Block| {
@@ -77,7 +79,7 @@ pub(super) fn events(picture: &Picture, details: &Details) -> [Vec<Figure>; 3] {
             (centred(at, block.width, block.height, block.height / 2.0), hollow(block.tone)),
             written(&block.events.to_string(), Font::Small, Tone::Ink, at, Anchor::Middle),
         ];
-        // Half a number below a callout would mislead.
+        // Omit the count if a callout covers it, because a partly hidden number would mislead.
         let covers = |label: &&Label| {
             let (middle, (width, height)) = (picture.frame.turned(label.at), label.font.extent(&label.text));
             (middle.x - at.x).abs() < width / 2.0 + 4.0
@@ -113,7 +115,7 @@ pub(super) fn events(picture: &Picture, details: &Details) -> [Vec<Figure>; 3] {
     layers
 }
 
-/// Whether a mark bears a sign: a crash, a restart, a pause, its end, or a step of the clock.
+/// Returns whether the marker has a symbol inside: a crash, restart, pause, resume or clock step.
 const fn has_sign(mark: Mark) -> bool {
     matches!(mark, Mark::Cross | Mark::Triangle | Mark::Bars | Mark::HollowTriangle | Mark::Face)
 }

@@ -1,8 +1,9 @@
-//! Exchanges the two directions of shapes, for an axis that runs down. Texts are moved and stay upright.
+//! Transposes shapes for diagrams in which time runs downwards. Text is moved but not rotated.
 
 use crate::shape::{Figure, Point, Shape};
 
-/// A layer that was laid out for an axis to the right, as it stands on the screen.
+/// Converts a layer from horizontal layout coordinates to screen coordinates, swapping x and y if
+/// `is_vertical`.
 pub(crate) fn turn_layer(is_vertical: bool, mut layer: Vec<Figure>) -> Vec<Figure> {
     for (shape, _) in layer.iter_mut().filter(|_| is_vertical).flat_map(|figure| &mut figure.shapes) {
         each_point(shape, |at| *at = Point::new(at.y, at.x));
@@ -13,7 +14,7 @@ pub(crate) fn turn_layer(is_vertical: bool, mut layer: Vec<Figure>) -> Vec<Figur
     layer
 }
 
-/// Moves a shape.
+/// Translates a shape by `x` and `y` pixels.
 pub(crate) fn move_by(shape: &mut Shape, x: f64, y: f64) {
     each_point(shape, |at| *at = Point::new(at.x + x, at.y + y));
 }

@@ -1,19 +1,20 @@
-//! How the wire of a link looks, whole and cut.
+//! Draws a network link as a wire, either intact or cut.
 
 use crate::picture::Band;
 use crate::shape::{Figure, Point, Shape, Style};
 use crate::theme::Tone;
 
-/// The radius of a bow's corners, and how far a break reaches to either side of the wire's middle, in pixels.
+/// Corner radius of a curved wire, in pixels. `BREAK` is the maximum half-length of the gap in a cut wire.
 const CORNER: f64 = 22.0;
 const BREAK: f64 = 46.0;
 
-/// Half of a wire, from the lane at its top or bottom to so far from its middle.
+/// Returns the upper or lower half of a wire as a polyline that stops `short` pixels before the wire's
+/// midpoint.
 fn arm(wire: &Band, is_upper: bool, short: f64) -> Vec<Point> {
     let half = wire.height / 2.0;
     let (y, way) = if is_upper { (wire.at.y, 1.0) } else { (wire.at.y + wire.height, -1.0) };
     let at = |out: f64, along: f64| Point::new(wire.at.x + out, y + way * along);
-    // Bows of different widths leave their card side by side.
+    // Curved wires of different widths leave their card side by side.
     let (start, radius) = ((0.3 * half).min(14.0) / (1.0 + wire.width / 12.0), CORNER.min(wire.width));
     let end = half - short;
     let [from, corner, to] =
@@ -23,7 +24,7 @@ fn arm(wire: &Band, is_upper: bool, short: f64) -> Vec<Point> {
     std::iter::once(at(0.0, start)).chain(bend).chain([at(wire.width, end)]).collect()
 }
 
-/// Wires that are whole. Many of them recede, so that the broken ones stand out.
+/// Draws the intact wires. If there are many, they are faded so that cut wires stand out.
 pub(super) fn all(wires: &[Band]) -> impl Iterator<Item = Figure> {
     wires.iter().map(|wire| whole(wire, if wires.len() > 3 { 0.35 } else { 1.0 }))
 }

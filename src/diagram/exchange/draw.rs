@@ -1,4 +1,4 @@
-//! The shapes of an exchange, up to the instant shown.
+//! Draws a message exchange up to its current time.
 
 use lightcone_engine::base::EventId;
 
@@ -78,7 +78,7 @@ fn grid(layout: &Layout<'_>) -> Vec<Figure> {
     layout.ticks.iter().map(tick).collect()
 }
 
-/// A bar on the lane of a node that waits in vain.
+/// Draws a bar along a node's lane for a wait that ends in a timeout.
 fn timeout(layout: &Layout<'_>, note: &Note) -> Option<Figure> {
     let (exchange, since) = (layout.exchange, note.waited_since?);
     let event = exchange.event(note.event);
@@ -89,7 +89,7 @@ fn timeout(layout: &Layout<'_>, note: &Note) -> Option<Figure> {
     (exchange.event(since).at < exchange.now).then_some(bar)
 }
 
-/// Two slanted strokes through each lane, where a wait is shortened.
+/// Draws an axis break, two slanted strokes through each lane, to mark a shortened wait.
 fn cut(layout: &Layout<'_>, along: f64) -> Figure {
     let mut figure = Figure::new("break", "", Tone::Dim);
     for across in (0..layout.lanes.count).map(|lane| layout.lanes.across(lane)) {

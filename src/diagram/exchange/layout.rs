@@ -1,4 +1,4 @@
-//! The places of an exchange's lanes, events and labels.
+//! Positions the lanes, events and labels of a message exchange.
 
 use lightcone_engine::base::{Duration, EventId, NodeId, TrueTime};
 
@@ -9,25 +9,27 @@ use crate::place::{FLAW, Field, Obstacle, Wish, beside_arrow};
 use crate::shape::{Font, Point, Rect};
 use crate::theme::{Colour, Tone};
 
-/// The least distance in pixels between two instants that can be tapped.
+/// Minimum distance in pixels between two instants, so that each can be tapped.
 const FINGER: f64 = 24.5;
-/// That distance grows by this factor, so many times at most, until all labels fit.
+/// The factor by which the event spacing grows while some labels do not fit, and the maximum number of
+/// attempts.
 const GROWTH: (f64, usize) = (1.15, 16);
-/// Dots of one lane that are nearer than this touch, in pixels.
+/// Distance in pixels below which two event dots on one lane touch.
 const DOT: f64 = 12.0;
-/// The greatest distance between two instants of a condensed exchange, in pixels.
+/// Maximum distance between consecutive instants in the condensed layout, in pixels.
 const STEP: f64 = 64.0;
-/// There, so many of the axis's units without an event are a wait, which takes so many steps.
+/// How the condensed layout treats a long wait: its minimum duration in multiples of `Axis::unit`, and its
+/// drawn length in steps.
 const WAIT: (u64, f64) = (3, 1.6);
-/// The lanes end so many pixels before the picture does.
+/// Margin between the end of the lanes and the edge of the picture, in pixels.
 pub(super) const END: f64 = 22.0;
 pub(super) const TICK_FONT: Font = Font::Small;
-/// How far a lost message gets.
+/// The fraction of the distance to the receiver's lane at which a lost message's arrow ends.
 const LOST_AT: f64 = 0.68;
-/// Where on its arrow a chip may stand, the best first.
+/// Candidate positions for a message's label, as fractions of its arrow's length, best first.
 const ON_ARROW: [f64; 9] = [0.42, 0.3, 0.55, 0.68, 0.22, 0.78, 0.36, 0.62, 0.15];
 
-/// A label, from the instant at which it appears.
+/// A label and the time from which it is visible.
 pub(super) struct Label<'a> {
     pub text: &'a str,
     pub font: Font,
@@ -38,27 +40,27 @@ pub(super) struct Label<'a> {
 /// How the instants are placed along the axis.
 #[derive(Clone, Copy)]
 enum Spacing {
-    /// By true time, and at least so many pixels apart.
+    /// In proportion to true time, with the given minimum distance in pixels.
     Scaled(f64),
-    /// Evenly: within the room, but at least so many pixels apart.
+    /// Evenly within the available space, with the given minimum distance in pixels.
     Condensed(f64),
 }
 
 pub(super) struct Layout<'a> {
     pub exchange: &'a Exchange,
     pub lanes: Lanes,
-    /// The picture's extent along time.
+    /// The picture's extent along the time axis, in pixels.
     pub length: f64,
-    /// Where the lanes begin.
+    /// The time-axis position at which the lanes begin.
     pub start: f64,
     pub labels: Vec<(Label<'a>, Point)>,
-    /// Each grid line's place on the axis, with its text and where that has room.
+    /// Each grid line's axis position, colour, label and label position (`None` if the label does not fit).
     pub ticks: Vec<(f64, Tone, &'a str, Option<Point>)>,
-    /// Where a wait is shortened, on the axis.
+    /// The axis positions of the breaks that mark shortened waits.
     pub breaks: Vec<f64>,
-    /// Pixels a nanosecond.
+    /// The time scale in pixels per nanosecond.
     slope: f64,
-    /// Each instant with its place on the axis.
+    /// Each instant with its position on the axis.
     knots: Vec<(TrueTime, f64)>,
     field: Field,
     is_complete: bool,
@@ -83,12 +85,12 @@ impl<'a> Layout<'a> {
             least *= GROWTH.0;
             layout = Self::new(exchange, viewport, spacing(least));
         }
-        // Without a scale only the deadline means something.
+        // A condensed axis is not to scale, so only the deadline's tick is meaningful.
         layout.place_ticks(|tone| !is_condensed || tone != Tone::Dim);
         layout
     }
 
-    /// Whether it lies within the span, with all labels, and no dot touches another.
+    /// Returns whether the exchange fits the axis's time span, all labels are placed, and no two dots touch.
     fn is_readable(&self) -> bool {
         let dots = Vec::from_iter(self.exchange.events.iter().map(|event| self.dot(event.id)));
         let is_apart = |one: &Point| dots.iter().all(|other| one == other || one.distance(*other) >= DOT);
@@ -125,7 +127,7 @@ impl<'a> Layout<'a> {
                 }
                 (Some(&(from, along)), Spacing::Condensed(least)) => {
                     let steps = steps(at.since(from));
-                    // A wait also holds the labels of a loss and of its timeout.
+                    // A wait also needs space for the labels of a loss and its timeout.
                     let step = step.max(if steps > 1.0 { 2.0 * least } else { least });
                     breaks.extend((steps > 1.0).then_some(along + steps * step / 2.0));
                     along + steps * step
@@ -176,7 +178,7 @@ impl<'a> Layout<'a> {
         self.lanes.at(self.along(event.at), self.across(event.node))
     }
 
-    /// Where an arrow ends.
+    /// Returns the point at which a message's arrow ends.
     pub(super) fn tip(&self, message: &Message) -> Point {
         match message.end {
             End::Received(event) => self.dot(event),
@@ -208,7 +210,8 @@ impl<'a> Layout<'a> {
         field
     }
 
-    /// Harm, defences and folds come first, so that theirs are not the labels that are left out.
+    /// Positions all labels. Notes about failures, defences and collapsed events are placed first, so that
+    /// they are not the ones omitted.
     fn place_labels(&mut self) {
         let exchange = self.exchange;
         self.field = self.obstacles();
@@ -261,7 +264,7 @@ impl<'a> Layout<'a> {
         let (from, to) = (self.dot(message.sent), self.tip(message));
         let middle = from.toward(to, 0.5);
         let mut places = ON_ARROW.map(|share| from.toward(to, share)).to_vec();
-        // A short arrow has its chip beside it.
+        // A short arrow gets its chip beside it.
         let (width, height) = label.font.extent(label.text);
         let on_arrow = places.len();
         if self.lanes.is_upright {
@@ -276,24 +279,24 @@ impl<'a> Layout<'a> {
             if from.y > self.lanes.breadth - self.lanes.first - 1.0 {
                 places.extend(self.around(&label, from, 1.0, 6.0).into_iter().take(3));
             }
-            // On another arrow it would name that one.
+            // A chip on another arrow would appear to label that arrow.
             let wish = Wish { size: (width, height), ..Wish::default() };
             let off = width / 2.0 + if message.received().is_some() { 7.0 } else { 12.0 };
             let is_clear = |at: &Point| self.field.covered(Rect::around(*at, wish.size), &wish) < FLAW;
             places.extend([-off, off].map(|x| middle.moved(x, 0.0)).into_iter().filter(is_clear));
-            // The last resort is the margin beyond an end that lies on an outer lane.
+            // As a last resort, use the margin beyond an arrow end that is on an outer lane.
             for (lane, side) in [(0, -1.0), (self.lanes.count - 1, 1.0)] {
                 let end = [from, to].into_iter().find(|end| (end.y - self.lanes.across(lane)).abs() < 1.0);
                 places.extend(end.map(|end| end.moved(0.0, side * (6.0 + height / 2.0))));
             }
-            // Above or below another send it would seem to name that one.
+            // A chip above or below another send event would appear to label that event.
             let others = self.exchange.messages.iter().filter(|other| other.sent != message.sent);
             let sends = Vec::from_iter(
                 others.map(|other| self.dot(other.sent).x).filter(|x| (x - from.x).abs() > 1.0),
             );
             let off_arrow = places.split_off(on_arrow);
             places.extend(off_arrow.into_iter().filter(|at| sends.iter().all(|x| (x - at.x).abs() >= DOT)));
-            // Rather than hide its arrow, it minds only the sends on the lanes next to it.
+            // If the chip would otherwise hide its arrow, avoid only the send events on the adjacent lanes.
             let own = [Hit::Event(message.sent)];
             if self.field.best(&Wish { arrows: &own, ..wish }, &places).is_none_or(|(_, cost)| cost >= FLAW) {
                 let dots = Vec::from_iter(self.exchange.messages.iter().map(|other| self.dot(other.sent)));
@@ -307,7 +310,8 @@ impl<'a> Layout<'a> {
         self.place(label, &places, &[Hit::Event(message.sent)]);
     }
 
-    /// Places below a point and above it, those on `side` first, moved sideways into the picture.
+    /// Returns candidate label positions above and below `at`, shifted sideways to stay in the picture. Those
+    /// on `side` come first.
     fn around(&self, label: &Label<'_>, at: Point, side: f64, clear: f64) -> Vec<Point> {
         let (width, height) = label.font.extent(label.text);
         let (near, right) = (clear + height / 2.0, self.lanes.at(self.length, self.lanes.breadth).x);
@@ -322,7 +326,7 @@ impl<'a> Layout<'a> {
         [near, near + height + 3.0, -near, -near - height - 3.0].into_iter().flat_map(row).collect()
     }
 
-    /// A tick's text stands at either edge, where the labels have left room.
+    /// Positions the ticks. Each tick's text goes at whichever edge the other labels have left free.
     fn place_ticks(&mut self, is_wanted: impl Fn(Tone) -> bool) {
         let exchange = self.exchange;
         let first = self.knots.first().map_or(TrueTime::ZERO, |knot| knot.0);
@@ -346,7 +350,8 @@ impl<'a> Layout<'a> {
         }
     }
 
-    /// Reserves the best of these places that is free. Messages are known by their sends.
+    /// Reserves and returns the best free candidate position for a label. `arrows` identifies the label's own
+    /// messages by their send events.
     fn take(&mut self, size: (f64, f64), places: &[Point], arrows: &[Hit]) -> Option<Point> {
         let wish = Wish { size, arrows, ..Wish::default() };
         let (at, _) = self
