@@ -177,7 +177,7 @@ mod tests {
     }
 
     #[test]
-    fn only_long_idle_stretches_between_events_are_folded() {
+    fn only_long_idle_ranges_between_events_are_folded() {
         let all: Vec<(f64, f64)> =
             folds(&[10.0, 12.0, 500.0, 520.0, 990.0]).iter().map(|fold| (fold.from, fold.to)).collect();
         assert_eq!(all, [(12.0, 500.0), (520.0, 990.0)]);
@@ -187,7 +187,7 @@ mod tests {
     }
 
     #[test]
-    fn folding_keeps_the_order_and_can_be_undone() {
+    fn folding_is_monotonic_and_invertible() {
         let folds = folds(&[10.0, 12.0, 500.0, 520.0, 990.0]);
         let places: Vec<f64> = (-10..1100).map(|value| folds.folded(f64::from(value))).collect();
         assert!(places.windows(2).all(|pair| pair[0] < pair[1]));
@@ -203,7 +203,7 @@ mod tests {
     }
 
     #[test]
-    fn a_few_instants_far_apart_stand_side_by_side() {
+    fn isolated_events_are_evenly_spaced_after_folding() {
         let folds = folds(&[0.0, 300.0, 1000.0]);
         let [a, b, c] = [0.0, 300.0, 1000.0].map(|value| folds.folded(value));
         assert!(((b - a) / (c - b) - 1.0).abs() < 0.01, "{a} {b} {c}");

@@ -84,7 +84,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn marks_are_round_and_apart() {
+    fn ticks_are_round_values_with_enough_spacing() {
         let scale = Scale::new((0, 80_000_000_000), (0.0, 300.0), false);
         assert_eq!(
             scale.round_values(74.0),
