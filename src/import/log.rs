@@ -1,6 +1,6 @@
-//! A log as it was read: events in the order of the file, each with its host, its text and the clock that it states.
+//! A parsed log: events in file order, each with its host, text and logged clock.
 //!
-//! The clocks are checked later, in `graph`.
+//! The clocks are validated later, in `graph`.
 
 use std::collections::BTreeMap;
 
@@ -12,57 +12,59 @@ pub(crate) use crate::limits::MAX_HOSTS;
 use crate::limits::{self, MAX_BYTES, MAX_EVENTS, MAX_FIELDS};
 use crate::readers::spans::Fingerprint;
 
-/// What stands between the name of a host and that of its instance until all are known.
+/// Separates a host name from its instance name until all instances have been read.
 pub(crate) const INSTANCE: char = '\u{1f}';
 
-/// One execution of a log.
+/// The parsed events of one execution in a log.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Log {
-    /// What the log calls it; empty if it has no name.
+    /// The execution's name in the log, or an empty string if it has none.
     pub(crate) name: String,
     pub(crate) hosts: Hosts,
-    /// Its files, if there are several.
+    /// The files that the log was read from, if there are several.
     pub(crate) files: Vec<LogPart>,
     pub(crate) events: Vec<Logged>,
     pub(crate) unread: Unread,
-    /// What was read, but is ambiguous or incomplete. It is reported with the gaps.
+    /// Warnings about lines that were parsed but are ambiguous or incomplete. They are reported with the
+    /// gaps.
     pub(crate) doubts: Unread,
-    /// The fingerprint of each span and its line, to find one that comes twice.
+    /// The line number of each span, keyed by fingerprint, for detecting duplicates.
     pub(crate) spans: BTreeMap<Fingerprint, u32>,
-    /// What events say of one another by names. Where they say anything, they have no vector clocks.
+    /// References between events by ID. A log that has such references has no vector clocks.
     pub(crate) links: Links,
-    /// Whether nothing is known but the order of events on each host, and what they say of one another.
+    /// Whether the log has no vector clocks, so that only each host's event order and references by ID are
+    /// known.
     pub(crate) has_no_clocks: bool,
-    /// Whether there is an event whose clock can't be read, and of which others may know.
+    /// Whether an event was skipped because its clock could not be parsed. Other clocks may still count it.
     pub(crate) lacks_events: bool,
     entries: Vec<Entry>,
-    /// Of events whose clocks were put right, what they state.
+    /// The original vector clocks of events whose clocks were corrected, by event index.
     stated: BTreeMap<u32, Vec<Entry>>,
     texts: String,
-    /// The names of further fields.
+    /// The names of the events' extra fields.
     pub(crate) fields: Vec<String>,
-    /// Of an event by its place, a field by its place, and where its text lies; in order of events.
+    /// Extra field values as (event index, field index, byte range in `texts`), sorted by event.
     values: Vec<(u32, u16, (u32, u32))>,
 }
 
-/// An event as the log states it.
+/// An event as recorded in the log.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Logged {
-    /// The host, as a place in [`Hosts`].
+    /// The index of the event's host in [`Hosts`].
     pub(crate) host: u16,
-    /// The line of its clock, counted from 1.
+    /// The 1-based number of the line that holds the event's clock.
     pub(crate) line: u32,
-    /// What the host's clock showed, in nanoseconds, if the log says so.
+    /// The host's wall-clock timestamp in nanoseconds, or `None` if the log gives none.
     pub(crate) stated: Option<i64>,
-    /// What Lamport's clock says; 0 if there is none.
+    /// The logged Lamport clock, or 0 if there is none.
     pub(crate) lamport: u32,
-    /// To whom it sent, or from whom it received, if the log says so.
+    /// The host that the event sent to or received from, if the log names it.
     pub(crate) peer: Option<u16>,
     entries: (u32, u32),
     text: (u32, u32),
 }
 
-/// A part of a vector clock: so many events of a host are known.
+/// One entry of a vector clock: a host and the number of its events in the causal past.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Entry {
     pub(crate) host: u16,
@@ -70,13 +72,13 @@ pub(crate) struct Entry {
 }
 
 impl Log {
-    /// An execution of this name without events.
+    /// Creates an empty execution with the given name.
     pub(crate) fn named(name: impl Into<String>) -> Self {
         Self { name: name.into(), ..Self::default() }
     }
 
-    /// Adds an event. Its clock is read by `clock`, which pushes its entries and may refuse it in words: then the line
-    /// is unread.
+    /// Adds an event. The `clock` callback parses its vector clock and pushes the entries. If the callback
+    /// fails, the line is recorded as unparsed with that message.
     pub(crate) fn add(
         &mut self,
         line: u32,
@@ -101,7 +103,7 @@ impl Log {
         self.hosts.check()?;
         let (from, entries) = (self.texts.len(), self.entries.len());
         limits::check(self.events.len() + 1, MAX_EVENTS, "events")?;
-        // Both are counted in 32 bits.
+        // Offsets into both buffers are stored in 32 bits.
         limits::check(entries.max(from + text.len()), 4 * MAX_BYTES, "bytes of labels or entries of clocks")?;
         self.texts.push_str(text);
         let entries = (first as u32, entries as u32);
@@ -110,7 +112,7 @@ impl Log {
         Ok(())
     }
 
-    /// Makes room for so many more events with short texts.
+    /// Reserves capacity for `events` more events with short texts.
     pub(crate) fn reserve(&mut self, events: usize) {
         self.events.reserve(events);
         self.texts.reserve(24 * events);
@@ -130,19 +132,19 @@ impl Log {
         Ok(())
     }
 
-    /// The clock that an event states, by host, without zeros.
+    /// Returns an event's vector clock, sorted by host and without zero entries.
     pub(crate) fn clock(&self, event: usize) -> &[Entry] {
         let (from, to) = self.events[event].entries;
         &self.entries[from as usize..to as usize]
     }
 
-    /// How many events of a host an event says that it knows.
+    /// Returns the entry for `host` in an event's vector clock, or 0 if there is none.
     pub(crate) fn count(&self, event: u32, host: u16) -> u32 {
         let clock = self.clock(event as usize);
         clock.binary_search_by_key(&host, |entry| entry.host).map_or(0, |place| clock[place].count)
     }
 
-    /// Puts a count right that an event states. What it states is kept.
+    /// Overwrites one entry of an event's vector clock, and saves the original clock.
     pub(crate) fn correct(&mut self, event: u32, host: u16, count: u32) {
         let stated = self.clock(event as usize).to_vec();
         self.stated.entry(event).or_insert(stated);
@@ -158,7 +160,7 @@ impl Log {
         }
     }
 
-    /// The log as it was before anything was put right.
+    /// Returns a copy of the log with all clock corrections undone.
     pub(crate) fn as_stated(&self) -> Self {
         let mut log = self.clone();
         for (event, clock) in std::mem::take(&mut log.stated) {
@@ -169,12 +171,12 @@ impl Log {
         log
     }
 
-    /// The clock of an event as the log has it, whatever was put right.
+    /// Returns an event's vector clock as logged, ignoring corrections.
     pub(crate) fn stated_clock(&self, event: usize) -> &[Entry] {
         self.stated.get(&(event as u32)).map_or_else(|| self.clock(event), Vec::as_slice)
     }
 
-    /// Takes in another file of the same execution.
+    /// Appends the events from another file of the same execution.
     pub(crate) fn append(&mut self, other: &Self) -> Result<(), BadLog> {
         let events = self.events.len() as u32;
         let places: Vec<u16> =
@@ -209,14 +211,15 @@ impl Log {
         Ok(())
     }
 
-    /// Counts the lines of a file on from those of the files before it.
+    /// Adds `lines` to all line numbers, so that they continue from the preceding files.
     pub(crate) fn shift(&mut self, lines: u32) {
         self.events.iter_mut().for_each(|event| event.line += lines);
         self.unread.lines.iter_mut().chain(&mut self.doubts.lines).for_each(|(line, _)| *line += lines);
         self.spans.values_mut().for_each(|line| *line += lines);
     }
 
-    /// Times of a day go on behind midnight, where they fall by most of a day from one line to the next.
+    /// Makes time-of-day timestamps continue past midnight. A drop of more than half a day between
+    /// consecutive events counts as a new day.
     pub(crate) fn pass_midnight(&mut self) {
         const DAY: i64 = 86_400_000_000_000;
         let is_time_of_day = |event: &Logged| event.stated.is_some_and(|stated| (0..DAY).contains(&stated));
@@ -226,7 +229,7 @@ impl Log {
         let (mut days, mut last) = (0, None);
         for stated in self.events.iter_mut().filter_map(|event| event.stated.as_mut()) {
             let step = *stated - last.replace(*stated).unwrap_or(*stated);
-            // Behind the lines of one host, those of another may begin before midnight again.
+            // After one host's lines, the next host's may start before midnight again.
             days += i64::from(step < -DAY / 2) - i64::from(step > DAY / 2);
             *stated += days * DAY;
         }
@@ -234,7 +237,7 @@ impl Log {
         self.events.iter_mut().for_each(|event| event.stated = event.stated.map(|stated| stated - first));
     }
 
-    /// Names hosts without their instances, but where there are several of one name.
+    /// Removes the instance suffix from host names, unless the host has several instances.
     pub(crate) fn name_instances(&mut self) {
         let names = self.hosts.names.clone();
         let mut instances: BTreeMap<&str, Vec<usize>> = BTreeMap::new();
@@ -256,12 +259,12 @@ impl Log {
         self.events.iter_mut().for_each(|event| event.host = moved[usize::from(event.host)]);
     }
 
-    /// A line as a person finds it: with its file, if there are several.
+    /// Formats a line number for a diagnostic, with the file name if there are several files.
     pub(crate) fn place(&self, line: u32) -> String {
         lightcone_formats::place(&self.files, line)
     }
 
-    /// Gives the counts of some hosts to others.
+    /// Reassigns vector clock entries according to `owners`, which maps old host indices to new ones.
     pub(crate) fn rename(&mut self, owners: &BTreeMap<u16, u16>) {
         for entry in &mut self.entries {
             entry.host = owners.get(&entry.host).copied().unwrap_or(entry.host);
@@ -271,7 +274,7 @@ impl Log {
         }
     }
 
-    /// Notes what a field says of the last event that was added. Fields without a text say nothing.
+    /// Attaches an extra field to the most recently added event. Empty values are ignored.
     pub(crate) fn note(&mut self, field: &str, text: &str) {
         let Some(event) = self.events.len().checked_sub(1).filter(|_| !text.is_empty()) else { return };
         let place = match self.fields.iter().position(|known| known == field) {
@@ -289,39 +292,40 @@ impl Log {
         }
     }
 
-    /// What further fields say of an event: the place of each field, and its text.
+    /// Returns an event's extra fields as (field index, value) pairs.
     pub(crate) fn notes(&self, event: usize) -> impl Iterator<Item = (u16, &str)> {
         let from = self.values.partition_point(|(other, _, _)| (*other as usize) < event);
         let own = self.values[from..].iter().take_while(move |(other, _, _)| *other as usize == event);
         own.map(|(_, field, (from, to))| (*field, &self.texts[*from as usize..*to as usize]))
     }
 
-    /// Gives an event the text of another.
+    /// Replaces the text of `event` with the text of `other`.
     pub(crate) fn retell(&mut self, event: usize, other: usize) {
         self.events[event].text = self.events[other].text;
     }
 
-    /// What the log says of an event.
+    /// Returns the logged text of an event.
     pub(crate) fn text(&self, event: usize) -> &str {
         let (from, to) = self.events[event].text;
         &self.texts[from as usize..to as usize]
     }
 }
 
-/// The names that occur in a log, those of clocks included.
+/// An interner for the host names in a log, including those that appear only in clocks.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Hosts {
     names: Vec<String>,
     places: BTreeMap<String, u16>,
-    /// The name that came after each the last time: clocks are mostly written in one order.
+    /// For each host, the host that was last looked up after it. This predicts lookups, since clocks usually
+    /// list hosts in a fixed order.
     next: Vec<u16>,
     last: u16,
-    /// Those that stand for a place in clocks which are lists, by place.
+    /// The placeholder host for each position of a list-style vector clock such as `[1, 0, 2]`.
     numbered: Vec<u16>,
 }
 
 impl Hosts {
-    /// The place of a name, which is made if it is new.
+    /// Returns the index of a host name, adding the name if it is new.
     pub(crate) fn place(&mut self, name: &str) -> u16 {
         let guess = self.next.get(usize::from(self.last)).copied().unwrap_or_default();
         let place = match self.names.get(usize::from(guess)) {
@@ -339,7 +343,7 @@ impl Hosts {
         if let Some(&place) = self.places.get(name) {
             return place;
         }
-        // `é` may be one letter, or an `e` and an accent, as in the names of files on a Mac.
+        // `é` may be one code point, or `e` plus a combining accent, as in macOS file names.
         let composed = Some(name).filter(|name| !name.is_ascii()).map(|name| name.nfc().collect::<String>());
         let known = composed.as_ref().and_then(|name| self.places.get(name).copied());
         let place = known.unwrap_or_else(|| self.push(composed.clone().unwrap_or_else(|| name.to_owned())));
@@ -349,14 +353,15 @@ impl Hosts {
     }
 
     fn push(&mut self, name: String) -> u16 {
-        // `check` refuses the log before this many are reached.
+        // `check` rejects the log before the index can overflow.
         let place = u16::try_from(self.names.len()).unwrap_or(u16::MAX);
         self.names.push(name);
         self.next.push(place);
         place
     }
 
-    /// The host that stands for a place, from 0 on, in clocks that are lists. Whose it is, is seen when all are read.
+    /// Returns the placeholder host for a 0-based position in a list-style vector clock. The real host is
+    /// inferred after all events are read.
     pub(crate) fn numbered(&mut self, place: usize) -> u16 {
         while self.numbered.len() <= place.min(MAX_HOSTS) {
             let host = self.push(format!("place {}", self.numbered.len() + 1));
@@ -365,7 +370,7 @@ impl Hosts {
         self.numbered[place.min(MAX_HOSTS)]
     }
 
-    /// The place of a host of another log.
+    /// Maps a host index from `other` to an index in this table, adding the host if necessary.
     fn take_over(&mut self, other: &Self, host: u16) -> u16 {
         match other.numbered.iter().position(|&numbered| numbered == host) {
             Some(place) => self.numbered(place),
@@ -373,7 +378,7 @@ impl Hosts {
         }
     }
 
-    /// The hosts that stand for places.
+    /// Returns the placeholder hosts for the positions of list-style vector clocks.
     pub(crate) fn all_numbered(&self) -> &[u16] {
         &self.numbered
     }

@@ -11,10 +11,11 @@ use crate::readers::guess::{id_lines, ndjson, rows, vector_clock_lines};
 use crate::text::Part;
 use crate::{LogFile, Source, Text, refusal};
 
-/// How many folders up a file may have its own name.
+/// Maximum number of trailing path components searched for a name that distinguishes the files.
 const MAX_FOLDERS: usize = 16;
 
-/// Reads the files one by one, or all at once where hosts can only be guessed from all lines together.
+/// Parses several files as one log. Reads them one by one, or together if the hosts can only be inferred from
+/// all lines.
 pub(crate) fn join(files: &[LogFile<'_>], options: &Options) -> Result<Found, BadLog> {
     let (mut texts, mut parts, mut before) = (Vec::new(), Vec::new(), 0);
     let mut bytes = 0;
@@ -32,7 +33,7 @@ pub(crate) fn join(files: &[LogFile<'_>], options: &Options) -> Result<Found, Ba
         texts.push((file.name, text, before));
         before += lines;
     }
-    // A process may have noted nothing.
+    // A process may have logged nothing.
     let has_text = |(_, text, _): &(&str, Text<'_>, u32)| !text.whole().trim().is_empty();
     if texts.iter().any(has_text) {
         texts.retain(has_text);
@@ -42,7 +43,7 @@ pub(crate) fn join(files: &[LogFile<'_>], options: &Options) -> Result<Found, Ba
         name_files(&mut sources, &parts);
         return Ok((format, sources));
     }
-    // A file that holds only the sends, or only the receives, is refused alone and read with the others.
+    // A file with only sends or only receives is rejected on its own, so retry such files together.
     let (mut all, mut first_format, mut sides, mut first_bad) = (Vec::new(), None, Vec::new(), None);
     for (name, text, before) in texts {
         match detect::read(&text, options).map_err(|bad| BadLog(format!("{name}: {bad}"))) {
@@ -74,7 +75,8 @@ fn name_files(sources: &mut [Source], parts: &[LogPart]) {
     }
 }
 
-/// What files hold of which each line is an event with its vector clock, or an object.
+/// Parses the files jointly if they all consist of lines with vector clocks, or all of JSON objects.
+/// Otherwise returns `None`.
 fn read_together(texts: &[(&str, Text<'_>, u32)], options: &Options) -> Result<Option<Found>, BadLog> {
     let files: Vec<(&Text<'_>, u32)> = texts.iter().map(|(_, text, before)| (text, *before)).collect();
     let are = |wanted: Kind, may_be_none: bool| {
@@ -88,7 +90,7 @@ fn read_together(texts: &[(&str, Text<'_>, u32)], options: &Options) -> Result<O
     if !are(Kind::Objects, false) {
         return Ok(None);
     }
-    // Each object says in which file it stands, which may be that of its host.
+    // Tag each object with its file name, which may identify its host.
     let mut objects = Vec::new();
     for (text, before) in files {
         let file = serde_json::Value::from(text.file().unwrap_or_default());
@@ -104,7 +106,8 @@ fn read_together(texts: &[(&str, Text<'_>, u32)], options: &Options) -> Result<O
     Ok(Some((&ndjson::ENTRY, sources)).filter(|(_, sources)| sources.iter().any(Source::has_events)))
 }
 
-/// What tells each file from the others, which may be its folder: `ann` and `ben` of `logs/ann/app.log` and `logs/ben/app.log`.
+/// Returns the path component that distinguishes each file, such as `ann` and `ben` for `logs/ann/app.log`
+/// and `logs/ben/app.log`.
 fn own_names<'a>(files: &[LogFile<'a>]) -> Vec<&'a str> {
     let without_end = |part: &'a str| part.split_once('.').map_or(part, |(name, _)| name);
     let parts = |nth| files.iter().map(move |file| file.name.rsplit(['/', '\\']).nth(nth));
@@ -116,7 +119,7 @@ fn own_names<'a>(files: &[LogFile<'a>]) -> Vec<&'a str> {
         .unwrap_or_else(|| parts(0).map(|part| without_end(part.unwrap_or_default())).collect())
 }
 
-/// Adds what was read from a further file, whose lines count on from those before.
+/// Merges the contents of another file into `all`. `before` is the number of lines in the preceding files.
 fn add_to(all: &mut Vec<Source>, mut source: Source, before: u32, file: &str) -> Result<(), BadLog> {
     match &mut source {
         Source::Log(log) => {
@@ -129,7 +132,7 @@ fn add_to(all: &mut Vec<Source>, mut source: Source, before: u32, file: &str) ->
                 return same.append(log);
             }
         }
-        // A run is whole by itself.
+        // An exported run is self-contained, so it is not merged.
         Source::Run(run) => run.name = format!("{} {file}", run.name).trim().to_owned(),
     }
     all.push(source);

@@ -1,4 +1,4 @@
-//! One reader for each format of logs.
+//! Readers for the supported log formats.
 
 pub(crate) mod cassandra;
 pub(crate) mod clocks;

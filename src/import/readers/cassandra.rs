@@ -1,17 +1,17 @@
-//! What Cassandra's nodes did for a query, as `TRACING ON` prints it in cqlsh.
+//! Reads Cassandra query traces, as printed by `TRACING ON` in cqlsh.
 //!
 //! # What it does
-//! Reads the rows of a table with the columns `activity` and `source`, which that of `system_traces.events` has as well. Messages
-//! have no names there. Those of one kind from one node to another take one connection and keep their order, so that the first
-//! that is received is the first that was sent.
+//! Reads a table with the columns `activity` and `source`, which includes `system_traces.events`. Messages
+//! have no IDs in this format. Messages of one kind between two nodes share a connection and stay in order,
+//! so the nth receive is matched with the nth send.
 //!
 //! # What to look for
-//! The times are those of each node's own clock. Where one node received fewer messages of a kind than another sent it, nobody can
-//! tell which: such lines are listed.
+//! Timestamps come from each node's own clock. If a node received fewer messages of a kind than were sent to
+//! it, they cannot be matched, and their lines are listed as unparsed.
 //!
 //! # Sources
-//! Apache Cassandra, "cqlsh", `TRACING`; `org.apache.cassandra.net`: `OutboundConnections` and, up to version 3,
-//! `OutboundTcpConnection`.
+//! Apache Cassandra, "cqlsh", `TRACING`; `org.apache.cassandra.net`: `OutboundConnections` and, up to version
+//! 3, `OutboundTcpConnection`.
 
 use std::collections::BTreeMap;
 
@@ -33,10 +33,10 @@ pub(crate) const ENTRY: Format = Format {
     read,
 };
 
-/// How many lines are looked at to recognise the format: the answer to the query stands above.
+/// Number of lines searched for the trace's header, which comes after the query's result.
 const LINES_TRIED: usize = 1_000;
 
-/// Which column of a table holds what.
+/// The layout of a trace table: its separator, column count and the indices of the relevant columns.
 struct Columns {
     between: char,
     count: usize,
@@ -45,7 +45,7 @@ struct Columns {
     time: Option<usize>,
 }
 
-/// What a node did.
+/// One row of a query trace: an activity on a node.
 struct Step<'a> {
     line: u32,
     host: &'a str,
@@ -54,7 +54,7 @@ struct Step<'a> {
     message: Option<Message>,
 }
 
-/// Of which kind a message is, whether it was sent or received, from whom and to whom.
+/// A send or receive in a query trace, with the message kind, sender and receiver.
 #[derive(Clone)]
 struct Message {
     role: Role,
@@ -101,7 +101,7 @@ fn read(text: &Text<'_>, _: &Options) -> Result<Vec<Source>, BadLog> {
     Ok(vec![Source::Log(Box::new(log))])
 }
 
-/// The cells of a row, with bars between them or, as `COPY` writes them, commas.
+/// Splits a row into trimmed cells. The separator is `|`, or a comma in the output of `COPY`.
 fn cells(line: &str, between: char) -> impl Iterator<Item = &str> {
     line.split(between)
         .map(move |cell| if between == ',' { cell.trim().trim_matches('"') } else { cell.trim() })
@@ -115,7 +115,7 @@ impl Columns {
                 .position(|cell| cell == name)
                 .filter(|_| head.len() < vector_clock_lines::LINE_LONGEST)
         };
-        // Other tables have such columns too.
+        // Unrelated CSV files can also have `activity` and `source` columns.
         if between == ',' {
             place("source_elapsed")?;
         }
@@ -130,14 +130,14 @@ impl Columns {
 
     fn step<'a>(&self, number: u32, line: &'a str) -> Option<Step<'a>> {
         let row: Vec<&str> = cells(line, self.between).collect();
-        // A query may hold such signs of its own.
+        // The query text may itself contain the separator.
         let more = row.len().checked_sub(self.count)?;
         let cell = |at: usize| row[if at > self.activity { at + more } else { at }];
         let activity =
             row[self.activity..=self.activity + more].join(if self.between == '|' { " | " } else { ", " });
         let host = cell(self.source);
         let message = Message::of(&activity, host);
-        // `… [ReadStage-2]`: the thread.
+        // Strip the thread name, as in `… [ReadStage-2]`.
         let said =
             activity.rsplit_once(" [").filter(|(_, thread)| thread.ends_with(']')).map(|(said, _)| said);
         let activity = said.map(str::to_owned).unwrap_or(activity);
@@ -147,7 +147,8 @@ impl Columns {
 }
 
 impl Message {
-    /// `Sending READ message to /10.0.0.2`, `READ message received from /10.0.0.1:7000`.
+    /// Parses an activity such as `Sending READ message to /10.0.0.2` or
+    /// `READ message received from /10.0.0.1:7000`.
     fn of(activity: &str, host: &str) -> Option<Self> {
         let sent = activity.strip_prefix("Sending ").and_then(|rest| rest.split_once("message to "));
         let received = || activity.split_once("essage received from ");
@@ -156,7 +157,7 @@ impl Message {
             None => (Role::Receives, received()?),
         };
         let peer = peer.split_whitespace().next()?.rsplit('/').next()?;
-        // An address of version 6 has colons of its own.
+        // An IPv6 address contains colons itself.
         let peer = match peer.rsplit_once(':') {
             Some((address, _)) if !address.contains(':') || address.ends_with(']') => {
                 address.trim_matches(['[', ']'])

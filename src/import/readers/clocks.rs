@@ -1,4 +1,4 @@
-//! Logs with a vector clock beside each event: ShiViz and its relatives.
+//! Readers for logs with a vector clock on each event: ShiViz and related formats.
 
 pub(crate) mod govector;
 pub(crate) mod regex_reader;

@@ -1,4 +1,5 @@
-//! Logs without a specification: JSON, tables and plain lines, whose fields are guessed from their names and shapes.
+//! Heuristic readers for logs without a specification: JSON, tables and plain lines. The role of each field
+//! is inferred from its name and values.
 
 pub(crate) mod columnar_json;
 pub(crate) mod fit;

@@ -1,11 +1,12 @@
-//! The log of GoVector: the host and its vector clock on one line, what happened on the next.
+//! Reads GoVector logs: the host and its vector clock on one line, and the event text on the next.
 //!
 //! # What it does
-//! Reads what programs that use GoVector write, with and without readings, and the executions of a file to which several
-//! runs have written.
+//! Reads the output of programs that use GoVector, with or without timestamps. A file that several runs
+//! appended to is split into executions.
 //!
 //! # What to look for
-//! The first event of each host is the start of its logger. What happened begins with a level, such as `INFO`.
+//! Each host's first event is the initialisation of its logger. The event text starts with a log level, such
+//! as `INFO`.
 //!
 //! # Sources
 //! DistributedClocks/GoVector, `govec/govec.go`.
@@ -25,10 +26,10 @@ pub(crate) const ENTRY: Format = Format {
     read,
 };
 
-/// What a run writes when it goes on with a file, before its name, and what it writes behind.
+/// The prefix and suffix around the execution name that GoVector writes when a run appends to a file.
 const EXECUTION: (&str, &str) = ("=== Execution #", "===");
 
-/// The first event of every host.
+/// The text of every host's first event in a GoVector log.
 const START: &str = "Initialization Complete";
 
 fn recognise(text: &Text<'_>) -> bool {
@@ -48,13 +49,15 @@ fn read(text: &Text<'_>, _: &Options) -> Result<Vec<Source>, BadLog> {
     Ok(logs)
 }
 
-/// The name of the execution that begins behind a line.
+/// Returns the execution name if `line` is an execution header.
 fn name(line: &str) -> Option<&str> {
     line.trim().strip_prefix(EXECUTION.0)?.strip_suffix(EXECUTION.1).map(str::trim)
 }
 
-/// The executions of a file and their names. The line that announces one comes as an event without a host, behind a
-/// line of blanks and perhaps a reading, which is no event either.
+/// Splits a file into named executions.
+///
+/// GoVector writes each header like an event without a host. The preceding line, which holds only spaces and
+/// perhaps a timestamp, is therefore skipped too.
 fn executions(whole: Part<'_>) -> Vec<(&str, Part<'_>)> {
     let mut found = vec![("", whole)];
     let (mut at, mut before) = (0, 0);

@@ -1,8 +1,8 @@
-//! Events by an expression with the groups `host`, `clock` and `event`, as ShiViz has them.
+//! Parses events with a regular expression that has ShiViz's groups `host`, `clock` and `event`.
 //!
-//! A group `timestamp` is a reading of the host's clock, and any other group is a further field. Without vector clocks,
-//! groups may name messages or causes as the fields of JSON objects do: `message` and `verb`, `id` and `parent`. Must not
-//! know where the expression was written.
+//! A `timestamp` group is the host's wall-clock time, and any other group becomes an extra field. Without
+//! vector clocks, groups may identify messages or causes as JSON fields do: `message` and `verb`, or `id` and
+//! `parent`. Must not depend on where the expression came from.
 
 use lightcone_formats::BadLog;
 
@@ -13,19 +13,19 @@ use crate::text::expression::{Expression, shown};
 use crate::text::time_column::{Style, Survey};
 use crate::text::{Part, clock, lines_in, matches};
 
-/// The groups that an expression must have.
+/// The capture groups required to parse events with vector clocks.
 const NEEDED: [&str; 3] = ["host", "clock", "event"];
 
-/// The group of a reading.
+/// The name of the capture group for the wall-clock timestamp.
 const READING: &str = "timestamp";
 
-/// How an expression is called in messages.
+/// How error messages refer to the regular expression that parses events.
 pub(crate) const NAME: &str = "the expression";
 
-/// Reads an expression for events.
+/// Compiles the regular expression that parses events.
 ///
 /// # Errors
-/// One that cannot be read, or lacks a group.
+/// Fails if the expression is invalid or lacks a required group.
 pub(crate) fn compile(written: &str) -> Result<Expression, BadLog> {
     let expression = Expression::new(NAME, written)?;
     let needed = if names_causes(&expression) { &NEEDED[..1] } else { &NEEDED[..] };
@@ -38,12 +38,13 @@ pub(crate) fn compile(written: &str) -> Result<Expression, BadLog> {
     }
 }
 
-/// Whether groups name messages or causes.
+/// Returns whether any capture group identifies messages or causes.
 fn names_causes(expression: &Expression) -> bool {
     expression.regex.capture_names().flatten().any(rows::names_causes)
 }
 
-/// Reads the events of a part of a file into a log: by their vector clocks if they have any, and else by names.
+/// Parses the events in `part` into `log`, linking them by vector clocks if they have any, and otherwise by
+/// IDs.
 pub(crate) fn read(expression: &Expression, part: Part<'_>, log: &mut Log) -> Result<(), BadLog> {
     if NEEDED.into_iter().all(|group| expression.has(group)) {
         read_by_clocks(expression, part, log)?;
@@ -56,7 +57,7 @@ pub(crate) fn read(expression: &Expression, part: Part<'_>, log: &mut Log) -> Re
     Ok(())
 }
 
-/// What the groups of a match say is an object like any other.
+/// Parses events linked by IDs, by converting each match's named groups to a JSON object.
 fn read_by_names(expression: &Expression, part: Part<'_>, log: &mut Log) -> Result<(), BadLog> {
     let names: Vec<Option<&str>> = expression.regex.capture_names().collect();
     let (mut place, mut objects) = (Place::start(part), Vec::new());
@@ -99,7 +100,7 @@ fn read_by_clocks(expression: &Expression, part: Part<'_>, log: &mut Log) -> Res
         let line = walk.clock.line_at(text, start);
         let stated = reading.and_then(|place| Style::default().reading(group(place)));
         let before = log.events.len();
-        // What is refused is told below with the other lines that belong to no event.
+        // Rejected matches are reported later, with the other unparsed lines.
         let unread = std::mem::take(&mut log.unread);
         log.add(line, host.trim(), event, stated, |hosts, out| clock::read(clock, hosts, out))?;
         let refused = std::mem::replace(&mut log.unread, unread);
@@ -128,31 +129,31 @@ fn read_by_clocks(expression: &Expression, part: Part<'_>, log: &mut Log) -> Res
     Ok(())
 }
 
-/// Goes through a part of a file, and names the lines that no event took.
+/// A cursor over a text that reports the lines not covered by any event.
 struct Walk<'a> {
     text: &'a str,
     clock: Place,
     told: Place,
-    /// Up to here every line was taken by an event or told.
+    /// The byte offset up to which every line has been parsed as an event or reported.
     done: usize,
-    /// What is wrong with lines that looked like events.
+    /// Line numbers and error messages of the matches that were rejected as events.
     why: Vec<(u32, Option<String>)>,
 }
 
 impl Walk<'_> {
-    /// An event took this stretch.
+    /// Marks the byte range `from..to` as an event, and reports the unparsed lines before it.
     fn taken(&mut self, from: usize, to: usize, log: &mut Log) {
-        // The line in which it begins is taken as a whole.
+        // The whole line on which an event starts counts as parsed.
         if let Some(end) = self.text[self.done..from].rfind('\n') {
             self.tell(self.done + end + 1, log);
         }
         self.done = to;
     }
 
-    /// Tells the lines up to the one that begins at `end`.
+    /// Reports the unparsed lines before the line that starts at byte offset `end`.
     fn tell(&mut self, end: usize, log: &mut Log) {
         let is_inside = self.done > 0 && !self.text[..self.done].ends_with('\n');
-        // So is the line in which an event ends.
+        // The whole line on which an event ends counts as parsed.
         let rest = if is_inside {
             self.text[self.done..].find('\n').map_or(self.text.len(), |at| self.done + at + 1)
         } else {
@@ -172,7 +173,7 @@ impl Walk<'_> {
     }
 }
 
-/// A place in a text and its line.
+/// A byte offset in a text, with its line number.
 struct Place {
     at: usize,
     line: u32,
@@ -183,7 +184,7 @@ impl Place {
         Self { at: 0, line: part.line }
     }
 
-    /// The line of a place that is not before the last one.
+    /// Advances to byte offset `at` and returns its line number. `at` must not be before the current offset.
     fn line_at(&mut self, text: &str, at: usize) -> u32 {
         self.line += lines_in(&text[self.at..at]);
         self.at = at;

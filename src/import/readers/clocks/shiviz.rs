@@ -1,15 +1,16 @@
-//! The log of ShiViz: events of two lines, or whatever an expression at its head says.
+//! Reads ShiViz logs: two-line events, or any layout described by a regular expression in the header.
 //!
 //! # What it does
-//! Reads events that are a line with the host and its vector clock and a line with what happened, in either order.
+//! Reads events that consist of one line with the host and its vector clock and one line of text, in either
+//! order.
 //!
 //! # What to look for
-//! The first line may hold the expression with which the log is read and the second the one that separates its
-//! executions, named by a group `trace`. An expression that is given beside the log takes their place.
+//! The first line may hold the expression that parses events. The second may hold the expression that
+//! separates executions, whose `trace` group names them. Expressions supplied by the user override these.
 //!
 //! # Sources
-//! Beschastnikh, Liu, Xing, Wang, Brun, Ernst, "Visualizing distributed system executions", TOSEM 2020; the log parser
-//! of ShiViz.
+//! Beschastnikh, Liu, Xing, Wang, Brun, Ernst, "Visualizing distributed system executions", TOSEM 2020; the
+//! log parser of ShiViz.
 
 use std::collections::BTreeMap;
 
@@ -30,19 +31,20 @@ pub(crate) const ENTRY: Format = Format {
     read,
 };
 
-/// How the expression between executions is called in messages.
+/// How error messages refer to the regular expression that separates executions.
 const BETWEEN: &str = "the expression between executions";
 
-/// What most people write between executions, with or without a name: ShiViz's own examples do.
+/// Matches the usual `=== name ===` line between executions, as used in ShiViz's examples. The name is
+/// optional.
 const USUAL_DELIMITER: &str = r"^={3,}(?: *(?<trace>[^=\n]+?) *={3,})?$";
 
-/// What is in each such line.
+/// A substring used as a quick test for `===` delimiter lines between executions.
 const RULE: &str = "\n===";
 
-/// The group that names an execution.
+/// The capture group that holds an execution's name.
 const TRACE: &str = "trace";
 
-/// What stands at the head of a log.
+/// The parser and delimiter expressions on the first two lines of a ShiViz log, and the remaining text.
 pub(crate) struct Header<'a> {
     pub(crate) parser: &'a str,
     delimiter: &'a str,
@@ -60,14 +62,15 @@ impl<'a> Header<'a> {
     }
 }
 
-/// How events are found.
+/// The method for parsing events: a built-in two-line layout or a regular expression.
 enum Way {
     Shape(Shape),
     Expression(Box<Expression>),
 }
 
 impl Way {
-    /// The expressions that ShiViz and GoVector offer have readers of their own, which are faster.
+    /// Selects the parser for an expression. The default expressions of ShiViz and GoVector use faster
+    /// built-in parsers.
     fn of(parser: &str) -> Result<Self, BadLog> {
         let clock_first = match parser {
             r"(?<host>\S*) (?<clock>{.*})\n(?<event>.*)" => Some(true),
@@ -106,8 +109,8 @@ fn sources(logs: Vec<Log>) -> Vec<Source> {
     logs.into_iter().map(|log| Source::Log(Box::new(log))).collect()
 }
 
-/// Whether each execution counts the events of some host anew, and none goes on where another has stopped: else a line of signs
-/// is a rule within one.
+/// Returns whether the logs are separate executions: each restarts some host's counter, and none continues an
+/// earlier one's counters. Otherwise the `===` lines are only decoration.
 fn begin_anew(logs: &[Log]) -> bool {
     let mut known: BTreeMap<&str, u32> = BTreeMap::new();
     let mut executions = 0;
@@ -134,7 +137,7 @@ fn read_pieces(parser: Option<&str>, delimiter: Option<&str>, part: Part<'_>) ->
     };
     let way = match parser {
         Some(parser) => Some(Way::of(parser)?),
-        // One shape for all executions: that of the longest.
+        // Use the layout of the longest execution for all of them.
         None => logs
             .iter()
             .max_by_key(|(_, part)| part.text.len())
@@ -150,7 +153,7 @@ fn read_pieces(parser: Option<&str>, delimiter: Option<&str>, part: Part<'_>) ->
         .collect()
 }
 
-/// The executions between what separates them, each with the name that the separator before it gives.
+/// Splits a text into executions at `delimiter`. Each execution is named by the delimiter that precedes it.
 fn pieces<'a>(delimiter: &Expression, part: Part<'a>) -> Result<Vec<(String, Part<'a>)>, BadLog> {
     let trace = delimiter.regex.capture_names().position(|name| name == Some(TRACE));
     let mut pieces = Vec::new();

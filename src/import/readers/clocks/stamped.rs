@@ -1,28 +1,29 @@
-//! Events of two lines, one with the host and its clock and one with what happened: ShiViz, GoVector and TSViz.
+//! Parses the two-line events of ShiViz, GoVector and TSViz: one line with the host and clock, and one with
+//! the text.
 //!
-//! Does what their default expressions do, without an engine for expressions:
+//! Implements their default expressions without a regex engine:
 //!
-//! - `(?<host>\S*) (?<clock>{.*})\n(?<event>.*)`, the clock first;
-//! - `(?<event>.*)\n(?<host>\S*) (?<clock>{.*})`, the clock last;
-//! - the same with `(?<timestamp>\d*) ` at the start of the first of the two lines.
+//! - `(?<host>\S*) (?<clock>{.*})\n(?<event>.*)`, with the clock first;
+//! - `(?<event>.*)\n(?<host>\S*) (?<clock>{.*})`, with the clock last;
+//! - either of these with `(?<timestamp>\d*) ` at the start of the first line.
 //!
-//! Must not know which of them a file uses.
+//! Must not depend on which of these formats a file uses.
 
 use lightcone_formats::BadLog;
 
 use crate::log::{Hosts, Log};
 use crate::text::{Part, Text, clock};
 
-/// How the two lines of an event are written.
+/// The layout of a two-line log event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Shape {
-    /// Whether the line with the clock is the first of the two.
+    /// Whether the clock line comes before the text line.
     pub(crate) clock_first: bool,
-    /// Whether the first line begins with a reading.
+    /// Whether the event's first line starts with a timestamp.
     pub(crate) has_time: bool,
 }
 
-/// The shapes, in the order in which they are preferred.
+/// All two-line event layouts, in order of preference.
 pub(crate) const SHAPES: [Shape; 4] = [
     Shape { clock_first: true, has_time: true },
     Shape { clock_first: false, has_time: true },
@@ -30,23 +31,23 @@ pub(crate) const SHAPES: [Shape; 4] = [
     Shape { clock_first: false, has_time: false },
 ];
 
-/// How many lines are looked at to see which shape a file has.
+/// Number of lines sampled to detect a file's event layout.
 const LINES_TRIED: usize = 2_000;
 
-/// Readings of fewer digits are taken for something else unless an expression says that they are readings.
+/// Minimum number of digits for a leading number to be auto-detected as a timestamp.
 const MIN_DIGITS: usize = 10;
 
 impl Shape {
-    /// The shape that leaves the fewest lines of a text unread, if any finds an event.
+    /// Returns the layout that leaves the fewest lines unparsed, or `None` if no layout finds events.
     pub(crate) fn of(text: Part<'_>) -> Option<Self> {
         let sample = sample(text);
         let tried = SHAPES.into_iter().filter_map(|shape| {
             let mut log = Log::default();
-            // What is too much to be shown is told when it is read.
+            // Exceeded limits are reported later, when the whole file is read.
             let is_read = shape.read(sample, &mut log, MIN_DIGITS).is_ok();
-            // `= {}` in a program looks like a host and its clock, and does not count itself.
+            // `= {}` in source code looks like a host and a clock, but has no entry for its own host.
             let own = (0_u32..).zip(&log.events).filter(|(event, logged)| log.count(*event, logged.host) > 0);
-            // `a {"a":1}` on each line: what follows a clock is the next one, and no text.
+            // If every line is like `a {"a":1}`, a clock is followed by the next clock, not by event text.
             let stamps = (0..log.events.len()).filter(|&event| is_stamp(log.text(event)));
             let is_log = !log.events.is_empty()
                 && own.count() * 2 >= log.events.len()
@@ -56,7 +57,7 @@ impl Shape {
         tried.min_by_key(|(unread, _)| *unread).map(|(_, shape)| shape)
     }
 
-    /// Reads all events of a part of a file into a log. Readings have at least so many digits.
+    /// Parses all events in `part` into `log`. Timestamps must have at least `digits` digits.
     pub(crate) fn read(self, part: Part<'_>, log: &mut Log, digits: usize) -> Result<(), BadLog> {
         let mut lines = part.lines().peekable();
         while let Some((line, first)) = lines.next() {
@@ -85,7 +86,7 @@ impl Shape {
         Ok(())
     }
 
-    /// The event of two lines, and the line of its clock.
+    /// Parses two lines as an event. Returns the clock's line number and the event.
     fn event<'a>(
         self,
         line: u32,
@@ -96,7 +97,7 @@ impl Shape {
         if self.clock_first {
             let (before, host, clock) = stamp_anywhere(first)?;
             let stated = if self.has_time { Some(reading(before.trim_end(), digits)?) } else { None };
-            // The last event of a log that was cut off has no second line.
+            // The last event of a truncated log has no second line.
             let text = second.map_or("", |(_, text)| text);
             return Some((line, Event { host, clock, text, stated }));
         }
@@ -110,7 +111,7 @@ impl Shape {
     }
 }
 
-/// The first lines from the one before the first clock on.
+/// Returns up to `LINES_TRIED` lines, starting one line before the first vector clock.
 fn sample(text: Part<'_>) -> Part<'_> {
     let (mut before, mut at) = (0, 0);
     for line in text.text.split_inclusive('\n') {
@@ -126,7 +127,8 @@ fn sample(text: Part<'_>) -> Part<'_> {
     Part { text: &rest[..end], ..text }
 }
 
-/// The first line that looks like a host and its clock, where the clock cannot be read; and why not.
+/// Finds the first line that looks like a host and clock but has an invalid clock. Returns its number and the
+/// parse error.
 pub(crate) fn first_refused(text: &Text<'_>) -> Option<(u32, String)> {
     let refused = |(line, text): (u32, &str)| {
         let (_, host, clock) = stamp_anywhere(text)?;
@@ -137,7 +139,7 @@ pub(crate) fn first_refused(text: &Text<'_>) -> Option<(u32, String)> {
     Part::whole(text).lines().take(LINES_TRIED).find_map(refused)
 }
 
-/// Whether a line is a host with a clock that counts it, and nothing more.
+/// Returns whether a line ends with a host name and a vector clock that has an entry for that host.
 fn is_stamp(line: &str) -> bool {
     let Some((_, host, clock)) = stamp_anywhere(line) else { return false };
     let (mut hosts, mut entries) = (Hosts::default(), Vec::new());
@@ -156,7 +158,8 @@ struct Event<'a> {
     stated: Option<i64>,
 }
 
-/// `(?<host>\S*) (?<clock>{.*})` up to the end of a line: what precedes it, the host and the clock.
+/// Matches `(?<host>\S*) (?<clock>{.*})` at the end of a line. Returns the preceding text, the host and the
+/// clock.
 fn stamp_anywhere(line: &str) -> Option<(&str, &str, &str)> {
     let line = line.trim_end();
     if !line.ends_with('}') {
@@ -168,7 +171,7 @@ fn stamp_anywhere(line: &str) -> Option<(&str, &str, &str)> {
     Some((&before[..host], &before[host..], &line[at + 1..]))
 }
 
-/// The same at the start of a line; what stands behind the clock does not matter.
+/// Matches a host and a vector clock at the start of a line, ignoring any text after the clock.
 fn stamp_at_start(line: &str) -> Option<(&str, &str)> {
     let at = line.find(" {").filter(|&at| !line[..at].contains(char::is_whitespace))?;
     let end = line.rfind('}').filter(|&end| end > at)?;
@@ -179,7 +182,7 @@ fn first_length(text: &str) -> usize {
     text.chars().next().map_or(0, char::len_utf8)
 }
 
-/// A reading: digits alone, and at least so many.
+/// Parses a timestamp that consists of at least `digits` digits and nothing else.
 fn reading(text: &str, digits: usize) -> Option<i64> {
     let is_number = text.len() >= digits.max(1) && text.bytes().all(|byte| byte.is_ascii_digit());
     text.parse().ok().filter(|_| is_number)
@@ -232,7 +235,7 @@ mod tests {
             &[1, 5],
         );
         check("a {\"a\":1}\nx\nb {\"b\":!}\ny\n", true, false, &["1: a \"x\""], &[3, 4]);
-        // What follows a clock is its event, even where it looks like a clock.
+        // The line after a clock is the event's text, even if it looks like a clock.
         check(
             "a {\"a\":1}\ngot {\"n\":7}\nb {\"b\":1}\ny\n",
             true,

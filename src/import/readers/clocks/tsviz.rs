@@ -1,15 +1,17 @@
-//! The log of TSViz: events of two lines as ShiViz has them, with a reading of the host's clock before each.
+//! Reads TSViz logs: two-line ShiViz events, each preceded by a wall-clock timestamp.
 //!
 //! # What it does
-//! Reads each event with its host, its vector clock and its reading. The axis of the nodes' wall clocks then shows the
-//! readings as they are stated.
+//! Reads each event with its host, vector clock and timestamp. The wall-clock axis shows the timestamps as
+//! logged.
 //!
 //! # What to look for
-//! By the readings an effect may come before its cause: the clocks of two machines never agree. Readings are nanoseconds
-//! unless all of them fit the present era in seconds, milliseconds or microseconds.
+//! An effect may have an earlier timestamp than its cause, because the clocks of two machines never agree.
+//! Timestamps are nanoseconds unless all of them are plausible Unix times in seconds, milliseconds or
+//! microseconds.
 //!
 //! # Sources
-//! Nunez, Chockler, Beschastnikh and others, "TSViz: visualizing time-stamped executions", the log parser of TSViz.
+//! Nunez, Chockler, Beschastnikh and others, "TSViz: visualizing time-stamped executions", the log parser of
+//! TSViz.
 
 use super::shiviz;
 use super::stamped::Shape;

@@ -1,15 +1,18 @@
-//! JSON that says once what holds for many events: the names of columns apart from their rows, the labels of a stream apart
-//! from its lines, the service before its spans.
+//! Reads JSON containers that store shared data once for many events, such as column names, stream labels or
+//! a service name.
 //!
 //! # What it does
-//! Reads answers of Loki, tables as Application Insights and pandas give them out, what agents of Elastic APM send, and traces
-//! of Chrome with their flows. Each event becomes an object with all that is said of it, and is read as any other.
+//! Reads Loki responses, tables exported by Application Insights and pandas, Elastic APM agent payloads, and
+//! Chrome traces with flows. Each event is expanded to a self-contained object, and then read like any other
+//! JSON log.
 //!
 //! # What to look for
-//! Lines of a stream may name causes or messages in any way that a log may. Threads of Chrome tell of causes by flow events alone.
+//! The lines of a stream may identify causes or messages in any way that other logs can. In Chrome traces,
+//! only flow events give causality between threads.
 //!
 //! # Sources
-//! Grafana Loki, HTTP API; Azure Monitor, Query API; Elastic APM, Events Intake API; "Trace Event Format" of Chromium.
+//! Grafana Loki, HTTP API; Azure Monitor, Query API; Elastic APM, Events Intake API; "Trace Event Format" of
+//! Chromium.
 
 mod chrome;
 
@@ -31,7 +34,7 @@ pub(crate) const ENTRY: Format = Format {
     read,
 };
 
-/// Reads what is written so; nothing if it only seemed to be.
+/// Expands and parses a JSON container. Returns no sources if the text turns out not to be one.
 fn read(text: &Text<'_>, options: &Options) -> Result<Vec<Source>, BadLog> {
     let Some(whole) = spread(text) else { return Ok(Vec::new()) };
     let Whole { title, text, lines, unread } = whole?;
@@ -42,13 +45,13 @@ fn read(text: &Text<'_>, options: &Options) -> Result<Vec<Source>, BadLog> {
     Ok(sources)
 }
 
-/// A way to say things once.
+/// A JSON container format, such as a Loki response or a Chrome trace.
 struct Way {
-    /// What such a file is.
+    /// A description of the format for error messages.
     title: &'static str,
-    /// What stands in the beginning of each.
+    /// Substrings that must all occur near the start of a file in this format.
     marks: &'static [&'static str],
-    /// The objects of a value, if it is written so.
+    /// Expands one top-level JSON value into event objects, if the value is in this format.
     read: fn(&mut Spread<'_>, &str) -> Result<(), &'static str>,
 }
 
@@ -68,35 +71,35 @@ const WAYS: [Way; 4] = [
 ];
 
 impl Way {
-    /// The way in which a file seems to be written.
+    /// Detects the container format from the start of a file.
     fn of(text: &Text<'_>) -> Option<&'static Self> {
         let head = Some(text.head()).filter(|_| text.whole().trim_start().starts_with(['{', '[']))?;
         WAYS.iter().find(|way| way.marks.iter().all(|mark| head.contains(mark)))
     }
 }
 
-/// How deep tables and streams may lie.
+/// Maximum JSON nesting depth searched for tables and streams.
 const MAX_DEPTH: usize = 8;
 
-/// Where rows stand beside the names of their columns.
+/// The keys that may hold a JSON table's rows, next to its `columns` key.
 const ROWS: [&str; 3] = ["rows", "values", "data"];
 
-/// A file with all that is said of each event on its line.
+/// A JSON container expanded to one self-contained event per line.
 struct Whole {
-    /// What the file is.
+    /// A description of the container format for error messages.
     title: &'static str,
-    /// Its events, one a line.
+    /// The expanded events, one JSON object per line.
     text: Text<'static>,
-    /// The line of the file where each stands.
+    /// Each event's line number in the original file.
     lines: Vec<u32>,
-    /// The entries that are no events.
+    /// The entries that could not be read as events.
     unread: Unread,
 }
 
-/// What a file says, if it says things once for many events.
+/// Expands a JSON container to one object per event. Returns `None` if the text is not a container.
 ///
 /// # Errors
-/// One that cannot tell causes, with the reason.
+/// Fails if the container has no causal information or exceeds a limit.
 fn spread(text: &Text<'_>) -> Option<Result<Whole, BadLog>> {
     let (way, whole) = (Way::of(text)?, text.whole());
     if let Err(bad) = limits::check_lists(whole) {
@@ -110,7 +113,7 @@ fn spread(text: &Text<'_>) -> Option<Result<Whole, BadLog>> {
         service: String::new(),
     };
     for value in serde_json::Deserializer::from_str(whole).into_iter::<&RawValue>() {
-        // Chrome does not close its list. The JSON reader reports other faults.
+        // Chrome leaves its array unclosed. Other syntax errors are reported by the JSON reader.
         let is_open = |error: &serde_json::Error| error.is_eof() && whole.trim_start().starts_with('[');
         let value = value.map_or_else(|error| is_open(&error).then_some(whole), |value| Some(value.get()))?;
         if let Err(why) = (way.read)(&mut found, value) {
@@ -133,12 +136,12 @@ fn spread(text: &Text<'_>) -> Option<Result<Whole, BadLog>> {
 
 struct Spread<'a> {
     lines: Lines<'a>,
-    /// The line of each event, and the event as an object.
+    /// Each event's line number and its expanded JSON object.
     events: Vec<(u32, String)>,
-    /// The length of all of them.
+    /// Total size of the expanded events in bytes.
     bytes: usize,
     unread: Unread,
-    /// Whose spans follow.
+    /// The service that the following Elastic APM spans belong to.
     service: String,
 }
 
@@ -152,20 +155,20 @@ impl Spread<'_> {
     }
 
     fn add(&mut self, piece: &str, members: &[(Cow<'_, str>, Cow<'_, str>)]) {
-        // The file is refused afterwards.
+        // The caller reports the exceeded limit later.
         if self.check_size().is_err() {
             return;
         }
         let member = |(name, value): &(Cow<'_, str>, Cow<'_, str>)| format!("{}:{value}", quoted(name));
         let members: Vec<String> =
             members.iter().filter(|(_, value)| !value.is_empty()).map(member).collect();
-        // A line feed between the parts of a value says nothing; within a text it is written otherwise.
+        // Newlines between tokens are insignificant, and those within strings are escaped.
         let object = format!("{{{}}}", members.join(",")).replace('\n', " ");
         self.bytes += object.len();
         self.events.push((self.lines.of_piece(piece), object));
     }
 
-    /// Looks for tables and streams in a value, however deep they lie.
+    /// Recursively searches a JSON value for tables and Loki streams, and expands them.
     fn find(&mut self, value: &str, depth: usize) -> Result<(), &'static str> {
         if depth > MAX_DEPTH {
             return Ok(());
@@ -190,7 +193,7 @@ impl Spread<'_> {
         Ok(())
     }
 
-    /// Lines with the time of each, whose labels are those of their stream.
+    /// Expands a Loki stream, adding the stream's labels to each (timestamp, line) entry.
     fn stream(&mut self, labels: &str, values: &str) {
         let labels = members(labels);
         for entry in elements(values) {
@@ -212,7 +215,7 @@ impl Spread<'_> {
         }
     }
 
-    /// Rows whose columns are named once.
+    /// Expands a JSON table to one object per row, keyed by column name.
     fn table(&mut self, columns: &str, rows: &str) {
         let name = |column: &str| match column.starts_with('{') {
             true => members(column).iter().find(|(name, _)| name == "name").and_then(|(_, name)| text(name)),
@@ -227,7 +230,8 @@ impl Spread<'_> {
         }
     }
 
-    /// A line of an agent: whose spans follow, or one of them, which lasts so many milliseconds.
+    /// Expands one line from an Elastic APM agent: either metadata that names the service, or a span with a
+    /// duration in milliseconds.
     fn agent(&mut self, value: &str) -> Result<(), &'static str> {
         for (kind, object) in members(value) {
             let inside = members(object);

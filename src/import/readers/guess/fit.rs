@@ -1,12 +1,14 @@
-//! How well clocks fit the hosts that are thought to have written them, and whose events they are by themselves.
+//! Scores a guessed assignment of events to hosts against the vector clocks, and infers hosts from the clocks
+//! alone.
 //!
 //! # The idea
-//! Whoever reads a log may take the wrong word for the host. The clocks know better: under the right choice each host's own
-//! count goes up by one with its events, and what others know of it did happen. So each choice is tried on some of the
-//! events, and the errors that it would tell are counted.
+//! A heuristic reader may take the wrong word for the host. With the right choice, each host's own counter
+//! increases by one per event, and other clocks count only events that exist. So each choice is tried on a
+//! sample of the events, and the resulting errors are counted.
 //!
-//! Where no word says whose an event is, the clocks do if none is missing. An event is the one that raised a count to where
-//! it stands if whoever knows of that count knows all that the event knows. Must not know how a log is written.
+//! If no word names the host, the clocks determine it, provided that no event is missing. An event is the one
+//! that incremented a counter if every clock that has reached that value dominates the event's clock. Must
+//! not depend on the log's format.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -16,22 +18,24 @@ use crate::graph::{places, rebuild};
 use crate::log::{Entry, Log};
 use crate::text::phrase::{self, Role};
 
-/// How well clocks fit.
+/// A measure of how consistent a log's vector clocks are with the guessed hosts.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Fit {
     pub(crate) events: usize,
-    /// How many events have errors.
+    /// Number of events with clock errors.
     pub(crate) wrong: usize,
-    /// How much is not there of what they count.
+    /// Number of gaps, where clocks count events that are missing from the log.
     pub(crate) gaps: usize,
-    /// How many events others bear out: the one before is there, or one that they know of, or they know of no other; and how many
-    /// only by the last.
+    /// Number of corroborated events: the event is its host's first, its predecessor or a remote event that
+    /// it counts is in the log, or its clock has only one entry. `alone` counts those that meet only the last
+    /// condition.
     pub(crate) backed: usize,
     pub(crate) alone: usize,
 }
 
 impl Fit {
-    /// Judges a log, or the beginning of one, of whose later events clocks may speak.
+    /// Scores the consistency of a log's clocks. If `is_part` is set, the log is a prefix, so its clocks may
+    /// count later events.
     pub(crate) fn of(log: &mut Log, is_part: bool) -> Self {
         places::settle(log);
         let events = log.events.len();
@@ -52,10 +56,11 @@ impl Fit {
     }
 }
 
-/// How many counts are looked at to find out whose events are.
+/// Maximum number of clock entries examined to infer the events' hosts.
 const MAX_STEPS: usize = 1 << 28;
 
-/// Whose each event is by the clocks alone, as a host that they count; `None` where they leave it open.
+/// Infers each event's host from the vector clocks alone. Returns `None` if they are ambiguous or the log is
+/// too large.
 pub(crate) fn owners(log: &Log) -> Option<Vec<u16>> {
     let (events, hosts) = (log.events.len(), log.hosts.len());
     let mut owners: Vec<Option<u16>> = vec![None; events];
@@ -70,7 +75,7 @@ pub(crate) fn owners(log: &Log) -> Option<Vec<u16>> {
             .filter(|(count, _)| *count > 0)
             .collect();
         known.sort_unstable_by(|one, other| other.cmp(one));
-        // What all of those know who know of so many events of this host.
+        // The element-wise minimum of all clocks whose entry for `host` is at least the current count.
         let mut common = vec![u32::MAX; hosts];
         for same in known.chunk_by(|one, other| one.0 == other.0) {
             for &(_, event) in same {
@@ -95,7 +100,8 @@ pub(crate) fn owners(log: &Log) -> Option<Vec<u16>> {
     owners.into_iter().collect()
 }
 
-/// Gives each event to the host that the clocks say, whose place in lists may have a name.
+/// Assigns each event to the host inferred from the vector clocks. `names` optionally names the positions of
+/// list-style clocks.
 pub(crate) fn name_owners(log: &mut Log, names: &BTreeMap<u16, String>) -> Option<()> {
     let owners = owners(log)?;
     let places = log.hosts.all_numbered().to_vec();
@@ -109,7 +115,7 @@ pub(crate) fn name_owners(log: &mut Log, names: &BTreeMap<u16, String>) -> Optio
     Some(())
 }
 
-/// Takes out the lines that print a clock once more: `P0 final clock [2, 2]`. Nothing has happened there.
+/// Removes events that only print an unchanged clock again, such as `P0 final clock [2, 2]`.
 pub(crate) fn drop_repeated(log: &mut Log) {
     let is_shown = |event: usize| {
         let words = || phrase::words(log.text(event)).map(str::to_lowercase);
@@ -135,8 +141,8 @@ pub(crate) fn drop_repeated(log: &mut Log) {
     });
 }
 
-/// Makes one event of what was received and what became of it: where a host says that it received a clock, which another has had,
-/// and then notes its own, which knows more.
+/// Merges a receive that was logged as two lines into one event. The first line shows the sender's clock, and
+/// the host's next line shows its own updated clock.
 pub(crate) fn merge(log: &mut Log) {
     let mut next = BTreeMap::new();
     let mut behind: Vec<Option<usize>> = vec![None; log.events.len()];

@@ -1,16 +1,17 @@
-//! Lines that name causes or messages, as programs and loggers print them.
+//! Reads plain text lines that identify causes or messages, as printed by programs and loggers.
 //!
 //! # What it does
-//! Reads from each line its fields, written as `parent=e1`, and its words. The fields are those that an object of JSON may
-//! have. A message may also be told in words: `P1 sends m1 to P2`. Which word names the host and which the message is seen from all
-//! lines together: what is received was sent before, by another host.
+//! Splits each line into words and fields such as `parent=e1`. The fields are the same as for JSON objects. A
+//! message may also be described in words: `P1 sends m1 to P2`. The words that name the host and the message
+//! are inferred from all lines together, because whatever is received must have been sent earlier by another
+//! host.
 //!
 //! # What to look for
-//! A name may come again, as that of a heartbeat: then messages from one host to another are taken to arrive in order. If the
-//! wrong word was taken for the host, say with an expression which one it is.
+//! A message name may be reused, as for heartbeats. Messages between two hosts are then assumed to arrive in
+//! order. If the wrong word is chosen as the host, specify it with a regular expression.
 //!
 //! # Sources
-//! logfmt, as the loggers of Go and many others write it; what students print.
+//! logfmt, as written by Go loggers and many others; the output of students' programs.
 
 mod line;
 mod place;
@@ -37,10 +38,10 @@ pub(crate) const ENTRY: Format = Format {
     read,
 };
 
-/// How many lines are looked at to recognise the format.
+/// Number of lines sampled to recognise the format.
 const LINES_TRIED: usize = 1_000;
 
-/// Some of the first lines are tied to others on another host.
+/// Returns whether the first lines contain at least one causal edge between hosts.
 fn recognise(text: &Text<'_>) -> bool {
     if wrapped::holds_clocks(text) {
         return false;
@@ -59,8 +60,8 @@ fn check_size(lines: usize, bytes: usize) -> Result<(), BadLog> {
     limits::check(bytes, MAX_WORDED_BYTES, "bytes of plain lines without vector clocks")
 }
 
-/// Reads files that tell nothing alone: what one has sent, another has received. Each comes with how many lines there are
-/// before it. `None` if they tell nothing together either.
+/// Jointly parses files that have no causal edges on their own, because sends and receives are in different
+/// files. Each file comes with the number of lines before it. Returns `None` if there are still no edges.
 pub(crate) fn read_sides(
     files: &[(Text<'_>, u32)],
     options: &Options,
@@ -84,7 +85,7 @@ fn is_tied(source: &Source) -> bool {
     }
 }
 
-/// The host that stands in every line at the same place before what happened, if there is one.
+/// Returns the host name that appears at the same position in every line, before the verb, if there is one.
 pub(crate) fn one_host<'a>(lines: &[&[&'a str]]) -> Option<&'a str> {
     let first = lines.first()?;
     let is_verb = |word: &str| phrase::verb(&word.to_lowercase()).is_some();
@@ -97,14 +98,14 @@ pub(crate) fn one_host<'a>(lines: &[&[&'a str]]) -> Option<&'a str> {
 }
 
 fn lines<'a>(text: &'a Text<'_>, before: u32) -> impl Iterator<Item = Line<'a>> {
-    // `{:a 1}` is EDN, which has readers of its own.
+    // `{:a 1}` is EDN, which has its own readers.
     let is_line = |line: &str| {
         let text = line.trim_start();
         (1..=vector_clock_lines::LINE_LONGEST).contains(&text.len())
             && !text.starts_with("{:")
             && !vector_clock_lines::is_code(line)
     };
-    // What stands beside code as a comment is no log.
+    // Comments in source code are not log lines.
     let has_code =
         Part::whole(text).lines().take(LINES_TRIED).any(|(_, line)| vector_clock_lines::is_code(line));
     let begins = |line: &str, signs: &[&str]| signs.iter().any(|sign| line.trim_start().starts_with(sign));
@@ -118,9 +119,10 @@ fn read_lines(lines: Vec<Line<'_>>, options: &Options) -> Result<Vec<Source>, Ba
     rows::read(objects.iter().map(|(line, object)| (*line, &**object)), &options.fields)
 }
 
-/// Each line as an object of JSON.
+/// Converts each line to its line number and a JSON object. The object is an empty string if the line is not
+/// an event.
 fn objects(mut lines: Vec<Line<'_>>) -> Vec<(u32, String)> {
-    // `time process event` above columns of these.
+    // Skip a header row such as `time process event`.
     let is_head = |line: &Line<'_>| {
         line.fields.is_empty() && line.words.len() > 1 && line.words.iter().all(|word| rows::is_usual(word))
     };
@@ -140,7 +142,7 @@ fn objects(mut lines: Vec<Line<'_>>) -> Vec<(u32, String)> {
     let peers: BTreeSet<String> = lines.iter().flat_map(Line::peers).map(str::to_owned).collect();
     let host = if named * 2 > lines.len() { None } else { place::find(&lines, &peers) };
     let sentences: Vec<_> = lines.iter().map(|line| place::sentence(line, host, &peers)).collect();
-    // Where no word names the host, the message does: `SEND n1 -> n2 m1`.
+    // If no word names the host, use the message's endpoints: `SEND n1 -> n2 m1`.
     let by_ends = host.is_none() && named * 2 <= lines.len();
     let fields = |letter: Option<Letter<'_>>| {
         let own = letter.iter().filter(|_| by_ends).map(|letter| ("host", letter.host.to_owned()));
@@ -149,7 +151,7 @@ fn objects(mut lines: Vec<Line<'_>>) -> Vec<(u32, String)> {
     let letters: Vec<_> = Letters::of(&sentences).all.into_iter().map(fields).collect();
     let causes = lines.iter().flat_map(|line| &line.fields).filter(|(name, _)| rows::names_several(name));
     let causes: BTreeSet<String> = causes.flat_map(|(_, value)| texts(value)).map(str::to_owned).collect();
-    // `event=e1`: a name may stand in any field.
+    // The event ID may be in any field, such as `event=e1`.
     let is_named = |(name, value): &&(String, Value)| {
         let is_other = rows::names_causes(name) || rows::names_event(name) || rows::names_host(name);
         !is_other && value.as_str().is_some_and(|value| causes.contains(value))
@@ -159,7 +161,7 @@ fn objects(mut lines: Vec<Line<'_>>) -> Vec<(u32, String)> {
         let ids = lines.flat_map(|line| &mut line.fields).filter(|(name, _)| *name == id);
         ids.for_each(|(name, _)| "id".clone_into(name));
     }
-    // An event that causes nothing has a name that looks like the others.
+    // An event that causes nothing is recognised by an ID of the same form as the others.
     let forms: BTreeSet<String> = causes.iter().map(|name| form(name)).collect();
     let events = host.map(|at| Events::of(&lines, at, &peers, &causes));
     let mut counts = BTreeMap::new();
@@ -185,7 +187,7 @@ fn objects(mut lines: Vec<Line<'_>>) -> Vec<(u32, String)> {
                 line.words.remove(kind);
             }
         }
-        // An event may have its name among the words: `e1 order placed`.
+        // The event ID may be one of the words: `e1 order placed`.
         let is_id =
             |(at, word): (usize, &&str)| causes.contains(*word) || at == 0 && forms.contains(&form(word));
         if !line.fields.iter().any(|(name, _)| rows::names_event(name))
@@ -202,8 +204,8 @@ fn objects(mut lines: Vec<Line<'_>>) -> Vec<(u32, String)> {
     lines.iter_mut().zip(letters).map(object).collect()
 }
 
-/// Takes the `ts=3` of a line for Lamport's clock, unless it is only the message's: the line has a clock as well, or all receipts
-/// repeat what the messages were sent with.
+/// Treats a field such as `ts=3` as the event's Lamport clock, unless it belongs only to the message. That is
+/// the case if the line also has a clock, or if all receives repeat the timestamps of their sends.
 fn settle_stamps(lines: &mut [Line<'_>]) {
     let stamped = |line: &Line<'_>| {
         let stamp = line.field(|name| name == STAMP)?;
@@ -222,19 +224,22 @@ fn settle_stamps(lines: &mut [Line<'_>]) {
     }
 }
 
-/// Which lines are events, where no field names the host: `Server listening on 8080` and the trace of an error are none.
+/// Decides which lines are events when no field names the host. Excludes lines such as
+/// `Server listening on 8080` and stack traces.
 struct Events {
-    /// Which word names the host, and those that take part in messages or causes.
+    /// The index of the word that names the host. `hosts` lists the hosts involved in messages or causes.
     at: usize,
     hosts: BTreeSet<String>,
-    /// How these are written.
+    /// The styles in which hosts appear: whether the line has a timestamp, and the characters before and
+    /// after the name.
     looks: BTreeSet<(bool, Option<char>, Option<char>)>,
 }
 
 impl Events {
     fn of(lines: &[Line<'_>], at: usize, peers: &BTreeSet<String>, causes: &BTreeSet<String>) -> Self {
         let (mut hosts, mut looks) = (peers.clone(), BTreeSet::new());
-        // `RequestId: 7` belongs to whoever works on it; only with a word for it is it sent.
+        // `RequestId: 7` may be logged by any handler of the request, so it denotes a message only with a
+        // send or receive verb.
         let names_others = |line: &Line<'_>, (name, value): &(String, Value)| {
             rows::names_several(name)
                 || rows::names_peer(name)
@@ -273,7 +278,8 @@ impl Events {
     }
 }
 
-/// Whether the first word of all lines is a number of so many digits that never falls: `002317 S1 sends`.
+/// Returns whether the lines start with a non-decreasing timestamp of at least four digits, as in
+/// `002317 S1 sends`.
 fn counts_time(lines: &[Line<'_>]) -> bool {
     const MIN_DIGITS: usize = 4;
     let number = |line: &Line<'_>| {
@@ -284,7 +290,7 @@ fn counts_time(lines: &[Line<'_>]) -> bool {
     times.is_some_and(|times| times.first() != times.last() && times.is_sorted())
 }
 
-/// The texts of a value that is one or a list.
+/// Iterates over the strings in a JSON value that is a string or an array.
 fn texts(value: &Value) -> impl Iterator<Item = &str> {
     let list = value.as_array().map_or(std::slice::from_ref(value), Vec::as_slice);
     list.iter().filter_map(Value::as_str)

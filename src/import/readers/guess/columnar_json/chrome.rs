@@ -1,6 +1,8 @@
-//! The events of a trace of Chrome: slices and instants of threads, and the flows between them, which alone tell causes.
+//! Reads the events of a Chrome trace: slices and instants on threads, and flows, which are the only source
+//! of causality between threads.
 //!
-//! Sources: Chromium's "Trace Event Format"; for flows by `bind_id`, `MaybeAddFlow` of Perfetto's JSON importer.
+//! Sources: Chromium's "Trace Event Format"; for flows by `bind_id`, `MaybeAddFlow` in Perfetto's JSON
+//! importer.
 
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
@@ -13,10 +15,10 @@ const MICRO: f64 = 1e3;
 const NO_FLOWS: &str = "it holds no flow events (`\"ph\":\"s\"` and `\"f\"`, or slices with `flow_out`), which alone tell what \
                         one thread caused in another; record them as well";
 
-/// The ids of a process and of one of its threads.
+/// A (process ID, thread ID) pair.
 type Thread = (Option<String>, Option<String>);
 
-/// The members of an event.
+/// A Chrome trace event, as (key, raw JSON value) pairs.
 struct Event<'a>(Vec<(Cow<'a, str>, &'a str)>);
 
 impl<'a> Event<'a> {
@@ -40,7 +42,8 @@ impl<'a> Event<'a> {
         (self.text("pid"), self.text("tid"))
     }
 
-    /// The name of the flow of a flow event: category, name, scope and id. A local id holds within its process.
+    /// Returns the flow identifier of a flow event, built from its category, name, scope and ID. A local ID
+    /// is qualified with its process.
     fn flow(&self) -> Option<String> {
         let id = match self.raw("id2").map(Self::of) {
             Some(id) => id
@@ -52,21 +55,22 @@ impl<'a> Event<'a> {
         Some(format!("{} {id}", parts.join(" ").trim_end()).trim_start().to_owned())
     }
 
-    /// The name of the flow that a slice binds in this direction, `flow_in` or `flow_out`.
+    /// Returns the identifier of the flow bound to a slice. `direction` is `flow_in` or `flow_out`.
     fn bound(&self, direction: &str) -> Option<String> {
         let id = self.text("bind_id").filter(|_| matches!(self.raw(direction), Some("true" | "1")))?;
         Some(format!("bind_id {id}"))
     }
 }
 
-/// What one pass over all events finds.
+/// Thread names and slice end times, collected in a first pass over a Chrome trace.
 #[derive(Default)]
 struct Index {
-    /// The names of threads, and of processes under a thread without an id.
+    /// Thread names. A process's name is stored under the thread ID `None`.
     names: BTreeMap<Thread, String>,
     /// The threads of each process.
     threads: BTreeMap<Option<String>, BTreeSet<Option<String>>>,
-    /// The end of each `B` event by its place, and the places of the `E` events that gave them.
+    /// The end time of each `B` (begin) event, by event index. `closing` holds the indices of the matching
+    /// `E` events.
     ends: BTreeMap<usize, i64>,
     closing: BTreeSet<usize>,
 }
@@ -105,7 +109,8 @@ impl Index {
         index
     }
 
-    /// Adds the id to the names that several processes, or several threads of one, share: `Renderer`, `ThreadPoolWorker`.
+    /// Appends the ID to names shared by several processes, or by several threads of one process, such as
+    /// `Renderer` or `ThreadPoolWorker`.
     fn tell_namesakes_apart(&mut self) {
         let key = |(pid, tid): &Thread, name: &str| (tid.as_ref().map(|_| pid.clone()), name.to_owned());
         let mut counts: BTreeMap<_, usize> = BTreeMap::new();
@@ -117,7 +122,8 @@ impl Index {
         }
     }
 
-    /// The name of the process, and that of the thread if it has several.
+    /// Returns the host name for a thread: the process name, plus the thread name if the process has several
+    /// threads.
     fn host(&self, thread: &Thread) -> String {
         let (pid, tid) = thread;
         let process = self.names.get(&(pid.clone(), None)).or(pid.as_ref()).cloned().unwrap_or_default();
@@ -129,7 +135,7 @@ impl Index {
 }
 
 impl Spread<'_> {
-    /// Adds the events of a trace.
+    /// Expands the events of a Chrome trace. Fails if the trace has no flows.
     pub(super) fn chrome(&mut self, value: &str) -> Result<(), &'static str> {
         let events = elements(Event::of(value).raw("traceEvents").unwrap_or(value));
         let index = Index::of(&events);
