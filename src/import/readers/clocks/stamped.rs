@@ -219,14 +219,14 @@ mod tests {
     }
 
     #[test]
-    fn readings_are_taken_for_what_they_are() {
+    fn only_long_leading_numbers_are_timestamps() {
         check("1234567890 a {\"a\":1}\nx\n", true, true, &["1: a \"x\" at 1234567890"], &[]);
         check("1234567890 x y\na {\"a\":1}\n", false, true, &["2: a \"x y\" at 1234567890"], &[]);
         check("3 ballots\na {\"a\":1}\n", false, false, &["2: a \"3 ballots\""], &[]);
     }
 
     #[test]
-    fn what_is_no_event_is_listed() {
+    fn lines_outside_events_are_listed_as_unparsed() {
         check(
             "# hello\n\na {\"a\":1}\nx\nnoise\nb {\"b\":1}\ny\n",
             true,
