@@ -1,4 +1,5 @@
-//! All that is about a lesson: its file, the guided form, its panel in the Lab, its picture and its quiz.
+//! The lesson UI: loading a lesson's file, the guided form, the lesson panel in the Lab, the picture and the
+//! quiz.
 
 pub mod guided;
 pub mod lab;

@@ -1,6 +1,7 @@
-//! The assumptions as switches, with the dials of those that are broken, and the dials of the scene.
+//! The switches for the assumptions, the dials of the broken assumptions, and the scene's own dials.
 //!
-//! All of it is made from the catalogue of faults: only what works is there. Must not know any fault by name.
+//! The controls are generated from the fault catalogue, so only implemented faults appear. Must not refer to
+//! any fault by name.
 
 use lightcone_app::screen::{self, Assumption, DialRow};
 use lightcone_app::{Msg, PageMsg, titles};
@@ -14,7 +15,7 @@ use crate::kit::words::say;
 use crate::session::lab::dial::dial;
 use crate::session::page::Page;
 
-/// The Lab's panel: the eight fallacies, and the other hazards folded.
+/// Builds the Lab's switch panel: the eight fallacies, and a collapsed list of the other hazards.
 pub fn switches(page: Page) -> El {
     let rows = Rows::new(page);
     let group = |kind: FaultKind| {
@@ -28,14 +29,14 @@ pub fn switches(page: Page) -> El {
         .class("hazards is-tool")
         .child(el("summary").text(&say!("switches.hazards", n = hazards().count())))
         .child(group(FaultKind::Hazard));
-    // It unfolds for what does not hold, and only a hand folds it again.
+    // The list expands when one of its assumptions does not hold. Only the user collapses it again.
     let details = folded.raw().clone();
     follow(move || {
         if is_touched.get() {
             let _ = details.set_attribute("open", "");
         }
     });
-    // Dials stand below all switches, so that no flip moves one.
+    // The dials go below all the switches, so that toggling never shifts a switch.
     let below = faults::ALL.iter().fold(el("div").class("is-tool"), |below, entry| {
         below.shows_if(move || rows.note(entry).is_some(), move || vec![titled_dials(page, entry, rows)])
     });
@@ -76,7 +77,8 @@ impl Rows {
         self.exceptions.with(|all| all.iter().find(|(id, _)| *id == entry.id).map(|(_, says)| says.clone()))
     }
 
-    /// What happens without an assumption, or in spite of it.
+    /// Describes the effect of a broken assumption, or any exception that occurs although the assumption is
+    /// held.
     fn note(self, entry: &FaultEntry) -> Option<String> {
         if self.is_held(entry) { self.exception(entry) } else { Some(titles::fault_effect(entry).to_owned()) }
     }
@@ -87,7 +89,7 @@ impl Rows {
             .class_by("is-contradicted", move || self.exception(entry).is_some())
     }
 
-    /// An assumption's main dial, and the others folded, with `about` behind them.
+    /// Builds an assumption's main dial, and a collapsed section with its other dials followed by `about`.
     fn dials(self, page: Page, entry: &'static FaultEntry, about: Option<El>) -> El {
         let value =
             move |nth: usize| move || self.with(entry, |row| Some(row.dials.get(nth)?.value)).flatten();
@@ -111,7 +113,8 @@ impl Rows {
     }
 }
 
-/// A switch: its name, whether it is on, and what flipping it does.
+/// Builds a toggle switch labelled `name`. `is_on` reports its state, and `flip` is called when it is
+/// pressed.
 pub fn switch(name: &str, is_on: impl Fn() -> bool + 'static, flip: impl Fn() + 'static) -> El {
     button("switch", flip)
         .attr("role", "switch")
@@ -120,7 +123,7 @@ pub fn switch(name: &str, is_on: impl Fn() -> bool + 'static, flip: impl Fn() + 
         .child(el("span").text(name))
 }
 
-/// An assumption in the Lab: its switch, and its note for screen readers.
+/// Builds the Lab's row for an assumption: its switch, and a description for screen readers.
 fn assumption(page: Page, entry: &'static FaultEntry, rows: Rows) -> El {
     let says = Memo::new(move || rows.note(entry));
     let id = format!("let-{}", entry.id);
@@ -136,7 +139,7 @@ fn assumption(page: Page, entry: &'static FaultEntry, rows: Rows) -> El {
         .child(super::debris::tick(page, entry.id))
 }
 
-/// The dials of an assumption that is off, and its note.
+/// Builds an assumption's title and description, with its dials while the assumption is broken.
 fn titled_dials(page: Page, entry: &'static FaultEntry, rows: Rows) -> El {
     let dials = move || {
         let about = button("link", move || page.arrange(PageMsg::About(Some(entry.id))))
@@ -151,7 +154,8 @@ fn titled_dials(page: Page, entry: &'static FaultEntry, rows: Rows) -> El {
         .shows_if(move || !rows.is_held(entry), dials)
 }
 
-/// An assumption beside a lesson: it says what it would let in while it is still held.
+/// Builds an assumption's controls for a lesson. They describe the effect of breaking the assumption even
+/// while it is held.
 pub fn brief(page: Page, entry: &'static FaultEntry) -> El {
     let rows = Rows::new(page);
     let effect = say!("switches.broken", effect = titles::fault_effect(entry));
@@ -164,7 +168,8 @@ pub fn brief(page: Page, entry: &'static FaultEntry) -> El {
         .shows_if(move || !rows.is_held(entry), move || vec![rows.dials(page, entry, None)])
 }
 
-/// What a lesson lets one change beside its text, by its name: an assumption, or a dial.
+/// Builds the control for the assumption or dial called `name`, for use beside a lesson's text. Returns
+/// `None` for an unknown name.
 pub fn one(page: Page, name: &str) -> Option<El> {
     if let Some(entry) = faults::find(name) {
         return Some(brief(page, entry));
@@ -175,7 +180,7 @@ pub fn one(page: Page, name: &str) -> Option<El> {
     });
     let place = rows.with_untracked(|rows| rows.iter().position(|row| row.name == name))?;
     let mut first = rows.with_untracked(|rows| rows.get(place).cloned())?;
-    // What one mixes oneself has dials of its own, for which a step has no room: the Lab has.
+    // The custom choice `mixed` needs further dials, for which only the Lab has space.
     if let [usual @ .., own] = first.choices
         && own.id == "mixed"
     {
@@ -189,7 +194,7 @@ pub fn one(page: Page, name: &str) -> Option<El> {
     }
 }
 
-/// The dials of the scene itself. Another scene has others.
+/// Returns a view of the scene's own dials, which is rebuilt when the scene changes.
 pub fn scene(page: Page) -> impl Fn() -> Vec<El> {
     let id = page.slow_part(|model| model.scene().id);
     let all = page.slow_part(screen::scene_dials);

@@ -16,10 +16,10 @@ use crate::kit::{reading, storage};
 use crate::session::page::Page;
 use crate::session::pictures::export;
 
-/// The tab's stored text that says whether the tools are open.
+/// The per-tab storage key that records whether the tools are open.
 const STORED: &str = "tools";
 
-/// Keeps the tools open over a reload.
+/// Saves and restores whether the tools are open, so that they stay open across a reload.
 pub fn watch(page: Page) {
     let mut is_stored = storage::of_tab(STORED).as_deref() == Some("yes");
     if is_stored {
@@ -33,12 +33,12 @@ pub fn watch(page: Page) {
     });
 }
 
-/// *Share* and *Tools*.
+/// Builds the *Share* and *Tools* buttons.
 pub fn actions(page: Page, has_tools: Memo<bool>) -> El {
     let is_long = page.subject(
         |subject| matches!(subject, Subject::Log { format, .. } if format != reading::figure_format()),
     );
-    // A figure's link is its source, which Draw shares.
+    // A figure's link contains its source, so it is shared from Draw.
     let share = move || match page.read(|model| Subject::of(model).can_run()) {
         true => page.open(Dialog::Share),
         false => page.host.open_draw(None),
@@ -59,7 +59,8 @@ pub fn actions(page: Page, has_tools: Memo<bool>) -> El {
     el("div").class("lab-actions").child(share.text(say!("header.share"))).child(toggle)
 }
 
-/// Whose view is shown, the way to the lesson, opening, exporting and help.
+/// Builds the tool row: the observer selector, the button back to the lesson, and the open, export and help
+/// controls.
 pub fn row(page: Page) -> El {
     let view_as = |value: String| Msg::ViewAs(ViewAs::from_value(&value));
     let views = |model: &Model| screen::header(model).view_as;
@@ -81,7 +82,7 @@ pub fn row(page: Page) -> El {
         .child(actions)
 }
 
-/// Why stamps are missing, and the choice of the clock.
+/// Builds the note that explains missing timestamps, and the clock selector.
 pub fn clocks(page: Page) -> [El; 2] {
     let remark = page.slow_part(move |model| {
         page.is_world.track();
@@ -95,7 +96,7 @@ pub fn clocks(page: Page) -> [El; 2] {
     ]
 }
 
-/// The menu of what can be looked at besides the scenes.
+/// Builds the *Open* menu, which offers logs, exercises, hand-ins and the command palette.
 fn opener(page: Page) -> [El; 2] {
     let items = vec![
         Item::new(say!("header.a-log-dialog"), move || page.open(Dialog::Log)),
@@ -110,7 +111,7 @@ fn opener(page: Page) -> [El; 2] {
     )
 }
 
-/// A combobox with its name.
+/// Builds a labelled drop-down list that calls `then` with the selected value.
 fn field(name: &str, choices: Memo<Choices>, then: impl Fn(String) + 'static) -> El {
     let options = Memo::new(move || choices.with(|it| it.options.clone()));
     let option = move |(value, name): (String, String)| {

@@ -1,4 +1,5 @@
-//! The bar at the bottom: stepping and running, the timeline, and the sentence that says what happened.
+//! The playback bar below the picture: the step and run buttons, the timeline, and a status sentence about
+//! what happened.
 
 mod length;
 
@@ -18,16 +19,17 @@ use crate::kit::words::say;
 use crate::session::lab::{free_play, strip};
 use crate::session::page::Page;
 
-/// The speeds on offer, as multiples of the usual one.
+/// The selectable playback speeds, as multiples of the normal speed, with their labels.
 const TEMPOS: [(f64, &str); 6] =
     [(0.25, "¼×"), (0.5, "½×"), (1.0, "1×"), (2.0, "2×"), (4.0, "4×"), (8.0, "8×")];
 
-/// The row that *Tools* adds, and the Lab's bar with its button *Partition*.
+/// Builds the extra playback row that *Tools* reveals, and the Lab's playback bar with the given *Partition*
+/// button.
 pub fn transport(page: Page, partition: impl Fn() -> Vec<El> + 'static) -> [El; 2] {
     let part = page.part(screen::transport);
     let can_run = page.can_run();
     let step = move || {
-        // Without the tools there is no button that leads to the start.
+        // While the tools are closed there is no button for rewinding to the start, so stepping wraps around.
         if !page.has_tools.get_untracked()
             && page.read(|model| undo::is_at_end(model) && !debris::is_shown(model))
         {
@@ -63,12 +65,12 @@ pub fn transport(page: Page, partition: impl Fn() -> Vec<El> + 'static) -> [El; 
     [el("div").class("transport-tools").children([tools(page, part, can_run), status(page)]), bar]
 }
 
-/// A button that shows its name, or in a narrow bar its icon.
+/// Builds a button that shows its label, or its icon if the bar is narrow.
 fn worded(class: &str, name: &str, hint: &str, path: &str, then: impl Fn() + 'static) -> El {
     icon_button(class, name, hint, path, then).child(el("span").text(name))
 }
 
-/// The less usual ways to move through a run.
+/// Builds the less common playback controls, such as jumping to the start or end and setting the speed.
 fn tools(page: Page, part: Memo<Transport>, can_run: Memo<bool>) -> El {
     let start =
         icon_button("icon", say!("transport.to-start"), say!("transport.to-start"), START, move || {
@@ -87,7 +89,7 @@ fn tools(page: Page, part: Memo<Transport>, can_run: Memo<bool>) -> El {
         .children([start, end, until, speed(page), pace(page, part), free_play::opener(page)])
 }
 
-/// Run, which is Pause while the run moves. One button, so that the focus stays on it.
+/// Builds the Run/Pause button. Both actions share one element, so that it keeps the focus.
 pub fn run(page: Page, part: Memo<Transport>) -> El {
     let is_moving = Memo::new(move || part.with(|part| part.is_moving));
     let name = move || if is_moving.get() { say!("transport.pause") } else { say!("transport.run") };
@@ -97,7 +99,7 @@ pub fn run(page: Page, part: Memo<Transport>) -> El {
         .shows(move || vec![icon(if is_moving.get() { PAUSE } else { RUN })])
 }
 
-/// Goes to the end of the timeline, which in the Lab is the end of the run.
+/// Seeks to the end of the timeline, which in the Lab is the end of the run.
 pub fn to_end(page: Page) {
     page.send(Msg::ToEnd);
     if page.read(|model| !model.is_guided() && model.pace == Pace::Still) {
@@ -105,7 +107,7 @@ pub fn to_end(page: Page) {
     }
 }
 
-/// The choice of how fast runs play.
+/// Builds the playback speed selector.
 pub fn speed(page: Page) -> El {
     let choose = move |event: web_sys::Event| {
         let chosen = event_target_value(&event);
@@ -121,7 +123,7 @@ pub fn speed(page: Page) -> El {
         .on("change", choose)
 }
 
-/// Event by event, or so much simulated time a second.
+/// Builds the pacing selector: event by event, or a fixed amount of simulated time per second.
 fn pace(page: Page, part: Memo<Transport>) -> El {
     let option =
         |(place, speed): (usize, &Speed)| el("option").attr("value", &place.to_string()).text(&speed.says());
@@ -144,7 +146,7 @@ fn pace(page: Page, part: Memo<Transport>) -> El {
     el("label").class("field").child(el("span").text(say!("transport.pace"))).child(select)
 }
 
-/// The slider over the run's turns, above a strip of what happened in those that are recorded.
+/// Builds the slider for seeking to a turn, over a strip that shows the activity in the recorded turns.
 pub fn timeline(page: Page, part: Memo<Transport>) -> El {
     let can_run = page.can_run();
     let length = length::length(page);
@@ -152,7 +154,7 @@ pub fn timeline(page: Page, part: Memo<Transport>) -> El {
         page.part(|model| if let Pace::Planned(playing) = &model.pace { playing.to().turn } else { 0 });
     let seek = move |event: web_sys::Event| {
         if let Ok(turn) = event_target_value(&event).parse::<u64>() {
-            // Only the attempt at one more turn ends the run, and decides the claims about its end.
+            // The run ends, and claims about its end are decided, only when one more turn is attempted.
             page.send(Msg::Seek(turn + u64::from(length.get_untracked() == (turn, true))));
         }
     };
@@ -168,7 +170,7 @@ pub fn timeline(page: Page, part: Memo<Transport>) -> El {
         let text = say!("transport.turn-of", turn, kept, time);
         dom::set_style(own.raw(), "--recorded", &(recorded as f64 / kept.max(1) as f64).to_string());
         let Some(input) = slider.raw().dyn_ref::<HtmlInputElement>() else { return };
-        // In this order: a browser clamps the value to the range that it has at that moment.
+        // Set the maximum first, because the browser clamps the value to the current range.
         input.set_max(&kept.to_string());
         input.set_value(&turn.to_string());
         let _ = input.set_attribute("aria-valuetext", &text);
@@ -177,7 +179,7 @@ pub fn timeline(page: Page, part: Memo<Transport>) -> El {
     timeline
 }
 
-/// What happened, in a sentence that is read aloud.
+/// Builds the status line that describes what just happened. Screen readers announce it.
 pub fn status(page: Page) -> El {
     let part = page.spoken_part(|model| {
         let part = screen::transport(model);

@@ -1,4 +1,4 @@
-//! The popover in which a condition is put together, and the run goes on until it is met.
+//! The *Run until* popover, in which the user defines a condition at which the run stops.
 
 use lightcone_app::{Compare, Dialog, Model, Msg, Selection, Until};
 use lightcone_engine::base::NodeId;
@@ -11,7 +11,7 @@ use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::session::page::Page;
 
-/// The kinds of condition, in the order of the form.
+/// The kinds of stop condition, in the order in which the form lists them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Kind {
     Event,
@@ -22,7 +22,7 @@ enum Kind {
     Memory,
 }
 
-/// What stands in the form's fields, as people wrote it.
+/// The unparsed values of the form's fields.
 #[derive(Clone, Copy)]
 struct Fields {
     kind: RwSignal<Kind>,
@@ -36,7 +36,7 @@ struct Fields {
     wrong: RwSignal<String>,
 }
 
-/// The popover, which opens when the model's dialog is that of "run until".
+/// Builds the *Run until* popover, which is open while the model's dialog is `Dialog::Until`.
 pub fn popover(page: Page) -> El {
     let text = |text: &str| RwSignal::new(text.to_owned());
     let fields = Fields {
@@ -85,7 +85,7 @@ pub fn popover(page: Page) -> El {
     form
 }
 
-/// Shows the popover above its button, with the focus on what is chosen.
+/// Shows the popover above its button, and focuses the selected radio button.
 fn show(form: &HtmlElement) {
     if form.show_popover().is_ok()
         && let Some(button) = dom::by_id("run-until")
@@ -159,7 +159,7 @@ fn content(page: Page, fields: Fields) -> Vec<El> {
     parts
 }
 
-/// One kind of condition with its details.
+/// Builds the radio button for one kind of condition, followed by its input fields.
 fn choice(fields: Fields, kind: Kind, name: &str, details: Vec<El>) -> El {
     let id = format!("until-{kind:?}").to_lowercase();
     let radio = el("input")
@@ -170,7 +170,7 @@ fn choice(fields: Fields, kind: Kind, name: &str, details: Vec<El>) -> El {
     if details.is_empty() {
         return part;
     }
-    // Whoever fills in the details has made the choice.
+    // Focusing one of a condition's fields selects that condition.
     part.child(el("div").class("row").on("focusin", move |_: Event| fields.kind.set(kind)).children(details))
 }
 
@@ -189,7 +189,7 @@ fn input(name: &str, field: RwSignal<String>) -> El {
         .on("input", move |event: Event| field.set(event_target_value(&event)))
 }
 
-/// The names of the fields that a node's memory has now, to choose from while typing.
+/// Builds autocomplete options from the current field names in the state of node `owner`.
 fn memory_fields(page: Page, owner: &str) -> Vec<El> {
     let memory = owner.parse().ok().and_then(|id| page.read(|model| model.engine().memory(NodeId(id))));
     let names = memory.as_ref().and_then(|memory| memory.as_object()).map(|fields| fields.keys());
@@ -197,7 +197,7 @@ fn memory_fields(page: Page, owner: &str) -> Vec<El> {
 }
 
 impl Fields {
-    /// The condition that the fields say, or what is wrong with them.
+    /// Parses the form into a stop condition, or returns an error message.
     fn read(self, model: &Model) -> Result<Until, String> {
         let text = |field: RwSignal<String>| field.get_untracked().trim().to_owned();
         let node = |field| text(field).parse().ok().map(NodeId);

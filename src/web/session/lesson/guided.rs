@@ -1,6 +1,7 @@
-//! The guided form of the page: one question, one picture, one next thing.
+//! The guided form of the page, which shows one lesson step at a time: a question, a picture and a way to
+//! continue.
 //!
-//! It shows the same session as the Lab, through the same picture. Must not know what any lesson is about.
+//! It shares its session and picture with the Lab. Must not depend on the content of any lesson.
 
 mod assume;
 mod ballot;
@@ -53,16 +54,18 @@ use crate::session::page::Page;
 use crate::session::pictures::menus::Menus;
 use crate::shell::{form, library};
 
-/// Where time runs down, and the drawer comes from below.
+/// The media query for phones, where the time axis is vertical and the drawer opens from the bottom.
 const PHONE: &str = "(max-width: 700px)";
 
-/// Where the text and the stage share one column.
+/// The media query for windows in which the text and the stage share one column.
 const ONE_COLUMN: &str = "(max-width: 900px)";
 
-/// Where a frame has room for two columns, but not for the picture below the text.
+/// The media query for an iframe that is wide enough for two columns, but too short for the picture below the
+/// text.
 const LOW: &str = "(height < 560px) and (width >= 640px)";
 
-/// Whether no page with a guided form has stored anything here. A stored session is then one of the first release.
+/// Returns whether browser storage has no data from any release with a guided form. If so, a stored session
+/// comes from the first release.
 pub fn is_unvisited() -> bool {
     let has_steps = scenes::ALL.iter().any(|scene| {
         [kept_as, kept_by_place_as].iter().any(|key| storage::setting(&key(scene.id)).is_some())
@@ -70,7 +73,7 @@ pub fn is_unvisited() -> bool {
     !form::is_stored() && !has_steps && !storage::has_record_in_history()
 }
 
-/// Shows the guided form, or the Lab, from now on.
+/// Switches to the guided form or the Lab, and saves that preference unless the page is embedded.
 pub fn show(page: Page, is_guided: bool) {
     if !page.is_embedded {
         form::store(is_guided);
@@ -86,7 +89,7 @@ pub fn show(page: Page, is_guided: bool) {
     page.show_session();
 }
 
-/// The progress of all lessons, as the browser has stored it.
+/// Loads the progress of all lessons from browser storage, including older formats.
 pub fn stored_progress() -> Progress {
     let mut progress = Progress::default();
     let stored = storage::names(&kept_as(""));
@@ -105,7 +108,8 @@ pub fn stored_progress() -> Progress {
     progress
 }
 
-/// Everything that both forms of a lesson rest on: its text, and what the learner has done.
+/// Installs the effects that load the current lesson's file and save the learner's progress, for both the
+/// guided form and the Lab.
 pub fn watch(page: Page) {
     page.change(|model| model.remember(stored_progress()));
     crate::session::teach::hand_in::watch(page);
@@ -127,7 +131,7 @@ pub fn watch(page: Page) {
             storage::set_setting(&kept_as(scene), &line);
         }
     });
-    // The lesson that lacks its text. A log and the sandbox have none.
+    // The id of the lesson whose file has yet to be loaded. A log and the sandbox have no lesson.
     let lacking =
         page.part(|model| (Subject::of(model).has_steps() && !model.has_lesson()).then(|| model.lesson_id()));
     let is_needed = Memo::new(move || page.screen().without_draw().is_session());
@@ -136,7 +140,7 @@ pub fn watch(page: Page) {
             fetch(page, scene);
         }
     });
-    // A text that did not come is asked for again when there is a network again.
+    // Retry a failed download when the browser is back online.
     dom::listen::<web_sys::Event>(&window(), "online", move |_| {
         if let Some(scene) =
             lacking.get_untracked().filter(|_| page.lesson_failed.with_untracked(Option::is_some))
@@ -148,22 +152,23 @@ pub fn watch(page: Page) {
     routes::keep(page);
 }
 
-/// The setting that holds a lesson's progress.
+/// Returns the storage key for a lesson's progress.
 pub fn kept_as(scene: &str) -> String {
     format!("progress-{scene}")
 }
 
-/// Where progress was stored before steps had ids. It is read until the lesson is opened, and never changed.
+/// Returns the legacy storage key for a lesson's progress, from before steps had ids. It is read until the
+/// lesson is opened, and never written.
 fn kept_by_place_as(scene: &str) -> String {
     format!("steps-{scene}")
 }
 
-/// Asks for a lesson's text, and begins it when it has come.
+/// Loads a lesson's file asynchronously, and then starts the lesson.
 fn fetch(page: Page, id: &'static str) {
     page.lesson_failed.set(None);
     spawn_local(async move {
         let lesson = library::load(id).await;
-        // Another one may have been opened meanwhile.
+        // Another lesson may have been opened in the meantime.
         if page.read(|model| model.lesson_id() != id || model.has_lesson() || !Subject::of(model).can_run()) {
             return;
         }
@@ -179,7 +184,7 @@ fn fetch(page: Page, id: &'static str) {
     });
 }
 
-/// Reads the present lesson again, after its file has changed.
+/// Reloads the current lesson after its file has changed.
 pub fn reload(page: Page) {
     page.change(Model::reload_lesson);
     if page.lesson_failed.with_untracked(Option::is_some) {
@@ -187,9 +192,9 @@ pub fn reload(page: Page) {
     }
 }
 
-/// The guided form, in the frame that holds the header.
+/// Builds the guided form inside `frame`, the element that holds the page header.
 pub fn guided(page: Page, menus: Menus, frame: El) -> Vec<El> {
-    // Until a lesson's file has come, the session may still be that of the lesson before.
+    // Until a lesson's file has loaded, the session may still belong to the previous lesson.
     let is_stale = page.part(|model| {
         Subject::of(model).has_steps()
             && !model.has_lesson()
@@ -211,7 +216,7 @@ pub fn guided(page: Page, menus: Menus, frame: El) -> Vec<El> {
         .shows(sandbox::debugger::place(page))
         .shows_if(move || is_in_beats.get(), move || vec![beats::ways(page)]);
     let is_cluster = page.part(|model| model.guide().is_cluster());
-    // A frame that shows a link has no step, until its host opens a lesson.
+    // An iframe that shows a shared link has no step until its host page opens a lesson.
     let is_link = Memo::new(move || page.is_embedded && page.opened_from.with(|link| !link.is_empty()));
     let (is_sandbox, has_program) =
         (page.subject(|subject| subject.own_program().is_some()), page.part(Model::has_step_program));
@@ -249,12 +254,12 @@ pub fn guided(page: Page, menus: Menus, frame: El) -> Vec<El> {
     vec![app, assume::drawer(page)]
 }
 
-/// The same step beside the Lab's pictures.
+/// Builds the current lesson step for display in the Lab's side panel.
 pub fn beside_scene(page: Page) -> El {
     el("div").child(step::step(page)).child(figure::figure(page)).child(problem::way_back(page))
 }
 
-/// The field's term for what the present lesson teaches, or the title of a teacher's own.
+/// Returns the technical term for the current lesson's topic, or the lesson's title if a teacher supplied it.
 pub fn term(model: &Model) -> &str {
     if let Subject::Sandbox { .. } = Subject::of(model) {
         return crate::kit::words::say!("sandbox.title");
@@ -264,7 +269,7 @@ pub fn term(model: &Model) -> &str {
     // A file may replace a built-in lesson.
     let is_own = |_: &&str| syllabus::find(id).is_none() || library::known(id).is_some();
     let topic = model.course().find(id).or_else(|| syllabus::find(id));
-    // A translated file has its own title, which stands in for a term that the catalogue lacks.
+    // If the catalogue has no translation of the term, use the translated file's title instead.
     let is_translated = |title: &&str| {
         crate::kit::language::folder().is_some()
             && syllabus::find(id).is_some_and(|it| it.title() != Some(title) && titles::term(it) == it.term)
@@ -272,7 +277,7 @@ pub fn term(model: &Model) -> &str {
     title.filter(|it| is_own(it) || is_translated(it)).unwrap_or_else(|| topic.map_or(id, titles::term))
 }
 
-/// Goes to the beat or the step before, which then asks again.
+/// Goes back to the previous beat or lesson step, which then asks its question again.
 pub fn go_back(page: Page) {
     let (beat, step) = page.read(|model| (lightcone_app::beats::previous(model), model.guide().step));
     let to_step = LessonMsg::Step(step.saturating_sub(1));

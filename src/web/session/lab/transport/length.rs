@@ -1,4 +1,5 @@
-//! The length of the Lab's run, counted ahead in slices so that the timeline spans all of it.
+//! Computes the length of the Lab's run ahead of playback, in time slices, so that the timeline can span the
+//! whole run.
 
 use std::time::Duration;
 
@@ -10,20 +11,21 @@ use crate::kit::prelude::*;
 use crate::kit::{dom, panic};
 use crate::session::page::Page;
 
-/// How long a slice may work, in milliseconds.
+/// The time budget of one slice of work, in milliseconds.
 const SLICE: f64 = 6.0;
-/// How long all slices of one run may work, in milliseconds.
+/// The total time budget for computing one run's length, in milliseconds.
 const BUDGET: f64 = 2_000.0;
 
 #[derive(Clone, Copy)]
 struct Counter {
-    /// The count, and the milliseconds that it has taken.
+    /// The computation of the run's length, and the milliseconds spent on it so far.
     forecast: StoredValue<Option<(Forecast, f64)>, LocalStorage>,
     is_due: StoredValue<bool>,
     length: RwSignal<(u64, bool)>,
 }
 
-/// The turns that the run has at least, and whether it ends there. Outside the Lab nothing is counted.
+/// Returns a signal with a lower bound on the run's number of turns, and whether that bound is exact. Nothing
+/// is computed outside the Lab.
 pub fn length(page: Page) -> RwSignal<(u64, bool)> {
     let counter = Counter {
         forecast: StoredValue::new_local(None),

@@ -1,4 +1,5 @@
-//! The drawer of assumptions: this lesson's first, each with its main dial, and the others below.
+//! The assumptions drawer. The current lesson's assumptions come first, each with its main dial, followed by
+//! the others.
 
 use lightcone_app::{Msg, PageMsg, Panel, screen, titles};
 use lightcone_faults as faults;
@@ -11,10 +12,10 @@ use crate::kit::words::say;
 use crate::session::lab::switches;
 use crate::session::page::Page;
 
-/// How many incidents are offered at once.
+/// The number of incident presets that the drawer offers directly.
 const INCIDENTS: usize = 2;
 
-/// The drawer, closed until it is asked for.
+/// Builds the assumptions drawer, initially closed.
 pub fn drawer(page: Page) -> El {
     let close = move || page.arrange(PageMsg::Close(Panel::Assumptions));
     dialog::sheet("assume", move || page.is_assuming.get(), close, move || content(page))

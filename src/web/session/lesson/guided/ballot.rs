@@ -1,4 +1,5 @@
-//! A question's answers in lecture mode, where a step has no buttons for them. The styles letter them as they do the buttons.
+//! Lists a question's answers in lecture mode when the step has no answer buttons. The CSS labels them with
+//! letters, like the buttons.
 
 use lightcone_app::Phase;
 use lightcone_app::screen::StepView;
@@ -7,12 +8,12 @@ use crate::kit::el::{El, el};
 use crate::kit::words::say;
 use crate::session::page::Page;
 
-/// The answers of an open question that is answered in the picture.
+/// In lecture mode, lists the choices of a pending question that is answered by clicking in the picture.
 pub fn picks(page: Page, step: &StepView) -> Option<El> {
     (step.is_picked && step.phase != Phase::Answered).then(|| list(page, false))?
 }
 
-/// The answers with the right one marked, once the run has shown it.
+/// In lecture mode, lists the choices with the correct one marked, once the run has revealed it.
 pub fn result(page: Page, step: &StepView) -> Option<El> {
     (step.phase == Phase::Answered && step.choices.is_empty()).then(|| list(page, true))?
 }

@@ -1,4 +1,4 @@
-//! The transport below the picture: back, run, on, the timeline, and the stage's switches.
+//! The guided form's playback bar: step back, run, step forward, the timeline, and the stage's view switches.
 
 use lightcone_app::{LessonMsg, Model, Msg, screen};
 
@@ -11,7 +11,7 @@ use crate::session::lab::stage_switches::stage_switches;
 use crate::session::lab::transport;
 use crate::session::page::Page;
 
-/// The transport.
+/// Builds the playback bar below a lesson's picture.
 pub fn bar(page: Page) -> El {
     let is_by_hand = page.part(Model::is_by_hand);
     el("div")
@@ -23,7 +23,7 @@ pub fn bar(page: Page) -> El {
         .child(transport::status(page))
 }
 
-/// What the keys of lecture mode do, for the pointer.
+/// Builds the buttons that advance and leave lecture mode, as alternatives to its keyboard shortcuts.
 pub(super) fn lecture(page: Page) -> Vec<El> {
     let advance = button("primary advance", move || page.send(Msg::Guide(LessonMsg::Advance)));
     let leave = move || page.show_session();
@@ -33,17 +33,17 @@ pub(super) fn lecture(page: Page) -> Vec<El> {
     ]
 }
 
-/// In a frame of another page: the steps, and the way to all of it.
+/// Builds the playback controls of an embedded page, with a link to the full page.
 fn embedded(page: Page) -> Vec<El> {
     let part = page.part(screen::transport);
-    // An act by hand may need an earlier instant.
+    // The learner may need to rewind before intervening manually.
     let is_by_hand = page.part(Model::is_by_hand);
     let between = el("div").class("spacer");
     let between = between.shows_if(move || is_by_hand.get(), move || vec![transport::timeline(page, part)]);
     vec![buttons(page, part), between, transport::speed(page), elsewhere(page)]
 }
 
-/// The link from a frame to the whole page.
+/// Builds the link that opens the full page from an iframe.
 pub(super) fn elsewhere(page: Page) -> El {
     let there = move || Some(routes::elsewhere(page));
     el("a").attrs(&[("target", "_blank"), ("rel", "noopener")]).attr_by("href", there).text(say!("top.open"))

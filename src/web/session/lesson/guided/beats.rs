@@ -1,4 +1,5 @@
-//! A beat on the stage: its sentence above the picture, and the way through the beats below it.
+//! Displays a beat, a short narrated part of a lesson step: its sentence above the picture, and the
+//! navigation below.
 
 use lightcone_app::beats::{self, BeatMsg};
 use lightcone_app::{LessonMsg, Msg};
@@ -13,7 +14,7 @@ use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::session::page::Page;
 
-/// Sends a message. Where that takes away the button that has the focus, reading goes on at the heading.
+/// Sends `msg` to the model. If that removes the focused button, the focus moves to the heading.
 pub fn send(page: Page, msg: BeatMsg) {
     let is_lost = || document().active_element().is_none_or(|focused| focused.local_name() == "body");
     let had_focus = !is_lost();
@@ -25,7 +26,7 @@ pub fn send(page: Page, msg: BeatMsg) {
     });
 }
 
-/// The lesson's term and the sentence.
+/// Builds the heading with the lesson's topic and the current beat's sentence.
 pub fn sentence(page: Page) -> El {
     let sentence = page.part(|model| beats::view(model).unwrap_or_default().sentence);
     let heading = el("h1").attrs(&[
@@ -49,12 +50,12 @@ pub fn sentence(page: Page) -> El {
     terms::explained(el("div").class("beat")).child(el("p").text_by(move || term.get())).child(heading)
 }
 
-/// Covers the picture, so that a tap on it goes on.
+/// Builds an overlay for the picture that advances to the next beat when tapped.
 pub fn cover(page: Page) -> El {
     el("div").class("beat-cover").on("click", move |_: web_sys::Event| send(page, BeatMsg::Next))
 }
 
-/// Back, a dot for each beat, Skip and Next.
+/// Builds the beat navigation: Back, a progress dot for each beat, Skip and Next.
 pub fn ways(page: Page) -> El {
     let place = page.part(|model| beats::view(model).map_or((0, 0), |view| (view.place, view.count)));
     let is_first = page.part(|model| model.guide().step == 0 && beats::previous(model).is_none());

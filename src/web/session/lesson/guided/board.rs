@@ -1,6 +1,7 @@
-//! The table above the picture: settings against settings, counted by workers, and a run behind each cell.
+//! The table above the picture that compares combinations of settings. Workers measure its cells, and each
+//! cell opens a run.
 //!
-//! Must not know what the table is about.
+//! Must not depend on what the table measures.
 
 use lightcone_app::matrix::{self as words, Measured};
 use lightcone_app::screen::{self, BoardView};
@@ -15,7 +16,7 @@ use crate::kit::words::say;
 use crate::session::lab::matrix::count::Counting;
 use crate::session::page::Page;
 
-/// Where the table of a step stands, if it has one.
+/// Builds the container that shows the current step's settings table, if it has one.
 pub fn board(page: Page) -> El {
     let counting = Counting::new();
     let chosen = RwSignal::new(None::<(usize, usize)>);
@@ -65,7 +66,7 @@ fn table(
         .as_ref()
         .map(|_| el("button").class("link").attr("popovertarget", "board-key").text(say!("board.key")));
     let table = grid(board, opener, &|at| cell(page, board, at, counting, chosen));
-    // Where there is room for one of both, the table gives way to the run of the cell that was opened.
+    // If only one of them fits, the opened cell's run replaces the table.
     let back = button("board-back", move || chosen.set(None)).text_by(move || match chosen.get() {
         Some((row, column)) => {
             let (row, column) = (translate(board.rows[row].title), translate(board.columns[column].title));
@@ -77,14 +78,15 @@ fn table(
     el("section").class("board").child(table).child(foot).child(back).maybe(key)
 }
 
-/// The headings that need a sentence, each with it.
+/// Builds a legend entry for each row or column heading that has an explanation.
 fn meanings(lines: impl Iterator<Item = &'static board::Line>) -> impl Iterator<Item = El> {
     let one =
         |line: &board::Line| el("p").child(el("b").text(translate(line.title))).text(translate(line.means));
     lines.filter(|line| !line.means.is_empty()).map(one)
 }
 
-/// The button that measures, how far that is, and at the end how to read the cells.
+/// Builds the table's footer: the button that starts measuring, the progress, and finally a legend for the
+/// cells.
 fn foot(counting: Counting, runs: u64) -> El {
     let share = move || {
         counting.slow_tick.track();
@@ -154,7 +156,8 @@ fn figure((figure, rest): &(String, String)) -> El {
     el("span").class(kind).child(el("b").text(figure)).maybe(count)
 }
 
-/// The table for print, with its headings explained below it. Its cells show what `counting` has measured, if anything.
+/// Builds the printable table, with its headings explained below it. The cells show any results that
+/// `counting` has.
 pub fn on_paper(board: &'static Board, counting: Counting) -> El {
     let cell = |(row, column)| {
         el("td").shows(move || {
@@ -174,7 +177,8 @@ pub fn on_paper(board: &'static Board, counting: Counting) -> El {
     el("div").class("paper-board").child(grid(board, None, &cell)).child(key.child(legend))
 }
 
-/// The board's headings around its cells, with `corner` at the top left.
+/// Builds a table with the board's row and column headings, calling `cell` for each cell. `corner` goes at
+/// the top left.
 fn grid(board: &Board, corner: Option<El>, cell: &dyn Fn((usize, usize)) -> El) -> El {
     let heading = |scope, line: &board::Line| {
         el("th").attrs(&[("scope", scope), ("title", translate(line.means))]).text(translate(line.title))

@@ -1,4 +1,5 @@
-//! What a step says about challenges: the terms of its own, the best score so far, and those that its lesson prepares for.
+//! The parts of a step about challenges: the current challenge's conditions, the best score so far, and links
+//! to the challenges that a lesson prepares for.
 
 use lightcone_app::{Model, titles};
 use lightcone_course::lesson::syllabus::{self, Topic};
@@ -8,14 +9,15 @@ use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::session::page::Page;
 
-/// Links to lessons behind a few words; `None` if there are none.
+/// Builds a paragraph with the label `says` and a link to each topic. Returns `None` if `topics` is empty.
 pub(super) fn links(class: &str, says: &str, topics: &[&Topic]) -> Option<El> {
     let link = |topic: &&Topic| el("a").attr("href", &format!("#{}", topic.id)).text(titles::term(topic));
     (!topics.is_empty())
         .then(|| el("p").class(class).child(el("span").text(says)).children(topics.iter().map(link)))
 }
 
-/// What the present challenge owes its clients, its faults, and the lessons that prepare for it, folded.
+/// Builds a collapsed section with the current challenge's liveness requirement, faults, client behaviour and
+/// prerequisite lessons.
 pub(super) fn terms(page: Page) -> Option<El> {
     let (workload, has_fewer_faults) = page.read(|model| {
         let challenge = model.present_challenge()?;
@@ -39,7 +41,8 @@ pub(super) fn terms(page: Page) -> Option<El> {
     Some(fold)
 }
 
-/// In a lesson's last step, the challenges that it prepares for. A listed course offers only its own.
+/// In a lesson's last step, builds links to the challenges that the lesson prepares for. A custom course
+/// links only to challenges that it includes.
 pub(super) fn offer(page: Page) -> Option<El> {
     let after = page.read(|model| {
         let (id, course) = (model.lesson_id(), model.course());
@@ -51,7 +54,8 @@ pub(super) fn offer(page: Page) -> Option<El> {
     links("lesson-links to-challenge", say!("challenge.offer"), &after).filter(|_| !page.is_embedded)
 }
 
-/// The best score in the present challenge, and a way back to its text while the editor has another.
+/// Shows the best score in the current challenge, with a button that reopens that program if the editor holds
+/// a different one.
 pub fn best(page: Page, text: RwSignal<String>, open: impl Fn(String) + Copy + 'static) -> El {
     let evidence = page.part(|model| {
         let guide = model.guide();

@@ -1,4 +1,4 @@
-//! What stands beside the stage of the free cluster, in place of a lesson's step.
+//! The side panel of the free cluster, shown in place of a lesson step.
 
 use lightcone_app::{Dialog, HandMsg, Msg, PageMsg, Panel};
 
@@ -8,7 +8,8 @@ use crate::kit::words::say;
 use crate::session::lab::switches;
 use crate::session::page::Page;
 
-/// One sentence, three things to try, the ways to share the run and to begin again, and the settings, folded away.
+/// Builds the free cluster's side panel: an introduction, three things to try, share and restart buttons, and
+/// collapsed settings.
 pub fn beside(page: Page) -> El {
     let shows_all = page.has_heartbeats;
     let heartbeats = switches::switch(

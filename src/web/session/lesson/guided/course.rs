@@ -1,5 +1,7 @@
-//! The course map: the module, the other lessons in their parts with minutes and progress, a folded shelf, and a search.
-//! A listed course has a tile for each of its lessons, and nothing else.
+//! The course map: the core module, the other lessons by part with durations and progress, a collapsed shelf
+//! of extra lessons, and a search.
+//!
+//! A custom (*listed*) course shows only a tile for each of its lessons.
 
 mod module;
 mod search;
@@ -28,11 +30,11 @@ use crate::shell::next;
 /// The size of a tile's picture, in pixels.
 const TILE: (f64, f64) = (128.0, 92.0);
 
-/// On a tile without an emblem: the side of a node's icon in pixels, and the most nodes.
+/// The size of a node icon in pixels, and the maximum number of icons, on a lesson tile that has no emblem.
 const ICON: f64 = 72.0;
 const MAX_ICONS: usize = 3;
 
-/// The course map.
+/// Builds the course map.
 pub fn course(page: Page) -> El {
     let course = page.read(Model::course);
     let search = Search::new(course);
@@ -63,12 +65,12 @@ pub fn course(page: Page) -> El {
     main
 }
 
-/// The map's title.
+/// Returns the title of the course map.
 pub fn title(course: Course) -> &'static str {
     if course.title.is_empty() { say!("map.title") } else { course.title }
 }
 
-/// How long the course takes and how much of it is done.
+/// Returns a summary of the course's duration and, for a custom course, of the learner's progress.
 fn summary(page: Page) -> String {
     let course = page.read(Model::course);
     if !course.is_listed {
@@ -77,20 +79,20 @@ fn summary(page: Page) -> String {
     }
     let summary = length(course);
     match course.topics().filter(|topic| way(page, topic).is_done()).count() {
-        // An assignment shows its points, which a lesson that is done may still lack.
+        // An assignment shows points instead, because a completed lesson may not have earned them all.
         done if done == 0 || course.is_assignment() => summary,
         done => format!("{summary} {}", say!("map.progress", done)),
     }
 }
 
-/// How many lessons a listed course has, and how long they take.
+/// Returns a sentence with the number of lessons in a custom course and their total duration.
 pub fn length(course: Course) -> String {
     length_of(&course.topics().collect::<Vec<_>>())
 }
 
-/// The same for any lessons.
+/// Returns a sentence with the number of lessons in `topics` and their total duration.
 pub fn length_of(topics: &[&Topic]) -> String {
-    // The sum of the rounded minutes that the lessons show.
+    // Add up the rounded durations, so that the total matches what the lessons show.
     let minutes: usize = topics.iter().map(|topic| syllabus::minutes([*topic])).sum();
     match topics.len() {
         1 => say!("map.one-listed", minutes),
@@ -102,14 +104,14 @@ fn way(page: Page, topic: &Topic) -> Way {
     page.read(|model| model.guide().progress.credited_way(topic.id))
 }
 
-/// A link to a lesson: to where it was left, or to its start if it is done.
+/// Builds a link that resumes a lesson, or opens its first step if the lesson is complete.
 fn link(id: &str, class: &str, way: &Way) -> El {
     let to = if way.is_done() { format!("#{id}/{FIRST_STEP}") } else { format!("#{id}") };
     let link = el("a").class(class).attr("href", &to);
     if way.is_passed() { link.attr("data-passed", "") } else { link }
 }
 
-/// The lesson's minutes, or how far the learner is once it is begun.
+/// Builds a lesson's status label: its duration, or the learner's progress once it is started.
 fn state(topic: &Topic, way: &Way) -> El {
     let says = match (way.is_passed(), way.is_done()) {
         (true, _) => format!("✓ {}", say!("map.done")),
@@ -120,7 +122,7 @@ fn state(topic: &Topic, way: &Way) -> El {
     el("small").class("state").text(&says)
 }
 
-/// A lesson's tile, with its number and a second line.
+/// Builds a lesson's tile, with its number, picture, title, subtitle and progress.
 fn tile(page: Page, nth: usize, topic: &Topic) -> El {
     let way = way(page, topic);
     let picture = match topic.emblem() {
@@ -144,7 +146,7 @@ fn tile(page: Page, nth: usize, topic: &Topic) -> El {
         .child(state(topic, &way))
 }
 
-/// The icons of the first nodes in a lesson's scene. A program's nodes are servers.
+/// Returns the icons of the first nodes in a lesson's scene. A sandbox program's nodes are shown as servers.
 fn nodes(page: Page, id: &str) -> Vec<Icon> {
     let named = page.read(Model::course).outline(id).and_then(|outline| scenes::find(&outline.scene));
     match scenes::find(id).or(named).filter(|scene| scene.id != sandbox::SCENE.id) {
@@ -155,7 +157,7 @@ fn nodes(page: Page, id: &str) -> Vec<Icon> {
     }
 }
 
-/// A part of a listed course, with a tile for each of its lessons.
+/// Builds the section for one part of a custom course, with a tile for each lesson.
 fn listed_part(page: Page, nth: usize, part: &Part) -> El {
     let course = page.read(Model::course);
     let numbered = |topic: &Topic| {
@@ -178,7 +180,7 @@ fn row(page: Page, topic: &Topic) -> El {
     el("li").child(link)
 }
 
-/// The folded shelf, if the course has lessons on it.
+/// Builds the collapsed list of shelved lessons, or returns `None` if the course has none.
 fn shelf(page: Page, course: Course) -> Option<El> {
     let rows: Vec<El> =
         course.topics().filter(|topic| topic.is_shelved()).map(|topic| row(page, topic)).collect();
@@ -187,7 +189,8 @@ fn shelf(page: Page, course: Course) -> Option<El> {
     (!rows.is_empty()).then(|| el("details").class("shelf").child(title).child(el("ul").children(rows)))
 }
 
-/// A part with those of its lessons that stand neither above, on the path, nor on the shelf, if there are any.
+/// Builds the section for a course part, omitting lessons that are on the learning path or shelved. Returns
+/// `None` if none remain.
 fn part(page: Page, nth: usize, part: &Part) -> Option<El> {
     let with_remove = |topic: &Topic| {
         let id = topic.id;
@@ -219,7 +222,7 @@ fn part(page: Page, nth: usize, part: &Part) -> Option<El> {
     (!rows.is_empty()).then(|| section.child(el("ul").children(rows)).maybe(recap))
 }
 
-/// The free cluster, and the exercises in Rust.
+/// Builds the links to the free cluster and to the Rust exercises.
 fn extras(page: Page) -> El {
     let exercise = |(id, title): (&'static str, &'static str)| {
         let open = move |event: web_sys::MouseEvent| {

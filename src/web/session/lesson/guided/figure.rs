@@ -1,4 +1,4 @@
-//! The picture of a step that holds a figure from text.
+//! The picture of a lesson step that shows a figure written in the figure notation.
 
 use std::sync::Arc;
 
@@ -9,7 +9,7 @@ use crate::kit::el::{El, el, follow};
 use crate::kit::prelude::*;
 use crate::session::page::Page;
 
-/// The figure, painted for the size of its box. It is hidden while the step shows a run.
+/// Builds the step's figure, drawn to fit its container. It is hidden while the step shows a run.
 pub fn figure(page: Page) -> El {
     let shown = page.part(|model| {
         let guide = model.guide();

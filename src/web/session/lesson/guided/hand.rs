@@ -1,4 +1,4 @@
-//! The hand controls below the picture: the chosen node, what can be done to it, its links, and the present instant.
+//! The manual controls below the picture: the selected node, its actions, its links, and the current time.
 
 use lightcone_app::screen::{self, HandButton};
 use lightcone_app::{HandMsg, Model, Msg};
@@ -11,9 +11,9 @@ use crate::kit::words::say;
 use crate::session::lab::switches;
 use crate::session::page::Page;
 
-/// The controls, in a step that has some.
+/// Builds the manual controls, which are empty unless the current step offers some.
 pub fn controls(page: Page) -> El {
-    // The elements stay while the run changes, since a finger or the focus may be on them.
+    // Do not rebuild the elements when the run changes, because they may be touched or focused.
     let offered = page
         .part(|model| (model.by_hand_controls().to_vec(), model.trace().names().to_vec(), model.lesson_id()));
     let is_in_picture = page.part(screen::has_node_buttons);
@@ -23,7 +23,8 @@ pub fn controls(page: Page) -> El {
     })
 }
 
-/// A tap on a node's card acts on the node where the step says how, and otherwise chooses it.
+/// Handles a tap on a node's card by applying the step's tap action or, if there is none, by selecting the
+/// node.
 pub fn tap_node(page: Page, node: NodeId) {
     let acts = page.read(screen::tap_action).is_some();
     page.send(Msg::Hand(if acts { HandMsg::Tap(node) } else { HandMsg::Choose(node) }));
@@ -53,7 +54,7 @@ fn rows(page: Page, has_links: bool) -> Vec<El> {
     if !has_links {
         return vec![actions];
     }
-    // A lesson's step has room for few controls at once.
+    // A lesson step has space for only a few controls at a time.
     let is_cluster = page.read(|model| model.guide().is_cluster());
     let is_open = RwSignal::new(is_cluster);
     let toggle = button("", move || is_open.set(!is_open.get_untracked()));
@@ -71,7 +72,7 @@ fn rows(page: Page, has_links: bool) -> Vec<El> {
     if is_cluster { cluster(page, [actions, links]) } else { vec![actions.child(toggle), links] }
 }
 
-/// The free cluster's large controls. Those of a single server are folded away until one is chosen.
+/// Builds the free cluster's main controls. The per-server controls are hidden until a server is selected.
 fn cluster(page: Page, of_server: [El; 2]) -> Vec<El> {
     let is_open = page.part(|model| model.chosen_node().is_some());
     let toggle = move || {
@@ -102,7 +103,7 @@ fn buttons(page: Page, of: impl Fn(&Model) -> Vec<HandButton> + 'static) -> impl
     move || (0..count.get()).map(one).collect()
 }
 
-/// The instant that is shown, in seconds. Typing another goes there.
+/// Builds an input that shows the current time in seconds. Entering another time seeks to it.
 pub fn instant(page: Page) -> El {
     let shown = page.slow_part(|model| {
         let millis = model.shown_now().0 / 1_000_000;

@@ -1,4 +1,4 @@
-//! A goal's hints, one at a time on request, and after the last one a solution.
+//! A goal's hints, which are revealed one at a time on request and followed by a solution.
 
 use lightcone_app::hand_in::points::is_at_stake;
 use lightcone_app::{LessonMsg, Msg, Phase};
@@ -9,7 +9,8 @@ use crate::kit::prelude::*;
 use crate::kit::words::say;
 use crate::session::page::Page;
 
-/// The hints of the present step, while it is unsolved. Made anew for each step.
+/// Builds the current step's hints, which are visible while the step is unsolved. They are rebuilt for each
+/// step.
 pub fn hints(page: Page) -> Option<El> {
     let all = page.read(|model| {
         let guide = model.guide();
@@ -39,7 +40,8 @@ pub fn hints(page: Page) -> Option<El> {
     Some(hints.child(more.text_by(move || label().to_owned())))
 }
 
-/// The warning that stands before *Show a solution* while that would cost the point. A frame has no hand-in.
+/// Builds the warning that *Show a solution* would forfeit the step's point. It is hidden if no point is at
+/// stake, as in an embedded page, which has no hand-in.
 pub(super) fn cost(page: Page) -> El {
     let is_at_stake = page.part(move |model| {
         let guide = model.guide();

@@ -1,4 +1,5 @@
-//! The top of the built-in course's map: the module's parts with their incidents, its outcomes, and *Going further*.
+//! The top of the built-in course's map: the core module's parts with their incidents, its learning outcomes,
+//! and *Going further*.
 
 use lightcone_app::next::Thing;
 use lightcone_app::next::path::{self, PathPart};
@@ -14,7 +15,7 @@ use crate::kit::words::say;
 use crate::session::page::Page;
 use crate::shell::next;
 
-/// The three sections.
+/// Builds the sections for the module's parts, its learning outcomes and *Going further*.
 pub(super) fn view(page: Page) -> El {
     let mut parts = path::parts();
     let further = parts.pop().map(|part| {
@@ -25,7 +26,7 @@ pub(super) fn view(page: Page) -> El {
     el("div").child(el("div").class("module").children(parts)).child(outcomes(page)).maybe(further)
 }
 
-/// The name of a part's incident and a line on it, or the same for the project.
+/// Returns the name and one-line description of a course part's incident, or of the project.
 fn story(part: &PathPart) -> [&'static str; 2] {
     match part.id {
         "networks" => [say!("incident.networks"), say!("incident.networks-says")],
@@ -54,7 +55,7 @@ fn part(page: Page, nth: usize, part: &PathPart) -> El {
     };
     let summary = el("summary").attr("aria-label", &[part.title(), &length].join(", ")).text(&length);
     let list = el("details").child(summary).child(things(page, part));
-    // A phone's first screen has no room for the lists.
+    // On a phone the lists start collapsed, because they would not fit on the first screen.
     let list = if dom::matches(super::super::PHONE) { list } else { list.attr("open", "") };
     el("section")
         .attr("data-part", &nth.to_string())
@@ -78,7 +79,7 @@ fn things(page: Page, part: &PathPart) -> El {
     el("ol").children(part.things.iter().map(row))
 }
 
-/// The link, title and state of a thing that is no lesson.
+/// Returns the link, title and status label for an item of the learning path that is not a lesson.
 fn played(page: Page, thing: Thing, title: String) -> (El, String, El) {
     let (link, state) = (next::link(thing).class("topic is-played"), el("small").class("state"));
     match next::is_done(page.host, thing) {

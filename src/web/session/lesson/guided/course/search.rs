@@ -1,6 +1,7 @@
-//! The map's search: its field, and the element `course-search`, which `www/search` defines and which is loaded at first use.
+//! The course map's search: the input field and the custom element `course-search`, which is defined in
+//! `www/search` and loaded on first use.
 //!
-//! `www/search/main.js` lists what passes between the two. This end says what is searched, and fetches the texts.
+//! `www/search/main.js` documents the interface. This side decides what is searched and fetches the texts.
 
 use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
@@ -21,11 +22,11 @@ use crate::kit::{dom, texts};
 use crate::screens::practice::{exam, to_kind};
 use crate::shell::library;
 
-/// The element's script and the glossary, beside the page.
+/// The paths of the search element's script and of the glossary, relative to the page.
 const SCRIPT: &str = "search.js";
 const GLOSSARY: &str = "glossary.md";
 
-/// The texts that the script shows.
+/// The keys of the UI strings that the search script displays.
 const WORDS: [&str; 10] = [
     "search.partial",
     "search.count",
@@ -40,43 +41,43 @@ const WORDS: [&str; 10] = [
 ];
 
 thread_local! {
-    /// The query whose result was followed last. The next map opens with it.
+    /// The last query whose result the user opened. The course map restores it the next time it is shown.
     static FOLLOWED: RefCell<String> = RefCell::default();
 }
 
-/// The search of one map.
+/// The search state of one course map.
 #[derive(Clone, Copy)]
 pub(super) struct Search {
     course: Course,
     query: RwSignal<String>,
 }
 
-/// The element, and what has come for it.
+/// The `course-search` element and the data that has been loaded for it.
 struct Results {
     course: Course,
     element: Element,
-    /// The lessons' texts by their ids, and the glossary by its file's name.
+    /// The loaded texts. Lessons are keyed by id, and the glossary by its file name.
     texts: RefCell<BTreeMap<&'static str, String>>,
-    /// How many texts are on their way.
+    /// The number of texts that are still loading.
     awaited: Cell<usize>,
-    /// Whether the script has come, or is on its way.
+    /// Whether the search script is loaded or loading.
     is_requested: Cell<bool>,
 }
 
 impl Search {
     pub(super) fn new(course: Course) -> Self {
-        // The map is made again when the course or the progress changes, and what was typed stays.
+        // The map is rebuilt when the course or the progress changes, and the typed query must survive that.
         let earlier = document().query_selector("course-search").ok().flatten();
         let typed = earlier.and_then(|it| it.get_attribute("data-query"));
         Self { course, query: RwSignal::new(typed.unwrap_or_else(|| FOLLOWED.take())) }
     }
 
-    /// Whether the results stand in the map's place.
+    /// Returns whether there is a query, in which case the results replace the course map.
     pub(super) fn is_asked(self) -> bool {
         self.query.with(|query| !query.trim().is_empty())
     }
 
-    /// The field, and the results.
+    /// Builds the search field and the results element.
     pub(super) fn view(self) -> (El, El) {
         let Self { course, query } = self;
         let follow = move |event: Event| {
@@ -113,7 +114,8 @@ impl Search {
 }
 
 impl Results {
-    /// Asks for all that has not come and is not on its way. Titles and the glossary are searched while the lessons load.
+    /// Requests the script and the missing texts, unless they are already loading. Titles and the glossary
+    /// are searchable while the lessons load.
     fn load(self: &Rc<Self>) {
         self.request_script();
         if self.awaited.get() > 0 {
@@ -155,7 +157,7 @@ impl Results {
         mount(&[script]);
     }
 
-    /// Gives the element the `Sources` of `www/search/index.js`.
+    /// Passes the searchable texts to the element, as the `Sources` type of `www/search/index.js`.
     fn hand_over(&self) {
         let texts = self.texts.borrow();
         let text = |name: &str| texts.get(name).map_or("", String::as_str);
@@ -164,7 +166,7 @@ impl Results {
         };
         let mut rows = vec![row("glossary", "", "", "", text(GLOSSARY))];
         for topic in lessons(self.course) {
-            // Outside a list, a puzzle opens on Step's ladder.
+            // Unless the course lists its set, a puzzle opens in the Step screen's puzzle ladder.
             let is_set = self.course.find(topic.id).is_none() && puzzle_sets::ALL.contains(topic);
             let terms = Vec::from_iter(topic.terms()).join(", ") + ", " + &tiles::subtitle(topic);
             let kind = if is_set { "puzzles" } else { "lesson" };
@@ -184,7 +186,7 @@ impl Results {
     }
 }
 
-/// The lessons that are searched. A listed course has only its own.
+/// Returns the lessons to search. A custom course searches only its own lessons.
 fn lessons(course: Course) -> Vec<&'static Topic> {
     let beside = syllabus::challenges().chain(&puzzle_sets::ALL).chain([&syllabus::ENDING]);
     course
