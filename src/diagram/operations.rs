@@ -1,5 +1,5 @@
-//! What there is to show of a trace's operations: the order in which they may have taken effect, or those that contradict
-//! each other.
+//! Consistency results for a trace's client operations, prepared for display: either a valid order, or the
+//! operations that contradict each other.
 
 use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
@@ -14,50 +14,54 @@ use crate::source::Source;
 use crate::view::{Axis, View};
 use crate::words;
 
-/// Up to so many operations are judged for a picture, and up to so many the least is looked for that contradicts itself.
+/// Maximum number of operations that are checked for a diagram. `MAX_SHRUNK` is the limit for finding a
+/// minimal contradiction, and for checking levels other than linearizability.
 const MAX_JUDGED: usize = 2_000;
 const MAX_SHRUNK: usize = 200;
-/// So many of them are named, and so many of an order.
+/// Maximum number of conflicting operations named in an explanation. `MAX_LISTED` is the limit when a valid
+/// order is listed.
 const MAX_NAMED: usize = 8;
 const MAX_LISTED: usize = 14;
 
-/// The operations of a trace, and whether they are linearizable.
+/// The client operations of a trace, with the results of checking their consistency.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Operations {
     pub(crate) history: History,
-    /// Of each operation its place in an order that is right, from 1, and the call at which it may have taken effect.
+    /// For each operation, its 1-based position in a valid linearization and the instant (a call) at which it
+    /// may have taken effect. `None` if it has no position.
     pub(crate) places: Vec<Option<(u32, u32)>>,
-    /// The bands of each record, where they can be told.
+    /// For each key, the intervals in which it must have held each value. Omits keys for which they cannot be
+    /// determined.
     bands: Vec<Bands>,
-    /// What contradicts itself, in the order of time.
+    /// The linearizability violations, in chronological order.
     clashes: Vec<Clash>,
-    /// What there is to show of each other level, worked out when it is asked for.
+    /// The results for consistency levels other than linearizability, computed on first use.
     others: [OnceCell<Judged>; Level::OPERATIONS.len() + Level::ISOLATION.len()],
-    /// The events at which operations were called and answered, which need no words of their own.
+    /// The events at which operations were called or answered. They need no labels of their own.
     pub(crate) ends: BTreeSet<EventId>,
 }
 
-/// What there is to show of a level that is not about single records.
+/// The result of checking a consistency level other than linearizability.
 #[derive(Clone, Debug)]
 enum Judged {
-    /// These operations forbid it.
+    /// The level is violated by the given operations.
     Broken(Clash),
-    /// These orders show that it is kept.
+    /// The level is satisfied, as the given orderings show.
     Kept(Vec<Line>),
-    /// There is too much to look through, or it can't be decided.
+    /// The history is too large to check, or the check was inconclusive.
     Unknown,
 }
 
-/// Operations that can't all be true of one record.
+/// A set of operations that together violate a consistency level.
 #[derive(Clone, Debug)]
 pub(crate) struct Clash {
-    /// Those operations.
+    /// The indices of the conflicting operations.
     pub(crate) blamed: Vec<usize>,
-    /// The record and what its bands say, where that can be told.
+    /// The index of the affected key in `Operations::bands` and the contradiction found there, if known.
     of: Option<(usize, Contradiction)>,
-    /// The level that they forbid.
+    /// The consistency level that the operations violate.
     level: Level,
-    /// From which call or answer to which that lasts; `None` if it has no place in time.
+    /// The first and last instant (a call or a reply) of the violation, or `None` if it has no specific time.
     span: Option<(u32, u32)>,
 }
 
@@ -78,7 +82,8 @@ impl Operations {
                     moment = moment.max(shown.history.operations()[operation].call);
                     shown.places[operation] = Some((nth, moment));
                 }
-                // One without an answer may come at any later time: nobody needs it before the next of the order.
+                // An unanswered operation may take effect at any later time, so delay it until the next one
+                // in the order.
                 for line in &lines {
                     for pair in line.order.windows(2).rev() {
                         let next = shown.places[pair[1]].map(|(_, moment)| moment);
@@ -134,7 +139,8 @@ impl Operations {
         })
     }
 
-    /// The orders that keep the level that a view asks for, if it is a weaker one than that of a single record.
+    /// Returns the orderings that satisfy the view's consistency level, if any. Always returns `None` for
+    /// linearizability.
     fn kept(&self, view: &View) -> Option<&[Line]> {
         match (view.level != Level::Linearizable).then(|| self.judged(view.level))? {
             Judged::Kept(lines) if !self.history.operations().is_empty() => Some(lines),
@@ -142,12 +148,14 @@ impl Operations {
         }
     }
 
-    /// Whether there is an order to show for a view that asks for less than a single record.
+    /// Returns whether the view selects a consistency level other than linearizability and there is a valid
+    /// ordering to show.
     pub(crate) fn is_order(&self, view: &View) -> bool {
         self.kept(view).is_some()
     }
 
-    /// What stands before the words of each operation then: its place in the order, or in that of each client.
+    /// Returns a label prefix for each operation: its position in the valid ordering, or in each client's
+    /// ordering.
     pub(crate) fn order(&self, trace: &Trace, view: &View) -> BTreeMap<usize, String> {
         let mut places: BTreeMap<usize, String> = BTreeMap::new();
         for line in self.kept(view).unwrap_or_default() {
@@ -161,7 +169,8 @@ impl Operations {
         places
     }
 
-    /// Those orders in words, for operations of a few milliseconds are too small for their numbers.
+    /// Describes the valid orderings as text, because short operations are drawn too small to show their
+    /// positions.
     pub(crate) fn order_says(&self, trace: &Trace, view: &View) -> Option<String> {
         let name = |client| History::client_name(trace, NodeId(client));
         let operation = |&place: &usize| {
@@ -181,8 +190,8 @@ impl Operations {
         Some(say!("operation.kept", level = translate(view.level.title()), orders = orders.join("; ")))
     }
 
-    /// What forbids the level that a view asks for. Of a single record it is the first contradiction that can be seen whole in
-    /// the view's window.
+    /// Returns a violation of the view's consistency level, if any. For linearizability, this is the first
+    /// one that lies entirely within the visible time range.
     pub(crate) fn clash(&self, source: &Source<'_>, view: &View) -> Option<&Clash> {
         if view.level != Level::Linearizable {
             match self.judged(view.level) {
@@ -206,16 +215,18 @@ impl Operations {
         self.clashes.iter().find(is_seen)
     }
 
-    /// The two bands of a clash that can't both be, the whole one first.
+    /// Returns the two contradictory value intervals of a violation, if it has them. The interval that holds
+    /// its value throughout comes first.
     pub(crate) fn both(&self, clash: &Clash) -> Option<[&Band; 2]> {
         let Some((record, Contradiction::Both(part, whole))) = clash.of else { return None };
         Some([whole, part].map(|place| &self.bands[record].all[place]))
     }
 
-    /// What a level forbids, client by client: operations of a few milliseconds are too small to be read off the lanes.
+    /// Describes the conflicting operations as text, grouped by client, because short operations are too
+    /// small to read in the diagram.
     pub(crate) fn forbidden(&self, trace: &Trace, clash: &Clash) -> String {
         let mut said: BTreeMap<u16, Vec<String>> = BTreeMap::new();
-        // Two contradictions may rest on one operation.
+        // Remove duplicates, because two contradictions may involve the same operation.
         let blamed: BTreeSet<usize> = clash.blamed.iter().copied().collect();
         for &operation in blamed.iter().take(MAX_NAMED) {
             let client = self.history.operations()[operation].client;
@@ -229,7 +240,8 @@ impl Operations {
         say!("operation.forbidden", level = translate(clash.level.title()), operations = all.join("; "), more)
     }
 
-    /// Why that can't be, with times that can be told apart: in a line or two, if there is no room for more.
+    /// Explains a violation, with times precise enough to be distinguished. If `is_brief` is set, the
+    /// explanation fits in a line or two.
     pub(crate) fn sentence(&self, trace: &Trace, clash: &Clash, is_brief: bool) -> Option<String> {
         let Some((record, contradiction)) = clash.of else {
             return (clash.level != Level::Linearizable).then(|| self.forbidden(trace, clash));

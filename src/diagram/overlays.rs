@@ -1,6 +1,7 @@
-//! What can be laid over a space-time diagram, one file each, in the order in which it is drawn.
+//! The overlays of the space-time diagram: optional layers of annotations, one per file.
 //!
-//! Adding one is a file here, a `mod` line and an entry in [`ALL`]; menus and links iterate the catalogue.
+//! To add one, create its file and add a `mod` line and an entry in [`ALL`]. Menus and links are generated
+//! from that list.
 
 pub(crate) mod bands;
 mod chain;
@@ -26,26 +27,26 @@ pub(crate) mod words;
 
 use crate::layout::Sheet;
 
-/// The id of the legend.
+/// The ID of the legend overlay.
 pub(crate) const LEGEND: &str = "legend";
 
-/// A line of the catalogue.
+/// An optional layer of annotations on the space-time diagram.
 pub struct Overlay {
-    /// The name in links.
+    /// The identifier used in URLs.
     pub id: &'static str,
-    /// The name in menus.
+    /// The name shown in menus.
     pub title: &'static str,
-    /// What it shows, in one line.
+    /// A one-line description of what the overlay shows.
     pub effect: &'static str,
-    /// Whether it is on to begin with.
+    /// Whether the overlay is enabled by default.
     pub is_usual: bool,
-    /// The opening comment of its file: see [`lightcone_engine::module_doc!`].
+    /// The module documentation of the overlay's source file. See [`lightcone_engine::module_doc!`].
     pub doc: &'static str,
     pub(crate) draw: fn(&mut Sheet<'_>),
 }
 
-/// All overlays. Texts of earlier ones keep their room from later ones, so that what matters most comes first: what was
-/// decided and done, then messages' names, then stamps, then timers.
+/// All overlays, in drawing order. Earlier overlays claim space for their labels first, so the order is by
+/// importance: decisions and actions, then message labels, then timestamps, then timers.
 pub const ALL: [Overlay; 19] = [
     cones::OVERLAY,
     chain::OVERLAY,
@@ -68,12 +69,12 @@ pub const ALL: [Overlay; 19] = [
     legend::OVERLAY,
 ];
 
-/// The ids of the overlays that are on to begin with.
+/// Returns the IDs of the overlays that are enabled by default.
 pub fn usual() -> Vec<&'static str> {
     ALL.iter().filter(|overlay| overlay.is_usual).map(|overlay| overlay.id).collect()
 }
 
-/// The overlay of this id.
+/// Returns the overlay with the given ID, if there is one.
 pub fn named(id: &str) -> Option<&'static Overlay> {
     static CATALOGUE: [Overlay; 19] = ALL;
     CATALOGUE.iter().find(|overlay| overlay.id == id)

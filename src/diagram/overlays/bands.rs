@@ -1,17 +1,22 @@
-//! Whether all that clients were told can be true of one record: the order that shows it, or what cannot be.
+//! Shows whether the clients' operations are linearizable, with either a valid order or a contradiction.
 //!
 //! # What it does
-//! If there is an order, a mark on each operation shows when it may have taken effect, with its place in that order. If
-//! there is none, the two values that the record would have had at once stand above the lanes, and the operations that
-//! say so stand out.
+//!
+//! If a valid order exists, each operation gets a mark at a time when it may have taken effect, numbered by
+//! its position in the order. Otherwise, two bands above the lanes show the values that the record would have
+//! to hold at once, and the operations responsible are highlighted.
 //!
 //! # The assumption it breaks
-//! That a store which always answers, answers as one record would.
+//!
+//! A store that always replies behaves like a single copy of the data.
 //!
 //! # What to look for
-//! A band with a broken edge within a whole one: the record had the one value all the time, and yet it had the other.
+//!
+//! A dashed band within the time span of a solid one. The record must have held one value throughout, yet it
+//! held the other at some moment.
 //!
 //! # Sources
+//!
 //! Herlihy and Wing 1990, "Linearizability"; Gibbons and Korach 1997, "Testing shared memories".
 
 use lightcone_analysis::history::bands::Band as Held;
@@ -35,27 +40,30 @@ pub(super) const OVERLAY: Overlay = Overlay {
     draw,
 };
 
-/// How high a band is, and how far the second is below the first, in pixels.
+/// Height of a value band, in pixels. `BELOW` is the vertical offset from the first band to the second.
 const HIGH: f64 = 10.0;
 const BELOW: f64 = 18.0;
-/// Where the first one begins, in pixels: below the marks of the axis.
+/// The y coordinate of the first value band, in pixels. It lies below the axis labels.
 const TOP: f64 = 44.0;
-/// The same where the axis runs down: they stand at the outer edge, beside the words of the last lane, with their values alone.
+/// Width of a value band in a vertical diagram, in pixels. There the bands are `BESIDE` apart at the outer
+/// edge, next to the last lane's labels, and show only their values.
 const NARROW: f64 = 5.0;
 const BESIDE: f64 = 9.0;
-/// From line to line of the sentence below them, in pixels: so far that no line takes the room of the next.
+/// Line height of the explanation below the bands, in pixels. It is large enough that the lines' reserved
+/// areas do not overlap.
 const LINE: f64 = 18.0;
 
-/// How much room a contradiction takes: above the lanes, and below them where the axis runs down.
+/// Returns the height in pixels needed to explain the consistency result. The space is above the lanes, or
+/// below them in a vertical diagram.
 pub(crate) fn room(source: &Source<'_>, view: &View) -> f64 {
     let Some(said) = said(source, view) else { return 0.0 };
     said.below + 4.0 + LINE * said.lines.len() as f64
 }
 
-/// Why there is no single record, in lines.
+/// The explanation of a consistency result, wrapped into lines.
 struct Said {
     lines: Vec<String>,
-    /// How much room the two bands take before it.
+    /// The height of the two value bands above the text, in pixels.
     below: f64,
 }
 
@@ -68,9 +76,9 @@ fn said(source: &Source<'_>, view: &View) -> Option<Said> {
     let Some(clash) = shown.clash(source, view) else {
         return Some(Said { lines: lines(&shown.order_says(source.trace, view)?, length), below: 0.0 });
     };
-    // Where the axis runs down there is room for a short sentence.
+    // A vertical diagram only has space for a short sentence.
     let is_brief = view.is_brief || view.look.is_vertical;
-    // Times say nothing in a picture that shows none.
+    // Times would mean nothing in a diagram without a time axis.
     let has_times = view.drawn_axis() == Axis::TrueTime || source.trace.is_timeless();
     let sentence = match has_times {
         true => shown.sentence(source.trace, clash, is_brief)?,
@@ -80,7 +88,7 @@ fn said(source: &Source<'_>, view: &View) -> Option<Said> {
     Some(Said { lines: lines(&sentence, length), below })
 }
 
-/// A sentence in lines that are no longer than that.
+/// Wraps `sentence` into lines at most `length` pixels wide.
 fn lines(sentence: &str, length: f64) -> Vec<String> {
     let mut lines: Vec<String> = Vec::new();
     for word in sentence.split(' ') {
@@ -96,7 +104,7 @@ fn lines(sentence: &str, length: f64) -> Vec<String> {
 }
 
 fn draw(sheet: &mut Sheet<'_>) {
-    // Nobody but the observer knows what all clients were told.
+    // Only an outside observer knows the replies that all clients received.
     if !sheet.is_outside() {
         return;
     }
@@ -106,11 +114,11 @@ fn draw(sheet: &mut Sheet<'_>) {
     }
 }
 
-/// The place of each operation in an order that is right, where it may have taken effect.
+/// Marks each operation at a time when it may have taken effect, with its position in a valid order.
 fn draw_order(sheet: &mut Sheet<'_>) {
     let shown = sheet.source.index.operations(sheet.source.trace);
-    // What is right as single records may still break what is asked for; and where less is asked for, the words of the operations
-    // have their places in the order.
+    // A linearizable history may still violate the selected level. For a weaker level, the operations' labels
+    // already show their positions.
     if shown.clash(sheet.source, sheet.view).is_some() || shown.is_order(sheet.view) {
         return;
     }
@@ -119,7 +127,7 @@ fn draw_order(sheet: &mut Sheet<'_>) {
         let row = sheet.rows.iter().find(|row| row.node == shown.history.node(operation)).copied();
         let (Some(row), Some(at)) = (row, x(sheet, moment)) else { continue };
         let own = x(sheet, shown.history.operations()[operation].call).unwrap_or(at);
-        // Several may take effect at one call, one right after the other.
+        // Several operations may take effect in succession at the same call.
         let at = at.max(own) + 1.5;
         if !(sheet.frame.left..=sheet.frame.right).contains(&at) {
             continue;
@@ -134,7 +142,7 @@ fn draw_order(sheet: &mut Sheet<'_>) {
             name,
         });
         if sheet.frame.is_vertical {
-            // A bare number would be taken for a time or a value there.
+            // In a vertical diagram, a bare number would be mistaken for a time or a value.
             continue;
         }
         let places = [
@@ -145,7 +153,7 @@ fn draw_order(sheet: &mut Sheet<'_>) {
     }
 }
 
-/// From where to where a band is in sight.
+/// Returns the visible x range of a value band, or `None` if it is off screen.
 fn extent(sheet: &Sheet<'_>, band: &Held) -> Option<(f64, f64)> {
     let frame = sheet.frame;
     let from = band.from.map_or(Some(frame.left), |(instant, _)| x(sheet, instant))?;
@@ -153,7 +161,7 @@ fn extent(sheet: &Sheet<'_>, band: &Held) -> Option<(f64, f64)> {
     (from <= to).then_some((from, to))
 }
 
-/// The two values that the record would have had at once.
+/// Draws two bands for the conflicting values that a record would have to hold at the same time.
 fn draw_contradiction(sheet: &mut Sheet<'_>) {
     let shown = sheet.source.index.operations(sheet.source.trace);
     let Some(clash) = shown.clash(sheet.source, sheet.view) else { return };
@@ -201,7 +209,7 @@ fn draw_contradiction(sheet: &mut Sheet<'_>) {
     }
 }
 
-/// Keeps the words of the last lane off the two bands where the axis runs down.
+/// Reserves the area of the two value bands in a vertical diagram, so that the last lane's labels avoid them.
 fn keep_free(sheet: &mut Sheet<'_>) {
     let shown = sheet.source.index.operations(sheet.source.trace);
     let both = shown.clash(sheet.source, sheet.view).and_then(|clash| shown.both(clash));
@@ -214,7 +222,8 @@ fn keep_free(sheet: &mut Sheet<'_>) {
     }
 }
 
-/// Why that can't be: before any other word, for half of a sentence says the contrary.
+/// Lays out the explanation of the consistency result. It must be placed before other labels, because a
+/// sentence with a missing line could mean the opposite.
 pub(crate) fn say_why(sheet: &mut Sheet<'_>) {
     let frame = sheet.frame;
     let foot = if sheet.view.drawn_axis() == Axis::TrueTime && !sheet.source.trace.is_timeless() {
@@ -233,7 +242,7 @@ pub(crate) fn say_why(sheet: &mut Sheet<'_>) {
     if frame.is_vertical {
         keep_free(sheet);
     }
-    // Where the axis runs down it stands below the cards.
+    // In a vertical diagram, the explanation goes below the cards.
     let first = if frame.is_vertical { start.y - LINE * lines.len() as f64 - 4.0 } else { start.y + below };
     for (nth, line) in lines.iter().enumerate() {
         let at = Point::new(start.x, first + LINE * nth as f64);

@@ -1,17 +1,21 @@
-//! Why one of two selected events could have caused the other: a shortest chain of steps that leads there.
+//! Shows a shortest causal chain between two selected events.
 //!
 //! # What it does
-//! Follows, where two events are selected, a shortest chain of causes from the one to the other. Where there
-//! is none, the two are concurrent, and nothing is drawn.
+//!
+//! When two events are selected, it highlights a shortest chain of messages and local steps from one to the
+//! other. If there is none, the events are concurrent and nothing is drawn.
 //!
 //! # The assumption it breaks
-//! That one event influenced another because it came first. Only a chain of messages and steps can carry an
-//! influence.
+//!
+//! An event influenced another because it came first. In fact, influence can only travel along messages and
+//! local steps.
 //!
 //! # What to look for
-//! The steps at which the chain changes lanes: without those messages the two events would be concurrent.
+//!
+//! The points where the chain changes lanes. Without those messages, the two events would be concurrent.
 //!
 //! # Sources
+//!
 //! Lamport 1978, "Time, clocks, and the ordering of events in a distributed system".
 
 use lightcone_engine::base::EventId;
@@ -36,6 +40,6 @@ fn draw(sheet: &mut Sheet<'_>) {
     let (Some(one), Some(other)) = (selected, sheet.view.second.filter(is_known)) else { return };
     let (first, last) = (one.min(other), one.max(other));
     let Some(chain) = sheet.source.causality.chain(trace, first, last) else { return };
-    // A step to a lane that is not shown leaves a gap, which the line spans.
+    // Events on hidden lanes are skipped, and the line bridges the gap.
     sheet.picture.chain = chain.into_iter().filter_map(|event| sheet.point(event)).collect();
 }

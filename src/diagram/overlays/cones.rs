@@ -1,16 +1,22 @@
-//! The past and the future of the selected event, as areas on the lanes.
+//! Shades the causal past and future of the selected event.
 //!
 //! # What it does
-//! Lights up what could have caused the selected event in blue, and what it can have caused in amber. On each lane the
-//! past ends at its last event before the selected one, and the future begins at its first event after it.
+//!
+//! Shades the events that could have caused the selected event in blue, and those that it could have caused
+//! in amber. On each lane, the past ends at the last event that happened before the selected one, and the
+//! future begins at the first event that happened after it.
 //!
 //! # The assumption it breaks
-//! That what happened earlier by some clock had a part in it. Only what lies in the shaded past can have.
+//!
+//! Anything that is earlier by some clock contributed to the event. In fact, only events in the shaded past
+//! can have done so.
 //!
 //! # What to look for
-//! Events outside both areas: they are concurrent with the selected one, whatever the clocks say.
+//!
+//! Events outside both areas. They are concurrent with the selected event, whatever the clocks say.
 //!
 //! # Sources
+//!
 //! Lamport 1978, "Time, clocks, and the ordering of events in a distributed system"; Mattern 1989, "Virtual
 //! time and global states of distributed systems".
 
@@ -32,12 +38,15 @@ pub(super) const OVERLAY: Overlay = Overlay {
     draw,
 };
 
-/// How far a cone flares beyond a lane: at most this share of the lanes' distance, and of its length on that lane.
+/// Two limits on how far a shaded cone widens beyond a lane: a fraction of the lane spacing, and a fraction
+/// of the cone's length on that lane.
 const FLARE: (f64, f64) = (0.8, 0.7);
-/// How far the channel along a lane reaches to either side, in pixels, and how many times as long its pointed end is.
+/// Maximum half-width, in pixels, of the unshaded channel around the part of a lane that is outside the cone.
+/// `POINTED` is the length of its tapered end, in half-widths.
 const CHANNEL: f64 = 15.0;
 const POINTED: f64 = 4.0;
-/// The depth of a stretch that begins on the cone's edge, so that the hull takes it in.
+/// A tiny non-zero depth for a lane whose shaded part has no length, so that the cone's hull still includes
+/// it.
 const ON_EDGE: f64 = 0.01;
 
 fn draw(sheet: &mut Sheet<'_>) {
@@ -46,7 +55,7 @@ fn draw(sheet: &mut Sheet<'_>) {
     let present = sheet.present().filter(|_| !trace.is_of_log());
     let end = present.unwrap_or(frame.right).clamp(frame.left, frame.right);
     for (kind, edge, way) in [(BandKind::Past, frame.left, 1.0), (BandKind::Future, end, -1.0)] {
-        // Here x is the cone's depth: how far it reaches from its edge of the picture.
+        // Here x is the cone's depth: how far it extends from its edge of the picture.
         let on_lane = |row: &Row| {
             let place = match kind {
                 BandKind::Past => reach.past(trace, row.node).checked_sub(1),
@@ -71,12 +80,16 @@ fn draw(sheet: &mut Sheet<'_>) {
     }
 }
 
-/// The corners of a cone that reaches so deep into each lane, for lanes `gap` apart and between two heights.
+/// Returns the polygon of a causal cone, or `None` if it is empty.
+///
+/// Each point of `depths` holds a lane's shaded length (x) and position (y). `gap` is the lane spacing, and
+/// `bounds` is the allowed y range.
 pub(crate) fn cone(depths: &[Point], gap: f64, bounds: (f64, f64)) -> Option<Vec<Point>> {
     hull(depths, gap, bounds).map(|hull| outline(&hull, depths))
 }
 
-/// The convex hull of the lanes' stretches from top to bottom, flared towards the edge; `None` without a stretch.
+/// Returns the convex hull of the lanes' shaded parts from top to bottom, widened towards the picture's edge.
+/// Returns `None` if nothing is shaded.
 fn hull(depths: &[Point], gap: f64, bounds: (f64, f64)) -> Option<Vec<Point>> {
     let inside = || depths.iter().copied().filter(|depth| depth.x > 0.0);
     let flare = |depth: Point| (FLARE.0 * gap).min(FLARE.1 * depth.x).max(1.0);
@@ -94,19 +107,21 @@ fn hull(depths: &[Point], gap: f64, bounds: (f64, f64)) -> Option<Vec<Point>> {
     Some(hull)
 }
 
-/// The x of a line that runs from top to bottom, at a height; 0 above and below it.
+/// Returns the x coordinate at height `y` of a polyline that runs from top to bottom, or 0 if `y` is outside
+/// its range.
 fn depth_at(line: &[Point], y: f64) -> f64 {
     let around = line.windows(2).find(|pair| pair[0].y < y && y <= pair[1].y);
     around.map_or(0.0, |pair| pair[0].toward(pair[1], (y - pair[0].y) / (pair[1].y - pair[0].y)).x)
 }
 
-/// The hull less a channel along the rest of each lane. It is one polygon, so that no painter needs a mask.
+/// Returns `hull` with a channel cut out along the unshaded part of each lane. The result is a single
+/// polygon, so painters need no mask.
 fn outline(hull: &[Point], depths: &[Point]) -> Vec<Point> {
     let (top, bottom) = (hull[0], hull[hull.len() - 1]);
     let mut corners = vec![top];
     for (place, lane) in depths.iter().enumerate() {
         let neighbours = [place.wrapping_sub(1), place + 1].map(|other| depths.get(other));
-        // A lane that the cone only passes must not seem to lie inside it.
+        // A lane that the cone merely crosses must not appear to be inside it.
         let is_passed = lane.x <= 0.0 && (top.y..bottom.y).contains(&lane.y);
         let (share, widest) = if is_passed { (0.35, 3.0 * CHANNEL) } else { (0.14, CHANNEL) };
         let half = neighbours.iter().flatten().map(|it| share * (it.y - lane.y).abs()).fold(widest, f64::min);
@@ -123,7 +138,7 @@ fn outline(hull: &[Point], depths: &[Point]) -> Vec<Point> {
     corners
 }
 
-/// Names the cones, where all other labels have left room inside them.
+/// Labels the past and future cones, if the other labels have left space inside them.
 pub(crate) fn name(sheet: &mut Sheet<'_>) {
     let apex = sheet.picture.dots.iter().find(|dot| dot.is_selected).map(|dot| dot.at);
     let Some(apex) = apex.filter(|_| sheet.frame.gap >= 70.0) else { return };
@@ -144,7 +159,7 @@ pub(crate) fn name(sheet: &mut Sheet<'_>) {
         let places = [0.6, 0.8, 0.4, 0.92].into_iter().flat_map(|share| {
             [off, -off, off + 24.0].map(|down| Point::new(apex.x + (edge - apex.x) * share, apex.y + down))
         });
-        // It has no box, so the ruler's marks or a lane would strike through it.
+        // The label has no background, so axis ticks or a lane would strike through it.
         let is_clear = |at: &Point| {
             at.y - size.y / 2.0 > sheet.frame.ruler()
                 && sheet.rows.iter().all(|row| (row.y - at.y).abs() > size.y / 2.0)

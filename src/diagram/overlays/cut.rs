@@ -1,19 +1,23 @@
-//! A cut: a line through all lanes that divides what is inside from what is not.
+//! Shows a cut: a line across all lanes that separates the included events from the later ones.
 //!
 //! # What it does
-//! Draws the frontier from lane to lane, a handle on each. Where a message was received inside and sent outside,
-//! that message is drawn thick with a bar across and the words “breaks the cut”.
+//!
+//! Draws the cut's frontier with a drag handle on each lane. A message that is received inside the cut but
+//! sent outside it is drawn thick, with a crossbar and the label “breaks the cut”.
 //!
 //! # The assumption it breaks
-//! That what one gathers from several nodes was ever there at one time.
+//!
+//! States collected from several nodes all existed at the same time.
 //!
 //! # What to look for
-//! Arrows that cross the line from inside to outside are messages under way, and do no harm. One that crosses it
-//! from outside to inside has an effect without its cause.
+//!
+//! An arrow from inside the cut to outside is a message in flight, which is harmless. An arrow from outside
+//! to inside means that the cut contains an effect without its cause.
 //!
 //! # Sources
-//! Chandy and Lamport 1985, "Distributed snapshots"; Mattern 1989, "Virtual time and global states of distributed
-//! systems".
+//!
+//! Chandy and Lamport 1985, "Distributed snapshots"; Mattern 1989, "Virtual time and global states of
+//! distributed systems".
 
 use lightcone_analysis::{Breach, Frontier};
 use lightcone_engine::base::{EventId, NodeId};
@@ -36,11 +40,12 @@ pub(super) const OVERLAY: Overlay = Overlay {
     draw,
 };
 
-/// How far behind the last event inside the line stands at most, in pixels.
+/// Maximum distance from the last event inside a cut to the cut line, in pixels.
 const BEHIND: f64 = 14.0;
-/// How far before the next event it stands where the cut is one right before certain events.
+/// Distance from the cut line to the next event, in pixels, for a cut that is defined as lying just before
+/// certain events.
 const BEFORE: f64 = 5.0;
-/// So many messages that break a cut are drawn; how many there are is said all the same.
+/// Maximum number of messages highlighted for making a cut inconsistent. The label still counts all of them.
 const MAX_BREACHES: usize = 24;
 
 fn draw(sheet: &mut Sheet<'_>) {
@@ -85,7 +90,8 @@ fn handle(sheet: &Sheet<'_>, cut: &Frontier, row: &Row) -> Handle {
     Handle { node: row.node, at, inside: cut.count(row.node) }
 }
 
-/// Where the line crosses a lane: between the last event inside and the first outside, not far from the first.
+/// Returns the x coordinate at which the cut crosses a node's lane. It lies between the last included event
+/// and the next, normally close to the former.
 fn place(sheet: &Sheet<'_>, cut: &Frontier, node: NodeId) -> f64 {
     let lane = sheet.source.index.lane(sheet.source.trace, node);
     let inside = cut.count(node) as usize;
@@ -95,9 +101,9 @@ fn place(sheet: &Sheet<'_>, cut: &Frontier, node: NodeId) -> f64 {
         (last, Some(next)) if sheet.view.is_cut_before => {
             last.map_or(next - BEFORE, |last| (next - BEFORE).max((last + next) / 2.0))
         }
-        // Where the last event is out of sight, the line stands in front of the next.
+        // If the last included event is off screen, draw the line just before the next one.
         (Some(last), Some(next)) if last < left && next > left => next - ((next - last) / 2.0).min(BEHIND),
-        // A clock that was set back puts the next event to the left of the last.
+        // `next` can be less than `last` if a clock was set back.
         (Some(last), Some(next)) if next >= last => last + ((next - last) / 2.0).min(BEHIND),
         (Some(last), _) => last + BEHIND,
         (None, Some(next)) => next - BEHIND,
@@ -106,7 +112,8 @@ fn place(sheet: &Sheet<'_>, cut: &Frontier, node: NodeId) -> f64 {
     x.clamp(left - 4.0, right + 4.0)
 }
 
-/// `consistent cut, 3 messages under way` or `no consistent cut: 2 messages break it`.
+/// Returns the cut's label, such as `consistent cut, 3 messages under way` or
+/// `no consistent cut: 2 messages break it`.
 fn says(sheet: &Sheet<'_>, cut: &Frontier, breaches: usize) -> String {
     if breaches > 0 {
         let messages = plural(breaches, say!("cut.message-breaks"), say!("cut.messages-break"));

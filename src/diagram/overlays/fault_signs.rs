@@ -1,5 +1,5 @@
-//! Signs for the faults that an arrow alone does not show: coins for transport, a question mark for a misread message, an
-//! empty house at an old address, and another administrator's border with its rules.
+//! Symbols for faults that an arrow alone cannot show: coins for transport cost, a question mark for a
+//! misread message, an empty house for an old address, and another administrator's border with its rules.
 
 use lightcone_analysis::meters::{Holder, holder};
 use lightcone_analysis::plots::Quantity;
@@ -15,16 +15,18 @@ use crate::stage::{RowView, Staging};
 use crate::theme::{Colour, Tone};
 use crate::words::rough;
 
-/// With more arrows or cards than this, signs and bills would cover the picture.
+/// Maximum number of arrows for which fault symbols are drawn, because more would clutter the picture.
+/// `MAX_CARDS` likewise limits the bills on cards.
 const MAX_ARROWS: usize = 80;
 const MAX_CARDS: usize = 6;
-/// The radius of a sign and of the cheapest message's coin, in pixels. The dearest has twice that.
+/// Radius of a fault symbol, in pixels. `COIN` is the minimum radius of a coin; the most expensive message
+/// gets twice that.
 const SIGN: f64 = 15.0;
 const COIN: f64 = 9.0;
 const COST: &str = "transport-cost";
 const ADMINISTRATOR: &str = "administrator";
 
-/// Lays out the signs. The arrows must be there.
+/// Lays out the fault symbols. The arrows must already be laid out.
 pub(crate) fn lay(sheet: &mut Sheet<'_>) {
     if !sheet.staging.has_fault_signs || !sheet.is_outside() || sheet.picture.arrows.len() > MAX_ARROWS {
         return;
@@ -49,7 +51,8 @@ fn is_broken(staging: &Staging<'_>, fault: &str) -> bool {
     staging.engine.and_then(|engine| engine.fault(fault)).is_some_and(|(is_held, _)| !is_held)
 }
 
-/// The entries of an arrow's own copy in its message's fate.
+/// Returns the hop-by-hop history of the packet that `arrow` represents, excluding other copies of the
+/// message.
 fn fate<'a>(sheet: &Sheet<'a>, arrow: &Arrow) -> impl Iterator<Item = FateEntry<'a>> + use<'a> {
     let (trace, copy) = (sheet.source.trace, arrow.copy);
     let fate = if arrow.message.index() < trace.messages() { trace.fate(arrow.message) } else { Vec::new() };
@@ -60,7 +63,7 @@ fn add(sheet: &mut Sheet<'_>, kind: &'static str, name: String, shapes: Vec<(Sha
     sheet.details.signs.push(Figure { shapes, name, ..Figure::new("sign", kind, Tone::Ink) });
 }
 
-/// A label beside a sign.
+/// Adds a label beside the fault symbol at `at`.
 fn explain(sheet: &mut Sheet<'_>, says: &str, at: Point) {
     let text = Text(says, Font::Badge, Tone::Lost);
     let size = sheet.reach_of(text);
@@ -70,7 +73,8 @@ fn explain(sheet: &mut Sheet<'_>, says: &str, at: Point) {
     sheet.insist(&[text], &places, Tie { feet: &[at], ..Tie::default() }, places[0]);
 }
 
-/// A dashed line between neighbouring lanes of different agencies, with their names.
+/// Draws a dashed border between adjacent lanes that belong to different agencies, labelled with the
+/// agencies' names.
 fn borders(sheet: &mut Sheet<'_>) {
     let Some(agencies) = sheet.source.topology.map(|it| it.agencies()) else { return };
     for pair in sheet.rows.clone().windows(2) {
@@ -99,7 +103,7 @@ fn borders(sheet: &mut Sheet<'_>) {
     }
 }
 
-/// A no-entry sign where a rule stopped a message, and each rule once.
+/// Draws a no-entry sign wherever an administrator's rule blocked a message, and labels each rule once.
 fn rules(sheet: &mut Sheet<'_>, arrows: &[Arrow]) {
     let (trace, mut said) = (sheet.source.trace, Vec::new());
     for arrow in arrows.iter().filter(|arrow| arrow.kind == ArrowKind::Lost && arrow.has_tip) {
@@ -127,7 +131,7 @@ fn rules(sheet: &mut Sheet<'_>, arrows: &[Arrow]) {
     }
 }
 
-/// The outline of a house around the end of each message that went to an old address.
+/// Draws an empty house at the tip of each message that was sent to an outdated address.
 fn old_addresses(sheet: &mut Sheet<'_>, arrows: &[Arrow]) {
     const HOUSE: [(f64, f64); 7] =
         [(-1.1, 1.0), (-1.1, -0.6), (-1.5, -0.6), (0.0, -1.8), (1.5, -0.6), (1.1, -0.6), (1.1, 1.0)];
@@ -153,11 +157,11 @@ fn old_addresses(sheet: &mut Sheet<'_>, arrows: &[Arrow]) {
     }
 }
 
-/// A question mark where a node read a message with the other codec.
+/// Draws a question mark wherever a node decoded a message with the wrong codec.
 fn misread(sheet: &mut Sheet<'_>, arrows: &[Arrow]) {
     let mut said = Vec::new();
     for arrow in arrows.iter().filter(|arrow| arrow.received.is_some() && arrow.has_tip) {
-        // Flipped bits are signed by their own fault.
+        // Flipped bits are recorded under their own fault, not under "network".
         if !fate(sheet, arrow).any(|entry| entry.effect == "garbled" && entry.fault == "network") {
             continue;
         }
@@ -165,7 +169,7 @@ fn misread(sheet: &mut Sheet<'_>, arrows: &[Arrow]) {
             Codec::Json => say!("sign.misread-json"),
             Codec::Compact => say!("sign.misread-compact"),
         };
-        // The receive has happened, so the sign stands beyond it.
+        // The message was received, so the symbol goes beyond the arrow's tip.
         let place = arrow.to.toward(arrow.from, -1.8 * SIGN / arrow.to.distance(arrow.from).max(1.0));
         let at = sheet.frame.turned(place);
         let disc = (Shape::Circle { at, radius: SIGN }, Style::fill(Tone::Panel).edged(Tone::Lost, 3.0));
@@ -184,7 +188,7 @@ fn misread(sheet: &mut Sheet<'_>, arrows: &[Arrow]) {
     }
 }
 
-/// A coin on each message, larger for a dearer one.
+/// Draws a coin on each message that had a cost. More expensive messages get larger coins.
 fn coins(sheet: &mut Sheet<'_>, arrows: &[Arrow]) {
     let charge = |arrow: &Arrow| -> u64 {
         fate(sheet, arrow)
@@ -210,7 +214,7 @@ fn coins(sheet: &mut Sheet<'_>, arrows: &[Arrow]) {
     }
 }
 
-/// An amount in euros and cents; below a cent, in its own unit.
+/// Formats an amount in euros and cents, or in a smaller unit if it rounds to zero cents.
 fn euros(micro_euros: u64) -> String {
     match micro_euros.saturating_add(5_000) / 10_000 {
         0 => Quantity::MicroEuros.show(micro_euros),
@@ -219,8 +223,8 @@ fn euros(micro_euros: u64) -> String {
 }
 
 impl Staging<'_> {
-    /// Switches the signs of faults on, and adds each node's bill to its card while transport has a cost: the price of what
-    /// it sent, and its processor's time for sending and receiving.
+    /// Enables fault symbols. If the transport-cost fault is active, also adds each node's bill to its card:
+    /// the price of the messages it sent, and the processor time spent sending and receiving.
     #[doc(hidden)]
     pub fn show_fault_signs(&mut self) {
         self.has_fault_signs = true;

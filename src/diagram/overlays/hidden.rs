@@ -1,16 +1,21 @@
-//! What passed from one shown lane to another by way of lanes that are hidden.
+//! Shows causal influence that passed between visible lanes through hidden ones.
 //!
 //! # What it does
-//! Draws a dashed arrow from the last event of a shown lane that an arriving message told of, where that message
-//! came from a hidden lane. What another shown lane passed on is left out, since its own arrows tell it.
+//!
+//! When a message arrives from a hidden lane, it draws a dashed arrow from the latest event on a visible lane
+//! that influenced the message. Influence relayed by another visible lane is omitted, because that lane's
+//! arrows already show it.
 //!
 //! # The assumption it breaks
-//! That two nodes with no message between them know nothing of each other.
+//!
+//! Two nodes that exchange no messages know nothing about each other.
 //!
 //! # What to look for
-//! A dashed arrow into an event: hide fewer lanes to see who carried the news.
+//!
+//! A dashed arrow into an event. Show more lanes to see which nodes carried the information.
 //!
 //! # Sources
+//!
 //! Beschastnikh and others 2020, "Visualizing distributed system executions", on hidden hosts; Aho, Garey and
 //! Ullman 1972, "The transitive reduction of a directed graph".
 
@@ -31,9 +36,9 @@ pub(super) const OVERLAY: Overlay = Overlay {
     draw,
 };
 
-/// So many arrows are drawn at most.
+/// Number of arrows that this overlay may add beyond the layout's own limit.
 const MAX_ARROWS: usize = 300;
-/// So many receives are looked at for them.
+/// Maximum number of receive events examined.
 const MAX_RECEIVES: usize = 2_000;
 
 fn draw(sheet: &mut Sheet<'_>) {
@@ -65,8 +70,8 @@ fn draw(sheet: &mut Sheet<'_>) {
     }
 }
 
-/// The last event of each shown lane that the receive of a hidden lane's message first tells of, without those
-/// that another of them tells of.
+/// Returns the events on visible lanes that `event` first learns of by receiving a message from a hidden
+/// lane. Only the latest are returned: any that happened before another is omitted.
 fn causes(sheet: &Sheet<'_>, shown: &[NodeId], event: EventId) -> Vec<EventId> {
     let (trace, causality) = (sheet.source.trace, sheet.source.causality);
     let node = trace.node(event);
@@ -83,7 +88,7 @@ fn causes(sheet: &Sheet<'_>, shown: &[NodeId], event: EventId) -> Vec<EventId> {
         .filter_map(|&other| causality.event_at(other, told[other.index()]))
         .collect();
     let is_last = |one: &EventId| !all.iter().any(|other| causality.before(*one, *other));
-    // The node's own lane may have carried it out and back, and then the line of the lane tells it.
+    // If the information left this node and came back, the node's own lane already shows the dependency.
     let own = causality.event_at(node, told[node.index()]);
     let is_own = |one: &EventId| own.is_some_and(|own| causality.before(*one, own));
     all.iter().copied().filter(|one| is_last(one) && !is_own(one)).collect()

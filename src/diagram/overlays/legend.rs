@@ -1,15 +1,19 @@
-//! What the marks mean, below the lanes.
+//! Shows a legend below the lanes.
 //!
 //! # What it does
-//! Draws each kind of line and band that has no label in the picture once more, with a word beside it.
+//!
+//! Draws a labelled sample of each kind of line and band that appears in the diagram without a label.
 //!
 //! # The assumption it breaks
-//! That everybody has seen such a diagram before.
+//!
+//! Every reader has seen a space-time diagram before.
 //!
 //! # What to look for
-//! A mark that was not there a step ago.
+//!
+//! A symbol that was not there one step ago.
 //!
 //! # Sources
+//!
 //! Tufte 1983, "The visual display of quantitative information", on labels in the picture itself.
 
 use lightcone_words::english;
@@ -30,7 +34,8 @@ pub(super) const OVERLAY: Overlay = Overlay {
 
 fn draw(sheet: &mut Sheet<'_>) {
     let (frame, y) = (sheet.frame, sheet.frame.height - 6.0);
-    // Lanes that scroll, and cards below the lanes, have its room. A strip has none.
+    // There is no space for a legend if cards are below the lanes, the diagram is a strip, or the lanes
+    // scroll.
     if frame.is_vertical || sheet.staging.is_strip || frame.content_height > frame.height + 0.5 {
         return;
     }

@@ -1,16 +1,21 @@
-//! What messages say, along their arrows.
+//! Labels message arrows with the messages' contents.
 //!
 //! # What it does
-//! Puts a chip on each arrow that says what the message carries: filled for a request, hollow for a reply. A broadcast has
-//! one chip. A lie, a replay and a copy say so. In a lesson, a series of equal texts on one link has one chip.
+//!
+//! Puts a chip (a small label) on each arrow: filled for a request, outlined for a reply. A broadcast gets
+//! one chip. Lies, replays and duplicates are marked as such. In a lesson, a series of identical messages on
+//! one link shares a chip.
 //!
 //! # The assumption it breaks
-//! That what is said is what is heard: the words stand with the arrow, and lost ones have words too.
+//!
+//! What is sent is what is received. The label belongs to the arrow, so lost messages have labels too.
 //!
 //! # What to look for
-//! Two arrows that cross: each reply may answer the question before.
+//!
+//! Two arrows that cross. A reply may belong to an earlier request than it seems to.
 //!
 //! # Sources
+//!
 //! Lamport 1978, whose figures name the messages.
 
 use std::collections::BTreeSet;
@@ -35,33 +40,37 @@ pub(super) const OVERLAY: Overlay = Overlay {
     draw,
 };
 
-/// With more arrivals from hidden lanes than this, none of them is named: the picture is about something else.
+/// Maximum number of messages from hidden lanes that get labels. With more, none is labelled, because they
+/// would distract from the visible lanes.
 const MAX_HEARD: usize = 12;
-/// The longest chip, in pixels.
+/// Maximum width of a message label, in pixels.
 const MAX_CHIP: f64 = 170.0;
-/// The same in a lesson, where a longer one is not cut but replaced by the message's label.
+/// Maximum width of a message label in a lesson, in pixels. Wider content is replaced by the message's name
+/// instead of being truncated.
 const MAX_WHOLE_CHIP: f64 = 220.0;
-/// So many equal texts on one link share a chip.
+/// Minimum number of identical labels on a link that are merged into one.
 const MIN_SERIES: usize = 5;
-/// Lanes closer than this, in pixels, have no room for a chip between them.
+/// Minimum lane spacing at which a message label fits between two lanes, in pixels.
 const MIN_GAP: f64 = 30.0;
-/// How far a badge reaches beyond its chip, in pixels.
+/// Distance by which a badge extends beyond its message label, in pixels.
 const BESIDE: f64 = 14.0;
 
-/// A story's chips are short if in full they would cover more than this share of the lanes.
+/// Maximum fraction of the lane area that full message labels may cover when every highlighted message must
+/// be labelled. Above it, short labels are used.
 const MAX_COVERED: f64 = 0.2;
 
-/// An arrow that may get a chip.
+/// A message arrow that is eligible for a label.
 struct Candidate {
-    /// Its index.
+    /// The arrow's index in the picture.
     place: usize,
     text: String,
-    /// The turn and the node that sent it, which the copies of a broadcast share.
+    /// The turn and the node that sent the message. All messages of one broadcast have the same origin.
     origin: Option<(u64, NodeId)>,
     is_named: bool,
 }
 
-/// Puts chips on the messages that the text names; outside lessons, on those under way.
+/// Labels the most important messages: those that the lesson text mentions or, outside lessons, those in
+/// flight.
 pub(crate) fn draw_first(sheet: &mut Sheet<'_>) {
     match sheet.is_sparse() {
         true => write(sheet, &|_, it| it.is_named),
@@ -69,7 +78,7 @@ pub(crate) fn draw_first(sheet: &mut Sheet<'_>) {
     }
 }
 
-/// Puts chips on the lit messages, before lesser labels take their room.
+/// Labels the highlighted messages before less important labels take the space.
 pub(crate) fn draw_lit(sheet: &mut Sheet<'_>) {
     if sheet.labels_all() && has_chips(sheet) {
         write_all_lit(sheet);
@@ -78,7 +87,7 @@ pub(crate) fn draw_lit(sheet: &mut Sheet<'_>) {
     }
 }
 
-/// Puts a chip on the message that is pointed at or in focus, if the spotlight has left it without.
+/// Labels the hovered or focused message, if a lesson's spotlight has left it unlabelled.
 pub(crate) fn draw_pointed(sheet: &mut Sheet<'_>) {
     let (trace, staging) = (sheet.source.trace, sheet.staging);
     let focused =
@@ -108,7 +117,7 @@ fn draw(sheet: &mut Sheet<'_>) {
     sheet.picture.counts.unsaid += unsaid.len();
 }
 
-/// The arrows that have no chip yet and may get one, the most important first.
+/// Returns the unlabelled arrows that are eligible for a label, most important first.
 fn candidates(sheet: &Sheet<'_>) -> Vec<Candidate> {
     let (trace, arrows) = (sheet.source.trace, &sheet.picture.arrows);
     let is_heard = |arrow: &&Arrow| arrow.kind == ArrowKind::Stub && arrow.received.is_some();
@@ -148,12 +157,13 @@ fn candidates(sheet: &Sheet<'_>) -> Vec<Candidate> {
 }
 
 fn has_chips(sheet: &Sheet<'_>) -> bool {
-    // A cut is judged by the arrows alone, and chips would hide where it crosses them.
+    // The learner judges a cut by the arrows alone, and chips would hide where it crosses them.
     let is_cut_judged = sheet.view.is_cut_asked && sheet.view.cut.is_some();
     sheet.view.shows(OVERLAY.id) && !is_cut_judged && !(sheet.staging.is_strip && sheet.frame.gap < MIN_GAP)
 }
 
-/// Gives every lit arrow a chip: on it, whole or else short; and then, for those that are left, with a leader.
+/// Labels every highlighted arrow. The first pass tries the full and then the short text on the arrow itself;
+/// the second allows leader lines.
 fn write_all_lit(sheet: &mut Sheet<'_>) {
     let mut all = candidates(sheet);
     all.retain(|chip| sheet.ranks.contains_key(&sheet.picture.arrows[chip.place].message));
@@ -174,13 +184,15 @@ fn write_all_lit(sheet: &mut Sheet<'_>) {
     }
 }
 
-/// Puts one chip, with its badge, on the arrows at these places; says whether there was room. It is that of the first,
-/// and without a `need` it gets no leader.
+/// Places one label, with its badge, for the arrows whose indices are in `group`. Returns whether there was
+/// space.
+///
+/// The label belongs to the first arrow. If `need` is `None`, no leader line is used.
 fn put_chip(sheet: &mut Sheet<'_>, group: &[usize], words: &str, need: Option<Need>) -> bool {
     let (arrows, place) = (&sheet.picture.arrows, group[0]);
     let (arrow, sign) = (&arrows[place], sheet.sign_of(&arrows[place]));
     let text = Text(words, font(sheet, arrow), arrow.tone);
-    // A badge must tell which one a tap loses.
+    // A badge must show unambiguously which message a tap will drop.
     let group = if sign.is_some() { &group[..1] } else { group };
     let hits = Vec::from_iter(group.iter().map(|&it| Hit::Message(arrows[it].message, arrows[it].copy)));
     let ((width, height), beside) = (text.1.extent(words), sign.map_or(0.0, |_| BESIDE));
@@ -201,7 +213,7 @@ fn put_chip(sheet: &mut Sheet<'_>, group: &[usize], words: &str, need: Option<Ne
     true
 }
 
-/// Puts chips on the candidates that are wanted when their turn comes.
+/// Labels each candidate arrow that `is_wanted` accepts, in order of importance.
 fn write(sheet: &mut Sheet<'_>, is_wanted: &dyn Fn(&Sheet<'_>, &Candidate) -> bool) {
     if !has_chips(sheet) {
         return;
@@ -223,7 +235,7 @@ fn write(sheet: &mut Sheet<'_>, is_wanted: &dyn Fn(&Sheet<'_>, &Candidate) -> bo
         };
         let series = sheet.is_sparse().then(|| all.iter().filter(is_equal).collect::<Vec<_>>());
         let equal = series.filter(|series| series.len() >= MIN_SERIES).unwrap_or_else(|| vec![it]);
-        // Outside lessons, each message under way has its own chip, and so has each message of a log or a story.
+        // Chips are not shared in a log or a story, nor by in-flight messages outside lessons.
         let is_flying = arrow.kind == ArrowKind::InFlight;
         let is_single = trace.is_of_log() || sheet.labels_all() || is_flying && !sheet.is_sparse();
         let is_alike = |other: &&Candidate| !is_single && other.text == it.text && other.place != it.place;
@@ -238,7 +250,7 @@ fn write(sheet: &mut Sheet<'_>, is_wanted: &dyn Fn(&Sheet<'_>, &Candidate) -> bo
     }
 }
 
-/// Where a chip of this size may stand, the best place first.
+/// Returns candidate positions for a label of the given size on the arrow with index `place`, best first.
 fn places(sheet: &Sheet<'_>, place: usize, size: (f64, f64)) -> Vec<Point> {
     let Arrow { kind, from, to, received, .. } = sheet.picture.arrows[place];
     let mut places = match kind {
@@ -250,7 +262,7 @@ fn places(sheet: &Sheet<'_>, place: usize, size: (f64, f64)) -> Vec<Point> {
     places
 }
 
-/// Places on an arrow for a label of this size, and then beside it.
+/// Returns candidate label positions along an arrow, followed by positions beside it.
 pub(crate) fn along(sheet: &Sheet<'_>, place: usize, size: (f64, f64)) -> Vec<Point> {
     let (Arrow { from, via, to, .. }, frame) = (&sheet.picture.arrows[place], &sheet.frame);
     let mut places = sheet.on_arrow(place);
@@ -265,7 +277,7 @@ fn font(sheet: &Sheet<'_>, arrow: &Arrow) -> Font {
     if sheet.source.trace.is_reply(arrow.message) { Font::Reply } else { Font::Chip }
 }
 
-/// What the chip of an arrow says.
+/// Returns the text of an arrow's label.
 fn says(sheet: &Sheet<'_>, arrow: &Arrow) -> String {
     let (trace, engine, message) = (sheet.source.trace, sheet.staging.engine, arrow.message);
     let changed = arrow
@@ -286,13 +298,13 @@ fn says(sheet: &Sheet<'_>, arrow: &Arrow) -> String {
         false => Font::Chip.cut(&what, MAX_CHIP),
     };
     let remark = match arrow.kind {
-        // A liar sends other words than its program said; no bit was flipped.
+        // A Byzantine node changed the content deliberately; no bit was flipped.
         ArrowKind::Corrupted if trace.fate(message).iter().any(|entry| entry.effect == "lie") => {
             say!("arrow.lie-label")
         }
         ArrowKind::Corrupted => say!("arrow.corrupted-label"),
         ArrowKind::Injected => say!("arrow.injected-label"),
-        // A node cannot know any of the rest.
+        // A node cannot observe any of the remaining cases.
         _ if !sheet.is_outside() => "",
         ArrowKind::Waiting => say!("arrow.waiting-label"),
         _ if arrow.received.is_some_and(|event| sheet.details.overheard.contains(&event)) => {
@@ -312,7 +324,8 @@ fn says(sheet: &Sheet<'_>, arrow: &Arrow) -> String {
     [what.as_str(), remark].into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(", ")
 }
 
-/// A message's label. In a log its two ends may have words of their own, which stand there.
+/// Returns a message's label. It is empty if the send and the receive have different labels, as they may in
+/// an imported log, because those are shown at the events.
 fn label(sheet: &Sheet<'_>, message: MessageId) -> String {
     let trace = sheet.source.trace;
     match (trace.sent(message), trace.first_arrival(message)) {

@@ -1,16 +1,20 @@
-//! Messages that never arrived, up to where they were lost, with the reason.
+//! Shows where and why messages were lost.
 //!
 //! # What it does
-//! Draws each lost copy of a message as a line that ends in a cross, and says what lost it. Where the receiver
-//! has no lane it is an arrow that sets out, as every other message to a hidden lane is.
+//!
+//! Draws each lost packet as a line that ends in a cross, labelled with the cause. If the receiver's lane is
+//! hidden, the packet is a short outgoing arrow, like any other message to a hidden lane.
 //!
 //! # The assumption it breaks
-//! The network is reliable: what was sent arrives.
+//!
+//! The network is reliable: every message that is sent arrives.
 //!
 //! # What to look for
-//! The sender's lane: nothing on it tells a lost request from a lost reply or from a slow one.
+//!
+//! The sender's lane. Nothing on it distinguishes a lost request from a lost reply or a slow one.
 //!
 //! # Sources
+//!
 //! Deutsch and others 1994, "The eight fallacies of distributed computing"; Akkoyunlu, Ekanadham and Huber
 //! 1975, "Some constraints and tradeoffs in the design of network communications" (two generals).
 
@@ -39,23 +43,24 @@ pub(super) const OVERLAY: Overlay = Overlay {
     draw,
 };
 
-/// A lost message is drawn at least this far, in pixels, so that its cross stands clear of its send.
+/// Minimum length of a lost message's line, in pixels, so that its cross does not touch the send event.
 const MIN: f64 = 17.0;
-/// How far to the right of its send a lost message is drawn where nothing tells how long it would have taken, in pixels.
+/// Maximum horizontal extent of a lost message's line when its latency cannot be estimated, in pixels.
 const SLANT: f64 = 14.0;
-/// As far it is drawn even where the present is its send, so that its line does not stand upright.
+/// Horizontal extent allowed for a lost message that was sent at the current instant, in pixels, so that its
+/// line is not vertical.
 const MIN_SLANT: f64 = 3.0;
-/// How far a cross keeps from lanes, in pixels.
+/// Preferred distance between a lost message's cross and any lane, in pixels.
 const CLEAR: f64 = 20.0;
 
-/// Lays out the lost messages, without their reasons.
+/// Lays out the arrows of lost messages. The labels that give the reasons are added later.
 pub(crate) fn lay_arrows(sheet: &mut Sheet<'_>) {
     // No node can know that its message was lost.
     if !sheet.is_outside() || !sheet.view.shows(OVERLAY.id) {
         return;
     }
     let (index, trace, window) = (sheet.source.index, sheet.source.trace, sheet.frame.window);
-    // What happens on the way to a lane that is not shown is not shown either: such a message only sets out.
+    // Losses on the way to a hidden lane are not shown: such a message is drawn only as leaving its sender.
     let is_shown = |loss: &&Loss| {
         let is_left_out =
             trace.sent(loss.message).is_some_and(|sent| is_left_out(trace, &sheet.view.without, sent));
@@ -108,7 +113,8 @@ fn draw_loss(sheet: &mut Sheet<'_>, entry: &FateEntry, sent: EventId, from: Poin
     }
 }
 
-/// Writes each reason once, beside the first cross that has room for it, unless a broken wire, an outage or a wall says it.
+/// Labels each reason for a loss once, beside the first cross that has space. Skips reasons that a drawn cut,
+/// outage or partition already explains.
 fn draw(sheet: &mut Sheet<'_>) {
     if sheet.staging.has_bare_losses {
         return;
@@ -145,7 +151,7 @@ fn draw(sheet: &mut Sheet<'_>) {
             let aside =
                 (1..6).flat_map(|nth| [1.0, -1.0].map(|way| (way * (along + 5.0 * f64::from(nth)), 0.0)));
             let places = [(along, 0.0), (0.0, across), (-along, 0.0)].into_iter().chain(aside);
-            // A reason that lies across several lanes hides more than it tells.
+            // A label that spans several lanes hides more than it explains.
             size.y < 1.9 * sheet.frame.gap
                 && sheet.put_tied(text, &Vec::from_iter(places.map(|(x, y)| to.moved(x, y))), tie).is_some()
         });
@@ -153,15 +159,16 @@ fn draw(sheet: &mut Sheet<'_>) {
     }
 }
 
-/// Where a lost message ends: as far down as it had come on its way, and on the axis of true time at the
-/// instant of its loss.
+/// Returns the point at which a lost message's line ends. Its y coordinate shows how far the message
+/// travelled, and on a true-time axis its x coordinate shows when it was lost.
 ///
-/// A link that loses a packet does so somewhere along it, while the fate tells when the packet set out on it.
-/// Such a line would stand upright on its send and be taken for a mark, so it gets the slant of the last
-/// message before it, though not beyond the present.
+/// The trace records a loss at the time when the packet entered the link. That would give a vertical line,
+/// which looks like a marker, so the line takes the slope of the previous message without extending beyond
+/// the current time.
 fn end(sheet: &Sheet<'_>, entry: &FateEntry, from: Point, lane: Option<f64>) -> Point {
     let whole = lane.map_or(sheet.frame.gap * 0.8, |y| y - from.y);
-    // A cut or a tap has no place between the lanes. Its cross stands before the receiver's, to show whom the message was for.
+    // A cut link or a manual drop has no position between the lanes. Put the cross just before the receiver's
+    // lane, to show where the message was going.
     let is_placeless = (entry.fault == "cut" || entry.effect == "dropped") && whole.abs() > sheet.frame.gap
         || entry.effect == "dropped" && sheet.is_sparse() && lane.is_some();
     let way =
@@ -195,7 +202,8 @@ fn end(sheet: &Sheet<'_>, entry: &FateEntry, from: Point, lane: Option<f64>) -> 
     Point::new(x, from.y + down)
 }
 
-/// Where the walls are drawn of the partition that lost a message: at the first on its way it ends.
+/// Returns the y coordinates of the partition walls that were in place when a message was lost to a
+/// partition. Its line ends at the first wall it meets.
 fn walls(sheet: &Sheet<'_>, entry: &FateEntry) -> Vec<f64> {
     let is_walled = entry.fault == "partition" || entry.effect == "partition";
     let lasting = sheet.source.trace.spans().take_while(|_| is_walled).filter(|span| {
@@ -204,7 +212,8 @@ fn walls(sheet: &Sheet<'_>, entry: &FateEntry) -> Vec<f64> {
     lasting.flat_map(|span| super::spans::walls(sheet, &span)).collect()
 }
 
-/// A cross on the lane of a node that had no part in it would look like a crash there: it keeps off.
+/// Shortens the vertical offset `down` if the cross would land on a lane, where it would look like a crash of
+/// that node.
 fn off_lanes(sheet: &Sheet<'_>, from: f64, down: f64) -> f64 {
     let clear = (sheet.frame.gap * 0.3).min(CLEAR);
     let is_near = |down: f64| sheet.rows.iter().any(|row| (row.y - from - down).abs() < clear);
@@ -212,7 +221,7 @@ fn off_lanes(sheet: &Sheet<'_>, from: f64, down: f64) -> f64 {
     if is_near(down) && nearer.abs() >= MIN { nearer } else { down }
 }
 
-/// Too many to tell apart: how many each lane lost, piece by piece of the axis.
+/// Draws the number of losses per lane and axis interval, for when there are too many to draw individually.
 fn draw_clusters(sheet: &mut Sheet<'_>, found: &[&Loss]) {
     let marks: Vec<_> = found.iter().map(|loss| (loss.sender, loss.value())).collect();
     for (Row { node, y, .. }, x, losses) in sheet.pieces(&marks) {

@@ -1,15 +1,20 @@
-//! The present: one line across along true time, and one stroke a lane along the nodes' own clocks.
+//! Marks the current time: one line across all lanes on the true-time axis, or one tick per lane on the
+//! wall-clock axis.
 //!
 //! # What it does
-//! Marks how far the run has come.
+//!
+//! Shows how far the run has progressed.
 //!
 //! # The assumption it breaks
-//! That all nodes share one present. By their own clocks each has its own, and no node can see another's.
+//!
+//! All nodes agree on the current time. In fact, each has its own clock and cannot read any other.
 //!
 //! # What to look for
-//! Along the wall clocks: how far apart the strokes stand is how far the clocks are apart.
+//!
+//! On the wall-clock axis, the distance between the ticks is the skew between the clocks.
 //!
 //! # Sources
+//!
 //! Lamport 1978, "Time, clocks, and the ordering of events in a distributed system".
 
 use lightcone_words::english;
@@ -33,7 +38,7 @@ pub(super) const OVERLAY: Overlay = Overlay {
 
 fn draw(sheet: &mut Sheet<'_>) {
     let frame = sheet.frame;
-    // The camera puts the present on the edge, give or take a rounding error.
+    // The camera puts the current time exactly on the edge, so allow for rounding errors.
     let in_sight = frame.left - 0.01..=frame.right + 0.01;
     let trace = sheet.source.trace;
     let now = sheet.view.present(trace.now());
@@ -72,7 +77,7 @@ fn draw(sheet: &mut Sheet<'_>) {
                 }
             }
         }
-        // A chain of causes has no present: each lane has its own last event.
+        // Logical axes have no global current time: each lane has its own last event.
         Axis::Causal | Axis::Lamport => {}
     }
 }

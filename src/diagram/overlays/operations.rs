@@ -1,16 +1,20 @@
-//! What clients called, from the call to the answer.
+//! Shows client operations, from call to reply.
 //!
 //! # What it does
-//! Draws an operation as a bar on its client's lane, with its words. One that was never answered fades out: it may take
-//! effect at any later time, or never.
+//!
+//! Draws each operation as a labelled bar on its client's lane. An unanswered operation fades out, because it
+//! may take effect at any later time, or never.
 //!
 //! # The assumption it breaks
-//! That an operation happens at one point: nobody but the store knows when it took effect.
+//!
+//! An operation happens at one known instant. In fact, only the store knows when it took effect.
 //!
 //! # What to look for
+//!
 //! Two bars that overlap. Their operations may have taken effect in either order.
 //!
 //! # Sources
+//!
 //! Herlihy and Wing 1990, "Linearizability".
 
 use std::collections::BTreeMap;
@@ -35,9 +39,9 @@ pub(super) const OVERLAY: Overlay = Overlay {
     draw,
 };
 
-/// So many are drawn at most.
+/// Maximum number of operations drawn.
 const MAX: usize = 400;
-/// How far a bar reaches to either side of its lane, in pixels.
+/// Half the height of an operation's bar, in pixels.
 pub(super) const HALF: f64 = 8.0;
 
 fn draw(sheet: &mut Sheet<'_>) {
@@ -86,7 +90,7 @@ fn draw(sheet: &mut Sheet<'_>) {
     }
 }
 
-/// The words of one that found nothing out: a read without an answer, or what was refused.
+/// Returns the label for an operation that had no result: an unanswered read, or a rejected operation.
 fn failed(note: &Note<'_>) -> String {
     let does = match note.kind {
         NoteKind::Write => say!("operation.write"),
@@ -110,7 +114,7 @@ fn draw_one(
     let trace = sheet.source.trace;
     let open = match note.to {
         None if trace.is_of_log() => say!("operation.unanswered"),
-        // No answer is missing at the instant of the call.
+        // Do not label an operation as pending at the very instant of its call.
         None if note.from < sheet.view.present(trace.now()) => say!("operation.pending"),
         _ => "",
     };
@@ -122,14 +126,14 @@ fn draw_one(
         .details
         .band_tones
         .extend(colour.map(|value| (sheet.picture.bands.len() - 1, Tone::conversation(value))));
-    // Where time runs down, the longer text would lie across other lanes.
+    // In a vertical diagram, the longer text would cross other lanes.
     let text = if sheet.frame.is_vertical { words.to_owned() } else { format!("{words}{open}") };
     let text = Text(&text, Font::Tag, if kind == BandKind::Aside { Tone::Dim } else { Tone::Ink });
     let middle = Point::new(from.midpoint(to), row.y);
     sheet.say(text, sheet.beside(text, row, middle, half + 3.0), middle);
 }
 
-/// Where a call or an answer stands along the axis.
+/// Returns the x coordinate of the call or reply with the index `instant` in the history.
 pub(super) fn x(sheet: &Sheet<'_>, instant: u32) -> Option<f64> {
     let moment = sheet.source.index.operations(sheet.source.trace).history.moment(instant)?;
     match (sheet.frame.axis, moment.event) {

@@ -1,4 +1,5 @@
-//! The frame of an open question: a ring on each event that it is about, and a question mark where its answer will appear.
+//! Marks an unanswered lesson question on the diagram: a ring around each event that it asks about, and a
+//! question mark where the answer will appear.
 
 use lightcone_engine::base::{EventId, NodeId};
 use lightcone_words::say;
@@ -12,7 +13,7 @@ use crate::theme::Tone;
 use crate::view::Axis;
 use crate::words;
 
-/// The room for a question mark behind the end of the axis, in pixels.
+/// Space reserved for a question mark after the end of the time axis, in pixels.
 pub(crate) const ROOM: f64 = 34.0;
 const RADIUS: f64 = 17.0;
 
@@ -35,7 +36,7 @@ pub(crate) fn lay(sheet: &mut Sheet<'_>) {
     }
 }
 
-/// Just behind the present.
+/// Returns an x coordinate just after the current time.
 fn ahead(sheet: &Sheet<'_>) -> f64 {
     let frame = sheet.frame;
     sheet.present().map_or(frame.right, |x| x.clamp(frame.left, frame.right)) + ROOM - 6.0
@@ -45,7 +46,8 @@ fn radius(sheet: &Sheet<'_>) -> f64 {
     RADIUS.min(0.45 * sheet.frame.gap)
 }
 
-/// Continues the arrow at this place to a question mark, if its receiver has a lane.
+/// Extends the arrow with index `place` to a question mark on its receiver's lane. Returns `None` if that
+/// lane is hidden or is the sender's own.
 fn run_on(sheet: &mut Sheet<'_>, place: usize) -> Option<()> {
     let Arrow { message, copy, from, to, tone, .. } = sheet.picture.arrows[place];
     let (trace, frame) = (sheet.source.trace, sheet.frame);

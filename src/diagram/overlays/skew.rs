@@ -1,19 +1,23 @@
-//! How far the lanes' wall clocks are apart at the present.
+//! Shows the current skew between the nodes' wall clocks.
 //!
 //! # What it does
-//! Writes at the end of each lane by how much its wall clock is ahead of, or behind, that of the selected node, or
-//! of the first lane while no node is selected.
+//!
+//! Labels the end of each lane with its clock's offset from the selected node's clock, or from the first
+//! lane's if no node is selected.
 //!
 //! # The assumption it breaks
-//! That the clocks of different machines show the same time, so that their timestamps can be compared.
+//!
+//! The clocks of different machines show the same time, so their timestamps can be compared.
 //!
 //! # What to look for
-//! A message that takes less time than the clocks of its ends are apart: by their timestamps it may arrive before
-//! it was sent.
+//!
+//! A message whose latency is less than the skew between its sender and receiver. According to their
+//! timestamps, it may arrive before it was sent.
 //!
 //! # Sources
-//! Lamport 1978, "Time, clocks, and the ordering of events in a distributed system"; Mills 1991, "Internet time
-//! synchronization: the network time protocol".
+//!
+//! Lamport 1978, "Time, clocks, and the ordering of events in a distributed system"; Mills 1991, "Internet
+//! time synchronization: the network time protocol".
 
 use lightcone_words::{english, say};
 
@@ -35,7 +39,7 @@ pub(super) const OVERLAY: Overlay = Overlay {
 
 fn draw(sheet: &mut Sheet<'_>) {
     let trace = sheet.source.trace;
-    // No node can read another's clock; and a log has no clocks but those that it states, event by event.
+    // No node can read another's clock, and an imported log has only the timestamps of individual events.
     if !sheet.is_outside() || trace.is_of_log() {
         return;
     }
@@ -53,7 +57,7 @@ fn draw(sheet: &mut Sheet<'_>) {
         } else {
             say!("overlay.skew-label", off = words::rough_difference(skew))
         };
-        // Where time runs down there is room only for clocks that differ.
+        // A vertical diagram only has space to label the clocks that differ.
         if skew != 0 || !sheet.frame.is_vertical {
             let (text, at) = (
                 Text(&text, Font::Tag, Tone::Future),
