@@ -86,7 +86,7 @@ mod tests {
     use lightcone_engine::base::Doc;
 
     #[test]
-    fn every_entry_has_its_words_and_an_id_of_its_own() {
+    fn every_overlay_has_documentation_and_a_unique_id() {
         for (place, overlay) in ALL.iter().enumerate() {
             assert!(ALL[..place].iter().all(|other| other.id != overlay.id), "{}", overlay.id);
             assert!(named(overlay.id).is_some());
