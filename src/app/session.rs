@@ -1,6 +1,6 @@
-//! A run that can be wound back and forth, with its branches and what is derived from its trace.
+//! A seekable run, with its branches and the data derived from its trace.
 //!
-//! Every method that moves the recording also updates the causality, the history and the findings.
+//! Every method that moves the recording also updates the causal order, the history and the claim verdicts.
 
 mod rerun;
 mod selection;
@@ -19,46 +19,47 @@ use crate::Counterexample;
 use crate::card_rows::{self, CardRows};
 use crate::history::{BranchId, History, Meeting};
 
-/// A run with its history.
+/// A seekable run with its history of branches.
 pub(crate) struct Session {
-    /// Its tape is the one that the recording began with; see [`Session::current_spec`].
+    /// The run's specification, with the tape that the recording started with. See [`Session::current_spec`].
     spec: RunSpec,
     run: Recording,
     history: History,
     causality: Causality,
-    /// Read on demand.
+    /// The events' timestamps, computed on demand.
     stamps: RefCell<Stamps>,
     findings: OnceCell<Vec<Finding>>,
-    /// The findings of an earlier turn of this run.
+    /// The claim verdicts from an earlier turn of this run.
     earlier_findings: Vec<Finding>,
-    /// What the run is a counterexample of, with the tape for which that was worked out.
+    /// The cached result of checking whether the run is a counterexample, and the tape for which it was
+    /// computed.
     counterexample: OnceCell<(Tape, Option<Counterexample>)>,
-    /// The rows of a program's cards, with the tape for which they were picked.
+    /// The cached rows of a program's node cards, and the tape for which they were chosen.
     card_rows: OnceCell<(Tape, CardRows)>,
-    /// The run before the last change of settings.
+    /// The run before the last settings change, which is drawn faintly for comparison.
     ghost: Option<(Trace, Causality)>,
-    /// The run that is being made with other settings.
+    /// The rerun with changed settings that is in progress, if any.
     rerun: Option<Rerun>,
-    /// The instant that is shown between two turns while the run stands still.
+    /// The time to display while the run is paused, which may lie between two turns.
     instant: TrueTime,
-    /// The dial that was turned last, if nothing else has happened since.
+    /// The name of the dial that was adjusted last, if nothing else has happened since.
     turned: Option<String>,
-    /// The settings with the preset that was set at the start, and those before it.
+    /// The initial settings after and before a preset was applied, kept for undoing it.
     before_preset: Option<(Settings, Settings)>,
 }
 
-/// The recording of a spec, at its start.
+/// Creates a recording at the start of the run `spec`.
 pub(crate) fn record(spec: &RunSpec) -> Recording {
     Recording::with_tape(Arc::new(spec.setup()), spec.tape.clone())
 }
 
-/// The position just after a turn, before the actions that follow it.
+/// Returns the position just after `turn`, before any actions that follow it.
 pub(crate) fn after_turn(engine: &Engine, turn: u64) -> Position {
     Position { turn, actions: engine.tape().actions().partition_point(|action| action.after_turn < turn) }
 }
 
 impl Session {
-    /// A session with one branch, around a recording.
+    /// Creates a session with a single branch from a recording.
     pub(crate) fn new(spec: RunSpec, run: Recording) -> Self {
         Self {
             history: History::new(spec.settings().clone(), spec.tape.clone()),
@@ -78,18 +79,18 @@ impl Session {
         }
     }
 
-    /// A session at the start of a stored history's current branch, which `spec` describes.
+    /// Creates a session at the start of a saved history's current branch, which `spec` must describe.
     pub(crate) fn with_history(spec: RunSpec, history: History) -> Self {
         let run = record(&spec);
         Self { history, ..Self::new(spec, run) }
     }
 
-    /// The scene, seed and settings.
+    /// Returns the run's scene, seed and settings. Its tape may be out of date.
     pub(crate) fn spec(&self) -> &RunSpec {
         &self.spec
     }
 
-    /// The spec with everything that is on the tape now.
+    /// Returns the run's specification with the current tape.
     pub(crate) fn current_spec(&self) -> RunSpec {
         let mut spec = self.spec.clone();
         spec.tape = self.engine().tape().clone();
@@ -116,23 +117,24 @@ impl Session {
         &self.causality
     }
 
-    /// The stamps of all events.
+    /// Returns the timestamps of all events, computing any that are missing.
     pub(crate) fn stamps(&self) -> Ref<'_, Stamps> {
         self.stamps.borrow_mut().extend(self.trace());
         self.stamps.borrow()
     }
 
-    /// The stamps without reading further events, for clocks that need no reading.
+    /// Returns the timestamps computed so far, which is enough for clocks that need no pass over the trace.
     pub(crate) fn stamps_so_far(&self) -> Ref<'_, Stamps> {
         self.stamps.borrow()
     }
 
-    /// What the run says of the scene's claims.
+    /// Returns the verdicts on the scene's claims at the current position.
     pub(crate) fn findings(&self) -> &[Finding] {
         self.findings.get_or_init(|| self.spec.findings(self.engine(), self.is_over()))
     }
 
-    /// The findings that were last worked out on the way here, at no cost.
+    /// Returns the most recently computed claim verdicts, possibly from an earlier turn, without recomputing
+    /// them.
     pub(crate) fn recent_findings(&self) -> &[Finding] {
         self.findings.get().unwrap_or(&self.earlier_findings)
     }
@@ -142,31 +144,31 @@ impl Session {
         self.counterexample.get_or_init(recognise).1.as_ref()
     }
 
-    /// The rows of a program's cards in a run without a story.
+    /// Returns the rows to show on a program's node cards when the run has no narration.
     pub(crate) fn card_rows(&self) -> &CardRows {
         let pick = || (self.engine().tape().clone(), card_rows::of(&self.current_spec(), self.engine(), &[]));
         &self.card_rows.get_or_init(pick).1
     }
 
-    /// Takes the run as the result of a search, which its tape may not show.
+    /// Treats the run as a search result, even if that cannot be recognised from its tape.
     pub(crate) fn take_as_found(&mut self) {
         let found = Counterexample::of_found(&self.current_spec());
         self.counterexample = OnceCell::from((self.engine().tape().clone(), found));
     }
 
-    /// Notes which sentence of the counterexample's story was gone to.
+    /// Records which sentence of the counterexample's narration is selected.
     pub(crate) fn choose_sentence(&mut self, place: usize) {
         if let Some((_, Some(found))) = self.counterexample.get_mut() {
             found.chosen = Some(place);
         }
     }
 
-    /// Whether the run stands at its end.
+    /// Returns whether the run has reached its end.
     pub(crate) fn is_over(&self) -> bool {
         self.engine().ended().is_some_and(Ended::is_over)
     }
 
-    /// Whether the tape's next action comes before the next turn.
+    /// Returns whether the tape's next action comes before the next turn.
     pub(crate) fn has_action_here(&self) -> bool {
         self.run.has_action_here()
     }
@@ -175,22 +177,22 @@ impl Session {
         self.ghost.as_ref()
     }
 
-    /// Shows another run behind this one, or none.
+    /// Sets or clears the run that is drawn faintly behind this one.
     pub(crate) fn set_ghost(&mut self, trace: Option<&Trace>) {
         self.ghost = trace.map(|trace| (trace.clone(), Causality::of(trace)));
     }
 
-    /// The instant that is shown while the run stands still.
+    /// Returns the time to display while the run is paused.
     pub(crate) fn resting_instant(&self) -> TrueTime {
         self.instant.max(self.engine().now())
     }
 
-    /// Shows an instant between two turns. One before the last turn shows that turn's.
+    /// Sets the time to display while paused. A time before the last turn displays as that turn's time.
     pub(crate) fn rest_at(&mut self, instant: TrueTime) {
         self.instant = instant;
     }
 
-    /// Moves the recording along its branch, then updates what is derived from it.
+    /// Calls `by` to move the recording within its branch, then updates the derived data.
     pub(crate) fn wind<T>(&mut self, by: impl FnOnce(&mut Recording) -> T) -> T {
         let before = self.position();
         let findings = self.findings.take().unwrap_or_else(|| std::mem::take(&mut self.earlier_findings));
@@ -208,7 +210,7 @@ impl Session {
         if self.counterexample.get().is_some_and(|(tape, _)| tape != self.engine().tape()) {
             self.counterexample.take();
         }
-        // Picking replays the run, so an act changes the rows only once it has led to a failure.
+        // Choosing the rows replays the run, so recompute them only once an act has led to a failure.
         if self.engine().halt().is_some()
             && self.card_rows.get().is_some_and(|(tape, _)| tape != self.engine().tape())
         {
@@ -218,7 +220,7 @@ impl Session {
         self.history.reached(self.run.position());
     }
 
-    /// Replaces the recording. Returns the former one with its causality.
+    /// Replaces the recording. Returns the previous trace and its causal order.
     fn replace_run(&mut self, run: Recording) -> (Trace, Causality) {
         let causality = std::mem::replace(&mut self.causality, Causality::of(run.engine().trace()));
         self.stamps = RefCell::new(Stamps::unread(run.engine().trace()));
@@ -229,12 +231,12 @@ impl Session {
         (former.into_trace(), causality)
     }
 
-    /// Shows a finished trace, such as an execution of a log. Returns the former trace.
+    /// Replaces the run with a finished trace, such as one from an imported log. Returns the previous trace.
     pub(crate) fn replace_trace(&mut self, trace: Trace) -> Trace {
         self.replace_run(Recording::of_record(trace)).0
     }
 
-    /// Carries out an act that the engine has checked, and puts it on the tape of this or a new branch.
+    /// Applies an act that the engine has validated, and records it on the current branch or a new one.
     pub(crate) fn act(&mut self, act: &Act) -> Result<(), String> {
         let kept =
             Position { turn: self.trace().kept_turns(), actions: self.engine().tape().actions().len() };
@@ -250,13 +252,13 @@ impl Session {
         Ok(())
     }
 
-    /// Records the current branch anew, and stands at its start.
+    /// Restarts the recording from the beginning of the current branch.
     fn replay(&mut self) {
         self.spec.tape = self.history.current_branch().tape.clone();
         self.replace_run(record(&self.spec));
     }
 
-    /// Starts a new branch with other settings.
+    /// Starts a new branch with different settings.
     pub(crate) fn start_anew(&mut self, settings: Settings) -> Result<(), String> {
         self.spec.set(settings.clone()).map_err(|bad| bad.0)?;
         self.history.start_anew(settings);
@@ -264,19 +266,19 @@ impl Session {
         Ok(())
     }
 
-    /// Whether a setting was changed or something was done by hand.
+    /// Returns whether the run has non-default settings or any acts on its tape.
     pub(crate) fn is_modified(&self) -> bool {
         *self.spec.settings() != Settings::default() || !self.engine().tape().actions().is_empty()
     }
 
-    /// Starts a branch with the scene's own settings and an empty tape.
+    /// Starts a branch with the scene's default settings and an empty tape.
     pub(crate) fn reset(&mut self) {
         self.history.made_again(Settings::default(), Tape::default(), false);
         let _ = self.spec.set(Settings::default());
         self.replay();
     }
 
-    /// Switches to a branch, and keeps as much of the recording as agrees with it. Returns whether it could.
+    /// Switches to a branch, reusing as much of the recording as possible. Returns whether it succeeded.
     pub(crate) fn switch_branch(&mut self, id: BranchId) -> bool {
         let Some(branch) = self.history.go(id).cloned() else { return false };
         if *self.spec.settings() == branch.settings {
@@ -290,14 +292,15 @@ impl Session {
         true
     }
 
-    /// Whether this is the run of a spec.
+    /// Returns whether the current run has the same seed, program, settings and tape as `spec`.
     pub(crate) fn is_run_of(&self, spec: &RunSpec) -> bool {
         (self.spec.seed, self.spec.program()) == (spec.seed, spec.program())
             && self.spec.settings() == spec.settings()
             && *self.engine().tape() == spec.tape
     }
 
-    /// Stands at the start of another run of the scene. The history is kept if seed and program are the same.
+    /// Loads another run of the scene, positioned at its start. The history is kept if the seed and program
+    /// are unchanged.
     pub(crate) fn load(&mut self, spec: &RunSpec) {
         if (self.spec.seed, self.spec.program()) == (spec.seed, spec.program()) {
             self.history.made_again(spec.settings().clone(), spec.tape.clone(), false);
@@ -308,24 +311,26 @@ impl Session {
         self.replay();
     }
 
-    /// Notes the state at this position. Returns where another branch had the same state, if one had.
+    /// Records the state at the current position. Returns where another branch reached the same state, if one
+    /// did.
     pub(crate) fn note_stop(&mut self) -> Option<Meeting> {
         self.history.stopped(self.position(), self.engine().state_digest())
     }
 
-    /// Notes the settings before a preset, if it changed them, so that a step back restores them.
+    /// Remembers the settings from before a preset, if it changed them, so that stepping back can restore
+    /// them.
     pub(crate) fn note_preset(&mut self, before: Settings) {
         if *self.spec.settings() != before {
             self.before_preset = Some((self.spec.settings().clone(), before));
         }
     }
 
-    /// Whether the settings are still those that a preset made.
+    /// Returns whether the settings are unchanged since a preset was applied.
     pub(crate) fn can_undo_preset(&self) -> bool {
         self.before_preset.as_ref().is_some_and(|(set, _)| set == self.spec.settings())
     }
 
-    /// Takes the settings before the preset.
+    /// Removes and returns the settings that were in effect before the preset.
     pub(crate) fn take_settings_before_preset(&mut self) -> Option<Settings> {
         self.before_preset.take().map(|(_, before)| before)
     }

@@ -1,6 +1,6 @@
-//! Lists: the table of events, messages in flight, what may happen next, the branches.
+//! View-models of the lists: the event table, messages in flight, possible next events, and branches.
 //!
-//! Must not know how a list is made.
+//! Must not depend on how the lists are rendered.
 
 use lightcone_analysis::Relation;
 use lightcone_engine::base::{Duration, EventId};
@@ -13,39 +13,39 @@ use crate::Model;
 use crate::history::BranchId;
 use crate::view::{Selection, ViewAs};
 
-/// A row of the table.
+/// A row of the event table.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct EventRow {
-    /// The event.
+    /// The event that this row describes.
     pub event: EventId,
-    /// Its name.
+    /// The event's display name.
     pub name: String,
-    /// When, in true time, or by the node's own clock in a node's view.
+    /// The event's simulation time, or its wall-clock time in a node's view.
     pub time: String,
-    /// What happened.
+    /// A description of the event.
     pub what: String,
-    /// The stamp of the chosen clock.
+    /// The event's timestamp according to the selected clock.
     pub stamp: String,
-    /// How it stands to the selected event.
+    /// The event's causal relation to the selected event, if one is selected.
     pub relation: Option<Relation>,
-    /// Its causes, with their names.
+    /// The event's direct causes, with their display names.
     pub causes: Vec<(EventId, String)>,
 }
 
-/// A window of the table.
+/// A range of rows from the event table.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Table {
-    /// The rows in the window.
+    /// The rows in the requested range.
     pub rows: Vec<EventRow>,
-    /// The place of the first of them among all, counted from 0.
+    /// The zero-based index of the first of `rows` in the whole table.
     pub first: usize,
-    /// How many rows there are in all.
+    /// The total number of rows in the table.
     pub all: usize,
-    /// How many events have no row because their lanes are hidden.
+    /// The number of events that are omitted because their lanes are hidden.
     pub hidden: usize,
 }
 
-/// The rows from `first` on, at most `most`.
+/// Returns up to the given number of rows of the event table, starting at index `first`.
 pub fn events(model: &Model, first: usize, most: usize) -> Table {
     let eyes = Eyes::of(model);
     let all = listed_count(model);
@@ -82,22 +82,22 @@ pub fn events(model: &Model, first: usize, most: usize) -> Table {
     Table { rows: rows.collect(), first, all, hidden }
 }
 
-/// A message in flight.
+/// An entry in the list of messages in flight.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FlightRow {
-    /// Its name on the tape.
+    /// The reference by which acts identify the message.
     pub name: MessageRef,
-    /// The message.
+    /// The message's ID in the trace.
     pub message: lightcone_engine::base::MessageId,
-    /// Its name in speech.
+    /// The message's display name.
     pub title: String,
-    /// Where it goes and when it gets there.
+    /// A description of the message's route and remaining travel time.
     pub what: String,
 }
 
-/// The messages in flight.
+/// Returns the messages that are currently in flight.
 pub fn in_flight(model: &Model) -> Vec<FlightRow> {
-    // Between two events the picture goes on.
+    // The displayed time may be later than the last event.
     let gone = model.shown_now().since(model.engine().now());
     let row = |packet: &lightcone_engine::sim::InFlight| FlightRow {
         name: packet.name,
@@ -119,18 +119,18 @@ fn flight_title(model: &Model, name: MessageRef, message: lightcone_engine::base
     format!("{}{copy}", message_name(model, message))
 }
 
-/// Something that the adversary may let happen next.
+/// A delivery or timer that the user, acting as the scheduler, can make happen next.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NextRow {
-    /// What.
+    /// The message to deliver or the timer to fire.
     pub choice: Choice,
-    /// Its name.
+    /// The display name of the message or timer.
     pub title: String,
-    /// Where and when.
+    /// A description of where and when the event would occur.
     pub what: String,
 }
 
-/// What the adversary may let happen next.
+/// Returns the deliveries and timers that the user can make happen next.
 pub fn next_choices(model: &Model) -> Vec<NextRow> {
     let flights = in_flight(model);
     let row = |choice: Choice| match choice {
@@ -155,26 +155,26 @@ pub fn next_choices(model: &Model) -> Vec<NextRow> {
     model.engine().choices().into_iter().map(row).collect()
 }
 
-/// A branch in the history.
+/// An entry in the list of history branches.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BranchRow {
-    /// The branch.
+    /// The branch's ID.
     pub branch: BranchId,
-    /// How deep it lies in the tree.
+    /// The branch's depth in the history tree.
     pub depth: usize,
-    /// What began it.
+    /// A description of the change that started the branch.
     pub title: String,
-    /// Where it left its parent, in words.
+    /// A description of the turn at which the branch forked from its parent. Empty for a root.
     pub left_at: String,
-    /// How far it was followed.
+    /// The furthest position reached on the branch.
     pub furthest: Position,
-    /// Whether it is the present one.
+    /// Whether this is the current branch.
     pub is_current: bool,
-    /// Which states it shares with others, in words.
+    /// Descriptions of the points at which this branch reached the same state as another.
     pub same: Vec<String>,
 }
 
-/// The branches, each behind its parent.
+/// Returns the history's branches in depth-first order.
 pub fn branches(model: &Model) -> Vec<BranchRow> {
     let history = model.history();
     let mut rows = Vec::new();

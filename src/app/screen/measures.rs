@@ -1,6 +1,6 @@
-//! Measures beside the picture: figures, plots over time, and round trips with what a timeout makes of them.
+//! The metrics panel: totals, plots over time, and round-trip times with the effect of a timeout.
 //!
-//! Must not know how a plot is drawn.
+//! Must not depend on how plots are drawn.
 
 use lightcone_analysis::measures::{Flows, plots};
 use lightcone_analysis::plots::{Plot, Quantity};
@@ -13,24 +13,25 @@ use lightcone_words::say;
 use crate::Model;
 use crate::view::ViewAs;
 
-/// What is measured in a run up to where the session stands.
+/// The metrics of a run up to the current position.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Measures {
-    /// Why nothing is shown, if nothing is.
+    /// The reason why no metrics are shown, if that is the case.
     pub hidden: Option<String>,
-    /// Names and values of what was counted in all.
+    /// Totals for the run, as (name, value).
     pub figures: Vec<(&'static str, String)>,
-    /// The scene's own plots, and those that every run has.
+    /// The scene's own plots, followed by those that every run has.
     pub plots: Vec<Plot>,
-    /// The words of questions, each with how many of them were answered.
+    /// Each request label, with the number of such requests that got a reply.
     pub words: Vec<(String, usize)>,
-    /// All questions.
+    /// All requests, with their replies if any.
     pub trips: Vec<Trip>,
-    /// The instant at which it was measured.
+    /// The simulation time at which the metrics were computed.
     pub now: TrueTime,
 }
 
-/// What is measured in the run. Only the observer outside can count all of it.
+/// Computes the metrics of the current run. They are hidden in a node's view, since only the outside observer
+/// can count everything.
 pub fn measures(model: &Model) -> Measures {
     if let ViewAs::Node(node, _) = model.view.view_as {
         let name = model.shown_name(node);
@@ -79,23 +80,23 @@ fn figures(flows: &Flows) -> Vec<(&'static str, String)> {
 }
 
 impl Measures {
-    /// The questions with this word, or all for an empty one.
+    /// Returns the requests labelled `word`, or all requests if `word` is empty.
     pub fn of_word<'m>(&'m self, word: &'m str) -> impl Iterator<Item = &'m Trip> {
         self.trips.iter().filter(move |trip| word.is_empty() || trip.word == word)
     }
 
-    /// How long answers took, as a plot.
+    /// Returns a histogram of the round-trip times of the requests labelled `word`.
     pub fn histogram(&self, word: &str) -> Plot {
         trips::histogram(self.of_word(word)).translated()
     }
 
-    /// A timeout to begin with: nine of ten answers come in time.
+    /// Returns a suggested initial timeout, which is the 90th percentile of the round-trip times.
     pub fn first_timeout(&self, word: &str) -> Duration {
         let took: Vec<Duration> = self.of_word(word).filter_map(Trip::took).collect();
         quantile(&took, 900_000).unwrap_or(Duration::millis(100))
     }
 
-    /// What a timeout would have made of the questions, in a sentence.
+    /// Describes how the requests labelled `word` would have fared under `timeout`.
     pub fn timeout_says(&self, word: &str, timeout: Duration) -> String {
         let found = trips::outcomes(self.of_word(word), timeout, self.now);
         let plural = |count: u64, one: &'static str, many: &'static str| if count == 1 { one } else { many };

@@ -1,6 +1,6 @@
-//! The inspector's message: its bytes and its journey, as far as whoever looks can know them.
+//! The inspector's details of a message: its payload and journey, limited to what the observer can know.
 //!
-//! Must not know how it is laid out.
+//! Must not depend on the layout.
 
 use lightcone_analysis::meters::{Holder, holder};
 use lightcone_engine::base::{Duration, EventId, MessageId, NodeId, Sort};
@@ -11,53 +11,54 @@ use super::sight::Eyes;
 use super::words::{message_name, reading};
 use crate::{Model, titles};
 
-/// A step of a message's journey.
+/// One step of a message's journey through the network.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Journey {
-    /// Where: `S22 → S23`.
+    /// The node or link at which the step occurred, such as `S22 → S23`.
     pub place: String,
-    /// When: in true time, or by the node's own clock in a node's view.
+    /// The step's simulation time, or its wall-clock time in a node's view.
     pub time: String,
-    /// Who did something.
+    /// The node, fault or other agent that acted on the message.
     pub who: String,
-    /// What was done.
+    /// A description of what happened to the message.
     pub what: String,
-    /// What it meant.
+    /// The effect on the message, such as being forwarded or lost.
     pub outcome: Outcome,
 }
 
-/// A message in full.
+/// The details of a message, as shown in the inspector.
 #[derive(Clone, Debug, PartialEq)]
 pub struct MessageView {
-    /// The message.
+    /// The inspected message.
     pub message: MessageId,
-    /// Its name.
+    /// The message's display name.
     pub name: String,
-    /// Its ends.
+    /// The sender's display name.
     pub from: String,
-    /// Its ends.
+    /// The receiver's display name.
     pub to: String,
-    /// Where it stands; `None` if whoever looks cannot know.
+    /// Whether the message is in flight, delivered or lost. `None` if the observer cannot know.
     pub state: Option<MessageState>,
-    /// Its length in bytes.
+    /// The payload's length in bytes.
     pub length: usize,
-    /// The codec that wrote it.
+    /// The name of the codec that encoded the payload.
     pub codec: &'static str,
-    /// The payload as a person reads it, if a program at its ends can read it.
+    /// The payload as pretty-printed JSON, if the sender's or receiver's program can decode it.
     pub decoded: Option<String>,
-    /// The bytes of the payload, or of what arrived.
+    /// The payload as received, or as sent if no arrival is being inspected.
     pub bytes: Vec<u8>,
-    /// The places of the bytes that are not as they were sent, if whoever looks knows both.
+    /// The indices of the bytes that were corrupted in transit, if the observer knows both versions.
     pub flipped: Vec<usize>,
-    /// Its journey, from the send to the last thing that befell it.
+    /// The steps of the message's journey, from its send to the latest one.
     pub journey: Vec<Journey>,
-    /// Where its time went, from the send to the receive: who took how much of it. Empty while that cannot be told.
+    /// A breakdown of the time from send to receive, as (cause, duration). Empty if it cannot be determined.
     pub time: Vec<(String, Duration)>,
-    /// The copies of it that are in flight, as the tape names them.
+    /// The copies of the message that are still in flight.
     pub in_flight: Vec<lightcone_engine::sim::MessageRef>,
 }
 
-/// A message in full, as it was at `arrival` if that is given; `None` if whoever looks knows nothing of it.
+/// Builds the details of `message`, as received at `arrival` if given. Returns `None` if the observer does
+/// not know of it.
 pub(super) fn message_view(
     model: &Model,
     eyes: &Eyes,
@@ -69,13 +70,13 @@ pub(super) fn message_view(
     let knows_send = trace.sent(message).is_some_and(|sent| eyes.see(model, sent));
     let known_arrivals = trace.arrivals(message).into_iter().filter(|event| eyes.see(model, *event)).count();
     let arrival = arrival.filter(|event| eyes.see(model, *event));
-    // Who overheard it knows of it too.
+    // An eavesdropper also knows of the message.
     if arrival.is_none() && !eyes.know(model, message) {
         return None;
     }
     let sent = trace.payload(message);
     let bytes = arrival.and_then(|event| trace.received_payload(event)).unwrap_or(sent);
-    // Who has not seen the send takes whom the message names for its sender.
+    // An observer that did not see the send believes the sender that the message claims.
     let named = if eyes.are_outside() || knows_send { from } else { engine.named_sender(message) };
     let knows_both = eyes.are_outside() || knows_send;
     let differs = bytes.iter().zip(sent).enumerate().filter(|(_, (a, b))| knows_both && a != b);
@@ -103,7 +104,7 @@ pub(super) fn message_view(
     })
 }
 
-/// What befell a message. Nodes know its ends alone, and those by their own clocks.
+/// Lists what happened to a message. A node's view includes only sends and receives, with wall-clock times.
 fn journey(model: &Model, eyes: &Eyes, message: MessageId) -> Vec<Journey> {
     let trace = model.trace();
     let at_node = |event: EventId, node: NodeId, what: String| {
@@ -137,8 +138,8 @@ fn journey(model: &Model, eyes: &Eyes, message: MessageId) -> Vec<Journey> {
     steps.into_iter().map(|(_, step)| step).collect()
 }
 
-/// Where the time of the copy that arrived went: what each effect took, the way itself, and all of it. Fragments travel
-/// side by side, so that their times do not add up; then there is nothing to say.
+/// Breaks down a message's delay into each fault's effect, the base latency and the total. Empty for
+/// duplicates, and for fragmented messages, whose parts travel in parallel.
 fn time_spent(trace: &Trace, message: MessageId, arrival: Option<EventId>) -> Vec<(String, Duration)> {
     let (Some(sent), Some(arrival)) = (trace.sent(message), arrival) else { return Vec::new() };
     let copy = trace.received_copy(arrival);
@@ -177,7 +178,7 @@ fn place(model: &Model, entry: &FateEntry) -> String {
     }
 }
 
-/// Who signed, in the page's words.
+/// Returns the display name of the fault or other agent that affected a message.
 pub(super) fn signer(fault: &str) -> String {
     match fault {
         "hand" => say!("message.your-hand").to_owned(),

@@ -1,6 +1,6 @@
-//! What the command palette finds for a few typed words: switches, dials, scenes, nodes and events.
+//! The command palette, which searches switches, dials, scenes, nodes and events.
 //!
-//! Must not know how they are shown.
+//! Must not depend on how the results are shown.
 
 use lightcone_course::scenes;
 use lightcone_engine::base::NodeId;
@@ -11,21 +11,22 @@ use super::{assumptions, event_name, event_sentence, is_visible, scene_dials};
 use crate::subject::Subject;
 use crate::{Model, Msg, Selection, titles};
 
-/// So many of each kind are listed.
+/// Maximum number of palette results in each category.
 const MAX_EACH: usize = 8;
-/// So many of the latest events are looked through at each key; the diagram's search looks through all.
+/// Number of recent events that the palette searches on each keystroke. The diagram's own search covers all
+/// events.
 const MAX_EVENTS: usize = 5_000;
 
-/// A line of the palette.
+/// An entry in the command palette.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Command {
-    /// What it is called, and what choosing it does.
+    /// A command, with its label and the message that it sends.
     Send(String, Msg),
-    /// A dial that is turned in the palette itself, by its name in messages.
+    /// A dial that is adjusted directly in the palette, identified by its qualified name.
     Dial(String),
 }
 
-/// What has all of these words in its name, under a heading for each kind of which there is some.
+/// Returns the commands whose names contain all words of `typed`, grouped under category headings.
 pub fn palette(model: &Model, typed: &str) -> Vec<(&'static str, Vec<Command>)> {
     let typed = typed.to_lowercase();
     let mut found: Vec<(&'static str, Vec<Command>)> = Vec::new();
@@ -47,7 +48,7 @@ pub fn palette(model: &Model, typed: &str) -> Vec<(&'static str, Vec<Command>)> 
             let heading = if row.is_held { say!("palette.break") } else { say!("palette.assume") };
             let flip = Msg::Assume(entry.id.to_owned(), !row.is_held);
             offer(heading, entry.id, Command::Send(titles::fault(entry).to_owned(), flip));
-            // The dials of an assumption that is held change nothing.
+            // The dials of a disabled fault have no effect.
             dials.extend(row.dials.into_iter().filter(|_| !row.is_held));
         }
         for dial in dials {

@@ -1,11 +1,12 @@
-//! What the editor shows beside a program's text: the lines of a step or of an event, and whether the run has passed.
+//! View-models for the program editor: the lines that a step or event refers to, and whether the run has
+//! passed.
 
 use lightcone_course::scenes::sandbox;
 
 use crate::subject::Subject;
 use crate::{Model, Selection};
 
-/// The lines that a step is about, counted from 1.
+/// The one-based source lines that a lesson step highlights.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StepLines {
     /// The line to scroll to.
@@ -15,7 +16,7 @@ pub struct StepLines {
 }
 
 impl StepLines {
-    /// The first and last lines of what is marked, moved along with an edit of the step's text.
+    /// Returns the highlighted ranges as (first line, last line), shifted to match the edited source `text`.
     pub fn marked_in(&self, text: &str) -> Vec<(u32, u32)> {
         let same = self.text.lines().zip(text.lines()).take_while(|(one, other)| one == other).count() as u32;
         let more = text.lines().count() as i32 - self.text.lines().count() as i32;
@@ -24,7 +25,7 @@ impl StepLines {
     }
 }
 
-/// The lines of the present step, if it names any.
+/// Returns the source lines that the current step highlights, if any.
 pub fn step_lines(model: &Model) -> Option<StepLines> {
     let (staging, moment) = (model.guide().staging()?, model.pictured_moment()?);
     let (text, first) = (moment.run.program()?, staging.first_line?);
@@ -36,7 +37,8 @@ pub fn step_lines(model: &Model) -> Option<StepLines> {
     Some(StepLines { first, marked: staging.lines.clone(), text: text.to_owned() })
 }
 
-/// These lines of a text without their common indentation, with an ellipsis where some are left out between them.
+/// Extracts the `marked` line ranges from `text`, removing common indentation and putting an ellipsis between
+/// ranges.
 #[doc(hidden)]
 pub fn excerpt(text: &str, marked: &[(u32, u32)]) -> String {
     let is_marked = |number: &u32| marked.iter().any(|(first, last)| (first..=last).contains(&number));
@@ -50,7 +52,7 @@ pub fn excerpt(text: &str, marked: &[(u32, u32)]) -> String {
     lines.chunk_by(|one, next| one.0 + 1 == next.0).map(part).collect::<Vec<_>>().join("\n⋯\n")
 }
 
-/// The first and last line of the handler that made the selected event, and the line to scroll to.
+/// Returns the line range of the handler that produced the selected event, and the line to scroll to.
 pub fn handler(model: &Model) -> Option<((u32, u32), u32)> {
     let event = match model.view.selection {
         Selection::Event(event) => event,
@@ -63,7 +65,8 @@ pub fn handler(model: &Model) -> Option<((u32, u32), u32)> {
     Some((origin.lines, origin.line.unwrap_or(origin.lines.0)))
 }
 
-/// Whether the sandbox's run has come to its end without a failure, its text has an assertion, and no test of it fails.
+/// Returns whether the sandbox's program has passed: its run ended without a failure, it has an assertion,
+/// and none of its tests fails.
 pub fn has_held(model: &Model) -> bool {
     Subject::of(model).own_program().is_some()
         && model.workload().is_none()

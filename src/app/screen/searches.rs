@@ -1,6 +1,6 @@
-//! The searches that the page offers, and the narration of a counterexample.
+//! View-models for the available searches and for a counterexample's narration.
 //!
-//! A search is named by the link of the run whose settings it takes, which is all that a worker needs.
+//! A search is identified by a link to the run whose settings it uses, which is all that a worker needs.
 
 use lightcone_course::explore::searcher;
 use lightcone_course::scenes::sandbox::Sentence;
@@ -12,17 +12,18 @@ use crate::link::NO_HASH;
 use crate::subject::Subject;
 use crate::{FORMAT, Link, Model, Phase, Selection, View, ViewAs, titles};
 
-/// A search that can be started.
+/// A search for a counterexample that the user can start.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct SearchOffer {
-    /// The link of the run.
+    /// A link to the run whose settings the search uses.
     pub link: String,
-    /// For a search of every order, its claim and the words for its bounds.
+    /// For a search over all interleavings, the claim's text and a description of the search's bounds.
     pub invariant: Option<(&'static str, &'static str)>,
 }
 
-/// The search of the present step, once that asks no question; in the Lab and the sandbox, that of the scene.
+/// Returns the available search: the current step's once no question is open, or the scene's in the Lab and
+/// the sandbox.
 pub fn search_offer(model: &Model) -> Option<SearchOffer> {
     let scene = model.scene();
     let is_offered = match Subject::of(model) {
@@ -32,7 +33,7 @@ pub fn search_offer(model: &Model) -> Option<SearchOffer> {
         Subject::Scene { .. } | Subject::Sandbox { .. } => searcher::is_searchable(scene),
         Subject::Log { .. } => false,
     };
-    // A workload has Submit.
+    // A program with a workload uses *Submit* instead.
     let run = (is_offered && model.workload().is_none()).then(|| model.searched_run())?;
     let Some(orders) = every_order::of(scene) else {
         return Some(SearchOffer { link: search_link(run), invariant: None });
@@ -41,7 +42,8 @@ pub fn search_offer(model: &Model) -> Option<SearchOffer> {
     Some(SearchOffer { link: search_link(orders.run(&run).ok()?), invariant: Some(invariant) })
 }
 
-/// The rows of the present step's board of searches: each choice of its dial, by title and link. Empty without a board.
+/// Returns the current step's table of searches, with a (title, link) row for each choice of its dial. Empty
+/// if it has none.
 pub fn search_board(model: &Model) -> Vec<(&'static str, String)> {
     let rows = || {
         let name = model.guide().staging()?.searches.as_ref().filter(|_| is_open(model))?;
@@ -55,7 +57,7 @@ pub fn search_board(model: &Model) -> Vec<(&'static str, String)> {
     rows().unwrap_or_default()
 }
 
-/// Whether a step's searches would give no answer away.
+/// Returns whether the step's searches can be offered without revealing an answer.
 fn is_open(model: &Model) -> bool {
     let guide = model.guide();
     model.present_moment().is_some_and(|_| match guide.phase {
@@ -70,19 +72,20 @@ fn search_link(mut run: RunSpec) -> String {
     run_link(run)
 }
 
-/// The link to the start of a run.
+/// Returns a link to the start of a run.
 pub fn run_link(spec: RunSpec) -> String {
     let view = View::first(spec.scene, Vec::new());
     Link { spec, position: Position::default(), view, format: FORMAT, hash: NO_HASH.to_owned() }.write()
 }
 
-/// The sentences of the counterexample on screen. None while they would answer a question, or tell a node what it cannot know.
+/// Returns the narration of the current counterexample. Empty while a question is open or in a node's view,
+/// where it would reveal too much.
 pub fn sentences(model: &Model) -> &[(Position, String)] {
     let is_told = !model.is_asking() && model.view.view_as == ViewAs::Outside;
     model.counterexample().filter(|_| is_told).map_or(&[], |it| &it.sentences)
 }
 
-/// How many of the [`sentences`] the run has come to.
+/// Returns how many of the narration's [`sentences`] the run has reached.
 pub fn sentences_told(model: &Model) -> usize {
     match chosen_sentence(model) {
         Some(place) => story(model)[..=place].iter().filter(|(_, it)| it.is_main).count(),
@@ -90,7 +93,8 @@ pub fn sentences_told(model: &Model) -> usize {
     }
 }
 
-/// The one of the [`sentences`] to which "back" leads: from between two, the earlier.
+/// Returns the index in [`sentences`] that *Back* leads to. From between two sentences, this is the earlier
+/// one.
 pub fn sentence_before(model: &Model) -> Option<usize> {
     match chosen_sentence(model) {
         Some(place) => story(model)[..place].iter().filter(|(_, it)| it.is_main).count().checked_sub(1),
@@ -98,12 +102,13 @@ pub fn sentence_before(model: &Model) -> Option<usize> {
     }
 }
 
-/// The whole story of the program's counterexample on screen, whenever its [`sentences`] are told.
+/// Returns the full narration of a sandbox program's counterexample. Empty whenever [`sentences`] is.
 pub fn story(model: &Model) -> &[(Position, Sentence)] {
     model.counterexample().filter(|_| !sentences(model).is_empty()).map_or(&[], |it| &it.story)
 }
 
-/// The place in the [`story`] that was gone to, while the run stands there and its event is selected.
+/// Returns the index of the sentence that the user chose in [`story`], while the run is still there and its
+/// event is selected.
 pub fn chosen_sentence(model: &Model) -> Option<usize> {
     let place = model.counterexample()?.chosen?;
     let (at, sentence) = story(model).get(place)?;

@@ -1,6 +1,7 @@
-//! A second event held against the selected one: before, after or concurrent, and what proves it.
+//! Compares a second event with the selected one, showing whether it is before, after or concurrent, and why.
 //!
-//! A chain of causes proves the one, the two cones disprove it. Must not know where it is shown.
+//! A causal chain proves an ordering, and the two cones show concurrency. Must not depend on where the result
+//! is shown.
 
 use lightcone_analysis::Relation;
 use lightcone_engine::base::EventId;
@@ -12,22 +13,23 @@ use super::words::{event_name, event_sentence};
 use crate::Model;
 use crate::view::Selection;
 
-/// Two events side by side.
+/// The causal comparison of a second event with the selected one.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SecondView {
-    /// The second event.
+    /// The event that is compared with the selected one.
     pub event: EventId,
-    /// Its name.
+    /// The second event's display name.
     pub name: String,
-    /// How it stands to the selected one.
+    /// The second event's causal relation to the selected one.
     pub relation: Relation,
-    /// The same in a sentence, with what proves it.
+    /// A sentence that states and justifies the relation.
     pub says: String,
-    /// A shortest chain of causes from the earlier to the later, both included; empty if they are concurrent.
+    /// A shortest causal chain from the earlier event to the later, inclusive. Empty if they are concurrent.
     pub chain: Vec<Cause>,
 }
 
-/// How the second event stands to the selected one; nothing unless both are there and known to whoever looks.
+/// Compares the second event with the selected one. Returns `None` unless both exist and are visible to the
+/// observer.
 pub fn second(model: &Model) -> Option<SecondView> {
     let (eyes, trace, causality) = (Eyes::of(model), model.trace(), model.causality());
     let Selection::Event(selected) = model.view.selection else { return None };

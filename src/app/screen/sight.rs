@@ -1,9 +1,8 @@
-//! Who knows what: the events that the present view shows, and how many of them lie in another's cones.
+//! Determines which events the current observer can see, and counts them within causal cones.
 //!
-//! On each lane whoever looks knows a first stretch, so that a number a lane says nearly all. What in it goes
-//! unnoticed is left out: that the node crashed or was paused, and that its wall clock was set. No program is told of
-//! these; see [`lightcone_engine::sim::EventKind::is_noticed`].
-//! Must not know where it is shown.
+//! An observer knows a prefix of each lane, so one count per lane describes almost all of its knowledge. The
+//! exceptions are crashes, pauses and wall-clock steps, which no program is notified of: see
+//! [`lightcone_engine::sim::EventKind::is_noticed`]. Must not depend on where the events are shown.
 
 use lightcone_analysis::{Causality, Cone};
 use lightcone_engine::base::{EventId, MessageId, NodeId};
@@ -12,28 +11,29 @@ use lightcone_engine::sim::Trace;
 use crate::Model;
 use crate::view::{Sight, ViewAs};
 
-/// The eyes through which the run is looked at.
+/// The current observer and the events visible to it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Eyes {
     view_as: ViewAs,
-    /// How many of each node's first events are known; empty for the observer outside, who knows all.
+    /// For each node, the number of its initial events that the observer knows. Empty for the outside
+    /// observer, who knows all.
     limits: Vec<u32>,
 }
 
 impl Eyes {
-    /// Those of the present view.
+    /// Returns the observer of the model's current view.
     pub fn of(model: &Model) -> Self {
         Self::over(model.view.view_as, model.trace(), model.causality())
     }
 
-    /// Those of somebody who looks at a run.
+    /// Creates the observer `view_as` for the given run.
     pub(super) fn over(view_as: ViewAs, trace: &Trace, causality: &Causality) -> Self {
         let none = || vec![0; trace.nodes()];
         let limits = match view_as {
             ViewAs::Outside => Vec::new(),
             ViewAs::Node(own, Sight::Saw) => {
                 let mut limits = none();
-                // Who came along with a fault is not there yet where the run was wound back to before.
+                // A node added by a fault does not exist if the run has been rewound to before that fault.
                 if let Some(limit) = limits.get_mut(own.index()) {
                     *limit = trace.last_of(own).map_or(0, |last| trace.own_count(last));
                 }
@@ -46,12 +46,13 @@ impl Eyes {
         Self { view_as, limits }
     }
 
-    /// Whether they are those of the observer outside.
+    /// Returns whether this is the all-seeing outside observer.
     pub fn are_outside(&self) -> bool {
         self.view_as == ViewAs::Outside
     }
 
-    /// Whether they are the eyes of this node, or those of the observer outside.
+    /// Returns whether the observer can see the internal state of `node`, as only that node and the outside
+    /// observer can.
     pub fn see_into(&self, node: NodeId) -> bool {
         match self.view_as {
             ViewAs::Outside => true,
@@ -59,29 +60,30 @@ impl Eyes {
         }
     }
 
-    /// Whether they see an event. What has not happened yet is seen by nobody.
+    /// Returns whether the observer can see `event`. Events that have not happened yet are never visible.
     pub fn see(&self, model: &Model, event: EventId) -> bool {
         self.sees(model.trace(), event)
     }
 
-    /// The same of the run that they are made for.
+    /// Returns whether the observer can see `event` in `trace`, which must be the run that it was created
+    /// for.
     pub(super) fn sees(&self, trace: &Trace, event: EventId) -> bool {
         event.index() < trace.len()
             && (self.are_outside() || self.reach(trace, event) && trace.kind(event).is_noticed())
     }
 
-    /// Whether an event lies in the first stretch of its lane that a node knows.
+    /// Returns whether `event` lies within the prefix of its lane that the observing node knows.
     fn reach(&self, trace: &Trace, event: EventId) -> bool {
         trace.own_count(event) <= self.limits[trace.node(event).index()]
     }
 
-    /// The events in those stretches that nobody notices.
+    /// Returns the events within the known lane prefixes that no program can notice, such as pauses.
     fn unnoticed<'a>(&'a self, trace: &'a Trace) -> impl Iterator<Item = EventId> + 'a {
         let events = trace.events().take(if self.are_outside() { 0 } else { trace.len() });
         events.filter(|&event| !trace.kind(event).is_noticed() && self.reach(trace, event))
     }
 
-    /// Whether they know of a message: they see its send, or that it arrived.
+    /// Returns whether the observer knows of `message`, having seen its send or an arrival.
     pub fn know(&self, model: &Model, message: MessageId) -> bool {
         let trace = model.trace();
         let sees = |event| self.see(model, event);
@@ -90,7 +92,7 @@ impl Eyes {
             || trace.arrivals(message).into_iter().any(sees)
     }
 
-    /// How many events they see.
+    /// Returns the number of events that the observer can see.
     pub fn count(&self, model: &Model) -> usize {
         if self.are_outside() {
             return model.trace().len();
@@ -99,7 +101,8 @@ impl Eyes {
         reached - self.unnoticed(model.trace()).count()
     }
 
-    /// How many of the events that they see lie in the past of one of them, in its future, and in neither.
+    /// Counts the visible events that are in the causal past of `event`, in its future, and concurrent with
+    /// it.
     pub fn cones(&self, model: &Model, event: EventId) -> (usize, usize, usize) {
         let count = |cone: Cone| -> usize {
             if self.are_outside() {
@@ -116,13 +119,13 @@ impl Eyes {
     }
 }
 
-/// The events that the present view shows, in order.
+/// Returns the events visible to the current observer, in order.
 pub fn visible_events(model: &Model) -> impl DoubleEndedIterator<Item = EventId> + '_ {
     let eyes = Eyes::of(model);
     model.trace().events().filter(move |event| eyes.see(model, *event))
 }
 
-/// Which nodes have a lane in the diagram; `None` where all have.
+/// Returns for each node whether its lane is shown, or `None` if all are.
 fn shown_lanes(model: &Model) -> Option<Vec<bool>> {
     let trace = model.trace();
     let (lanes, look) = (model.view.drawn_lanes(), model.view.drawn_look());
@@ -130,7 +133,7 @@ fn shown_lanes(model: &Model) -> Option<Vec<bool>> {
         return None;
     }
     let mut is_shown = vec![lanes.is_empty(); trace.nodes()];
-    // A fault's node may have a lane in a link and not be there yet.
+    // A link may list a lane for a node that a fault has not added yet.
     for lane in lanes.iter().filter(|lane| lane.index() < trace.nodes()) {
         is_shown[lane.index()] = true;
     }
@@ -147,7 +150,7 @@ fn shown_lanes(model: &Model) -> Option<Vec<bool>> {
     Some(is_shown)
 }
 
-/// The events that the present view shows on the lanes that the diagram shows, in order: those of the table.
+/// Returns the events of the event table in order: those visible to the observer whose lanes are shown.
 pub fn listed_events(model: &Model) -> impl DoubleEndedIterator<Item = EventId> + '_ {
     let shown = shown_lanes(model);
     let has_lane =
@@ -155,7 +158,7 @@ pub fn listed_events(model: &Model) -> impl DoubleEndedIterator<Item = EventId> 
     visible_events(model).filter(has_lane)
 }
 
-/// How many they are.
+/// Returns the number of rows in the event table.
 pub fn listed_count(model: &Model) -> usize {
     let Some(shown) = shown_lanes(model) else { return visible_count(model) };
     let eyes = Eyes::of(model);
@@ -169,12 +172,12 @@ pub fn listed_count(model: &Model) -> usize {
     reached - eyes.unnoticed(trace).filter(|&event| shown[trace.node(event).index()]).count()
 }
 
-/// How many events the present view shows.
+/// Returns the number of events visible to the current observer.
 pub fn visible_count(model: &Model) -> usize {
     Eyes::of(model).count(model)
 }
 
-/// Whether the present view shows an event.
+/// Returns whether `event` is visible to the current observer.
 pub fn is_visible(model: &Model, event: EventId) -> bool {
     Eyes::of(model).see(model, event)
 }

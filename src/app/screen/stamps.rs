@@ -1,6 +1,7 @@
-//! Stamps in words: what each clock says of an event, how it came to that, and how often it is wrong.
+//! Describes timestamps: each clock's value for an event, how it was computed, and how often the clock
+//! misorders events.
 //!
-//! Must not know where it is shown.
+//! Must not depend on where they are shown.
 
 use lightcone_analysis::derivation::{self, Decided, Derivation, HybridRule};
 use lightcone_analysis::quiz::Question;
@@ -14,22 +15,23 @@ use super::inspector::Cause;
 use super::words::event_name;
 use crate::{Model, titles};
 
-/// A stamp, and how it came about.
+/// One clock's timestamp for an event, and how it was computed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StampRow {
-    /// The clock.
+    /// The clock's display name.
     pub clock: &'static str,
-    /// The stamp.
+    /// The formatted timestamp.
     pub stamp: String,
-    /// How it was computed.
+    /// An explanation of how the timestamp was computed.
     pub how: String,
-    /// The events that it comes from, each with what it gave.
+    /// The events from which the timestamp was derived, each with its contribution.
     pub from: Vec<Cause>,
 }
 
-/// The stamp of the chosen clock at an event.
+/// Formats the selected clock's timestamp for `event`.
 pub fn stamp(model: &Model, event: EventId) -> String {
-    // Neither the number that is asked for nor one that was counted on from it: the next question may ask for that.
+    // In a quiz, hide the timestamp being asked for, and those derived from it, which the next question may
+    // ask for.
     if let Some((Question::Number(asked, _), given)) = model.quiz()
         && (*asked == event && given.is_none() || model.causality().before(*asked, event))
     {
@@ -41,7 +43,7 @@ pub fn stamp(model: &Model, event: EventId) -> String {
     (clock.label)(&stamps.at(model.trace(), model.causality(), event).as_clocks())
 }
 
-/// What every clock says of an event, in the order of their catalogue.
+/// Returns every clock's timestamp for `event`, in catalogue order.
 pub(super) fn stamps(model: &Model, event: EventId) -> Vec<StampRow> {
     let why = Derivation::of(model.trace(), model.causality(), &model.session.stamps(), event);
     let stated = model.trace().stated_clocks(event);
@@ -71,7 +73,7 @@ pub(super) fn stamps(model: &Model, event: EventId) -> Vec<StampRow> {
     clocks::ALL.iter().filter(|clock| can_be_told(clock, model.trace())).map(row).collect()
 }
 
-/// How Lamport's clock came to the number of an event.
+/// Explains how the Lamport timestamp of `event` was computed.
 pub(crate) fn how_lamport(model: &Model, event: EventId) -> String {
     lamport(&Derivation::of(model.trace(), model.causality(), &model.session.stamps(), event))
 }
@@ -108,7 +110,7 @@ fn from(model: &Model, event: EventId, how: String) -> Cause {
     Cause { event, name: event_name(model, event), how }
 }
 
-/// The causes whose stamps were held against one another, the larger first.
+/// Returns the direct causes whose Lamport timestamps were compared, the larger first.
 fn lamport_from(model: &Model, why: &Derivation) -> Vec<Cause> {
     let (first, then) = match why.lamport {
         Decided::Message => (&why.received, &why.before),
@@ -121,7 +123,8 @@ fn lamport_from(model: &Model, why: &Derivation) -> Vec<Cause> {
     larger.chain(then.iter().map(|cause| says(cause, say!("stamps.which-is-no-more")))).collect()
 }
 
-/// Entry by entry, the event that raised it: the last one of its node that is known, and who told of it.
+/// Returns the source of each vector clock entry: that node's latest known event, and the message that
+/// reported it.
 fn vector_from(model: &Model, why: &Derivation) -> Vec<Cause> {
     let entry = |entry: &derivation::Entry| {
         let (name, count) = (model.shown_name(entry.node), entry.count);
@@ -167,37 +170,38 @@ fn hybrid(model: &Model, why: &Derivation) -> String {
     }
 }
 
-/// How often a clock was wrong, held against the arrows themselves.
+/// How accurately a clock orders events, compared with the actual happened-before relation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TrialRow {
     /// The clock's id.
     pub id: &'static str,
-    /// The clock.
+    /// The clock's display name.
     pub clock: &'static str,
-    /// How many pairs of cause and effect were judged.
+    /// The number of cause and effect pairs that were checked.
     pub judged: u64,
-    /// How many of them it does not put in their order, measured by what it promises.
+    /// The number of causal pairs that the clock misorders, judged by the guarantee that it makes.
     pub wrong: u64,
-    /// Of how many of them it says nothing: it can't tell, and that is not the same as being right.
+    /// The number of causal pairs that the clock leaves unordered. These do not count as correct.
     pub untold: u64,
-    /// How many pairs it puts in an order although neither could have caused the other; `None` where the run is
-    /// too long to try all pairs.
+    /// The number of concurrent pairs that the clock orders anyway, or `None` if the run is too long to check
+    /// all pairs.
     pub invented: Option<u64>,
-    /// The first cause and effect that it got wrong.
+    /// The first (cause, effect) pair that the clock misorders.
     pub first: Option<(EventId, EventId)>,
 }
 
-/// Tries every clock on the run so far. It takes a while in a long run, so ask when the run stands still.
+/// Checks every clock against the causal order of the run so far. This is slow for long runs, so call it only
+/// while paused.
 pub fn trial(model: &Model) -> Vec<TrialRow> {
     let row = |judged: judgement::Judgement| {
         let invented = judged.pairs.map(|pairs| pairs.invented);
-        // What it invents is counted by itself.
+        // Ordered concurrent pairs are reported separately, so exclude them from the violations.
         let promised = match judged.clock.guarantee {
             Guarantee::CausesExactly => invented.unwrap_or(0),
             Guarantee::CausesComeFirst | Guarantee::WithinBounds | Guarantee::Nothing => 0,
         };
         let tally = judged.pairs.unwrap_or(judged.arrows);
-        // Where a clock promises an order, saying nothing is wrong, and counted there.
+        // If a clock guarantees an ordering, an unordered pair already counts as a violation.
         let untold = match judged.clock.guarantee {
             Guarantee::Nothing | Guarantee::WithinBounds => tally.untold + tally.tied,
             Guarantee::CausesComeFirst | Guarantee::CausesExactly => 0,

@@ -1,6 +1,6 @@
-//! Sentences: what happened, what was done, whose view it is. Short, concrete and kind.
+//! Short, concrete and friendly sentences that describe events, the user's acts and the current view.
 //!
-//! Must not know where they are shown.
+//! Must not depend on where they are shown.
 
 use lightcone_analysis::Relation;
 use lightcone_engine::base::{EventId, MessageId, TrueTime};
@@ -13,7 +13,7 @@ use crate::subject::Subject;
 use crate::view::{Selection, Sight, ViewAs};
 use crate::{Model, titles};
 
-/// An instant of true time, with as many digits as the scene's length needs.
+/// Formats a simulation time with a precision that suits the scene's length.
 pub fn clock_time(model: &Model, at: TrueTime) -> String {
     let horizon = model.engine().setup().horizon.0;
     if horizon < 1_000_000_000 {
@@ -29,7 +29,8 @@ pub fn clock_time(model: &Model, at: TrueTime) -> String {
     }
 }
 
-/// What a clock shows, or true time, to the microsecond: all in one form, so that they can be compared.
+/// Formats a clock reading or simulation time to the microsecond. Both use one format, so that they can be
+/// compared.
 pub fn reading(model: &Model, nanos: i64) -> String {
     let Some(epoch) = Subject::of(model).epoch() else { return signed_seconds(nanos) };
     let micros = nanos.div_euclid(1_000).rem_euclid(86_400_000_000) as u64 + epoch % 86_400 * 1_000_000;
@@ -37,21 +38,21 @@ pub fn reading(model: &Model, nanos: i64) -> String {
     format!("{:02}:{:02}:{:02}.{micros:06}", seconds / 3_600 % 24, seconds / 60 % 60, seconds % 60)
 }
 
-/// A time in seconds, with its sign if it is negative.
+/// Formats nanoseconds as seconds, with a minus sign if negative.
 pub(super) fn signed_seconds(nanos: i64) -> String {
     let sign = if nanos < 0 { "−" } else { "" };
     let whole = nanos.unsigned_abs();
     format!("{sign}{}.{:06} s", whole / 1_000_000_000, whole / 1_000 % 1_000_000)
 }
 
-/// The name of an event: `S23 · 3`.
+/// Returns an event's display name, such as `S23 · 3`.
 pub fn event_name(model: &Model, event: EventId) -> String {
     let trace = model.trace();
     format!("{} · {}", trace.shown_name(trace.node(event)), trace.own_count(event))
 }
 
-/// An event in full, for speech, where it is too crowded to be drawn: lane, kind, message, stamp and its relation to
-/// the selected event.
+/// Describes an event for screen readers when it is too crowded to be drawn: its lane, kind, message,
+/// timestamp and relation to the selected event.
 pub fn event_in_full(model: &Model, event: EventId) -> String {
     let clock = lightcone_engine::clocks::find(&model.view.clock).map_or("", titles::clock);
     let relation = match model.view.selection {
@@ -70,7 +71,7 @@ pub fn event_in_full(model: &Model, event: EventId) -> String {
     format!("{name}: {sentence}; {clock} {stamp}{relation}")
 }
 
-/// The nodes on the stage with their jobs: `Kourou (ground station), Vega (satellite)`.
+/// Lists the visible nodes with their roles, such as `Kourou (ground station), Vega (satellite)`.
 #[doc(hidden)]
 pub fn cast(model: &Model) -> String {
     let (cards, lanes) = (model.staging().cards, &model.view.lanes);
@@ -82,7 +83,7 @@ pub fn cast(model: &Model) -> String {
     named.collect::<Vec<_>>().join(", ")
 }
 
-/// The name of a message: its label, or its ends if it has none.
+/// Returns a message's display name: its label, or its sender and receiver if it has none.
 pub fn message_name(model: &Model, message: MessageId) -> String {
     let trace = model.trace();
     let label = trace.sent(message).map(|sent| trace.spoken_label(sent)).unwrap_or_default();
@@ -97,7 +98,7 @@ pub fn message_name(model: &Model, message: MessageId) -> String {
     }
 }
 
-/// What happened at an event, in a sentence without its end: `S23 sends “reply 31” to R4`.
+/// Describes an event without a final full stop, such as `S23 sends “reply 31” to R4`.
 pub fn event_sentence(model: &Model, event: EventId) -> String {
     let trace = model.trace();
     let (name, label) = (trace.shown_name(trace.node(event)), trace.spoken_label(event));
@@ -144,7 +145,7 @@ pub fn event_sentence(model: &Model, event: EventId) -> String {
     if trace.is_suspect(event) { say!("said.suspect", says) } else { says }
 }
 
-/// What happened in the last turn, in one or two sentences.
+/// Briefly describes what happened in the last turn.
 pub fn last_turn(model: &Model) -> String {
     let trace = model.trace();
     let turn = trace.turns();
@@ -168,7 +169,7 @@ pub fn last_turn(model: &Model) -> String {
     format!("{}.", sentences.join("; "))
 }
 
-/// What a hand has just done.
+/// Describes an act that the user has just applied.
 pub fn done(model: &Model, act: &Act) -> String {
     let node = |node: &lightcone_engine::base::NodeId| model.shown_name(*node).to_owned();
     let message = |name: &MessageRef| {
@@ -284,7 +285,7 @@ pub fn done(model: &Model, act: &Act) -> String {
     }
 }
 
-/// Whose view is shown, and how much of the run it hides.
+/// Describes whose view is shown and how many events it hides.
 pub fn whose_view(model: &Model) -> String {
     let ViewAs::Node(node, sight) = model.view.view_as else {
         return say!("said.you-see-everything-as").to_owned();
@@ -304,7 +305,7 @@ pub fn whose_view(model: &Model) -> String {
     }
 }
 
-/// What is selected, and what lies in its past and future.
+/// Describes the selection, including the sizes of a selected event's causal past and future.
 pub fn selected(model: &Model) -> String {
     let eyes = Eyes::of(model);
     match model.view.selection {
@@ -336,7 +337,7 @@ pub fn selected(model: &Model) -> String {
                 sender = trace.shown_name(trace.sender(message)),
                 receiver = trace.shown_name(trace.receiver(message))
             );
-            // What became of it is not for a node to know.
+            // A node cannot know what became of the message.
             let state = match trace.state(message) {
                 _ if !eyes.are_outside() => "",
                 MessageState::InFlight => say!("said.in-flight"),
@@ -358,7 +359,7 @@ mod tests {
     #[test]
     fn true_time_and_what_clocks_show_are_said_in_one_form() {
         let model = |id| Model::new(scenes::find(id).expect("a scene"));
-        // The scene begins a second before ten.
+        // The scene starts at 09:59:59.
         let write = model("last-write-wins");
         assert_eq!(reading(&write, 1_002_000_000), "10:00:00.002000");
         assert_eq!(reading(&write, -1_000), "09:59:58.999999");

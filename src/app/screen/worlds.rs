@@ -1,6 +1,8 @@
-//! Worlds side by side: what each observer had on record, and, world by world, what was true behind it.
+//! The table of the `six-worlds` scene, which compares what the observer recorded in each world with what
+//! really happened there.
 //!
-//! A world whose target has a lane is revealed: it is part of the view and of a link. Must not know where it is shown.
+//! A world counts as revealed when its target node's lane is shown, so that state is part of the view and of
+//! links. Must not depend on where the table is shown.
 
 use lightcone_course::scenes::six_worlds::{self, World};
 use lightcone_engine::base::NodeId;
@@ -10,31 +12,31 @@ use crate::Model;
 use crate::subject::Subject;
 use crate::view::ViewAs;
 
-/// A world.
+/// One of several parallel worlds in which an observer's request times out.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct WorldRow {
-    /// Its observer.
+    /// The name of the world's observer node.
     pub name: String,
-    /// What that one had on record at its timeout.
+    /// A summary of what the observer had recorded when it timed out.
     pub record: String,
-    /// Whether all that it had on record is what the first observer had.
+    /// Whether this observer's record is identical to the first observer's.
     pub is_like_first: bool,
-    /// What was true behind it, once it is revealed.
+    /// What really happened in this world, or `None` until it is revealed.
     pub truth: Option<String>,
-    /// The lanes that reveal it, and every other world that is revealed already.
+    /// The lanes to show in order to reveal this world, in addition to those already revealed.
     pub lanes: Vec<NodeId>,
 }
 
-/// All worlds, and what comes of comparing them.
+/// A comparison of what the observers of all parallel worlds recorded.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Worlds {
-    /// The rows; none before every observer has given up.
+    /// One row per world. Empty until every observer has timed out.
     pub rows: Vec<WorldRow>,
-    /// Whether the records are equal.
+    /// A sentence that states whether the observers' records are identical.
     pub says: String,
 }
 
-/// The worlds of the run up to where it stands; `None` where the scene has but one.
+/// Compares the worlds of the run so far. Returns `None` for scenes other than `six-worlds`.
 pub fn worlds(model: &Model) -> Option<Worlds> {
     if Subject::of(model).scene()?.id != six_worlds::SCENE.id {
         return None;
@@ -50,7 +52,7 @@ pub fn worlds(model: &Model) -> Option<Worlds> {
             digest = world.digest
         ),
         is_like_first: world.is_like_first,
-        // No node knows it: whoever looks through one's eyes is not told.
+        // No node knows the truth, so it is hidden in a node's view.
         truth: (is_shown(world) && model.view.view_as == ViewAs::Outside).then(|| world.truth.clone()),
         lanes: lanes(&all, |other, world| other == place || is_shown(world)),
     };
@@ -64,7 +66,7 @@ pub fn worlds(model: &Model) -> Option<Worlds> {
     Some(Worlds { rows, says })
 }
 
-/// All observers, and behind each the other two of its world if that is shown.
+/// Returns the lanes of all observers, each followed by its world's other two nodes if that world is shown.
 fn lanes(all: &[World], is_shown: impl Fn(usize, &World) -> bool) -> Vec<NodeId> {
     let of = |(place, world): (usize, &World)| {
         let shown = if is_shown(place, world) { 3 } else { 1 };
@@ -80,7 +82,7 @@ mod tests {
     use lightcone_course::scenes;
     use lightcone_diagram::Sight;
 
-    /// The scene after so many turns.
+    /// Creates a model of `scene` after `turns` turns.
     fn model(scene: &str, turns: usize) -> Model {
         let mut model = Model::new(scenes::find(scene).expect("a scene"));
         (0..turns).for_each(|_| model.update(Msg::Step));

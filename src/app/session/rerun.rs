@@ -1,7 +1,7 @@
-//! Runs the session again from its start with other settings.
+//! Reruns the session from the start with different settings.
 //!
-//! The new run replaces the former one when it reaches the instant that was shown; the former one stays as a ghost until
-//! the next change. Acts by hand are repeated where their targets still exist.
+//! The new run replaces the old one when it reaches the displayed time, and the old one remains as a faint
+//! *ghost* until the next change. Manual acts are repeated if their targets still exist.
 
 use lightcone_course::scenes::RunSpec;
 use lightcone_engine::base::TrueTime;
@@ -12,18 +12,19 @@ use lightcone_words::say;
 use super::{Session, after_turn, record};
 use crate::titles;
 
-/// What was changed, for the words about it.
+/// A description of the change that caused a rerun.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Change {
-    /// What it says.
+    /// The status message that describes the change.
     pub says: String,
-    /// The fault whose assumption or dial was changed; `None` for the scene's own dials, or for several at once.
+    /// The ID of the fault whose switch or dial was changed. `None` for a scene dial, or for several changes
+    /// at once.
     pub fault: Option<&'static str>,
-    /// The dial, if it was one: turned several times in a row it is one change.
+    /// The name of the changed dial, if any. Consecutive adjustments of one dial count as a single change.
     pub dial: Option<String>,
 }
 
-/// A run that is being made again.
+/// A run that is being recomputed after a change.
 pub(crate) struct Rerun {
     run: Recording,
     spec: RunSpec,
@@ -33,34 +34,34 @@ pub(crate) struct Rerun {
     change: Change,
 }
 
-/// How far it is to come.
+/// The point at which a rerun stops.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Goal {
-    /// Nothing has happened yet.
+    /// The start of the run, before any turn.
     Start,
-    /// All that has happened at this instant.
+    /// Just after all turns up to and including this time.
     Instant(TrueTime),
-    /// To its end, since the former run stood at its own.
+    /// The end of the run, used when the previous run had ended.
     End,
 }
 
-/// Something that was done by hand, and when.
+/// A manual act to repeat in a rerun, with its original time.
 struct Again {
     act: Act,
     at: TrueTime,
-    /// How many turns there had been at that instant.
+    /// The number of turns at the time `at` that preceded the act.
     turns: u64,
 }
 
-/// What came of a rerun.
+/// The result of a finished rerun.
 pub(crate) struct Outcome {
-    /// What was changed.
+    /// The change that caused the rerun.
     pub change: Change,
-    /// Whether the run went as the former one did.
+    /// Whether the new run is identical to the previous one.
     pub is_same: bool,
-    /// Whether it only turned the last change's dial further.
+    /// Whether the change adjusted the same dial as the previous change.
     pub is_same_dial: bool,
-    /// A sentence for each act that could not be repeated.
+    /// A message for each act that could not be repeated.
     pub missing: Vec<String>,
 }
 
@@ -69,12 +70,12 @@ impl Session {
         self.rerun.is_some()
     }
 
-    /// The settings of the rerun if there is one, and else those in force.
+    /// Returns the settings of the pending rerun, or else the current settings.
     pub(crate) fn wanted_settings(&self) -> &Settings {
         self.rerun.as_ref().map_or(&self.spec, |rerun| &rerun.spec).settings()
     }
 
-    /// Begins to run `spec` up to the instant that is `shown`.
+    /// Starts a rerun of `spec` up to the displayed time `shown`.
     pub(crate) fn begin_rerun(&mut self, mut spec: RunSpec, shown: TrueTime, change: Change) {
         let until = match self.position() {
             _ if self.is_over() || self.engine().halt().is_some() => Goal::End,
@@ -86,30 +87,32 @@ impl Session {
         self.rerun = Some(Rerun { run, spec, until, again, missing: Vec::new(), change });
     }
 
-    /// Has the rerun do `act` to a message as soon as it is sent, instead of losing or delaying it as before.
+    /// Replaces the rerun's drops and delays of the message `name` with `act`, which is applied as soon as
+    /// the message is sent.
     pub(crate) fn replace_acts(&mut self, name: MessageRef, act: Option<Act>) {
         let Some(rerun) = &mut self.rerun else { return };
         rerun.again.retain(|again| !matches!(again.act, Act::Drop(own) | Act::Delay(own, _) if own == name));
         rerun.again.extend(act.map(|act| Again { act, at: TrueTime::ZERO, turns: 0 }));
     }
 
-    /// Takes at most so many turns of the rerun. Returns whether it has reached its goal.
+    /// Advances the rerun by at most `max_turns` turns. Returns whether it has reached its stopping point.
     pub(crate) fn advance_rerun(&mut self, max_turns: u32) -> bool {
         self.rerun.as_mut().is_some_and(|rerun| !(0..max_turns).all(|_| rerun.advance()))
     }
 
-    /// Drops the rerun and the ghost.
+    /// Discards the pending rerun and the faint copy of the previous run.
     pub(crate) fn cancel_rerun(&mut self) {
         self.rerun = None;
         self.ghost = None;
     }
 
-    /// The next turn of a dial is a change of its own, with its own branch and ghost.
+    /// Ends a series of dial adjustments, so that the next one counts as a new change with its own branch and
+    /// ghost.
     pub(crate) fn release_dial(&mut self) {
         self.turned = None;
     }
 
-    /// Replaces the run by the rerun, as far as that has come.
+    /// Replaces the current run with the pending rerun, however far that has progressed.
     pub(crate) fn finish_rerun(&mut self) -> Option<Outcome> {
         let mut rerun = self.rerun.take()?;
         rerun.finish();
@@ -131,7 +134,7 @@ impl Session {
         Some(Outcome { change, is_same, is_same_dial, missing })
     }
 
-    /// What was done by hand up to here, but for what the change replaces.
+    /// Returns the manual acts applied so far, except those that `change` supersedes.
     fn done_by_hand(&self, change: &Change) -> Vec<Again> {
         let trace = self.trace();
         let done = &self.engine().tape().actions()[..self.position().actions];
@@ -149,7 +152,7 @@ impl Session {
         done.iter().filter(|action| !is_replaced(&action.act)).map(again).collect()
     }
 
-    /// Why a change makes no difference, if the run has begun.
+    /// Explains why `change` made no difference to the run. May return `None` if the run has not begun.
     pub(crate) fn why_same(&self, change: &Change) -> Option<String> {
         let entry = change.fault.and_then(faults::find);
         let is_held =
@@ -173,7 +176,8 @@ impl Session {
     }
 }
 
-/// Whether two runs went alike. Most that did not are told apart without hashing them.
+/// Returns whether two traces are identical. Cheap checks come first, so most differing traces are not
+/// hashed.
 fn is_same(one: &Trace, other: &Trace) -> bool {
     (one.len(), one.messages()) == (other.len(), other.messages())
         && one.events().all(|event| (one.at(event), one.kind(event)) == (other.at(event), other.kind(event)))
@@ -181,12 +185,13 @@ fn is_same(one: &Trace, other: &Trace) -> bool {
 }
 
 impl Rerun {
-    /// Takes a turn, after what was done by hand before it. Says whether there is more to do.
+    /// Repeats any manual acts that are due, then executes one turn. Returns whether there is more to do.
     fn advance(&mut self) -> bool {
         self.do_again();
         let next = self.run.engine().next_at();
         let is_there = match (self.until, next) {
-            // Only the attempt at a further turn ends the run, and the next change asks whether it has ended.
+            // Keep going: a run is marked as ended only when a further turn fails, and the next change checks
+            // that.
             (Goal::End, _) => false,
             (Goal::Start, _) | (_, None) => true,
             (Goal::Instant(until), Some(next)) => next > until,
@@ -194,7 +199,7 @@ impl Rerun {
         !is_there && self.run.step().is_ok()
     }
 
-    /// Does by hand what was done here, or before something that can't be stopped any more.
+    /// Repeats the manual acts that are due, including those whose message is about to arrive.
     fn do_again(&mut self) {
         if self.again.is_empty() {
             return;
@@ -208,7 +213,8 @@ impl Rerun {
         }
     }
 
-    /// The run has come to where it should. A turn may have led beyond: what was due before it had been called off.
+    /// Finishes the rerun, and reports acts that could not be repeated. Steps back if the last turn overshot
+    /// because an earlier event was cancelled.
     fn finish(&mut self) {
         if let Goal::Instant(until) = self.until
             && self.run.engine().now() > until
@@ -225,17 +231,18 @@ impl Rerun {
 }
 
 impl Again {
-    /// Whether it is to be done now: at the same instant, after as many turns; and with a message before it arrives.
+    /// Returns whether to repeat the act now: at its original time and turn, or earlier if its message is
+    /// about to arrive.
     fn is_due(&self, engine: &Engine) -> bool {
         let (now, next) = (engine.now(), engine.next_at());
         let here = (0..=engine.turns()).rev().take_while(|turn| engine.trace().turn_at(*turn) == self.at);
         let has_come = now > self.at
             || next.is_none_or(|next| next > self.at)
             || now == self.at && here.filter(|turn| *turn > 0).count() as u64 >= self.turns;
-        // An empty turn is added at once, since the next step may pass its instant.
+        // Schedule an idle turn immediately, since the next step may pass its time.
         let Some(name) = self.message() else { return has_come || matches!(self.act, Act::Idle(_)) };
         if engine.check(&self.act).is_err() {
-            // It may still be sent.
+            // The message may still be sent later.
             return false;
         }
         let arrives_next = || {
@@ -248,7 +255,7 @@ impl Again {
         has_come || arrives_next()
     }
 
-    /// The message that it was done to.
+    /// Returns the message that the act targets, if any.
     const fn message(&self) -> Option<MessageRef> {
         match &self.act {
             Act::Deliver(name)

@@ -1,21 +1,22 @@
-//! Finds what is selected in another run of the same scene, where ids differ.
+//! Carries the selection over to another run of the same scene, in which event and message IDs differ.
 
 use lightcone_engine::base::{EventId, MessageId, NodeId};
 use lightcone_engine::sim::{EventKind, MessageRef, Trace};
 
 use crate::view::Selection;
 
-/// A selection by names instead of ids.
+/// A selection that is identified independently of a run's event and message IDs.
 pub(crate) enum StableSelection {
-    /// A node, or nothing.
+    /// A selected node or an empty selection, which is the same in every run.
     Same(Selection),
-    /// A message.
+    /// A selected message.
     Message(MessageRef),
-    /// The send of a message.
+    /// The send event of a message.
     Send(MessageRef),
-    /// So many arrivals of a message before it.
+    /// An arrival of a message, with the number of its earlier arrivals.
     Arrival(MessageRef, usize),
-    /// An event that neither sends nor receives: its node, kind and name, and how many of those the node had before.
+    /// An event other than a send or receive, identified by (node, kind, label) and the number of earlier
+    /// such events.
     Own((NodeId, EventKind, String), usize),
 }
 
@@ -44,7 +45,7 @@ impl StableSelection {
         Self::Own((what.0, what.1, what.2.to_owned()), before.count())
     }
 
-    /// The same thing in another run; nothing if it does not happen there.
+    /// Finds the corresponding selection in `trace`. Selects nothing if it does not occur there.
     pub(crate) fn find(self, trace: &Trace) -> Selection {
         let message = |name: MessageRef| {
             let is_it = |message: &MessageId| trace.message_ref(*message, 0) == name;
@@ -65,7 +66,7 @@ impl StableSelection {
     }
 }
 
-/// Where an event happened, of which kind it is and what it is called.
+/// Returns an event's node, kind and label.
 fn what(trace: &Trace, event: EventId) -> (NodeId, EventKind, &str) {
     (trace.node(event), trace.kind(event), trace.label_word(event))
 }
