@@ -119,7 +119,7 @@ mod tests {
     use lightcone_engine::base::NodeId;
 
     #[test]
-    fn measures_are_for_who_stands_outside_and_sees_something() {
+    fn metrics_need_messages_and_the_outside_view() {
         let mut model = Model::new(scenes::find("telemetry").expect("a scene"));
         assert!(measures(&model).hidden.is_some_and(|why| why.contains("No message")));
         (0..200).for_each(|_| model.update(Msg::Step));

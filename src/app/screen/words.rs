@@ -357,7 +357,7 @@ mod tests {
     use lightcone_course::scenes;
 
     #[test]
-    fn true_time_and_what_clocks_show_are_said_in_one_form() {
+    fn true_time_and_clock_readings_share_one_format() {
         let model = |id| Model::new(scenes::find(id).expect("a scene"));
         // The scene starts at 09:59:59.
         let write = model("last-write-wins");

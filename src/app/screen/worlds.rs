@@ -90,7 +90,7 @@ mod tests {
     }
 
     #[test]
-    fn worlds_are_revealed_one_by_one_and_to_the_observer_outside_alone() {
+    fn worlds_are_revealed_individually_and_only_in_the_outside_view() {
         let mut model = model("six-worlds", 80);
         let found = worlds(&model).expect("it has worlds");
         assert!(found.says.contains("all 7 records are equal"), "{}", found.says);
@@ -107,7 +107,7 @@ mod tests {
     }
 
     #[test]
-    fn nothing_is_compared_before_all_have_given_up_or_where_there_is_one_world() {
+    fn no_comparison_before_all_timeouts_or_in_other_scenes() {
         let found = worlds(&model("six-worlds", 3)).expect("it has worlds");
         assert!(found.rows.is_empty() && found.says.starts_with("Run until"));
         assert_eq!(worlds(&model("telemetry", 3)), None);
