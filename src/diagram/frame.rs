@@ -1,62 +1,63 @@
-//! The measures of a space-time diagram: which stretch of its axis stands where on the screen.
+//! The geometry of a space-time diagram: its size, and the mapping from axis values to pixels.
 //!
-//! Must not know what is drawn there.
+//! Must not depend on what is drawn in the diagram.
 
 use crate::fold::Folds;
 use crate::shape::Point;
 use crate::view::{Axis, Window};
 
-/// The measures of a picture, in pixels from its top left.
+/// The dimensions and axis mapping of a picture, in pixels from its top-left corner.
 ///
-/// Where the axis runs down, all is as if the picture lay on its side: `width` is along the axis.
+/// All values describe the horizontal layout. A vertical picture is transposed afterwards, so `width` is
+/// always measured along the axis.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Frame {
-    /// Its width.
+    /// The picture's size along the time axis.
     pub width: f64,
-    /// Its height.
+    /// The picture's size across the lanes.
     pub height: f64,
-    /// Where the window begins.
+    /// The x coordinate at which the visible axis range begins.
     pub left: f64,
-    /// Where the window ends.
+    /// The x coordinate at which the visible axis range ends.
     pub right: f64,
-    /// Where the lanes may begin.
+    /// The top of the area available to the lanes.
     pub top: f64,
-    /// Where they must end.
+    /// The bottom of the area available to the lanes.
     pub bottom: f64,
-    /// From lane to lane.
+    /// The distance between adjacent lanes.
     pub gap: f64,
-    /// How high all lanes are together with the margins; more than `height` means that it scrolls.
+    /// The total height of all lanes and margins. If this exceeds `height`, the picture scrolls.
     pub content_height: f64,
-    /// What runs from left to right.
+    /// The quantity on the horizontal axis, such as true time or causal order.
     pub axis: Axis,
-    /// The stretch of it that is shown.
+    /// The visible range of the axis.
     pub window: Window,
-    /// The stretches of it that are folded.
+    /// The ranges of the axis that are drawn collapsed.
     pub folds: Folds,
-    /// Whether the axis runs down.
+    /// Whether time runs downwards on the screen.
     pub is_vertical: bool,
 }
 
 impl Frame {
-    /// Where a value of the axis stands.
+    /// Returns the x coordinate of an axis value.
     pub fn x(&self, value: f64) -> f64 {
         let at = self.folds.folded(value) - self.folds.folded(self.window.from);
         self.left + at * (self.right - self.left) / self.folds.length(self.window)
     }
 
-    /// The value of the axis that stands at `x`.
+    /// Returns the axis value at coordinate `x`.
     pub fn value(&self, x: f64) -> f64 {
         let at = (x - self.left) * self.folds.length(self.window) / (self.right - self.left);
         self.folds.unfolded(self.folds.folded(self.window.from) + at)
     }
 
-    /// Where a place of the picture is on the screen, and the way back: the two directions are exchanged where
-    /// the axis runs down.
+    /// Converts a point from layout coordinates to screen coordinates, or back. This swaps x and y if the
+    /// diagram is vertical.
     pub fn turned(&self, at: Point) -> Point {
         if self.is_vertical { Point::new(at.y, at.x) } else { at }
     }
 
-    /// The window moved by so many pixels of the axis.
+    /// Returns the visible axis range after panning by `by` pixels.
     pub fn moved(&self, by: f64) -> Window {
         if self.folds == Folds::default() {
             return self.window.moved(self.value(self.left + by) - self.value(self.left));
@@ -64,34 +65,36 @@ impl Frame {
         Window::new(self.value(self.left + by), self.value(self.right + by))
     }
 
-    /// The window showing `factor` times as much, with the value `at` staying where it is.
+    /// Returns the visible axis range after scaling its length by `factor`, keeping the value `at` in place.
     pub fn zoomed(&self, factor: f64, at: f64) -> Window {
         let place = |value: f64| self.folds.folded(value);
         let window = Window::new(place(self.window.from), place(self.window.to)).zoomed(factor, place(at));
         Window::new(self.folds.unfolded(window.from), self.folds.unfolded(window.to))
     }
 
-    /// How much smaller marks are drawn because the lanes are close, from 0 to 1.
+    /// Returns the scale factor for event markers, from 0.5 to 1. Markers shrink when the lanes are close
+    /// together.
     pub fn mark_scale(&self) -> f64 {
         (self.gap / 56.0).clamp(0.5, 1.0)
     }
 
-    /// How much room a ruler takes.
+    /// Returns the space that the time ruler needs, in pixels.
     pub(crate) const fn ruler_room(&self) -> f64 {
         if self.is_vertical { 28.0 } else { 38.0 }
     }
 
-    /// Whether there is room for a ruler. A low strip has none, nor for labels between its lanes.
+    /// Returns whether there is space for the time ruler. A short strip has space neither for a ruler nor for
+    /// labels between its lanes.
     pub(crate) const fn has_ruler(&self) -> bool {
         self.top > self.ruler_room()
     }
 
-    /// Where the ruler ends and the room of the lanes begins.
+    /// Returns the y coordinate at which the ruler ends and the lane area begins, or 0 without a ruler.
     pub(crate) const fn ruler(&self) -> f64 {
         if self.has_ruler() { self.ruler_room() } else { 0.0 }
     }
 
-    /// How far a band reaches to either side of its lane.
+    /// Returns half the thickness of a band drawn on a lane, in pixels.
     pub fn half_band(&self) -> f64 {
         (self.gap * 0.36).clamp(3.0, 19.0)
     }

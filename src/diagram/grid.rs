@@ -1,31 +1,31 @@
-//! A grid of shares, such as the fault matrix, as a picture of plain data, and the picture as a drawing.
+//! Draws a grid of success rates, such as the fault matrix, from plain data.
 //!
-//! Each cell says its share in figures, and how bad it is by hatching too: colour says nothing alone.
-//! Must not know what rows and columns are about, nor where the shares come from.
+//! Each cell shows its rate as a number and its severity by hatching, so that colour is never the only cue.
+//! Must not depend on what the rows and columns mean, or on where the rates come from.
 
 use lightcone_words::say;
 
 use crate::shape::{Anchor, Drawing, Figure, Font, Point, Shape, Style};
 use crate::theme::Tone;
 
-/// How much of what should be kept was kept.
+/// The category of a cell's success rate, which determines its hatching.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Level {
-    /// Nothing is known yet.
+    /// No result is available yet.
     #[default]
     Unknown,
-    /// All of it.
+    /// The success rate is 100%.
     All,
-    /// Nearly all: nine tenths or more.
+    /// The success rate is at least 90% but below 100%.
     Most,
-    /// Less.
+    /// The success rate is above zero but below 90%.
     Part,
-    /// None.
+    /// The success rate is zero.
     None,
 }
 
 impl Level {
-    /// The word for it, which is also the class of its cells.
+    /// Returns the level's name, which is also used as the class of its cells.
     pub const fn word(self) -> &'static str {
         match self {
             Self::Unknown => "unknown",
@@ -37,43 +37,43 @@ impl Level {
     }
 }
 
-/// A cell.
+/// One cell of a grid of success rates.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct GridCell {
-    /// What stands in it: a share.
+    /// The cell's main text: the success rate.
     pub text: String,
-    /// What stands below that in small letters: how sure the share is.
+    /// A smaller second line that gives the uncertainty of the rate.
     pub small: String,
-    /// What it is called in speech.
+    /// The cell's accessible name.
     pub name: String,
-    /// How bad it is.
+    /// The category of the cell's success rate.
     pub level: Level,
 }
 
 /// A grid with a heading for each row and each column.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Grid {
-    /// What it is called.
+    /// The grid's title.
     pub title: String,
-    /// What it shows, in a sentence or two.
+    /// A summary of the grid in one or two sentences.
     pub description: String,
-    /// The headings of the columns, each in one line or two.
+    /// The column headings, each of one or two lines.
     pub columns: Vec<Vec<String>>,
-    /// The rows from top to bottom: the heading, and a cell for each column.
+    /// The rows from top to bottom, each with its heading and one cell per column.
     pub rows: Vec<(String, Vec<GridCell>)>,
 }
 
-/// How wide and how high a cell is, in pixels.
+/// Width and height of a cell, in pixels.
 const CELL: (f64, f64) = (92.0, 34.0);
-/// The room around everything.
+/// Margin around the grid, in pixels.
 const MARGIN: f64 = 14.0;
-/// The room for the headings of the columns.
+/// Height of the column headings, in pixels.
 const HEAD: f64 = 38.0;
-/// The room for the line below that says what the hatchings mean.
+/// Height of the legend below the grid, in pixels.
 const FOOT: f64 = 30.0;
 
 impl Grid {
-    /// The grid as shapes.
+    /// Draws the grid with its headings and legend.
     pub fn draw(&self) -> Drawing {
         let widest = self.rows.iter().map(|(title, _)| Font::Words.width(title)).fold(80.0, f64::max);
         let left = MARGIN + widest + 10.0;
@@ -119,7 +119,7 @@ fn draw_cell(cell: &GridCell, corner: Point) -> Figure {
     text(figure, &cell.small, at, Anchor::Middle, Font::Stamp, Tone::Dim)
 }
 
-/// A rectangle filled and hatched as a level says: the worse, the denser.
+/// Adds a rectangle in the style of `level` to `figure`. The lower the success rate, the denser the hatching.
 fn swatch(figure: Figure, level: Level, at: Point, (width, height): (f64, f64)) -> Figure {
     let rect = Shape::Rect { at, width, height, round: 3.0 };
     let (ground, gap) = match level {
@@ -133,7 +133,7 @@ fn swatch(figure: Figure, level: Level, at: Point, (width, height): (f64, f64)) 
     let Some(gap) = gap else { return figure };
     let count = ((width + height) / gap) as usize;
     (1..=count).fold(figure, |figure, nth| {
-        // From the upper or the right edge down to the left or the lower one.
+        // Each line runs from the top or right edge to the left or bottom edge.
         let along = nth as f64 * gap;
         let from = Point::new(at.x + along.min(width), at.y + (along - width).max(0.0));
         let to = Point::new(at.x + (along - height).max(0.0), at.y + along.min(height));
@@ -141,7 +141,7 @@ fn swatch(figure: Figure, level: Level, at: Point, (width, height): (f64, f64)) 
     })
 }
 
-/// What the hatchings mean.
+/// Draws the legend that explains the hatching patterns.
 fn legend(left: f64, line: f64) -> Vec<Figure> {
     let says = [
         (Level::All, say!("grid.all")),

@@ -1,20 +1,20 @@
-//! What is at a point of the picture.
+//! Hit testing: finds the element at a point of a picture.
 //!
-//! Must not know how a pointer works; keyboards ask too.
+//! Must not depend on pointer input, because keyboard navigation also uses it.
 
 use lightcone_engine::base::{EventId, LinkId, MessageId, NodeId};
 
 use crate::picture::{Block, Label, Picture};
 use crate::shape::Point;
 
-/// Something in a picture that can be pointed at.
+/// A hit-test target, such as an event, message, node or link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Hit {
     /// An event.
     Event(EventId),
-    /// A copy of a message.
+    /// A message, with the index of its copy if the network duplicated it.
     Message(MessageId, u16),
-    /// Events that stand too close to be told apart: the first and the last.
+    /// A group of events drawn too close together to distinguish, given by its first and last event.
     Block(EventId, EventId),
     /// A node.
     Node(NodeId),
@@ -22,17 +22,17 @@ pub enum Hit {
     Link(LinkId),
 }
 
-/// Half the side of the least target, in pixels (WCAG 2.2, 2.5.8).
+/// Half the side length of the minimum pointer target, in pixels (WCAG 2.2, 2.5.8).
 pub(crate) const REACH: f64 = 12.0;
 
-/// How near to a message's line a point must be to mean it, in pixels.
+/// Maximum distance from a message's line that still counts as a hit, in pixels.
 const REACH_LINE: f64 = 7.0;
 
 impl Picture {
-    /// What is at a point, if anything is near enough: the nearest event before the nearest message, and
-    /// whichever was drawn on top among equals.
+    /// Returns the element at or near a point. Events take priority over message lines, and ties go to the
+    /// element drawn on top.
     ///
-    /// The point is one of the screen: see [`Frame::turned`](crate::Frame::turned).
+    /// The point is in screen coordinates: see [`Frame::turned`](crate::Frame::turned).
     pub fn hit(&self, at: Point) -> Option<Hit> {
         let chip = self.label_at(at).filter(|hit| matches!(hit, Hit::Message(..)));
         let at = self.frame.turned(at);
@@ -45,7 +45,8 @@ impl Picture {
         let tips = arrows()
             .filter(|arrow| arrow.received.is_none() && arrow.has_tip)
             .map(|arrow| (at.distance(arrow.to), Hit::Message(arrow.message, arrow.copy)));
-        // A cross or a message under way is as good a target as an event, for whom nothing else is there.
+        // The tip of a lost or in-flight message has no receive event, so it gets an event's hit radius and
+        // priority.
         let tip = nearest(tips, REACH);
         let line = arrows().map(|arrow| {
             let distance = match arrow.via {
@@ -63,7 +64,7 @@ impl Picture {
             .or_else(|| self.lane_at(at))
     }
 
-    /// The lane whose handle of the cut is at a point of the screen, if one is near enough.
+    /// Returns the node whose cut handle is at or near a point in screen coordinates, if any.
     pub fn handle_at(&self, at: Point) -> Option<NodeId> {
         let at = self.frame.turned(at);
         let handles = self.cut.as_ref()?.handles.iter();
@@ -103,7 +104,7 @@ fn nearest(all: impl Iterator<Item = (f64, Hit)>, reach: f64) -> Option<(f64, Hi
         .reduce(|best, next| if next.0 <= best.0 { next } else { best })
 }
 
-/// How far a point is from a line between two others.
+/// Returns the distance from `at` to the line segment between `from` and `to`.
 pub(crate) fn to_segment(at: Point, from: Point, to: Point) -> f64 {
     let (dx, dy) = (to.x - from.x, to.y - from.y);
     let length = dx * dx + dy * dy;

@@ -1,8 +1,8 @@
-//! What a picture looks up in a trace, kept beside it and grown with it: each lane's events, each message's
-//! extent along the axis, the losses, and the few events that must be seen at any distance.
+//! An incrementally updated index of a trace, for layout. It holds each lane's events, each message's extent
+//! on the axis, the lost messages, and the few events that must be visible at every zoom level.
 //!
-//! With it, making a picture costs as much as what is visible, not as much as the run. It takes about thirty
-//! bytes an event. Must not know what the picture looks like.
+//! With the index, the cost of a picture is proportional to what is visible rather than to the length of the
+//! run. It takes about thirty bytes per event. Must not depend on how the picture looks.
 
 mod intervals;
 
@@ -16,10 +16,11 @@ use self::intervals::{Intervals, OPEN};
 use crate::operations::Operations;
 use crate::view::{Axis, Window};
 
-/// Up to so many events that cannot be right each stand alone where others stand in blocks.
+/// Maximum number of suspect (inconsistent) events that are still drawn individually when other events are
+/// merged into blocks.
 const MAX_SUSPECTS: usize = 1_000;
 
-/// What positions on an axis are measured by.
+/// The quantity that determines an event's position on the axis.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 enum Measure {
     #[default]
@@ -38,85 +39,91 @@ impl Measure {
     }
 }
 
-/// A lane's part of the index.
+/// The index data of one lane.
 #[derive(Clone, Debug, Default)]
 struct LaneIndex {
-    /// Its events in order.
+    /// The IDs of the lane's events, in order.
     events: Vec<u32>,
-    /// The places in it of events that are never left out: crashes, restarts, pauses, resumes, clock steps.
+    /// Indices into `events` of the events that are always drawn, such as crashes, restarts, pauses, resumes
+    /// and clock steps.
     rare: Vec<u32>,
-    /// The places in it at which the wall clock shows less than at the event before.
+    /// Indices into `events` at which the wall clock reads less than at the previous event.
     breaks: Vec<u32>,
 }
 
-/// A copy of a message that was lost.
+/// A lost copy of a message.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Loss {
-    /// Its place among all lines of fate.
+    /// The index of the loss among the trace's fate entries.
     pub(crate) place: u32,
     /// The sender.
     pub(crate) sender: NodeId,
-    /// Where its line begins and ends along the axis.
+    /// The axis value at which the lost message's line begins; `end` is where it stops.
     start: i64,
     end: i64,
     pub(crate) message: MessageId,
-    /// When it was lost.
+    /// The true time at which the message was lost.
     at: TrueTime,
 }
 
 impl Loss {
-    /// Where it is along the axis.
+    /// Returns the axis value at which the loss is drawn.
     pub(crate) fn value(&self) -> f64 {
         self.end as f64
     }
 }
 
-/// A lookup table of one trace, arranged for one axis at a time.
+/// Lookup tables for drawing one trace, built for one axis at a time.
 ///
-/// [`Index::follow`] brings it up to date and must be called before every picture. It belongs to one trace:
-/// another trace needs a new one.
+/// Call [`Index::follow`] to update the index before every picture. An index cannot be reused for another
+/// trace.
 #[derive(Clone, Debug, Default)]
 pub struct Index {
     measure: Measure,
     branch: u32,
     events: usize,
     fates: u32,
-    /// Of how many lines of fate the copies are counted.
+    /// The number of fate entries already scanned for duplicated messages.
     counted: u32,
     lanes: Vec<LaneIndex>,
-    /// How many events the longest chain of causes has that ends in each event, where the axis needs it.
+    /// For each event, the length of the longest causal chain that ends in it. Empty unless the axis needs
+    /// it.
     rank: Vec<u32>,
     losses: Vec<Loss>,
-    /// How long the line of a loss is at most.
+    /// The maximum extent of a lost message's line, in axis units.
     longest_loss: i64,
-    /// The receives of a message after its first.
+    /// For each message ID, the receive events after the first.
     again: BTreeMap<u32, Vec<u32>>,
-    /// How many copies of a message are still under way, where there was more than one.
+    /// For each duplicated message, the number of copies still in flight.
     copies: BTreeMap<u32, u32>,
     extents: Intervals,
-    /// Of each pair of nodes, sender by receiver, the first message of the one to the other.
+    /// The ID of the first message between each ordered pair of nodes, indexed by
+    /// `sender * nodes + receiver`; `u32::MAX` if there is none.
     talks: Vec<u32>,
-    /// Receives at which the wall clock shows less than it did at the send.
+    /// The receive events whose wall-clock time is earlier than that of their send event.
     backward: Vec<u32>,
-    /// The operations as they are shown, worked out at the first picture that needs them, and of which notes.
+    /// The client operations to display, computed on first use. `noted` records the version of the trace's
+    /// notes that they came from.
     operations: OnceCell<Operations>,
     noted: (u32, u32),
 }
 
 impl Index {
-    /// An index that knows nothing yet.
+    /// Creates an empty index.
     pub fn new() -> Self {
         Self::default()
     }
 
-    /// Takes in what the trace has recorded since the last time, arranged for an axis. The first time on an
-    /// axis, and after a branch, it costs as much as the trace is long, otherwise as much as was added.
+    /// Updates the index with what the trace has recorded since the last call.
+    ///
+    /// The cost is proportional to the new records. The first call for an axis, or after the trace has
+    /// branched, processes the whole trace.
     pub fn follow(&mut self, trace: &Trace, axis: Axis) {
         self.follow_on(trace, axis, usize::MAX);
     }
 
-    /// Takes in so many events at most, and the rest when it is called again; says whether there is no more. No
-    /// picture can be made of it till then.
+    /// Updates the index with a limited number of new events, and returns whether it has caught up with the
+    /// trace. The index cannot be used for a picture until this returns `true`.
     pub fn follow_on(&mut self, trace: &Trace, axis: Axis, events_most: usize) -> bool {
         let measure = Measure::of(axis);
         if self.measure != measure || self.branch != trace.branch() || self.lanes.len() != trace.nodes() {
@@ -127,7 +134,8 @@ impl Index {
         if self.noted != trace.noted() {
             (self.noted, self.operations) = (trace.noted(), OnceCell::new());
         }
-        // Copies are counted before what became of them, since fates and events are recorded side by side.
+        // Fates and events are recorded in separate tables, so count all duplicates before processing their
+        // arrivals and losses.
         let fresh = trace.mark().fates.saturating_sub(self.fates.max(self.counted)) as usize;
         self.counted = self.counted.max(trace.mark().fates);
         for entry in trace.fates().rev().take(fresh).filter(|entry| entry.outcome == Outcome::Copied) {
@@ -143,7 +151,7 @@ impl Index {
         true
     }
 
-    /// The operations of the trace, and whether they are linearizable.
+    /// Returns the trace's client operations, with the result of their linearizability check.
     pub(crate) fn operations(&self, trace: &Trace) -> &Operations {
         self.operations.get_or_init(|| Operations::of(trace))
     }
@@ -154,7 +162,7 @@ impl Index {
         }
     }
 
-    // A browser optimises a function between its calls, never in the middle of a loop.
+    // Not inlined, because a browser switches to optimised code only between calls, never during a loop.
     #[inline(never)]
     fn take_event(&mut self, trace: &Trace, event: EventId) {
         self.events = event.index() + 1;
@@ -180,7 +188,7 @@ impl Index {
         let lane = &mut self.lanes[trace.node(event).index()];
         let place = lane.events.len() as u32;
         match trace.kind(event) {
-            // So few that each can stand by itself.
+            // There are few enough suspect events to draw each individually.
             _ if trace.suspects().len() <= MAX_SUSPECTS && trace.is_suspect(event) => lane.rare.push(place),
             EventKind::Crash
             | EventKind::Restart
@@ -203,7 +211,7 @@ impl Index {
         lane.events.push(event.0);
     }
 
-    /// A message begins at its send.
+    /// Indexes the messages with IDs below `up_to`, starting each one's extent at its send event.
     fn take_messages(&mut self, trace: &Trace, up_to: usize) {
         for message in (self.extents.len()..up_to).map(|message| MessageId(message as u32)) {
             let talk = &mut self.talks
@@ -213,7 +221,7 @@ impl Index {
         }
     }
 
-    /// A copy of a message has come to its end.
+    /// Records that a copy of `message` arrived or was lost at axis value `at`.
     fn resolve(&mut self, trace: &Trace, message: MessageId, at: i64) {
         if let Some(under_way) = self.copies.get_mut(&message.0) {
             *under_way = under_way.saturating_sub(1);
@@ -222,7 +230,7 @@ impl Index {
             }
         }
         let (start, end) = self.extents.get(message.index());
-        // One that nobody sent begins where it comes in.
+        // A message without a send event starts where it arrives.
         let start = if end == OPEN && trace.sent(message).is_none() { at } else { start };
         let end = if end == OPEN { at } else { end.max(at) };
         self.extents.set(message.index(), start, end);
@@ -233,7 +241,8 @@ impl Index {
             let entry = trace.fate_entry(place as usize);
             if entry.outcome == Outcome::Lost {
                 let start = trace.sent(entry.message).map_or(0, |event| self.value(trace, event));
-                // Only true time can tell where a loss is: no node's clock saw it, and it is no event.
+                // A loss has a position only in true time: no node's clock observed it, and it is not an
+                // event.
                 let end = if self.measure == Measure::Time { entry.at.0 as i64 } else { start };
                 self.resolve(trace, entry.message, end);
                 let sender = trace.sender(entry.message);
@@ -248,32 +257,32 @@ impl Index {
     fn value(&self, trace: &Trace, event: EventId) -> i64 {
         match self.measure {
             Measure::Time => trace.at(event).0 as i64,
-            // What is not taken in yet has no place.
+            // An event that is not indexed yet has no rank.
             Measure::Rank => self.rank.get(event.index()).map_or(0, |&rank| i64::from(rank)),
             Measure::Wall => trace.wall(event).0,
         }
     }
 
-    /// Where an event stands on the axis.
+    /// Returns an event's position on the axis, in axis units.
     pub fn place(&self, trace: &Trace, event: EventId) -> f64 {
         self.value(trace, event) as f64
     }
 
-    /// A lane's events up to the trace's mark.
+    /// Returns the IDs of a node's events up to the trace's current position.
     pub fn lane(&self, trace: &Trace, node: NodeId) -> &[u32] {
         let events = &self.lanes[node.index()].events;
         let is_past = |&event: &u32| (event as usize) < trace.len();
-        // Mostly nothing lies behind the mark, and to search for it is most of the work then.
+        // Usually no events lie after the current position, and the binary search would dominate the cost.
         if events.last().is_none_or(is_past) { events } else { &events[..events.partition_point(is_past)] }
     }
 
-    /// How many of a lane's first events stand up to a value of the axis.
+    /// Returns the number of a node's leading events whose axis position is at most `value`.
     pub fn count_up_to(&self, trace: &Trace, node: NodeId, value: f64) -> u32 {
         let lane = self.lane(trace, node);
         lane.partition_point(|&event| self.place(trace, EventId(event)) <= value) as u32
     }
 
-    /// The places in a lane of events that are never left out, from one place to another.
+    /// Returns the indices in `from..to` of a node's events that are always drawn, such as crashes.
     pub(crate) fn rare(&self, node: NodeId, from: usize, to: usize) -> &[u32] {
         let rare = &self.lanes[node.index()].rare;
         let first = rare.partition_point(|&place| (place as usize) < from);
@@ -281,8 +290,8 @@ impl Index {
         &rare[first..last]
     }
 
-    /// The stretches of a lane, as places, whose events stand in the window. There is one, unless the wall
-    /// clock went back.
+    /// Returns the index ranges of a node's events that lie in `window`. There is at most one range unless
+    /// the node's wall clock went backwards.
     pub(crate) fn visible(
         &self,
         trace: &Trace,
@@ -313,12 +322,12 @@ impl Index {
         stretches
     }
 
-    /// How many messages up to the trace's mark have something to show in the window.
+    /// Returns the number of messages sent so far that overlap `window`.
     pub(crate) fn count_messages(&self, trace: &Trace, window: Window) -> usize {
         self.extents.count(floor(window.from), ceil(window.to), trace.messages())
     }
 
-    /// One of every `stride` messages that have something to show in the window.
+    /// Returns a sample of the messages that overlap `window`, one in every `stride`.
     pub(crate) fn messages(
         &self,
         trace: &Trace,
@@ -330,12 +339,12 @@ impl Index {
         found.into_iter().filter(move |&place| place < up_to).map(|place| MessageId(place as u32))
     }
 
-    /// The losses up to the trace's mark that have something to show in the window.
+    /// Returns the messages lost so far whose lines overlap `window`.
     pub(crate) fn losses(&self, trace: &Trace, window: Window) -> impl Iterator<Item = &Loss> {
         let fates = trace.mark().fates;
         let (from, to) = (floor(window.from), ceil(window.to));
         let losses = &self.losses[..self.losses.partition_point(|loss| loss.place < fates)];
-        // In true time they stand in the order of their ends, and none is under way for longer than the longest.
+        // In true time, losses are sorted by their end, and none spans more than `longest_loss`.
         let near = match self.measure {
             Measure::Time => {
                 let first = losses.partition_point(|loss| loss.end < from);
@@ -347,27 +356,28 @@ impl Index {
         near.iter().filter(move |loss| loss.start <= to && loss.end >= from)
     }
 
-    /// The receives up to the trace's mark that by the wall clocks came before their sends, and that stand in the
-    /// window.
+    /// Returns the receive events so far that lie in `window` and, according to the wall clocks, precede
+    /// their sends.
     pub(crate) fn backward(&self, trace: &Trace, window: Window) -> impl Iterator<Item = EventId> {
         let up_to = self.backward.partition_point(|&event| (event as usize) < trace.len());
         let events = self.backward[..up_to].iter().map(|&event| EventId(event));
         events.filter(move |&event| (window.from..=window.to).contains(&self.place(trace, event)))
     }
 
-    /// Whether one of two nodes has sent the other a message, up to the trace's mark.
+    /// Returns whether either node has sent a message to the other, up to the trace's current position.
     pub fn have_talked(&self, trace: &Trace, one: NodeId, other: NodeId) -> bool {
         let first = |from: NodeId, to: NodeId| self.talks.get(from.index() * trace.nodes() + to.index());
         let pairs = [first(one, other), first(other, one)];
         pairs.into_iter().flatten().any(|&message| (message as usize) < trace.messages())
     }
 
-    /// When messages were lost, in true time: all losses that were ever taken in and not forgotten.
+    /// Returns the true times of all indexed message losses, including those after the trace's current
+    /// position.
     pub(crate) fn loss_times(&self) -> impl Iterator<Item = TrueTime> + '_ {
         self.losses.iter().map(|loss| loss.at)
     }
 
-    /// The receives of a message after its first, up to the trace's mark.
+    /// Returns a message's receive events after the first, up to the trace's current position.
     pub(crate) fn received_again(
         &self,
         trace: &Trace,
@@ -378,7 +388,7 @@ impl Index {
         again.filter(move |&&event| (event as usize) < up_to).map(|&event| EventId(event))
     }
 
-    /// From the beginning of the run to its end on the axis, with nothing to spare.
+    /// Returns the axis range from the start of the run to its end, without padding.
     pub fn extent(&self, trace: &Trace) -> Window {
         match self.measure {
             Measure::Time => Window::new(0.0, trace.now().0 as f64),
@@ -391,7 +401,8 @@ impl Index {
         }
     }
 
-    /// A stretch that shows about so many of the last events, with a little room behind the present.
+    /// Returns an axis range that shows roughly the last `events` events, with a small margin after the
+    /// current time.
     pub fn latest(&self, trace: &Trace, events: usize) -> Window {
         let whole = self.extent(trace);
         let last = trace.events().rev().take(events.max(1));
@@ -400,7 +411,8 @@ impl Index {
         Window::new(from, whole.to + 0.05 * (whole.to - from))
     }
 
-    /// Between two steps back a wall clock only goes forward, so the edges of those stretches suffice.
+    /// Returns the range of all events' wall-clock times. A clock is monotonic between backward jumps, so
+    /// only the ends of each monotonic segment are checked.
     fn extent_of_walls(&self, trace: &Trace) -> Window {
         let mut extent: Option<(f64, f64)> = None;
         for node in NodeId::first(trace.nodes()) {
@@ -418,7 +430,7 @@ impl Index {
     }
 }
 
-/// Rounded down; a window may be dragged beyond what an integer holds, and then stays at its edge.
+/// Rounds down to an integer, saturating because a window may be dragged beyond the range of `i64`.
 fn floor(value: f64) -> i64 {
     libm::floor(value) as i64
 }

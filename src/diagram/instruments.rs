@@ -1,6 +1,8 @@
-//! Instruments: large views of one kind of state, drawn from the trace and from the rows that programs declare.
+//! Instruments: large views of one kind of state, drawn from the trace and from the card rows that programs
+//! declare.
 //!
-//! Each is a function from an [`Input`] to an [`Instrument`], in a folder that imports no other instrument. None knows a scene.
+//! Each instrument is a function from an [`Input`] to an [`Instrument`]. An instrument's module imports no
+//! other instrument, and does not depend on any scene.
 
 mod clocks;
 mod cluster;
@@ -35,61 +37,63 @@ pub use crate::shape::{Action, DialState, Direction, Effect, Handle, Rect, Targe
 use crate::shape::{Drawing, Style};
 use crate::{Hit, Source, Tone, View};
 
-/// Below this width an instrument has its layout for phones, in pixels.
+/// Width in pixels below which an instrument uses its phone layout.
 const NARROW: f64 = 600.0;
 
-/// What an instrument is drawn from.
+/// The data from which an instrument is drawn.
 #[derive(Clone, Copy)]
 pub struct Input<'a> {
-    /// The instrument and its settings.
+    /// The kind of instrument and its settings.
     pub spec: &'a InstrumentSpec,
-    /// The run up to the present, with the events that break a claim.
+    /// The run up to the current time, including the events that violate a claim.
     pub source: &'a Source<'a>,
-    /// The size, the present, the step's window and lanes, and the selection.
+    /// The view settings: size, current time, visible time range and lanes, and selection.
     pub view: &'a View,
-    /// The engine; `None` for an opened log.
+    /// The simulation engine, or `None` for an imported log.
     pub engine: Option<&'a Engine>,
-    /// Every row that the programs declare at the present, by node; empty for an opened log.
+    /// The current state card of each node, with every row that its program declares. Empty for an imported
+    /// log.
     pub cards: &'a [NodeCard],
-    /// The nodes, rows and parts that are left out, by their ids. Such a node is not among the view's lanes.
+    /// The IDs of the nodes, card rows and parts to hide. A hidden node is not among the view's lanes.
     pub absent: &'a [String],
-    /// See [`Staging::seats`](crate::Staging::seats).
+    /// The nodes for which the layout reserves a position; see [`Staging::seats`](crate::Staging::seats).
     pub seats: &'a [NodeId],
-    /// See [`Staging::is_in_seconds`](crate::Staging::is_in_seconds).
+    /// Whether times are written in seconds; see [`Staging::is_in_seconds`](crate::Staging::is_in_seconds).
     pub is_in_seconds: bool,
-    /// A dial by its name, `owner.dial`.
+    /// A function that looks up a dial by its name, written `owner.dial`.
     pub dial: &'a dyn Fn(&str) -> Option<DialState>,
-    /// The values of the handles that change only the view, by the names of their [`Effect::View`].
+    /// The values of the drag handles that affect only the view, keyed by the name in their [`Effect::View`].
     pub positions: &'a BTreeMap<String, i64>,
-    /// The nodes on which a tap acts, each with what it does.
+    /// The nodes that can be tapped, each with a description of the resulting action.
     pub taps: &'a [(NodeId, String)],
-    /// What the learner points at.
+    /// The element under the learner's pointer, if any.
     pub pointed: Option<Hit>,
-    /// Whether a question is open, whose answer the picture must not give away. A goal is no question.
+    /// Whether a lesson question is unanswered, so that the picture must not reveal the answer. A goal step
+    /// does not count as a question.
     pub is_asking: bool,
-    /// Whether messages can be lost and delayed now.
+    /// Whether messages can currently be lost and delayed.
     pub is_network: bool,
-    /// Whether the learner has come here by a single turn, which the caption tells.
+    /// Whether the learner reached this state by stepping a single turn, which the caption then describes.
     pub is_stepped: bool,
 }
 
 impl Input<'_> {
-    /// The trace.
+    /// Returns the trace of the run.
     pub fn trace(&self) -> &Trace {
         self.source.trace
     }
 
-    /// The instant that is shown.
+    /// Returns the time that is being displayed.
     pub fn now(&self) -> TrueTime {
         self.view.present(self.trace().now())
     }
 
-    /// Whether the layout is that for phones.
+    /// Returns whether the view is narrow enough to need the phone layout.
     pub fn is_narrow(&self) -> bool {
         self.view.width < NARROW
     }
 
-    /// The nodes that are shown, in order.
+    /// Returns the visible nodes in display order.
     pub fn nodes(&self) -> Vec<NodeId> {
         match self.view.lanes.as_slice() {
             [] => NodeId::first(self.trace().nodes()).collect(),
@@ -97,65 +101,68 @@ impl Input<'_> {
         }
     }
 
-    /// The same together with those whose places are kept free.
+    /// Returns the visible nodes together with the hidden nodes for which the layout reserves a position.
     pub(crate) fn seated(&self) -> Vec<NodeId> {
         if self.seats.is_empty() { self.nodes() } else { self.seats.to_vec() }
     }
 
-    /// The row of this label on a node's card.
+    /// Returns the value of the row with the given label on a node's card.
     pub fn row(&self, node: NodeId, label: &str) -> Option<&Widget> {
         let row = self.cards.get(node.index())?.rows.iter().find(|row| row.label.as_str() == label)?;
         Some(&row.widget)
     }
 }
 
-/// An instrument's text twin: what it shows, as a table.
+/// A table that serves as the text alternative to an instrument's drawing.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Twin {
-    /// The headings of the columns.
+    /// The column headings.
     pub head: Vec<String>,
-    /// The rows. The first cell names its row.
+    /// The table's rows. The first cell of each row is its heading.
     pub rows: Vec<Vec<String>>,
 }
 
-/// An instrument at one instant.
+/// An instrument rendered for one instant: its drawing, interactive elements and text alternative.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Instrument {
-    /// Its shapes, with a title and a description in a sentence or two.
+    /// The instrument's shapes, with a title and a short description.
     pub drawing: Drawing,
-    /// What can be dragged.
+    /// The draggable handles.
     pub handles: Vec<Handle>,
-    /// What can be tapped.
+    /// The tappable areas.
     pub targets: Vec<Target>,
-    /// The same as text.
+    /// The instrument's content as a text table.
     pub twin: Twin,
-    /// The share of the stage's height for the strip of lanes below it, at most a half; 0 if it carries the lanes itself.
-    /// It must not depend on the height, which follows from it.
+    /// The fraction of the stage's height given to the strip of lanes below the instrument: at most 0.5, or 0
+    /// if the instrument draws the lanes itself.
+    ///
+    /// This must not depend on the instrument's height, which is computed from it.
     pub strip: f64,
 }
 
-/// The picture of a problem on a history or on logs.
+/// The picture for a practice problem about an operation history or replicated logs.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Sheet {
-    /// Its shapes.
+    /// The shapes of the picture.
     pub drawing: Drawing,
-    /// The number, the name in speech and the area of each part that can be tapped, in the same order at every size.
+    /// The number, accessible name and area of each tappable part. The order is the same at every picture
+    /// size.
     pub parts: Vec<(usize, String, Rect)>,
 }
 
 impl Sheet {
-    /// The least width in which time runs to the right, in pixels.
+    /// Minimum width in pixels at which time runs horizontally.
     pub const WIDE: f64 = 520.0;
 }
 
-/// How a part of a [`Sheet`] is marked.
+/// The highlighting of one tappable part of a [`Sheet`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct PartLook {
-    /// Whether it is part of the answer.
+    /// Whether the part is selected in the answer.
     pub is_chosen: bool,
-    /// Its place in an order, from 1.
+    /// The part's position in an ordering, counted from 1, if it has one.
     pub number: Option<usize>,
-    /// The tone of a ring around it.
+    /// The colour of the ring around the part, or `None` for no ring.
     pub ring: Option<Tone>,
 }
 
@@ -170,7 +177,8 @@ impl PartLook {
 /// Draws an instrument.
 ///
 /// # Errors
-/// When its settings do not fit the run, with the way out for the lesson's author.
+/// Fails if the instrument's settings do not match the run. The message tells the lesson's author how to
+/// correct them.
 pub fn draw(input: &Input<'_>) -> Result<Instrument, String> {
     match input.spec.kind {
         InstrumentKind::Logs => logs::draw(input),
@@ -188,11 +196,11 @@ pub fn draw(input: &Input<'_>) -> Result<Instrument, String> {
     }
 }
 
-/// Whether an instrument without settings has something to show of a run or log.
+/// Returns whether an instrument with default settings has anything to show for a run or imported log.
 pub fn fits(kind: InstrumentKind, trace: &Trace, cards: &[NodeCard]) -> bool {
     match kind {
         InstrumentKind::Logs => logs::fits(trace, cards),
-        // Only a lesson asks for these.
+        // These instruments appear only when a lesson requests them.
         InstrumentKind::Votes
         | InstrumentKind::Cluster
         | InstrumentKind::Rounds
@@ -207,7 +215,7 @@ pub fn fits(kind: InstrumentKind, trace: &Trace, cards: &[NodeCard]) -> bool {
     }
 }
 
-/// An instrument's name on its button.
+/// Returns the label of an instrument's button.
 pub fn title(kind: InstrumentKind) -> &'static str {
     match kind {
         InstrumentKind::Logs => say!("instrument.logs"),
@@ -225,7 +233,7 @@ pub fn title(kind: InstrumentKind) -> &'static str {
     }
 }
 
-/// An instrument with the strip of lanes below it, as one drawing for paper and files.
+/// Combines an instrument and the strip of lanes below it into one drawing, for printing and export.
 pub fn stacked(mut instrument: Drawing, mut strip: Drawing) -> Drawing {
     for (shape, _) in strip.layers.iter_mut().flatten().flat_map(|figure| &mut figure.shapes) {
         move_by(shape, 0.0, instrument.height);

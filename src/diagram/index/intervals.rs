@@ -1,14 +1,14 @@
-//! Intervals in the order of their numbers, found by what they overlap.
+//! An append-only list of intervals that supports overlap queries.
 //!
-//! A tree of blocks over a list that only grows: each block of sixteen keeps the least and the greatest of its
-//! beginnings and ends. Messages are numbered as they are sent, so that neighbours in the list are neighbours
-//! on every axis, and few blocks straddle the edge of a window. It takes a seventh more memory than the list.
-//! Must not know what the intervals are.
+//! A tree of blocks summarises the list: each block of sixteen entries stores the minimum and maximum of
+//! their starts and ends. Messages are numbered in send order, so neighbours in the list are close on every
+//! axis, and few blocks straddle the edge of a window. The tree adds a seventh to the list's memory. Must not
+//! depend on what the intervals represent.
 
-/// How many entries a block spans.
+/// Number of entries per block of the tree (the fan-out).
 const FAN: usize = 16;
 
-/// An end that has not come yet.
+/// The end value of an interval that has not ended yet.
 pub(super) const OPEN: i64 = i64::MAX;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -41,13 +41,13 @@ impl Block {
     }
 }
 
-/// A list of intervals and the tree above it.
+/// A list of intervals with a summary tree for overlap queries.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Intervals {
     list: Vec<(i64, i64)>,
-    /// Blocks of [`FAN`] entries, blocks of those, and so on up to one.
+    /// The tree's levels, from blocks of [`FAN`] intervals up to the single root block.
     levels: Vec<Vec<Block>>,
-    /// The first entry that has changed since the tree was built.
+    /// The index of the first interval that has changed since the tree was last built.
     changed: usize,
 }
 
@@ -60,18 +60,19 @@ impl Intervals {
         self.list[place]
     }
 
-    /// Adds an interval without an end.
+    /// Appends an open-ended interval.
     pub(super) fn push(&mut self, start: i64) {
         self.list.push((start, OPEN));
     }
 
-    /// Changes an interval. [`Intervals::build`] must follow before the next query.
+    /// Changes an interval. Call [`Intervals::build`] before the next query.
     pub(super) fn set(&mut self, place: usize, start: i64, end: i64) {
         self.list[place] = (start.min(end), start.max(end));
         self.changed = self.changed.min(place);
     }
 
-    /// Brings the tree up to date, from the first change on: a run changes what was sent lately.
+    /// Rebuilds the tree from the first changed interval onwards. This is cheap, because a run changes only
+    /// recently sent messages.
     pub(super) fn build(&mut self) {
         let (mut first, mut length) = (self.changed / FAN, self.list.len().div_ceil(FAN));
         self.changed = self.list.len();
@@ -104,7 +105,7 @@ impl Intervals {
         }
     }
 
-    /// How many of the first `up_to` intervals overlap the stretch from `from` to `to`, ends included.
+    /// Returns how many of the first `up_to` intervals overlap `from..=to`.
     pub(super) fn count(&self, from: i64, to: i64, up_to: usize) -> usize {
         let mut found = 0;
         self.walk(from, to, &mut |part, is_inside| {
@@ -115,7 +116,8 @@ impl Intervals {
         found
     }
 
-    /// The places of those among them that are [picked](picked), one of every `stride`, ascending.
+    /// Returns the ascending indices of the intervals that overlap `from..=to`, [sampling](picked) one in
+    /// every `stride`.
     pub(super) fn overlapping(&self, from: i64, to: i64, stride: usize) -> Vec<usize> {
         let mut found = Vec::new();
         self.walk(from, to, &mut |part, _| {
@@ -127,8 +129,8 @@ impl Intervals {
         found
     }
 
-    /// Calls `visit` with parts of the list, ascending, that hold all that overlap, and whether all of the
-    /// part does.
+    /// Calls `visit` with ascending index ranges that together contain every interval overlapping
+    /// `from..=to`. The second argument is `true` if all intervals in the range overlap.
     fn walk(&self, from: i64, to: i64, visit: &mut impl FnMut(std::ops::Range<usize>, bool)) {
         if let Some(top) = self.levels.len().checked_sub(1) {
             self.walk_block(top, 0, from, to, visit);
@@ -161,8 +163,10 @@ impl Intervals {
     }
 }
 
-/// The place that stands for a group of `stride` neighbours. It is scattered, so that what repeats in a rhythm
-/// is not seen always or never, and depends on the group alone, so that panning does not change it.
+/// Returns the index that represents a group of `stride` consecutive intervals.
+///
+/// The choice is pseudo-random, to avoid aliasing with periodic messages. It depends only on the group, so
+/// that panning does not change it.
 fn picked(group: usize, stride: usize) -> usize {
     let scattered = (group as u32).wrapping_mul(0x9e37_79b9) >> 8;
     group * stride + scattered as usize % stride
@@ -173,7 +177,7 @@ mod tests {
     use super::*;
     use lightcone_engine::base::{Cause, Chance, NodeId, Seed};
 
-    /// Any list, grown and changed in pieces, answers like a look at every entry.
+    /// Checks that queries agree with a linear scan on random lists that are grown and modified in batches.
     #[test]
     fn it_finds_what_a_look_at_every_entry_finds() {
         for round in 0..20_u64 {

@@ -1,4 +1,5 @@
-//! The instrument `clocks`: a ruler for each clock along true time, two events with their stamps, and the order of these.
+//! The `clocks` instrument. It draws each node's clock as a ruler along true time, and shows how the
+//! timestamps of two events order them.
 
 mod bound;
 mod device;
@@ -18,7 +19,8 @@ use lightcone_engine::sim::{NodeCard, Trace};
 use self::settings::{MAX_RULERS, Settings};
 use super::{Input, Instrument};
 
-/// Without settings the whole run is shown, on which a clock's error must be at least this part to be seen.
+/// A clock's error counts as visible if it exceeds the run's length divided by this value. The default view
+/// shows the whole run.
 const VISIBLE_PART: u64 = 50;
 
 pub(super) fn fits(trace: &Trace, cards: &[NodeCard]) -> bool {

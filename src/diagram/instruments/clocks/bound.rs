@@ -1,4 +1,5 @@
-//! An error bound as a band around an event's reading, the clock's real error as a bar in it, and the commit wait.
+//! Draws clock uncertainty: the error bound as a band around an event's timestamp, the clock's actual error
+//! as a bar, and the commit wait.
 
 use lightcone_words::say;
 
@@ -9,10 +10,11 @@ use super::ruler::{Ruler, Scale, boxed, remark, round_up, signed};
 use crate::shape::{Font, Point, Style};
 use crate::theme::Tone;
 
-/// The radius of the knob at the end of a wait, in pixels.
+/// Radius of the drag handle at the end of a commit wait, in pixels.
 const KNOB: f64 = 13.0;
 
-/// The readings among which the node takes true time to be. The bar ends at the reading that would be right.
+/// Draws the interval in which the node believes true time to lie, and an error bar that ends at the correct
+/// reading.
 pub(super) fn draw_band(pen: &mut Pen, input: &Input<'_>, (scale, ruler): (&Scale, &Ruler), mark: &Mark) {
     let Some(dial) = input.spec.option("bound").and_then(input.dial) else { return };
     let (reach, bound) = (dial.value as f64, dial.shown);
@@ -29,7 +31,8 @@ pub(super) fn draw_band(pen: &mut Pen, input: &Input<'_>, (scale, ruler): (&Scal
         Style::fill(tone.filling()).faint(0.7),
     );
     pen.line(Point::new(left, ruler.y(1.0)), Point::new(right, ruler.y(1.0)), Style::line(tone, 3.0));
-    // The label keeps off the messages: the first event's reply is on its right, and the second's cause on its left.
+    // Keep the label clear of the messages: the first event's reply is on its right, and the second event's
+    // cause is on its left.
     let font = scale.either(Font::Title, Font::Small);
     let aside =
         (font.width(&text) / 2.0 + scale.either(22.0, 12.0)) * if mark.lane == 0 { -1.0 } else { 1.0 };
@@ -41,13 +44,14 @@ pub(super) fn draw_band(pen: &mut Pen, input: &Input<'_>, (scale, ruler): (&Scal
         if scale.contains(mark.at - error) {
             pen.line(from, to, style);
         } else {
-            // The head says that the bar is longer than the ruler can show.
+            // An arrowhead shows that the bar continues beyond the ruler.
             pen.arrow(from, to, style);
         }
     }
 }
 
-/// The wait that begins at an event, as a bar. Returns where it ends with its text, and the handle of the bound.
+/// Draws the commit wait that begins at an event as a bar. Returns the right edge of the bar and its label,
+/// and the handle that adjusts the error bound.
 pub(super) fn draw_wait(
     pen: &mut Pen,
     input: &Input<'_>,
@@ -75,7 +79,8 @@ pub(super) fn draw_wait(
     Some((right, handle))
 }
 
-/// A wait lasts two bounds, so its end moves twice as far as the dial.
+/// Draws the handle that adjusts the error bound. A commit wait lasts twice the bound, so the handle moves
+/// twice as far as the dial's value.
 fn handle(pen: &mut Pen, input: &Input<'_>, scale: &Scale, at: Point) -> Option<Handle> {
     let name = input.spec.option("bound")?;
     let dial = (input.dial)(name).filter(|dial| dial.is_movable)?;

@@ -1,4 +1,5 @@
-//! The thing that the two events control, drawn large: a valve above a tank, a satellite, or a satellite's beam.
+//! Draws the device that the two compared events control: a valve above a tank, a satellite, or a satellite's
+//! beam.
 
 use lightcone_engine::sim::Icon;
 use lightcone_words::say;
@@ -11,9 +12,9 @@ use crate::shape::{Anchor, Font, Point, Shape, Style};
 use crate::stage::icons;
 use crate::theme::{Colour, Tone};
 
-/// The side of the square in which the outlines are given, around its middle.
+/// Side length of the square, centred on the origin, in which the device outlines are defined.
 const SIDE: f64 = 100.0;
-/// The width that a device takes from the card of a narrow picture.
+/// Width in pixels that the device takes from the card in the phone layout.
 const NARROW: f64 = 104.0;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -21,9 +22,9 @@ enum State {
     Idle,
     /// Only the first event has taken effect so far.
     Started,
-    /// The second event has had the last word.
+    /// The second event determined the final state, as intended.
     Done,
-    /// The first event has had the last word.
+    /// The first event wrongly determined the final state.
     Harmed,
 }
 
@@ -40,7 +41,8 @@ fn state(marks: &[Mark]) -> State {
     }
 }
 
-/// The device's place: above the rulers, or in a narrow picture beside the card, which shrinks.
+/// Returns the area for the device. This is above the rulers, or in the phone layout beside `card`, which is
+/// narrowed.
 pub(super) fn make_room(scale: &Scale, card: &mut Rect) -> Rect {
     if !scale.is_narrow {
         return Rect::new(scale.left, 4.0, scale.right - scale.left, (card.height * 0.23).min(160.0));
@@ -49,7 +51,7 @@ pub(super) fn make_room(scale: &Scale, card: &mut Rect) -> Rect {
     Rect { x: card.right() + 4.0, width: NARROW, ..*card }
 }
 
-/// Returns its state in words.
+/// Draws the device and returns a description of its state.
 pub(super) fn draw(pen: &mut Pen, input: &Input<'_>, marks: &[Mark], room: Rect) -> &'static str {
     let (state, device) = (state(marks), input.spec.option("drives").unwrap_or_default());
     let (text, tone) = match (device, state) {
@@ -130,7 +132,7 @@ fn valve(pen: &mut Pen, at: Point, scale: f64, state: State) {
         Style::line(Tone::Ink, 3.0 * scale).round(),
     );
     pen.path(points(&[(-74.0, -33.0), (3.0, -33.0), (3.0, -19.0)]), Style::line(Tone::Lane, 12.0 * scale));
-    // The lever lies along an open pipe, in the colour of the event that has set it.
+    // The lever is parallel to the pipe when the valve is open, and has the colour of the event that set it.
     let (lever, tone) = if is_open {
         ([-56.0, -37.0, 32.0, 8.0], Tone::conversation(1))
     } else {
@@ -140,7 +142,8 @@ fn valve(pen: &mut Pen, at: Point, scale: f64, state: State) {
     pen.rect(area(lever), 4.0 * scale, Style::fill(tone.filling()).edged(Tone::Ink, 2.0));
 }
 
-/// A satellite whose beam reaches a dish only once the second event has had the last word.
+/// Draws a satellite whose beam reaches the ground station only if the second event determined the final
+/// state.
 fn beam(pen: &mut Pen, at: Point, scale: f64, state: State, tone: Tone) {
     let point = |x: f64, y: f64| at.moved(x * scale, y * scale);
     let (source, dish) = (point(-46.0, -16.0), point(56.0, 26.0));
@@ -163,7 +166,7 @@ fn satellite(pen: &mut Pen, at: Point, scale: f64, state: State) {
     }
     for (mut shape, style) in icons::figure(Icon::Satellite, at, 0.9 * SIDE * scale / icons::SIZE).shapes {
         if let Shape::Path { points, .. } = &mut shape {
-            // Torn apart, each wing drifts off to its own side.
+            // When the satellite is torn apart, each wing drifts off to its own side.
             let offset = points.iter().map(|point| point.x - at.x).sum::<f64>() / points.len() as f64;
             let side = if offset.abs() > 14.0 * scale { offset.signum() } else { 0.0 };
             let (angle, drift) = match state {

@@ -1,6 +1,8 @@
-//! A request and its reply between two rulers, as in NTP: four stamps, and the offsets that fit them.
+//! Draws an NTP-style request and reply between two clock rulers, with the four timestamps and the clock
+//! offsets consistent with them.
 //!
-//! The stamps are facts, so the server's events move with its ruler when another offset is tried.
+//! The timestamps are fixed, so the server's events move with its ruler when the learner tries another
+//! offset.
 
 use lightcone_engine::base::{EventId, NodeId};
 use lightcone_engine::sim::{EventKind, Trace};
@@ -15,30 +17,32 @@ use crate::shape::{Anchor, Font, Point, Style};
 use crate::stage::chip;
 use crate::theme::{Colour, Tone};
 
-/// The name of the handle's position.
+/// The key under which the position of the offset handle is stored.
 const OFFSET: &str = "offset";
 const NAMES: [&str; 4] = ["t1", "t2", "t3", "t4"];
 
 struct Exchange<'a> {
     input: &'a Input<'a>,
     scale: Scale,
-    /// The client's ruler and the server's.
+    /// The clock rulers of the client and the server, in that order.
     rulers: [Ruler; 2],
-    /// The events of t1 to t4, as far as they have happened.
+    /// The events with timestamps t1 to t4 that have occurred so far.
     events: Vec<EventId>,
-    /// How far the server's clock is ahead of the client's in truth, and in the picture.
+    /// The actual lead of the server's clock over the client's, in nanoseconds. `offset` is the lead shown in
+    /// the picture.
     true_offset: i64,
     offset: i64,
-    /// The true time halfway between the server's events, above which its offset is read.
+    /// The true time halfway between the server's two events, where the offset pointer is drawn.
     pivot: f64,
-    /// The strip of offsets.
+    /// The area of the strip that shows the possible clock offsets.
     band: Rect,
 }
 
 pub(super) fn draw(input: &Input<'_>, settings: &Settings) -> Instrument {
     let mut exchange = Exchange::new(input, settings);
     let mut pen = Pen::new(input.view);
-    // A field names the client's guess. Without one the rulers stay at their true places.
+    // The first field names the client's offset estimate. Without it, the rulers stay at their true
+    // positions.
     let handle = input.spec.fields.first().map(|_| exchange.handle());
     if let Some(handle) = &handle {
         exchange.offset = handle.value;
@@ -61,7 +65,8 @@ pub(super) fn draw(input: &Input<'_>, settings: &Settings) -> Instrument {
     }
 }
 
-/// The client's last request up to a true time, its arrival, the server's next message to it, and that one's arrival.
+/// Returns up to four events: the send and arrival of the client's last request up to time `until`, then the
+/// send and arrival of the server's next message to the client.
 fn events(trace: &Trace, [client, server]: [NodeId; 2], until: f64) -> Vec<EventId> {
     let sends = |event: EventId, from: NodeId, to: NodeId| {
         let is_send = trace.kind(event) == EventKind::Send && trace.node(event) == from;
@@ -117,24 +122,25 @@ impl<'a> Exchange<'a> {
         Point::new(self.ruler(nth).x(&self.scale, at), self.ruler(nth).y(0.0))
     }
 
-    /// Where the pointer stands at an offset.
+    /// Returns the x coordinate of the offset pointer for a clock offset.
     fn x(&self, offset: i64) -> f64 {
         self.scale.x(self.pivot + (self.true_offset - offset) as f64)
     }
 
-    /// The least and the greatest offset that fit, t3 − t4 and t2 − t1; not while a question is open.
+    /// Returns the minimum and maximum offsets consistent with the timestamps, t3 − t4 and t2 − t1. Returns
+    /// `None` if they are unknown or hidden, as during a question.
     fn limits(&self) -> Option<(i64, i64)> {
         let limits = (self.stamp(2)? - self.stamp(3)?, self.stamp(1)? - self.stamp(0)?);
         (!self.input.is_asking && !self.input.spec.fields.is_empty()).then_some(limits)
     }
 
-    /// The program's own estimate.
+    /// Returns the client program's own estimate of the offset, in nanoseconds.
     fn guess(&self) -> Option<i64> {
         let text = settings::value(self.input, self.rulers[0].node, self.input.spec.fields.first()?)?;
         settings::nanos(text, MILLISECOND)
     }
 
-    /// How long the request (0) or the reply (1) took, if the offset is as in the picture.
+    /// Returns the latency of the request (`leg` 0) or the reply (`leg` 1), assuming the displayed offset.
     fn journey(&self, leg: usize) -> Option<i64> {
         Some(
             self.stamp(2 * leg + 1)? - self.stamp(2 * leg)?
@@ -142,7 +148,7 @@ impl<'a> Exchange<'a> {
         )
     }
 
-    /// The server's ruler can be dragged as far as its events stay in sight.
+    /// Returns the handle that drags the server's ruler, limited so that the server's events stay visible.
     fn handle(&self) -> Handle {
         let (scale, ruler, step) = (&self.scale, &self.rulers[1], round_up(self.scale.length() / 100.0));
         let room = |nanos: f64| (nanos - scale.length() * 0.04).max(0.0) as i64 / step * step;
@@ -198,7 +204,7 @@ impl<'a> Exchange<'a> {
         self.draw_limits(pen, (low, high));
     }
 
-    /// Round offsets along the band, while the limits are not shown.
+    /// Labels the offset strip with round values. Used while the offset limits are hidden.
     fn draw_offsets(&self, pen: &mut Pen) {
         let (scale, step) = (&self.scale, self.scale.step());
         let around = self.true_offset.div_euclid(step);
@@ -210,7 +216,8 @@ impl<'a> Exchange<'a> {
         }
     }
 
-    /// The two limits and the guess above the band. A limit's label steps aside for that of the guess.
+    /// Labels the two offset limits and the client's estimate above the strip. The limits' labels move aside
+    /// for the estimate's.
     fn draw_limits(&self, pen: &mut Pen, (low, high): (i64, i64)) {
         let (scale, top) = (&self.scale, self.band.y);
         let (small, rows) = (scale.either(Font::Body, Font::Small), scale.either([30.0, 60.0], [20.0, 40.0]));
@@ -336,7 +343,7 @@ impl<'a> Exchange<'a> {
     }
 }
 
-/// The tone of the request (0) or the reply (1).
+/// Returns the colour of the request (`leg` 0) or the reply (`leg` 1).
 const fn tone(leg: usize) -> Tone {
     Tone::conversation(leg as u32 + 1)
 }

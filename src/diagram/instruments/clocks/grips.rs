@@ -1,4 +1,5 @@
-//! The handles of a ruler, each of which sets a dial, and the words for how a clock is wrong.
+//! The drag handles of a clock ruler, each of which sets a dial, and the labels that describe a clock's
+//! error.
 
 use lightcone_words::say;
 
@@ -9,29 +10,30 @@ use super::settings::HANDLES;
 use crate::shape::{Anchor, Font, Point};
 use crate::theme::Tone;
 
-/// A piece of a ruler that can be dragged: its dial's name, its motion and the dial.
+/// A draggable section of a clock ruler, if present: the dial's name, the ruler's motion and the dial's
+/// state.
 type Part<'a> = Option<(&'a str, Motion, DialState)>;
 
-/// A step of a handle moves the ruler by at least this part of its length.
+/// Minimum distance that one handle step moves the ruler, as a fraction of the ruler's length.
 const STEP: f64 = 1.0 / 60.0;
-/// The height of the row of grips above a ruler, in pixels.
+/// Height of the row of drag handles above a ruler, in pixels.
 const ROW: f64 = 34.0;
-/// The width of the node's name, which begins that row on a narrow picture.
+/// Width in pixels of the node's name, which precedes the drag handles in the phone layout.
 const NAME: f64 = 62.0;
-/// The number of straight pieces of a rate's track.
+/// Number of linear segments that approximate the track of a clock-rate handle.
 const PIECES: i64 = 16;
 
-/// How a ruler follows a dial.
+/// The way in which a clock ruler moves when a dial's value changes.
 struct Motion {
     text: String,
-    /// Where the grip would be if nothing were in its way.
+    /// The handle's preferred x coordinate, before it avoids obstacles.
     x: f64,
     track: Vec<(i64, f64)>,
-    /// The nanoseconds by which the ruler moves for one unit of the dial.
+    /// The distance that the ruler moves per unit of the dial, in nanoseconds.
     gain: f64,
 }
 
-/// How a clock is wrong around a true time, in a few words.
+/// Returns a short description of a clock's jump, drift or offset around true time `at`.
 pub(super) fn error_text(ruler: &Ruler, scale: &Scale, at: f64) -> String {
     match (ruler.jumps(scale).last(), ruler.clock(at).drift_ppb() / 1_000) {
         (Some((_, by)), _) => jump_text(by),
@@ -67,9 +69,10 @@ fn jump_text(by: i64) -> String {
     }
 }
 
-/// Draws a ruler's grips, or else how its clock is wrong, and returns its handles.
+/// Draws and returns a ruler's drag handles. If there are none, draws a label for the clock's error instead.
 ///
-/// `at` is the true time of its first event, and `busy` the stretch of pixels that its last one takes above the ruler.
+/// `at` is the true time of the ruler's first event. `busy` is the pixel range that its last event occupies
+/// above the ruler.
 pub(super) fn draw(
     pen: &mut Pen,
     input: &Input<'_>,
@@ -87,7 +90,7 @@ pub(super) fn draw(
     if whole.is_none() && jump.is_none() && !input.is_asking {
         let (text, font) = (error_text(ruler, scale, at), scale.either(Font::Title, Font::Bold));
         let half = font.width(&text) / 2.0;
-        // With a band, the words stand at the error's bar if they have room there.
+        // If an error bound is shown, put the label next to the error bar if it fits there.
         let error = ruler.read(at) as f64 - at;
         let at_bar =
             Some(if error > 0.0 { scale.x(at).min(busy.0) - half } else { scale.x(at).max(busy.1) + half })
@@ -131,7 +134,8 @@ pub(super) fn draw(
     parts.into_iter().filter_map(handle).collect()
 }
 
-/// The middle of a label, moved out of a busy stretch if there is room.
+/// Returns the centre of a label of half-width `half`, moved from `x` to avoid the `busy` range if there is
+/// space.
 fn beside(x: f64, half: f64, busy: (f64, f64), (left, right): (f64, f64)) -> f64 {
     let (before, after) = (busy.0 - half, busy.1 + half);
     match x {
@@ -151,7 +155,8 @@ fn motion(kind: &str, dial: &DialState, (scale, ruler): (&Scale, &Ruler), at: f6
         "since" if dial.value == 0 => (offset_text(ruler, at), drift),
         "since" => (say!("clocks.after", error = offset_text(ruler, at), time = dial.shown), drift),
         _ => {
-            // The ruler stretches from true time 0. The grip follows the reading that a right clock has here.
+            // Drift scales the ruler from true time 0. The handle tracks the reading that an accurate clock
+            // has at `anchor`.
             let anchor = scale.from + scale.length() / 4.0;
             let x = |ppm: i64| scale.x(anchor / (1.0 + (ppm as f64 / 1e6).max(-0.5)));
             let values = (0..=PIECES).map(|nth| low + (high - low) / PIECES * nth).take(PIECES as usize);
