@@ -206,7 +206,7 @@ mod tests {
     }
 
     #[test]
-    fn everything_stands_within_the_drawing_and_says_its_name() {
+    fn shapes_stay_in_bounds_and_svg_contains_labels() {
         let drawing = grid().draw();
         for (shape, _) in drawing.shapes() {
             let points = match shape {

@@ -117,7 +117,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn the_distance_to_a_line_counts_its_ends() {
+    fn segment_distance_is_clamped_to_the_endpoints() {
         let (a, b) = (Point::new(0.0, 0.0), Point::new(10.0, 0.0));
         assert_eq!(to_segment(Point::new(5.0, 3.0), a, b), 3.0);
         assert_eq!(to_segment(Point::new(-3.0, 4.0), a, b), 5.0);

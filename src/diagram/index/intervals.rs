@@ -179,7 +179,7 @@ mod tests {
 
     /// Checks that queries agree with a linear scan on random lists that are grown and modified in batches.
     #[test]
-    fn it_finds_what_a_look_at_every_entry_finds() {
+    fn overlap_queries_match_a_linear_scan() {
         for round in 0..20_u64 {
             let cause = Cause { from: NodeId(0), to: NodeId(0), nth: round, copy: 0, hop: 0 };
             let mut draw = Chance::new(Seed(7), "intervals").draw("entry", cause);
